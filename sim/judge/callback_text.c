@@ -100,12 +100,17 @@ void say_pattern(char text[512], const struct callback_pattern *pattern)
 	say_callback(text, pattern, 0);
 }
 
+uint32_t usual_fields(uint32_t kind)
+{
+	return kind == VQ_NODELIST         ? PATTERN_MEMBERS
+	       : kind == VQ_QUORUM         ? PATTERN_QUORATE
+	       : kind == VQ_EXPECTED_VOTES ? PATTERN_EXPECTED_VOTES
+					   : PATTERN_EXTRA_NODE | PATTERN_EXTRA_BYTES;
+}
+
 static uint32_t fields_shown(const struct callbacks_expected *expected, uint32_t kind)
 {
-	uint32_t fields = kind == VQ_NODELIST         ? PATTERN_MEMBERS
-			  : kind == VQ_QUORUM         ? PATTERN_QUORATE
-			  : kind == VQ_EXPECTED_VOTES ? PATTERN_EXPECTED_VOTES
-						      : PATTERN_EXTRA_NODE | PATTERN_EXTRA_BYTES;
+	uint32_t fields = usual_fields(kind);
 
 	for (uint32_t i = 0; i < expected->count; i++)
 		if (expected->patterns[i].kind == kind)
@@ -120,13 +125,12 @@ static int by_nodeid(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-void say_received(char text[512], const struct callbacks_expected *expected, const struct vq_notification *callback,
-		  uint32_t omitted)
+struct callback_pattern received_pattern(const struct vq_notification *callback, uint32_t fields,
+					 struct vq_entry *entries, uint32_t *changes, uint32_t capacity)
 {
-	struct vq_entry entries[LISTED_MAX];
-	uint32_t joined[LISTED_MAX], left[LISTED_MAX], i = 0;
+	uint32_t *joined = changes, *left = changes + capacity;
 	struct callback_pattern pattern = {.kind = callback->kind,
-					   .given = fields_shown(expected, callback->kind),
+					   .given = fields,
 					   .context = callback->context,
 					   .ring = callback->ring,
 					   .quorate = callback->quorate,
@@ -137,10 +141,9 @@ void say_received(char text[512], const struct callbacks_expected *expected, con
 
 	if (callback->kind == VQ_EXTRA_INFO) {
 		pattern.extra = vq_notification_extra_info(callback);
-		say_callback(text, &pattern, omitted);
-		return;
+		return pattern;
 	}
-	for (; i < callback->count && i < LISTED_MAX; i++) {
+	for (uint32_t i = 0; i < callback->count && i < capacity; i++) {
 		const struct vq_entry entry = callback->entries[i];
 		const uint32_t change = callback->kind == VQ_NODELIST ? entry.state : 0; /* only libquorum has any */
 
@@ -153,7 +156,20 @@ void say_received(char text[512], const struct callbacks_expected *expected, con
 	}
 	if (!(pattern.given & PATTERN_NODES_ORDERED))
 		qsort(entries, pattern.count, sizeof *entries, by_nodeid);
-	say_callback(text, &pattern, omitted + callback->count - i);
+	return pattern;
+}
+
+void say_received(char text[512], const struct callbacks_expected *expected, const struct vq_notification *callback,
+		  uint32_t omitted)
+{
+	struct vq_entry entries[LISTED_MAX];
+	uint32_t changes[2 * LISTED_MAX];
+	const struct callback_pattern pattern =
+		received_pattern(callback, fields_shown(expected, callback->kind), entries, changes, LISTED_MAX);
+
+	if (callback->kind != VQ_EXTRA_INFO && callback->count > LISTED_MAX)
+		omitted += callback->count - LISTED_MAX;
+	say_callback(text, &pattern, omitted);
 }
 
 void say_differences(char text[512], uint32_t fields)

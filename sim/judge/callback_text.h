@@ -10,6 +10,11 @@
 /* "member", or the number of a state without a name. */
 void say_node_state(char text[512], uint32_t state);
 void say_pattern(char text[512], const struct callback_pattern *pattern);
+/* The pattern_field bits that are shown of any callback of this kind. */
+uint32_t usual_fields(uint32_t kind);
+/* It matches the callback in these fields. It points into `entries`, and into `changes`, which is twice as large. */
+struct callback_pattern received_pattern(const struct vq_notification *callback, uint32_t fields,
+					 struct vq_entry *entries, uint32_t *changes, uint32_t capacity);
 /* With its main field, and those that the expectation compares. `omitted` of its entries were not kept. */
 void say_received(char text[512], const struct callbacks_expected *expected, const struct vq_notification *callback,
 		  uint32_t omitted);

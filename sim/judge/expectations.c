@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/judge/callback_text.h"
+#include "sim/judge/expect_period.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
@@ -17,6 +18,24 @@
 
 #define FULL_CALLBACKS_MAX 6u     /* of more, those before the first wrong one are only named, to leave room for it */
 #define RESERVED_LATEST_NODES 32u /* a larger session is replayed for its first callbacks_last */
+
+static const struct log_pattern *log_pattern_of(const struct step *step, uint32_t node)
+{
+	for (uint32_t i = 0; i < step->expect.log_count; i++)
+		if (step->expect.logs[i].node == node)
+			return &step->expect.logs[i];
+	return NULL;
+}
+
+uint32_t step_for_event(const struct scenario *scenario, uint32_t step, enum expect_key key, uint32_t owner)
+{
+	for (const struct step *at = &scenario->steps[step]; is_bare_expect(scenario, step + 1); at++, step++)
+		if (key == EXPECT_CALLBACKS ? expects_callbacks_of(&at->expect, owner)
+		    : key == EXPECT_LOG     ? log_pattern_of(at, owner) != NULL
+					    : at->expect.refused_count != 0)
+			break;
+	return step;
+}
 
 /* ---- callbacks against patterns ---- */
 
@@ -273,9 +292,8 @@ void expect_callback(const struct judge *judge)
 		return;
 	judge_client(judge, judge->seen->client)->last[DID_RECEIVE] = judge->check->step + 1;
 	feed_exclusions(judge);
-	for (uint32_t next = judge->check->step + 1;
-	     !expects_callbacks_of(&step->expect, judge->seen->client) && is_bare_expect(judge->scenario, next);
-	     next++)
+	for (uint32_t i = step_for_event(judge->scenario, judge->check->step, EXPECT_CALLBACKS, judge->seen->client);
+	     i > judge->check->step; i--)
 		first += step++->expect.callbacks_count;
 	if (!feed_streams(judge, &step->expect, first, step != now && now->verb == VERB_WAIT) && judge->warns)
 		listeners_unchecked(judge);
@@ -662,20 +680,16 @@ static void reply_end(const struct judge *judge, const struct step *step)
 	judge_tell(judge, &verdict);
 }
 
-/* The step under way, or the bare `expect` after it that checks its refusals. */
-static const struct step *step_for_refusals(const struct judge *judge)
+/* NULL between steps. */
+static const struct step *checking_step(const struct judge *judge, enum expect_key key, uint32_t node)
 {
-	const struct step *step = step_now(judge);
-
-	for (uint32_t next = judge->check->step + 1;
-	     step && !step->expect.refused_count && is_bare_expect(judge->scenario, next); next++)
-		step++;
-	return step;
+	return step_now(judge) ? judge_step(judge, step_for_event(judge->scenario, judge->check->step, key, node))
+			       : NULL;
 }
 
 void expect_refused(const struct judge *judge)
 {
-	const struct step *step = step_for_refusals(judge);
+	const struct step *step = checking_step(judge, EXPECT_REFUSED, NOBODY);
 	const char *text = judge->seen->text ? judge->seen->text : "";
 	const enum vq_refusal refusal = start_refusal(text);
 	size_t size = strlen(text);
@@ -727,7 +741,7 @@ static void refused_unexpectedly(const struct judge *judge)
 	struct verdict verdict;
 	char text[512];
 
-	if (!check->refused_came || step_for_refusals(judge)->expect.refused_count ||
+	if (!check->refused_came || checking_step(judge, EXPECT_REFUSED, NOBODY)->expect.refused_count ||
 	    is_bare_expect(judge->scenario, check->step + 1))
 		return;
 	for (uint32_t i = 0; i < check->node_count; i++)
@@ -782,24 +796,13 @@ bool log_is_of_a_notice(const char *line)
 	return false;
 }
 
-static const struct log_pattern *log_pattern_of(const struct step *step, uint32_t node)
-{
-	for (uint32_t i = 0; i < step->expect.log_count; i++)
-		if (step->expect.logs[i].node == node)
-			return &step->expect.logs[i];
-	return NULL;
-}
-
 /* Real daemons log much else: of their lines those that are expected come in this order. A notice may be several. */
 void expect_log_line(const struct judge *judge)
 {
-	const struct step *step = step_now(judge);
+	const struct step *step = checking_step(judge, EXPECT_LOG, judge->seen->node);
 	const struct log_pattern *pattern = step ? log_pattern_of(step, judge->seen->node) : NULL;
 	struct seen_node *node = judge_node(judge, judge->seen->node);
 
-	for (uint32_t next = judge->check->step + 1; step && !pattern && is_bare_expect(judge->scenario, next);
-	     next++)
-		pattern = log_pattern_of(++step, judge->seen->node);
 	if (pattern && node->found < pattern->count && node->found < UINT8_MAX &&
 	    strstr(judge->seen->text, pattern->lines[node->found]) &&
 	    log_is_of_a_notice(pattern->lines[node->found]) == (judge->seen->kind == OBSERVE_NOTICE))

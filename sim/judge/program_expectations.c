@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/amount.h"
-#include "sim/judge/judge.h"
+#include "sim/judge/expect_period.h"
 #include "sim/judge/run_properties.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
@@ -120,9 +120,8 @@ static uint32_t next_for_output(const struct scenario *scenario, uint32_t step)
 }
 
 /* A step without `output` leaves its lines to a `wait` that follows it. */
-static bool defers_output_to_wait(const struct judge *judge, uint32_t step)
+static bool defers_output_to_wait(const struct scenario *scenario, uint32_t step)
 {
-	const struct scenario *scenario = judge->scenario;
 	const uint32_t next = next_for_output(scenario, step);
 
 	return next < scenario->step_count && scenario->steps[step].expect.output_count == 0 &&
@@ -137,20 +136,15 @@ static bool expects_output(const struct step *step, uint32_t program)
 	return false;
 }
 
-/*
- * The step whose `output` applies to a line printed now: the current step, or else a following `wait` (at most one)
- * or bare `expect`.
- */
-static uint32_t step_for_output(const struct judge *judge, uint32_t program)
+/* The step itself, or else a following `wait` (at most one) or bare `expect`. */
+uint32_t step_for_output(const struct scenario *scenario, uint32_t step, uint32_t program)
 {
-	uint32_t step = judge->check->step;
 	bool may_wait = true;
 
-	for (; !expects_output(&judge->scenario->steps[step], program);
-	     step = next_for_output(judge->scenario, step)) {
-		if (may_wait && defers_output_to_wait(judge, step))
+	for (; !expects_output(&scenario->steps[step], program); step = next_for_output(scenario, step)) {
+		if (may_wait && defers_output_to_wait(scenario, step))
 			may_wait = false;
-		else if (!is_bare_expect(judge->scenario, next_for_output(judge->scenario, step)))
+		else if (!is_bare_expect(scenario, next_for_output(scenario, step)))
 			break;
 	}
 	return step;
@@ -161,7 +155,7 @@ static void record_line(const struct judge *judge)
 	uint32_t program = (uint32_t)judge->seen->context;
 	char *kept = program_of(judge, program)->last[program_of(judge, program)->lines++ % LINES_KEPT];
 	const bool in_step = judge->check->in_step && judge_step(judge, judge->check->step);
-	const uint32_t number = in_step ? step_for_output(judge, program) : NOBODY;
+	const uint32_t number = in_step ? step_for_output(judge->scenario, judge->check->step, program) : NOBODY;
 	const struct step *step = judge_step(judge, number);
 
 	memset(kept, 0, LINE_BYTES);
@@ -643,7 +637,7 @@ void programs_begin(const struct judge *judge)
 		set_frozen(judge, NOBODY, step->freezes && !step->for_ns);
 	if (number)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
-	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))
+	if (number && (defers_output_to_wait(judge->scenario, number - 1) || is_bare_expect(judge->scenario, number)))
 		return;
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
 		program_of(judge, i)->lines_before = program_of(judge, i)->lines;

@@ -3,6 +3,7 @@
 
 #include "sim/judge/callback_text.h"
 #include "sim/judge/check_steps.h"
+#include "sim/judge/expect_period.h"
 #include "sim/judge/warn_expectations.h"
 #include "sim/judge/why_clients.h"
 
@@ -132,6 +133,11 @@ void listeners_begin(const struct judge *judge)
 		if (!listener->is_checked_exactly && !is_bare && step->verb != VERB_WAIT)
 			listener->unchecked = 0;
 	}
+}
+
+bool client_could_listen(const struct judge *judge, uint32_t client)
+{
+	return judge->check->listeners_at && listener_of(judge, client)->could_listen;
 }
 
 /* The snapshot that trackstart itself delivers needs no expectation. */

@@ -29,13 +29,13 @@ static const struct tree *entry_placeholder(const struct placeholders *found, st
 {
 	static const char *const words[EXPECT_KEY_COUNT] = {[EXPECT_QUORATE] = "false",
 							    [EXPECT_SPLIT_BRAIN] = "false",
-							    [EXPECT_REPLY] = "OK",
 							    [EXPECT_REFUSED] = "",
 							    [EXPECT_EXIT] = "0"};
 
 	if (words[found->key])
 		return new_scalar(found->reader, at, words[found->key]);
-	return new_collection(found->reader, found->key == EXPECT_INFO ? TREE_MAP : TREE_LIST, at, 0);
+	return new_collection(found->reader,
+			      found->key == EXPECT_INFO || found->key == EXPECT_REPLY ? TREE_MAP : TREE_LIST, at, 0);
 }
 
 static void add_subject_name(const struct placeholders *found, struct tree *map, const char *name)
@@ -119,6 +119,37 @@ static const struct tree *usual_keys(struct reader *reader, const struct flat_st
 	return keys;
 }
 
+struct trial_reading {
+	struct reader *reader;
+	const struct tree *expect;
+	const struct flat_step *flat;
+	struct step step;
+};
+
+static void read_on_trial(void *context)
+{
+	struct trial_reading *trial = context;
+
+	read_expect(trial->reader, trial->expect, trial->flat, &trial->step);
+}
+
+/* Where the first error of an `expect` is. It is not reported. */
+static struct position error_position(struct trial_reading trial)
+{
+	struct reading *reading = &trial.reader->reading, saved = *reading;
+	struct position at;
+
+	reading->failed = true;
+	reading->first = (struct position){UINT32_MAX, 0};
+	reading->all = NULL;
+	reading->message_size = 0;
+	(void)attempt(reading, read_on_trial, &trial);
+	at = reading->first;
+	saved.arena = reading->arena;
+	*reading = saved;
+	return at;
+}
+
 const struct tree *expect_of_step(struct reader *reader, const struct flat_step *flat, struct step *step)
 {
 	const struct tree *written = tree_get(flat->tree, "expect"), *expect;
@@ -137,8 +168,13 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 		if (value != expect->items[2 * i + 1])
 			expect = with_pair(reader, expect, name->text, value);
 	}
-	if (found.has_any && !reader->allows_empty_values && !reader->scenario->is_open)
-		reader->reading.advice = "'votesim run --update' fills in empty values";
+	if (found.has_any && !reader->allows_empty_values && !reader->scenario->is_open) {
+		const struct position with = error_position((struct trial_reading){reader, expect, flat, *step}),
+				      without = error_position((struct trial_reading){reader, written, flat, *step});
+
+		if (with.line != without.line || with.column != without.column)
+			reader->reading.advice = "'votesim run --update' fills in empty values";
+	}
 	step->expect.has_empty_values = found.has_any && reader->allows_empty_values;
 	return reader->allows_empty_values ? expect : written;
 }

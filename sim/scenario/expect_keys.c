@@ -83,11 +83,14 @@ uint32_t expect_total(const struct expectation *expect, uint32_t traits)
 
 const struct expect_item *expect_item_at(const struct expectation *expect, enum expect_key key, uint32_t index)
 {
-	const char *items;
+	const struct expect_row *row = &expect_rows[key];
+	const char *items = (const char *)expect + row->items_at;
 
-	ALWAYS(expect_rows[key].storage == STORED_LIST);
-	memcpy(&items, (const char *)expect + expect_rows[key].items_at, sizeof items);
-	return (const void *)(items + index * expect_rows[key].item_size);
+	if (row->storage != STORED_ONE)
+		memcpy(&items, items, sizeof items);
+	for (uint32_t i = 0; row->storage == STORED_SHARED && i <= index; i++)
+		index += expect->callbacks[i].key != key;
+	return (const void *)(items + index * row->item_size);
 }
 
 void expect_filter(struct expectation *expect, struct arena *arena,

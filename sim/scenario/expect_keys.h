@@ -36,7 +36,7 @@ enum expect_trait {
 
 struct expect_item { /* how the items of every key begin */
 	struct position at;
-	uint32_t owner; /* a node or a client */
+	uint32_t owner; /* a node, a client or a program, if the key is about one */
 };
 
 struct expect_node_item { /* the same for ABOUT_NODE */

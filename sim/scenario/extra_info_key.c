@@ -48,17 +48,22 @@ char *extra_info_hex(struct vq_extra_info info)
 	return text;
 }
 
+bool extra_info_is_text(struct vq_extra_info info)
+{
+	for (uint32_t i = 0; i < info.size; i++)
+		if (!is_plain(((const unsigned char *)info.bytes)[i]))
+			return false;
+	return true;
+}
+
 void write_extra_info(struct yaml *yaml, struct vq_extra_info info)
 {
-	const unsigned char *bytes = info.bytes;
-	bool is_text = true;
+	const bool is_text = extra_info_is_text(info);
 	char *text;
 
-	if (!bytes)
+	if (!info.bytes)
 		return;
-	for (uint32_t i = 0; i < info.size; i++)
-		is_text &= is_plain(bytes[i]);
-	text = is_text ? memcpy(allocate((size_t)info.size + 1, 1), bytes, info.size) : extra_info_hex(info);
+	text = is_text ? memcpy(allocate((size_t)info.size + 1, 1), info.bytes, info.size) : extra_info_hex(info);
 	yaml_text(yaml, is_text ? "info" : "hex", text);
 	free(text);
 }

@@ -10,7 +10,9 @@ struct fields;
 
 /* Its bytes are NULL if neither key is given. */
 struct vq_extra_info read_extra_info(struct reader *reader, const struct fields *fields);
-/* Writes `info` if it is printable ASCII, else `hex`; nothing if its bytes are NULL. */
+/* Is it printable ASCII, without a dollar sign? */
+bool extra_info_is_text(struct vq_extra_info info);
+/* Writes `info` if it is text, else `hex`; nothing if its bytes are NULL. */
 void write_extra_info(struct yaml *yaml, struct vq_extra_info info);
 /* Two digits for each byte. The caller frees it. */
 char *extra_info_hex(struct vq_extra_info info);

@@ -104,10 +104,7 @@ NAMES(names_info_flags, "flag", "VOTEQUORUM_INFO_",
 
 const char *info_flag_name(uint32_t flag)
 {
-	for (uint32_t i = 0; i < names_info_flags.count; i++)
-		if (names_info_flags.list[i].value == flag)
-			return names_info_flags.list[i].name;
-	return NULL;
+	return name_of_value(&names_info_flags, flag);
 }
 
 NAMES(names_node_states, "state", "VOTEQUORUM_NODESTATE_",
@@ -145,6 +142,14 @@ static const struct name quorumtool_flags[] = {
 	{"AllowDownscale", VQ_INFO_ALLOW_DOWNSCALE},
 	{"Qdevice", VQ_INFO_QDEVICE_REGISTERED},
 };
+
+const char *name_of_value(const struct names *names, uint32_t value)
+{
+	for (uint32_t i = 0; i < names->count; i++)
+		if (names->list[i].value == value)
+			return names->list[i].name;
+	return NULL;
+}
 
 bool name_value(const struct names *names, const char *text, uint32_t *value)
 {
@@ -276,8 +281,7 @@ const char *const stop_method_names[STOP_METHOD_COUNT] = {"signal", "shutdown", 
 
 const char *callback_name(uint32_t kind)
 {
-	for (uint32_t i = 0; i < names_callbacks.count; i++)
-		if (names_callbacks.list[i].value == kind)
-			return names_callbacks.list[i].name;
-	return "unknown";
+	const char *name = name_of_value(&names_callbacks, kind);
+
+	return name ? name : "unknown";
 }

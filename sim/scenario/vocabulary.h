@@ -83,6 +83,8 @@ struct names {
 };
 extern const struct names names_track_flags, names_info_flags, names_node_states, names_dispatch_types,
 	names_callbacks, names_refused_reloads;
+/* NULL when it has none. */
+const char *name_of_value(const struct names *names, uint32_t value);
 /* Ignores case. False when no name is so spelled. */
 bool name_value(const struct names *names, const char *text, uint32_t *value);
 

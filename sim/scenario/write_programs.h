@@ -14,12 +14,9 @@ void write_programs(struct yaml *yaml, const struct scenario *scenario);
 void write_program_step(struct yaml *yaml, const struct scenario *scenario, const struct step *step);
 /* {has: RESOURCE} */
 void write_located(struct yaml *yaml, const char *key, const struct located *located);
-/* Expectations about programs and resources. */
-void write_program_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect);
 
 void dump_programs(struct json *json, const struct scenario *scenario);
 void dump_located(struct json *json, const struct located *located);
 void dump_program_step(struct json *json, const struct step *step);
-void dump_program_expect(struct json *json, const struct scenario *scenario, const struct expectation *expect);
 
 #endif

@@ -210,12 +210,10 @@ static void write_flags(struct scenario_writer *writer, const char *key, uint32_
 
 static void write_name(struct scenario_writer *writer, const char *key, uint32_t value, const struct names *names)
 {
-	for (uint32_t i = 0; i < names->count; i++)
-		if (names->list[i].value == value) {
-			yaml_word(&writer->yaml, key, names->list[i].name);
-			return;
-		}
-	yaml_number(&writer->yaml, key, value);
+	if (name_of_value(names, value))
+		yaml_word(&writer->yaml, key, name_of_value(names, value));
+	else
+		yaml_number(&writer->yaml, key, value);
 }
 
 static void write_poll_ring(struct scenario_writer *writer, const struct step *step)

@@ -47,7 +47,7 @@ EDITS = {
         - isolate: 3
           check:
             quorate: {1: ‹~›true», 2: ‹null›true», 3: ‹›false»}
-            members: ‹›{all: [1, 2], 3: [3]} »# who
+            members: ‹›{3: [3], others: [1, 2]} »# who
             info: {1: {quorum‹›: 2», flags‹›: [QUORATE]»}, 2‹›: {node_expected_votes: 3, total_votes: 2, quorum: 2}»}
             split_brain:‹› false»
             callbacks_include: {app: ‹›[nodelist: {members: [3]}, quorum: {quorate: false}]»}

@@ -39,6 +39,12 @@ struct node {
 	struct node **items; /* list: count; map: key, value, key, value... */
 };
 
+/* Its `items` for each one that it counts. */
+static inline uint32_t node_width(const struct node *node)
+{
+	return node->kind == NODE_MAP ? 2 : 1;
+}
+
 struct comment {
 	struct source_place at;
 	const char *text; /* from its # to the end of the line, without blanks there */

@@ -559,24 +559,13 @@ static bool is_call(const char *text)
 	return false;
 }
 
-static uint32_t paused_by(const char *text, uint32_t before)
-{
-	uint32_t node = before;
-
-	if (sscanf(text, "pause: %u", &node) == 1)
-		return node;
-	return strncmp(text, "resume", 6) == 0 ? 0 : before;
-}
-
 static void add_text(struct sketch_plan *plan, const struct filling *filling, const char *text, size_t length)
 {
 	struct plan_step *step = &plan->steps[plan->count];
-	uint32_t paused = plan->count ? plan->steps[plan->count - 1].paused : 0;
 
 	ALWAYS(plan->count < PLAN_STEPS_MAX);
 	fill_in(step->text, sizeof step->text, filling, text, length);
 	step->is_call = is_call(step->text);
-	step->paused = paused_by(step->text, paused);
 	plan->count++;
 }
 

@@ -42,9 +42,10 @@ int sketch_complete(struct sketch *sketch, char name[128], char *message, size_t
  * sketch: completed. */
 char *sketch_write(const struct sketch *sketch, char *message, size_t message_size);
 
-struct run_result;
-/* Lines at the head of a scenario about the defects and hazards that its run has shown. result: NULL, none. */
-void sketch_put_findings(const struct run_result *result, FILE *to);
-void sketch_put_hazards(const struct run_result *result, FILE *to);
+/*
+ * Runs one scenario, fills in its empty values, and adds lines about the defects and hazards that it has shown. The
+ * caller frees the result. NULL: see message.
+ */
+char *sketch_fill_in(const char *text, const char *path, char *message, size_t message_size);
 
 #endif

@@ -186,8 +186,7 @@ static void add_fault(struct sketch_plan *plan, const struct sketch *sketch, uin
 		add(plan, NULL, "heal: all");
 		return;
 	case FAULT_PAUSE:
-		add(plan, "the others lose the token and continue without it", "pause: %u", sketch->nodes)->paused =
-			sketch->nodes;
+		add(plan, "the others lose the token and continue without it", "pause: %u", sketch->nodes);
 		add(plan, NULL, "resume: %u", sketch->nodes);
 		return;
 	case FAULT_POWER:

@@ -11,7 +11,6 @@ struct plan_step {
 	const char *comment; /* NULL: none */
 	char text[400];      /* "crash: 3" */
 	bool is_call;        /* nothing happens to the cluster */
-	uint32_t paused;     /* id of the node that is paused after it; 0: none */
 };
 
 struct sketch_plan {

@@ -1,6 +1,6 @@
 /*
  * Walks the file with its aliases expanded. Each function that corrects a node returns false if the node is empty and
- * nothing can be written there: its caller then removes the key.
+ * nothing can be written there: its key is then removed.
  */
 #include "sim/writing/update/corrections.h"
 
@@ -14,8 +14,8 @@
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/yaml_tree.h"
 #include "sim/writing/update/source_edits.h"
-
-#define NODES_LISTED_MAX 9u /* with more, `all` stands for the usual truth */
+#include "sim/writing/update/subjects.h"
+#include "sim/writing/update/value_match.h"
 
 struct file_rewrite {
 	struct reading reading;
@@ -24,19 +24,21 @@ struct file_rewrite {
 	uint32_t run_count;
 	struct observed *observed;
 	struct source_edits edits;
-	struct value_tree *built; /* owns the values that are put together here */
 	struct texts noted;
 	FILE *notes;
 	bool is_json;        /* the current document */
+	bool allows_others;  /* no node or group of that document has this name */
 	enum expect_key key; /* the current one */
 };
 
-struct value_slot {              /* a value in the file */
-	const struct node *key;  /* where it is named; the node itself in a list */
-	const struct node *node; /* never an alias */
-	bool in_block;           /* of a mapping */
-	const char *label;       /* "callbacks: app" */
+struct slot {                                   /* a value in the file */
+	const struct node *key, *node, *parent; /* never an alias; in a list, the key is the node itself */
+	const char *label;                      /* "callbacks: app" */
+	const struct value_tree *written, *seen;
+	struct value_tree *following; /* gets the pairs to add after it; NULL: it cannot be removed either */
 };
+
+typedef bool slot_corrector(struct file_rewrite *rewrite, struct slot slot);
 
 /* ---- nodes ---- */
 
@@ -69,39 +71,54 @@ static bool is_needed_elsewhere(const struct node *node)
 	return has_reference(node) || node->anchor;
 }
 
-/* An alias is searched only by `is_empty`: removing it loses nothing. */
+static bool is_others(const struct node *node)
+{
+	return node->kind == NODE_SCALAR && strcmp(node->text, "others") == 0;
+}
+
+/* Removing an alias loses nothing, so it is not needed elsewhere. */
 static bool contains(const struct node *node, bool (*test)(const struct node *node))
 {
 	if (node->kind == NODE_ALIAS)
-		return test == is_empty && contains(node->target, test);
-	for (uint32_t i = 0; i < node->count * (node->kind == NODE_MAP ? 2 : 1); i++)
+		return test != is_needed_elsewhere && contains(node->target, test);
+	for (uint32_t i = 0; i < node->count * node_width(node); i++)
 		if (contains(node->items[i], test))
 			return true;
 	return test(node);
 }
 
-static struct value_slot pair_slot(struct file_rewrite *rewrite, struct value_slot map, uint32_t pair)
+/* Item or pair `index` of a list or mapping. */
+static struct slot inner_slot(struct file_rewrite *rewrite, struct slot slot, uint32_t index)
 {
-	const struct node *key = resolved(map.node->items[(size_t)2 * pair]);
+	struct node *const *item = slot.node->items + (size_t)index * node_width(slot.node);
 
-	return (struct value_slot){key, resolved(map.node->items[2 * pair + 1]), !map.node->flow,
-				   *map.label ? take_format(&rewrite->reading, "%s: %s", map.label, key->text)
-					      : key->text};
+	slot.parent = slot.node;
+	slot.key = resolved(item[0]);
+	slot.node = resolved(item[node_width(slot.parent) - 1]);
+	slot.following = NULL;
+	if (slot.parent->kind == NODE_MAP)
+		slot.label =
+			take_format(&rewrite->reading, "%s%s%s", slot.label, *slot.label ? ": " : "", slot.key->text);
+	return slot;
 }
 
-static struct value_slot item_slot(struct value_slot list, uint32_t item)
+static const struct node *value_named(const struct node *map, const char *key)
 {
-	return (struct value_slot){list.node->items[item], resolved(list.node->items[item]), false, list.label};
+	for (size_t i = 0; i < map->count; i++)
+		if (strcmp(resolved(map->items[2 * i])->text, key) == 0)
+			return map->items[2 * i + 1];
+	return NULL;
 }
 
-/* The file's spelling stays: 1 or true, ids or names. */
+/* The spelling of the node, or of its first value, stays: 1 or true, ids or names. */
 static struct value_style style_of(const struct file_rewrite *rewrite, const struct node *node)
 {
-	while (node->count)
-		node = resolved(node->items[node->kind == NODE_MAP]);
-	return (struct value_style){rewrite->is_json,
-				    node->kind == NODE_SCALAR && isdigit((unsigned char)*node->text)};
+	node = node->count ? resolved(node->items[node_width(node) - 1]) : node;
+	return (struct value_style){.is_json = rewrite->is_json,
+				    .has_numbers = node->kind == NODE_SCALAR && isdigit((unsigned char)*node->text)};
 }
+
+/* ---- notes and edits ---- */
 
 static void note(struct file_rewrite *rewrite, const struct node *node, const char *what, const char *label,
 		 const char *why)
@@ -116,7 +133,7 @@ static void note(struct file_rewrite *rewrite, const struct node *node, const ch
 	(void)fputc('\n', rewrite->notes);
 }
 
-static bool leave_alone(struct file_rewrite *rewrite, struct value_slot slot, const char *why)
+static bool leave_alone(struct file_rewrite *rewrite, struct slot slot, const char *why)
 {
 	note(rewrite, slot.key, "not updated:", slot.label, why);
 	return true;
@@ -128,153 +145,108 @@ static void note_left_out(struct file_rewrite *rewrite, const struct node *at, c
 	if (value->unknown)
 		note(rewrite, at, "left out:", label, value->unknown);
 	for (uint32_t i = 0; !value->unknown && i < value->count; i++)
-		if (!value->items[i]->is_optional && value->items[i]->key)
+		if (!value->items[i]->is_alternative && value->items[i]->key)
 			note_left_out(rewrite, at,
 				      take_format(&rewrite->reading, "%s%s%s", label, *label ? ": " : "",
 						  value->items[i]->key),
 				      value->items[i]);
 }
 
-static bool fill(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *value,
-		 bool prefers_block)
+static bool fill(struct file_rewrite *rewrite, struct slot slot, const struct value_tree *value)
 {
-	struct value_tree shown = *value;
-
-	shown.is_optional = false;
 	note_left_out(rewrite, slot.key, slot.label, value);
-	if (!value_is_shown(&shown))
+	if (!value_is_shown(value))
 		return slot.node->anchor || !is_empty(slot.node);
-	edit_value(&rewrite->edits, slot.node, &shown, style_of(rewrite, slot.node), slot.in_block ? slot.key : NULL,
-		   prefers_block);
+	edit_value(&rewrite->edits, slot.node, value, style_of(rewrite, slot.node),
+		   slot.parent->kind == NODE_MAP && !slot.parent->flow ? slot.key : NULL);
 	return true;
+}
+
+static bool change_items(struct file_rewrite *rewrite, struct slot slot, const struct item_edit *items)
+{
+	for (uint32_t i = 0; i < slot.node->count * node_width(slot.node); i++)
+		if (items[i / node_width(slot.node)].is_removed && contains(slot.node->items[i], is_needed_elsewhere))
+			return leave_alone(rewrite, slot, "that would remove an anchor, or a value of the matrix");
+	for (uint32_t i = 0; i <= slot.node->count; i++)
+		note_left_out(rewrite, slot.key, slot.label, items[i].before);
+	edit_items(&rewrite->edits, slot.node, items, style_of(rewrite, slot.node));
+	return true;
+}
+
+/* Also those of the mappings that it merges. If fewer than `least` pairs would remain, the mapping counts as empty. */
+static bool correct_pairs(struct file_rewrite *rewrite, struct slot slot, slot_corrector *correct_pair,
+			  uint32_t least)
+{
+	struct item_edit *items = new_item_edits(&rewrite->edits, slot.node);
+	uint32_t removed = 0, added = 0;
+
+	for (uint32_t i = 0; i < slot.node->count; i++) {
+		struct slot pair = inner_slot(rewrite, slot, i);
+
+		if (strcmp(pair.key->text, "<<") != 0) {
+			pair.following = items[i + 1].before;
+			items[i].is_removed = !correct_pair(rewrite, pair);
+			removed += items[i].is_removed;
+			added += value_is_shown(pair.following);
+			continue;
+		}
+		pair.label = slot.label;
+		if (pair.node->kind == NODE_MAP)
+			(void)correct_pairs(rewrite, pair, correct_pair, 0);
+		for (uint32_t k = 0; pair.node->kind == NODE_LIST && k < pair.node->count; k++)
+			(void)correct_pairs(rewrite, inner_slot(rewrite, pair, k), correct_pair, 0);
+	}
+	if (!removed || slot.node->count - removed + added >= least)
+		return change_items(rewrite, slot, items);
+	for (uint32_t i = 0; i <= slot.node->count; i++)
+		note_left_out(rewrite, slot.key, slot.label, items[i].before);
+	return contains(slot.node, is_needed_elsewhere);
 }
 
 /* ---- values ---- */
 
-static bool correct(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-		    const struct value_tree *seen);
+static slot_corrector correct_value;
 
-static const struct value_tree *field_named(const struct value_tree *fields, const char *key, const struct node *node)
+static bool correct_to(struct file_rewrite *rewrite, struct slot slot, const struct value_tree *written,
+		       const struct value_tree *seen)
 {
-	for (uint32_t i = 0; i < fields->count; i++)
-		if (strcmp(fields->items[i]->key, key) == 0 &&
-		    (strcmp(key, "nodes") != 0 ||
-		     (fields->items[i]->kind == VALUE_LIST) == (node->kind == NODE_LIST)))
+	slot.written = written;
+	slot.seen = seen;
+	return correct_value(rewrite, slot);
+}
+
+/* `nodes` is a list or a mapping. */
+static const struct value_tree *field_in(const struct value_tree *fields, struct slot slot)
+{
+	for (uint32_t i = 0; fields && i < fields->count; i++)
+		if (strcmp(fields->items[i]->key, slot.key->text) == 0 &&
+		    (strcmp(slot.key->text, "nodes") != 0 ||
+		     fields->items[i]->is_mapping != (slot.node->kind == NODE_LIST)))
 			return fields->items[i];
 	return NULL;
 }
 
-struct item_edits {
-	struct item_edit *list;
-	uint32_t count, kept_count;
-};
-
-static struct item_edits begin_item_edits(struct file_rewrite *rewrite, size_t capacity)
+static bool correct_field(struct file_rewrite *rewrite, struct slot slot)
 {
-	return (struct item_edits){.list = take(&rewrite->reading, capacity, sizeof(struct item_edit))};
+	const struct value_tree *written = field_in(slot.written, slot), *seen = field_in(slot.seen, slot);
+
+	if (!written || !seen)
+		return !written || leave_alone(rewrite, slot, "the run has no such value");
+	return correct_to(rewrite, slot, written, seen);
 }
 
-static void keep_item(struct item_edits *items, bool is_kept)
+static bool correct_fields(struct file_rewrite *rewrite, struct slot slot)
 {
-	items->list[items->count++] = (struct item_edit){is_kept ? ITEM_KEPT : ITEM_REMOVED, NULL};
-	items->kept_count += is_kept;
-}
-
-static void add_new_item(struct item_edits *items, const struct value_tree *value)
-{
-	items->list[items->count++] = (struct item_edit){ITEM_ADDED, value};
-	items->kept_count++;
-}
-
-static void end_item_edits(struct file_rewrite *rewrite, struct value_slot slot, const struct item_edits *items,
-			   bool has_style)
-{
-	const uint32_t width = slot.node->kind == NODE_MAP ? 2 : 1;
-	struct value_style style = style_of(rewrite, slot.node);
-	bool has_changes = false;
-
-	for (uint32_t i = 0, index = 0; i < items->count; index += items->list[i++].kind != ITEM_ADDED) {
-		has_changes = has_changes || items->list[i].kind != ITEM_KEPT;
-		for (uint32_t k = 0; items->list[i].kind == ITEM_REMOVED && k < width; k++)
-			if (contains(slot.node->items[width * index + k], is_needed_elsewhere)) {
-				(void)leave_alone(rewrite, slot,
-						  "that would remove an anchor, or a value of the matrix");
-				return;
-			}
-	}
-	style.has_numbers = style.has_numbers && has_style;
-	if (has_changes && !slot.node->pair)
-		edit_items(&rewrite->edits, slot.node, items->list, items->count, style);
-}
-
-/* For `<<`: the mappings that it merges. */
-static uint32_t merged_count(struct value_slot slot)
-{
-	return strcmp(slot.key->text, "<<") != 0 ? 0 : slot.node->kind == NODE_LIST ? slot.node->count : 1;
-}
-
-static struct value_slot merged_slot(struct value_slot merge, uint32_t index, const char *label)
-{
-	merge = merge.node->kind == NODE_LIST ? item_slot(merge, index) : merge;
-	merge.label = label;
-	return merge;
-}
-
-static bool correct_fields(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-			   const struct value_tree *seen)
-{
-	struct item_edits items = begin_item_edits(rewrite, slot.node->count);
-
+	if (slot.node->kind == NODE_MAP)
+		return correct_pairs(rewrite, slot, correct_field, slot.following != NULL);
 	if (slot.node->kind == NODE_SCALAR) /* reply: OK */
-		return correct(rewrite, slot, written->items[0], seen->items[0]);
-	for (uint32_t i = 0; i < slot.node->count; i++) {
-		const bool is_list = slot.node->kind == NODE_LIST; /* ring: [1, 8] */
-		const struct value_slot field = is_list ? item_slot(slot, i) : pair_slot(rewrite, slot, i);
-		const char *key = is_list ? seen->items[i]->key : field.key->text;
-		const struct value_tree *was = field_named(written, key, field.node),
-					*is = field_named(seen, key, field.node);
-
-		for (uint32_t k = 0; !is_list && k < merged_count(field); k++)
-			(void)correct_fields(rewrite, merged_slot(field, k, slot.label), written, seen);
-		if (was && !is)
-			(void)leave_alone(rewrite, field, "the run has no such value");
-		keep_item(&items, !is || correct(rewrite, field, was, is) || is_list);
-	}
-	end_item_edits(rewrite, slot, &items, false);
+		return correct_to(rewrite, slot, slot.written->items[0], slot.seen->items[0]);
+	for (uint32_t i = 0; i < slot.node->count; i++) /* ring: [1, 8] */
+		(void)correct_to(rewrite, inner_slot(rewrite, slot, i), slot.written->items[i], slot.seen->items[i]);
 	return true;
 }
 
-/* `nodelist` and `nodelist:` have no fields. */
-static void correct_callback(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-			     const struct value_tree *seen)
-{
-	if (slot.node->kind == NODE_MAP && !is_empty(resolved(slot.node->items[1])))
-		(void)correct(rewrite, pair_slot(rewrite, slot, 0), written, seen);
-}
-
-static void correct_list(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-			 const struct value_tree *seen)
-{
-	struct item_edits items = begin_item_edits(rewrite, (size_t)written->count + seen->count);
-	uint32_t *pairs = value_align(written, seen), next = 0;
-
-	for (uint32_t i = 0; i <= written->count; i++) {
-		const uint32_t paired = i < written->count ? pairs[i] : seen->count;
-
-		for (; paired != VALUE_UNPAIRED && next < paired; next++) {
-			add_new_item(&items, seen->items[next]);
-			if (seen->items[next]->key)
-				note_left_out(rewrite, slot.key, slot.label, seen->items[next]);
-		}
-		if (i < written->count)
-			keep_item(&items, paired != VALUE_UNPAIRED);
-		if (i < written->count && paired != VALUE_UNPAIRED && seen->items[next++]->key)
-			correct_callback(rewrite, item_slot(slot, i), written->items[i], seen->items[paired]);
-	}
-	free(pairs);
-	end_item_edits(rewrite, slot, &items, false);
-}
-
+/* The index of the item that a node or flag in the file means. */
 static uint32_t find_in_set(const struct value_tree *set, const struct node *name)
 {
 	uint64_t number;
@@ -290,414 +262,210 @@ static uint32_t find_in_set(const struct value_tree *set, const struct node *nam
 	return VALUE_UNPAIRED;
 }
 
-/* A new item comes before the first written one that is greater. */
-static void correct_set(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-			const struct value_tree *seen)
+/* Of a list or set. A new item comes before the first written one that it precedes in the run. */
+static bool correct_items(struct file_rewrite *rewrite, struct slot slot)
 {
-	struct item_edits items = begin_item_edits(rewrite, (size_t)slot.node->count + seen->count);
-	const uint32_t width = slot.node->kind == NODE_MAP ? 2 : 1;
-	bool *is_written = take(&rewrite->reading, seen->count, sizeof *is_written);
+	const struct value_tree *seen = slot.seen;
+	const uint32_t count = slot.node->count;
+	struct item_edit *items = new_item_edits(&rewrite->edits, slot.node);
+	uint32_t *pairs = seen->kind == VALUE_SET ? allocate(count, sizeof *pairs) : value_align(slot.written, seen);
+	bool *is_paired = take(&rewrite->reading, seen->count, sizeof *is_paired);
 
-	for (size_t i = 0; i < slot.node->count; i++) {
-		const uint32_t found = find_in_set(seen, resolved(slot.node->items[width * i]));
+	for (uint32_t i = 0; i < count; i++) {
+		const struct slot item = inner_slot(rewrite, slot, i);
 
-		if (found != VALUE_UNPAIRED)
-			is_written[found] = true;
+		pairs[i] = seen->kind == VALUE_SET ? find_in_set(seen, item.key) : pairs[i];
+		items[i].is_removed = pairs[i] == VALUE_UNPAIRED;
+		if (items[i].is_removed)
+			continue;
+		is_paired[pairs[i]] = true;
+		if (slot.node->kind == NODE_MAP) /* a node's state */
+			(void)correct_to(rewrite, item, slot.written->items[i], seen->items[pairs[i]]);
+		else if (item.node->kind == NODE_MAP &&
+			 !is_empty(resolved(item.node->items[1]))) /* a callback's fields */
+			(void)correct_to(rewrite, inner_slot(rewrite, item, 0), slot.written->items[i],
+					 seen->items[pairs[i]]);
 	}
-	for (uint32_t i = 0, next = 0; i <= slot.node->count; i++) {
-		const bool is_end = i == slot.node->count;
-		const uint32_t found =
-			is_end ? seen->count : find_in_set(seen, resolved(slot.node->items[(size_t)width * i]));
-
-		for (; found != VALUE_UNPAIRED && next < found; next++)
-			if (!is_written[next])
-				add_new_item(&items, seen->items[next]);
-		if (!is_end)
-			keep_item(&items, found != VALUE_UNPAIRED);
-		if (!is_end && found != VALUE_UNPAIRED && width == 2)
-			(void)correct(rewrite, pair_slot(rewrite, slot, i), value_find(written, seen->items[found]),
-				      seen->items[found]);
-	}
-	end_item_edits(rewrite, slot, &items, true);
+	for (uint32_t i = 0, next = 0; i <= count; i++)
+		for (; !items[i].is_removed && next < (i < count ? pairs[i] : seen->count); next++)
+			if (!is_paired[next])
+				(void)value_put(items[i].before, seen->items[next]->key, seen->items[next]);
+	free(pairs);
+	return change_items(rewrite, slot, items);
 }
 
-/* written: NULL if it has no value that can be compared. */
-static bool correct(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
-		    const struct value_tree *seen)
+static bool correct_value(struct file_rewrite *rewrite, struct slot slot)
 {
-	const bool is_scalar = slot.node->kind == NODE_SCALAR;
-	struct value_tree one;
+	const struct value_tree *seen = slot.seen;
 
 	if (is_empty(slot.node))
-		return fill(rewrite, slot, seen, false);
-	if (has_reference(slot.node) || (written && value_matches(written, seen) && !contains(slot.node, is_empty)))
+		return fill(rewrite, slot, seen);
+	if (has_reference(slot.node) || (value_matches(slot.written, seen) && !contains(slot.node, is_empty)))
 		return true;
 	if (seen->unknown)
 		return leave_alone(rewrite, slot, seen->unknown);
+	if (slot.node->kind == (seen->kind == VALUE_SET ? NODE_MAP : NODE_LIST) &&
+	    slot.node->count != slot.written->count)
+		return true; /* `<<` has merged or overridden it */
 	if (seen->kind == VALUE_FIELDS)
-		return !written || correct_fields(rewrite, slot, written, seen);
-	if (is_scalar) {
-		one = seen->count == 1 && !seen->has_number ? *seen->items[0]
-							    : *seen; /* a list may be its only item */
-		return fill(rewrite, slot, &one, false);
-	}
-	if (written && seen->kind == VALUE_SET)
-		correct_set(rewrite, slot, written, seen);
-	else if (written)
-		correct_list(rewrite, slot, written, seen);
-	return true;
+		return correct_fields(rewrite, slot);
+	if (slot.node->kind == NODE_SCALAR) /* one line, or one node of a resource, needs no brackets */
+		return fill(rewrite, slot,
+			    seen->count == 1 && expect_key_is(rewrite->key, COMPARES_OTHER) ? seen->items[0] : seen);
+	return correct_items(rewrite, slot);
 }
 
 /* ---- subjects ---- */
 
-/* What is added has the fields that the file has chosen for its kind; a list of bare names stays one. */
-static void choose_fields(struct value_tree *seen, const struct value_tree *written)
+/* An expectation is either at its key or at its value. */
+static const struct fact *place_of(const struct file_rewrite *rewrite, struct slot slot)
 {
-	bool has_fields = !written->count;
+	const struct fact *place = observed_at(rewrite->observed, rewrite->key, start_of(slot.key));
 
-	for (uint32_t i = 0; seen->kind == VALUE_FIELDS && i < seen->count; i++) {
-		const struct value_tree *chosen = value_find(written, seen->items[i]);
-
-		seen->items[i]->is_optional = !chosen || chosen->is_optional;
-		if (chosen && chosen->kind == VALUE_FIELDS)
-			choose_fields(seen->items[i], chosen);
-	}
-	for (uint32_t i = 0; i < written->count; i++)
-		has_fields = has_fields || written->items[i]->count;
-	for (uint32_t i = 0; seen->kind == VALUE_LIST && i < seen->count; i++)
-		if (seen->items[i]->key && (!has_fields || value_find(written, seen->items[i])))
-			choose_fields(seen->items[i],
-				      has_fields ? value_find(written, seen->items[i]) : written->items[0]);
-}
-
-static bool are_alike(const struct subject_fact *one, const struct subject_fact *other)
-{
-	return value_matches(one->seen, other->seen) && value_matches(other->seen, one->seen);
-}
-
-static bool is_in_group(const struct subject_fact *fact, const char *group)
-{
-	return !group || (fact->group && strcmp(fact->group, group) == 0);
-}
-
-/* The fact that most of a group are like, if more than half are. NULL: one of them has no value. */
-static const struct subject_fact *usual_fact(const struct expect_place *place, const char *group, uint32_t *alike,
-					     uint32_t *all)
-{
-	const struct subject_fact *usual = NULL;
-	uint32_t lead = 0;
-
-	*alike = *all = 0;
-	for (uint32_t i = 0; i < place->count; i++) {
-		if (!is_in_group(place->facts[i], group))
-			continue;
-		if (!value_is_shown(place->facts[i]->seen))
-			return NULL;
-		usual = lead ? usual : place->facts[i];
-		lead = are_alike(usual, place->facts[i]) ? lead + 1 : lead - 1;
-	}
-	for (uint32_t i = 0; usual && i < place->count; i++) {
-		*all += is_in_group(place->facts[i], group);
-		*alike += is_in_group(place->facts[i], group) && are_alike(usual, place->facts[i]);
-	}
-	return usual;
-}
-
-/* A subject that only some runs have cannot be named. */
-static bool is_partial(const struct expect_place *place, const struct subject_fact *fact)
-{
-	for (uint32_t i = 0; i < place->count; i++)
-		if (place->facts[i]->count > fact->count)
-			return true;
-	return false;
-}
-
-static struct value_tree *add_entry_value(struct value_tree *map, const char *key, const struct value_tree *value)
-{
-	struct value_tree *entry = value_copy(map, value);
-
-	free(entry->key);
-	entry->key = text_copy(key);
-	return entry;
-}
-
-static const struct value_tree *add_subject(struct value_tree *map, const struct expect_place *place,
-					    const struct subject_fact *fact)
-{
-	struct value_tree *entry = add_entry_value(map, fact->subject, fact->seen);
-
-	if (!entry->unknown && is_partial(place, fact))
-		entry->unknown = "not every run has it";
-	return entry;
-}
-
-/* NULL: each subject of this fact's group is named by itself. */
-static const struct subject_fact *fact_for_group(const struct expect_place *place, const struct subject_fact *fact)
-{
-	const bool is_all = fact->group && strcmp(fact->group, "all") == 0;
-	bool is_needed = fact->seen->kind != VALUE_WORD || !is_all || place->count > NODES_LISTED_MAX;
-	uint32_t alike, all;
-	const struct subject_fact *usual = fact->group ? usual_fact(place, fact->group, &alike, &all) : NULL;
-
-	for (uint32_t i = 0; usual && i < place->count; i++) {
-		const struct subject_fact *other = place->facts[i];
-
-		if ((is_all && !other->group) || (is_in_group(other, fact->group) && other->is_idle) ||
-		    (is_in_group(other, fact->group) && is_partial(place, other) && !are_alike(usual, other)))
-			return NULL;
-		is_needed = is_needed || is_partial(place, other);
-	}
-	return usual && is_needed && (alike > 1 || (all == 1 && !is_all)) ? usual : NULL;
-}
-
-/* The value of a whole key: a mapping by subject, if it has any. */
-static struct value_tree *whole_value(struct file_rewrite *rewrite, const struct expect_place *place)
-{
-	struct value_tree *map = value_new(rewrite->built, VALUE_FIELDS, NULL, NULL);
-	const struct subject_fact *usual = NULL;
-
-	if (!place)
-		return map;
-	if (!*place->facts[0]->subject) {
-		const struct value_tree *seen = place->facts[0]->seen;
-		uint32_t usual_count = 0;
-
-		for (uint32_t i = 0; i < seen->count; i++)
-			usual_count += !seen->items[i]->is_optional;
-		return value_copy(rewrite->built, rewrite->key == EXPECT_REPLY && !seen->unknown && usual_count == 1
-							  ? seen->items[0]
-							  : seen);
-	}
-	for (uint32_t i = 0; i < place->count; i++) {
-		const struct subject_fact *fact = place->facts[i];
-
-		if (!usual || !is_in_group(fact, usual->group)) {
-			usual = fact_for_group(place, fact);
-			if (usual &&
-			    !value_find(map, &(struct value_tree){.kind = usual->seen->kind, .key = usual->group}))
-				(void)add_entry_value(map, usual->group, usual->seen);
-		}
-		if (!fact->is_idle && (!usual || !are_alike(usual, fact)))
-			(void)add_subject(map, place, fact);
-	}
-	return map;
-}
-
-static bool fill_key(struct file_rewrite *rewrite, struct value_slot slot, const struct expect_place *place)
-{
-	const struct value_tree *value = whole_value(rewrite, place);
-
-	if (value->kind == VALUE_FIELDS && !value->count && !value->unknown)
-		note(rewrite, slot.key, "left out:", slot.label, "there is nothing to check in this step");
-	return fill(rewrite, slot, value, false);
-}
-
-static bool is_wrong_anywhere(const struct expect_place *place)
-{
-	for (uint32_t i = 0; i < place->count; i++)
-		if (place->facts[i]->is_wrong)
-			return true;
-	return false;
+	return place ? place : observed_at(rewrite->observed, rewrite->key, start_of(slot.node));
 }
 
 /* `exceptions` gets the subjects that need a key of their own. NULL: there is no place for one. */
-static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, const struct expect_place *place,
-			  struct value_tree *exceptions)
+static bool correct_place(struct file_rewrite *rewrite, struct slot slot, struct value_tree *exceptions)
 {
-	const bool has_empty = contains(slot.node, is_empty);
+	const struct fact *place = place_of(rewrite, slot), *kept;
+	const bool has_empty = contains(slot.node, is_empty), is_of_matrix = contains(slot.node, has_reference);
 	const uint32_t proposed = rewrite->edits.proposed;
-	const struct subject_fact *usual;
-	struct value_tree *common;
-	uint32_t alike, all;
 
 	if (!place || (!has_empty && !is_wrong_anywhere(place)))
 		return true;
-	for (uint32_t i = 0; i < place->count && !is_empty(slot.node); i++)
-		choose_fields(place->facts[i]->seen, place->facts[i]->written);
-	if (!exceptions || place->count == 1 || slot.node->uses > slot.key->uses || has_reference(slot.key) ||
-	    contains(slot.node, has_reference)) {
-		common = value_copy(rewrite->built, place->facts[0]->seen);
-		for (uint32_t i = 1; i < place->count; i++)
-			value_intersect(common, place->facts[i]->seen, "it differs between those that share it");
-		if (!correct(rewrite, slot, place->facts[0]->written, common))
-			return false;
-		return rewrite->edits.proposed != proposed || !contains(slot.node, has_reference) ||
-		       leave_alone(rewrite, slot, "it has a value of the matrix");
-	}
-	usual = usual_fact(place, NULL, &alike, &all);
-	for (uint32_t i = place->count; i-- > 0 && !is_empty(slot.node);)
-		if (has_empty ? !usual : !place->facts[i]->is_wrong || !usual)
-			usual = place->facts[i];
-	for (uint32_t i = 0; i < place->count; i++) {
-		const struct subject_fact *fact = place->facts[i];
-
-		if (!usual || (!has_empty && !usual->is_wrong ? fact->is_wrong : !are_alike(usual, fact)))
-			(void)add_subject(exceptions, place, fact);
-	}
-	return usual && ((!has_empty && !usual->is_wrong) || correct(rewrite, slot, usual->written, usual->seen));
-}
-
-static const struct expect_place *place_of_node(const struct file_rewrite *rewrite, const struct node *node)
-{
-	return observed_at(rewrite->observed, rewrite->key, start_of(node));
-}
-
-static const struct expect_place *place_of_entry(const struct file_rewrite *rewrite, struct value_slot entry)
-{
-	const bool is_at_value = rewrite->key == EXPECT_INFO || rewrite->key == EXPECT_OUTPUT;
-
-	return place_of_node(rewrite, is_at_value && !is_empty(entry.node) ? entry.node : entry.key);
+	if (!exceptions || !place->next || slot.node->uses > slot.key->uses || has_reference(slot.key) ||
+	    is_of_matrix)
+		return correct_to(rewrite, slot, place->written, common_value(place)) &&
+		       (rewrite->edits.proposed != proposed || !is_of_matrix ||
+			leave_alone(rewrite, slot, "it has a value of the matrix"));
+	kept = split_subjects(place, has_empty, exceptions);
+	if (kept)
+		return (!has_empty && !kept->is_wrong) || correct_to(rewrite, slot, kept->written, kept->seen);
+	return !is_empty(slot.node);
 }
 
 /* Would a key such as `others` cover the subjects of this entry, if that were removed? */
-static bool is_exception(struct file_rewrite *rewrite, struct value_slot map, struct value_slot entry)
+static bool is_exception(struct file_rewrite *rewrite, struct slot entry)
 {
-	const char *group = place_of_entry(rewrite, entry)->facts[0]->group;
+	const char *group = place_of(rewrite, entry)->group;
 
-	for (uint32_t i = 0; group && strcmp(group, entry.key->text) != 0 && i < map.node->count; i++) {
-		const struct value_slot other = pair_slot(rewrite, map, i);
-		const struct expect_place *place = place_of_entry(rewrite, other);
+	for (uint32_t i = 0; group && strcmp(group, entry.key->text) != 0 && i < entry.parent->count; i++) {
+		const struct slot other = inner_slot(rewrite, (struct slot){.node = entry.parent, .label = ""}, i);
+		const struct fact *place = place_of(rewrite, other);
 
-		if (other.key != entry.key && place && is_in_group(place->facts[0], group) &&
-		    strcmp(place->facts[0]->subject, other.key->text) != 0)
+		if (other.key != entry.key && place && place->group && strcmp(place->group, group) == 0 &&
+		    strcmp(place->written->key, other.key->text) != 0)
 			return true;
 	}
 	return false;
 }
 
-/* A mapping by node, client, program or resource. */
-static bool correct_entries(struct file_rewrite *rewrite, struct value_slot slot)
+/* Of a mapping by node, client, program or resource. `refused: {1: }` is complete. */
+static bool correct_entry(struct file_rewrite *rewrite, struct slot slot)
 {
-	struct value_tree *exceptions = value_new(rewrite->built, VALUE_FIELDS, NULL, NULL);
-	uint32_t *ends = take(&rewrite->reading, slot.node->count, sizeof *ends);
-	bool *is_kept = take(&rewrite->reading, slot.node->count, sizeof *is_kept);
-	struct item_edits items;
-
-	for (uint32_t i = 0; i < slot.node->count; i++) {
-		const struct value_slot entry = pair_slot(rewrite, slot, i);
-		const bool is_info_list = rewrite->key == EXPECT_INFO && entry.node->kind == NODE_LIST;
-
-		for (uint32_t k = 0; k < merged_count(entry); k++)
-			(void)correct_entries(rewrite, merged_slot(entry, k, slot.label));
-		for (uint32_t k = 0; is_info_list && k < entry.node->count; k++)
-			(void)correct_place(rewrite, item_slot(entry, k),
-					    place_of_entry(rewrite, item_slot(entry, k)), NULL);
-		is_kept[i] = is_info_list || merged_count(entry) ||
-			     (rewrite->key == EXPECT_REFUSED && is_empty(entry.node)) ||
-			     correct_place(rewrite, entry, place_of_entry(rewrite, entry), exceptions) ||
-			     is_exception(rewrite, slot, entry);
-		ends[i] = exceptions->count;
-	}
-	note_left_out(rewrite, slot.key, slot.label, exceptions);
-	items = begin_item_edits(rewrite, (size_t)slot.node->count + exceptions->count);
-	for (uint32_t i = 0, next = 0; i < slot.node->count; i++) {
-		keep_item(&items, is_kept[i]);
-		for (; next < ends[i]; next++)
-			if (value_is_shown(exceptions->items[next]))
-				add_new_item(&items, exceptions->items[next]);
-	}
-	if (items.count && !items.kept_count && !contains(slot.node, is_needed_elsewhere))
-		return false;
-	end_item_edits(rewrite, slot, &items, rewrite->key == EXPECT_QUORATE);
+	if (rewrite->key != EXPECT_INFO || slot.node->kind != NODE_LIST)
+		return (rewrite->key == EXPECT_REFUSED && is_empty(slot.node)) ||
+		       correct_place(rewrite, slot, slot.following) || is_exception(rewrite, slot);
+	for (uint32_t i = 0; i < slot.node->count; i++)
+		(void)correct_place(rewrite, inner_slot(rewrite, slot, i), NULL);
 	return true;
 }
 
 /* ---- expectations ---- */
 
-static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
+static bool fill_key(struct file_rewrite *rewrite, struct slot slot, const struct fact *place)
 {
-	const struct expect_place *place = place_of_node(rewrite, is_empty(slot.node) ? slot.key : slot.node);
-	uint32_t alike, all;
+	const struct value_tree *value = place ? whole_value(place, rewrite->key, rewrite->allows_others) : NULL;
 
+	if (value && (value->kind != VALUE_FIELDS || value->count || value->unknown))
+		return fill(rewrite, slot, value);
+	note(rewrite, slot.key, "left out:", slot.label, "there is nothing to check in this step");
+	return slot.node->anchor || !is_empty(slot.node);
+}
+
+static bool correct_key(struct file_rewrite *rewrite, struct slot slot)
+{
+	const struct fact *place;
+
+	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
+	if (!expect_key_is_updated(rewrite->key))
+		return true;
+	if (slot.node->kind == NODE_MAP && rewrite->key != EXPECT_REPLY)
+		return correct_pairs(rewrite, slot, correct_entry, 1);
+	place = place_of(rewrite, slot);
 	if (is_empty(slot.node))
 		return fill_key(rewrite, slot, place);
-	if (slot.node->kind == NODE_MAP && rewrite->key != EXPECT_REPLY)
-		return correct_entries(rewrite, slot);
-	if (place && rewrite->key == EXPECT_SPLIT_BRAIN && is_wrong_anywhere(place) &&
-	    !place->facts[0]->written->number)
+	if (rewrite->key == EXPECT_SPLIT_BRAIN && is_wrong_anywhere(place) && !place->written->number)
 		return leave_alone(rewrite, slot,
 				   "'false' forbids a split brain: write 'true' yourself if you accept it");
-	if (place && place->count > 1 && is_wrong_anywhere(place) && !has_reference(slot.node) &&
-	    usual_fact(place, NULL, &alike, &all) && alike < all) /* quorate: true */
+	if (is_wrong_anywhere(place) && !has_reference(slot.node) && subjects_differ(place)) /* quorate: true */
 		return fill_key(rewrite, slot, place);
-	return correct_place(rewrite, slot, place, NULL);
+	return correct_place(rewrite, slot, NULL);
 }
 
-static bool fill_expect(struct file_rewrite *rewrite, struct value_slot slot)
+static bool correct_expect(struct file_rewrite *rewrite, struct slot slot)
 {
-	struct value_tree *keys = value_new(rewrite->built, VALUE_FIELDS, NULL, NULL);
-
-	for (rewrite->key = 0; rewrite->key < EXPECT_KEY_COUNT; rewrite->key++)
-		if (place_of_node(rewrite, slot.key))
-			(void)add_entry_value(keys, expect_key_name(rewrite->key),
-					      whole_value(rewrite, place_of_node(rewrite, slot.key)));
-	return !keys->count || fill(rewrite, slot, keys, true);
-}
-
-static bool correct_expect(struct file_rewrite *rewrite, struct value_slot slot)
-{
-	struct item_edits items = begin_item_edits(rewrite, slot.node->count);
-	uint32_t limit_count = 0;
+	struct value_tree *keys = value_new(&rewrite->reading.arena, VALUE_FIELDS);
 
 	slot.label = "";
-	if (is_empty(slot.node))
-		return fill_expect(rewrite, slot);
-	for (uint32_t i = 0; slot.node->kind == NODE_MAP && i < slot.node->count; i++) {
-		const struct value_slot pair = pair_slot(rewrite, slot, i);
-		const char *name = canonical_key(&words_expect, pair.key->text);
+	if (slot.node->kind == NODE_MAP)
+		return correct_pairs(rewrite, slot, correct_key, value_named(slot.node, "within") ? 2 : 1);
+	keys->prefers_block = true;
+	for (rewrite->key = 0; is_empty(slot.node) && rewrite->key < EXPECT_KEY_COUNT; rewrite->key++)
+		if (place_of(rewrite, slot))
+			(void)value_put(keys, expect_key_name(rewrite->key),
+					whole_value(place_of(rewrite, slot), rewrite->key, rewrite->allows_others));
+	return !keys->count || fill(rewrite, slot, keys);
+}
 
-		for (uint32_t k = 0; k < merged_count(pair); k++)
-			(void)correct_expect(rewrite, merged_slot(pair, k, ""));
-		rewrite->key = expect_key_named(name);
-		keep_item(&items, !expect_key_is_updated(rewrite->key) || correct_key(rewrite, pair));
-		limit_count += strcmp(name, "within") == 0;
+static bool has_verb(const struct node *step)
+{
+	for (size_t i = 0; i < step->count; i++) {
+		const char *name = canonical_key(&words_step, resolved(step->items[2 * i])->text);
+
+		if (strcmp(name, "expect") != 0 && (verb_by_name(name) != VERB_COUNT || strcmp(name, "repeat") == 0))
+			return true;
 	}
-	if (items.kept_count > limit_count)
-		end_item_edits(rewrite, slot, &items, false);
-	return items.kept_count > limit_count || !items.count || slot.node->anchor;
+	return false;
 }
 
 /* Any mapping may be a step: the places of what was observed tell. */
-static void correct_steps(struct file_rewrite *rewrite, struct value_slot slot)
+static bool correct_steps(struct file_rewrite *rewrite, struct slot slot)
 {
-	struct item_edits items = begin_item_edits(rewrite, slot.node->count);
-	bool has_verb = false;
+	const char *name = slot.following ? canonical_key(&words_step, slot.key->text) : "";
 
-	for (uint32_t i = 0; i < slot.node->count; i++) {
-		const struct value_slot inner =
-			slot.node->kind == NODE_MAP ? pair_slot(rewrite, slot, i) : item_slot(slot, i);
-		const char *name = slot.node->kind == NODE_MAP ? canonical_key(&words_step, inner.key->text) : "";
-		const bool is_expect = strcmp(name, "expect") == 0;
-
-		if (!is_expect && inner.node->count && strcmp(name, "matrix") != 0)
-			correct_steps(rewrite, inner);
-		has_verb =
-			has_verb || (!is_expect && (verb_by_name(name) != VERB_COUNT || strcmp(name, "repeat") == 0));
-		keep_item(&items, !is_expect || correct_expect(rewrite, inner));
-	}
-	if (has_verb)
-		end_item_edits(rewrite, slot, &items, false);
+	if (strcmp(name, "expect") == 0)
+		return correct_expect(rewrite, slot) || !has_verb(slot.parent);
+	slot.label = "";
+	if (slot.node->kind == NODE_MAP && strcmp(name, "matrix") != 0)
+		return correct_pairs(rewrite, slot, correct_steps, 0);
+	for (uint32_t i = 0; slot.node->kind == NODE_LIST && strcmp(name, "matrix") != 0 && i < slot.node->count; i++)
+		(void)correct_steps(rewrite, inner_slot(rewrite, slot, i));
+	return true;
 }
 
 static void rewrite_documents(void *ctx)
 {
 	struct file_rewrite *rewrite = ctx;
 	const struct fmt_source *source = source_read(&rewrite->reading, rewrite->text, strlen(rewrite->text));
-	size_t size;
 
 	rewrite->edits = (struct source_edits){.reading = &rewrite->reading, .source = source};
 	for (uint32_t i = 0, run = 0; i < source->document_count; i++) {
-		const struct node *root = source->documents[i].root;
+		const struct node *root = source->documents[i].root, *cluster;
 		const uint32_t first = run;
 
 		while (run < rewrite->run_count && rewrite->runs[run]->at.line == start_of(root).line)
 			run++;
 		if (run == first)
 			continue;
+		cluster = value_named(root, "cluster");
+		rewrite->allows_others = cluster && !contains(cluster, is_others) &&
+					 scenario_find_node(rewrite->runs[first], "others") < 0;
 		rewrite->is_json = root->flow && root->items[0]->style == SCALAR_DOUBLE;
-		correct_steps(rewrite, (struct value_slot){root, root, false, ""});
+		(void)correct_steps(rewrite, (struct slot){.key = root, .node = root});
 	}
-	rewrite->result = edits_apply(&rewrite->edits, &size);
+	rewrite->result = edits_apply(&rewrite->edits);
 	for (uint32_t i = 0; i < rewrite->edits.known.count; i++)
 		if (!edit_is_agreed(&rewrite->edits.list[i]))
 			note(rewrite, rewrite->edits.list[i].node, "not updated:", "this value",
@@ -716,7 +484,6 @@ char *rewrite_expectations(const struct scenario_set *set, const struct scenario
 		.runs = runs,
 		.run_count = run_count,
 		.observed = observed,
-		.built = value_new(NULL, VALUE_LIST, NULL, NULL),
 		.notes = notes,
 	};
 
@@ -726,8 +493,8 @@ char *rewrite_expectations(const struct scenario_set *set, const struct scenario
 		put_printable_first(notes, message);
 		(void)fputc('\n', notes);
 	}
-	edits_free(&rewrite.edits);
-	value_free(rewrite.built);
+	texts_free(&rewrite.edits.known);
+	free(rewrite.edits.list);
 	texts_free(&rewrite.noted);
 	arena_free(rewrite.reading.arena.blocks);
 	return result;

@@ -6,7 +6,7 @@
 
 /*
  * Returns the new text, which the caller frees, and prints a line to `notes` for each value that is left out or left
- * wrong. NULL: the file cannot be edited, and `notes` says why. Only the scenarios of `runs` are edited. Changes the values of `observed`.
+ * wrong. NULL: the file cannot be edited, and `notes` says why. Only the scenarios of `runs` are edited.
  */
 char *rewrite_expectations(const struct scenario_set *set, const struct scenario *const *runs, uint32_t run_count,
 			   struct observed *observed, FILE *notes);

@@ -4,30 +4,26 @@
 
 #include "sim/base/text_set.h"
 #include "sim/scenario/scenario.h"
-#include "sim/writing/update/value.h"
+#include "sim/scenario/value_tree.h"
 
-/* One key in the file, such as `all`, may be about several subjects. */
-struct subject_fact {
-	char *subject; /* "3", "app@3"; "" if the expectation has none; owned */
-	char *group;   /* a key that covers it and its peers: "all", "app"; NULL: none does; owned */
-	struct value_tree *written, *seen; /* owned */
-	struct value_tree *simulated;      /* with real daemons: what the simulator shows; owned */
+/* A place is a list of these, because one key in the file, such as `all`, may be about several subjects. */
+struct fact {
+	struct value_tree *written, *seen; /* their key is the subject: "3", "app@3"; NULL if there is none */
+	const char *group;                 /* a key that covers it and its peers: "all", "app"; NULL: none does */
 	bool is_wrong;                     /* in a run that the user has asked for */
-	bool is_idle;                      /* in each run, there was nothing to check */
+	bool is_idle;                      /* in each such run, there was nothing to check */
 	uint32_t count;                    /* of times that it was seen in such runs */
 	uint32_t variant, run;             /* of the first time */
-};
-
-struct expect_place {
-	uint32_t count;
-	struct subject_fact **facts;
+	struct value_tree *simulated;      /* with real daemons: what the simulator shows */
+	struct fact *next;
 };
 
 struct observed { /* all zero: empty */
+	struct arena arena;
 	struct texts names;
-	struct expect_place *places; /* by number of the name */
+	struct fact **places; /* by number of the name */
 	struct fact_use {
-		struct subject_fact *fact;
+		struct fact *fact;
 		uint32_t step;
 		enum expect_key key;
 	} * uses; /* by the runs of the current variant */
@@ -40,18 +36,12 @@ struct observed { /* all zero: empty */
 
 extern const char observed_race[]; /* a reason why a value is unknown */
 
-/* Adds what a step has shown, and takes its two values. `is_wrong` is computed, unless `passes`. */
-struct sighting {
-	uint32_t step;
-	enum expect_key key;
-	struct position at;
-	const char *subject, *group;
-	struct value_tree *written, *seen;
-	bool passes, is_idle;
-};
-void observed_add(struct observed *observed, struct sighting sighting);
+/* Adds what a step has shown once: the first five members of `shown`. It copies the values. */
+void observed_add(struct observed *observed, uint32_t step, enum expect_key key, struct position at,
+		  struct fact shown);
 /* NULL: no run has shown anything there. */
-const struct expect_place *observed_at(const struct observed *observed, enum expect_key key, struct position at);
+const struct fact *observed_at(struct observed *observed, enum expect_key key, struct position at);
+/* Leaves it empty. */
 void observed_free(struct observed *observed);
 
 #endif

@@ -67,7 +67,7 @@ static uint32_t content_end(const struct fmt_source *source, const struct node *
 		return token_end_before(source, node->end.offset);
 	if (node->flow && !node->pair)
 		return node->end.offset + 1;
-	return content_end(source, node->items[(node->kind == NODE_MAP ? 2 : 1) * node->count - 1]);
+	return content_end(source, node->items[node_width(node) * node->count - 1]);
 }
 
 /* After its anchor and tag. */
@@ -128,7 +128,8 @@ static const char *flow_text(struct source_edits *edits, const struct value_tree
 static bool needs_block(struct source_edits *edits, const struct value_tree *value, size_t column)
 {
 	return value->kind != VALUE_SET && value->count &&
-	       column + strlen(flow_text(edits, value, (struct value_style){0})) > LAYOUT_FILL;
+	       (value->prefers_block ||
+		column + strlen(flow_text(edits, value, (struct value_style){0})) > LAYOUT_FILL);
 }
 
 static void print_block(struct source_edits *edits, FILE *to, const struct value_tree *value, const char *eol,
@@ -138,22 +139,22 @@ static void print_block(struct source_edits *edits, FILE *to, const struct value
 
 	for (uint32_t i = 0; i < value->count; i++) {
 		const struct value_tree *item = value->items[i];
-		const bool in_list = !value_is_mapping(value);
+		const bool in_list = !value->is_mapping;
 
-		if (!in_list && !value_is_shown(item))
+		if (!in_list && (item->is_alternative || !value_is_shown(item)))
 			continue;
 		(void)fprintf(to, "%s%*s%s", eol, indent, "", in_list ? "- " : "");
 		if (in_list || !needs_block(edits, item, (size_t)indent + strlen(item->key) + 2)) {
 			value_print_item(to, item, in_list, style);
 			continue;
 		}
-		value_print_key(to, item->key, style);
+		value_print_key(to, item, style);
 		print_block(edits, to, item, eol, indent + 2);
 	}
 }
 
 void edit_value(struct source_edits *edits, const struct node *node, const struct value_tree *value,
-		struct value_style style, const struct node *key, bool prefers_block)
+		struct value_style style, const struct node *key)
 {
 	const struct fmt_source *source = edits->source;
 	const char *text = flow_text(edits, value, style), *before = " ";
@@ -162,7 +163,7 @@ void edit_value(struct source_edits *edits, const struct node *node, const struc
 
 	if (node->raw) {
 		propose(edits, node, content_start(source, node), end, text, (uint32_t)node->block_column + 2);
-	} else if (key && (prefers_block || needs_block(edits, value, node->end.column + 1))) {
+	} else if (key && needs_block(edits, value, node->end.column + 1)) {
 		end = line_end(source, end);
 		print_block(edits, text_open(&stream), value, line_break(edits, end), (int)key->start.column + 2);
 		propose(edits, node, end, end, kept_text(edits, &stream), 0);
@@ -186,7 +187,7 @@ struct item_extent {
 
 static struct item_extent extent_of(const struct fmt_source *source, const struct node *node, uint32_t item)
 {
-	const uint32_t width = node->kind == NODE_MAP ? 2 : 1;
+	const uint32_t width = node_width(node);
 	const struct source_place start = node->items[(size_t)width * item]->begin;
 
 	return (struct item_extent){start, content_end(source, node->items[width * item + width - 1]),
@@ -225,56 +226,67 @@ static void remove_item(struct source_edits *edits, const struct node *node, uin
 			"", item.start.column);
 }
 
-/* Adds the items that follow the kept item `previous`, or that come first if that is VALUE_UNPAIRED. */
-static void add_items(struct source_edits *edits, const struct node *node, const struct item_edit *items,
-		      uint32_t count, uint32_t previous, struct value_style style)
+/* Inserts items after the kept item `previous`; first of all if that is node->count. */
+static void add_items(struct source_edits *edits, const struct node *node, const struct value_tree *added,
+		      uint32_t previous, bool is_last, struct value_style style)
 {
 	const struct fmt_source *source = edits->source;
-	const bool is_first = previous == VALUE_UNPAIRED, in_list = node->kind == NODE_LIST;
+	const bool is_first = previous == node->count, in_list = node->kind == NODE_LIST;
 	const struct item_extent beside = node->count ? extent_of(source, node, is_first ? 0 : previous)
 						      : (struct item_extent){.start = node->end};
 	const char *separator = node->flow ? ", "
 					   : take_format(edits->reading, "%s%*s", line_break(edits, beside.end),
 							 (int)beside.start.column, "");
-	uint32_t at = !is_first ? beside.end : beside.start.offset, added = 0, i = 0;
+	uint32_t at = is_first ? beside.start.offset : beside.end;
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
 	if (!node->flow && (!is_first || beside.begins_line)) /* at the end of a line, so that its comment stays */
-		at = is_first ? line_end(source, source->lines[beside.start.line - 1]) : line_end(source, at);
-	for (; i < count && items[i].kind != ITEM_KEPT; i++) {
-		if (items[i].kind != ITEM_ADDED)
-			continue;
-		(void)fputs(added++ || at != beside.start.offset ? separator : "", to);
+		at = line_end(source, is_first ? source->lines[beside.start.line - 1] : at);
+	for (uint32_t i = 0; i < added->count; i++) {
+		(void)fputs(i || at != beside.start.offset ? separator : "", to);
 		(void)fputs(in_list && !node->flow ? "- " : "", to);
-		value_print_item(to, items[i].added, in_list, style);
+		value_print_item(to, added->items[i], in_list, style);
 	}
-	(void)fputs(at == beside.start.offset && i < count ? separator : "", to);
-	separator = kept_text(edits, &stream);
-	if (added)
-		propose(edits, node, at, at, separator, 0);
+	(void)fputs(at == beside.start.offset && !is_last ? separator : "", to);
+	propose(edits, node, at, at, kept_text(edits, &stream), 0);
 }
 
-void edit_items(struct source_edits *edits, const struct node *node, const struct item_edit *items, uint32_t count,
+struct item_edit *new_item_edits(struct source_edits *edits, const struct node *node)
+{
+	struct item_edit *items = take(edits->reading, (size_t)node->count + 1, sizeof *items);
+
+	for (uint32_t i = 0; i <= node->count; i++)
+		items[i].before = value_new(&edits->reading->arena, VALUE_FIELDS);
+	return items;
+}
+
+void edit_items(struct source_edits *edits, const struct node *node, const struct item_edit *items,
 		struct value_style style)
 {
-	uint32_t index = 0, removed = 0;
-	bool follows_kept = false;
+	struct value_tree *added = value_new(&edits->reading->arena, VALUE_LIST); /* since the last kept item */
+	uint32_t previous = node->count;
 
-	add_items(edits, node, items, count, VALUE_UNPAIRED, style);
-	for (uint32_t i = 0; i < count; i++) {
-		if (items[i].kind == ITEM_KEPT)
-			add_items(edits, node, items + i + 1, count - i - 1, index, style);
-		else if (items[i].kind == ITEM_REMOVED)
-			remove_item(edits, node, index, follows_kept);
-		follows_kept = follows_kept || items[i].kind == ITEM_KEPT;
-		removed += items[i].kind == ITEM_REMOVED;
-		index += items[i].kind != ITEM_ADDED;
-	}
-	if (!node->flow && removed == count) {
-		const uint32_t at = token_end_before(edits->source, node->items[0]->begin.offset);
+	for (uint32_t i = 0; !node->pair && i <= node->count; i++) {
+		for (uint32_t k = 0; k < items[i].before->count; k++) {
+			struct value_tree *item = items[i].before->items[k];
 
-		propose(edits, node, at, at, node->kind == NODE_LIST ? " []" : " {}", 0);
+			if (node->kind == NODE_LIST || value_is_shown(item))
+				(void)value_put(added, item->key, item);
+		}
+		if (items[i].is_removed) {
+			remove_item(edits, node, i, previous < node->count);
+			continue;
+		}
+		if (added->count) {
+			add_items(edits, node, added, previous, i == node->count, style);
+		} else if (i == node->count && previous == node->count && !node->flow) { /* a block cannot be empty */
+			const uint32_t at = token_end_before(edits->source, node->items[0]->begin.offset);
+
+			propose(edits, node, at, at, node->kind == NODE_LIST ? " []" : " {}", 0);
+		}
+		added = added->count ? value_new(added->arena, VALUE_LIST) : added;
+		previous = i;
 	}
 }
 
@@ -291,7 +303,7 @@ static int compare_edits(const void *one, const void *other)
 	return (x->number > y->number) - (x->number < y->number);
 }
 
-const char *edits_apply(struct source_edits *edits, size_t *size)
+const char *edits_apply(struct source_edits *edits)
 {
 	const struct fmt_source *source = edits->source;
 	struct text text = {.reading = edits->reading};
@@ -310,11 +322,5 @@ const char *edits_apply(struct source_edits *edits, size_t *size)
 		done = edit->to > done ? edit->to : done;
 	}
 	text_put(&text, source->text + done, source->size - done);
-	return tree_show_references(edits->reading, text.bytes, text.size, size);
-}
-
-void edits_free(struct source_edits *edits)
-{
-	texts_free(&edits->known);
-	free(edits->list);
+	return tree_show_references(edits->reading, text.bytes, text.size, NULL);
 }

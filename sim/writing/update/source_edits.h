@@ -7,8 +7,8 @@
 #define SIM_WRITING_UPDATE_SOURCE_EDITS_H
 
 #include "sim/base/text_set.h"
+#include "sim/scenario/value_tree.h"
 #include "sim/writing/fmt/source.h"
-#include "sim/writing/update/value.h"
 
 struct source_edit {
 	const struct node *node;
@@ -16,24 +16,25 @@ struct source_edit {
 	const char *text;
 };
 
-struct source_edits { /* the reading has the texts */
+struct source_edits { /* the reading has the texts; the caller frees `known` and `list` */
 	struct reading *reading;
 	const struct fmt_source *source;
 	uint32_t proposed; /* so far, also by several uses */
 	struct texts known;
-	struct source_edit *list; /* by number in `known`; owned */
+	struct source_edit *list; /* by number in `known` */
 };
 
 /* Replaces a scalar or fills in an empty one. Below `key`, which may be NULL, a long value becomes a block. */
 void edit_value(struct source_edits *edits, const struct node *node, const struct value_tree *value,
-		struct value_style style, const struct node *key, bool prefers_block);
+		struct value_style style, const struct node *key);
 
-/* In the order of the result. Each item or pair of the node is either kept or removed. */
 struct item_edit {
-	enum { ITEM_KEPT, ITEM_REMOVED, ITEM_ADDED } kind;
-	const struct value_tree *added;
+	bool is_removed;
+	struct value_tree *before; /* its items are inserted */
 };
-void edit_items(struct source_edits *edits, const struct node *node, const struct item_edit *items, uint32_t count,
+/* One for each item or pair of the node, and one for its end. They change nothing yet. */
+struct item_edit *new_item_edits(struct source_edits *edits, const struct node *node);
+void edit_items(struct source_edits *edits, const struct node *node, const struct item_edit *items,
 		struct value_style style);
 
 static inline bool edit_is_agreed(const struct source_edit *edit)
@@ -41,7 +42,6 @@ static inline bool edit_is_agreed(const struct source_edit *edit)
 	return edit->votes >= edit->node->uses;
 }
 /* The new text, in the reading's memory. Sorts the list. */
-const char *edits_apply(struct source_edits *edits, size_t *size);
-void edits_free(struct source_edits *edits);
+const char *edits_apply(struct source_edits *edits);
 
 #endif

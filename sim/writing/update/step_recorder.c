@@ -1,62 +1,46 @@
-/* Events count for the same steps as in the checker: a bare `expect` gets those that the step before has not checked. */
 #include "sim/writing/update/step_recorder.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
-#include "sim/base/text.h"
-#include "sim/judge/judge.h"
-#include "sim/scenario/expect_keys.h"
+#include "sim/judge/callback_text.h"
+#include "sim/judge/expect_period.h"
+#include "sim/judge/latest_callbacks.h"
+#include "sim/scenario/expect_values.h"
+#include "sim/writing/update/value_match.h"
 
 #define OUTPUT_LINES_MAX 100u /* that are written for one program and step */
 
-struct recorded_subject { /* of a client, a node or a program: what no expectation has covered yet */
-	struct value_tree *events;
-	uint32_t waited; /* so many of them came during a `wait`; of a program: before it */
-	bool is_used;    /* by some expectation: otherwise nothing is kept */
-	/* a client */
-	struct value_tree *latest; /* callback of each kind */
-	bool is_tracking, could_listen;
-	/* a node */
-	struct value_tree *refusal;
-	/* a program */
-	bool has_started;
-	uint32_t status;
+struct step_event {
+	struct step_event *next;
+	enum observation_kind kind;
+	enum expect_key key;
+	uint32_t owner;
+	uint32_t step; /* that checks it */
+	bool is_in_wait;
+	const char *text;
+	struct vq_notification callback;
 };
 
 struct step_recorder {
-	const struct judge *judge;
+	struct value_maker maker; /* its arena is emptied whenever no event waits for a later step */
 	const struct scenario *scenario;
-	struct node_naming naming;
-	struct observed *observed;
-	struct recorded_subject *clients, *nodes, *programs; /* one block */
-	uint32_t pending_count, step, ended_count;
+	const struct judge *judge;
 	const struct world_view *view;
+	struct observed *observed;
+	bool is_example;
+	uint32_t step, ended_count;
+	struct step_event *events, **end;
+	uint32_t last_checking_step;
 	struct value_tree *reply;
+	uint32_t *statuses; /* by program: 1 + its status; 0: it was not started */
 };
 
-static struct value_tree *unknown_value(enum value_kind kind, const char *why)
+static struct value_tree *unknown_value(const struct step_recorder *recorder, enum value_kind kind, const char *why)
 {
-	struct value_tree *value = value_new(NULL, kind, NULL, NULL);
+	struct value_tree *value = value_new(recorder->maker.arena, kind);
 
 	value->unknown = why;
 	return value;
-}
-
-static void add_sighting(const struct step_recorder *recorder, struct sighting sighting)
-{
-	sighting.step = recorder->step;
-	sighting.subject = sighting.subject ? sighting.subject : "";
-	observed_add(recorder->observed, sighting);
-}
-
-static void add_for_node(const struct step_recorder *recorder, uint32_t node, struct sighting sighting)
-{
-	char id[NODE_ROOM];
-
-	sighting.subject = named_node(recorder->naming, recorder->scenario->nodes[node].nodeid, id);
-	if (sighting.key <= EXPECT_INFO && judge_node(recorder->judge, node)->up)
-		sighting.group = "all";
-	add_sighting(recorder, sighting);
 }
 
 /* ---- the state of the cluster ---- */
@@ -72,457 +56,419 @@ static struct value_tree *seen_quorate(const struct step_recorder *recorder, uin
 		const struct node_truth truth = {.node = node, .quorate = quorate};
 
 		if (is_true_now(recorder, (struct expectation){.quorate_count = 1, .quorate = &truth}))
-			return truth_value(NULL, NULL, quorate);
+			return value_truth(recorder->maker.arena, quorate);
 	}
-	return unknown_value(VALUE_WORD, "the node does not answer, although no step has stopped it");
+	return unknown_value(recorder, VALUE_WORD, "the node does not answer, although no step has stopped it");
 }
 
-/* The nodes that `node` has as members, or those that run a resource. */
+/* The nodes that run a resource; without one, those that `node` has as members. */
 static struct value_tree *seen_nodes(const struct step_recorder *recorder, uint32_t node, const char *resource)
 {
-	uint32_t *nodeids = allocate(recorder->scenario->node_count, sizeof *nodeids), count = 0;
-	struct value_tree *value;
+	struct value_tree *nodes = value_new(recorder->maker.arena, VALUE_SET);
 
 	for (uint32_t i = 0; i < recorder->scenario->node_count; i++) {
+		const uint32_t nodeid = recorder->scenario->nodes[i].nodeid;
 		struct vq_info info;
 
-		nodeids[count] = recorder->scenario->nodes[i].nodeid;
-		count += resource ? resource_runs_on(recorder->judge, resource, i)
-				  : recorder->view->getinfo(recorder->view->world, node, nodeids[count], &info) ==
-						    VQ_OK &&
-					    info.node_state == VQ_STATE_MEMBER;
+		if (resource ? resource_runs_on(recorder->judge, resource, i)
+			     : recorder->view->getinfo(recorder->view->world, node, nodeid, &info) == VQ_OK &&
+				       info.node_state == VQ_STATE_MEMBER)
+			(void)value_put(nodes, NULL, node_value(recorder->maker, nodeid));
 	}
-	value = nodes_value(recorder->naming, NULL, NULL, nodeids, count);
-	free(nodeids);
-	return value;
+	return nodes;
 }
 
-static void record_resource(const struct step_recorder *recorder, const struct resource_pattern *pattern,
-			    const char *name)
+static uint32_t usual_info_fields(const struct info_pattern *pattern)
 {
-	uint32_t *nodeids = allocate(pattern->nodes.count, sizeof *nodeids);
-
-	for (uint32_t i = 0; i < pattern->nodes.count; i++)
-		nodeids[i] = recorder->scenario->nodes[pattern->nodes.index[i]].nodeid;
-	add_sighting(recorder, (struct sighting){.key = EXPECT_RESOURCES,
-						 .at = pattern->at,
-						 .subject = name,
-						 .written = nodes_value(recorder->naming, NULL, NULL, nodeids,
-									pattern->nodes.count),
-						 .seen = seen_nodes(recorder, 0, name)});
-	free(nodeids);
+	return pattern->of ? 1u << INFO_NODE_STATE | 1u << INFO_NODE_VOTES
+			   : 1u << INFO_NODE_EXPECTED_VOTES | 1u << INFO_TOTAL_VOTES | 1u << INFO_QUORUM;
 }
 
-static void record_state(const struct step_recorder *recorder, const struct expectation *expect)
+static struct value_tree *seen_info(const struct step_recorder *recorder, struct info_pattern pattern)
 {
-	const char *name;
+	if (recorder->view->getinfo(recorder->view->world, pattern.node, pattern.of, &pattern.info) != VQ_OK)
+		return unknown_value(recorder, VALUE_FIELDS, "getinfo fails");
+	pattern.given = pattern.given ? pattern.given : usual_info_fields(&pattern);
+	return info_value(recorder->maker, &pattern);
+}
 
-	for (const struct node_truth *truth = expect->quorate; truth < expect->quorate + expect->quorate_count;
-	     truth++)
-		add_for_node(recorder, truth->node,
-			     (struct sighting){.key = EXPECT_QUORATE,
-					       .at = truth->at,
-					       .written = truth_value(NULL, NULL, truth->quorate),
-					       .seen = seen_quorate(recorder, truth->node)});
-	for (const struct node_truth *truth = expect->members; truth < expect->members + expect->members_count;
-	     truth++)
-		add_for_node(recorder, truth->node,
-			     (struct sighting){.key = EXPECT_MEMBERS,
-					       .at = truth->at,
-					       .written = nodes_value(recorder->naming, NULL, NULL, truth->members,
-								      truth->count),
-					       .seen = seen_nodes(recorder, truth->node, NULL)});
-	for (const struct info_pattern *pattern = expect->info; pattern < expect->info + expect->info_count;
-	     pattern++) {
-		struct vq_info info;
-		const int error = recorder->view->getinfo(recorder->view->world, pattern->node, pattern->of, &info);
+/* A paused daemon answers only in the simulator. */
+static void see_node(const struct step_recorder *recorder, enum expect_key key, const struct expect_item *item,
+		     struct fact *fact)
+{
+	const struct seen_node *node = judge_node(recorder->judge, item->owner);
 
-		add_for_node(recorder, pattern->node,
-			     (struct sighting){.key = EXPECT_INFO,
-					       .at = pattern->at,
-					       .written = info_value(recorder->naming, pattern, NULL),
-					       .seen = error == VQ_OK
-							       ? info_value(recorder->naming, pattern, &info)
-							       : unknown_value(VALUE_FIELDS, "getinfo fails")});
-	}
-	for (uint32_t i = 0; i < expect->resource_count; i++) {
-		const struct resource_pattern *pattern = &expect->resources[i];
-		const bool is_all = expect->has_empty_values && strcmp(pattern->name, "*") == 0;
-
-		if (!is_all)
-			record_resource(recorder, pattern, pattern->name);
-		for (uint32_t k = 0; is_all && (name = resource_seen(recorder->judge, k)); k++)
-			record_resource(recorder, pattern, name);
-	}
-	if (expect->has_split_brain)
-		add_sighting(
-			recorder,
-			(struct sighting){.key = EXPECT_SPLIT_BRAIN,
-					  .at = expect->split_brain_at,
-					  .written = truth_value(NULL, NULL, expect->split_brain),
-					  .seen = truth_value(
-						  NULL, NULL,
-						  is_true_now(recorder, (struct expectation){.has_split_brain = true,
-											     .split_brain = true}))});
+	fact->seen = key == EXPECT_QUORATE   ? seen_quorate(recorder, item->owner)
+		     : key == EXPECT_MEMBERS ? seen_nodes(recorder, item->owner, NULL)
+					     : seen_info(recorder, *(const struct info_pattern *)(const void *)item);
+	fact->group = node->up ? "all" : NULL;
+	fact->is_idle = node->paused || (recorder->is_example && !node->up);
+	if (recorder->is_example && key == EXPECT_MEMBERS && fact->seen->count)
+		fact->is_idle |= fact->seen->items[0]->number != recorder->scenario->nodes[item->owner].nodeid;
 }
 
 /* ---- events ---- */
 
-/* For a list of some events: those that stand for the written ones, or all if none does. */
-static struct value_tree *chosen_events(const struct value_tree *written, const struct value_tree *events)
+/* The first from `event` on that the current step checks for this key and subject. */
+static const struct step_event *find_event(const struct step_recorder *recorder, const struct step_event *event,
+					   enum expect_key key, uint32_t owner)
 {
-	struct value_tree *chosen = value_new(NULL, VALUE_LIST, NULL, NULL);
+	while (event && (event->key != key || event->owner != owner || event->step != recorder->step))
+		event = event->next;
+	return event;
+}
+
+/* For a list of some events: those that stand for the written ones, or all if none does. */
+static struct value_tree *some_events(const struct value_tree *written, struct value_tree *events)
+{
+	struct value_tree *chosen = value_new(events->arena, VALUE_LIST);
 	uint32_t *pairs = value_align(written, events);
 
 	for (uint32_t i = 0; i < written->count; i++)
 		if (pairs[i] != VALUE_UNPAIRED)
-			(void)value_copy(chosen, events->items[pairs[i]]);
+			(void)value_put(chosen, written->items[i]->key, events->items[pairs[i]]);
 	free(pairs);
 	if (chosen->count)
 		return chosen;
-	value_free(chosen);
-	chosen = value_copy(NULL, events);
-	chosen->kind = written->count ? VALUE_LIST : VALUE_SOME;
-	chosen->unknown = events->count ? NULL : "there is none in this step";
-	return chosen;
+	events->kind = written->count ? VALUE_LIST : VALUE_SOME;
+	events->unknown = events->count ? NULL : "there is none in this step";
+	return events;
 }
 
-static struct value_tree *latest_callbacks(const struct value_tree *written, const struct value_tree *latest)
+static uint32_t example_fields(const struct vq_notification *callback)
 {
-	struct value_tree *ordered = value_new(NULL, VALUE_LIST, NULL, NULL), *chosen;
+	uint32_t fields = callback->context ? PATTERN_CONTEXT : 0;
 
-	for (uint32_t i = 0; i < written->count; i++)
-		if (value_find(latest, written->items[i]))
-			(void)value_copy(ordered, value_find(latest, written->items[i]));
-	chosen = chosen_events(written, ordered->count ? ordered : latest);
-	value_free(ordered);
-	return chosen;
+	if (callback->kind == VQ_QUORUM)
+		fields |= notification_is_of_libquorum(callback) ? PATTERN_MEMBERS : PATTERN_NODES;
+	for (uint32_t i = 0; callback->kind == VQ_NODELIST && i < callback->count; i++)
+		fields |= callback->entries[i].state ? PATTERN_JOINED | PATTERN_LEFT : 0;
+	return fields;
 }
 
-static void record_callbacks(const struct step_recorder *recorder, const struct callbacks_expected *expected)
+/* It gets the fields that the file has chosen for its kind, and a list of bare names stays one. */
+static void put_callback(const struct step_recorder *recorder, struct value_tree *list,
+			 const struct callbacks_expected *expected, struct vq_notification callback)
+{
+	struct vq_entry *entries = value_memory(list->arena, callback.count, sizeof *entries);
+	uint32_t *changes = value_memory(list->arena, callback.count, 2 * sizeof *changes), own = 0, any = 0;
+	bool is_listed = false;
+	struct callback_pattern pattern;
+
+	for (uint32_t i = 0; i < expected->count; i++) {
+		any |= expected->patterns[i].given;
+		own |= expected->patterns[i].kind == callback.kind ? expected->patterns[i].given : 0;
+		is_listed |= expected->patterns[i].kind == callback.kind;
+	}
+	if (!is_listed && (any || !expected->count))
+		own = usual_fields(callback.kind) | (recorder->is_example ? example_fields(&callback) : 0);
+	pattern = received_pattern(&callback, own, entries, changes, callback.count);
+	(void)value_put(list, callback_name(callback.kind), pattern_value(recorder->maker, &pattern));
+	list->prefers_block = recorder->is_example;
+}
+
+/* Those of the written kinds; of all kinds, if the client has received none of these. */
+static struct value_tree *latest_callbacks(const struct step_recorder *recorder,
+					   const struct callbacks_expected *expected)
+{
+	struct value_tree *list = value_new(recorder->maker.arena, VALUE_LIST);
+
+	for (uint32_t i = 0; recorder->judge->check->latest_at && i < expected->count + VQ_EXTRA_INFO; i++) {
+		const uint32_t kind = i < expected->count ? expected->patterns[i].kind : i - expected->count + 1;
+		const struct vq_notification latest = latest_callback(recorder->judge, expected->client, kind);
+
+		if (i == expected->count && list->count)
+			break;
+		if (latest.kind)
+			put_callback(recorder, list, expected, latest);
+	}
+	return list;
+}
+
+/* Returns whether the checker accepts it in any case. */
+static bool see_callbacks(const struct step_recorder *recorder, const struct callbacks_expected *expected,
+			  struct fact *fact)
 {
 	const struct scenario_client *client = &recorder->scenario->clients[expected->client];
-	const struct recorded_subject *pending = &recorder->clients[expected->client];
-	const struct step *step = &recorder->scenario->steps[recorder->step];
-	const bool is_exact = expected->key == EXPECT_CALLBACKS;
-	char id[NODE_ROOM],
-		*subject =
-			text_format("%s@%s", client->name,
-				    named_node(recorder->naming, recorder->scenario->nodes[client->node].nodeid, id));
-	struct sighting sighting = {
-		.key = expected->key, .at = expected->at, .subject = subject, .group = client->name};
+	const enum verb verb = recorder->scenario->steps[recorder->step].verb;
+	bool is_all_from_wait = verb == VERB_NONE;
 
-	sighting.written = value_new(NULL, VALUE_LIST, NULL, NULL);
-	for (uint32_t i = 0; i < expected->count; i++)
-		(void)pattern_value(recorder->naming, sighting.written, &expected->patterns[i]);
-	sighting.seen = is_exact ? value_copy(NULL, pending->events)
-			: expected->key == EXPECT_CALLBACKS_INCLUDE
-				? chosen_events(sighting.written, pending->events)
-				: latest_callbacks(sighting.written, pending->latest);
-	sighting.passes = !expected->count &&
-			  (!is_exact || (step->verb == VERB_NONE && pending->waited == pending->events->count));
-	sighting.is_idle = !sighting.seen->count &&
-			   (!is_exact || !pending->could_listen || (client->manual && step->verb != VERB_DISPATCH));
-	add_sighting(recorder, sighting);
-	free(subject);
+	fact->group = client->name;
+	fact->seen = expected->key == EXPECT_CALLBACKS_LAST ? latest_callbacks(recorder, expected)
+							    : value_new(recorder->maker.arena, VALUE_LIST);
+	for (const struct step_event *event = recorder->events;
+	     takes_callbacks(expected) && (event = find_event(recorder, event, EXPECT_CALLBACKS, expected->client));
+	     event = event->next) {
+		put_callback(recorder, fact->seen, expected, event->callback);
+		is_all_from_wait &= event->is_in_wait;
+	}
+	if (expected->key != EXPECT_CALLBACKS)
+		fact->seen = some_events(fact->written, fact->seen);
+	fact->is_idle = !fact->seen->count && (expected->key != EXPECT_CALLBACKS ||
+					       !client_could_listen(recorder->judge, expected->client) ||
+					       (client->manual && verb != VERB_DISPATCH && !recorder->is_example));
+	return !expected->count && (expected->key != EXPECT_CALLBACKS || is_all_from_wait);
 }
 
 /* A line that contains a written text stands for it. Of another, what a scenario can quote is kept. */
-static void add_line(struct value_tree *lines, const char *line, const struct value_tree *written)
+static void put_line(struct value_tree *lines, const char *line, const struct value_tree *written)
 {
+	const char *text = NULL;
 	size_t size = 0, length;
 	uint32_t character;
-	char *part;
 
-	for (uint32_t i = 0; i < written->count; i++) {
-		const char *text = written->items[(lines->count + i) % written->count]->text;
-
-		if (line_contains(line, text)) {
-			(void)value_new(lines, VALUE_TEXT, NULL, text);
-			return;
-		}
-	}
+	for (uint32_t i = 0; i < written->count && !text; i++)
+		if (line_contains(line, written->items[(lines->count + i) % written->count]->text))
+			text = written->items[(lines->count + i) % written->count]->text;
 	line += strspn(line, " \t");
 	while (line[size] && strncmp(line + size, "${", 2) != 0 &&
 	       (length = utf8_decode(line + size, strlen(line + size), &character)) && !is_control(character))
 		size += length;
-	part = text_format("%.*s", (int)size, line);
-	if (size)
-		(void)value_new(lines, VALUE_TEXT, NULL, part);
-	free(part);
+	if (text || size)
+		value_put(lines, NULL, value_new(lines->arena, VALUE_TEXT))->text =
+			text ? text : value_format(lines->arena, "%.*s", (int)size, line);
 }
 
-static struct sighting sighting_of_lines(const char *const *texts, uint32_t count, const struct value_tree *lines)
+/* Of a daemon or a program. Returns whether the written ones are among them, in order. */
+static bool see_lines(const struct step_recorder *recorder, enum expect_key key, uint32_t owner, struct fact *fact)
 {
-	struct sighting sighting = {.written = value_new(NULL, VALUE_LIST, NULL, NULL),
-				    .seen = value_new(NULL, VALUE_LIST, NULL, NULL)};
-
-	for (uint32_t i = 0; i < count; i++)
-		(void)value_new(sighting.written, VALUE_TEXT, NULL, texts[i]);
-	for (uint32_t i = 0; i < lines->count; i++) {
-		const uint32_t before = sighting.seen->count;
-
-		/* Real daemons log much else. */
-		for (uint32_t k = 0; lines->items[i]->is_optional && k < count && sighting.seen->count == before; k++)
-			if (k == before && strstr(lines->items[i]->text, texts[k]) && !log_is_of_a_notice(texts[k]))
-				(void)value_new(sighting.seen, VALUE_TEXT, NULL, texts[k]);
-		if (!lines->items[i]->is_optional)
-			add_line(sighting.seen, lines->items[i]->text, sighting.written);
-	}
-	sighting.is_idle = !sighting.seen->count;
-	return sighting;
-}
-
-static void record_log(const struct step_recorder *recorder, const struct log_pattern *pattern)
-{
-	struct sighting sighting =
-		sighting_of_lines(pattern->lines, pattern->count, recorder->nodes[pattern->node].events);
-
-	sighting.key = EXPECT_LOG;
-	sighting.at = pattern->at;
-	sighting.is_idle = sighting.is_idle && !judge_node(recorder->judge, pattern->node)->up;
-	if (sighting.seen->count > LOG_LINES_MAX)
-		sighting.seen->unknown = "there are too many lines";
-	add_for_node(recorder, pattern->node, sighting);
-}
-
-static void record_refusal(const struct step_recorder *recorder, const struct refused_pattern *pattern)
-{
-	const struct value_tree *refusal = recorder->nodes[pattern->node].refusal;
-	struct sighting sighting = {.key = EXPECT_REFUSED, .at = pattern->at, .is_idle = !refusal};
-
-	sighting.written = value_new(NULL, VALUE_TEXT, NULL, pattern->message);
-	sighting.seen = refusal ? value_copy(NULL, refusal) : unknown_value(VALUE_TEXT, "the node does not refuse");
-	if (refusal && *pattern->message && strstr(refusal->text, pattern->message)) {
-		value_free(sighting.seen);
-		sighting.seen = value_copy(NULL, sighting.written);
-	}
-	add_for_node(recorder, pattern->node, sighting);
-}
-
-/* ---- real programs ---- */
-
-static void add_for_program(const struct step_recorder *recorder, uint32_t program, struct sighting sighting)
-{
-	sighting.subject = recorder->scenario->programs[program].name;
-	sighting.group = recorder->scenario->programs[program].instance_of;
-	add_sighting(recorder, sighting);
-}
-
-static void record_output(const struct step_recorder *recorder, const struct output_pattern *pattern)
-{
-	const struct value_tree *printed = recorder->programs[pattern->program].events;
-	struct sighting sighting = sighting_of_lines(pattern->lines, pattern->count, printed);
-	struct value_tree *lines = sighting.seen;
+	struct value_tree *const *texts = fact->written->items, *lines = value_new(recorder->maker.arena, VALUE_LIST);
 	uint32_t found = 0;
 
-	for (uint32_t i = 0; i < printed->count && found < pattern->count; i++)
-		found += line_contains(printed->items[i]->text, pattern->lines[found]);
-	sighting.key = EXPECT_OUTPUT;
-	sighting.at = pattern->at;
-	sighting.passes = found == pattern->count;
-	sighting.seen = found && sighting.passes ? value_copy(NULL, sighting.written)
-						 : chosen_events(sighting.written, lines);
-	if (sighting.seen->count > OUTPUT_LINES_MAX + pattern->count)
-		sighting.seen->unknown = "there are too many lines";
-	value_free(lines);
-	add_for_program(recorder, pattern->program, sighting);
+	for (const struct step_event *event = recorder->events; (event = find_event(recorder, event, key, owner));
+	     event = event->next) {
+		const char *next = lines->count < fact->written->count ? texts[lines->count]->text : NULL;
+
+		found += found < fact->written->count && line_contains(event->text, texts[found]->text);
+		if (event->kind != OBSERVE_LOG)
+			put_line(lines, event->text, fact->written);
+		else if (next && strstr(event->text, next) &&
+			 !log_is_of_a_notice(next)) /* real daemons log much else */
+			(void)value_put(lines, NULL, texts[lines->count]);
+	}
+	fact->seen = lines;
+	fact->is_idle = !lines->count;
+	return found == fact->written->count;
 }
 
-static struct value_tree *status_value(uint32_t status)
+static void see_log(const struct step_recorder *recorder, uint32_t node, struct fact *fact)
 {
-	return status < STATUS_ANY ? value_number(NULL, NULL, status, NULL)
-				   : value_new(NULL, VALUE_WORD, NULL, status == STATUS_ANY ? "any" : "running");
+	(void)see_lines(recorder, EXPECT_LOG, node, fact);
+	fact->is_idle &= !judge_node(recorder->judge, node)->up;
+	if (fact->seen->count > LOG_LINES_MAX)
+		fact->seen->unknown = "there are too many lines";
 }
 
-static void record_exit(const struct step_recorder *recorder, const struct exit_pattern *pattern)
+static bool see_output(const struct step_recorder *recorder, uint32_t program, struct fact *fact)
 {
-	const struct recorded_subject *program = &recorder->programs[pattern->program];
-	const bool is_any = pattern->status == STATUS_ANY && program->status != STATUS_RUNNING;
-	struct sighting sighting = {.key = EXPECT_EXIT, .at = pattern->at, .is_idle = !program->has_started};
+	const bool passes = see_lines(recorder, EXPECT_OUTPUT, program, fact);
 
-	sighting.written = status_value(pattern->status);
-	sighting.seen = status_value(is_any ? STATUS_ANY : program->status);
-	if (!program->has_started)
-		sighting.seen->unknown = "the program was not started";
-	else if (!is_any && (program->status == 126 || program->status == 127) && program->status != pattern->status)
-		sighting.seen->unknown = "its exit status means that a program could not be executed";
-	add_for_program(recorder, pattern->program, sighting);
+	fact->seen = passes && fact->written->count ? fact->written : some_events(fact->written, fact->seen);
+	if (fact->seen->count > OUTPUT_LINES_MAX + fact->written->count)
+		fact->seen->unknown = "there are too many lines";
+	return passes;
+}
+
+static void see_refusal(const struct step_recorder *recorder, uint32_t node, struct fact *fact)
+{
+	const struct step_event *event = find_event(recorder, recorder->events, EXPECT_REFUSED, node);
+
+	fact->is_idle = !event;
+	if (!event)
+		fact->seen = unknown_value(recorder, VALUE_TEXT, "the node does not refuse");
+	else if (*fact->written->text && strstr(event->text, fact->written->text))
+		fact->seen = fact->written;
+	else
+		fact->seen = value_word(recorder->maker.arena, VALUE_TEXT, event->text);
+}
+
+static void see_exit(const struct step_recorder *recorder, const struct exit_pattern *pattern, struct fact *fact)
+{
+	const uint32_t status = recorder->statuses[pattern->program] - 1;
+	const bool is_any = pattern->status == STATUS_ANY && status != STATUS_RUNNING;
+
+	fact->seen = status_value(recorder->maker, is_any ? STATUS_ANY : status);
+	fact->is_idle = !recorder->statuses[pattern->program];
+	if (fact->is_idle)
+		fact->seen->unknown = "the program was not started";
+	else if (!is_any && (status == 126 || status == 127) && status != pattern->status)
+		fact->seen->unknown = "its exit status means that a program could not be executed";
+}
+
+/* With the written fields, or else the usual ones, as far as the reply has them. */
+static struct value_tree *seen_reply(const struct step_recorder *recorder, const struct step *step,
+				     const struct observation *seen)
+{
+	struct reply_pattern reply = step->expect.reply;
+	const bool is_empty = !check_compares_reply(&reply), is_ok = seen->number == VQ_OK;
+
+	reply.error = is_empty || reply.error ? (int)seen->number : 0;
+	reply.has_context |= is_empty && is_ok && step->verb == VERB_CONTEXT_GET;
+	reply.context = seen->context;
+	reply.dispatched = seen->count;
+	reply.has_quorate |= is_empty && step->verb == VERB_GETQUORATE;
+	if (is_empty && step->verb == VERB_GETINFO)
+		reply.info.given = usual_info_fields(&reply.info);
+	if (is_ok && seen->reply)
+		reply.info.info = seen->reply->info;
+	else
+		reply.info.given = reply.has_quorate = false;
+	reply.quorate = reply.info.info.flags & VQ_INFO_QUORATE;
+	if (reply.extra.bytes || (is_empty && step->verb == VERB_GET_EXTRA_INFO))
+		reply.extra = (struct vq_extra_info){0, (uint32_t)seen->size,
+						     !is_ok       ? NULL
+						     : seen->size ? seen->data
+								  : ""};
+	return reply_value(recorder->maker, &reply);
 }
 
 /* ---- steps ---- */
 
-static void forget_events(struct recorded_subject *pending)
+static void record_item(const struct step_recorder *recorder, const struct expectation *expect, enum expect_key key,
+			const void *pattern)
 {
-	value_shift(pending->events, pending->events->count);
-	pending->waited = 0;
-	pending->could_listen = pending->is_tracking;
+	const struct expect_item *item = pattern;
+	struct fact fact = {.written = expected_value(recorder->maker, expect, key, item)};
+	bool passes = false;
+
+	if (expect_key_is(key, ABOUT_NODE))
+		see_node(recorder, key, item, &fact);
+	else if (expect_key_is(key, ABOUT_CLIENT))
+		passes = see_callbacks(recorder, pattern, &fact);
+	else if (key == EXPECT_REPLY)
+		fact.seen =
+			recorder->reply ? recorder->reply : unknown_value(recorder, VALUE_FIELDS, "no reply arrives");
+	else if (key == EXPECT_REFUSED)
+		see_refusal(recorder, item->owner, &fact);
+	else if (key == EXPECT_LOG)
+		see_log(recorder, item->owner, &fact);
+	else if (key == EXPECT_OUTPUT)
+		passes = see_output(recorder, item->owner, &fact);
+	else if (key == EXPECT_EXIT)
+		see_exit(recorder, pattern, &fact);
+	else if (key == EXPECT_RESOURCES)
+		fact.seen = seen_nodes(recorder, 0, fact.written->key);
+	else
+		fact.seen = value_truth(
+			recorder->maker.arena,
+			is_true_now(recorder, (struct expectation){.has_split_brain = 1, .split_brain = true}));
+	if (expect_key_is(key, ABOUT_PROGRAM))
+		fact.group = recorder->scenario->programs[item->owner].instance_of;
+	fact.seen->key = fact.written->key;
+	fact.is_wrong = !passes && !value_matches(fact.written, fact.seen);
+	observed_add(recorder->observed, recorder->step, key, item->at, fact);
 }
 
-static void begin_recorded_step(struct step_recorder *recorder)
+static void record_step(struct step_recorder *recorder)
 {
-	const struct step *step = &recorder->scenario->steps[recorder->step];
-	const struct expectation *before = recorder->step ? &step[-1].expect : NULL;
-	const bool is_bare = before && step->verb == VERB_NONE;
-	const bool keeps_output = before && step->verb == VERB_WAIT && !before->output_count;
+	const struct expectation *expect = &recorder->scenario->steps[recorder->step].expect;
 
-	value_free(recorder->reply);
-	recorder->reply = NULL;
-	for (uint32_t i = 0; i < recorder->scenario->client_count; i++)
-		if (!is_bare || expects_callbacks_of(before, i))
-			forget_events(&recorder->clients[i]);
-	for (uint32_t i = 0; i < recorder->scenario->node_count; i++) {
-		if (!is_bare)
-			forget_events(&recorder->nodes[i]);
-		if (is_bare && !before->refused_count)
-			continue;
-		value_free(recorder->nodes[i].refusal);
-		recorder->nodes[i].refusal = NULL;
+	if (expect->has_empty_values && expect->resource_count && strcmp(expect->resources->name, "*") == 0) {
+		struct resource_pattern each = *expect->resources;
+
+		for (uint32_t i = 0; (each.name = resource_seen(recorder->judge, i)); i++)
+			record_item(recorder, expect, EXPECT_RESOURCES, &each);
 	}
-	for (uint32_t i = 0; i < recorder->scenario->program_count && !is_bare; i++) {
-		struct recorded_subject *program = &recorder->programs[i];
-
-		value_shift(program->events, keeps_output ? program->waited : program->events->count);
-		program->waited = program->events->count;
-	}
-}
-
-static void end_recorded_step(struct step_recorder *recorder)
-{
-	const struct step *step = &recorder->scenario->steps[recorder->step];
-	const struct expectation *expect = &step->expect;
-
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
+		for (uint32_t i = 0, count = expect_count(expect, key); expect_key_is_updated(key) && i < count; i++)
+			if (key != EXPECT_RESOURCES || strcmp(expect->resources[i].name, "*") != 0)
+				record_item(recorder, expect, key, expect_item_at(expect, key, i));
 	recorder->ended_count++;
-	record_state(recorder, expect);
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect_key_is_updated(expect->callbacks[i].key))
-			record_callbacks(recorder, &expect->callbacks[i]);
-	if (expect->reply.at.line)
-		add_sighting(recorder,
-			     (struct sighting){.key = EXPECT_REPLY,
-					       .at = expect->reply.at,
-					       .written = reply_value(recorder->naming, step, NULL),
-					       .seen = recorder->reply
-							       ? value_copy(NULL, recorder->reply)
-							       : unknown_value(VALUE_FIELDS, "no reply arrives")});
-	for (uint32_t i = 0; i < expect->refused_count; i++)
-		record_refusal(recorder, &expect->refused[i]);
-	for (uint32_t i = 0; i < expect->log_count; i++) {
-		record_log(recorder, &expect->logs[i]);
-		forget_events(&recorder->nodes[expect->logs[i].node]);
-	}
-	for (uint32_t i = 0; i < expect->output_count; i++) {
-		record_output(recorder, &expect->outputs[i]);
-		forget_events(&recorder->programs[expect->outputs[i].program]);
-	}
-	for (uint32_t i = 0; i < expect->exit_count; i++)
-		record_exit(recorder, &expect->exits[i]);
+	recorder->reply = NULL;
+	if (recorder->last_checking_step > recorder->step)
+		return;
+	arena_free(recorder->maker.arena->blocks);
+	*recorder->maker.arena = (struct arena){0};
+	recorder->events = NULL;
+	recorder->end = &recorder->events;
 }
 
-static void note_callback(struct step_recorder *recorder, const struct observation *seen)
+static void keep_event(struct step_recorder *recorder, const struct observation *seen, enum expect_key key,
+		       uint32_t owner)
 {
-	struct recorded_subject *client = &recorder->clients[seen->client];
-	const struct value_tree *callback = callback_value(recorder->naming, client->events, seen->notification);
-	struct value_tree *latest = value_new(NULL, VALUE_LIST, NULL, NULL);
+	const struct scenario *scenario = recorder->scenario;
+	const uint32_t step = key == EXPECT_OUTPUT ? step_for_output(scenario, recorder->step, owner)
+						   : step_for_event(scenario, recorder->step, key, owner);
+	struct arena *arena = recorder->maker.arena;
+	struct step_event *event;
 
-	client->waited += recorder->scenario->steps[recorder->step].verb == VERB_WAIT;
-	for (uint32_t i = 0; i < client->latest->count; i++)
-		if (strcmp(client->latest->items[i]->key, callback->key) != 0)
-			(void)value_copy(latest, client->latest->items[i]);
-	(void)value_copy(latest, callback);
-	value_free(client->latest);
-	client->latest = latest;
-}
+	if (!scenario->steps[step].expect.at.line)
+		return;
+	event = *recorder->end = value_memory(arena, 1, sizeof *event);
+	*event = (struct step_event){.kind = seen->kind, .key = key, .owner = owner, .step = step};
+	event->is_in_wait = scenario->steps[recorder->step].verb == VERB_WAIT;
+	event->text = value_format(arena, "%s", seen->text ? seen->text : "");
+	if (key == EXPECT_CALLBACKS) {
+		const size_t size = seen->notification->count * sizeof(struct vq_entry);
 
-static void note_reply(struct step_recorder *recorder, const struct observation *seen)
-{
-	const struct step *step = &recorder->scenario->steps[recorder->step];
-	struct recorded_subject *client = &recorder->clients[seen->client];
-
-	if (seen->number == VQ_OK && seen->verb == VERB_TRACKSTART)
-		client->is_tracking = client->could_listen = true;
-	if (seen->number == VQ_OK && seen->verb == VERB_FINALIZE)
-		client->is_tracking = false;
-	if (step->expect.reply.at.line && !recorder->reply && reply_answers_step(seen, step))
-		recorder->reply = reply_value(recorder->naming, step, seen);
+		event->callback = *seen->notification;
+		event->callback.entries =
+			size ? memcpy(value_memory(arena, size, 1), event->callback.entries, size) : NULL;
+	}
+	recorder->end = &event->next;
+	if (step > recorder->last_checking_step)
+		recorder->last_checking_step = step;
 }
 
 static void record_observation(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct step_recorder *recorder = ctx;
 	const struct scenario *scenario = recorder->scenario;
-	struct recorded_subject *client =
-		seen->client < scenario->client_count ? &recorder->clients[seen->client] : NULL;
-	struct recorded_subject *node = seen->node < scenario->node_count ? &recorder->nodes[seen->node] : NULL;
-	struct recorded_subject *program =
-		seen->context < scenario->program_count ? &recorder->programs[seen->context] : NULL;
+	const struct step *step = &scenario->steps[recorder->step];
+	const bool is_of_node = seen->node < scenario->node_count,
+		   is_of_program = seen->context < scenario->program_count;
 
 	recorder->view = view;
-	if (seen->kind == OBSERVE_STEP_BEGIN) {
+	if (seen->kind == OBSERVE_STEP_BEGIN)
 		recorder->step = seen->step;
-		begin_recorded_step(recorder);
-	} else if (seen->kind == OBSERVE_STEP_END) {
-		end_recorded_step(recorder);
-	} else if (seen->kind == OBSERVE_CALLBACK && client && client->is_used) {
-		note_callback(recorder, seen);
-	} else if (seen->kind == OBSERVE_REPLY && client) {
-		note_reply(recorder, seen);
-	} else if (seen->kind == OBSERVE_CLIENT_DIED && client) {
-		client->is_tracking = false;
-	} else if (seen->kind == OBSERVE_NODE_DOWN) {
-		for (uint32_t i = 0; i < scenario->client_count; i++)
-			recorder->clients[i].is_tracking &= scenario->clients[i].node != seen->node;
-	} else if (seen->kind == OBSERVE_NODE_REFUSED && node) {
-		value_free(node->refusal);
-		node->refusal = value_new(NULL, VALUE_TEXT, NULL, seen->text);
-	} else if ((seen->kind == OBSERVE_NOTICE || (seen->kind == OBSERVE_LOG && scenario->daemons)) && node &&
-		   node->is_used) {
-		value_new(node->events, VALUE_TEXT, NULL, seen->text)->is_optional = seen->kind == OBSERVE_LOG;
-	} else if (seen->kind == OBSERVE_PROGRAM_LINE && program && program->is_used) {
-		(void)value_new(program->events, VALUE_TEXT, NULL, seen->text);
-	} else if ((seen->kind == OBSERVE_PROGRAM_STARTED || seen->kind == OBSERVE_PROGRAM_ENDED) && program) {
-		program->has_started = true;
-		program->status = seen->kind == OBSERVE_PROGRAM_ENDED ? (uint32_t)seen->number : STATUS_RUNNING;
-	}
+	else if (seen->kind == OBSERVE_STEP_END)
+		record_step(recorder);
+	else if (seen->kind == OBSERVE_CALLBACK)
+		keep_event(recorder, seen, EXPECT_CALLBACKS, seen->client);
+	else if (seen->kind == OBSERVE_REPLY && step->expect.reply.at.line && !recorder->reply &&
+		 reply_answers_step(seen, step))
+		recorder->reply = seen_reply(recorder, step, seen);
+	else if (seen->kind == OBSERVE_NODE_REFUSED && is_of_node)
+		keep_event(recorder, seen, EXPECT_REFUSED, seen->node);
+	else if ((seen->kind == OBSERVE_NOTICE || (seen->kind == OBSERVE_LOG && scenario->daemons)) && is_of_node)
+		keep_event(recorder, seen, EXPECT_LOG, seen->node);
+	else if (seen->kind == OBSERVE_PROGRAM_LINE && is_of_program)
+		keep_event(recorder, seen, EXPECT_OUTPUT, (uint32_t)seen->context);
+	else if (seen->kind == OBSERVE_PROGRAM_STARTED && is_of_program)
+		recorder->statuses[seen->context] = 1 + STATUS_RUNNING;
+	else if (seen->kind == OBSERVE_PROGRAM_ENDED && is_of_program)
+		recorder->statuses[seen->context] = 1 + (uint32_t)seen->number;
 }
 
-struct step_recorder *step_recorder_open(struct stage *stage, struct node_naming naming, struct observed *observed)
+/* The user's own spelling decides: a corosync.conf has names that a scenario need not use. */
+static bool uses_node_names(const struct scenario *scenario, const char *text)
 {
-	const struct scenario *scenario = naming.scenario;
-	const uint32_t count = scenario->client_count + scenario->node_count + scenario->program_count;
-	struct recorded_subject *all = allocate(count, sizeof *all), *nodes = all + scenario->client_count;
-	struct step_recorder *recorder = allocate(1, sizeof *recorder);
-
-	*recorder = (struct step_recorder){
-		&stage->judge,         scenario, naming, observed, all, nodes, nodes + scenario->node_count,
-		.pending_count = count};
-	for (uint32_t i = 0; i < count; i++) {
-		all[i].events = value_new(NULL, VALUE_LIST, NULL, NULL);
-		all[i].latest = value_new(NULL, VALUE_LIST, NULL, NULL);
-	}
-	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++) {
-		for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
-			all[step->expect.callbacks[i].client].is_used = true;
-		for (uint32_t i = 0; i < step->expect.log_count; i++)
-			nodes[step->expect.logs[i].node].is_used = true;
-		for (uint32_t i = 0; i < step->expect.output_count; i++)
-			recorder->programs[step->expect.outputs[i].program].is_used = true;
-	}
-	stage_observe(stage, (struct observer){.ctx = recorder, .observe = record_observation, .is_passive = true});
-	return recorder;
+	for (uint32_t i = 0; i < scenario->node_count; i++)
+		if (scenario->nodes[i].called && strstr(text, scenario->nodes[i].called))
+			return true;
+	return false;
 }
 
-uint32_t step_recorder_close(struct step_recorder *recorder)
+uint32_t record_run(struct run *run, uint64_t event_limit, const struct scenario_set *set, struct observed *observed,
+		    bool is_example)
 {
-	const uint32_t ended_count = recorder->ended_count;
+	const struct scenario *scenario = &set->scenarios[observed->variant];
+	struct stage *stage = run_stage(run);
+	struct arena arena = {0};
+	struct step_recorder recorder = {.maker = {&arena, scenario, uses_node_names(scenario, set->text), true},
+					 .scenario = scenario,
+					 .judge = &stage->judge,
+					 .observed = observed,
+					 .is_example = is_example,
+					 .end = &recorder.events,
+					 .statuses = allocate(scenario->program_count, sizeof(uint32_t))};
 
-	for (uint32_t i = 0; i < recorder->pending_count; i++) {
-		value_free(recorder->clients[i].events);
-		value_free(recorder->clients[i].latest);
-		value_free(recorder->clients[i].refusal);
-	}
-	value_free(recorder->reply);
-	free(recorder->clients);
-	free(recorder);
-	return ended_count;
+	observed->run++;
+	stage_observe(stage, (struct observer){.ctx = &recorder, .observe = record_observation, .is_passive = true});
+	while (world_events(stage->world) <= event_limit && run_advance(run))
+		;
+	run_end(run);
+	arena_free(arena.blocks);
+	free(recorder.statuses);
+	return recorder.ended_count;
 }

@@ -2,15 +2,15 @@
 #ifndef SIM_WRITING_UPDATE_STEP_RECORDER_H
 #define SIM_WRITING_UPDATE_STEP_RECORDER_H
 
-#include "sim/stage/stage.h"
+#include "sim/stage/run.h"
 #include "sim/writing/update/observed.h"
-#include "sim/writing/update/pattern_values.h"
 
-struct step_recorder;
-
-/* naming.scenario has the file's expectations; the stage may run it with others. Call before the first step. */
-struct step_recorder *step_recorder_open(struct stage *stage, struct node_naming naming, struct observed *observed);
-/* Returns how many steps have ended. */
-uint32_t step_recorder_close(struct step_recorder *recorder);
+/*
+ * Runs and ends `run`, or gives it up after `event_limit` events. Returns how many steps have ended.
+ * The file's expectations are those of variant observed->variant in `set`; the run may have others.
+ * `is_example`: for `votesim new`, callbacks get more fields, and one node of each ring stands for its members.
+ */
+uint32_t record_run(struct run *run, uint64_t event_limit, const struct scenario_set *set, struct observed *observed,
+		    bool is_example);
 
 #endif

@@ -64,35 +64,18 @@ static void add_step_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 		race_log_add(ctx, step, doubts);
 }
 
-/* The user's own spelling decides: a corosync.conf has names that a scenario need not use. */
-static struct node_naming naming_of(const struct scenario_set *set, const struct scenario *scenario)
-{
-	bool uses_names = false;
-
-	for (uint32_t i = 0; i < scenario->node_count && !uses_names; i++)
-		uses_names = scenario->nodes[i].called && strstr(set->text, scenario->nodes[i].called);
-	return (struct node_naming){scenario, uses_names};
-}
-
 static void observe_one_run(struct update *update, const struct scenario *scenario, struct run_options options)
 {
-	const struct scenario_set *set = update->request->set;
 	const bool is_trial = update->observed.is_trial, is_simulation = update->observed.is_simulation;
 	struct run_result result;
 	struct run *run = run_begin(scenario, &options, &result);
-	struct stage *stage = run_stage(run);
-	struct step_recorder *recorder = step_recorder_open(
-		stage, naming_of(set, &set->scenarios[update->observed.variant]), &update->observed);
 	uint32_t ended_count;
 
-	update->observed.run++;
 	if (!is_trial && !scenario->daemons)
-		world_watch_races(stage->world,
+		world_watch_races(run_stage(run)->world,
 				  (struct race_watcher){.ctx = &update->races, .step_ended = add_step_doubts});
-	while ((!is_trial || world_events(stage->world) / TRIAL_EVENTS_FACTOR <= update->events) && run_advance(run))
-		;
-	run_end(run);
-	ended_count = step_recorder_close(recorder);
+	ended_count = record_run(run, is_trial ? TRIAL_EVENTS_FACTOR * (update->events + 1) : UINT64_MAX,
+				 update->request->set, &update->observed, false);
 	if (!is_trial && result.events > update->events)
 		update->events = result.events;
 	if (!is_simulation)
@@ -178,7 +161,6 @@ static void observe_all_runs(struct update *update)
 					    .program_settings = given->program_settings};
 
 	observed_free(&update->observed);
-	update->observed = (struct observed){0};
 	for (uint32_t i = 0; i < update->run_count && !update->refusal; i++) {
 		struct scenario scenario = *update->runs[i];
 
@@ -303,5 +285,21 @@ char *update_text(const struct update_request *request, FILE *notes)
 	free((void *)update.runs);
 	observed_free(&update.observed);
 	scenario_free(&update.candidate);
+	return text;
+}
+
+char *update_example(const struct scenario_set *set, struct run_result *result)
+{
+	const struct scenario *scenario = set->scenarios;
+	const struct run_options options = {0};
+	struct observed observed = {0};
+	struct text_stream notes;
+	char *text;
+
+	(void)record_run(run_begin(scenario, &options, result), UINT64_MAX, set, &observed, true);
+	text = rewrite_expectations(set, &scenario, 1, &observed, text_open(&notes));
+	free(text_close(&notes));
+	observed_free(&observed);
+	ALWAYS(text != NULL);
 	return text;
 }

@@ -16,5 +16,7 @@ struct update_request {
  * it does not update.
  */
 char *update_text(const struct update_request *request, FILE *notes);
+/* For `votesim new`: the text of one scenario with the values of a single run, whatever that violates. */
+char *update_example(const struct scenario_set *set, struct run_result *result);
 
 #endif
