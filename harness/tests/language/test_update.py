@@ -110,6 +110,22 @@ steps:
   - crash: db1
     expect: {quorate‹›: {db2: false, db3: false}»}
 """,
+    "a group that is replaced by one node": """\
+scenario: s
+cluster: {nodes: 3, groups: {others: [2, 3]}}
+steps:
+  - start: all
+  - isolate: 3
+    expect: {members: {3: ‹others›[3]»}}
+  - wait: 1s
+    expect: {members‹›: {all: [1, 2], 3: [3]}»}
+""",
+    "a client may be called all": steps("""\
+        - trackstart: {node: all, client: all, flags: CHANGES_ONLY}
+        - isolate: 3
+          expect: {callbacks_last‹›: {app: LOST, all: [nodelist: {members: [1, 2]}, quorum: {quorate: true}], all@3: LOST}»}
+        """).replace("LOST", LOST),
+    "a paused daemon does not answer": steps("- pause: 3\n  expect: {quorate‹›: {1: true, 2: true}», members‹›: {1: [1, 2], 2: [1, 2]}»}\n"),
     "aliases that agree": steps("""\
         - isolate: 3
           expect: &lost {quorate: {3: &no ‹true›false»}}
@@ -200,6 +216,12 @@ def test_json_stays_json(update):
     assert expect == {"quorate": {"1": True, "2": True}, "callbacks": {"client": [{"nodelist": {"members": [1, 2]}}, {"quorum": {"quorate": True}}]}}
 
 
+def test_json_gets_the_escapes_of_json(update):
+    steps = [{"start": "all"}, {"qdevice_register": {"node": 1, "name": "a\u00ad"}, "expect": {"info": {"1": {"qdevice_name": None}}}}]
+    done = update(json.dumps({"scenario": "s", "cluster": {"nodes": 2}, "steps": steps}))
+    assert (done.returncode, json.loads(done.text)["steps"][1]["expect"]) == (0, {"info": {"1": {"qdevice_name": "a\u00ad"}}})
+
+
 def test_it_prints_a_diff_and_keeps_links_and_the_mode(program, tmp_path):
     before, after = versions(steps("- crash: 1\n  expect: {quorate: {3: ‹false›true»}}\n"))
     (tmp_path / "real.yaml").write_text(before)
@@ -218,6 +240,14 @@ def test_without_the_option_an_empty_value_is_an_error_that_names_it(program, tm
     (tmp_path / "s.yaml").write_text(steps(f"- crash: 1\n  expect: {expect}\n"))
     done = votesim(program, command, "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and "--update" in done.stderr
+
+
+@pytest.mark.parametrize("expect, error", [("{quorate: {9: true}, members}", "there is no node 9"), ("{quorate, nonsense: 1}", "nonsense"),
+                                           ("{reply}", "not a library call")])
+def test_an_error_that_the_option_would_not_fix_does_not_name_it(program, tmp_path, expect, error):
+    (tmp_path / "s.yaml").write_text(steps(f"- crash: 1\n  expect: {expect}\n"))
+    done = votesim(program, "check", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 2 and error in done.stderr and "--update" not in done.stderr
 
 
 @pytest.mark.parametrize("arguments", [["-"], ["--list", "."], ["/dev/null"]])

@@ -1,5 +1,6 @@
 """`run --update` on the whole scenario library, with seeded damage to its expectations."""
 
+import collections
 import pathlib
 import random
 import re
@@ -15,6 +16,7 @@ CALLBACKS = {"nodelist", "quorum", "expected_votes", "extra_info"}
 OTHER_WORD = {"true": "false", "false": "true", "member": "dead", "dead": "member", "leaving": "member", "OK": "EXIST", "CS_OK": "CS_ERR_EXIST"}
 # An expectation that declares a violation, or one outcome of a race, is not one that --update may write.
 DECLARES = re.compile(r"split_brain: true|^tags:.*\bundecided\b", re.M)
+ANCHOR = re.compile(r": &\w")
 DECLARED_HAZARD = "(as the scenario expects)"
 
 
@@ -56,17 +58,18 @@ def damages(path, node, text: str) -> list[tuple[str, bool]]:
     return found
 
 
-def damage(text: str, chance: random.Random) -> tuple[str, str]:
+def damage(text: str, chance: random.Random, share: float) -> tuple[str, str]:
     """The damaged text, and a regular expression for what --update must make of it."""
-    if any(getattr(event, "anchor", None) for event in yaml.parse(text, yaml.CSafeLoader)):
-        return text, re.escape(text)
     found = [each for document in yaml.compose_all(text, yaml.CSafeLoader) for each in values(document)]
+    uses = collections.Counter(id(node) for _, node in found)
     damaged, pattern, done = "", "", 0
     for path, node in found:
         start, end = node.start_mark.index, end_of(node)
         own = text[start:end]
         follows_comment = re.search(r"#.*\n *$", text[max(0, start - 200):start])
-        if start >= done and own and "${" not in own and not follows_comment and chance.random() < 0.15 and (choices := damages(path, node, own)):
+        # What --update would write for a looser claim may differ between the aliases that share it.
+        choices = [each for each in damages(path, node, own) if each[1] or uses[id(node)] == 1] if own and not re.search(r"\$\{|&", own) else []
+        if start >= done and choices and not follows_comment and chance.random() < share:
             other, is_restored = chance.choice(choices)
             before = text[done:start] if getattr(node, "flow_style", True) else re.sub(r"\n *$", "", text[done:start])
             damaged += before + other
@@ -76,12 +79,13 @@ def damage(text: str, chance: random.Random) -> tuple[str, str]:
 
 
 @pytest.fixture(scope="module")
-def library(program) -> list[str]:
-    """The files whose expectations --update can write."""
+def library(program) -> dict[bool, list[str]]:
+    """The files that run without programs, by whether they declare a violation or an outcome of a race."""
     output = votesim(program, "run", "scenarios").stdout
     blocks = re.findall(r"^(?:held|failed) +\w+  scenarios/(\S+): .*((?:\n(?!held|failed).*)*)", output, re.M)
-    names = {name for name, _ in blocks} - {name for name, rest in blocks if DECLARED_HAZARD in rest}
-    return sorted(name for name in names if not DECLARES.search(pathlib.Path(ROOT, "scenarios", name).read_text()))
+    names = {name for name, _ in blocks}
+    declaring = {name for name, rest in blocks if DECLARED_HAZARD in rest or DECLARES.search(pathlib.Path(ROOT, "scenarios", name).read_text())}
+    return {False: sorted(names - declaring), True: sorted(declaring)}
 
 
 @pytest.fixture
@@ -107,16 +111,26 @@ def test_files_that_pass_stay_as_they_are(program, copy):
     assert texts(copy) == texts(pathlib.Path(ROOT, "scenarios"))
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.full("more seeds")) for seed in range(2, 9))])
-def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, library, copy, seed):
+def damage_files(directory: pathlib.Path, names: list[str], seed: int) -> dict[str, str]:
+    """The pattern for each file that has changed. Files with anchors are few, so they get more damage."""
     patterns = {}
-    for name in library:
-        text = (copy / name).read_text()
-        damaged, pattern = damage(text, random.Random(f"{seed} {name}"))
+    for name in names:
+        text = (directory / name).read_text()
+        damaged, pattern = damage(text, random.Random(f"{seed} {name}"), 0.5 if ANCHOR.search(text) else 0.15)
         if damaged != text:
-            (copy / name).write_text(damaged)
+            (directory / name).write_text(damaged)
             patterns[name] = pattern
-    assert len(patterns) > len(library) / 2 > 50
+    return patterns
+
+
+SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.full("more seeds")) for seed in range(2, 9))]
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, library, copy, seed):
+    patterns = damage_files(copy, library[False], seed)
+    assert len(patterns) > len(library[False]) / 2 > 50
+    assert any(ANCHOR.search((copy / name).read_text()) for name in patterns)
     done = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
     assert done.returncode == 0, done.stderr
     # What depends on a variant or a round is left out, and its key with it.
@@ -128,3 +142,21 @@ def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, lib
     updated = texts(copy)
     again = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
     assert (again.returncode, texts(copy)) == (0, updated) and "updated" not in again.stdout + again.stderr
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_a_declared_violation_or_outcome_is_never_written(program, library, copy, seed):
+    patterns = damage_files(copy, library[True], seed)
+    damaged = texts(copy)
+    done = votesim(program, "run", "--update", *patterns, cwd=copy)
+    updated = texts(copy)
+    refused = set(re.findall(r"^(\S+): not updated: .* violates the rule", done.stderr, re.M))
+    with_gaps = set(re.findall(r"^(\S+?):\d+:\d+: (?:left out|not updated)", done.stderr, re.M))
+    repaired = patterns.keys() - refused - with_gaps
+    assert refused and with_gaps and repaired
+    assert [name for name in refused if updated[name] != damaged[name]] == []
+    assert [name for name in repaired if not re.fullmatch(patterns[name], updated[name].decode())] == []
+    assert set(re.findall(r"^failed +\w+  (\S+): ", done.stdout, re.M)) <= refused | with_gaps
+    for name in with_gaps:
+        assert outside_expectations(updated[name].decode()) == outside_expectations(pathlib.Path(ROOT, "scenarios", name).read_text())
+    assert "(updated)" not in votesim(program, "run", "-q", "--update", *patterns, cwd=copy).stdout

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/expect_keys.h"
 #include "sim/writing/update/value_match.h"
 
 #define NODES_LISTED_MAX 9u /* with more, one key stands for the usual value of `quorate` */
@@ -95,7 +96,7 @@ const struct fact *split_subjects(const struct fact *place, bool is_empty, struc
 static const struct fact *fact_for_group(const struct fact *place, const struct fact *first, enum expect_key key)
 {
 	const struct fact *usual = first->group ? usual_fact(place, first) : NULL;
-	const bool is_of_nodes = usual && strcmp(first->group, "all") == 0;
+	const bool is_of_nodes = expect_key_is(key, ABOUT_NODE);
 	uint32_t alike = 0, count = 0;
 	bool has_partial = false;
 
@@ -118,7 +119,7 @@ static void put_group(struct value_tree *map, const struct fact *place, const st
 		      bool allows_others)
 {
 	const struct fact *usual = fact_for_group(place, first, key);
-	const bool is_last = usual && allows_others && strcmp(first->group, "all") == 0;
+	const bool is_last = usual && allows_others && expect_key_is(key, ABOUT_NODE);
 	const uint32_t count = map->count;
 
 	if (usual && !is_last)
