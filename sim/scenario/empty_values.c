@@ -119,37 +119,6 @@ static const struct tree *usual_keys(struct reader *reader, const struct flat_st
 	return keys;
 }
 
-struct trial_reading {
-	struct reader *reader;
-	const struct tree *expect;
-	const struct flat_step *flat;
-	struct step step;
-};
-
-static void read_on_trial(void *context)
-{
-	struct trial_reading *trial = context;
-
-	read_expect(trial->reader, trial->expect, trial->flat, &trial->step);
-}
-
-/* Where the first error of an `expect` is. It is not reported. */
-static struct position error_position(struct trial_reading trial)
-{
-	struct reading *reading = &trial.reader->reading, saved = *reading;
-	struct position at;
-
-	reading->failed = true;
-	reading->first = (struct position){UINT32_MAX, 0};
-	reading->all = NULL;
-	reading->message_size = 0;
-	(void)attempt(reading, read_on_trial, &trial);
-	at = reading->first;
-	saved.arena = reading->arena;
-	*reading = saved;
-	return at;
-}
-
 const struct tree *expect_of_step(struct reader *reader, const struct flat_step *flat, struct step *step)
 {
 	const struct tree *written = tree_get(flat->tree, "expect"), *expect;
@@ -169,11 +138,10 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 			expect = with_pair(reader, expect, name->text, value);
 	}
 	if (found.has_any && !reader->allows_empty_values && !reader->scenario->is_open) {
-		const struct position with = error_position((struct trial_reading){reader, expect, flat, *step}),
-				      without = error_position((struct trial_reading){reader, written, flat, *step});
+		struct step trial = *step;
 
-		if (with.line != without.line || with.column != without.column)
-			reader->reading.advice = "'votesim run --update' fills in empty values";
+		read_expect(reader, expect, flat, &trial); /* an error that the option would not fix comes first */
+		reader->reading.advice = "'votesim run --update' fills in empty values";
 	}
 	step->expect.has_empty_values = found.has_any && reader->allows_empty_values;
 	return reader->allows_empty_values ? expect : written;

@@ -6,7 +6,7 @@
 
 /*
  * The step's `expect` with its aliases resolved, or NULL. If the reader allows empty values, each is replaced by a
- * placeholder at the position of its key. Otherwise the reading's advice names the option, if that would fix the error.
+ * placeholder at the position of its key. Otherwise the reading's advice names the option.
  */
 const struct tree *expect_of_step(struct reader *reader, const struct flat_step *flat, struct step *step);
 

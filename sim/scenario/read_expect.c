@@ -812,12 +812,28 @@ static void reject_spread_effects(struct reader *reader, const struct fields *fi
 	}
 }
 
+/* What is counted from the beginning of a step, of which a repeat has many. */
+static void refuse_since_begin(struct reader *reader, const struct tree *expect)
+{
+	for (enum expect_key key = 0; expect->kind == TREE_MAP && key <= EXPECT_KEY_COUNT; key++) {
+		const char *name = key < EXPECT_KEY_COUNT ? expect_key_name(key) : "within";
+
+		if (tree_get(expect, name) != NULL &&
+		    (key == EXPECT_KEY_COUNT || expect_key_is(key, SPAN_EVENTS | SPAN_THROUGHOUT)))
+			mistake(&reader->reading, expect->at,
+				"%s: applies to a single step, not to a repeat: move it to one of the repeated steps",
+				name);
+	}
+}
+
 void read_expect(struct reader *reader, const struct tree *tree, const struct flat_step *flat, struct step *step)
 {
 	struct expectation *expect = &step->expect;
 	const struct field *given;
 	struct fields fields;
 
+	if (step->closes != NULL)
+		refuse_since_begin(reader, tree);
 	fields_read(reader, &words_expect, tree, &fields);
 	if (tree->count == 0)
 		mistake(&reader->reading, tree->at, "expect: empty: add at least one expectation");

@@ -8,7 +8,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
-#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/empty_values.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/read_repeat.h"
@@ -287,27 +286,11 @@ static void follow_machines(struct reader *reader, const struct step *step)
 		reader->running[step->nodes.index[i]] = comes_up;
 }
 
-/* What is counted from the beginning of a step, of which a repeat has many. */
-static void refuse_since_begin(struct reader *reader, const struct tree *expect)
-{
-	for (enum expect_key key = 0; expect->kind == TREE_MAP && key <= EXPECT_KEY_COUNT; key++) {
-		const char *name = key < EXPECT_KEY_COUNT ? expect_key_name(key) : "within";
-
-		if (tree_get(expect, name) != NULL &&
-		    (key == EXPECT_KEY_COUNT || expect_key_is(key, SPAN_EVENTS | SPAN_THROUGHOUT)))
-			mistake(&reader->reading, expect->at,
-				"%s: applies to a single step, not to a repeat: move it to one of the repeated steps",
-				name);
-	}
-}
-
 static void read_step_expect(void *context)
 {
 	const struct one *one = context;
 	const struct tree *expect = expect_of_step(one->reader, one->flat, one->step);
 
-	if (expect != NULL && one->step->closes != NULL)
-		refuse_since_begin(one->reader, expect);
 	if (expect != NULL)
 		read_expect(one->reader, expect, one->flat, one->step);
 }
