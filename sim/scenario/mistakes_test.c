@@ -133,7 +133,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\n" "foo: 1\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "2:1: unknown key in the scenario: 'foo': expected one of scenario, description, tags, "
 	 "findings, simulated_only, strict, matrix, seed, choices, preempt, inherit_env, cluster, totem, network, "
-	 "requires, workload and 8 more: see man votesim-scenario"},
+	 "requires, workload and 9 more: see man votesim-scenario"},
 	{MISTAKE("cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "1:1: the scenario: missing key 'scenario': add 'scenario: my-test'"},
 	{MISTAKE("scenario: s\n" "steps: [{start: all}]\n"),
@@ -626,7 +626,7 @@ static const struct mistake_row rows[] = {
 	 "'yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy"
 	 "yyyyyyyyyyyyyyyyyyyyyyyyyyyyyy...': expected one of scenario, description, tags, "
 	 "findings, simulated_only, strict, matrix, seed, choices, preempt, inherit_env, cluster, totem, network, "
-	 "requires, workload and 8 more: see man votesim-scenario"},
+	 "requires, workload and 9 more: see man votesim-scenario"},
 	{MISTAKE("scenario: s\n" "seed: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "2:7: seed: expected a number or a string, found the quoted string ''"},
 	{MISTAKE("scenario: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
