@@ -69,6 +69,14 @@ def test_a_program_that_is_broken_from_the_start_gets_one_scenario(program, tmp_
     assert os.listdir(elsewhere) == []
 
 
+def test_an_argument_elsewhere_does_not_change_the_directory(program, tmp_path):
+    (tmp_path / "here").mkdir()
+    (tmp_path / "here/script").write_text("pwd")
+    (tmp_path / "data").touch()
+    done = probe(program, tmp_path / "here", ["sh", "script", tmp_path / "data"])
+    assert done.returncode == 2 and f'"{tmp_path}/here"' in done.stderr, done.stderr
+
+
 @pytest.mark.parametrize("command, options, words", [
     (["./missing"], [], "could not be started"),
     (["sh", "-c", "echo 'no licence'\nexit 3"], [], r'exited with status 3 before it connected.*"no licence"'),

@@ -93,7 +93,7 @@ static char *explain_unconnected(const struct surveyor *surveyor, const struct r
 		uses_other_services |= result->inputs.entries[i].incoming.kind == IN_CONNECT;
 	if (surveyor->status == 126 || surveyor->status == 127)
 		return text_copy("it could not be started. Check its path, and those of its interpreter and "
-				 "libraries; a virtual node has its own /tmp and /run");
+				 "libraries; a virtual node has its own /run");
 	if (result->limits && !uses_other_services)
 		return text_format("it did not connect to corosync, and %s", result->limits);
 	if (surveyor->survey.is_broken)

@@ -1,50 +1,50 @@
 #include "sim/writing/probe/portable_command.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 
-static bool leads_up(const char *relative)
+/* "./NAME" for an existing file below the directory, else NULL. */
+static char *path_below(const char *directory, const char *path)
 {
-	return strcmp(relative, "..") == 0 || strncmp(relative, "../", 3) == 0;
+	char *relative = access(path, F_OK) == 0 ? relative_path(directory, path) : NULL;
+	const bool is_inside = relative && strcmp(relative, "..") != 0 && strncmp(relative, "../", 3) != 0;
+	char *below = is_inside ? text_format("./%s", relative) : NULL;
+
+	free(relative);
+	return below;
 }
 
 static bool is_below(const char *path, const char *directory)
 {
-	char *relative = relative_path(directory, path);
-	const bool is_inside = relative && !leads_up(relative);
+	char *below = path_below(directory, path);
+	const bool is_inside = below != NULL;
 
-	free(relative);
+	free(below);
 	return is_inside;
 }
 
-/* A virtual node has its own copy of these, in which it sees only the directories that its programs start in. */
+/*
+ * The current directory, unless the command has no file there, and one in a temporary directory. That path is valid
+ * nowhere else, and a virtual node sees only those parts of /run and /dev/shm in which programs start.
+ */
 static char *choose_start(char *const *arguments)
 {
-	for (; *arguments; arguments++) {
-		const char *slash = strrchr(*arguments, '/');
-		char *directory = text_format("%.*s.", slash ? (int)(slash + 1 - *arguments) : 0, *arguments);
+	const char *temporary = NULL;
+	struct stat status;
 
-		if (access(*arguments, F_OK) == 0 && !is_below(directory, ".") &&
-		    (is_below(directory, "/tmp") || is_below(directory, "/run") || is_below(directory, "/dev/shm")))
-			return directory;
-		free(directory);
+	for (const char *word; (word = *arguments); arguments++) {
+		if (*word == '/' ? is_below(word, ".") : access(word, F_OK) == 0)
+			return text_copy(".");
+		if (!temporary && stat(word, &status) == 0 && S_ISREG(status.st_mode) &&
+		    (is_below(word, "/tmp") || is_below(word, "/run") || is_below(word, "/dev/shm")))
+			temporary = word;
 	}
-	return text_copy(".");
-}
-
-/* For a program that starts in `start`. A path outside both directories is the same in every checkout. */
-static char *relocate(const char *argument, const char *start)
-{
-	const bool moves =
-		*argument == '/' ? is_below(argument, ".") || is_below(argument, start) : strcmp(start, ".") != 0;
-	char *relative = moves && access(argument, F_OK) == 0 ? relative_path(start, argument) : NULL;
-	char *path = text_format("%s%s", relative && !leads_up(relative) ? "./" : "", relative ? relative : argument);
-
-	free(relative);
-	return path;
+	return temporary ? text_format("%.*s/", (int)(strrchr(temporary, '/') - temporary), temporary)
+			 : text_copy(".");
 }
 
 bool portable_command_set(struct scenario_program *program, char *const *arguments, const char *scenario_directory)
@@ -56,8 +56,11 @@ bool portable_command_set(struct scenario_program *program, char *const *argumen
 	while (arguments[count])
 		count++;
 	relocated = allocate(count + 1, sizeof *relocated);
-	for (uint32_t i = 0; i < count; i++) /* a bare command is looked up in PATH */
-		relocated[i] = i || strchr(*arguments, '/') ? relocate(arguments[i], start) : text_copy(*arguments);
+	for (uint32_t i = 0; i < count; i++) { /* a path outside that directory is the same in every checkout */
+		char *below = *arguments[i] == '/' ? path_below(start, arguments[i]) : NULL;
+
+		relocated[i] = below ? below : text_copy(arguments[i]);
+	}
 	program->arguments = (const char *const *)relocated;
 	program->directory = exists && strcmp(directory, ".") != 0 ? text_copy(directory) : NULL;
 	free(directory);
