@@ -187,6 +187,8 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 		return report_deadlock(backend);
 	if (!keep_pace(backend, next_ns, backend->plan.speed))
 		return true;
+	if (backend->disks)
+		disks_note_closes(backend->disks);
 	backend->engine->ops->set_time(backend->engine, next_ns);
 	if (event_ns > until_ns)
 		return false;

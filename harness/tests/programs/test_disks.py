@@ -131,20 +131,27 @@ def test_some_keeps_a_prefix_of_a_log_and_any_pages_of_a_table(program, tmp_path
 
 REPLACE = "os.write(open_('h'), b'new'); os.rename('h', 'f')"
 COMMIT = "; os.fsync(os.open('.', 0))"
+REWRITE = "fd = open_('f', os.O_TRUNC); os.write(fd, b'new')"
+STAY = "; os.fork() and os._exit(0); time.sleep(99)"
 WRITEBACK_CASES = {
     "a name before the commit": ("os.write(open_('h'), b'new')", 4, "f=old g=other"),
     "a name after it": ("os.write(open_('h'), b'new')", 6, "f=old g=other h="),
-    "young data": ("os.write(open_('f'), b'newer')", 29, "f=old g=other"),
-    "old data": ("os.write(open_('f'), b'newer'); os.write(open_('h'), b'new')", 31, "f=newer g=other h=new"),
-    "data after a writeback": ("fd = open_('f'); os.write(fd, b'new'); time.sleep(40); os.write(fd, b'er')", 29, "f=new g=other"),
-    "data after a flush": ("fd = open_('f'); os.write(fd, b'new'); os.fsync(fd); time.sleep(20); os.write(fd, b'er')", 20, "f=new g=other"),
+    "young data": ("os.write(open_('f'), b'newer'); os.write(open_('h'), b'new')", 39, "f=old g=other h="),
+    "old data": ("os.write(open_('f'), b'newer'); os.write(open_('h'), b'new')", 41, "f=newer g=other h=new"),
+    "data after a writeback": ("fd = open_('f'); os.write(fd, b'new'); time.sleep(50); os.write(fd, b'er')", 39, "f=new g=other"),
+    "data after a flush": ("fd = open_('f'); os.write(fd, b'new'); os.fsync(fd); time.sleep(20); os.write(fd, b'er')", 30, "f=new g=other"),
     "a mapping": ("m = mmap.mmap(open_('f'), 3); m[:] = b'new'; [time.sleep(1) for _ in range(100)]; m[:] = b'bad'", 1, "f=new g=other"),
     "a replacement before the commit": (REPLACE, 4, "f=old g=other"),
     "a replacement after it": (REPLACE, 6, "f=new g=other"),
     "a replacement and a flush of the directory": (REPLACE + COMMIT, 0, "f=new g=other"),
     "a rename that replaces nothing": ("os.write(open_('h'), b'new'); os.rename('h', 'i')" + COMMIT, 0, "f=old g=other i="),
     "a replacement by truncation": ("os.write(open_('f', os.O_TRUNC), b'new')", 6, "f=new g=other"),
-    "the same, and a flush of the directory": ("os.write(open_('f', os.O_TRUNC), b'new')" + COMMIT, 0, "f=new g=other"),
+    "a truncation, a close and a flush of the directory": (REWRITE + "; os.close(fd)" + COMMIT, 0, "f=new g=other"),
+    "the same without the close": (REWRITE + COMMIT, 0, "f= g=other"),
+    "a truncated file that stays open": (REWRITE + "; os.dup(fd); os.close(fd)" + STAY, 39, "f= g=other"),
+    "a late close before its commit": (REWRITE + "; os.fork() and os._exit(0); time.sleep(10); os.close(fd); time.sleep(99)", 14, "f= g=other"),
+    "a late close after it": (REWRITE + "; os.fork() and os._exit(0); time.sleep(10); os.close(fd); time.sleep(99)", 16, "f=new g=other"),
+    "a write after the close": ("os.close(open_('f', os.O_TRUNC)); os.write(open_('f'), b'new')", 6, "f= g=other"),
 }
 LINUX = {"nodes": 1, "writeback": "30s"}
 

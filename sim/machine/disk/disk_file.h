@@ -44,7 +44,7 @@ struct disk_file {
 	uint64_t layout_position;          /* just after its last creation or resize */
 	uint64_t change_position;          /* just after its last change of any kind */
 	uint64_t dirty_since_ns;           /* 1 + the time of its oldest unflushed write; 0: none */
-	bool was_emptied;                  /* and not flushed since: its new data replaces the old */
+	int close_watch;                   /* of inotify, since it was last emptied; 0: none */
 };
 
 struct disk_tail { /* what a resize replaces on the disk */

@@ -1,7 +1,9 @@
 #include "sim/machine/disk/disks.h"
 
 #include <errno.h>
+#include <sys/inotify.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
@@ -28,6 +30,7 @@ struct disks {
 	const struct machine *machines;
 	struct shared *shared;
 	struct disk_state *nodes;
+	int inotify_fd;
 };
 
 static bool can_write_back(const struct disks *disks, uint32_t node)
@@ -48,8 +51,21 @@ static void write_back(struct disks *disks, uint32_t node)
 		writeback_run(disk, disk->now_ns - condition->flush_ns);
 }
 
+void disks_note_closes(struct disks *disks)
+{
+	struct inotify_event event;
+
+	while (disks->inotify_fd >= 0 && read(disks->inotify_fd, &event, sizeof event) == sizeof event)
+		for (uint32_t i = 0;
+		     i < disks->scenario->node_count && i < SHARED_NODES && event.mask & IN_CLOSE_WRITE; i++) {
+			write_back(disks, i);
+			writeback_note_close(&disks->nodes[i].disk, event.wd);
+		}
+}
+
 void disks_write_back(struct disks *disks)
 {
+	disks_note_closes(disks);
 	for (uint32_t i = 0; i < disks->scenario->node_count && i < SHARED_NODES; i++)
 		write_back(disks, i);
 }
@@ -89,14 +105,18 @@ static void serve(void *ctx)
 		return;
 	disk = &disks->nodes[node].disk;
 	pid = host_pid_of(shared, thread);
+	disks_note_closes(disks);
 	write_back(disks, node);
 	shared->disks.answer = node_disk_serve(disk, &request, pid, disks->machines[node].init_pid);
 	missed_faults_note(&disks->nodes[node].missed, &shared->disks.conditions[node], &request, pid,
 			   shared->disks.answer);
 	if (!disk->error)
 		return;
-	(void)snprintf(why, sizeof why, "votesim cannot track the unsynced changes of a node's disk: %s",
-		       strerror(disk->error));
+	(void)snprintf(why, sizeof why, "votesim cannot track the unsynced changes of a node's disk: %s%s",
+		       strerror(disk->error),
+		       disk->writeback_ns && (disk->error == EMFILE || disk->error == ENOSPC)
+			       ? " (see also the limits in /proc/sys/fs/inotify)"
+			       : "");
 	engine_abort(why);
 }
 
@@ -107,13 +127,14 @@ struct disks *disks_open(const struct scenario *scenario, struct engine *engine,
 	rlim_t share;
 
 	*disks = (struct disks){scenario, machines, turns_shared_state(engine),
-				allocate(scenario->node_count, sizeof *disks->nodes)};
+				allocate(scenario->node_count, sizeof *disks->nodes), -1};
 	(void)getrlimit(RLIMIT_NOFILE, &descriptors);
 	share = descriptors.rlim_cur / 2 / scenario->node_count;
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		disks->nodes[i].disk = (struct node_disk){.node = i,
 							  .files_max = share < FILES_MAX ? share : FILES_MAX,
-							  .writeback_ns = scenario_writeback_ns(scenario)};
+							  .writeback_ns = scenario_writeback_ns(scenario),
+							  .inotify_fd = &disks->inotify_fd};
 		disks_node_boots(disks, i);
 	}
 	turns_attach_disks(engine, serve, disks);
@@ -129,6 +150,8 @@ void disks_close(struct disks *disks)
 		free(disks->nodes[i].missed.power_loss.elsewhere);
 		free(disks->nodes[i].missed.condition.elsewhere);
 	}
+	if (disks->inotify_fd >= 0)
+		close(disks->inotify_fd);
 	free(disks->nodes);
 	free(disks);
 }

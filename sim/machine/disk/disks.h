@@ -17,6 +17,8 @@ void disks_step_begins(struct disks *disks, const struct step *step);
 void disks_node_boots(struct disks *disks, uint32_t node);
 /* Writes back what is due. Requests, steps and power losses imply it; only stores through mappings need the call. */
 void disks_write_back(struct disks *disks);
+/* Before the clock moves. */
+void disks_note_closes(struct disks *disks);
 /* When something is due next; UINT64_MAX: never. */
 uint64_t disks_next_ns(const struct disks *disks);
 /* See node_disk_reclaim(). */

@@ -262,7 +262,7 @@ void node_disk_reclaim(struct node_disk *disk)
 	for (size_t i = 0; i < disk->file_count; i++)
 		if (disk->files[i]->is_regular && fstat(disk->files[i]->fd, &status) == 0 && !status.st_nlink &&
 		    status.st_size && disk->files[i]->journal_entries)
-			disk_commit(disk, UINT64_MAX);
+			journal_commit(&disk->journal, UINT64_MAX);
 	close_files(disk, true);
 }
 
@@ -475,7 +475,7 @@ bool node_disk_serve(struct node_disk *disk, const struct disk_request *request,
 		disk_flush_all(disk, request->flags);
 		return true;
 	case DISK_COMMIT:
-		disk_commit(disk, UINT64_MAX);
+		journal_commit(&disk->journal, UINT64_MAX);
 		return true;
 	case DISK_FINISH:
 		if (disk->has_announced && !(request->flags & DISK_FAILS))
@@ -580,6 +580,7 @@ void node_disk_forget(struct node_disk *disk)
 	*disk = (struct node_disk){.node = disk->node,
 				   .files_max = disk->files_max,
 				   .writeback_ns = disk->writeback_ns,
+				   .inotify_fd = disk->inotify_fd,
 				   .sparse_files = disk->sparse_files,
 				   .sparse_count = disk->sparse_count};
 }

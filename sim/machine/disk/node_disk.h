@@ -7,14 +7,14 @@
 #include "sim/machine/disk/journal.h"
 #include "sim/machine/syscalls/disk_protocol.h"
 
-struct node_disk { /* starts as zero, but for its first three members */
+struct node_disk { /* starts as zero, but for its first four members */
 	uint32_t node;
 	size_t files_max;      /* each takes a descriptor */
 	uint64_t writeback_ns; /* 0: only programs flush */
+	int *inotify_fd;       /* -1 until it is needed; a user can have only a few, so all disks share one */
 	uint64_t now_ns;       /* the caller keeps this and is_failing current */
 	bool is_failing;
 	uint64_t due_ns;          /* nothing is written back before; 0: nothing is waiting */
-	bool has_emptied;         /* a file may have was_emptied set */
 	struct disk_file **files; /* in the order of their first change */
 	size_t file_count, sweep_at;
 	void *by_inode; /* a tsearch(3) tree of them */

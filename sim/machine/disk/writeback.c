@@ -1,17 +1,16 @@
 #include "sim/machine/disk/writeback.h"
 
-#define COMMIT_INTERVAL_NS 5000000000ull /* ext4's default */
+#include <errno.h>
+#include <sys/inotify.h>
+
+#include "sim/scenario/machine_faults.h"
 
 /* ---- timers ---- */
 
-static uint64_t commit_interval_ns(const struct node_disk *disk)
-{
-	return disk->writeback_ns < COMMIT_INTERVAL_NS ? disk->writeback_ns : COMMIT_INTERVAL_NS;
-}
-
 static uint64_t commit_due_ns(const struct node_disk *disk)
 {
-	return disk->journal.count ? disk->journal.entries[0].time_ns + commit_interval_ns(disk) : UINT64_MAX;
+	return disk->journal.count ? disk->journal.entries[0].time_ns + writeback_period_ns(disk->writeback_ns)
+				   : UINT64_MAX;
 }
 
 /* Like Linux, it writes all data of a file when the oldest is due. */
@@ -19,7 +18,7 @@ static uint64_t file_due_ns(const struct node_disk *disk, const struct disk_file
 {
 	if (!file->dirty_since_ns)
 		return UINT64_MAX;
-	return file->dirty_since_ns - 1 + (file->was_emptied ? commit_interval_ns(disk) : disk->writeback_ns);
+	return file->dirty_since_ns - 1 + writeback_latest_ns(disk->writeback_ns);
 }
 
 static void schedule(struct node_disk *disk, uint64_t due_ns)
@@ -36,14 +35,6 @@ void writeback_note_write(struct node_disk *disk, struct disk_file *file)
 	schedule(disk, file_due_ns(disk, file));
 }
 
-void writeback_note_emptied(struct node_disk *disk, struct disk_file *file)
-{
-	if (!disk->writeback_ns)
-		return;
-	file->was_emptied = disk->has_emptied = true;
-	schedule(disk, file_due_ns(disk, file));
-}
-
 /* ---- flushing ---- */
 
 /* Returns the position up to which the journal must be committed. */
@@ -55,34 +46,9 @@ static uint64_t write_data(struct node_disk *disk, struct disk_file *file, uint6
 	if (size != DISK_WHOLE_FILE)
 		return position;
 	file->dirty_since_ns = 0;
-	file->was_emptied = false;
 	if (file->mapped_end) /* a store can follow at any time */
 		writeback_note_write(disk, file);
 	return position;
-}
-
-/* ext4 writes the new data of an emptied file when it is closed. Closing is not reported, so it precedes the commit. */
-static void write_emptied_files(struct node_disk *disk)
-{
-	disk->has_emptied = false;
-	for (size_t i = 0; i < disk->file_count; i++) {
-		struct disk_file *file = disk->files[i];
-
-		if (file->was_emptied && file->dirty_since_ns && file->layout_position <= disk->journal.start)
-			journal_commit(&disk->journal, write_data(disk, file, 0, DISK_WHOLE_FILE, true));
-		disk->has_emptied |= file->was_emptied;
-	}
-}
-
-void disk_commit(struct node_disk *disk, uint64_t position)
-{
-	uint64_t start = disk->journal.start;
-
-	journal_commit(&disk->journal, position);
-	while (disk->has_emptied && !disk->is_failing && start != disk->journal.start) {
-		start = disk->journal.start;
-		write_emptied_files(disk);
-	}
 }
 
 void disk_append(struct node_disk *disk, struct metadata_change entry)
@@ -97,15 +63,15 @@ void disk_flush_file(struct node_disk *disk, struct disk_file *file, uint64_t of
 	if (flags & DISK_FAILS)
 		disk_file_fail_flush(file);
 	else if (file->is_regular)
-		disk_commit(disk, write_data(disk, file, offset, size, flags & DISK_DATA_ONLY));
+		journal_commit(&disk->journal, write_data(disk, file, offset, size, flags & DISK_DATA_ONLY));
 	else
-		disk_commit(disk, UINT64_MAX);
+		journal_commit(&disk->journal, UINT64_MAX);
 }
 
 void disk_flush_all(struct node_disk *disk, uint32_t flags)
 {
 	if (!(flags & DISK_FAILS))
-		disk_commit(disk, UINT64_MAX);
+		journal_commit(&disk->journal, UINT64_MAX);
 	for (size_t i = 0; i < disk->file_count; i++)
 		disk_flush_file(disk, disk->files[i], 0, DISK_WHOLE_FILE, flags);
 }
@@ -126,13 +92,36 @@ void writeback_before_replace(struct node_disk *disk, struct disk_file *file)
 	file->layout_position = journal_end(&disk->journal);
 }
 
+/* The kernel reports the close, because only it knows when the last copy of a descriptor or mapping is gone. */
+void writeback_note_emptied(struct node_disk *disk, struct disk_file *file)
+{
+	char path[FD_PATH_SIZE];
+
+	if (!disk->writeback_ns)
+		return;
+	if (*disk->inotify_fd < 0)
+		*disk->inotify_fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+	if (*disk->inotify_fd >= 0)
+		file->close_watch =
+			inotify_add_watch(*disk->inotify_fd, fd_path(file->fd, path), IN_CLOSE_WRITE | IN_ONESHOT);
+	if (*disk->inotify_fd < 0 || (file->close_watch < 0 && errno != EACCES))
+		disk->error = errno;
+}
+
+void writeback_note_close(struct node_disk *disk, int watch)
+{
+	for (size_t i = 0; i < disk->file_count; i++)
+		if (disk->files[i]->close_watch == watch)
+			writeback_before_replace(disk, disk->files[i]);
+}
+
 void writeback_run(struct node_disk *disk, uint64_t time_ns)
 {
 	if (!disk->due_ns || disk->due_ns > time_ns)
 		return;
 	disk->due_ns = 0;
 	if (commit_due_ns(disk) <= time_ns)
-		disk_commit(disk, UINT64_MAX);
+		journal_commit(&disk->journal, UINT64_MAX);
 	for (size_t i = 0; i < disk->file_count; i++) {
 		if (file_due_ns(disk, disk->files[i]) <= time_ns)
 			disk_flush_file(disk, disk->files[i], 0, DISK_WHOLE_FILE, DISK_DATA_ONLY);

@@ -7,14 +7,15 @@
 /* `flags` are those of a struct disk_request. */
 void disk_flush_file(struct node_disk *disk, struct disk_file *file, uint64_t offset, uint64_t size, uint32_t flags);
 void disk_flush_all(struct node_disk *disk, uint32_t flags);
-void disk_commit(struct node_disk *disk, uint64_t position);
 /* Takes over an entry that is held. */
 void disk_append(struct node_disk *disk, struct metadata_change entry);
 
 /* These do nothing on a disk without writeback. */
 void writeback_note_write(struct node_disk *disk, struct disk_file *file);
-/* The file was truncated to size 0. */
+/* The file was truncated to size 0, so its next close counts as a replacement. */
 void writeback_note_emptied(struct node_disk *disk, struct disk_file *file);
+/* For an event of the disk's inotify_fd. */
+void writeback_note_close(struct node_disk *disk, int watch);
 /* Before the journal gets the rename by which the file replaces another. */
 void writeback_before_replace(struct node_disk *disk, struct disk_file *file);
 /* Makes durable what was due by this time. */
