@@ -349,7 +349,7 @@ mappings:
         default: none
       progress:
         value: progress
-        description: Lines that some instance must keep printing, also while a fault lasts.
+        description: Lines that programs must keep printing, also during faults.
         examples: [{output: {agent: [acquired]}, every: 20s}]
         default: none
       never:
@@ -457,7 +457,7 @@ mappings:
       writeback:
         value: "duration | 'never'"
         read: other
-        description: After this time, data is on disk without a flush, as on a default ext4. The journal is committed after 5 s.
+        description: At most 10 s after this time, data is on disk without a flush, as on ext4.
         examples: [30s]
         default: never; 30s in `votesim swarm`
       memory:

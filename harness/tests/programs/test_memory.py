@@ -202,3 +202,32 @@ def test_the_run_ends_before_the_host_is_out_of_memory(program, directory):
     script = f"mount --bind meminfo /proc/meminfo && exec {program} run --programs s.yaml"
     done = subprocess.run(["unshare", "--map-root-user", "--mount", "sh", "-c", script], cwd=directory, capture_output=True, text=True, timeout=120)
     assert done.returncode == 2 and "the host is running out of memory" in " ".join((done.stdout + done.stderr).split())
+
+
+CGROUPS = {"0::": {"memory.max": "{limit}", "memory.current": "{used}", "memory.stat": "anon 1\nactive_file 0\ninactive_file {cache}"},
+           "memory:": {"memory/memory.limit_in_bytes": "{limit}", "memory/memory.usage_in_bytes": "{used}",
+                       "memory/memory.stat": "cache 1\ntotal_inactive_file 0\ntotal_active_file {cache}"}}
+
+
+@pytest.mark.parametrize("cache, status", [(0, 2), (900 << 20, 0)])
+def test_the_run_ends_before_its_container_is_out_of_memory(program, directory, cache, status):
+    """Likewise, the topmost cgroup of each version that the host has claims that 20 MiB are left, beside its page cache."""
+    write_scenario(directory, [command(["./hog", "large", "600"])])
+    versions = [files for controller, files in CGROUPS.items() if controller in pathlib.Path("/proc/self/cgroup").read_text()]
+    assert versions
+    for files in versions:
+        shutil.rmtree(directory / "cgroup", ignore_errors=True)
+        (directory / "cgroup/memory").mkdir(parents=True)
+        for name, text in files.items():
+            (directory / "cgroup" / name).write_text(text.format(limit=1024 << 20, used=1004 << 20, cache=cache) + "\n")
+        script = f"mount --bind cgroup /sys/fs/cgroup && exec {program} run --programs s.yaml"
+        done = subprocess.run(["unshare", "--map-root-user", "--mount", "sh", "-c", script], cwd=directory, capture_output=True, text=True, timeout=120)
+        assert done.returncode == status and ("and 20M are left" in " ".join(done.stderr.split())) == bool(status), done.stderr
+
+
+def test_df_shows_the_limit_and_what_files_have_left(program, tmp_path):
+    df = command("echo $(df -m --output=size,avail /var/lib /tmp | tail -2)")
+    steps = [df, command("head -c 20M /dev/zero > /var/lib/f"), df, fill("/var/lib/g"), df, command("rm /var/lib/[fg]"), df]
+    empty, written, _, full, emptied = ([int(word) for word in line.split()] for line in run(program, tmp_path, steps, **SMALL))
+    assert empty == emptied == [64, 56, 64, 56] and written == [64, 36, 64, 36] and full[1] <= 2
+    assert run(program, tmp_path, [df]) == ["4096 3840 4096 3840"]

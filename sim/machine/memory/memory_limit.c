@@ -14,6 +14,7 @@
 
 #define PAGE_BYTES 4096
 #define GRAIN_BYTES (1ll << 20) /* programs count in these, so that a stray page of stack changes no answer */
+#define HUGE_GRAIN_BYTES (256ll << 20)
 #define RESERVE_MAX_BYTES (16ll << 20)
 #define RESERVE_DIVISOR 8
 #define TIGHT_BYTES (2 * MEMORY_MARGIN_BYTES)
@@ -195,6 +196,15 @@ static void update_spare(struct memory_limit *limit, uint32_t node)
 	atomic_store(&account->is_tight, spare < TIGHT_BYTES);
 }
 
+/* It must not depend on the host. So it leaves out programs, and is coarse where files may have huge pages. */
+static uint64_t file_space(struct memory_limit *limit, uint32_t node)
+{
+	const int64_t grain = limit->scenario->memory_bytes ? GRAIN_BYTES : HUGE_GRAIN_BYTES;
+	const int64_t space = threshold_of(limit, MEMORY_WRITE) - file_bytes(limit, node) + GRAIN_BYTES / 2;
+
+	return space > 0 ? (uint64_t)(space / grain * grain) : 0;
+}
+
 static void serve(void *ctx)
 {
 	struct memory_limit *limit = ctx;
@@ -208,6 +218,10 @@ static void serve(void *ctx)
 	memory->is_granted = true;
 	if (node >= limit->scenario->node_count)
 		return;
+	if (kind == MEMORY_SPACE) {
+		memory->size = file_space(limit, node);
+		return;
+	}
 	if (kind == MEMORY_NO_INODES) {
 		if (node_files_usage(node).lacks_inodes)
 			warn(limit, node, pid, "could not create a file", "");

@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -12,6 +13,7 @@
 #define PROC_PATH_SIZE 64u
 #define PROC_TEXT_SIZE 4096u
 #define BLOCK_BYTES 512u
+#define CGROUP_LIMIT_MAX (1ull << 62) /* version 1 writes no limit as a larger number */
 
 struct shared_usage { /* of the kernel's own tmpfs: memfd_create(), System V, and shared anonymous mappings */
 	dev_t device;
@@ -42,14 +44,74 @@ uint64_t memory_estimate(pid_t pid)
 	return field_bytes(text, "\nRssAnon:") + field_bytes(text, "\nRssShmem:") + field_bytes(text, "\nVmSwap:");
 }
 
+/* ---- the host ---- */
+
+static const struct cgroup_version {
+	const char *controller; /* as /proc/self/cgroup has it */
+	const char *mount, *limit, *usage, *cache_keys[2];
+} cgroup_versions[] = {
+	{"0::", "/sys/fs/cgroup", "memory.max", "memory.current", {"\nactive_file ", "\ninactive_file "}},
+	{"memory:",
+	 "/sys/fs/cgroup/memory",
+	 "memory.limit_in_bytes",
+	 "memory.usage_in_bytes",
+	 {"\ntotal_active_file ", "\ntotal_inactive_file "}},
+};
+
+/* The number after `key`; 0 if there is none, as for the limit "max". */
+static uint64_t cgroup_number(const char *directory, const char *name, const char *key)
+{
+	char path[2 * PATH_MAX], text[PROC_TEXT_SIZE];
+	const char *at;
+
+	(void)snprintf(path, sizeof path, "%s/%s", directory, name);
+	at = strstr(read_file_once(path, text, sizeof text), key);
+	return at ? strtoull(at + strlen(key), NULL, 10) : 0;
+}
+
+/* The kernel drops a cgroup's page cache before it kills. */
+static void apply_cgroup(struct host_memory *host, const struct cgroup_version *version, const char *directory)
+{
+	const uint64_t limit = cgroup_number(directory, version->limit, "");
+	uint64_t used, available = limit;
+
+	if (!limit || limit > CGROUP_LIMIT_MAX)
+		return;
+	used = cgroup_number(directory, version->usage, "");
+	for (size_t i = 0; i < 2; i++)
+		available += cgroup_number(directory, "memory.stat", version->cache_keys[i]);
+	available = available > used ? available - used : 0;
+	if (available < host->available_bytes)
+		*host = (struct host_memory){limit, available};
+}
+
+/* In a container, the mount may begin below the root of the path. Then only its top has the files. */
+static void apply_cgroups(struct host_memory *host, const struct cgroup_version *version, const char *membership)
+{
+	const char *own = strstr(membership, version->controller);
+	char directory[PATH_MAX];
+
+	if (!own)
+		return;
+	own += strlen(version->controller);
+	(void)snprintf(directory, sizeof directory, "%s%.*s", version->mount, (int)strcspn(own, "\n"), own);
+	for (; strlen(directory) >= strlen(version->mount); *strrchr(directory, '/') = '\0')
+		apply_cgroup(host, version, directory);
+}
+
 struct host_memory memory_of_host(void)
 {
 	char text[PROC_TEXT_SIZE];
+	struct host_memory host;
 
 	read_file_once("/proc/meminfo", text, sizeof text);
 	if (!strstr(text, "MemAvailable:"))
 		return (struct host_memory){0};
-	return (struct host_memory){field_bytes(text, "MemTotal:"), field_bytes(text, "MemAvailable:")};
+	host = (struct host_memory){field_bytes(text, "MemTotal:"), field_bytes(text, "MemAvailable:")};
+	read_file_once("/proc/self/cgroup", text, sizeof text);
+	for (size_t i = 0; i < sizeof cgroup_versions / sizeof *cgroup_versions; i++)
+		apply_cgroups(&host, &cgroup_versions[i], text);
+	return host;
 }
 
 /* ---- shared memory ---- */

@@ -15,6 +15,7 @@ uint64_t memory_measure(const pid_t *pids, size_t count, uint64_t segment_bytes)
 struct host_memory {
 	uint64_t total_bytes, available_bytes; /* both 0: unknown */
 };
+/* Of the machine, or of the cgroup around votesim that has the least left. */
 struct host_memory memory_of_host(void);
 
 #endif

@@ -6,10 +6,9 @@
 #include <sys/sysinfo.h>
 
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/memory_calls.h"
 
 #define ALL_CPUS ((1u << NODE_CPU_COUNT) - 1)
-#define DISK_BYTES (64ull << 30)
-#define DISK_FILES (4u << 20)
 #define GLIBC_RSEQ_SIGNATURE 0x53053053
 #define GLIBC_RSEQ_BYTES 32u /* the least that it registers */
 
@@ -123,7 +122,7 @@ static bool is_of_run(const struct statfs *status)
 		status->f_files == run.f_files);
 }
 
-/* The node's files are in a tmpfs, whose use depends on the host. Other file systems show as they are. */
+/* The node's files are in a tmpfs, which is larger than the memory limit. Other file systems show as they are. */
 long sys_statfs(ucontext_t *context, long number, const long args[6])
 {
 	const long result = pass_to_kernel(context, number, args);
@@ -131,10 +130,10 @@ long sys_statfs(ucontext_t *context, long number, const long args[6])
 
 	if (result != 0 || shared->is_unisolated || !is_of_run(status))
 		return result;
-	status->f_blocks = DISK_BYTES / (uint64_t)status->f_bsize;
-	status->f_bfree = status->f_bavail = status->f_blocks / 4 * 3;
-	status->f_files = DISK_FILES;
-	status->f_ffree = DISK_FILES / 4 * 3;
+	status->f_blocks = shared->memory.total_bytes / (uint64_t)status->f_bsize;
+	status->f_bfree = status->f_bavail = memory_file_space() / (uint64_t)status->f_bsize;
+	status->f_files = status->f_blocks;
+	status->f_ffree = status->f_files / 4 * 3;
 	status->f_fsid = (fsid_t){0};
 	return 0;
 }

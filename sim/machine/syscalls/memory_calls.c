@@ -145,6 +145,12 @@ static bool takes_memory(struct file_write *write, bool *is_memfd)
 	       (uint64_t)file.st_blocks * BLOCK_BYTES < (uint64_t)file.st_size;
 }
 
+uint64_t memory_file_space(void)
+{
+	(void)ask(MEMORY_SPACE, 0);
+	return shared->memory.size;
+}
+
 bool memory_admits_write(struct file_write *write)
 {
 	bool is_memfd;

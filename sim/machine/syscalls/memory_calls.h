@@ -14,6 +14,8 @@ void memory_count_faults(void);
 /* False: the call exceeds the limit, and fails with *result. */
 bool memory_admits_call(long number, const long args[6], long *result);
 bool memory_admits_write(struct file_write *write);
+/* What statfs(2) shows as available. */
+uint64_t memory_file_space(void);
 /* After a call has failed with ENOSPC. */
 void memory_note_no_space(void);
 

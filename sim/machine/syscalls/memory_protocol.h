@@ -15,6 +15,7 @@ enum memory_request_kind {
 	MEMORY_ALLOCATE,  /* before it maps `size` bytes */
 	MEMORY_WRITE,     /* before it adds them to a file */
 	MEMORY_NO_INODES, /* after a call that may have failed for that reason */
+	MEMORY_SPACE,     /* the answer is `size`: how much the node's files can still grow, beside no program */
 };
 
 struct shared_node_memory {
