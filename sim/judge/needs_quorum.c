@@ -105,9 +105,7 @@ void needs_quorum_observe(const struct judge *judge)
 		for (uint32_t k = 0; k < scenario->program_count && !programs_are_ending(judge); k++)
 			if (role_has_program(&scenario->quorum_needs[i].role, k))
 				follow_holder(judge, &scenario->quorum_needs[i], k, &need_holders(judge, i)[k]);
-		if (judge->seen->kind != OBSERVE_RUN_END)
-			continue;
-		judge->check->expectations++;
-		warn_of_unused_need(judge, i);
+		if (judge->seen->kind == OBSERVE_RUN_END)
+			warn_of_unused_need(judge, i);
 	}
 }

@@ -155,6 +155,7 @@ static void end_watch(const struct judge *judge)
 
 	set_clock(judge, NEVER_NS);
 	watch_of(judge)->is_over = 1;
+	judge->check->expectations += watch_of(judge)->is_checked;
 	if (watch_of(judge)->is_checked || !judge->view->has_programs(judge->view->world) ||
 	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, judge->scenario->progress->at))
 		return;
@@ -290,6 +291,11 @@ static void touch_machine(const struct judge *judge, uint32_t machine)
 			touch(judge, i);
 }
 
+static bool is_faulty(const struct progress_machine *machine)
+{
+	return machine->is_slow || machine->is_full || machine->has_disk_error || machine->drifts;
+}
+
 /* A fault that lasts touches an instance until it ends. */
 static void follow_lasting_faults(const struct judge *judge, uint32_t program)
 {
@@ -297,8 +303,8 @@ static void follow_lasting_faults(const struct judge *judge, uint32_t program)
 	struct progress_machine *machine = machine_at(judge, instance->machine);
 	const bool is_quorate =
 		instance->machine < judge->scenario->node_count && has_quorum(judge_node(judge, instance->machine));
-	const bool is_disturbed = program_is_suspended(judge, program) || machine->is_slow || machine->is_full ||
-				  machine->has_disk_error || machine->drifts || (machine->had_quorum && !is_quorate);
+	const bool is_disturbed =
+		program_is_suspended(judge, program) || is_faulty(machine) || (machine->had_quorum && !is_quorate);
 
 	machine->had_quorum |= is_quorate;
 	if (is_disturbed || instance->is_disturbed)
@@ -399,6 +405,19 @@ static void note_line(const struct judge *judge)
 
 /* ---- the clock ---- */
 
+/* A program that does not use corosync also depends on the instances outside the partition that it can reach. */
+static uint64_t excused_until_ns(const struct judge *judge, uint32_t first, uint32_t program)
+{
+	const struct progress_instance *instance = &watch_of(judge)->instances[program];
+
+	if (is_present(judge, first, program))
+		return instance->is_disturbed ? NEVER_NS : instance->calm_ns;
+	return instance->life == LIFE_RUNS && is_faulty(machine_at(judge, instance->machine)) &&
+			       path_between(judge, first, instance->machine) == PATH_SOUND
+		       ? NEVER_NS
+		       : 0;
+}
+
 static void review_clock(const struct judge *judge)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -414,10 +433,7 @@ static void review_clock(const struct judge *judge)
 	if (first == scenario->node_count || watch->has_link_fault)
 		earliest_ns = NEVER_NS;
 	for (uint32_t i = 0; i < scenario->program_count && earliest_ns != NEVER_NS; i++)
-		if (is_present(judge, first, i))
-			earliest_ns = watch->instances[i].is_disturbed
-					      ? NEVER_NS
-					      : later_of(earliest_ns, watch->instances[i].calm_ns);
+		earliest_ns = later_of(earliest_ns, excused_until_ns(judge, first, i));
 	if (earliest_ns > watch->clock_ns || watch->clock_ns > judge->seen->time_ns)
 		set_clock(judge, later_of(earliest_ns, judge->seen->time_ns));
 	for (uint32_t i = 0; i < scenario->program_count; i++)

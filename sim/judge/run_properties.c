@@ -506,7 +506,7 @@ void properties_run_end(const struct judge *judge)
 	const struct scenario *scenario = judge->scenario;
 
 	advance_clock(judge);
-	judge->check->expectations += scenario_property_count(scenario, SCOPE_ANY);
+	judge->check->expectations += scenario_property_count(scenario, SCOPE_ANY) - (scenario->progress != NULL);
 	for (uint32_t i = 0; i < scenario->role_count; i++) {
 		struct role_watch *watch = &properties_of(judge)->roles[i];
 

@@ -21,8 +21,12 @@ void sometimes_fail_unreached(const struct sometimes_tally *tally, uint32_t runs
 			continue;
 		verdict.expectation = EXPECTED_SOMETIMES;
 		(void)snprintf(verdict.why, sizeof verdict.why,
-			       "the test never reached this state: add steps that lead to it, or try more runs with "
-			       "--seeds or votesim swarm");
+			       "%s: use votesim swarm%s to inject faults, or --seeds for other timings; or add steps "
+			       "that lead to it",
+			       runs == 1 ? "a single run tries only its own steps" : "these runs never reached it",
+			       last->scenario->daemons                 ? " --real"
+			       : scenario_has_programs(last->scenario) ? " --programs"
+								       : "");
 		(void)snprintf(verdict.expected, sizeof verdict.expected, "sometimes: %.*s",
 			       (int)utf8_cut(description, strlen(description), DESCRIPTION_BYTES), description);
 		if (runs == 1)

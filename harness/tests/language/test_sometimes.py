@@ -1,10 +1,12 @@
 """`sometimes` without programs, and the errors in properties."""
 
 import json
+import re
+from pathlib import Path
 
 import pytest
 
-from harness.support import votesim
+from harness.support import ROOT, votesim
 from harness.tools.generate.language import language
 
 STEPS = "steps:\n  - start: all\n  - {isolate: 1, for: 20s}\n  - expect: {quorate: true}\n"
@@ -26,6 +28,13 @@ def test_each_key_must_be_true_at_some_moment_after_the_first_step(program, tmp_
     verdicts = json.loads(done.stdout)["runs"][0]["verdicts"]
     assert [verdict["expected"] for verdict in verdicts if verdict["kind"] == "expectation"] == [f"sometimes: {key}" for key in unreached]
     assert done.returncode == bool(unreached)
+
+
+def test_a_plain_run_points_to_the_search_that_reaches_it(program, tmp_path):
+    write(tmp_path, "sometimes: {members: {1: [1, 3]}}")
+    done = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    assert "a single run tries only its own steps: use votesim swarm to inject faults, or --seeds" in " ".join(done.stderr.split())
+    assert "[1, 3]}: true in" in votesim(program, "swarm", "--runs", "60", "s.yaml", cwd=tmp_path).stdout
 
 
 def test_every_format_shows_a_condition_that_no_seed_reaches(program, tmp_path):
@@ -88,7 +97,7 @@ def test_errors(program, tmp_path, keys, message):
 
 
 @pytest.mark.needs("namespaces")
-@pytest.mark.parametrize("name", ["exclusive", "needs_quorum", "progress", "never"])
+@pytest.mark.parametrize("name", re.findall(r"PROPERTY\((\w+),.*EACH_RUN", Path(ROOT, "sim/scenario/scenario.h").read_text()))
 def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
     def dump(file):
         return json.loads(votesim(program, "check", "--json", file, cwd=tmp_path).stdout)[name]

@@ -52,6 +52,7 @@ EXCUSES = [
     ([{"link": {"between": [1, 2], "loss": "1%"}}], [{"link": {"between": [1, 2], "loss": "0%"}}]),
     ([{"disk": {"node": 1, "slow": "1s"}}], [HEAL]),
     ([{"disk": {"node": 1, "full": True, "error": "EIO"}}, {"disk": {"node": 1, "full": False}}], [{"disk": {"node": 1, "error": "none"}}]),
+    ([{"pause": 1}, {"disk": {"node": 1, "slow": "1s"}}], [{"resume": 1}, HEAL]),
     ([{"clock": {"node": 1, "drift": "-50%"}}], [{"clock": {"node": 1, "drift": "0%"}}]),
     ([{"clock": {"node": 1, "jump": "1h"}}], None),
     ([{"isolate": 1, "for": "100ms"}], None),
@@ -131,7 +132,7 @@ def test_a_violation_has_the_length_of_the_silence_and_the_last_line(program, tm
 
 def test_a_run_that_is_too_short_fails_strict(program, tmp_path):
     done = check(program, tmp_path, [{"wait": "19s"}], "--strict")
-    assert done.returncode == 1 and NOT_CHECKED in done.stderr
+    assert done.returncode == 1 and NOT_CHECKED in done.stderr and "expectation" not in done.stdout
 
 
 def test_a_recording_and_a_shrunk_scenario_keep_the_violation(program, tmp_path):
