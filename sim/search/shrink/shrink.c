@@ -1,24 +1,20 @@
 #include "sim/search/shrink/shrink.h"
 
 #include <stdio.h>
-#include <sys/resource.h>
+#include <time.h>
 
-/* Leaves time for the run that is under way to end within two minutes. */
-#define CPU_SECONDS_MAX 90u
+#define SECONDS_MAX 110u
 
-static uint64_t usage_ms(int who)
+/*
+ * CPU time. The kernel does not report that of processes that die with their node. But those run one at a time, so the
+ * wall time is an upper bound.
+ */
+static uint64_t time_ms(bool is_real)
 {
-	struct rusage usage = {0};
+	struct timespec now = {0};
 
-	(void)getrusage(who, &usage);
-	return (uint64_t)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000 +
-	       (uint64_t)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1000;
-}
-
-/* Real programs run in child processes. */
-static uint64_t cpu_time_ms(void)
-{
-	return usage_ms(RUSAGE_THREAD) + usage_ms(RUSAGE_CHILDREN);
+	(void)clock_gettime(is_real ? CLOCK_MONOTONIC : CLOCK_THREAD_CPUTIME_ID, &now);
+	return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
 }
 
 bool shrink_is_over(const struct shrinker *shrinker)
@@ -28,18 +24,18 @@ bool shrink_is_over(const struct shrinker *shrinker)
 
 bool shrink_try(struct shrinker *shrinker, const struct scenario *candidate)
 {
+	const bool is_real = scenario_has_programs(candidate); /* the predicate may free the candidate */
 	bool fails;
 
 	if (shrink_is_over(shrinker))
 		return false;
 	if (!shrinker->deadline_ms)
-		shrinker->deadline_ms = cpu_time_ms() + UINT64_C(1000) * CPU_SECONDS_MAX;
+		shrinker->deadline_ms = time_ms(is_real) + UINT64_C(1000) * SECONDS_MAX;
 	shrinker->runs++;
 	fails = shrinker->still_fails(shrinker->ctx, candidate);
-	if (cpu_time_ms() > shrinker->deadline_ms) {
+	if (time_ms(is_real) > shrinker->deadline_ms) {
 		shrinker->runs_max = 0;
-		fprintf(stderr, "votesim: shrinking stopped after %u s of CPU time: a smaller scenario may exist\n",
-			CPU_SECONDS_MAX);
+		fprintf(stderr, "votesim: shrinking stopped after %u s: a smaller scenario may exist\n", SECONDS_MAX);
 	}
 	return fails;
 }

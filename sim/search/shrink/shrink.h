@@ -15,7 +15,7 @@ struct shrinker {
 	void *ctx; /* also for the passes */
 	uint64_t runs, runs_max;
 	const atomic_int *stop; /* shrinking ends once it is nonzero; may be NULL */
-	uint64_t deadline_ms;   /* in CPU time; the first run sets it */
+	uint64_t deadline_ms;   /* the first run sets it */
 };
 
 /* Proposes candidates with shrink_try(), and keeps each one that still fails. Returns whether it kept any. */
@@ -29,7 +29,7 @@ enum shrink_rounds {
 /* `passes` ends with NULL. False: the budget ran out first, or shrinking was stopped. */
 bool shrink(struct shrinker *shrinker, shrink_pass *const *passes, enum shrink_rounds rounds);
 /*
- * The predicate, charged to the budget. False without a run once shrinking is over. If the runs have used too much CPU
+ * The predicate, charged to the budget. False without a run once shrinking is over. If the runs have used too much
  * time, it ends shrinking and says so on standard error.
  */
 bool shrink_try(struct shrinker *shrinker, const struct scenario *candidate);

@@ -9,8 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -478,28 +476,30 @@ static void a_server_is_left_out_with_all_that_is_about_it(void **state)
 	scenario_free(&set);
 }
 
-static bool fails_after_work_in_child(void *ctx, const struct scenario *candidate)
+static bool fails_after_a_pause(void *ctx, const struct scenario *candidate)
 {
-	const pid_t child = fork();
-
 	(void)ctx, (void)candidate;
-	while (child == 0)
-		if (clock() > CLOCKS_PER_SEC / 10)
-			_exit(0);
-	return waitpid(child, NULL, 0) == child;
+	return usleep(50000) == 0;
 }
 
-static void shrinking_stops_at_its_cpu_time_with_that_of_children(void **state)
+/* Real programs compute while the shrinking thread sleeps. */
+static void shrinking_stops_when_its_time_is_up(void **state)
 {
-	struct shrinker shrinker = {.still_fails = fails_after_work_in_child, .runs_max = UINT64_MAX};
+	const struct scenario scenarios[] = {{.name = "simulated"}, {.daemons = "corosync"}};
 
 	(void)state;
-	assert_true(shrink_try(&shrinker, NULL));
-	assert_false(shrink_is_over(&shrinker));
-	shrinker.deadline_ms -= 90000 - 180; /* the second run passes it */
-	assert_true(shrink_try(&shrinker, NULL));
-	assert_true(shrink_is_over(&shrinker));
-	assert_false(shrink_try(&shrinker, NULL));
+	for (int is_real = 0; is_real < 2; is_real++) {
+		struct shrinker shrinker = {.still_fails = fails_after_a_pause, .runs_max = UINT64_MAX};
+
+		assert_true(shrink_try(&shrinker, &scenarios[is_real]));
+		assert_false(shrink_is_over(&shrinker));
+		shrinker.deadline_ms -= 110000 - 90;
+		assert_true(shrink_try(&shrinker, &scenarios[is_real]));
+		assert_int_equal(shrink_is_over(&shrinker), is_real);
+		shrinker.deadline_ms = 1;
+		assert_int_equal(shrink_try(&shrinker, &scenarios[is_real]), !is_real);
+		assert_true(shrink_is_over(&shrinker));
+	}
 }
 
 int main(void)
@@ -507,7 +507,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_server_is_left_out_with_all_that_is_about_it),
 		cmocka_unit_test(what_does_not_matter_is_left_out),
-		cmocka_unit_test(shrinking_stops_at_its_cpu_time_with_that_of_children),
+		cmocka_unit_test(shrinking_stops_when_its_time_is_up),
 		cmocka_unit_test(expectations_shrink_to_the_one_that_fails),
 		cmocka_unit_test(values_omit_rings_times_and_unasked_contexts),
 		cmocka_unit_test(the_text_of_a_failure_does_not_identify_it),
