@@ -87,10 +87,8 @@ void vqi_extra_publish(const struct call *c, uint32_t size, const void *bytes)
 
 void vqi_extra_repeat(const struct call *c)
 {
-	const struct vq_extra_info own = stored(c, c->vq->own.nodeid);
-
-	if (own.size)
-		vqi_send_extra_info(c, own);
+	if (record_has(&c->vq->own, FLAG_EXTRA_INFO))
+		vqi_send_extra_info(c, stored(c, c->vq->own.nodeid));
 }
 
 void vqi_extra_deliver(const struct call *c, struct vq_extra_info info)

@@ -141,7 +141,7 @@ void twin_turn(struct twin *twin, struct twin_acts *acts)
 	struct vq_message message = {.kind = VQ_MESSAGE_DEVICE_REGISTER, .name = twin->device_name};
 
 	twin_send_own(twin, acts);
-	if (twin->extras_at && twin_extra(twin, twin->self)->size)
+	if (twin_extra_flag(twin, twin->self))
 		twin_send_extra(twin, acts);
 	twin_send_device(twin, acts);
 	if (twin->device_name[0])

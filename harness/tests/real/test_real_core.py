@@ -279,6 +279,11 @@ def test_an_unknown_warning_and_a_leak_in_reloads_fail(program, tmp_path):
     assert found["no-logged-error"] == "votequorum logs: oh dear" and "each reload leaks" in found["no-leak"]
 
 
+@pytest.mark.parametrize("line, is_routine", [("Failed to find node 12 for set extra info", True), ("Failed to find node 12", False)])
+def test_extra_information_from_an_unknown_node_is_routine(program, tmp_path, line, is_routine):
+    assert ("no-logged-error" not in violations(program, tmp_path, [f'-DFAULT=WARN("{line}")'], ["start: all"])) == is_routine
+
+
 def test_extra_information_reaches_a_build_that_has_it(program, tmp_path):
     steps = ["start: all", "trackstart: {node: 2, client: app, flags: CHANGES_ONLY}",
              "{set_extra_info: {node: 1, client: disk, info: hello}, expect: {callbacks: {app: [extra_info: {node: 1, info: hello}]}}}",

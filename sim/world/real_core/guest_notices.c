@@ -1,6 +1,7 @@
 #include "sim/world/real_core/guest_notices.h"
 
-#include <string.h>
+#include <fnmatch.h>
+#include <stddef.h>
 
 /* Where lines are joined, the notice has other punctuation. */
 static const char *skip_punctuation(const char *text)
@@ -39,16 +40,17 @@ uint32_t guest_notice_find(const char *const *lines, uint32_t count, enum vq_not
 
 bool guest_notice_is_routine(const char *line)
 {
-	static const char *const beginnings[] = {
-		"A new qdevice with different name",
-		"Quorum provider: corosync_votequorum failed to initialize",
-		"Registration request already in progress",
-		"Unable to determine origin of the qdevice register call",
-		"Unable to send qdevice registration request to cluster",
+	static const char *const patterns[] = {
+		"A new qdevice with different name*",
+		"Failed to find node * for set extra info*", /* the sender's nodeinfo is still to come */
+		"Quorum provider: corosync_votequorum failed to initialize*",
+		"Registration request already in progress*",
+		"Unable to determine origin of the qdevice register call*",
+		"Unable to send qdevice registration request to cluster*",
 	};
 
-	for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++)
-		if (strncmp(line, beginnings[i], strlen(beginnings[i])) == 0)
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (fnmatch(patterns[i], line, 0) == 0)
 			return true;
 	return false;
 }
