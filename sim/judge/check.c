@@ -204,7 +204,7 @@ static void node_up(const struct judge *judge)
 	node->boot++;
 	node->up = 1;
 	node->paused = node->in_sync = node->held = node->quorate = 0;
-	node->rings = 0;
+	node->rings = node->info_variant = 0;
 	memset(judge_ring(judge, judge->seen->node), 0, judge->check->words * 8);
 	inert_effect(judge, EFFECT_UP);
 }

@@ -260,6 +260,13 @@ static bool waits_while_quorate(const struct judge *judge, struct verdict *verdi
 	       blame(verdict, "wait_for_all was activated while it was quorate");
 }
 
+static bool info_is_overwritten(const struct judge *judge, struct verdict *verdict)
+{
+	(void)judge;
+	return verdict->check != CHECK_REFERENCE_MODEL && verdict->variant == INFO_SET_AMID_MESSAGES &&
+	       blame(verdict, "it was set during a sync or another change, and an older message has overwritten it");
+}
+
 /* ---- membership ---- */
 
 /* A daemon sleeps before each answer then, so the storm is too slow to be reported, and its backlog keeps it going. */
@@ -490,6 +497,9 @@ const struct corosync_defect corosync_defects[] = {
 	 RULE_LIST(RULE_NO_SPIN, LATE_RING), exit_hangs,
 	 .condition = "A daemon that tracks expected votes spins after it has unloaded votequorum.",
 	 "the next change"},
+	{"extra-info-lost", "In the development branch, extra information that is set during a sync can be lost.",
+	 RULE_LIST(RULE_EXTRA_INFO), info_is_overwritten,
+	 .condition = "The call overlapped with a sync or another step.", "it is set again", .is_simulated = true},
 };
 
 const uint32_t corosync_defect_count = sizeof corosync_defects / sizeof *corosync_defects;

@@ -31,11 +31,15 @@ struct vote_given {             /* the vote that the server of quorum devices ha
 	uint32_t connected;     /* the server hears its device */
 };
 
+/* Variants of the rule extra-info: how information was set that cannot be read. */
+enum { INFO_SET_AT_REST = 1, INFO_SET_AMID_MESSAGES };
+
 struct seen_node {
 	struct seen_file file;
 	struct vq_ring_id ring;
 	uint64_t ring_digest; /* of the members */
 	struct vote_given given;
+	uint32_t info_digest, info_variant; /* of the extra information that was set here; variant 0: none is known */
 	uint32_t boot;
 	uint32_t rings;                   /* installed since boot */
 	uint32_t last[NODE_ACTION_COUNT]; /* for step_history.c */

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/judge/exemptions.h"
+
 static enum rule_number rule_of(enum verb verb)
 {
 	if (verb_is_of_extra_info(verb))
@@ -56,12 +58,19 @@ static uint64_t digest_of(const struct vq_info *info)
 	return digest;
 }
 
+static void forget_extra_info(const struct judge *judge)
+{
+	if (judge->seen->verb == VERB_SET_EXTRA_INFO || judge->seen->verb == VERB_QDEVICE_UNREGISTER)
+		judge_node(judge, judge->seen->node)->info_variant = 0;
+}
+
 void replies_call(const struct judge *judge)
 {
 	const struct vq_request *request = judge->seen->request;
 	enum verb verb = judge->seen->verb;
 	struct asked *asked = &judge_client(judge, judge->seen->client)->asked;
 
+	forget_extra_info(judge);
 	if (verb == VERB_CONTEXT_SET)
 		asked->context = judge->seen->context;
 	if (verb >= VERB_QDEVICE_REGISTER && verb <= VERB_QDEVICE_MASTER_WINS && request &&
@@ -198,14 +207,51 @@ static void check_context(const struct judge *judge, struct seen_client *client)
 	judge_tell(judge, &verdict);
 }
 
+/* Is the node on the caller's ring, and had that delivered all messages when the step began? */
+static bool is_at_rest(const struct judge *judge, const struct step *step, uint32_t node)
+{
+	const struct seen_node *seen = judge_node(judge, node), *caller = judge_node(judge, judge->seen->node);
+
+	return step->settle && seen->up && !seen->in_sync && !caller->in_sync && !judge_is_out(judge, node) &&
+	       ring_equal(seen->ring, caller->ring) && !check_is_waived(judge, CHECK_TRACKERS);
+}
+
+/* What was set can be read. The calls of programs and real quorum devices are not all observed, so they rule this out. */
+static void check_extra_info(const struct judge *judge, const struct step *step)
+{
+	const struct observation *seen = judge->seen;
+	const uint32_t publisher =
+		seen->verb == VERB_GET_EXTRA_INFO ? judge_index(judge, step->request.nodeid) : seen->node;
+	const struct vq_extra_info got = {.size = (uint32_t)seen->size, .bytes = seen->data};
+	struct seen_node *node = publisher == NOBODY ? NULL : judge_node(judge, publisher);
+	char brief[EXTRA_INFO_BRIEF];
+
+	if (!node || step->verb != seen->verb || step->client != seen->client || judge->scenario->program_count ||
+	    judge->scenario->device)
+		return;
+	if (seen->verb == VERB_SET_EXTRA_INFO && step->extra.size) {
+		node->info_digest = twin_digest_bytes(step->extra.bytes, step->extra.size);
+		node->info_variant = is_at_rest(judge, step, publisher) ? INFO_SET_AT_REST : INFO_SET_AMID_MESSAGES;
+	} else if (node->info_variant && is_at_rest(judge, step, publisher) &&
+		   twin_digest_bytes(got.bytes, got.size) != node->info_digest) {
+		judge_say_variant(judge, RULE_EXTRA_INFO, node->info_variant, seen->node, seen->client,
+				  "get_extra_info returns what was last set on that node",
+				  extra_info_brief(got, brief));
+	}
+}
+
 void replies_reply(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct seen_client *client = judge_client(judge, seen->client);
 	const struct asked *asked = &client->asked;
 
+	forget_extra_info(judge); /* again, since an earlier call may have been served later */
 	if (connection_decides(judge, client, judge->scenario->clients[seen->client].node))
 		return;
+	if (seen->number == VQ_OK && verb_is_of_extra_info(seen->verb) && !client->fault &&
+	    asked->step == judge->check->step)
+		check_extra_info(judge, judge_step(judge, asked->step));
 	if (seen->number == VQ_OK && (seen->verb == VERB_CONTEXT_GET || seen->verb == VERB_CONTEXT_SET))
 		check_context(judge, client);
 	if (asked->verb != seen->verb || asked->must == VQ_PENDING)

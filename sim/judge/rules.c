@@ -144,7 +144,8 @@ const struct rule check_rules[] = {
 	[RULE_EXTRA_INFO] =
 		{"extra-info", RULE_ALWAYS,
 		 "With corosync: next, a device's extra information reaches every tracker when it is set or "
-		 "cleared, at each new ring, and at the end of a snapshot.",
+		 "cleared, at each new ring, and at the end of a snapshot. What was set can be read on every member "
+		 "of the ring.",
 		 "corosync's development branch: votequorum_set_qdevice_extra_info"},
 	[RULE_MASTER_WINS] =
 		{"master-wins", RULE_ALWAYS,

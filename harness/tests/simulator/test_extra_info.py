@@ -190,3 +190,34 @@ def test_the_rule_catches_a_core_that_omits_a_callback(tmp_path: pathlib.Path, n
     steps = "  - trackstart: {node: 1, client: late, context: 7}\n  - stop: 2\n"
     done = run_text(f"{mutants.build(name)}/votesim", tmp_path, PUBLISHED + steps)
     assert done.returncode == 1 and "rule      extra-info" in done.stderr
+
+
+def set_behind_a_poll(before, info):
+    """The poll's nodeinfo waits for the end of the sync, and then restores the flag as it was before the call."""
+    return f"""scenario: s
+cluster: {{nodes: 3, corosync: next, quorum: {{device: {{model: net, votes: 1, sync_timeout: 2s}}}}}}
+steps:
+  - start: [1, 2]
+  - qdevice_register: {{node: 1, client: device, name: disk}}
+  - set_extra_info: {{client: device, info: "{before}"}}
+  - crash: 2
+  - {{qdevice_poll: {{client: device, name: disk}}, after: 0s}}
+  - set_extra_info: {{client: device, info: "{info}"}}
+  - wait: 3s
+"""
+
+
+@pytest.mark.parametrize("before, info, repeated", [("", "new", []), ("old", "", [""]), ("old", "new", ["new"])])
+def test_a_sync_repeats_it_if_the_flag_is_set_whatever_the_size(program, tmp_path, before, info, repeated):
+    steps = "  - trackstart: {node: 1, client: app, flags: [CHANGES_ONLY]}\n  - start: 3\n"
+    (tmp_path / "s.yaml").write_text(set_behind_a_poll(before, info) + steps, encoding="utf-8")
+    done = votesim(program, "run", "--trace", "trace", "s.yaml", cwd=tmp_path)
+    events = map(json.loads, (tmp_path / "trace").read_text().splitlines())
+    assert done.returncode == 0 and [event["info"] for event in events if event.get("callback") == "extra_info"] == repeated, done.stderr
+
+
+def test_information_that_is_lost_in_a_sync_is_a_known_defect(program, tmp_path):
+    (tmp_path / "s.yaml").write_text(set_behind_a_poll("", "new") + "  - get_extra_info: {client: device, of: 1}\n", encoding="utf-8")
+    done = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 1 and "extra-info:" in done.stderr and "known defect" in " ".join(done.stderr.split()), done.stderr
+    assert votesim(program, "run", "--known", "extra-info-lost", "s.yaml", cwd=tmp_path).returncode == 0

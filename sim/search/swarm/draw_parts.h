@@ -135,6 +135,8 @@ struct step *draw_call_of(struct draw *draw, uint32_t client, enum verb verb);
 void draw_rare_cluster(struct draw *draw);
 void draw_rare_clients(struct draw *draw);
 void draw_rare_event(struct draw *draw);
+/* A set or a get, with random arguments; also for real daemons. */
+void draw_extra_info(struct draw *draw, uint32_t client, enum verb verb);
 
 /* draw_qdevice.c: quorum devices that vote by themselves */
 /* The file gets such a device, the run a server. */

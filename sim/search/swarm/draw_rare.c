@@ -197,7 +197,7 @@ static struct step *call_device(struct draw *draw, uint32_t client, enum verb ve
 	return step;
 }
 
-static void draw_extra_info(struct draw *draw, uint32_t client, enum verb verb)
+void draw_extra_info(struct draw *draw, uint32_t client, enum verb verb)
 {
 	static const char largest[VQ_EXTRA_INFO_MAX] = "large", *const texts[] = {"", "a", "exactly 16 bytes",
 										  "something longer than that"};

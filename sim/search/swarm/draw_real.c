@@ -6,6 +6,7 @@
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/search/swarm/draw_parts.h"
+#include "sim/world/real/client_protocol.h"
 
 #define SLOW_PATH_NS (2 * SCENARIO_MS)
 #define PREEMPTED_MESSAGES_MAX 2u /* with more, a preempted run costs as much as ten others */
@@ -440,6 +441,30 @@ bool draw_growing_boot(struct draw *draw)
 	return true;
 }
 
+static bool device_may_operate(const struct vq_config *file)
+{
+	return file && !file->two_node && !file->last_man_standing && !file->auto_tie_breaker &&
+	       !file->allow_downscale;
+}
+
+/* The reader learns of the extra information from the call's own message, or from a sync. */
+static void publish_and_read(struct draw *draw)
+{
+	const uint32_t publisher = draw_below(draw, draw->callers), reader = draw_below(draw, draw->callers);
+	const uint32_t node = draw->clients[publisher].node, other = draw_other_node(draw, node);
+	const bool restarts = draw_one_in(draw, 2);
+
+	(void)draw_call_of(draw, publisher, VERB_QDEVICE_REGISTER);
+	if (restarts)
+		(void)on_node(draw, draw_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), other);
+	draw_extra_info(draw, publisher, VERB_SET_EXTRA_INFO);
+	if (restarts)
+		(void)on_node(draw, draw_step(draw, VERB_START), other);
+	draw->hurry = 0;
+	(void)draw_call_of(draw, reader, VERB_TRACKSTART);
+	draw_call_of(draw, reader, VERB_GET_EXTRA_INFO)->request.nodeid = draw->drawn.scenario.nodes[node].nodeid;
+}
+
 /* ---- choosing ---- */
 
 static const struct {
@@ -457,6 +482,10 @@ static const struct {
 
 void draw_episode_traits(struct draw *draw)
 {
+	struct scenario *scenario = &draw->drawn.scenario;
+
+	if (scenario->daemon_features & DAEMON_HAS_EXTRA_INFO && !scenario->device && draw->drawn.seed % 4)
+		scenario->version = VQ_VERSION_NEXT;
 	draw->episodes = draw_below(draw, 1u << EPISODE_COUNT);
 	draw->episodes |= draw_one_in(draw, 2); /* the first has the narrowest window */
 	for (uint32_t i = 0; i < EPISODE_COUNT; i++)
@@ -471,7 +500,10 @@ static bool draw_episode_for_feature(struct draw *draw)
 	const struct totem *totem = totem_in_force(draw);
 	const bool may_reload = !draw->options->base && !draw->options->no_administrator;
 
-	if (network_links(scenario) > 1 && draw_one_in(draw, 3))
+	if (scenario->version == VQ_VERSION_NEXT && draw->callers && device_may_operate(draw->file) &&
+	    draw_one_in(draw, 3))
+		publish_and_read(draw);
+	else if (network_links(scenario) > 1 && draw_one_in(draw, 3))
 		lose_one_link(draw);
 	else if (network_links(scenario) > 1 && may_reload && draw_one_in(draw, 2))
 		remove_and_add_link(draw);

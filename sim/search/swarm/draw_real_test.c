@@ -11,6 +11,7 @@
 #include "sim/scenario/config_version.h"
 #include "sim/search/shrink/fake_found.h"
 #include "sim/search/swarm/swarm.h"
+#include "sim/world/real/client_protocol.h"
 #include "sim/world/real/workload_mix.h"
 
 #define RUNS 300u
@@ -98,6 +99,19 @@ static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **state
 	assert_true(counts[1] + counts[2] >= counts[0]);
 	count_words(0, words, without_server);
 	assert_int_equal(without_server[1], 0);
+}
+
+static void extra_information_is_set_and_read_only_on_builds_that_have_it(void **state)
+{
+	static const char *const words[] = {"corosync: next", "set_extra_info", "get_extra_info", NULL};
+	uint32_t counts[3] = {0}, without[3] = {0};
+
+	(void)state;
+	count_words(DAEMON_HAS_EXTRA_INFO | DAEMON_HAS_QNETD, words, counts);
+	assert_in_range(counts[1], RUNS / 10, RUNS / 2);
+	assert_true(counts[2] == counts[1] && counts[0] > counts[1] && counts[0] < RUNS);
+	count_words(DAEMON_HAS_QNETD, words, without);
+	assert_int_equal(without[0] + without[1] + without[2], 0);
 }
 
 static void knet_gets_paths_that_carry_only_the_token(void **state)
@@ -340,6 +354,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
 		cmocka_unit_test(one_run_in_five_has_a_quorum_device_and_some_a_real_one),
+		cmocka_unit_test(extra_information_is_set_and_read_only_on_builds_that_have_it),
 		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
 		cmocka_unit_test(daemons_that_track_expected_votes_are_preempted_too),
 		cmocka_unit_test(a_new_cipher_comes_with_a_new_hash),
