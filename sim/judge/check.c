@@ -336,6 +336,7 @@ static void client_died(const struct judge *judge)
 {
 	struct seen_client *client = judge_client(judge, judge->seen->client);
 
+	client_exit_report(judge, client->asked.verb ? (enum verb)client->asked.verb : VERB_DISPATCH);
 	grammar_forget(client);
 	client->handle = HANDLE_NONE;
 	inert_effect(judge, EFFECT_DIED);

@@ -435,19 +435,40 @@ static void count_descriptors(const struct judge *judge, uint32_t program, uint3
 	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
 }
 
-static void report_crash(const struct judge *judge, uint32_t program, uint32_t signal, const char *process)
+static const char *crash_signal_name(uint32_t signal)
 {
 	static const char *const names[] = {[SIGILL] = "SIGILL",
 					    [SIGABRT] = "SIGABRT",
 					    [SIGBUS] = "SIGBUS",
 					    [SIGFPE] = "SIGFPE",
 					    [SIGSEGV] = "SIGSEGV"};
+
+	return signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal";
+}
+
+static void report_crash(const struct judge *judge, uint32_t program, uint32_t signal, const char *process)
+{
 	char what[512];
 
 	(void)snprintf(what, sizeof what, "its %s%s was killed by %s", process ? "process " : "first process",
-		       process ? process : "",
-		       signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal");
+		       process ? process : "", crash_signal_name(signal));
 	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
+}
+
+void client_exit_report(const struct judge *judge, enum verb verb)
+{
+	const uint32_t status = (uint32_t)judge->seen->number;
+	char came[512] = "";
+
+	if (!status || status == 128 + SIGKILL || status == 128 + SIGTERM)
+		return;
+	say(came, "the client crashed in %s, with ", verb_name(verb));
+	if (status > 128)
+		say(came, "%s (%u)", crash_signal_name(status - 128), status - 128);
+	else
+		say(came, "exit status %u", status);
+	judge_say_variant(judge, RULE_CLIENT_CRASH, verb, judge->seen->node, judge->seen->client,
+			  "libvotequorum does not crash its client", came);
 }
 
 static void follow_monitor(const struct judge *judge, uint32_t program)

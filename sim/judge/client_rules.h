@@ -17,6 +17,8 @@
 size_t client_rules_size(const struct scenario *scenario);
 /* Before the rest of the checker has seen the observation. */
 void client_rules_observe(const struct judge *judge);
+/* For OBSERVE_CLIENT_DIED: a client of the scenario has ended in this call. */
+void client_exit_report(const struct judge *judge, enum verb verb);
 /* judge_tell() for both kinds of violation. */
 void client_violation_report(const struct judge *judge, struct verdict *verdict);
 

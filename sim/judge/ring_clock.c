@@ -531,11 +531,32 @@ uint64_t observed_members(const struct judge *judge)
 	return members;
 }
 
+/* What the packets have shown so far is incomplete. */
+static void forget_packets(const struct judge *judge)
+{
+	struct verdict verdict;
+
+	real_checks(judge)->has_packets = 0;
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		real_check_node(judge, node)->totem = (struct totem_state){0};
+	if (!judge_warning(judge, &verdict, WARNING_NO_PACKETS, judge->scenario->at))
+		return;
+	say(verdict.came, "votesim cannot decode this build's totem packets, so ring-in-time, leave-at-once, "
+			  "ring-has-cause, one-token and no-storm are not checked");
+	warning_report(judge, &verdict,
+		       "votesim knows version 3 of totem's protocol; to do without these rules, add the tag "
+		       "undecoded-packets");
+}
+
 static void note_totem(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct real_check_node *node;
 
+	if (seen->number == SRP_UNDECODED) {
+		forget_packets(judge);
+		return;
+	}
 	if (seen->number >= SRP_DELIVERED) {
 		note_delivery(judge);
 		return;

@@ -31,7 +31,7 @@ static const enum rule_number *const rules_of_check[CHECK_COUNT] = {
 	[CHECK_OPTION_FLAGS] = RULE_LIST(RULE_GETINFO),
 	[CHECK_EXACT_VOTES] = RULE_LIST(RULE_I2, RULE_I4, RULE_VOTES, RULE_EXPECTED_VOTES, RULE_SETEXPECTED),
 	[CHECK_IDLE_RINGS] = RULE_LIST(RULE_NO_STORM),
-	[CHECK_TRACKERS] = RULE_LIST(RULE_SNAPSHOT, RULE_EVERY_TRACKER),
+	[CHECK_TRACKERS] = RULE_LIST(RULE_SNAPSHOT, RULE_EVERY_TRACKER, RULE_EXTRA_INFO),
 	[CHECK_CALLBACK_COUNTS] = RULE_LIST(RULE_SNAPSHOT, RULE_EVERY_TRACKER),
 	[CHECK_WORKLOAD_END] = RULE_LIST(RULE_CALL_COMPLETES, RULE_PROCESS_GROUP, RULE_CPG_DELIVERY),
 	[CHECK_PROCESS_EVENTS] = RULE_LIST(RULE_CPG_INTEGRITY, RULE_CPG_FIFO, RULE_CPG_DELIVERY,
@@ -182,7 +182,7 @@ CONDITION(ring_is_outdated)
 
 const struct waiver check_waivers[] = {
 	{"no-packets", WAIVER_SKIPS, OF_TIMING | OF(STORM) | OF_SETTINGS | OF_SETTLED | OF_DELIVERED, lacks_packets,
-	 "No packet of totem has been seen, as in recordings of releases before 1.1.", "a daemon sends one",
+	 "A recording is older than 1.1, or the run has the warning undecoded-packets.", "a packet is decoded",
 	 "The states of the rings are not known."},
 	{"slow-network", WAIVER_SKIPS, OF_TIMING | OF_SETTLED | OF_DELIVERED, network_is_slow,
 	 "The token cannot rotate eight times within its timeout.", "paths or timeouts change",

@@ -28,6 +28,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_PROGRAM_RUNNING] = "program-running",
 		[WARNING_NO_NODE_STARTED] = "no-node-started",
 		[WARNING_MISALIGNED] = "misaligned",
+		[WARNING_NO_PACKETS] = "undecoded-packets",
 		[WARNING_WAIVED] = "waived-violation",
 		[WARNING_REFUSED_SYSCALL] = "refused-syscall",
 		[WARNING_PREEMPTED] = "preempted",

@@ -40,8 +40,9 @@ bool network_deliver(struct node_network *network);
 
 /* ---- for real daemons ---- */
 
-struct daemon_watch { /* the callbacks get the plan's ctx */
-	void (*kill)(void *ctx, uint32_t node);
+struct daemon_watch {
+	void (*kill)(void *plan_ctx, uint32_t node);
+	void *ctx; /* for the other callbacks */
 	/* Returns how many datagrams of the node the packet explains. */
 	uint32_t (*tap)(void *ctx, const struct tapped_packet *packet);
 	/* The node has sent more than storm_limit other datagrams in one second of virtual time. */
@@ -49,12 +50,13 @@ struct daemon_watch { /* the callbacks get the plan's ctx */
 	/* A datagram of the node does not arrive as usual, although its path is open. */
 	void (*report_fault)(void *ctx, uint32_t node, enum packet_fate fate);
 	uint32_t storm_limit;
+	uint32_t faults_left; /* after so many reported faults, CHOOSE_PACKET is no longer asked */
 };
 /* From now on each datagram is also subject to CHOOSE_PACKET. */
 void network_watch_daemons(struct node_network *network, const struct daemon_watch *watch);
 
-/* From now on the tap gets the packets of this process. */
-void network_tap_process(struct node_network *network, uint32_t node, pid_t pid);
+/* From now on the tap gets the packets of this program (program_processes.h). */
+void network_tap_program(struct node_network *network, uint32_t node, uint32_t program);
 
 /* Applies the faults of link_faults.h. */
 void network_step_begins(struct node_network *network, const struct step *step);

@@ -111,7 +111,7 @@ static void set_environment(const struct process_plan *plan, const struct machin
 	free(path);
 	for (size_t i = 0; plan->variables && plan->variables[i]; i++)
 		putenv((char *)plan->variables[i]);
-	runtime_options_set(machine->node, plan->is_corosync);
+	runtime_options_set(machine->node, plan->origin);
 	old_preload = getenv("LD_PRELOAD");
 	snprintf(value, sizeof value, "%s/%s%s%s", nodes_run_directory(),
 		 uses_interception ? SHARED_LIBRARY : PRELOAD_LIBRARY, old_preload && *old_preload ? ":" : "",

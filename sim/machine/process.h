@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/runtime_options.h"
 
 #define PROCESS_LINE_MAX 4096u /* bytes; a longer line of output is delivered in pieces */
 /* Exit statuses, as in the shell. */
@@ -24,7 +25,7 @@ struct process_plan {
 	size_t line_max;    /* of its output; 0: PROCESS_LINE_MAX */
 	bool inherits_stdio;
 	bool disables_aslr;
-	bool is_corosync; /* see runtime_options_set() */
+	enum process_origin origin;
 };
 
 struct process_output {

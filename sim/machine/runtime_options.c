@@ -8,7 +8,7 @@
 #include "sim/machine/syscalls/counter_files.h"
 
 /* votesim reads the reports in this form. LeakSanitizer stops the process with ptrace(), which would hang. */
-#define REQUIRED "print_summary=1:color=never:log_exe_name=0:detect_leaks=0:stack_trace_format=\"#%n %o %m\""
+#define REQUIRED "print_summary=1:color=never:log_exe_name=1:detect_leaks=0:stack_trace_format=\"#%n %o %m\""
 
 /* Later options win: the user's override the defaults, but not what is required. */
 static void set_options(const char *variable, const char *defaults, const char *required, const char *log_prefix)
@@ -31,10 +31,10 @@ static bool collects_counters(void)
 	return exists;
 }
 
-void runtime_options_set(uint32_t node, bool is_corosync)
+void runtime_options_set(uint32_t node, enum process_origin origin)
 {
-	char *log_prefix = text_format("%s/" SANITIZER_DIRECTORY "/%u-%c-", nodes_run_directory(), node,
-				       is_corosync ? SANITIZER_ORIGIN_COROSYNC : SANITIZER_ORIGIN_PROGRAM);
+	const bool is_corosync = origin != ORIGIN_PROGRAM;
+	char *log_prefix = text_format("%s/" SANITIZER_DIRECTORY "/%u-%d-", nodes_run_directory(), node, origin);
 
 	/* corosync's own handler of SIGSEGV would hide the stack. */
 	set_options("ASAN_OPTIONS", is_corosync ? "allow_user_segv_handler=0" : "", "verify_asan_link_order=0",

@@ -31,6 +31,7 @@ struct backend_plan {
 		*namespace_error; /* if set, run without namespaces, for this reason: see nodes_setup_was_denied() */
 	bool programs_allowed;    /* see struct live_settings */
 	uint32_t foreground_program; /* likewise */
+	uint32_t packet_faults_max;  /* for real daemons: daemon_watch.faults_left */
 	bool counts_code;            /* for backend_counters() */
 };
 

@@ -161,29 +161,6 @@ const struct layer_ops simulated_corosync_layer = {
 
 /* ---- the real corosync (--real) ---- */
 
-static uint32_t tap_packet(void *ctx, const struct tapped_packet *packet)
-{
-	const struct backend *backend = ctx;
-
-	return daemon_packets_read(daemons_packets(backend->daemons), packet);
-}
-
-static void report_storm(void *ctx, uint32_t node, uint32_t packets)
-{
-	const struct backend *backend = ctx;
-
-	daemon_packets_report_storm(daemons_packets(backend->daemons), node, packets,
-				    daemon_packets_storm_limit(backend->scenario));
-}
-
-static void report_fault(void *ctx, uint32_t node, enum packet_fate fate)
-{
-	const struct backend *backend = ctx;
-
-	if (node < backend->cluster->node_count)
-		daemon_packets_report_fault(daemons_packets(backend->daemons), node, fate);
-}
-
 static void kill_daemon(void *ctx, uint32_t node)
 {
 	struct backend *backend = ctx;
@@ -194,17 +171,13 @@ static void kill_daemon(void *ctx, uint32_t node)
 
 static bool open_real(struct backend *backend, char *why, size_t why_size)
 {
+	struct daemon_watch watch;
+
 	if (!require_isolation("the real corosync", why, why_size))
 		return false;
 	if (!backend->engine->intercepts_calls) /* the host lacks it: take_options() has refused --time running */
 		return fail_with(why, why_size, "the real corosync requires system call interception: %s",
 				 turns_unavailable());
-	network_watch_daemons(backend->network,
-			      &(struct daemon_watch){.kill = kill_daemon,
-						     .tap = tap_packet,
-						     .report_storm = report_storm,
-						     .report_fault = report_fault,
-						     .storm_limit = daemon_packets_storm_limit(backend->scenario)});
 	backend->daemons = daemons_open(&(struct daemons_plan){.scenario = backend->cluster,
 							       .machines = backend->machines,
 							       .engine = backend->engine,
@@ -213,7 +186,13 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 							       .network = backend->network,
 							       .ctx = backend},
 					why, why_size);
-	return backend->daemons != NULL;
+	if (!backend->daemons)
+		return false;
+	watch = daemon_packets_watch(daemons_packets(backend->daemons));
+	watch.kill = kill_daemon;
+	watch.faults_left = backend->plan.packet_faults_max;
+	network_watch_daemons(backend->network, &watch);
+	return true;
 }
 
 static void close_real(struct backend *backend)

@@ -191,6 +191,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 		.namespace_error = namespace_error,
 		.programs_allowed = settings->programs_allowed,
 		.foreground_program = settings->foreground_program,
+		.packet_faults_max = options->first_spared_packet ? options->first_spared_packet - 1 : UINT32_MAX,
 		.counts_code = settings->counters != NULL,
 		.keep_directory = keep_of(options) ? keep_directory_of(scenario, settings->keep) : NULL,
 	};

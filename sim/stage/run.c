@@ -508,8 +508,12 @@ void run_scenario(const struct scenario *scenario, const struct run_options *opt
 {
 	struct whole_run whole = {make_run(scenario, result), options};
 
-	if (memory_lasts(play_on_stage, &whole))
+	if (memory_lasts(play_on_stage, &whole)) {
+		if (options->tries_choices && scenario->daemons && !result->plain && !result->stuck &&
+		    run_choice(scenario, options, &(struct choice_marks){0}).ctx != choice_noisy.ctx)
+			seed_blame_packets(options, result);
 		return;
+	}
 	result->out_of_memory = true;
 	result->stuck = without_memory;
 	memset(result->hash, '0', sizeof result->hash - 1);

@@ -38,10 +38,12 @@ struct run_options {
 	bool twice;                    /* for batch_run(): see twice.h */
 	const struct known_ids *known; /* their violations are findings, not failures; may be NULL */
 	bool is_repetition;            /* the second of those runs, which saves nothing */
-	const atomic_int *stop;        /* the run is interrupted when this is not 0; NULL: never */
-	bool ends_at_storm;            /* a violation of no-storm ends the run: the rest would take minutes */
-	bool label;                    /* name the scenario in each line of the trace */
-	struct real_core_build *core;  /* as in stage_plan */
+	uint32_t
+		first_spared_packet; /* of real daemons: the seed omits this packet fault, from 1, and all later ones */
+	const atomic_int *stop;      /* the run is interrupted when this is not 0; NULL: never */
+	bool ends_at_storm;          /* a violation of no-storm ends the run: the rest would take minutes */
+	bool label;                  /* name the scenario in each line of the trace */
+	struct real_core_build *core;        /* as in stage_plan */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;
 	const struct inputs *inputs; /* what they did once: instead of starting any */

@@ -2,11 +2,13 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/world/real/client_protocol.h"
 
 #define SHRINK_RUNS_MAX 128u
 #define SHRINK_WORK_MAX 4000000u
 #define RERUN_WORK_MAX 64000000u
 #define CHOICES_TEXT_MAX 80u
+#define PACKET_FAULTS_MAX 256u /* with so many, each run is expensive */
 
 struct blame {
 	const struct rerun_setup *setup;
@@ -144,4 +146,71 @@ void seed_blame(const struct rerun_setup *setup, struct choice source, struct ru
 		add_reason(first, blameless);
 	}
 	rerun_close(&plain);
+}
+
+/* ---- real daemons ---- */
+
+/* Counts from 1. NULL: the run had fewer. */
+static const struct incoming *packet_fault(const struct inputs *inputs, uint32_t number, struct real_message *message)
+{
+	for (uint32_t i = 0; i < inputs->count; i++) {
+		const struct incoming *input = &inputs->entries[i].incoming;
+
+		real_message_parse(message, input->data, input->kind == IN_CLIENT_MESSAGE ? input->size : 0);
+		if (message->kind == REAL_MSG_PACKET_FAULT && !--number)
+			return input;
+	}
+	return NULL;
+}
+
+static bool fails_without(uint32_t number, struct run_options options, const struct scenario *scenario,
+			  const struct verdict *failure)
+{
+	struct run_result result;
+	bool fails;
+
+	options.first_spared_packet = number;
+	options.is_repetition = true;
+	options.tries_choices = options.trace = false;
+	memset(options.watchers, 0, sizeof options.watchers);
+	run_scenario(scenario, &options, &result);
+	fails = result.stuck != NULL;
+	for (uint32_t i = 0; i < result.verdict_count; i++)
+		fails |= verdicts_match(&result.verdicts[i], failure, BY_PLACE);
+	run_result_free(&result);
+	return fails;
+}
+
+/* Runs are equal up to the first fault that one omits, so bisection finds a fault that turns the result. */
+void seed_blame_packets(const struct run_options *options, struct run_result *result)
+{
+	static const char *const fates[PACKET_FATE_COUNT] = {
+		"", "dropped", "duplicated", "delayed by 1 ms", "delayed by 100 ms", "delayed by 1 s"};
+	const struct inputs *inputs = options->inputs ? options->inputs : &result->inputs;
+	struct verdict *failure = result->verdicts, *end = failure + result->verdict_count;
+	char reason[256] = "it also fails without the seed's packet faults";
+	const struct incoming *fault;
+	struct real_message message;
+	uint32_t blamed = 0;
+
+	while (failure < end && (!verdict_fails(failure) || failure->warning || failure->hazard))
+		failure++;
+	if (failure == end || !packet_fault(inputs, 1, &message))
+		return;
+	if (options->inputs || packet_fault(inputs, PACKET_FAULTS_MAX, &message)) {
+		add_reason(failure, "under this seed, some packets were dropped, delayed or duplicated");
+		return;
+	}
+	for (uint32_t stride = PACKET_FAULTS_MAX / 2; stride; stride /= 2)
+		if (packet_fault(inputs, blamed + stride, &message) &&
+		    !fails_without(blamed + stride, *options, result->scenario, failure))
+			blamed += stride;
+	if (blamed && (fault = packet_fault(inputs, blamed, &message)))
+		(void)snprintf(reason, sizeof reason,
+			       "the seed made an unusual choice: a packet that node %u sent at %u ms was %s. Without "
+			       "this and later packet faults, the check passes",
+			       result->scenario->nodes[fault->node].nodeid, (unsigned)(fault->time_ns / SCENARIO_MS),
+			       fates[message.value]);
+	if (!options->stop || !atomic_load(options->stop))
+		add_reason(failure, reason);
 }

@@ -346,7 +346,7 @@ static void put_totem(struct trace_line *line, const struct observation *observa
 	static const char *const names[] = {
 		[SRP_GATHER] = "gather",   [SRP_RECOVERY] = "recovery",       [SRP_OPERATIONAL] = "operational",
 		[SRP_LEAVE] = "leave",     [SRP_TOKEN_START] = "token_start", [SRP_DELIVERED] = "delivered",
-		[SRP_TIMEOUT] = "timeout",
+		[SRP_TIMEOUT] = "timeout", [SRP_UNDECODED] = "undecoded",
 	};
 
 	put_string_field(line, "totem", names[observation->number]);

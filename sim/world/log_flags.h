@@ -5,12 +5,12 @@
 enum log_flag {
 	LOG_NOTABLE = 1,
 	/*
-	 * A sanitizer's report, in parts: its place ("KIND in FUNCTION at FILE:LINE"), a detail that may be empty, the frames
+	 * A sanitizer's report, in parts: its place ("KIND in FUNCTION at FILE:LINE"), a detail with its program, the frames
 	 * of its stack ("#0 ..."), and where the memory was freed and allocated.
 	 */
 	LOG_SANITIZER = 2,
 	LOG_UBSAN = 4,       /* the report is UBSan's, not AddressSanitizer's */
-	LOG_OF_COROSYNC = 8, /* it is about a real daemon or its libraries, not about a program of the scenario */
+	LOG_OF_COROSYNC = 8, /* it is from a real daemon, not from a client or a program of the scenario */
 	LOG_REPEATED = 16,   /* an earlier report of the run has the same place */
 	LOG_MISALIGNED = 32, /* a place in corosync at which UBSan reports a misaligned access; once in a run */
 	LOG_WAITS = 64,      /* where the input's `program` is blocked, although it should have exited by now */

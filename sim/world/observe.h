@@ -40,7 +40,7 @@ enum observation_kind {
 	OBSERVE_QUEUED,   /* notification appended to the connection's queue; always told: the judge needs it */
 	OBSERVE_CALLBACK, /* notification handed to the application */
 	OBSERVE_CONSUMED, /* the same for a callback that is NULL */
-	OBSERVE_CLIENT_DIED,
+	OBSERVE_CLIENT_DIED, /* number: the exit status of a real one that no step has killed */
 	/* what the reader of a run has to know of its step: real clusters may do something else */
 	OBSERVE_REMARK, /* text */
 	/* quorum devices that vote by themselves, and their server */

@@ -153,4 +153,5 @@ warnings:
     with: {cluster: {nodes: 2}, totem: {token: 1s, heartbeat_failures_allowed: 2}, steps: [start: {nodes: all, together: true}]}
     steps: [{run: {node: 1, command: "true"}, expect: {exit: 0}}, reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}, wait: 3s]
   preempted: {omitted: "each run computes for seconds: programs/test_escapes.py"}
+  undecoded-packets: {omitted: "it needs a build of corosync with another protocol: real/test_packets.py"}
   misaligned: {omitted: "it needs a build of corosync with UBSan"}

@@ -113,3 +113,15 @@ def test_a_daemon_closes_the_descriptor_of_its_tracking_file_again_when_it_stops
         with contextlib.suppress(subprocess.TimeoutExpired):
             daemon.wait(10)
         assert (daemon.returncode is None) == hangs
+
+
+@pytest.mark.parametrize("kind, cancels", [("u32", True), ("u8", False)])
+def test_a_zero_of_another_type_cancels_wait_for_all(kind, cancels):
+    """The value that corosync then reads is whatever lies on its stack; with Debian 12's build that is not 0 for a new key."""
+    with Cluster([1, 2, 3], Configuration(NODES, ["wait_for_all: 1"])) as cluster:
+        for node in (1, 2):
+            cluster.start(node)
+        await_log(cluster, 1, "Members[2]")
+        cluster.set_key(1, "quorum.cancel_wait_for_all", kind, "0")
+        time.sleep(0.5)
+        assert ("within the primary component" in cluster.nodes[1].log()) == cancels

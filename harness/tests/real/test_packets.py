@@ -25,6 +25,8 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
     static char last_number[4];
     char *packet = message->msg_iov->iov_base;
 
+    if (message->msg_name && packet[3] == 3 && !*(int *)(packet + 5) && !strcmp(getenv("FAULT"), "never leaves"))
+        return (ssize_t)message->msg_iov->iov_len;
     if (message->msg_name && packet[3] == 0) { /* a token */
         if (!strcmp(getenv("FAULT"), "never resends") && packet[17] && !memcmp(last_number, packet + 17, 4))
             return (ssize_t)message->msg_iov->iov_len;
@@ -33,6 +35,49 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
         memcpy(last_number, packet + 17, 4);
     }
     return ((__typeof__(sendmsg) *)dlsym(RTLD_NEXT, "sendmsg"))(fd, message, flags);
+}
+"""
+# Between corosync and knet's threads, packets have version 4, or those to corosync have a prefix. corosync sees neither.
+OTHER_PROTOCOL = """#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/uio.h>
+#include <unistd.h>
+#define NEXT(name) ((__typeof__(name) *)dlsym(RTLD_NEXT, #name))
+#define IS(fault) !strcmp(getenv("FAULT"), fault)
+#define IS_TOTEM(bytes) !memcmp(bytes, "\\x70\\xc0", 2)
+ssize_t writev(int fd, const struct iovec *parts, int count)
+{
+    size_t prefix[2] = {IS("prefix") ? sizeof prefix : 1, 1};
+
+    if (count != 1 || parts->iov_len < 2 || !IS_TOTEM(parts->iov_base) || IS("version 4"))
+        return NEXT(writev)(fd, parts, count);
+    return NEXT(writev)(fd, (struct iovec[]){{prefix, sizeof prefix}, *parts}, 2) - sizeof prefix;
+}
+ssize_t write(int fd, const void *bytes, size_t size)
+{
+    return writev(fd, &(struct iovec){(void *)bytes, size}, 1);
+}
+ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
+{
+    char *packet = message->msg_iov->iov_base;
+
+    if (IS("version 4") && IS_TOTEM(packet))
+        packet[2] = 4;
+    return NEXT(sendmsg)(fd, message, flags);
+}
+ssize_t recvmsg(int fd, struct msghdr *message, int flags)
+{
+    char *packet = message->msg_iov->iov_base;
+    ssize_t size = NEXT(recvmsg)(fd, message, flags);
+
+    if (size > 18 && IS_TOTEM(packet + 16))
+        memmove(packet, packet + 16, size -= 16);
+    if (size > 2 && IS_TOTEM(packet))
+        packet[2] = 3;
+    return size;
 }
 """
 
@@ -71,9 +116,9 @@ def run(program, tmp_path):
 
 
 @pytest.fixture
-def faulty(tmp_path):
+def faulty(request, tmp_path):
     """The option for a build with one of the shim's faults."""
-    (tmp_path / "shim.c").write_text(SHIM)
+    (tmp_path / "shim.c").write_text(getattr(request, "param", SHIM))
     subprocess.run(["gcc", "-shared", "-fPIC", "-o", "shim.so", "shim.c"], cwd=tmp_path, check=True)
     return lambda fault: "--real=" + str(wrapped_build(tmp_path, COROSYNC, f"export FAULT='{fault}' LD_PRELOAD={tmp_path}/shim.so"))
 
@@ -132,3 +177,45 @@ def test_the_table_and_the_report_show_states_and_the_lost_token(run, tmp_path):
     assert re.search(r"A Qg +A Qg +down\n(.*\n)*.* A Qr +A Qr +down\n(.*\n)*.* B Q +B Q +down\n", after_crash), done.stdout
     assert len(re.findall(r"gathers: token \d+ from node elm did not reach node oak", after_crash)) == 1, done.stdout
     assert re.search(r'"totem":"gather","text":"token \d+ from node 2 did not reach node 3', (tmp_path / "report/index.html").read_text())
+
+
+ON_KNET = HEAD.replace("0ms}", "0ms, transport: knet}") + "  - crash: 3\n    expect: {members: {1: [1, 2]}}\n"
+with_other_protocol = pytest.mark.parametrize("faulty", [OTHER_PROTOCOL], ids=[""], indirect=True)
+
+
+@with_other_protocol
+@pytest.mark.parametrize("fault", ["version 4", "unknown prefix"])
+def test_packets_that_cannot_be_decoded_are_a_warning_that_names_the_rules(run, faulty, fault):
+    done, result = run(ON_KNET, faulty(fault), "--record", "r")
+    assert done.returncode == 0 and done.stdout.count("warning [undecoded-packets]") == 1, done.stdout + done.stderr
+    assert all(rule in done.stdout for rule in ("ring-in-time", "leave-at-once", "ring-has-cause", "no-storm"))
+    assert run(None, "--strict", "r")[0].returncode == 1
+
+
+@with_other_protocol
+def test_received_packets_may_have_the_prefix_of_knet(run, faulty):
+    done, result = run(ON_KNET, faulty("prefix"), "--strict")
+    assert (done.returncode, result["waived"]) == (0, {}), done.stderr
+
+
+def test_a_wrapper_may_run_corosync_as_its_child(run, faulty, tmp_path):
+    steps = ("  - {stop: 3, expect: {members: {1: [1, 2]}}}\n  - start: 3\n  - {kill: 2, expect: {members: {1: [1, 3]}}}\n  - start: 2\n"
+             "  - {pause: 1, expect: {members: {2: [2, 3]}}}\n  - {resume: 1, expect: {members: {2: [1, 2, 3]}}}\n")
+    wrapper = tmp_path / "corosync"
+    for fault, rules in (("none", set()), ("never leaves", {"leave-at-once"})):
+        option = faulty(fault)
+        wrapper.write_text(wrapper.read_text().replace("exec ", "") + "exit $?\n")
+        done, result = run(HEAD + steps, option, "--strict")
+        assert (done.returncode, violated(result), result["waived"]) == (len(rules), rules, {}), done.stderr
+
+
+def test_a_failure_under_a_seed_names_the_packet_fault(run):
+    """No token is resent in time, so one that is lost or late breaks the ring."""
+    scenario = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s, token_retransmit: 2s, hold: 30ms}\nsteps:\n"
+                "  - start: {nodes: all, together: true}\n  - trackstart: {node: 2, client: app, flags: [CHANGES_ONLY]}\n"
+                "  - {wait: 10s, expect: {callbacks: {app: []}}}\n")
+    errors = " ".join(run(scenario, "--real", "--seed", "1", "--record", "r")[0].stderr.split())
+    assert re.search(r"a packet that node \d sent at \d+ ms was (dropped|delayed by 1 s)\. Without this", errors), errors
+    assert "some packets were dropped, delayed or duplicated" in " ".join(run(None, "r")[0].stderr.split())
+    always = scenario.replace("callbacks: {app: []}", "quorate: false")
+    assert "also fails without the seed's packet faults" in " ".join(run(always, "--real", "--seed", "1")[0].stderr.split())

@@ -32,15 +32,19 @@ PUBLISHED = HEAD + f"""  - trackstart: {{node: 2, client: app, context: 7, flags
 """
 
 
-@pytest.fixture(name="build", scope="module", params=["host's libc", "own libc"])
-def fake_build(request, tmp_path_factory):
+def fake_tree(tree, *options):
     need(COROSYNC, "corosync")
-    tree = tmp_path_factory.mktemp("next")
     (tree / "sbin").mkdir()
     (tree / "lib").mkdir()
     shutil.copy(COROSYNC, tree / "sbin/corosync")
     subprocess.run(["gcc", "-shared", "-fPIC", f'-DINSTALLED="{libraries()["libvotequorum.so.8"]}"', "-o", tree / "lib/libvotequorum.so.8",
-                    f"{ROOT}/harness/tests/data/backend/next_libvotequorum.c", "-ldl"], check=True)
+                    *options, f"{ROOT}/harness/tests/data/backend/next_libvotequorum.c", "-ldl"], check=True)
+    return tree
+
+
+@pytest.fixture(name="build", scope="module", params=["host's libc", "own libc"])
+def fake_build(request, tmp_path_factory):
+    tree = fake_tree(tmp_path_factory.mktemp("next"))
     if request.param == "own libc":
         shutil.copy("/lib64/ld-linux-x86-64.so.2", tree / "lib")
     return tree
@@ -88,3 +92,31 @@ def test_each_build_needs_the_calls(run, build):
 def test_the_calls_need_the_next_version(run, build):
     done = run(HEAD.replace("corosync: next, ", "") + "  - set_extra_info: {client: disk, info: hello}\n", f"--real={build}")
     assert done.returncode == 2 and "s.yaml:6:" in done.stderr and "needs 'corosync: next'" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize("options, status", [([], 0), (["-DFORGETS"], 1)], ids=["sound", "forgets"])
+def test_what_was_set_can_be_read(run, tmp_path, options, status):
+    done = run(HEAD + "  - set_extra_info: {client: disk, info: hello}\n  - trackstart: {node: 2, client: app, context: 1}\n"
+               "  - get_extra_info: {client: app, of: 1}\n", f"--real={fake_tree(tmp_path, *options)}")
+    assert done.returncode == status and ("what was last set" in done.stderr) == bool(status) and "known defect" not in done.stderr, done.stderr
+
+
+def test_a_client_that_crashes_is_named_and_the_daemon_is_not_blamed(program, run, tmp_path):
+    steps = "  - get_extra_info: {node: 2, client: app, of: 9}\n  - {getinfo: {client: app}, expect: {reply: OK}}\n"
+    done = run(HEAD + steps, f"--real={fake_tree(tmp_path, '-DCRASHES')}", "--record", "r")
+    for errors in (done.stderr, votesim(program, "run", "r", cwd=tmp_path).stderr):
+        assert errors.count("FAILED") == 1 and "crashed in get_extra_info, with SIGSEGV (11)" in errors and "client app" in errors, errors
+
+
+def test_a_monitor_that_crashes_ends_the_run(run, tmp_path):
+    (tmp_path / "crash.c").write_text("#include <signal.h>\n__attribute__((constructor)) static void crash(void) { raise(SIGBUS); }\n")
+    done = run(HEAD, f"--real={fake_tree(tmp_path, tmp_path / 'crash.c')}")
+    assert done.returncode == 1 and done.stderr.count("FAILED") == 1, done.stderr
+    assert "a client of corosync's libraries, crashed with signal 7" in " ".join(done.stderr.split()), done.stderr
+
+
+def test_the_quorum_device_does_not_load_a_library_that_needs_a_sanitizer(run, tmp_path):
+    need(shutil.which("corosync-qnetd") or "corosync-qnetd", "corosync-qnetd")
+    scenario = "scenario: s\ncluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}\nsteps:\n  - start: all\n"
+    done = run(scenario + "    expect: {info: {1: {total_votes: 3}}}\n", "--strict", f"--real={fake_tree(tmp_path, '-fsanitize=address')}")
+    assert done.returncode == 0, done.stderr

@@ -58,34 +58,6 @@ const char *real_corosync_find(const char *given)
 
 /* ---- scenarios that real daemons cannot run ---- */
 
-static const struct step *first_step(const struct scenario *scenario, bool (*matches)(const struct step *step))
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (matches(&scenario->steps[i]))
-			return &scenario->steps[i];
-	return NULL;
-}
-
-static bool injects(const struct step *step)
-{
-	return step->verb == VERB_INJECT;
-}
-
-static bool is_raw_request(const struct step *step)
-{
-	return step->verb == VERB_IPC;
-}
-
-static bool breaks_transport(const struct step *step)
-{
-	return step->verb == VERB_FAULT;
-}
-
-static bool is_refused_reload(const struct step *step)
-{
-	return step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN;
-}
-
 static bool links_libquorum(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->client_count; i++)
@@ -94,10 +66,8 @@ static bool links_libquorum(const struct scenario *scenario)
 	return false;
 }
 
-static const char *find_transport_obstacle(const struct scenario *scenario, struct position *at)
+static const char *transport_obstacle(const struct scenario *scenario)
 {
-	const struct step *own_delay = first_step(scenario, link_is_to_self);
-
 	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_WITHOUT_UDPU)
 		return "this corosync was built without udpu: write 'transport: knet', or configure it with "
 		       "--enable-udpu";
@@ -105,49 +75,36 @@ static const char *find_transport_obstacle(const struct scenario *scenario, stru
 		return "this corosync enforces encryption, which udpu lacks: write 'transport: knet', or configure "
 		       "it with "
 		       "--enable-unencrypted";
-	if (scenario_transport(scenario) != TRANSPORT_KNET)
-		return NULL;
-	if (!scenario->conf && scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
+	if (scenario_transport(scenario) == TRANSPORT_KNET && !scenario->conf &&
+	    scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
 		return "knet allows no node id above 65535: use lower ids, or udpu";
-	if (!own_delay)
-		return NULL;
-	*at = own_delay->at;
-	return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
+	return NULL;
 }
 
-static bool counts_dropped_notifications(const struct scenario *scenario)
+static const char *step_obstacle(const struct scenario *scenario, const struct step *step)
 {
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].verb == VERB_DISPATCH && scenario->steps[i].expect.reply.has_dispatched &&
-		    scenario->steps[i].expect.reply.dispatched &&
-		    !scenario->clients[scenario->steps[i].client].callbacks)
-			return true;
-	return false;
-}
-
-static bool uses_extra_info(const struct step *step)
-{
-	return verb_is_of_extra_info(step->verb);
+	if (step->verb == VERB_INJECT)
+		return "real daemons cannot send injected messages: remove this step, or run without --real";
+	if (step->verb == VERB_IPC)
+		return "an ipc step is only simulated: remove this step, or run without --real";
+	if (step->verb == VERB_FAULT)
+		return "faults cannot be injected into the real client library: kill or pause its corosync instead";
+	if (step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN)
+		return "a reload that corosync refuses is only simulated: remove this step, or run without --real";
+	if (verb_is_of_extra_info(step->verb) && scenario->version != VQ_VERSION_NEXT)
+		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
+	if (link_is_to_self(step) && scenario_transport(scenario) == TRANSPORT_KNET)
+		return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
+	if (step->verb == VERB_DISPATCH && step->expect.reply.has_dispatched && step->expect.reply.dispatched &&
+	    !scenario->clients[step->client].callbacks)
+		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
+		       "remove 'dispatched', or run without --real";
+	return NULL;
 }
 
 /* Why the scenario cannot run, with its position in `at`; NULL if it can. */
 static const char *find_obstacle(const struct scenario *scenario, struct position *at)
 {
-	static const struct {
-		bool (*matches)(const struct step *step);
-		const char *reason;
-	} steps[] = {
-		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
-		{is_raw_request, "an ipc step is only simulated: remove this step, or run without --real"},
-		{breaks_transport,
-		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
-		{is_refused_reload,
-		 "a reload that corosync refuses is only simulated: remove this step, or run without --real"},
-	};
-
-	const struct step *extra_info = first_step(scenario, uses_extra_info);
-	char path[PATH_MAX];
-
 	*at = scenario->simulated_only ? scenario->simulated_only_at : scenario->at;
 	if (scenario->simulated_only)
 		return scenario->simulated_only;
@@ -160,32 +117,21 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "
 		       "without "
 		       "--real";
-	if (scenario_is_served(scenario) &&
-	    !(program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path)))
+	if (scenario_is_served(scenario) && !(scenario->daemon_features & DAEMON_HAS_QNETD))
 		return "real quorum devices need the packages corosync-qdevice and corosync-qnetd";
 	if (links_libquorum(scenario))
 		return "libquorum clients are only simulated: remove 'library: quorum', or run a program that links "
 		       "libquorum with votesim exec --real";
-	if (counts_dropped_notifications(scenario))
-		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
-		       "remove 'dispatched', or run without --real";
 	if (scenario->conf && !scenario->conf->has_quorum && !scenario->refusal)
 		return "its corosync.conf does not set quorum.provider, so corosync would run without votequorum";
 	if (!scenario->nodelist_count)
 		return "corosync 3 does not start without a nodelist";
-	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
-		const struct step *step = first_step(scenario, steps[i].matches);
-
-		if (!step)
-			continue;
-		*at = step->at;
-		return steps[i].reason;
-	}
-	if (extra_info && scenario->version != VQ_VERSION_NEXT) {
-		*at = extra_info->at;
-		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
-	}
-	return find_transport_obstacle(scenario, at);
+	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++)
+		if (step_obstacle(scenario, step)) {
+			*at = step->at;
+			return step_obstacle(scenario, step);
+		}
+	return transport_obstacle(scenario);
 }
 
 static const struct backend_limits limits = {"--real", "real daemons cannot perform", find_obstacle};

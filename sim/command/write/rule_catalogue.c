@@ -55,6 +55,7 @@ static const struct id_description warnings[] = {
 	{"shared-data", "A power loss or a disk fault missed a node's data, which is not on its disk."},
 	{"out-of-memory", "A node's programs and files have reached its memory limit."},
 	{"misaligned", "UBSan reports misaligned accesses in the real corosync."},
+	{"undecoded-packets", "The real corosync's packets cannot be decoded, so some rules are not checked."},
 	{"waived-violation", "A real daemon violated a rule, and a waiver gives a possible cause."},
 	{"no-description", "The scenario has no description."},
 	{"name-twice", "Two of the given scenarios have the same name."},

@@ -43,16 +43,16 @@ static struct network_sender *sender_in_this_second(struct node_network *network
 
 	if (second != sender->second) {
 		if (sender->packets_in_second > network->watch.storm_limit)
-			network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
+			network->watch.report_storm(network->watch.ctx, node, sender->packets_in_second);
 		sender->second = second;
 		sender->explained_packets = sender->packets_in_second = 0;
 	}
 	return sender;
 }
 
-void network_tap_process(struct node_network *network, uint32_t node, pid_t pid)
+void network_tap_program(struct node_network *network, uint32_t node, uint32_t program)
 {
-	network->shared->network.tap.host_pids[node] = (uint32_t)pid;
+	network->shared->network.tap.programs_plus_one[node] = program + 1;
 }
 
 void datagram_empty_tap(struct node_network *network)
@@ -62,7 +62,7 @@ void datagram_empty_tap(struct node_network *network)
 	for (uint32_t i = 0; network->watch.tap && i < tap->count && i < TAP_PACKETS; i++) {
 		const uint32_t node = tap->packets[i].node;
 		const uint32_t explained =
-			node < network->host_count ? network->watch.tap(network->plan.ctx, &tap->packets[i]) : 0;
+			node < network->host_count ? network->watch.tap(network->watch.ctx, &tap->packets[i]) : 0;
 
 		if (explained)
 			sender_in_this_second(network, node)->explained_packets += explained;
@@ -77,7 +77,7 @@ static void count_datagram(struct node_network *network, uint32_t node)
 	if (sender->explained_packets)
 		sender->explained_packets--;
 	else if (++sender->packets_in_second == EARLY_STORM_FACTOR * network->watch.storm_limit)
-		network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
+		network->watch.report_storm(network->watch.ctx, node, sender->packets_in_second);
 	if (sender->packets_until_kill && !sender->awaits_ring && !--sender->packets_until_kill)
 		sender->is_killed = sender->must_kill = network->must_kill = true;
 }
@@ -108,10 +108,12 @@ static enum packet_fate choose_fate(struct node_network *network, const struct n
 		return PACKET_LOST;
 	if (path_loses_packet(network, path))
 		fate = PACKET_LOST;
-	else if (has_daemons)
+	else if (has_daemons && network->watch.faults_left)
 		fate = (enum packet_fate)network->plan.choose(network->plan.ctx, PACKET_FATE_COUNT, CHOOSE_PACKET);
-	if (has_daemons && fate != PACKET_ARRIVES)
-		network->watch.report_fault(network->plan.ctx, packet->from, fate);
+	if (has_daemons && fate != PACKET_ARRIVES) {
+		network->watch.faults_left -= network->watch.faults_left > 0;
+		network->watch.report_fault(network->watch.ctx, packet->from, fate);
+	}
 	return fate;
 }
 

@@ -10,12 +10,14 @@ void packet_tap_copy(const struct msghdr *message, long size, uint32_t mark, int
 	size_t left = (size_t)size < TAP_HEAD_BYTES ? (size_t)size : TAP_HEAD_BYTES;
 	uint8_t *to;
 
-	if (size <= 0 || !thread->host_pid || tap->host_pids[node] != thread->host_pid || thread->tid != thread->pid)
+	if (size <= 0 || !thread->program_plus_one || tap->programs_plus_one[node] != thread->program_plus_one ||
+	    thread->tid != thread->pid)
 		return;
 	if (tap->count >= TAP_PACKETS)
 		network_call(CALL_EMPTY_TAP, 0);
 	packet = &tap->packets[tap->count++ % TAP_PACKETS];
 	packet->node = node;
+	packet->host_pid = thread->host_pid;
 	packet->size = (uint32_t)size;
 	packet->is_sent = (uint8_t)is_sent;
 	packet->is_datagram = has_carrier(mark);

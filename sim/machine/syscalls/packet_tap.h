@@ -1,6 +1,6 @@
 /*
- * Copies for votesim what the main thread of one process on each node passes to sendmsg(2), and gets from recvmsg(2), on
- * any socket. That includes what it hands to a library's thread for encryption.
+ * Copies for votesim what the main threads of one program on each node pass to sendmsg(2), and get from recvmsg(2), on
+ * any socket. That includes what they hand to a library's thread for encryption.
  */
 #ifndef SIM_MACHINE_SYSCALLS_PACKET_TAP_H
 #define SIM_MACHINE_SYSCALLS_PACKET_TAP_H
@@ -14,7 +14,7 @@
 #define TAP_PACKETS 256u
 
 struct tapped_packet {
-	uint32_t node;
+	uint32_t node, host_pid;
 	uint32_t size; /* of the whole packet */
 	uint8_t is_sent;
 	uint8_t is_datagram; /* on an IP socket */
@@ -22,7 +22,7 @@ struct tapped_packet {
 };
 
 struct shared_tap {
-	uint32_t host_pids[POWER_NODES]; /* 0: none is tapped */
+	uint32_t programs_plus_one[POWER_NODES]; /* 0: none is tapped */
 	uint32_t count;
 	struct tapped_packet packets[TAP_PACKETS];
 };

@@ -11,6 +11,7 @@
 
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
+#define ARGUMENTS_MAX (2 + REAL_NODES_MAX) /* of a monitor */
 
 void daemon_process_close(struct process *process)
 {
@@ -85,11 +86,6 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	}
 }
 
-bool daemon_build_has_usable_loader(const struct daemon_build *build)
-{
-	return *build->loader && !build->has_older_libc;
-}
-
 /* Opens the first that these directories, separated by colons, have. */
 static bool open_libvotequorum(struct elf_file *library, const char *directories)
 {
@@ -104,47 +100,71 @@ static bool open_libvotequorum(struct elf_file *library, const char *directories
 	return false;
 }
 
-bool daemon_build_has_extra_info(const struct daemon_build *build)
+/* Does the libvotequorum that the build's clients load define or import this symbol? */
+static bool library_has_symbol(const struct daemon_build *build, const char *symbol)
 {
 	static const char installed[] =
 		"/usr/local/lib:/usr/local/lib64:/usr/lib/x86_64-linux-gnu:/usr/lib64:/usr/lib";
 	const char *own = *build->libraries && !build->has_older_libc ? strchr(build->libraries, '=') + 1 : "";
 	struct elf_file library = {0};
-	bool has_calls;
+	bool has_symbol;
 
 	if (!open_libvotequorum(&library, own) && !open_libvotequorum(&library, installed))
 		return false;
-	has_calls = elf_find_text(&library, ".dynstr", "votequorum_set_qdevice_extra_info") != NULL;
+	has_symbol = elf_find_text(&library, ".dynstr", symbol) != NULL;
 	elf_close(&library);
-	return has_calls;
+	return has_symbol;
 }
 
-bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,
-			  const char *const *arguments, const int *input)
+bool daemon_build_has_extra_info(const struct daemon_build *build)
+{
+	return library_has_symbol(build, "votequorum_set_qdevice_extra_info");
+}
+
+/*
+ * corosync-qdevice is the distribution's program, and gets the distribution's libraries. But those fail at a notification
+ * of extra information, so it gets the build's if they have that, unless they need AddressSanitizer, which it lacks.
+ */
+static bool uses_own_libraries(const struct daemon_build *build, enum process_origin origin)
+{
+	return *build->libraries && !*build->loader &&
+	       (origin != ORIGIN_DEVICE ||
+		(daemon_build_has_extra_info(build) && !library_has_symbol(build, "__asan_")));
+}
+
+/* A build with its own C library needs its own loader. That cannot start votesim's programs if it is older than the host's. */
+static bool uses_loader(const struct daemon_build *build, enum process_origin origin)
+{
+	if (!*build->loader || origin == ORIGIN_DEVICE || (origin != ORIGIN_DAEMON && build->has_older_libc))
+		return false;
+	return origin != ORIGIN_CLIENT || daemon_build_has_extra_info(build);
+}
+
+bool daemon_process_start(const struct daemon_build *build, enum process_origin origin, struct process *process,
+			  uint32_t node, const char *const *arguments, const int *input)
 {
 	const struct daemons_plan *daemons = build->plan;
-	const bool has_own_libraries = *build->libraries && !*build->loader;
+	const char *loaded[3 + ARGUMENTS_MAX + 1] = {build->loader, "--library-path",
+						     build->libraries + strlen("LD_LIBRARY_PATH=")};
 	/* corosync logs local time, which would otherwise depend on the host */
-	const char *const variables[] = {"TZ=UTC0", "LC_ALL=C.UTF-8", has_own_libraries ? build->libraries : NULL,
-					 NULL};
+	const char *const variables[] = {"TZ=UTC0", "LC_ALL=C.UTF-8",
+					 uses_own_libraries(build, origin) ? build->libraries : NULL, NULL};
 	struct process_plan plan = {
-		.arguments = arguments,
+		.arguments = uses_loader(build, origin) ? loaded : arguments,
 		.variables = variables,
 		.base_directory = daemons->directory,
 		.line_max = input ? REAL_LINE_MAX : 0, /* what reads commands prints messages */
 		.disables_aslr = true,
-		.is_corosync = true,
+		.origin = origin,
 		.input = input,
 	};
 	char why[WHY_BYTES];
 	int status;
 
+	for (size_t i = 0; arguments[i]; i++)
+		loaded[3 + i] = arguments[i];
 	if (!process_start(process, &daemons->machines[node], &plan, &status, why, sizeof why)) {
-		daemons->on_input(daemons->ctx, &(struct incoming){.kind = IN_LOST,
-								   .node = node,
-								   .lost_reason = LOST_ERROR,
-								   .data = why,
-								   .size = strlen(why)});
+		daemon_report_loss(daemons, LOST_ERROR, why);
 		return false;
 	}
 	engine_add_output_pipe(daemons->engine, process->outputs[0].fd);
@@ -163,14 +183,31 @@ void daemon_process_kill(const struct daemon_build *build, struct process *proce
 	(void)process_reap(process, true, &status);
 }
 
+void daemon_report_line(const struct daemons_plan *plan, uint32_t node, uint32_t client, const char *line,
+			size_t size)
+{
+	plan->on_input(
+		plan->ctx,
+		&(struct incoming){
+			.kind = IN_CLIENT_MESSAGE, .node = node, .client = client, .data = line, .size = size});
+}
+
 void daemon_report(const struct daemons_plan *plan, uint32_t node, const struct real_message *message)
 {
 	char line[REAL_LINE_MAX];
-	size_t size = real_message_format(message, line);
 
-	plan->on_input(plan->ctx, &(struct incoming){.kind = IN_CLIENT_MESSAGE,
-						     .node = node,
-						     .client = CLIENT_MONITOR,
-						     .data = line,
-						     .size = size});
+	daemon_report_line(plan, node, CLIENT_MONITOR, line, real_message_format(message, line));
+}
+
+void daemon_report_loss(const struct daemons_plan *plan, enum lost_reason reason, const char *why)
+{
+	plan->on_input(plan->ctx,
+		       &(struct incoming){.kind = IN_LOST, .lost_reason = reason, .data = why, .size = strlen(why)});
+}
+
+const char *exit_status_text(int status, char text[REAL_TEXT_MAX])
+{
+	snprintf(text, REAL_TEXT_MAX, status > 128 ? "signal %d" : "exit status %d",
+		 status > 128 ? status - 128 : status);
+	return text;
 }

@@ -17,20 +17,25 @@ struct daemon_build {
 };
 
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan);
-/* Can a program that was built here run with the build's own C library, and so with its client libraries? */
-bool daemon_build_has_usable_loader(const struct daemon_build *build);
 /* Has the libvotequorum that the build's clients load the calls for extra information? */
 bool daemon_build_has_extra_info(const struct daemon_build *build);
 
 /* input: its standard input, or NULL. On error, sends IN_LOST and returns false. */
-bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,
-			  const char *const *arguments, const int *input);
+bool daemon_process_start(const struct daemon_build *build, enum process_origin origin, struct process *process,
+			  uint32_t node, const char *const *arguments, const int *input);
 /* Sends SIGKILL and reaps it. */
 void daemon_process_kill(const struct daemon_build *build, struct process *process);
 /* Closes its pipes, and discards unread output. */
 void daemon_process_close(struct process *process);
 
+/* Sends the world a message in its text form. */
+void daemon_report_line(const struct daemons_plan *plan, uint32_t node, uint32_t client, const char *line,
+			size_t size);
 /* Sends the world a message in the name of the node's monitor. */
 void daemon_report(const struct daemons_plan *plan, uint32_t node, const struct real_message *message);
+/* Ends the run early. */
+void daemon_report_loss(const struct daemons_plan *plan, enum lost_reason reason, const char *why);
+/* "signal 11" or "exit status 1" */
+const char *exit_status_text(int status, char text[REAL_TEXT_MAX]);
 
 #endif

@@ -21,7 +21,7 @@
 #include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/workload_processes.h"
 #include "sim/base/embedded_file.h"
-#include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/program_processes.h"
 #include "sim/machine/turns.h"
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
@@ -63,7 +63,6 @@ struct daemons {
 	struct workload_processes *workload;
 	struct call_budget budget;
 	struct daemon_packets *packets;
-	bool clients_use_loader; /* the host's libvotequorum would fail at a notification of extra information */
 };
 
 /* ---- starting ---- */
@@ -80,10 +79,8 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 		return NULL;
 	}
 	daemon_build_find(&daemons->build, &daemons->plan);
-	daemons->clients_use_loader =
-		daemon_build_has_usable_loader(&daemons->build) && daemon_build_has_extra_info(&daemons->build);
 	daemons->budget = call_budget_of(plan->scenario);
-	daemons->packets = daemon_packets_open(&daemons->plan);
+	daemons->packets = daemon_packets_open(&daemons->plan, &daemons->budget);
 	daemons->devices = devices_open(&daemons->build);
 	daemons->workload = workload_processes_open(&daemons->build);
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
@@ -105,18 +102,13 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 static void start_client_process(struct daemons *daemons, struct client_process *client, uint32_t node,
 				 const char *const *arguments)
 {
-	const char *loaded[3 + MONITOR_ARGUMENTS + 1] = {daemons->build.loader, "--library-path",
-							 daemons->build.libraries + strlen("LD_LIBRARY_PATH=")};
 	int ends[2];
 
-	for (size_t i = 0; arguments[i]; i++)
-		loaded[3 + i] = arguments[i];
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	if (daemons->plan.scenario->version == VQ_VERSION_NEXT) /* its commands may be large */
 		(void)fcntl(ends[1], F_SETPIPE_SZ, LARGE_PIPE_BYTES);
 	client->input = ends[1];
-	(void)daemon_process_start(&daemons->build, &client->process, node,
-				   daemons->clients_use_loader ? loaded : arguments, &ends[0]);
+	(void)daemon_process_start(&daemons->build, ORIGIN_CLIENT, &client->process, node, arguments, &ends[0]);
 	close(ends[0]);
 }
 
@@ -163,9 +155,23 @@ static void kill_client(struct daemons *daemons, struct client_process *client)
 	close_client(client);
 }
 
+/* SIGSTOP and SIGCONT pause and resume them. */
+static void signal_all_processes(struct daemons *daemons, uint32_t node, int signal)
+{
+	struct engine *engine = daemons->plan.engine;
+
+	for (const struct shared_thread *each = NULL;
+	     (each = program_next_process(turns_shared_state(engine), DAEMON_PROGRAM(node), each));)
+		if (signal == SIGKILL)
+			engine_signal(engine, (pid_t)each->host_pid, signal);
+		else
+			engine_pause(engine, (pid_t)each->host_pid, signal == SIGSTOP);
+}
+
 /* SIGURG makes clients give up connecting to this daemon. */
 static void clean_up_daemon(struct daemons *daemons, uint32_t node)
 {
+	signal_all_processes(daemons, node, SIGKILL);
 	daemon_process_close(&daemons->daemons[node].process);
 	kill_client(daemons, &daemons->daemons[node].monitor);
 	kill_client(daemons, &daemons->daemons[node].shutdown);
@@ -236,12 +242,6 @@ static void store_votes(const struct machine *machine, const char *state, uint32
 static void start_daemon(struct daemons *daemons, uint32_t node)
 {
 	const char *const corosync[] = {daemons->plan.scenario->daemons, "-f", NULL};
-	const char *const loaded[] = {daemons->build.loader,
-				      "--library-path",
-				      daemons->build.libraries + sizeof "LD_LIBRARY_PATH=" - 1,
-				      daemons->plan.scenario->daemons,
-				      "-f",
-				      NULL};
 	struct daemon *daemon = &daemons->daemons[node];
 
 	if (daemon->process.pid)
@@ -256,8 +256,7 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 	daemon->stop_method = STOP_SIGNAL;
 	daemon->has_ring = daemon->has_unloaded = daemon->has_spun_at_exit = false;
 	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
-	if (!daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
-				  NULL))
+	if (!daemon_process_start(&daemons->build, ORIGIN_DAEMON, &daemon->process, node, corosync, NULL))
 		return;
 	daemon_packets_follow(daemons->packets, node, daemon->process.pid);
 	start_monitor(daemons, node);
@@ -265,6 +264,8 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 
 void daemons_step_begins(struct daemons *daemons, const struct step *step)
 {
+	daemons->budget.drops =
+		step->link_has_mtu || step->link_loss_ppm || (daemons->budget.drops && step->verb != VERB_HEAL);
 	for (uint32_t i = 0; i < step->nodes.count && step->wipe; i++)
 		daemons->daemons[step->nodes.index[i]].needs_wipe = true;
 	for (uint32_t i = 0; i < step->nodes.count && step->verb == VERB_STOP; i++)
@@ -296,7 +297,7 @@ void daemons_close(struct daemons *daemons)
 void daemons_kill(struct daemons *daemons, uint32_t node)
 {
 	daemons->daemons[node].is_killed = true;
-	engine_pause(daemons->plan.engine, daemons->daemons[node].process.pid, true);
+	signal_all_processes(daemons, node, SIGSTOP);
 }
 
 /* Omits the unused end, so that the pipe of a process that is blocked in a call holds many commands. */
@@ -324,7 +325,7 @@ static void request_stop_if_ready(struct daemons *daemons, uint32_t node)
 		return;
 	daemon->needs_request = false;
 	if (daemon->process.pid && daemon->stop_method == STOP_SIGNAL)
-		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
+		engine_signal(daemons->plan.engine, daemon_packets_pid(daemons->packets, node), SIGTERM);
 	else if (daemon->process.pid)
 		start_client_process(daemons, &daemon->shutdown, node, shutdown);
 }
@@ -354,7 +355,7 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 		break;
 	case NODE_PAUSES:
 	case NODE_RESUMES:
-		engine_pause(daemons->plan.engine, daemon->process.pid, event == NODE_PAUSES);
+		signal_all_processes(daemons, node, event == NODE_PAUSES ? SIGSTOP : SIGCONT);
 		break;
 	case NODE_RELOADS:
 		write_command(daemons, &daemon->monitor, (struct real_command){.kind = REAL_CMD_RELOAD});
@@ -369,7 +370,7 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 
 static void report_spin(struct daemons *daemons, uint32_t node)
 {
-	pid_t pid = daemons->daemons[node].process.pid;
+	pid_t pid = daemons->daemons[node].process.pid ? daemon_packets_pid(daemons->packets, node) : 0;
 	struct process_spin spin = pid ? turns_process_spin(daemons->plan.engine, pid) : (struct process_spin){0};
 
 	if (spin.duration_ns >= SCENARIO_MS)
@@ -410,14 +411,11 @@ struct daemon_source {
 static void on_message_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
 	const struct daemon_source *source = ctx;
-	const struct incoming input = {.kind = IN_CLIENT_MESSAGE,
-				       .node = source->node,
-				       .client = source->client,
-				       .data = line,
-				       .size = size};
 
+	if (output == 0 && source->client == CLIENT_MONITOR)
+		daemon_packets_check_decoding(source->daemons->packets, line, size);
 	if (output == 0)
-		source->daemons->plan.on_input(source->daemons->plan.ctx, &input);
+		daemon_report_line(&source->daemons->plan, source->node, source->client, line, size);
 }
 
 /* libqb prints such lines when a dying daemon saves its blackbox. */
@@ -480,6 +478,23 @@ static void on_log_line(void *ctx, uint32_t output, const char *line, size_t siz
 		&(struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});
 }
 
+/* A client that the build's libraries have crashed must not look like a daemon that does not answer. */
+static void report_client_exit(struct daemon_source *source, int status)
+{
+	const struct real_message message = {.kind = REAL_MSG_EXITED, .value = (uint32_t)status};
+	const struct daemons_plan *plan = &source->daemons->plan;
+	char line[REAL_LINE_MAX], how[REAL_TEXT_MAX];
+
+	if (source->client != CLIENT_MONITOR) {
+		on_message_line(source, 0, line, real_message_format(&message, line));
+	} else if (status && status != 128 + SIGKILL && status != 128 + SIGTERM) {
+		snprintf(line, sizeof line,
+			 "votesim's monitor on node %u, a client of corosync's libraries, crashed with %s",
+			 plan->scenario->nodes[source->node].nodeid, exit_status_text(status, how));
+		daemon_report_loss(plan, LOST_STUCK, line);
+	}
+}
+
 static bool collect_client(struct daemons *daemons, struct client_process *client, uint32_t node, uint32_t index)
 {
 	struct daemon_source source = {daemons, node, index};
@@ -493,6 +508,7 @@ static bool collect_client(struct daemons *daemons, struct client_process *clien
 		return has_input;
 	process_read(&client->process, on_message_line, &source);
 	close_client(client);
+	report_client_exit(&source, status);
 	return true;
 }
 
@@ -506,8 +522,10 @@ static bool collect_shutdown(struct daemons *daemons, uint32_t node)
 		return false;
 	process_read(&daemon->shutdown.process, on_message_line, &source);
 	close_client(&daemon->shutdown);
+	if (status > 128) /* 1 is a refusal */
+		report_client_exit(&source, status);
 	if (status != 0 || daemon->stop_method == STOP_SYSTEMD)
-		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
+		engine_signal(daemons->plan.engine, daemon_packets_pid(daemons->packets, node), SIGTERM);
 	return true;
 }
 
@@ -515,13 +533,10 @@ static void report_exit(struct daemons *daemons, uint32_t node, int status)
 {
 	const struct daemon *daemon = &daemons->daemons[node];
 	const char *error = status > 128 || !*daemon->error ? daemon->last_line : daemon->error;
-	char number[32];
+	char how[REAL_TEXT_MAX];
 
-	if (!*error && !daemon->is_stopping) {
-		snprintf(number, sizeof number, status > 128 ? "signal %d" : "exit status %d",
-			 status > 128 ? status - 128 : status);
-		error = number;
-	}
+	if (!*error && !daemon->is_stopping)
+		error = exit_status_text(status, how);
 	daemons->plan.on_input(daemons->plan.ctx, &(struct incoming){.kind = IN_DAEMON_EXITED,
 								     .node = node,
 								     .exit_status = (uint32_t)status,
@@ -578,7 +593,7 @@ static bool report_exit_spin(struct daemons *daemons, uint32_t node, enum real_m
 
 	if (!daemon->process.pid || !daemon->has_unloaded || daemon->is_killed)
 		return false;
-	spin = turns_process_spin(daemons->plan.engine, daemon->process.pid);
+	spin = turns_process_spin(daemons->plan.engine, daemon_packets_pid(daemons->packets, node));
 	if (spin.duration_ns < min_ns)
 		return false;
 	daemon_report(&daemons->plan, node,
@@ -627,9 +642,12 @@ bool daemons_check_spins(struct daemons *daemons)
 	if (!daemons->budget.ends_run)
 		return false;
 	daemons->budget.ends_run = false;
-	plan->on_input(
-		plan->ctx,
-		&(struct incoming){.kind = IN_LOST, .lost_reason = LOST_STUCK, .data = why, .size = sizeof why - 1});
+	if (daemons->budget.credit_left)
+		daemon_report_loss(plan, LOST_STUCK, why);
+	else
+		daemon_report_loss(plan, LOST_ERROR,
+				   "retransmissions have cost too many system calls: give the path that drops "
+				   "packets more latency, or heal it sooner");
 	return true;
 }
 

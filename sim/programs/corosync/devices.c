@@ -136,7 +136,7 @@ static void start_device(struct devices *devices, uint32_t node)
 	*device->error = '\0';
 	device->pending_vote = REAL_MSG_UNKNOWN;
 	write_heuristics_files(devices, node);
-	(void)daemon_process_start(devices->build, &device->process, node, arguments, NULL);
+	(void)daemon_process_start(devices->build, ORIGIN_DEVICE, &device->process, node, arguments, NULL);
 }
 
 static void start_server(struct devices *devices)
@@ -151,8 +151,8 @@ static void start_server(struct devices *devices)
 		return;
 	path_on(devices, devices->server, "/run/corosync-qnetd", path);
 	(void)mkdir(path, 0770);
-	(void)daemon_process_start(devices->build, &devices->devices[devices->server].process, devices->server,
-				   device_has_tls(scenario) ? with_tls : without_tls, NULL);
+	(void)daemon_process_start(devices->build, ORIGIN_DEVICE, &devices->devices[devices->server].process,
+				   devices->server, device_has_tls(scenario) ? with_tls : without_tls, NULL);
 }
 
 static void send_signal(const struct devices *devices, uint32_t node, int signal)
@@ -292,8 +292,7 @@ static void report_exit(const struct devices *devices, uint32_t node, int status
 
 	memcpy(message.text, devices->devices[node].error, sizeof message.text);
 	if (!*message.text && status)
-		snprintf(message.text, sizeof message.text, "%s %d", status > 128 ? "signal" : "exit status",
-			 status > 128 ? status - 128 : status);
+		(void)exit_status_text(status, message.text);
 	daemon_report(devices->build->plan, node, &message);
 }
 

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#define MAGIC 0xc070u
 #define PROTOCOL_VERSION 3u
 #define ENCAPSULATED 1u
 
@@ -62,17 +61,30 @@ static bool read_list(struct totem_packet *packet, const uint8_t *bytes, size_t 
 	return true;
 }
 
+/* libknet.so.2 can put a prefix before a received packet. It begins with its own length, which totem's magic cannot be. */
+static size_t prefix_size(const uint8_t *bytes, size_t size)
+{
+	size_t length = 0;
+
+	if (size >= sizeof length)
+		memcpy(&length, bytes, sizeof length);
+	return length >= sizeof length && length < size ? length : 0;
+}
+
 bool totem_packet_decode(struct totem_packet *packet, const uint8_t *bytes, size_t size)
 {
 	struct packed_header header;
 	union packed_body body;
 	const size_t body_sizes[] = {sizeof body.token, sizeof body.message, sizeof body.merge,
 				     sizeof body.join,  sizeof body.commit,  sizeof body.cancel};
+	const size_t skipped = prefix_size(bytes, size);
 
+	bytes += skipped;
+	size -= skipped;
 	if (size < sizeof header)
 		return false;
 	memcpy(&header, bytes, sizeof header);
-	if (header.magic != MAGIC || header.version != PROTOCOL_VERSION || header.type > PACKET_HOLD_CANCEL ||
+	if (header.magic != TOTEM_MAGIC || header.version != PROTOCOL_VERSION || header.type > PACKET_HOLD_CANCEL ||
 	    size < sizeof header + body_sizes[header.type])
 		return false;
 	memcpy(&body, bytes + sizeof header, body_sizes[header.type]);

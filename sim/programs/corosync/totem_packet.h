@@ -8,6 +8,7 @@
 
 #include "core/votequorum.h"
 
+#define TOTEM_MAGIC 0xc070u /* the first two bytes */
 #define PACKET_LIST_MAX 64u
 
 enum totem_packet_type { /* all but the last are the values in the header */
@@ -33,7 +34,7 @@ struct totem_packet {
 	uint32_t list[PACKET_LIST_MAX]; /* the messages that a token requests; the members of a commit token */
 };
 
-/* `size` bytes are the start of a packet. False: it is not totem's, or too short for its type. */
+/* `size` bytes are the start of a packet, with or without knet's prefix. False: it is not totem's, or too short for its type. */
 bool totem_packet_decode(struct totem_packet *packet, const uint8_t *bytes, size_t size);
 
 #endif

@@ -42,6 +42,7 @@ struct totem_tracker {
 	void (*report)(void *ctx, uint32_t node, const struct real_message *message);
 	void *ctx;
 	uint64_t now_ns;
+	bool has_seen_token;
 	uint32_t count;
 	struct totem_node nodes[];
 };
@@ -282,6 +283,7 @@ static void note_received(struct totem_tracker *tracker, struct totem_node *node
 				other->sent.copies = 0;
 	if (packet->type == PACKET_TOKEN && is_on_ring(node, packet->ring))
 		receive_token(node, packet);
+	tracker->has_seen_token |= node->has_token;
 	node->last_type = packet->type;
 	node->last_received_ns = tracker->now_ns;
 	node->last_sender = packet->sender;
@@ -310,6 +312,11 @@ bool totem_tracker_packet(struct totem_tracker *tracker, uint64_t now_ns, uint32
 	(is_sent ? note_sent : note_received)(tracker, &tracker->nodes[node], &packet);
 	assert_invariants(&tracker->nodes[node]);
 	return is_sent && packet.type == PACKET_MESSAGE && is_called_for(&tracker->nodes[node], &packet);
+}
+
+bool totem_tracker_has_seen_token(const struct totem_tracker *tracker)
+{
+	return tracker->has_seen_token;
 }
 
 /* ---- delivery ---- */

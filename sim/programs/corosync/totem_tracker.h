@@ -27,6 +27,8 @@ void totem_tracker_restart(struct totem_tracker *tracker, uint32_t node);
 /* Returns whether the packet is a message that the protocol calls for: a new one, or one that the token has requested. */
 bool totem_tracker_packet(struct totem_tracker *tracker, uint64_t now_ns, uint32_t node, bool is_sent,
 			  const uint8_t *bytes, size_t size);
+/* Has any daemon received a token of its ring? Then sent and received packets can be decoded. */
+bool totem_tracker_has_seen_token(const struct totem_tracker *tracker);
 /* Only rotations that begin from now on count for totem_tracker_has_delivered(). */
 void totem_tracker_mark(struct totem_tracker *tracker);
 /*

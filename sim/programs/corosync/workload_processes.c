@@ -67,22 +67,13 @@ static void fail_run(const struct workload_host *host, const char *reason)
 	char why[REAL_TEXT_MAX + 64];
 
 	(void)snprintf(why, sizeof why, "the workload cannot run: %s", reason);
-	host->plan->on_input(host->plan->ctx, &(struct incoming){.kind = IN_LOST,
-								 .node = host->node,
-								 .lost_reason = LOST_ERROR,
-								 .data = why,
-								 .size = strlen(why)});
+	daemon_report_loss(host->plan, LOST_ERROR, why);
 }
 
-/* A build with its own C library needs its own loader for its client libraries, too. If that is too old, the host's are used. */
 static void start_host(struct workload_processes *workload, struct workload_host *host)
 {
-	const struct daemon_build *build = workload->build;
-	const bool uses_loader = daemon_build_has_usable_loader(build);
 	char program[PATH_MAX];
-	const char *const plain[] = {program, NULL};
-	const char *const loaded[] = {build->loader, "--library-path", build->libraries + strlen("LD_LIBRARY_PATH="),
-				      program, NULL};
+	const char *const arguments[] = {program, NULL};
 	int ends[2];
 
 	(void)snprintf(program, sizeof program, "%s/" PROGRAM_NAME, nodes_run_directory());
@@ -95,7 +86,7 @@ static void start_host(struct workload_processes *workload, struct workload_host
 	host->input = ends[1];
 	host->input_reader = ends[0];
 	(void)fcntl(host->input, F_SETFL, O_NONBLOCK); /* a frozen node reads nothing */
-	(void)daemon_process_start(build, &host->process, host->node, uses_loader ? loaded : plain, &ends[0]);
+	(void)daemon_process_start(workload->build, ORIGIN_WORKLOAD, &host->process, host->node, arguments, &ends[0]);
 }
 
 static void write_command(const struct workload_host *host, const struct workload_command *command)
@@ -135,15 +126,10 @@ static void on_line(void *ctx, uint32_t stream, const char *line, size_t size)
 {
 	struct workload_host *host = ctx;
 
-	if (stream != 0) {
+	if (stream == 0)
+		daemon_report_line(host->plan, host->node, CLIENT_WORKLOAD, line, size);
+	else
 		(void)snprintf(host->error, sizeof host->error, "%.*s", (int)size, line);
-		return;
-	}
-	host->plan->on_input(host->plan->ctx, &(struct incoming){.kind = IN_CLIENT_MESSAGE,
-								 .node = host->node,
-								 .client = CLIENT_WORKLOAD,
-								 .data = line,
-								 .size = size});
 }
 
 static bool collect_host(struct workload_host *host)

@@ -19,7 +19,8 @@
 struct sanitizer_log {
 	int fd;
 	uint32_t node;
-	bool is_corosync;
+	enum process_origin origin;
+	char program[64];
 	char *text; /* what has been read of the next report */
 	size_t size;
 };
@@ -99,18 +100,21 @@ static void handle_report(struct sanitizer_logs *logs, const struct sanitizer_lo
 			  const char *summary)
 {
 	static const char misaligned[] = ": misaligned-pointer-use ";
-	const char *place = log->is_corosync ? strstr(summary, misaligned) : NULL;
+	const char *place = log->origin != ORIGIN_PROGRAM ? strstr(summary, misaligned) : NULL;
+	char *text;
 
 	if (place) {
 		handle_misalignment(logs, log, place + sizeof misaligned - 1);
 		return;
 	}
-	logs->emit(logs->ctx,
-		   &(struct incoming){.kind = IN_LOG,
-				      .node = log->node,
-				      .is_notable = LOG_SANITIZER | (log->is_corosync ? LOG_OF_COROSYNC : 0),
-				      .data = report,
-				      .size = strlen(report)});
+	text = text_format("%s\n%s", log->program, report);
+	logs->emit(logs->ctx, &(struct incoming){.kind = IN_LOG,
+						 .node = log->node,
+						 .is_notable = LOG_SANITIZER |
+							       (log->origin == ORIGIN_DAEMON ? LOG_OF_COROSYNC : 0),
+						 .data = text,
+						 .size = strlen(text)});
+	free(text);
 }
 
 /* The runtime gave up, for example over a file of suppressions. Without this the user would see only an exit status. */
@@ -176,13 +180,15 @@ static void read_log(struct sanitizer_logs *logs, struct sanitizer_log *log)
 static void open_log(struct sanitizer_logs *logs, const char *name)
 {
 	int fd = openat(logs->directory, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	const char *program = strchr(name, '.'), *pid = strrchr(name, '.');
+	struct sanitizer_log *log;
 	char *end;
 	unsigned long node = strtoul(name, &end, 10);
 
 	(void)unlinkat(logs->directory, name, 0);
 	if (fd < 0)
 		return;
-	if (*end != '-' || node >= logs->node_count) {
+	if (*end != '-' || node >= logs->node_count || !program) {
 		close(fd);
 		return;
 	}
@@ -191,8 +197,10 @@ static void open_log(struct sanitizer_logs *logs, const char *name)
 		close_log(&logs->open[0]);
 		memmove(logs->open, logs->open + 1, --logs->count * sizeof *logs->open);
 	}
-	logs->open[logs->count++] = (struct sanitizer_log){
-		.fd = fd, .node = (uint32_t)node, .is_corosync = end[1] == SANITIZER_ORIGIN_COROSYNC};
+	log = &logs->open[logs->count++];
+	*log = (struct sanitizer_log){
+		.fd = fd, .node = (uint32_t)node, .origin = (enum process_origin)(end[1] - '0')};
+	(void)snprintf(log->program, sizeof log->program, "%.*s", (int)(pid - program) - 1, program + 1);
 }
 
 /* One cheap call, since this is asked after every event. A tmpfs shows each entry in the size, others in the time. */

@@ -29,6 +29,7 @@ struct call_stack {
 };
 
 struct parsed_report {
+	const char *program;
 	bool is_ubsan;
 	char kind[64], detail[200];
 	char location[96]; /* UBSan knows it without debug information */
@@ -234,6 +235,8 @@ static char *format_place(const struct parsed_report *report)
 	const struct stack_frame *top = &report->stacks[0].frames[top_frame(&report->stacks[0])];
 	const char *location = *report->location ? report->location : top->location;
 
+	if (!*top->function && !*location)
+		return text_format("%s in %s", report->kind, report->program);
 	return text_format("%s%s%s%s%s", report->kind, *top->function ? " in " : "", top->function,
 			   *location ? " at " : "", location);
 }
@@ -256,7 +259,8 @@ static char *format_report(const struct parsed_report *report, const char *place
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
-	fprintf(to, "%s" LOG_PART_SEPARATOR "%s", place, report->detail);
+	fprintf(to, "%s" LOG_PART_SEPARATOR "%s%sin the program %s", place, report->detail,
+		*report->detail ? ", " : "", report->program);
 	for (uint32_t i = 0; i < report->stacks[0].count; i++) {
 		fprintf(to, LOG_PART_SEPARATOR "#%u ", i);
 		write_frame(to, report->stacks[0].frames[i].function, report->stacks[0].frames[i].location);
@@ -273,6 +277,7 @@ char *sanitizer_report_rewrite(struct incoming *input, struct texts *places)
 	const uint32_t known = places->count;
 
 	report.current = &report.stacks[0];
+	report.program = strsep(&rest, "\n");
 	while (rest)
 		parse_line(&report, strsep(&rest, "\n"));
 	place = format_place(&report);

@@ -13,8 +13,9 @@ bool sanitizer_report_begins(const char *line);
 char *sanitizer_scrub(const char *line);
 
 /*
- * Replaces the raw text of an IN_LOG with LOG_SANITIZER by the form that sim/world/log_flags.h describes, and completes
- * its flags. `places` holds those of the run's earlier reports. Returns the new text, which the caller frees.
+ * Replaces the raw text of an IN_LOG with LOG_SANITIZER, whose first line is the program's name, by the form that
+ * sim/world/log_flags.h describes, and completes its flags. `places` holds those of the run's earlier reports. Returns the
+ * new text, which the caller frees.
  */
 char *sanitizer_report_rewrite(struct incoming *input, struct texts *places);
 

@@ -445,7 +445,7 @@ static void start_monitor(void)
 	pthread_t thread;
 
 	if (connect_to_daemon(true) != VQ_OK)
-		exit(1);
+		exit(0);
 	send_message(&(struct real_message){.kind = REAL_MSG_CONNECTED});
 	library.trackstart(connection, 0, TRACK_ALL);
 	settings_reporter_start();

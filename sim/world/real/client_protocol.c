@@ -11,14 +11,13 @@ enum wire_type {
 	WIRE_U32,
 	WIRE_U64,
 	WIRE_ERROR,
-	WIRE_CALL,      /* "s 12 getinfo": origin, step, verb */
-	WIRE_INFO,      /* if has_info(): nine numbers, then the device's name in hex and "-" */
-	WIRE_EXTRA,     /* if has_extra(): the bytes in hex and "-" */
-	WIRE_NODES,     /* a count, then that many node ids */
-	WIRE_STATES,    /* a count, then that many pairs of node id and state */
-	WIRE_DATAGRAMS, /* pairs of size and number, to the end of the line */
-	WIRE_TEXT,      /* the rest of the line */
-	WIRE_WORD,      /* the same after a number */
+	WIRE_CALL,   /* "s 12 getinfo": origin, step, verb */
+	WIRE_INFO,   /* if has_info(): nine numbers, then the device's name in hex and "-" */
+	WIRE_EXTRA,  /* if has_extra(): the bytes in hex and "-" */
+	WIRE_NODES,  /* a count, then that many node ids */
+	WIRE_STATES, /* a count, then that many pairs of node id and state */
+	WIRE_TEXT,   /* the rest of the line */
+	WIRE_WORD,   /* the same after a number */
 };
 
 struct wire_field {
@@ -44,6 +43,7 @@ static const struct {
 	[REAL_MSG_CALL] = {"call", {FIELD(CALL)}},
 	[REAL_MSG_REPLY] = {"reply",
 			    {FIELD(CALL), FIELD(ERROR), U64(context), U32(dispatched), FIELD(INFO), FIELD(EXTRA)}},
+	[REAL_MSG_EXITED] = {"exited", {U32(value)}},
 	[REAL_MSG_CONNECTED] = {.keyword = "here"},
 	[REAL_MSG_GROUP] = {"group", {FIELD(NODES)}},
 	[REAL_MSG_NODE_INFO] = {"info", {U32(nodeid), FIELD(ERROR), FIELD(INFO)}},
@@ -60,13 +60,13 @@ static const struct {
 	[REAL_MSG_EXIT_HANGS] = {"exit hangs", {U32(value)}},
 	[REAL_MSG_PACKET_FAULT] = {"fault", {U32(value)}},
 	[REAL_MSG_STORM] = {"storm", {U32(packets), U32(packet_limit)}},
-	[REAL_MSG_SENT] = {"sent", {U32(step), FIELD(DATAGRAMS)}},
 	[REAL_MSG_GATHER] = {"gather", {U32(value), FIELD(WORD)}},
 	[REAL_MSG_RECOVERY] = {"recovery", {U32(ring.nodeid), U64(ring.seq), FIELD(NODES)}},
 	[REAL_MSG_OPERATIONAL] = {"operational", {U32(ring.nodeid), U64(ring.seq), FIELD(NODES)}},
 	[REAL_MSG_LEAVE] = {.keyword = "leave"},
 	[REAL_MSG_TOKEN_START] = {"token start", {U32(ring.nodeid), U64(ring.seq), U32(value)}},
 	[REAL_MSG_DELIVERED] = {.keyword = "delivered"},
+	[REAL_MSG_UNDECODED] = {.keyword = "undecoded"},
 	[REAL_MSG_DEVICE_CONNECTED] = {.keyword = "device connected"},
 	[REAL_MSG_DEVICE_DISCONNECTED] = {.keyword = "device alone"},
 	[REAL_MSG_DEVICE_GOT_ACK] = {"device answer ack", {U32(ring.nodeid), U64(ring.seq)}},
@@ -171,11 +171,11 @@ static void parse_info(char **at, struct vq_info *info)
 
 static void parse_list(char **at, enum wire_type type, struct real_message *message)
 {
-	uint64_t count = type == WIRE_DATAGRAMS ? UINT64_MAX : parse_number(at);
+	uint64_t count = parse_number(at);
 
 	for (; message->count < count && message->count <= REAL_NODES_MAX && **at; message->count++) {
 		message->entries[message->count].nodeid = (uint32_t)parse_number(at);
-		if (type != WIRE_NODES) /* a datagram has the layout of an entry */
+		if (type != WIRE_NODES)
 			message->entries[message->count].state = (uint32_t)parse_number(at);
 	}
 }
@@ -240,8 +240,7 @@ static char *format_info(char *end, const struct vq_info *info)
 
 static char *format_list(char *end, enum wire_type type, const struct real_message *message)
 {
-	if (type != WIRE_DATAGRAMS)
-		end += sprintf(end, " %u", message->count);
+	end += sprintf(end, " %u", message->count);
 	for (uint32_t i = 0; i < message->count; i++) {
 		end += sprintf(end, " %u", message->entries[i].nodeid);
 		if (type != WIRE_NODES)

@@ -83,7 +83,8 @@ enum real_message_kind {
 	/* from clients */
 	REAL_MSG_EXTRA_INFO, /* context, nodeid, extra */
 	REAL_MSG_CALL,       /* origin, step, verb */
-	REAL_MSG_REPLY, /* origin, step, verb, error, context, dispatched; on success info or extra, by the verb */
+	REAL_MSG_REPLY,  /* origin, step, verb, error, context, dispatched; on success info or extra, by the verb */
+	REAL_MSG_EXITED, /* value: its status; from the backend */
 	/* from monitors */
 	REAL_MSG_CONNECTED,  /* its daemon has started */
 	REAL_MSG_GROUP,      /* entries: the nodes whose monitor is in the monitors' process group */
@@ -104,7 +105,6 @@ enum real_message_kind {
 	/* about a node's traffic, from the network */
 	REAL_MSG_STORM,        /* packets, packet_limit */
 	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */
-	REAL_MSG_SENT,         /* step: which starts now; datagrams: the last of each size in the previous step */
 	/* from its daemon's packets, in the order of enum srp_event */
 	REAL_MSG_GATHER,      /* value, text */
 	REAL_MSG_RECOVERY,    /* ring, entries: only their nodeid */
@@ -112,6 +112,7 @@ enum real_message_kind {
 	REAL_MSG_LEAVE,
 	REAL_MSG_TOKEN_START, /* ring, value */
 	REAL_MSG_DELIVERED,
+	REAL_MSG_UNDECODED, /* about all nodes: no more of these will come */
 	/* about a node's device */
 	REAL_MSG_DEVICE_CONNECTED,
 	REAL_MSG_DEVICE_DISCONNECTED,
@@ -136,12 +137,9 @@ struct real_message {
 	uint64_t context;
 	struct vq_ring_id ring;
 	struct vq_info info;
-	uint32_t count; /* of entries, datagrams or bytes of extra */
+	uint32_t count; /* of entries, or bytes of extra */
 	union {
 		struct vq_entry entries[REAL_NODES_MAX + 1]; /* the nodes and the quorum device */
-		struct {
-			uint32_t size, number; /* it was the node's number-th datagram in that step */
-		} datagrams[REAL_NODES_MAX + 1];
 		char text[REAL_TEXT_MAX];
 		unsigned char extra[VQ_EXTRA_INFO_MAX];
 	};

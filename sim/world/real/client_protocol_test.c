@@ -22,6 +22,8 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_NODELIST] = "nodelist 18446744073709551615 1 9 2 1 2",
 		[REAL_MSG_QUORUM] = "quorum 0 1 2 1 1 2 2",
 		[REAL_MSG_EXPECTED_VOTES] = "expected_votes 7 3",
+		[REAL_MSG_EXITED] = "exited 139",
+		[REAL_MSG_UNDECODED] = "undecoded",
 		[REAL_MSG_NO_LIBRARY] = "without libcpg.so.4: cannot open shared object file",
 		[REAL_MSG_EXTRA_INFO] = "extra_info 7 2 00ff-",
 		[REAL_MSG_CALL] = "call a 0 dispatch",
@@ -42,7 +44,6 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_EXIT_HANGS] = "exit hangs 2005",
 		[REAL_MSG_PACKET_FAULT] = "fault 1",
 		[REAL_MSG_STORM] = "storm 9000 4783",
-		[REAL_MSG_SENT] = "sent 2 80 17 128 4",
 		[REAL_MSG_GATHER] = "gather 4 node 2 has left",
 		[REAL_MSG_RECOVERY] = "recovery 1 13 2 1 3",
 		[REAL_MSG_OPERATIONAL] = "operational 1 13 2 1 3",
@@ -78,8 +79,7 @@ static void fields_reach_their_members(void **state)
 	assert_true(message.origin == CALL_IN_CALLBACK && message.step == 12 && message.verb == VERB_GETINFO);
 	assert_true(message.info.node_id == 4 && message.info.quorum == 2);
 	assert_string_equal(message.info.qdevice_name, "QD");
-	message = parsed("sent 2 80 17 128 4");
-	assert_true(message.count == 2 && message.datagrams[1].size == 128 && message.datagrams[1].number == 4);
+	assert_int_equal(parsed("sent 2 80 17 128 4").kind, REAL_MSG_UNKNOWN); /* old recordings have it */
 }
 
 static void the_largest_extra_information_fits_a_line(void **state)

@@ -19,6 +19,18 @@ void real_command_send(struct world *world, uint32_t node, uint32_t client, cons
 					    .size = sizeof *command});
 }
 
+/* Its next step starts a new process. */
+static void end_client(struct world *world, uint32_t client, uint32_t status)
+{
+	client_of(world, client)->phase = CLIENT_FRESH;
+	client_of(world, client)->dispatch_step = 0;
+	observe(world, &(struct observation){.kind = OBSERVE_CLIENT_DIED,
+					     .node = world->scenario->clients[client].node,
+					     .client = client,
+					     .verb = VERB_KILL,
+					     .number = status});
+}
+
 void real_client_step(struct world *world, uint32_t index)
 {
 	const struct step *step = &world->scenario->steps[index];
@@ -40,12 +52,7 @@ void real_client_step(struct world *world, uint32_t index)
 	} else if (step->verb == VERB_DISPATCH) {
 		client_of(world, step->client)->dispatch_step = 1 + index;
 	} else if (step->verb == VERB_KILL) {
-		client_of(world, step->client)->phase = CLIENT_FRESH;
-		client_of(world, step->client)->dispatch_step = 0;
-		observe(world, &(struct observation){.kind = OBSERVE_CLIENT_DIED,
-						     .node = node,
-						     .client = step->client,
-						     .verb = VERB_KILL});
+		end_client(world, step->client, 0);
 	}
 	real_command_send(world, node, step->client, &command);
 }
@@ -195,4 +202,6 @@ void real_client_receive(struct world *world, uint32_t node, uint32_t client, co
 		observe_call(world, observation, message);
 	else if (message->kind == REAL_MSG_REPLY)
 		observe_reply(world, observation, message);
+	else if (message->kind == REAL_MSG_EXITED)
+		end_client(world, client, message->value);
 }

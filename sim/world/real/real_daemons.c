@@ -761,6 +761,11 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		if (cluster_of(world)->phase < QUERYING)
 			end_wait(world, SRP_DELIVERED);
 		break;
+	case REAL_MSG_UNDECODED:
+		cluster_of(world)->has_packets = 0;
+		cluster_of(world)->lacks_packets = 1;
+		observe_node(world, OBSERVE_TOTEM, NONE, SRP_UNDECODED, NULL);
+		break;
 	case REAL_MSG_SPIN:
 		observe_spin(world, node, message, message->has_input ? SPINS_ON_INPUT : SPINS_IDLE);
 		break;

@@ -14,6 +14,8 @@ enum srp_event {
 	/* of no node: how a wait for the cluster to settle has ended */
 	SRP_DELIVERED,
 	SRP_TIMEOUT, /* context: 1 if the rings were complete, but have not been idle for a token timeout */
+	/* of no node: the packets cannot be decoded, so no more states follow */
+	SRP_UNDECODED,
 };
 
 #endif

@@ -1,7 +1,8 @@
 /*
  * A fake of the next corosync's libvotequorum.so.8, for one connection in a process. It wraps the library at the path
  * INSTALLED, and carries extra information over a process group. A connection joins that group when it registers a
- * device or tracks with a context, and knows only what is published from then on.
+ * device or tracks with a context; the others then publish again, unless FORGETS is defined. With CRASHES, a get
+ * for an unknown node crashes the caller.
  */
 #include <dlfcn.h>
 #include <poll.h>
@@ -22,6 +23,7 @@
 #define CPG(name, ...) CALL("libcpg.so.4", "cpg_" name, __VA_ARGS__)
 
 enum { OK = 1, INVALID_PARAM = 7, NOT_EXIST = 12 };
+enum { TRACKS_CHANGES = 6 };
 enum { DISPATCH_ONE = 1, DISPATCH_ONE_NONBLOCKING = 4 };
 
 struct fake_model {
@@ -37,7 +39,7 @@ static bool is_registered, has_notified;
 static struct {
 	uint32_t size;
 	char bytes[INFO_MAX];
-} published[NODES_MAX];
+} published[NODES_MAX], own;
 
 /* A message is one byte, so that none is empty, and then the information. */
 static void deliver(uint64_t from, const void *name, uint32_t nodeid, uint32_t pid, char *message, size_t size)
@@ -51,13 +53,27 @@ static void deliver(uint64_t from, const void *name, uint32_t nodeid, uint32_t p
 				 published[nodeid].bytes);
 }
 
+static int publish(uint32_t size, const void *bytes)
+{
+	memcpy(own.bytes, bytes, own.size = size);
+	return CPG("mcast_joined", group, 2, (struct iovec[]){{"", 1}, {(void *)bytes, size}}, 2);
+}
+
+static void publish_again(void)
+{
+#ifndef FORGETS
+	if (own.size)
+		CPG("mcast_joined", group, 2, (struct iovec[]){{"", 1}, {own.bytes, own.size}}, 2);
+#endif
+}
+
 static void join_group(void)
 {
 	static const struct {
 		uint32_t length;
 		char value[128];
 	} name = {5, "extra"};
-	void *callbacks[2] = {deliver};
+	void *callbacks[2] = {deliver, publish_again};
 
 	if (group_fd >= 0)
 		return;
@@ -65,11 +81,6 @@ static void join_group(void)
 	CPG("join", group, &name);
 	CPG("fd_get", group, &group_fd);
 	epoll_ctl(both_fd, EPOLL_CTL_ADD, group_fd, &(struct epoll_event){.events = EPOLLIN});
-}
-
-static int publish(uint32_t size, const void *bytes)
-{
-	return CPG("mcast_joined", group, 2, (struct iovec[]){{"", 1}, {(void *)bytes, size}}, 2);
 }
 
 int votequorum_model_initialize(uint64_t *handle, const struct fake_model *given)
@@ -81,6 +92,8 @@ int votequorum_model_initialize(uint64_t *handle, const struct fake_model *given
 	if (error != OK)
 		return error;
 	connection = *handle;
+	group_fd = -1; /* its daemon may be a new one */
+	tracked_context = 0;
 	both_fd = epoll_create1(0);
 	VOTEQUORUM("fd_get", connection, &fd);
 	epoll_ctl(both_fd, EPOLL_CTL_ADD, fd, &(struct epoll_event){.events = EPOLLIN});
@@ -112,7 +125,8 @@ int votequorum_dispatch(uint64_t handle, int type)
 
 int votequorum_trackstart(uint64_t handle, uint64_t context, unsigned flags)
 {
-	tracked_context = context;
+	if (flags & TRACKS_CHANGES)
+		tracked_context = context;
 	if (context)
 		join_group();
 	return VOTEQUORUM("trackstart", handle, context, flags);
@@ -146,6 +160,10 @@ int votequorum_set_qdevice_extra_info(uint64_t handle, uint32_t size, const void
 int votequorum_get_qdevice_extra_info(uint64_t handle, unsigned nodeid, uint32_t *size, void *bytes)
 {
 	(void)handle;
+#ifdef CRASHES
+	if (nodeid >= NODES_MAX)
+		__builtin_memset(bytes, 0, *(volatile uint32_t *)size - 1);
+#endif
 	if (nodeid >= NODES_MAX)
 		return NOT_EXIST;
 	*size = published[nodeid].size;
