@@ -1,21 +1,44 @@
 """swarm finds the classic defects of small HA programs, and nothing in their corrected versions."""
 
 import json
+import re
 import shutil
 import subprocess
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
 from harness.support import ROOT, votesim
+from harness.tests.sizes import small_and_large
 
 from .machine_runs import command, write_scenario
 
 pytestmark = pytest.mark.needs("namespaces, a C compiler, corosync's libraries")
 
 DATA = Path(ROOT, "harness/tests/data/properties")
-VIOLATIONS = {"lease": "two at once", "stale_quorum": "two at once", "early_ack": "LOST: read", "lock": "undisturbed and in a majority",
-              "term": "two at once"}
+
+
+class Defect(NamedTuple):
+    name: str  # of the program and its scenario
+    flag: str
+    violation: str
+    kinds: str  # a pattern for those that its first finding needs
+    runs: int  # within which it is found
+    quick_run: int  # one of seed 0 that shows it
+
+
+DEFECTS = {
+    "paused-lease": Defect("lease", "-DFAULTY", "two at once", "freeze|program-suspend", 30, 0),
+    "stale-quorum": Defect("stale_quorum", "-DFAULTY", "two at once", "partition", 30, 1),
+    "early-ack": Defect("early_ack", "-DFAULTY", "LOST: read", "crash|program-kill|freeze|program-suspend|partition", 30, 8),
+    "write-in-memory": Defect("replicas", "-DFAULTY", "LOST: read", "outage, lost-writes", 50, 11),
+    "wall-clock-of-server": Defect("lease", "-DWALL_SERVER", "two at once", "clock-jump", 50, 15),
+    "wall-clock-of-holder": Defect("lease", "-DWALL_HOLDER", "two at once", "clock-jump.*overlap", 50, 0),
+    "kept-lock": Defect("lock", "-DFAULTY", "undisturbed and in a majority", "crash|freeze|partition|kill", 50, 0),
+    "two-leaders-of-a-term": Defect("term", "-DFAULTY", "two at once", ".", 50, 1),
+}
+PROGRAMS = sorted({defect.name for defect in DEFECTS.values()})
 # It checks its lease, works for a second, and writes.
 WORKER = 'while t=$(date +%s); sleep 1; do [ $(($(date +%s) - t)) -le 2 ] || { echo too late; exit 3; }; done'
 
@@ -37,29 +60,66 @@ def build(tmp_path, name, *flags):
     shutil.copy(DATA / f"{name}.yaml", tmp_path / "s.yaml")
 
 
-@pytest.mark.parametrize("name", VIOLATIONS)
-def test_a_finding_is_one_fault_that_replays_and_passes_after_the_fix(program, tmp_path, name):
-    build(tmp_path, name, "-DFAULTY")
-    (finding,) = search(program, tmp_path, "--runs", "30")
-    assert finding["scenario"].count("# injected fault") == 1 and finding["steps"] <= 7
+@pytest.mark.parametrize("defect", DEFECTS.values(), ids=DEFECTS)
+def test_a_finding_is_short_replays_and_passes_after_the_fix(program, tmp_path, defect):
+    build(tmp_path, defect.name, defect.flag)
+    (finding,) = search(program, tmp_path, "--run", str(defect.quick_run))
+    assert finding["scenario"].count("# injected fault") == 1 and finding["steps"] <= 8 and re.search(defect.kinds, finding["features"])
     done = replay(program, tmp_path, finding)
-    assert done.returncode == 1 and VIOLATIONS[name] in done.stderr and VIOLATIONS[name] in finding["title"]
-    build(tmp_path, name)
+    assert done.returncode == 1 and defect.violation in done.stderr and defect.violation in finding["title"]
+    build(tmp_path, defect.name)
     assert replay(program, tmp_path, finding).returncode == 0
 
 
 @pytest.mark.full("time")
-@pytest.mark.parametrize("name", VIOLATIONS)
-def test_four_of_five_seeds_find_it_within_30_runs(program, tmp_path, name):
-    build(tmp_path, name, "-DFAULTY")
-    assert sum(bool(search(program, tmp_path, "--runs", "30", "--seed", str(seed))) for seed in range(1, 6)) >= 4
+@pytest.mark.parametrize("defect", DEFECTS.values(), ids=DEFECTS)
+def test_four_of_five_seeds_find_it(program, tmp_path, defect):
+    build(tmp_path, defect.name, defect.flag)
+    assert sum(bool(search(program, tmp_path, "--runs", str(defect.runs), "--seed", str(seed))) for seed in range(1, 6)) >= 4
 
 
-@pytest.mark.parametrize("runs", [30, pytest.param(500, marks=pytest.mark.full("time"))])
-@pytest.mark.parametrize("name", VIOLATIONS)
+@pytest.mark.parametrize("runs", small_and_large(16, 500))
+@pytest.mark.parametrize("name", PROGRAMS)
 def test_the_corrected_program_has_no_finding(program, tmp_path, name, runs):
     build(tmp_path, name)
     assert search(program, tmp_path, "--runs", str(runs)) == []
+
+
+def test_two_defects_that_violate_one_property_are_two_findings(program, tmp_path):
+    build(tmp_path, "lease", "-DFAULTY", "-DWALL_SERVER")
+    findings = search(program, tmp_path, "--runs", "16")
+    assert sorted("clock-jump" in finding["features"] for finding in findings) == [False, True]
+    build(tmp_path, "lease", "-DWALL_SERVER")
+    assert [replay(program, tmp_path, finding).returncode for finding in findings] == ["clock-jump" in finding["features"] for finding in findings]
+
+
+def test_a_search_says_what_it_tried_also_from_its_shards(program, tmp_path):
+    write_scenario(tmp_path, [{"wait": "3s"}], cluster={"nodes": 2, "unsynced": "kept"}, tags=["steady-clocks"],
+                   programs={"p": {"node": "all", "run": ["sleep", "9999"], "boot": True}}, never={"output": {"p": ["no"]}})
+    swarm = (program, "swarm", "--programs", "s.yaml")
+    text = votesim(*swarm, "--runs=8", cwd=tmp_path).stdout
+    assert "not tried: clock-jump, clock-drift (the scenario has the tag steady-clocks)\n" in text
+    assert "not tried: lost-writes (the cluster has 'unsynced: kept')\n" in text and " (not drawn in these runs)\n" in text
+    for first in (0, 4):
+        votesim(*swarm, f"--first={first}", "--runs=4", f"--findings={first}", cwd=tmp_path)
+    assert votesim(*swarm, "--load=0", "--load=4", cwd=tmp_path).stdout == text
+    faults = json.loads(votesim(*swarm, "--load=0", "--load=4", "--format=json", cwd=tmp_path).stdout)["faults"]
+    assert "\nruns with each fault: " + ", ".join(f"{each['kind']} {each['runs']}" for each in faults if each["runs"]) + "\n" in text
+    assert all(bool(each["runs"]) != bool(each["not_tried"]) for each in faults) and re.search(r"freeze \d.*outage \d", text)
+    votesim(program, "campaign", "--programs", "--runs=8", "-o", "campaign", "s.yaml", cwd=tmp_path)
+    assert json.loads((tmp_path / "campaign" / "report.json").read_text())["faults"] == faults
+
+
+def test_saved_scenarios_still_run_when_their_tree_has_moved(program, tmp_path):
+    tree = tmp_path / "one"
+    tree.mkdir()
+    build(tree, "lease", "-DFAULTY")
+    assert votesim(program, "swarm", "--programs", "--run=0", "--output=tests/found", "s.yaml", cwd=tree).returncode == 1
+    assert votesim(program, "shrink", "--programs", "-o", "small/s.yaml", "tests/found/finding-1.yaml", cwd=tree).returncode == 0
+    tree = tree.rename(tmp_path / "other")
+    for path in ("tests/found/finding-1.yaml", "small/s.yaml"):
+        assert str(tmp_path) not in (tree / path).read_text()
+        assert "two at once" in votesim(program, "run", "--programs", path, cwd=tree).stderr
 
 
 def test_the_example_with_its_watchdog_has_no_finding(program, tmp_path):

@@ -5,6 +5,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/relative_path.h"
+#include "sim/conf/conf.h"
+#include "sim/scenario/write_scenario.h"
 
 /* A relative path is relative to the directory of the scenario file. */
 static char *absolute_path(const char *scenario, const char *path)
@@ -43,6 +46,34 @@ void absolute_scenario_init(const struct scenario *scenario, struct absolute_sce
 	copy->scenario.pacemaker = &copy->pacemaker;
 }
 
+/* Frees `path`, or returns it. */
+static char *relate(const char *directory, const char *path, const char *original)
+{
+	char *absolute = (char *)(uintptr_t)path;
+	char *relative = path && !(original && *original == '/') ? relative_path(directory, path) : NULL;
+
+	if (!relative)
+		return absolute;
+	free(absolute);
+	return relative;
+}
+
+/* A CIB or a corosync.conf may come from the command line, which says nothing about where it will be. */
+void absolute_scenario_relate(struct absolute_scenario *copy, const struct scenario *original, const char *directory)
+{
+	if (!directory)
+		return;
+	for (uint32_t i = 0; i < original->program_count; i++)
+		copy->programs[i].directory =
+			relate(directory, copy->programs[i].directory, original->programs[i].directory);
+	if ((original->daemons && original->conf) || scenario_has_build_settings(original))
+		copy->conf = relate(directory, realpath(original->conf->path, NULL), NULL);
+	if (!original->pacemaker)
+		return;
+	copy->pacemaker.cib = copy->cib = relate(directory, copy->cib, NULL);
+	copy->pacemaker.agents = copy->agents = relate(directory, copy->agents, original->pacemaker->agents);
+}
+
 void absolute_scenario_free(struct absolute_scenario *copy)
 {
 	for (uint32_t i = 0; i < copy->scenario.program_count; i++)
@@ -50,4 +81,5 @@ void absolute_scenario_free(struct absolute_scenario *copy)
 	free(copy->programs);
 	free(copy->cib);
 	free(copy->agents);
+	free(copy->conf);
 }

@@ -1,6 +1,7 @@
 /*
  * votesim shrink: what is the least that still shows this?
  */
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +20,7 @@
 #include "sim/command/findings/absolute_scenario.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
@@ -185,12 +187,25 @@ static void complain(const struct scenario *scenario, const char *text)
 
 static void put_real(const void *ctx, FILE *to)
 {
-	const struct shrunk_real *shrunk = ctx;
-	struct absolute_scenario rooted;
+	const struct absolute_scenario *rooted = ctx;
 
-	absolute_scenario_init(&shrunk->scenario, &rooted);
-	(void)scenario_write(&rooted.scenario, &(struct write_notes){.names_conf = true}, to);
+	(void)scenario_write(&rooted->scenario, &(struct write_notes){.names_conf = true, .conf_path = rooted->conf},
+			     to);
+}
+
+static int write_real(const struct shrink_command *command, const struct scenario *scenario)
+{
+	char *file = command->output && strcmp(command->output, "-") != 0 ? text_copy(command->output) : NULL;
+	struct absolute_scenario rooted;
+	int status;
+
+	absolute_scenario_init(scenario, &rooted);
+	if (file && output_parent(file) == 0)
+		absolute_scenario_relate(&rooted, scenario, dirname(file));
+	status = write_scenario(command, put_real, &rooted);
 	absolute_scenario_free(&rooted);
+	free(file);
+	return status;
 }
 
 static int write_whole_run(const struct shrink_command *command, const struct scenario *scenario,
@@ -201,7 +216,7 @@ static int write_whole_run(const struct shrink_command *command, const struct sc
 	fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk->scenario.step_count,
 		shrunk->scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk->runs,
 		atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
-	return write_scenario(command, put_real, shrunk);
+	return write_real(command, &shrunk->scenario);
 }
 
 static int shrink_by_whole_runs(struct shrink_command *command, const struct scenario *scenario)

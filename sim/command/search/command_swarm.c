@@ -357,7 +357,7 @@ static int check_programs(const struct swarm_command *command, const struct scen
 static int search_programs(struct swarm_command *command, struct scenario *scenario)
 {
 	struct absolute_scenario absolute;
-	struct inject_target target = {.scenario = scenario, .absolute = &absolute.scenario};
+	struct inject_target target = {.scenario = scenario, .relocated = &absolute.scenario};
 	int status;
 
 	command->options.workload = command->options.draw.real ? &workload_real : &workload_programs;
@@ -366,6 +366,8 @@ static int search_programs(struct swarm_command *command, struct scenario *scena
 	status = check_programs(command, scenario);
 	if (status == 0)
 		status = apply_preempt_option(&command->programs, scenario);
+	if (status == 0 && command->directory) /* paths become relative to it */
+		status = output_folder(command->directory);
 	if (status)
 		return status;
 	scenario_assume_writeback(scenario);
@@ -378,6 +380,8 @@ static int search_programs(struct swarm_command *command, struct scenario *scena
 	}
 	target.is_deterministic = live_programs.repeats(scenario, &target.options);
 	absolute_scenario_init(scenario, &absolute);
+	absolute_scenario_relate(&absolute, scenario, command->directory);
+	target.relocated_conf = absolute.conf;
 	status = search(command, &target);
 	absolute_scenario_free(&absolute);
 	inject_baseline_free(&target.baseline);

@@ -55,20 +55,26 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 	fflush(stdout);
 }
 
-static void write_scenario(const void *scenario, FILE *to)
+/* directory: where it will be; NULL if that is unknown. */
+static void write_scenario(const struct scenario *scenario, const char *directory, FILE *to)
 {
 	struct absolute_scenario absolute;
 
 	absolute_scenario_init(scenario, &absolute);
-	(void)scenario_write(&absolute.scenario, &(struct write_notes){.names_conf = true}, to);
+	absolute_scenario_relate(&absolute, scenario, directory);
+	(void)scenario_write(&absolute.scenario,
+			     &(struct write_notes){.names_conf = true, .conf_path = absolute.conf}, to);
 	absolute_scenario_free(&absolute);
 }
 
 static int save_scenario(const struct explore_real *command, const struct packet_finding *finding)
 {
-	char name[128], *text = print_to_string(write_scenario, finding->scenario), *path;
+	struct text_stream stream;
+	char name[128], *text, *path;
 	int status;
 
+	write_scenario(finding->scenario, command->directory, text_open(&stream));
+	text = text_close(&stream);
 	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", check_rules[finding->verdict.rule].id, finding->step,
 		       finding->node + 1, finding->first);
 	path = finding_file_path(command->directory, name, text);
@@ -105,7 +111,7 @@ static int print_finding(const struct explore_real *command, const struct scenar
 	fputs("This scenario reproduces it with votesim run", stdout);
 	print_run_options(stdout, scenario, command->programs);
 	puts(":\n");
-	write_scenario(finding->scenario, stdout);
+	write_scenario(finding->scenario, NULL, stdout);
 	return 0;
 }
 

@@ -16,12 +16,14 @@
 #include "sim/command/backend/real_core_option.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/command/findings/sometimes_report.h"
+#include "sim/command/findings/tried_faults.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/rules.h"
 #include "sim/report/formats/notes.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/search/swarm/findings_file.h"
+#include "sim/search/swarm/inject_kinds.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define FILE_MAX (1024u << 20)
@@ -175,6 +177,20 @@ struct reported_result {
 	const struct swarm_result *result;
 };
 
+/* Of the cluster, or the kinds of faults that are left after shrinking. May be NULL; the caller frees it. */
+static char *needed_features(const struct swarm_options *options, const struct swarm_result *result)
+{
+	char features[256];
+
+	if (options->target)
+		return result->plan.count || result->plan.choice_count || result->plan.preempts
+			       ? inject_kinds_text(
+					 inject_plan_kinds(options->target, &result->plan, result->plan.count))
+			       : NULL;
+	features_name(result->finding.features, features);
+	return text_copy(features);
+}
+
 static void print_scenario(const void *ctx, FILE *to)
 {
 	const struct reported_result *reported = ctx;
@@ -301,16 +317,16 @@ static void write_result(struct json *json, const struct swarm_command *command,
 {
 	const struct reported_result reported = {command, result};
 	bool is_simulated = !command->options.target;
-	char features[256];
+	char *features = needed_features(&command->options, result);
 
-	features_name(result->finding.features, features);
 	json_open(json, NULL, '{');
 	json_text(json, "name", result->name);
 	json_text(json, "title", result->title);
 	json_bool(json, "defect", finding_fails(&command->options.known, &result->finding.found));
 	json_text(json, "id", known_id_of(&result->finding.found.verdict));
 	json_bool(json, "known", known_ids_accept(&command->options.known, &result->finding.found.verdict));
-	json_text(json, "features", is_simulated ? features : NULL);
+	json_text(json, "features", features);
+	free(features);
 	json_number(json, "runs", result->finding.runs);
 	json_number(json, "run", run_number(&result->finding.run));
 	json_number(json, "earliest_run", result->earliest);
@@ -347,6 +363,7 @@ static void report_json(const struct swarm_command *command, const struct swarm 
 	json_open(&json, NULL, '{');
 	swarm_write_totals(&json, swarm);
 	sometimes_write_json(&json, command->sometimes, &swarm->totals.sometimes);
+	tried_faults_write_json(&json, &command->options, swarm);
 	if (failed_baseline)
 		write_baseline_failure(&json, failed_baseline);
 	if (!command->programs.corosync)
@@ -442,16 +459,15 @@ static void print_stack(const struct swarm_result *result)
 static void print_result(const struct swarm_command *command, const struct swarm_result *result, uint32_t number)
 {
 	const struct swarm_finding *finding = &result->finding;
-	char features[256];
+	char *features = needed_features(&command->options, result);
 
 	printf("\n%u. ", number);
 	put_printable(stdout, result->title);
 	if (command->options.target) {
-		printf("\n   at %.3f s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
-		       finding->runs, plural(finding->runs));
+		printf("\n   at %.3f s%s%s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
+		       features ? ", with " : "", features ? features : "", finding->runs, plural(finding->runs));
 		print_stack(result);
 	} else {
-		features_name(finding->features, features);
 		printf("\n   with %s; %" PRIu64 " run%s", features, finding->runs, plural(finding->runs));
 		if (result->has_scenario)
 			printf("; shrunk to %u node%s and %u step%s%s", result->nodes, plural(result->nodes),
@@ -465,6 +481,7 @@ static void print_result(const struct swarm_command *command, const struct swarm
 		else
 			printf("\n   %s\n", result->observed);
 	}
+	free(features);
 	if (*result->explanation) {
 		fputs("   ", stdout);
 		print_wrapped(stdout, result->explanation, 3, 3, 100);
@@ -493,6 +510,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	real_core_option_print(stdout);
 	print_incomplete(swarm);
 	sometimes_print(stdout, command->sometimes, &swarm->totals.sometimes, swarm->runs);
+	tried_faults_print(stdout, options, swarm);
 	print_warnings(warnings);
 	if (is_simulated_range)
 		swarm_print_unexercised_rules(swarm);

@@ -42,7 +42,7 @@ def as_json(options: argparse.Namespace, version: str, progress: Progress, resul
         "seconds": round(progress.state.seconds, 1),
         "expected_new_findings": expected_new_findings(result["findings"]),
         "not_played": [{"run": first, "runs": end - first, "why": why} for first, end, why in missing],
-        **{key: result[key] for key in ("events", "callbacks", "rules", "sometimes", "unshrunk") if key in result},
+        **{key: result[key] for key in ("events", "callbacks", "rules", "sometimes", "faults", "unshrunk") if key in result},
         **({"warnings": result["warnings"]} if result.get("warnings") else {}),
         "findings": result["findings"],
     }
@@ -151,6 +151,15 @@ def sometimes_lines(report: dict[str, Any]) -> list[str]:
             for entry in report.get("sometimes", [])]
 
 
+def fault_lines(report: dict[str, Any]) -> list[str]:
+    """As in the output of votesim swarm."""
+    faults = report.get("faults", [])
+    tried = ", ".join(f"{entry['kind']} {entry['runs']:,}" for entry in faults if entry["runs"])
+    reasons = dict.fromkeys(entry["not_tried"] for entry in faults if entry["not_tried"])
+    kinds = {reason: ", ".join(entry["kind"] for entry in faults if entry["not_tried"] == reason) for reason in reasons}
+    return [f"runs with each fault: {tried}", *(f"not tried: {kinds[reason]} ({reason})" for reason in reasons)] if faults else []
+
+
 def report_html(report: dict[str, Any]) -> str:
     findings = report["findings"]
     defects = "" if report.get("unshrunk") else f", {defect_count(sum(entry['defect'] for entry in findings))}"
@@ -163,7 +172,7 @@ def report_html(report: dict[str, Any]) -> str:
         "outlook": conclusion(report) if report["complete"] else UNKNOWN_OUTLOOK,
         "chart": chart(report["runs"], findings) if findings else "",
         "findings": findings_list(report) + "".join(f'<p class="soft">{escape(line)}</p>' for line in report.get("warnings", [])),
-        "covered": "".join(f"<p>{escape(line)}</p>" for line in sometimes_lines(report)) + coverage_html(report),
+        "covered": "".join(f"<p>{escape(line)}</p>" for line in sometimes_lines(report) + fault_lines(report)) + coverage_html(report),
         "not-executed": not_executed_html(missing_runs(report)),
         "version": escape(report["votesim"]),
     })
@@ -179,7 +188,7 @@ def print_some(heading: str, lines: list[str]) -> None:
 
 def print_summary(report: dict[str, Any], prefix: str, path: str) -> None:
     print_line(f"{prefix}{count(report['runs'], 'run')}, {findings_count(report)}. {conclusion(report)}")
-    for line in sometimes_lines(report):
+    for line in sometimes_lines(report) + fault_lines(report):
         print_line(line)
     print_some("Not executed (the same command retries them)", missing_runs(report))
     print_some("Warnings", report.get("warnings", []))

@@ -5,6 +5,7 @@
  * format: its number. Files without one are described in findings_releases.h.
  * rule: the id of a rule, and how often it was exercised.
  * sometimes: the index of a condition of the scenario's `sometimes`, and in how many runs it was true.
+ * fault: the id of a kind of injected fault, and how many runs had it.
  * search: the identity of the search.
  * wanted, done: a range of runs. A search is complete when each wanted run is done in one of its files.
  * error: a run that could not be executed.
@@ -27,6 +28,7 @@
 #include "sim/judge/rules.h"
 #include "sim/search/explore/version.h"
 #include "sim/search/swarm/findings_releases.h"
+#include "sim/search/swarm/inject_kinds.h"
 
 #define FIRST_WORD "findings"
 #define GENERATION "generation"
@@ -39,7 +41,7 @@
 #define DIGEST_SIZE sizeof version_here.rules
 
 _Static_assert(FINDING_NOT_RECOVERED == 8 && VERDICT_EXPECTATION == 3 && WHY_UNKNOWN == 10 &&
-		       FEATURE_ONE_WAY == 1 << 11 && VERDICT_IN_BUILT_IN == 2,
+		       FEATURE_ONE_WAY == 1 << 11 && VERDICT_IN_BUILT_IN == 2 && INJECT_FAILING_DISK == 25,
 	       "findings files store these values: add new ones at the end");
 
 enum field_type {
@@ -197,6 +199,9 @@ void findings_write(const struct swarm *swarm, FILE *to)
 	for (uint32_t i = 0; i < SOMETIMES_MAX; i++)
 		if (swarm->totals.sometimes.runs[i])
 			fprintf(to, "sometimes %u %" PRIu64 "\n", i, swarm->totals.sometimes.runs[i]);
+	for (uint32_t i = 0; i < INJECT_KIND_COUNT; i++)
+		if (swarm->fault_runs[i])
+			fprintf(to, "fault %s %" PRIu64 "\n", inject_kind_ids[i], swarm->fault_runs[i]);
 	write_extent(swarm, to);
 	if (swarm->generations != LEARNING_NONE)
 		write_generations(swarm->generations, to);
@@ -506,6 +511,16 @@ static bool parse_sometimes(char *line, struct sometimes_tally *tally)
 	return next_number(&line, SOMETIMES_MAX - 1, &index) && add_number(&line, &tally->runs[index]) && !line;
 }
 
+static bool parse_fault(struct findings_reader *reader, char *line)
+{
+	const char *id = strsep(&line, " ");
+
+	for (uint32_t i = 0; id && i < INJECT_KIND_COUNT; i++)
+		if (inject_kind_ids[i] && strcmp(inject_kind_ids[i], id) == 0)
+			return add_number(&line, &reader->part.fault_runs[i]) && !line;
+	return id && refuse_unknown(reader, "the kind of fault", id);
+}
+
 /* Another build of votesim may draw another run for the same number. */
 static struct run_ranges *runs_of_origin(struct swarm *swarm, uint64_t origin)
 {
@@ -562,6 +577,8 @@ static bool parse_line(struct findings_reader *reader, char *line)
 	}
 	if (strcmp(word, "sometimes") == 0)
 		return parse_sometimes(line, &reader->part.totals.sometimes);
+	if (strcmp(word, "fault") == 0)
+		return parse_fault(reader, line);
 	if (strcmp(word, "search") == 0)
 		return parse_identity(reader, line);
 	if (strcmp(word, GENERATION) == 0)

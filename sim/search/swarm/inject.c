@@ -8,6 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/startup.h"
 #include "sim/search/shrink/shrink.h"
+#include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"
 
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
@@ -296,9 +297,14 @@ void inject_run(const struct inject_target *target, const struct inject_plan *pl
 {
 	struct inject_scenario built;
 	const struct event_steps events = {built.fault_steps, plan->count - (plan->count == INJECT_FAULTS_MAX)};
+	uint32_t begun = 0;
 
 	inject_scenario_build(target->scenario, &target->baseline, plan, &built);
 	run_observed(target, &built.scenario, learns ? &events : NULL, outcome);
+	while (outcome->findings.count && begun < plan->count &&
+	       built.fault_steps[begun] <= outcome->findings.list[outcome->findings.count - 1].verdict.step)
+		begun++;
+	outcome->features |= inject_causes(inject_plan_kinds(target, plan, begun)) << FEATURES_CAUSES_SHIFT;
 	inject_scenario_free(&built);
 }
 
@@ -343,16 +349,25 @@ static bool try_plan(struct plan_shrinking *shrinking, const struct inject_plan 
 	return fails;
 }
 
+/* The fault that follows one that is removed keeps its time. */
+static void close_gap(const struct inject_fault *removed, struct inject_fault *next)
+{
+	if (!removed->is_timed || removed->before != next->before ||
+	    (removed->start == START_DURING && next->start != START_DURING))
+		return;
+	next->offset_ns += removed->offset_ns + (next->start == START_DURING ? 0 : removed->duration_ns);
+	if (removed->start == START_SETTLED && !removed->offset_ns && next->start != START_SETTLED)
+		next->offset_ns = 0; /* the step may allow no fault after its start */
+	next->start = removed->start < next->start ? removed->start : next->start;
+}
+
 /* Even the last fault may go if there are choices left: a race may need no fault. */
 static bool try_without_faults(void *ctx, uint32_t first, uint32_t count)
 {
 	struct inject_plan plan = *((struct plan_shrinking *)ctx)->plan;
 
-	if (first + count < plan.count) /* a later fault in the same step keeps its time */
-		for (uint32_t i = first; i < first + count; i++)
-			if (plan.faults[i].is_timed && plan.faults[i].before == plan.faults[first + count].before)
-				plan.faults[first + count].offset_ns +=
-					plan.faults[i].offset_ns + plan.faults[i].duration_ns;
+	for (uint32_t i = first; i < first + count && i + 1 < plan.count; i++)
+		close_gap(&plan.faults[i], &plan.faults[i + 1]);
 	plan.count -= count;
 	memmove(&plan.faults[first], &plan.faults[first + count], (plan.count - first) * sizeof *plan.faults);
 	return (plan.count + plan.choice_count > 0 || plan.workload.is_on || plan.seed) && try_plan(ctx, &plan);
@@ -437,12 +452,31 @@ static bool shorten_fault(struct plan_shrinking *shrinking, uint32_t index)
 	return false;
 }
 
+/* An outage or a clock fault keeps only the nodes that it needs. */
+static bool spare_nodes(struct plan_shrinking *shrinking, uint32_t index)
+{
+	const struct inject_fault *fault = &shrinking->plan->faults[index];
+	bool any = false;
+
+	for (uint32_t left = fault->sender ? 0 : fault->nodes; left && __builtin_popcount(fault->nodes) > 1;
+	     left &= left - 1) {
+		struct inject_plan simpler = *shrinking->plan;
+
+		simpler.faults[index].nodes &= ~(left & -left);
+		if (fault->kind == INJECT_OUTAGE && __builtin_popcount(fault->nodes) == 2)
+			simpler.faults[index].kind = INJECT_CRASH;
+		any |= try_plan(shrinking, &simpler);
+	}
+	return any;
+}
+
 static bool simplify_timed_faults(void *ctx)
 {
 	struct plan_shrinking *shrinking = ctx;
 	bool any = false;
 
 	for (uint32_t i = 0; i < shrinking->plan->count && shrinking->plan->faults[i].is_timed; i++) {
+		any |= spare_nodes(shrinking, i);
 		any |= simplify_moment(shrinking, i);
 		any |= shorten_fault(shrinking, i);
 	}

@@ -4,7 +4,7 @@
  * cluster has settled, before the scenario's next step starts, so its expectations must still be met.
  *
  * A timed fault (inject_timed.h) starts some time into a step. Before a `wait`, that time is inserted as another wait.
- * A `run` step is split: the program starts before the fault, and its expectations follow it.
+ * A `run` step is split: the program starts before the fault, and its expectations follow it. Timed faults may overlap.
  */
 #ifndef SIM_SEARCH_SWARM_INJECT_H
 #define SIM_SEARCH_SWARM_INJECT_H
@@ -14,7 +14,7 @@
 #include "sim/search/swarm/real_outcome.h"
 
 #define INJECT_RANDOM_FAULTS_MAX 3u
-#define INJECT_FAULTS_MAX 6u /* in a run that branches off from another */
+#define INJECT_FAULTS_MAX 12u /* with those that overlap them, or in a run that branches off from another */
 #define INJECT_NODES_MAX 32u
 #define INJECT_CHOICES_MAX 24u
 #define INJECT_RESOURCE_NAME_SIZE 64u
@@ -26,7 +26,7 @@ enum inject_kind {
 	INJECT_PAUSE,
 	INJECT_PARTITION,
 	INJECT_SIMULATED_COUNT,
-	/* real daemons only: one direction of a link loses packets, or the large ones, or all */
+	/* one direction of a link loses packets, or the large ones, or all; between steps, only with real daemons */
 	INJECT_LOSS = INJECT_SIMULATED_COUNT,
 	INJECT_MTU,
 	INJECT_ONE_WAY,
@@ -42,13 +42,37 @@ enum inject_kind {
 	INJECT_SUSPEND,
 	INJECT_KILL_PROGRAM,   /* and restart it */
 	INJECT_ISOLATED_CRASH, /* the node is cut off, and then loses power */
+	INJECT_OUTAGE,         /* several nodes lose power together */
+	INJECT_PAIR_CUT,       /* both directions between two nodes */
+	/* What else a run may have, for reports. No inject_fault is of these kinds. */
+	INJECT_OVERLAP,
+	INJECT_RELAPSE, /* a fault during the recovery from another */
+	INJECT_LOST_WRITES,
+	INJECT_THREAD_ORDER,
+	INJECT_PREEMPTION,
+	INJECT_PACKET_FATES,
+	INJECT_FAILING_DISK,
+	INJECT_KIND_COUNT
+};
+
+static inline bool inject_cuts_power(enum inject_kind kind)
+{
+	return kind == INJECT_CRASH || kind == INJECT_CRASH_IN_FLUSH || kind == INJECT_ISOLATED_CRASH ||
+	       kind == INJECT_OUTAGE;
+}
+
+/* What the offset of a timed fault counts from. */
+enum inject_start {
+	START_SETTLED, /* the start of the step, or the moment at which the cluster has settled after its faults */
+	START_IN_RECOVERY, /* the end of the earlier faults */
+	START_DURING,      /* the start of the previous fault */
 };
 
 struct inject_fault {
 	enum inject_kind kind;
 	uint32_t before;      /* the step of the scenario that follows it */
-	uint32_t nodes;       /* bit mask: the affected node, or one side of the partition */
-	uint32_t sender;      /* for a link: bit mask of the node whose packets to the affected one are lost */
+	uint32_t nodes;       /* bit mask: the affected nodes, or one side of the partition */
+	uint32_t sender;      /* for a link: bit mask of the nodes whose packets to the affected ones are lost */
 	uint64_t duration_ns; /* 0: until the cluster has settled */
 	uint32_t
 		packet; /* real daemons only: while it rejoins, a node crashes after sending this packet; 0: no crash */
@@ -56,8 +80,8 @@ struct inject_fault {
 	int64_t amount;         /* a jump, or the time of a flush or of an isolation, in ns; a drift, in ppm */
 	bool is_timed;
 	uint32_t program; /* that a timed fault is aimed at */
-	uint64_t
-		offset_ns; /* from the start of the step, or the end of the previous fault in it; 0: before the step */
+	enum inject_start start;
+	uint64_t offset_ns;  /* with START_SETTLED, 0 is before the step */
 	uint64_t elapsed_ns; /* since the start of the step, including earlier faults */
 };
 
@@ -89,7 +113,8 @@ struct inject_baseline {
 
 struct inject_target {
 	const struct scenario *scenario;
-	const struct scenario *absolute; /* the same with absolute paths, for writing to another directory */
+	const struct scenario *relocated; /* the same with the paths that it needs where findings are written */
+	const char *relocated_conf;       /* likewise, of its corosync.conf; NULL: the absolute one */
 	struct run_options options;
 	struct inject_baseline baseline;
 	bool adds_workload;      /* most runs get the built-in workload of real daemons */
@@ -110,6 +135,8 @@ uint32_t inject_up_nodes(const struct scenario *scenario, uint32_t before);
 bool inject_can_precede(const struct scenario *scenario, uint32_t step);
 /* Is a `link` step of the scenario in effect? The end of a fault must not undo it. */
 bool inject_follows_link_step(const struct scenario *scenario, uint32_t before);
+/* One of the nodes of a bit mask, as a mask. */
+uint32_t inject_random_node(uint64_t *random, uint32_t nodes);
 /* Is there a step before which a fault can be injected? */
 bool inject_is_possible(const struct scenario *scenario);
 /* Runs the scenario without faults, and sets target->baseline. The result can be passed to startup_error(). */
@@ -130,6 +157,11 @@ void inject_scenario_build(const struct scenario *scenario, const struct inject_
 			   const struct inject_plan *plan, struct inject_scenario *built);
 void inject_scenario_free(struct inject_scenario *built);
 
+/* The features of a finding: the run's plan, and the inject_causes() of the faults that had begun by then. */
+#define FEATURES_SECOND_PLAN 1u
+#define FEATURES_CAUSES_SHIFT 1u
+
+/* Adds those causes to outcome->features. */
 void inject_run(const struct inject_target *target, const struct inject_plan *plan, bool learns,
 		struct real_outcome *outcome);
 /* Removes from the plan whatever the finding does not need, and updates the finding. The scenario's own steps stay. */

@@ -2,41 +2,15 @@
 
 #include <string.h>
 
+#include "sim/search/swarm/inject_kinds.h"
 #include "sim/world/rng.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
 #define SEED_MAX 1000000u
-#define STEADY_CLOCKS "steady-clocks" /* a tag */
 
 #define DRAW_FROM(random, list) ((list)[rng_below(random, sizeof(list) / sizeof *(list))])
 
 /* ---- drawing ---- */
-
-static bool wants_steady_clocks(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->tag_count; i++)
-		if (strcmp(scenario->tags[i], STEADY_CLOCKS) == 0)
-			return true;
-	return false;
-}
-
-/* The end of an injected fault must not undo one of the scenario's own. */
-static bool has_step(const struct scenario *scenario, enum verb verb)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].verb == verb)
-			return true;
-	return false;
-}
-
-static bool may_inject(const struct scenario *scenario, enum inject_kind kind)
-{
-	if (kind == INJECT_JUMP || kind == INJECT_LASTING_JUMP)
-		return !wants_steady_clocks(scenario);
-	if (kind == INJECT_DRIFT)
-		return !wants_steady_clocks(scenario) && !has_step(scenario, VERB_CLOCK);
-	return kind == INJECT_CRASH || !has_step(scenario, VERB_DISK);
-}
 
 /* A cluster that says what a power loss does has the last word. */
 static enum unsynced draw_unsynced(const struct scenario *scenario, uint64_t *random)
@@ -52,7 +26,7 @@ static struct inject_fault draw_fault(const struct scenario *scenario, uint64_t 
 	static const enum inject_kind kinds[] = {INJECT_CRASH,          INJECT_CRASH,        INJECT_CRASH_IN_FLUSH,
 						 INJECT_CRASH_IN_FLUSH, INJECT_SLOW_DISK,    INJECT_JUMP,
 						 INJECT_LASTING_JUMP,   INJECT_LASTING_JUMP, INJECT_DRIFT};
-	static const int64_t jumps_s[] = {3, 30, 600, 86400}, drifts_ppm[] = {500, 20000},
+	static const int64_t jumps_s[] = {3, 30, 600, 86400}, drifts_ppm[] = {500, INJECT_DRIFT_MAX_PPM},
 			     flushes_ms[] = {50, 400, 3000};
 	static const uint64_t durations_ms[] = {300, 2000, 5000, 30000};
 	const int64_t sign = rng_below(random, 2) ? 1 : -1;
@@ -73,13 +47,13 @@ static struct inject_fault draw_fault(const struct scenario *scenario, uint64_t 
 }
 
 /* It hits a node that another fault hits at that step, which is known to be up. */
-static void add_fault(const struct scenario *scenario, uint64_t *random, struct inject_plan *plan)
+static void add_fault(const struct inject_target *target, uint64_t *random, struct inject_plan *plan)
 {
 	const uint32_t at = (uint32_t)rng_below(random, plan->count);
 	const struct inject_fault neighbour = plan->faults[at];
-	struct inject_fault fault = draw_fault(scenario, random);
+	struct inject_fault fault = draw_fault(target->scenario, random);
 
-	if (neighbour.kind == INJECT_PARTITION || !may_inject(scenario, fault.kind))
+	if (neighbour.kind == INJECT_PARTITION || inject_obstacle(target, fault.kind))
 		return;
 	fault.before = neighbour.before;
 	fault.nodes = neighbour.nodes;
@@ -87,8 +61,9 @@ static void add_fault(const struct scenario *scenario, uint64_t *random, struct 
 	plan->faults[at] = fault;
 }
 
-void inject_draw_machine(const struct scenario *scenario, uint64_t random, struct inject_plan *plan)
+void inject_draw_machine(const struct inject_target *target, uint64_t random, struct inject_plan *plan)
 {
+	const struct scenario *scenario = target->scenario;
 	const bool is_pinned = scenario->has_seed || scenario->has_choices;
 	bool needs_seed;
 
@@ -98,7 +73,7 @@ void inject_draw_machine(const struct scenario *scenario, uint64_t random, struc
 		if (plan->faults[i].kind == INJECT_CRASH && rng_below(&random, 3))
 			plan->faults[i].unsynced = draw_unsynced(scenario, &random);
 	if (plan->count && rng_below(&random, 4))
-		add_fault(scenario, &random, plan);
+		add_fault(target, &random, plan);
 	plan->preempts = !scenario->preemption && !is_pinned && rng_below(&random, 2);
 	needs_seed = plan->preempts || scenario->unsynced == UNSYNCED_SOME;
 	for (uint32_t i = 0; i < plan->count; i++)

@@ -5,9 +5,10 @@
 #include "sim/search/swarm/inject.h"
 
 #define MACHINE_STEPS_MAX 4u
+#define INJECT_DRIFT_MAX_PPM 20000
 
 /* Adds them to a random plan. They have their own random numbers, so the plan's other faults stay as they are. */
-void inject_draw_machine(const struct scenario *scenario, uint64_t random, struct inject_plan *plan);
+void inject_draw_machine(const struct inject_target *target, uint64_t random, struct inject_plan *plan);
 /* The steps of such a fault, without their nodes. Returns their number. */
 uint32_t inject_machine_steps(const struct inject_fault *fault, struct step steps[MACHINE_STEPS_MAX]);
 /* Applies the plan's seed and preemption. */

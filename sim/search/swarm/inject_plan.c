@@ -56,7 +56,7 @@ static uint32_t random_below(uint64_t *random, uint32_t n)
 	return (uint32_t)((rng_next(random) >> 32) * n >> 32);
 }
 
-static uint32_t random_node(uint64_t *random, uint32_t nodes)
+uint32_t inject_random_node(uint64_t *random, uint32_t nodes)
 {
 	for (uint32_t skip = random_below(random, (uint32_t)__builtin_popcount(nodes)); skip; skip--)
 		nodes &= nodes - 1;
@@ -88,10 +88,10 @@ static struct inject_fault draw_fault(const struct scenario *scenario, uint32_t 
 		fault.packet = 1 + random_below(random, (random_below(random, 3) ? 1 : 5) * REJOIN_PACKETS_PER_NODE *
 								scenario->node_count);
 	if (fault.kind != INJECT_PARTITION) {
-		fault.nodes = random_node(random, up);
+		fault.nodes = inject_random_node(random, up);
 		if (fault.kind >= INJECT_LOSS)
-			fault.sender =
-				random_node(random, (uint32_t)((1ull << scenario->node_count) - 1) & ~fault.nodes);
+			fault.sender = inject_random_node(random, (uint32_t)((1ull << scenario->node_count) - 1) &
+									  ~fault.nodes);
 		return fault;
 	}
 	do
@@ -173,7 +173,7 @@ static void draw_between_steps(const struct inject_target *target, uint64_t seed
 {
 	draw_random_plan(target->scenario, seed, run->parts[0].run, plan);
 	if (target->has_machine_faults)
-		inject_draw_machine(target->scenario, rng_stream(seed + 7, (uint32_t)run->parts[0].run), plan);
+		inject_draw_machine(target, rng_stream(seed + 7, (uint32_t)run->parts[0].run), plan);
 	for (uint32_t i = 1; i < run->count; i++)
 		branch_off(target->scenario, seed, run->parts[i - 1].until, run->parts[i].run, plan);
 	plan->workload = (struct scenario_workload){0};

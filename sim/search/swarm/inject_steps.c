@@ -22,6 +22,7 @@ struct inject_builder {
 	struct scenario_program *programs;
 	uint64_t inserted_ns; /* at least, by timed faults so far */
 	uint32_t count;
+	uint32_t fault_step; /* the first step of the latest fault */
 };
 
 static struct step *add_step(struct inject_builder *builder, enum verb verb)
@@ -78,24 +79,40 @@ static void add_partition(struct inject_builder *builder, const struct inject_fa
 	set_duration(end, fault);
 }
 
+static void set_paths(struct step *link, const struct inject_fault *fault)
+{
+	struct index_list *groups;
+
+	link->link_from = (uint32_t)__builtin_ctz(fault->sender);
+	link->link_to = (uint32_t)__builtin_ctz(fault->nodes);
+	link->link_has_loss = fault->kind == INJECT_LOSS;
+	link->link_has_mtu = fault->kind == INJECT_MTU;
+	link->link_has_up = !link->link_has_loss && !link->link_has_mtu;
+	link->both_ways = fault->kind == INJECT_PAIR_CUT;
+	if (!link->both_ways && __builtin_popcount(fault->sender | fault->nodes) == 2)
+		return;
+	groups = allocate(2, sizeof *groups);
+	groups[0] = list_of(fault->sender);
+	groups[1] = list_of(fault->nodes);
+	link->groups = groups;
+	link->group_count = 2;
+}
+
 static void add_link_fault(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	struct step *link = add_step(builder, VERB_LINK), *end = add_step(builder, VERB_LINK);
 
-	link->link_from = (uint32_t)__builtin_ctz(fault->sender);
-	link->link_to = (uint32_t)__builtin_ctz(fault->nodes);
-	link->link_has_up = fault->kind == INJECT_ONE_WAY;
-	link->link_has_loss = fault->kind == INJECT_LOSS;
-	link->link_has_mtu = fault->kind == INJECT_MTU;
-	*end = *link;
+	set_paths(link, fault);
+	set_paths(end, fault);
 	link->link_loss_ppm = LOSS_PPM;
 	link->link_mtu = MTU;
 	end->link_up = true;
 	end->link_loss_ppm = builder->scenario->network.loss_ppm;
 	/* It needs a fixed time: until then, new rings may keep forming, and nothing settles. */
 	end->has_after = true;
-	end->after_ns =
-		fault->duration_ns && fault->duration_ns < 2 * LINK_FAULT_NS ? fault->duration_ns : LINK_FAULT_NS;
+	end->after_ns = fault->duration_ns;
+	if (builder->scenario->daemons && (!fault->duration_ns || fault->duration_ns >= 2 * LINK_FAULT_NS))
+		end->after_ns = LINK_FAULT_NS;
 	end->settle = false;
 }
 
@@ -188,7 +205,7 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 {
 	static const enum verb verbs[] = {
 		[INJECT_CRASH] = VERB_CRASH, [INJECT_KILL] = VERB_CRASH,   [INJECT_STOP] = VERB_STOP,
-		[INJECT_PAUSE] = VERB_PAUSE, [INJECT_FREEZE] = VERB_PAUSE,
+		[INJECT_PAUSE] = VERB_PAUSE, [INJECT_FREEZE] = VERB_PAUSE, [INJECT_OUTAGE] = VERB_CRASH,
 	};
 	struct step *step;
 
@@ -204,7 +221,7 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 		add_machine_fault(builder, fault);
 		return;
 	}
-	if (fault->kind >= INJECT_LOSS && fault->kind < INJECT_REAL_COUNT) {
+	if (fault->sender) {
 		add_link_fault(builder, fault);
 		return;
 	}
@@ -222,27 +239,59 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 	step->unsynced = fault->unsynced;
 	step = add_step(builder, step->verb == VERB_PAUSE ? VERB_RESUME : VERB_START);
 	step->nodes = list_of(fault->nodes);
+	step->together = fault->kind == INJECT_OUTAGE;
 	set_duration(step, fault);
 	if (fault->packet)
 		add_rejoin_crash(builder, fault);
-	else if (fault->kind == INJECT_CRASH)
+	else if (inject_cuts_power(fault->kind))
 		add_restarts(builder, fault, fault->nodes);
+}
+
+/*
+ * Moves the steps from `first` on to their times among the steps from `at` on. Both lists count their times from the
+ * step before `at`. A step without a time stays behind its predecessor. Returns the new place of the first.
+ */
+static uint32_t interleave_steps(struct inject_builder *builder, uint32_t at, uint32_t first)
+{
+	struct step *steps = builder->steps;
+	uint32_t place = 0;
+
+	for (uint32_t from = first; from < builder->count; from++, at++) {
+		struct step moved = steps[from];
+
+		for (; at < from && moved.has_after && steps[at].after_ns <= moved.after_ns; at++)
+			moved.after_ns -= steps[at].after_ns;
+		if (at < from)
+			steps[at].after_ns -= moved.after_ns;
+		memmove(&steps[at + 1], &steps[at], (from - at) * sizeof *steps);
+		steps[at] = moved;
+		place = from == first ? at : place;
+	}
+	return place;
+}
+
+static bool starts_with_wait(const struct inject_fault *fault)
+{
+	return fault->start == START_SETTLED && fault->offset_ns;
 }
 
 static void add_injected_steps(struct inject_builder *builder, const struct inject_fault *fault)
 {
-	const uint32_t first = builder->count;
+	const uint32_t first = builder->count, begin = first + starts_with_wait(fault);
 
-	if (fault->offset_ns)
+	if (starts_with_wait(fault))
 		add_step(builder, VERB_WAIT)->wait_ns = fault->offset_ns;
 	add_fault(builder, fault);
-	if (fault->offset_ns) /* the moment matters, whatever the cluster is doing then */
-		builder->steps[first + 1].settle = false;
-	for (uint32_t i = first; i < builder->count; i++) {
+	for (uint32_t i = first; i < builder->count; i++)
 		builder->steps[i].is_injected = true;
-		if (fault->is_timed)
-			builder->inserted_ns += builder->steps[i].wait_ns + builder->steps[i].after_ns;
+	if (fault->offset_ns || fault->start != START_SETTLED) /* the moment matters, whatever the cluster is doing */
+		builder->steps[begin].settle = false;
+	if (fault->start != START_SETTLED) {
+		builder->steps[begin].has_after = true;
+		builder->steps[begin].after_ns = fault->offset_ns;
 	}
+	builder->fault_step =
+		fault->start == START_DURING ? interleave_steps(builder, builder->fault_step + 1, begin) : begin;
 }
 
 /* ---- the scenario's own steps ---- */
@@ -294,18 +343,35 @@ static void split_run_step(struct inject_builder *builder, struct step *step)
 		name_command(builder, run->program, &step->expect, run->at);
 }
 
+/* `progress` lets a node recover for one period, and needs another to fail. The step may be too short for that. */
+static void await_progress(struct inject_builder *builder, uint32_t index)
+{
+	const uint64_t needed_ns = 2 * builder->scenario->progress->every_ns + 1000 * SCENARIO_MS;
+	const uint64_t step_ns = builder->baseline->timeline.durations_ns[index];
+
+	if (step_ns < needed_ns)
+		*add_step(builder, VERB_WAIT) = (struct step){
+			.verb = VERB_WAIT, .settle = true, .is_injected = true, .wait_ns = needed_ns - step_ns};
+}
+
 static void add_own_step(struct inject_builder *builder, const struct inject_plan *plan, uint32_t index)
 {
+	const uint32_t first = builder->count;
 	struct step step = builder->scenario->steps[index];
 
 	for (uint32_t k = 0; k < plan->count; k++) {
 		if (plan->faults[k].before != index)
 			continue;
-		if (step.verb == VERB_RUN && plan->faults[k].offset_ns)
+		if (step.verb == VERB_RUN && starts_with_wait(&plan->faults[k]))
 			split_run_step(builder, &step);
-		builder->built->fault_steps[k] = builder->count;
 		add_injected_steps(builder, &plan->faults[k]);
+		builder->built->fault_steps[k] = builder->fault_step;
 	}
+	if (builder->count > first && builder->scenario->progress && plan->faults[0].is_timed)
+		await_progress(builder, index);
+	for (uint32_t i = first; i < builder->count && plan->faults[0].is_timed; i++)
+		builder->inserted_ns +=
+			builder->steps[i].is_injected ? builder->steps[i].wait_ns + builder->steps[i].after_ns : 0;
 	for (uint32_t i = 0; i < builder->scenario->program_count; i++)
 		if (builder->programs[i].trigger == PROGRAM_WITH_STEP && builder->scenario->programs[i].step == index)
 			builder->programs[i].step = builder->count;

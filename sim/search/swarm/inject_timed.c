@@ -1,8 +1,11 @@
 #include "sim/search/swarm/inject_timed.h"
 
 #include <signal.h>
+#include <string.h>
 
 #include "sim/scenario/expect_keys.h"
+#include "sim/search/swarm/inject_kinds.h"
+#include "sim/search/swarm/inject_machine.h"
 #include "sim/world/rng.h"
 
 #define NONE UINT32_MAX
@@ -10,7 +13,12 @@
 #define JUST_AFTER_NS UINT64_C(1000)
 #define JUST_AFTER_DOUBLINGS 21u /* up to a second */
 #define LONG_FAULT_MAX_NS (600 * SECOND_NS)
-#define TRIES 8u /* to find a moment at which a program runs, or holds a role */
+#define JUMP_DOUBLINGS 16u /* up to 18 hours */
+#define SKEWS 4u
+#define SKEWS_APART_NS (3 * SECOND_NS)
+#define ROLLING_ROUND_NS (10 * SECOND_NS)
+#define INJECT_ROLLING INJECT_KIND_COUNT /* several faults: see add_rolling_outage() */
+#define TRIES 8u                         /* to find a moment at which a program runs, or holds a role */
 
 struct fault_aim {
 	uint32_t step;
@@ -23,6 +31,7 @@ struct timed_draw {
 	const struct scenario *scenario;
 	const struct inject_timeline *timeline;
 	uint64_t random;
+	struct inject_plan *plan;
 };
 
 static bool one_in(struct timed_draw *draw, uint64_t n)
@@ -95,20 +104,21 @@ static uint32_t last_holder(const struct timed_draw *draw, const struct fault_ai
 	return holder;
 }
 
-/* Uniformly over the windows; if there are none, before some step. */
+/* Uniformly over the windows, or over the steps: a long wait at the start must not take all faults. */
 static bool aim_at_time(struct timed_draw *draw, struct fault_aim *aim)
 {
-	uint64_t total_ms = 0;
+	const bool is_by_step = one_in(draw, 2);
+	uint64_t total = 0;
 
 	for (uint32_t i = 0; i < draw->scenario->step_count; i++) {
 		const uint64_t ms = takes_faults(draw->scenario, i) ? 1 + window_ns(draw, i) / SCENARIO_MS : 0;
-		const uint64_t pick = ms ? rng_below(&draw->random, total_ms + ms) : UINT64_MAX;
+		const uint64_t weight = ms && is_by_step ? 1 : ms;
 
-		total_ms += ms;
-		if (pick < ms)
-			*aim = (struct fault_aim){i, pick * SCENARIO_MS, NONE, NONE};
+		total += weight;
+		if (weight && rng_below(&draw->random, total) < weight)
+			*aim = (struct fault_aim){i, rng_below(&draw->random, ms) * SCENARIO_MS, NONE, NONE};
 	}
-	return total_ms != 0;
+	return total != 0;
 }
 
 static bool is_reaction(const struct program_moment *moment)
@@ -116,16 +126,21 @@ static bool is_reaction(const struct program_moment *moment)
 	return moment->kind == MOMENT_LINE || moment->kind == MOMENT_CALLBACK;
 }
 
-/* Each kind of line or callback is equally likely, so that a rare one is not lost among heartbeats. */
+/*
+ * Each kind of line or callback is equally likely, so that a rare one is not lost among heartbeats. Or first each
+ * program is, so that a client's line is not lost in a server's log.
+ */
 static const struct program_moment *draw_reaction(struct timed_draw *draw)
 {
 	const uint64_t salt = rng_next(&draw->random);
+	const bool is_by_program = one_in(draw, 2);
 	const struct program_moment *picked = NULL;
 	uint64_t lowest = UINT64_MAX, seen = 0;
 
 	for (uint32_t i = 0; i < draw->timeline->count; i++) {
 		const struct program_moment *moment = &draw->timeline->moments[i];
-		const uint64_t rank = rng_stream(salt, moment->signature);
+		const uint64_t rank = (is_by_program ? rng_stream(~salt, moment->program) << 32 : 0) |
+				      rng_stream(salt, moment->signature) >> 32;
 
 		if (!is_reaction(moment) || rank > lowest)
 			continue;
@@ -151,10 +166,10 @@ static bool aim_at_reaction(struct timed_draw *draw, struct fault_aim *aim)
 	return move_into_window(draw, aim);
 }
 
-/* With `exclusive`, most faults hit the holder of a role. */
+/* Most faults hit the holder of a role, or the program that has last made progress. */
 static bool draw_aim(struct timed_draw *draw, struct fault_aim *aim)
 {
-	const bool wants_holder = draw->scenario->role_count && !one_in(draw, 4);
+	const bool wants_holder = (draw->scenario->role_count || draw->scenario->progress) && !one_in(draw, 4);
 
 	for (uint32_t tries = 0; tries < TRIES; tries++) {
 		if (!(one_in(draw, 2) && aim_at_reaction(draw, aim)) && !aim_at_time(draw, aim))
@@ -203,40 +218,97 @@ static uint32_t draw_victim(struct timed_draw *draw, const struct fault_aim *aim
 
 /* ---- faults ---- */
 
-/* Nothing is known of the programs' timeouts, and a fault that outlasts them shows the most. */
-static uint64_t draw_duration(struct timed_draw *draw, uint32_t step)
+static bool is_of_program(enum inject_kind kind)
 {
-	const uint64_t step_ns = draw->timeline->durations_ns[step];
+	return kind == INJECT_SUSPEND || kind == INJECT_KILL_PROGRAM;
+}
+
+static bool ends_program(enum inject_kind kind)
+{
+	return inject_cuts_power(kind) || kind == INJECT_KILL_PROGRAM;
+}
+
+/*
+ * Nothing is known of the programs' timeouts, and a fault that outlasts them shows the most, unless what matters is the
+ * restart. The period of `progress` begins only when the other nodes have settled.
+ */
+static uint64_t draw_duration(struct timed_draw *draw, const struct inject_fault *fault)
+{
+	const uint64_t step_ns = draw->timeline->durations_ns[fault->before];
 	const uint64_t longest_ns = step_ns < 60 * SECOND_NS      ? 60 * SECOND_NS
 				    : step_ns < LONG_FAULT_MAX_NS ? step_ns
 								  : LONG_FAULT_MAX_NS;
+	const uint64_t every_ns = draw->scenario->progress ? draw->scenario->progress->every_ns : 0;
 
-	switch (rng_below(&draw->random, 5)) {
+	switch (rng_below(&draw->random, fault->kind == INJECT_OUTAGE ? 3 : ends_program(fault->kind) ? 5 : 10)) {
 	case 0:
 		return SCENARIO_MS << rng_below(&draw->random, 12);
 	case 1:
 		return (2 + rng_below(&draw->random, 10)) * SECOND_NS;
 	default:
-		return (12 + rng_below(&draw->random, longest_ns / SECOND_NS - 11)) * SECOND_NS;
+		return every_ns + (12 + rng_below(&draw->random, longest_ns / SECOND_NS - 11)) * SECOND_NS;
 	}
+}
+
+/* From a microsecond to eight seconds, each order of magnitude being equally likely. */
+static uint64_t draw_short_time(struct timed_draw *draw)
+{
+	return JUST_AFTER_NS << rng_below(&draw->random, JUST_AFTER_DOUBLINGS + 3);
+}
+
+/* The nodes that can lose power in that step. A command cannot be restarted. */
+static uint32_t crashable_nodes(const struct timed_draw *draw, uint32_t index)
+{
+	const struct step *step = &draw->scenario->steps[index];
+	const struct scenario_program *command = &draw->scenario->programs[step->program];
+	const bool has_command =
+		step->verb == VERB_RUN && !command->name && command->node != SERVER_INDEX && window_ns(draw, index);
+
+	return inject_up_nodes(draw->scenario, index) & ~(has_command ? 1u << command->node : 0);
+}
+
+/* Those of them with replicas: the instances of the victim's program, or else of any that has several, or else all. */
+static uint32_t peer_nodes(const struct timed_draw *draw, const struct inject_fault *fault)
+{
+	const struct scenario_program *programs = draw->scenario->programs;
+	const char *name = programs[fault->program].instance_of;
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < draw->scenario->program_count; i++) {
+		name = name ? name : programs[i].instance_of;
+		if (programs[i].instance_of && strcmp(programs[i].instance_of, name) == 0 &&
+		    programs[i].node != SERVER_INDEX)
+			nodes |= 1u << programs[i].node;
+	}
+	return crashable_nodes(draw, fault->before) & (nodes ? nodes : UINT32_MAX);
+}
+
+/* The nodes that have lost power since the cluster last settled. Their programs may not have started yet. */
+static uint32_t booting_nodes(const struct inject_plan *plan, const struct inject_fault *fault)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t i = plan->count; fault->start != START_SETTLED; fault = &plan->faults[i])
+		nodes |= inject_cuts_power(plan->faults[--i].kind) ? plan->faults[i].nodes : 0;
+	return nodes;
 }
 
 /* The closest fault that the host, the cluster and the step allow. */
 static enum inject_kind feasible_kind(const struct timed_draw *draw, const struct inject_fault *fault)
 {
-	const struct step *step = &draw->scenario->steps[fault->before];
-	const struct scenario_program *command = &draw->scenario->programs[step->program];
 	const uint32_t node = draw->scenario->programs[fault->program].node;
-	const bool is_crash = fault->kind == INJECT_CRASH || fault->kind == INJECT_ISOLATED_CRASH;
-	const bool has_command = step->verb == VERB_RUN && !command->name && command->node == node;
+	const bool is_cut = fault->kind == INJECT_PAIR_CUT || fault->kind == INJECT_ONE_WAY;
 	enum inject_kind kind = fault->kind;
 
-	if (is_crash && has_command) /* a command cannot be restarted */
-		kind = INJECT_KILL_PROGRAM;
-	if (draw->scenario->node_count == 1 && (kind == INJECT_PARTITION || kind == INJECT_ISOLATED_CRASH))
-		kind = is_crash ? INJECT_CRASH : INJECT_SUSPEND;
-	if (node == SERVER_INDEX && kind != INJECT_KILL_PROGRAM)
-		kind = is_crash ? INJECT_KILL_PROGRAM : INJECT_SUSPEND;
+	if (node == SERVER_INDEX || (inject_cuts_power(kind) && !(crashable_nodes(draw, fault->before) >> node & 1)))
+		return ends_program(kind) ? INJECT_KILL_PROGRAM : INJECT_SUSPEND;
+	if (inject_obstacle(draw->target, kind) ||
+	    (is_cut && inject_follows_link_step(draw->scenario, fault->before)))
+		kind = inject_cuts_power(kind) ? INJECT_CRASH : INJECT_PARTITION;
+	if (inject_obstacle(draw->target, kind))
+		kind = INJECT_SUSPEND;
+	if (booting_nodes(draw->plan, fault) >> node & 1)
+		kind = kind == INJECT_SUSPEND ? INJECT_FREEZE : kind == INJECT_KILL_PROGRAM ? INJECT_CRASH : kind;
 	return kind;
 }
 
@@ -250,68 +322,252 @@ static void cut_off_before(struct timed_draw *draw, struct inject_fault *fault)
 	fault->amount = (int64_t)(moved_ns ? moved_ns : lead_ns);
 }
 
-/* previous: the last fault of the plan, or NULL. False: no program runs at the moment that was drawn. */
-static bool draw_fault(struct timed_draw *draw, enum inject_kind kind, const struct inject_fault *previous,
-		       struct inject_fault *fault)
+/* All nodes, the replicas, or a majority of either. A client that is spared still knows what it was promised. */
+static uint32_t draw_outage_nodes(struct timed_draw *draw, const struct inject_fault *fault)
 {
+	uint32_t nodes = one_in(draw, 2) ? peer_nodes(draw, fault) : crashable_nodes(draw, fault->before);
+	const uint32_t minority = ((uint32_t)__builtin_popcount(nodes) - 1) / 2;
+
+	if (!minority || one_in(draw, 2))
+		return nodes;
+	for (uint64_t spared = 1 + rng_below(&draw->random, minority); spared; spared--)
+		nodes &= ~inject_random_node(&draw->random, nodes);
+	return nodes;
+}
+
+/* A one-way cut makes the node deaf or mute. Between only two of its nodes, it would be a known defect of corosync. */
+static void draw_paths(struct timed_draw *draw, struct inject_fault *fault)
+{
+	const uint32_t victim = fault->nodes, others = (uint32_t)((1ull << draw->scenario->node_count) - 1) & ~victim;
+
+	fault->sender = fault->kind == INJECT_PAIR_CUT ? inject_random_node(&draw->random, others) : others;
+	if (one_in(draw, 2)) {
+		fault->nodes = fault->sender;
+		fault->sender = victim;
+	}
+}
+
+/* What a power loss discards is the point of an outage. */
+static void add_to_plan(struct timed_draw *draw, struct inject_fault fault)
+{
+	if (inject_cuts_power(fault.kind) && !draw->scenario->unsynced && draw->target->has_machine_faults &&
+	    (fault.kind == INJECT_OUTAGE || one_in(draw, 2)))
+		fault.unsynced = UNSYNCED_LOST;
+	if (fault.kind == INJECT_OUTAGE && __builtin_popcount(fault.nodes) == 1)
+		fault.kind = INJECT_CRASH;
+	if (draw->plan->count < INJECT_FAULTS_MAX && (fault.nodes || is_of_program(fault.kind)))
+		draw->plan->faults[draw->plan->count++] = fault;
+}
+
+/* ---- faults that overlap ---- */
+
+/* A short fault that starts that long after the last one of the plan has. */
+static struct inject_fault overlapping(struct timed_draw *draw, enum inject_kind kind, uint32_t nodes,
+				       uint64_t offset_ns)
+{
+	const struct inject_fault *last = &draw->plan->faults[draw->plan->count - 1];
+
+	return (struct inject_fault){.kind = kind,
+				     .before = last->before,
+				     .nodes = nodes,
+				     .duration_ns = SCENARIO_MS << rng_below(&draw->random, 12),
+				     .is_timed = true,
+				     .start = START_DURING,
+				     .offset_ns = offset_ns,
+				     .elapsed_ns = last->elapsed_ns + offset_ns};
+}
+
+/*
+ * Turns the fault into a skew between the clocks of its node and of all others. Mostly the node falls behind: then its
+ * lease seems longer to itself, and shorter to the others. A drift is that of the node alone, so that it stays bounded.
+ */
+static void add_skew(struct timed_draw *draw, struct inject_fault fault)
+{
+	const bool drifts = one_in(draw, 8) && !inject_obstacle(draw->target, INJECT_DRIFT);
+	const int64_t amount =
+		drifts ? INJECT_DRIFT_MAX_PPM : (int64_t)(2 * SECOND_NS << rng_below(&draw->random, JUMP_DOUBLINGS));
+	struct inject_fault others;
+
+	fault.kind = drifts ? INJECT_DRIFT : one_in(draw, 3) ? INJECT_JUMP : INJECT_LASTING_JUMP;
+	fault.amount = one_in(draw, 4) ? amount : -amount;
+	fault.duration_ns = fault.kind == INJECT_LASTING_JUMP ? 0 : fault.duration_ns;
+	add_to_plan(draw, fault);
+	others = overlapping(draw, fault.kind, inject_up_nodes(draw->scenario, fault.before) & ~fault.nodes, 0);
+	others.amount = -fault.amount;
+	others.duration_ns = fault.duration_ns;
+	if (!drifts)
+		add_to_plan(draw, others);
+}
+
+/* Alone, a skew matters only between the right two messages. So several follow each other. */
+static void add_skews(struct timed_draw *draw, struct inject_fault fault)
+{
+	fault.duration_ns = SKEWS_APART_NS;
+	for (uint32_t i = 0; i < SKEWS; i++) {
+		add_skew(draw, fault);
+		fault = overlapping(draw, INJECT_JUMP, fault.nodes,
+				    rng_below(&draw->random, SKEWS_APART_NS / SCENARIO_MS) * SCENARIO_MS);
+	}
+}
+
+/*
+ * Real daemons have known defects when membership changes come in quick succession, and Pacemaker fences nodes
+ * meanwhile. They get time to settle.
+ */
+static bool needs_to_settle(const struct scenario *scenario)
+{
+	return scenario->daemons || scenario->pacemaker;
+}
+
+/* While the victim is out of touch, the clocks may skew, and another node may lose power or be cut off. */
+static void add_overlaps(struct timed_draw *draw, const struct inject_fault *fault, uint32_t victim)
+{
+	const uint32_t others = crashable_nodes(draw, fault->before) & ~victim;
+	const bool can_partition = fault->kind != INJECT_PARTITION && fault->kind != INJECT_ISOLATED_CRASH;
+	const uint64_t offset_ns = draw_short_time(draw) % fault->duration_ns;
+
+	if (!ends_program(fault->kind) && !inject_obstacle(draw->target, INJECT_JUMP) && !one_in(draw, 3)) {
+		struct inject_fault skew = overlapping(draw, INJECT_JUMP, victim, offset_ns);
+
+		skew.duration_ns = fault->duration_ns - offset_ns;
+		add_skew(draw, skew);
+	} else if (others && !fault->sender && fault->kind != INJECT_OUTAGE && !needs_to_settle(draw->scenario) &&
+		   one_in(draw, 3)) {
+		const enum inject_kind kind = can_partition && one_in(draw, 2) ? INJECT_PARTITION : INJECT_CRASH;
+
+		add_to_plan(draw, overlapping(draw, kind, inject_random_node(&draw->random, others), offset_ns));
+	}
+}
+
+/*
+ * One node after the other is away, while its peers lose power. They come back without the one that may remember what
+ * they have promised: a vote, a term, a write. From the second round on, one of them has also missed the round before.
+ * A node that is cut off keeps acting on what it knows; one that is down knows no more when it returns than before.
+ * Returns the number of rounds.
+ */
+static uint32_t add_rolling_outage(struct timed_draw *draw, struct inject_fault fault)
+{
+	static const enum inject_kind rounds[] = {INJECT_PARTITION, INJECT_PARTITION, INJECT_CRASH,
+						  INJECT_PARTITION, INJECT_CRASH,     INJECT_PARTITION};
+	const uint32_t peers = peer_nodes(draw, &fault);
+	uint32_t count = 1 + one_in(draw, 2);
+
+	for (uint32_t i = 0; i < draw->scenario->role_count; i++) /* boots are slow, but terms need many elections */
+		count = draw->scenario->roles[i].is_keyed ? sizeof rounds / sizeof *rounds : count;
+	fault.nodes = fault.nodes & peers ? fault.nodes : inject_random_node(&draw->random, peers);
+	fault.kind = rounds[0];
+	fault.duration_ns = draw_duration(draw, &fault);
+	for (uint32_t round = 0; round < count; round++) {
+		fault.kind = rounds[round];
+		add_to_plan(draw, fault);
+		add_to_plan(draw, overlapping(draw, INJECT_OUTAGE, peers & ~fault.nodes, 0));
+		fault.nodes = inject_random_node(&draw->random, peers & ~fault.nodes);
+		fault.start = START_IN_RECOVERY;
+		fault.offset_ns = 0;
+		fault.elapsed_ns += fault.duration_ns;
+		fault.duration_ns = ROLLING_ROUND_NS;
+	}
+	return count;
+}
+
+/* ---- plans ---- */
+
+/* Since the start of the step. */
+static uint64_t end_of_faults_ns(const struct inject_plan *plan, uint32_t step)
+{
+	uint64_t end_ns = 0;
+
+	for (const struct inject_fault *fault = plan->faults; fault < plan->faults + plan->count; fault++)
+		if (fault->before == step && fault->elapsed_ns + fault->duration_ns > end_ns)
+			end_ns = fault->elapsed_ns + fault->duration_ns;
+	return end_ns;
+}
+
+/* Sets the moment and the victim. False: no program runs at the moment that was drawn. */
+static bool draw_moment(struct timed_draw *draw, struct inject_fault *fault)
+{
+	const struct inject_fault *previous = draw->plan->count ? &draw->plan->faults[draw->plan->count - 1] : NULL;
 	struct fault_aim aim = {0};
-	uint64_t before_ns = 0;
 
 	if (!draw_aim(draw, &aim))
 		return false;
-	if (previous && aim.step <= previous->before) { /* the timeline does not say what happens after a fault */
-		const uint64_t window_ms = window_ns(draw, previous->before) / SCENARIO_MS;
+	if (previous && !needs_to_settle(draw->scenario) && one_in(draw, 3))
+		fault->start = START_IN_RECOVERY;
+	/* The timeline does not say what happens after a fault. */
+	if (previous && (aim.step <= previous->before || fault->start == START_IN_RECOVERY)) {
+		const uint64_t window_ms = (window_ns(draw, previous->before) / SCENARIO_MS + 1) / 2;
 
-		if (!window_ms)
+		if (!window_ms && fault->start == START_SETTLED)
 			return false;
 		aim.step = previous->before;
-		aim.offset_ns = (1 + rng_below(&draw->random, window_ms)) * SCENARIO_MS;
+		aim.offset_ns = fault->start == START_SETTLED
+					? (1 + rng_below(&draw->random, window_ms)) * SCENARIO_MS
+					: draw_short_time(draw);
 		if (one_in(draw, 2)) /* the first fault may have moved the role */
 			aim.node = aim.program = NONE;
-		before_ns = previous->elapsed_ns + previous->duration_ns;
 	}
-	*fault = (struct inject_fault){.kind = kind,
-				       .before = aim.step,
-				       .is_timed = true,
-				       .offset_ns = aim.offset_ns,
-				       .elapsed_ns = before_ns + aim.offset_ns,
-				       .duration_ns = draw_duration(draw, aim.step)};
+	fault->before = aim.step;
+	fault->offset_ns = aim.offset_ns;
+	fault->elapsed_ns = end_of_faults_ns(draw->plan, aim.step) + aim.offset_ns;
 	fault->program = draw_victim(draw, &aim, fault->elapsed_ns);
-	if (fault->program == NONE)
-		return false;
-	fault->kind = feasible_kind(draw, fault);
-	if (fault->kind != INJECT_SUSPEND && fault->kind != INJECT_KILL_PROGRAM)
-		fault->nodes = 1u << draw->scenario->programs[fault->program].node;
-	if (fault->kind == INJECT_ISOLATED_CRASH)
-		cut_off_before(draw, fault);
-	if ((fault->kind == INJECT_CRASH || fault->kind == INJECT_ISOLATED_CRASH) && !draw->scenario->unsynced &&
-	    draw->target->has_machine_faults && one_in(draw, 2))
-		fault->unsynced = UNSYNCED_LOST;
-	return true;
+	return fault->program != NONE;
 }
 
-/* The kind of the first fault rotates, so that a short search tries each. Its length is coprime to 4 and 5. */
+/* Adds a fault, and those that overlap it. Returns how many of the run's faults that stands for. */
+static uint32_t add_fault(struct timed_draw *draw, enum inject_kind kind)
+{
+	struct inject_fault fault = {.kind = kind == INJECT_ROLLING ? INJECT_OUTAGE : kind, .is_timed = true};
+	uint32_t victim;
+
+	if (!draw_moment(draw, &fault))
+		return 0;
+	victim = draw->scenario->programs[fault.program].node;
+	victim = victim == SERVER_INDEX ? 0 : 1u << victim;
+	fault.kind = feasible_kind(draw, &fault);
+	fault.duration_ns = draw_duration(draw, &fault);
+	fault.nodes = is_of_program(fault.kind) ? 0 : victim;
+	if (kind == INJECT_ROLLING && fault.kind == INJECT_OUTAGE && !needs_to_settle(draw->scenario) &&
+	    __builtin_popcount(peer_nodes(draw, &fault)) > 2)
+		return add_rolling_outage(draw, fault);
+	if (fault.kind == INJECT_JUMP) {
+		add_skews(draw, fault);
+		return 1;
+	}
+	if (fault.kind == INJECT_ISOLATED_CRASH)
+		cut_off_before(draw, &fault);
+	else if (fault.kind == INJECT_OUTAGE)
+		fault.nodes = draw_outage_nodes(draw, &fault);
+	else if (fault.kind == INJECT_PAIR_CUT || fault.kind == INJECT_ONE_WAY)
+		draw_paths(draw, &fault);
+	add_to_plan(draw, fault);
+	if (victim)
+		add_overlaps(draw, &fault, victim);
+	return 1;
+}
+
+/* The kind of the first fault rotates, so that a short search tries each. The length of the list is coprime to 4 and 5. */
 void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64_t run, struct inject_plan *plan)
 {
-	static const enum inject_kind kinds[] = {
-		INJECT_FREEZE,    INJECT_PARTITION, INJECT_CRASH,          INJECT_SUSPEND, INJECT_KILL_PROGRAM,
-		INJECT_PARTITION, INJECT_FREEZE,    INJECT_ISOLATED_CRASH, INJECT_PAUSE,
+	static const enum inject_kind first_kinds[] = {
+		INJECT_FREEZE,         INJECT_PARTITION, INJECT_OUTAGE,       INJECT_CRASH,     INJECT_ROLLING,
+		INJECT_SUSPEND,        INJECT_JUMP,      INJECT_KILL_PROGRAM, INJECT_PARTITION, INJECT_OUTAGE,
+		INJECT_ISOLATED_CRASH, INJECT_ROLLING,   INJECT_FREEZE,
 	};
-	const uint64_t kind_count = sizeof kinds / sizeof *kinds;
+	static const enum inject_kind later_kinds[] = {
+		INJECT_FREEZE,         INJECT_PARTITION, INJECT_OUTAGE,    INJECT_CRASH,
+		INJECT_SUSPEND,        INJECT_JUMP,      INJECT_PARTITION, INJECT_KILL_PROGRAM,
+		INJECT_ISOLATED_CRASH, INJECT_PAUSE,     INJECT_PAIR_CUT,  INJECT_ONE_WAY,
+	};
+	const uint64_t first_count = sizeof first_kinds / sizeof *first_kinds;
 	struct timed_draw draw = {target, target->scenario, &target->baseline.timeline,
-				  rng_stream(seed + 8, (uint32_t)run)};
-	uint64_t wanted = 1 + rng_below(&draw.random, INJECT_RANDOM_FAULTS_MAX), kind = seed % kind_count + run;
+				  rng_stream(seed + 8, (uint32_t)run), plan};
+	const uint64_t wanted = 1 + rng_below(&draw.random, INJECT_RANDOM_FAULTS_MAX);
 
-	if (!target->scenario->program_count ||
-	    !target->is_deterministic) /* or the baseline's moments do not recur */
+	if (inject_obstacle(target, INJECT_SUSPEND))
 		return;
-	for (uint32_t tries = 0; wanted && tries < TRIES && plan->count < INJECT_FAULTS_MAX; tries++) {
-		const struct inject_fault *previous = plan->count ? &plan->faults[plan->count - 1] : NULL;
-
-		if (!draw_fault(&draw, kinds[kind % kind_count], previous, &plan->faults[plan->count]))
-			continue;
-		plan->count++;
-		wanted--;
-		kind = rng_below(&draw.random, kind_count);
-	}
+	for (uint32_t tries = 0, added = 0; added < wanted && tries < TRIES && plan->count < INJECT_FAULTS_MAX;
+	     tries++)
+		added += add_fault(
+			&draw, added ? later_kinds[rng_below(&draw.random, sizeof later_kinds / sizeof *later_kinds)]
+				     : first_kinds[(seed % first_count + run) % first_count]);
 }

@@ -7,8 +7,8 @@
 
 struct real_outcome { /* zeroed before the run */
 	bool is_executed;
-	bool is_second_plan; /* see inject_draw_second() */
-	char error[256];     /* why it was not */
+	char error[256];   /* why it was not */
+	uint32_t features; /* of its findings: see inject_run() */
 	struct run_findings findings;
 	uint64_t sometimes;      /* as in run_result */
 	struct discoveries seen; /* owned; without run numbers */

@@ -21,7 +21,7 @@ bool real_outcome_add(struct swarm_worker *worker, const struct run_name *name, 
 		sometimes_tally_add(&worker->part.totals.sometimes, outcome->sometimes);
 	for (uint32_t i = 0; i < outcome->findings.count && counts; i++)
 		swarm_add(&worker->part, &(struct swarm_finding){.found = outcome->findings.list[i],
-								 .features = outcome->is_second_plan,
+								 .features = outcome->features,
 								 .runs = 1,
 								 .run = *name});
 	for (uint32_t i = 0; i < outcome->seen.count && counts; i++) {

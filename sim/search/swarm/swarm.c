@@ -90,6 +90,8 @@ void swarm_merge(struct swarm *swarm, const struct swarm *part)
 		swarm->totals.exercised[i] += part->totals.exercised[i];
 	for (uint32_t i = 0; i < SOMETIMES_MAX; i++)
 		swarm->totals.sometimes.runs[i] += part->totals.sometimes.runs[i];
+	for (uint32_t i = 0; i < INJECT_KIND_COUNT; i++)
+		swarm->fault_runs[i] += part->fault_runs[i];
 	discoveries_merge(&swarm->discoveries, &part->discoveries);
 }
 

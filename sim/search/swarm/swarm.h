@@ -39,7 +39,7 @@ struct swarm_options {
 
 struct swarm_finding {
 	struct search_finding found; /* as its first run shows it */
-	uint32_t features;    /* a set of features that is enough to trigger it; with programs, 1 for a second plan */
+	uint32_t features;    /* a set of features that is enough to trigger it; with programs, see inject_run() */
 	uint64_t runs;        /* that show it */
 	struct run_name run;  /* the first of these */
 	uint64_t origin;      /* a digest of the build that found it, if that was another one; else 0 */
@@ -76,11 +76,12 @@ struct swarm {
 		struct run_ranges done;
 	} * origins; /* owned */
 	uint32_t error_count;
-	struct swarm_error *errors;     /* owned, sorted by run */
-	uint64_t runs;                  /* that are done */
-	uint64_t shared_runs;           /* that two of its files have, each with other runs too */
-	bool out_of_memory;             /* ended the search early */
-	struct find_totals totals;      /* exercised: owned */
+	struct swarm_error *errors;             /* owned, sorted by run */
+	uint64_t runs;                          /* that are done */
+	uint64_t shared_runs;                   /* that two of its files have, each with other runs too */
+	bool out_of_memory;                     /* ended the search early */
+	struct find_totals totals;              /* exercised: owned */
+	uint64_t fault_runs[INJECT_KIND_COUNT]; /* of workload_programs: how many runs had each kind */
 	enum learning_kind generations; /* to list in its file; LEARNING_NONE unless the search started at run 0 */
 	struct discoveries discoveries; /* owned, sorted; only in a search that learns */
 	struct code_counters counters;  /* of instrumented programs; the runs fill it through their live_settings */

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
 
@@ -14,20 +15,29 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	const struct swarm_options *options = worker->options;
 	struct real_outcome outcome = {0};
 	struct inject_plan plan;
+	uint32_t kinds;
 
 	inject_draw(options->target, options->seed, name, &plan);
 	inject_run(options->target, &plan, worker->learning != NULL, &outcome);
-	outcome.is_second_plan = outcome.is_executed && !outcome.findings.count &&
-				 inject_draw_second(options->target, options->seed, name, &plan);
-	if (outcome.is_second_plan)
+	kinds = inject_plan_kinds(options->target, &plan, plan.count);
+	if (outcome.is_executed && !outcome.findings.count &&
+	    inject_draw_second(options->target, options->seed, name, &plan)) {
+		outcome.features = FEATURES_SECOND_PLAN;
 		inject_run(options->target, &plan, false, &outcome);
-	return real_outcome_add(worker, name, &outcome);
+		kinds |= inject_plan_kinds(options->target, &plan, plan.count);
+	}
+	if (!real_outcome_add(worker, name, &outcome))
+		return false;
+	for (; kinds; kinds &= kinds - 1)
+		worker->part.fault_runs[__builtin_ctz(kinds)]++;
+	return true;
 }
 
 static void draw_plan_of(const struct swarm_options *options, const struct swarm_finding *finding,
 			 struct inject_plan *plan)
 {
-	if (!finding->features || !inject_draw_second(options->target, options->seed, &finding->run, plan))
+	if (!(finding->features & FEATURES_SECOND_PLAN) ||
+	    !inject_draw_second(options->target, options->seed, &finding->run, plan))
 		inject_draw(options->target, options->seed, &finding->run, plan);
 }
 
@@ -133,6 +143,8 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 	struct inject_scenario built;
 	struct exit_pattern exit;
 
+	if (result->title) /* group_by_cause() has shrunk it */
+		return;
 	if (result->finding.is_unreproduced) {
 		real_result_describe(result, target->scenario);
 		return;
@@ -148,6 +160,94 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 	inject_scenario_free(&built);
 }
 
+/* ---- one finding for each cause ---- */
+
+static uint32_t causes_of(const struct swarm_options *options, const struct swarm_result *result)
+{
+	return inject_causes(inject_plan_kinds(options->target, &result->plan, result->plan.count));
+}
+
+/* The result of that finding whose shrunk run needs no other causes than these; NULL if there is none. */
+static struct swarm_result *find_explanation(const struct swarm_options *options, struct swarm_result *results,
+					     uint32_t count, const struct search_finding *found, uint32_t causes)
+{
+	for (struct swarm_result *result = results; result < results + count; result++)
+		if (result->title && findings_match(&result->finding.found, found, BY_RULE) &&
+		    !(causes_of(options, result) & ~causes))
+			return result;
+	return NULL;
+}
+
+static int by_fewest_causes(const void *x, const void *y)
+{
+	const struct swarm_finding *a = x, *b = y;
+	const int more = __builtin_popcount(a->features >> FEATURES_CAUSES_SHIFT) -
+			 __builtin_popcount(b->features >> FEATURES_CAUSES_SHIFT);
+
+	if (a->is_unreproduced != b->is_unreproduced)
+		return a->is_unreproduced - b->is_unreproduced;
+	return more ? more
+		    : (run_number(&a->run) > run_number(&b->run)) - (run_number(&a->run) < run_number(&b->run));
+}
+
+/*
+ * Replaces a result by one for each cause, and returns the new count. Only shrinking shows which faults a run needs.
+ * A run that has all causes of an earlier result is not shrunk, but counted there.
+ */
+static uint32_t split_result(const struct swarm_options *options, const struct swarm *swarm,
+			     struct swarm_result *results, uint32_t count, uint32_t index)
+{
+	const struct swarm_result whole = results[index];
+
+	for (const struct swarm_finding *finding = swarm->findings; finding < swarm->findings + swarm->finding_count;
+	     finding++) {
+		const bool can_shrink = !finding->is_unreproduced && !(options->stop && atomic_load(options->stop));
+		struct swarm_result *known, result = whole;
+
+		if (!findings_match(&finding->found, &whole.finding.found, BY_RULE))
+			continue;
+		result.finding = *finding;
+		result.earliest = run_number(&finding->run);
+		known = find_explanation(options, results, count, &finding->found,
+					 can_shrink ? finding->features >> FEATURES_CAUSES_SHIFT : UINT32_MAX);
+		if (!known) {
+			shrink_result(options, &result);
+			known = find_explanation(options, results, count, &finding->found,
+						 causes_of(options, &result));
+		}
+		if (known) {
+			known->finding.runs += finding->runs;
+			known->earliest = result.earliest < known->earliest ? result.earliest : known->earliest;
+			swarm_result_free(&result);
+		} else if (!results[index].title) {
+			results[index] = result;
+		} else {
+			(void)snprintf(result.name, sizeof result.name, "finding-%u", count + 1);
+			results[count++] = result;
+		}
+	}
+	return count;
+}
+
+/* Several defects of a program may fail one expectation. A rule of the checker has its own variants. */
+static uint32_t group_by_cause(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)
+{
+	const uint32_t distinct = real_results_group(options, swarm, results);
+	uint32_t count = distinct;
+
+	if (!distinct || !options->target->is_deterministic)
+		return count;
+	qsort(swarm->findings, swarm->finding_count, sizeof *swarm->findings, by_fewest_causes);
+	for (uint32_t i = 0; i < distinct; i++) {
+		const struct search_finding *found = &results[i].finding.found;
+
+		if (results[i].shrink_runs && !found->verdict.defect &&
+		    (found->kind == FINDING_EXPECTATION || found->kind == FINDING_EXIT))
+			count = split_result(options, swarm, results, count, i);
+	}
+	return count;
+}
+
 static void write_scenario(const struct swarm_options *options, const struct swarm_result *result, FILE *to)
 {
 	const struct search_finding *finding = &result->finding.found;
@@ -158,7 +258,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	struct inject_scenario built;
 	char *head;
 
-	inject_scenario_build(options->target->absolute, &options->target->baseline, &result->plan, &built);
+	inject_scenario_build(options->target->relocated, &options->target->baseline, &result->plan, &built);
 	for (uint32_t i = 1; i < built.scenario.step_count; i++)
 		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
 	built.steps[0].sometimes = NULL; /* once the defect is fixed, this one run must pass */
@@ -168,7 +268,11 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	add_expectation(&built, finding->kind, &resource, &away);
 	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
 	(void)scenario_write(&built.scenario,
-			     &(struct write_notes){.head = head, .before_step = notes, .names_conf = true}, to);
+			     &(struct write_notes){.head = head,
+						   .before_step = notes,
+						   .names_conf = true,
+						   .conf_path = options->target->relocated_conf},
+			     to);
 	free(head);
 	free(notes);
 	inject_scenario_free(&built);
@@ -177,6 +281,6 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 const struct swarm_workload workload_programs = {.learning = LEARNING_DAEMONS,
 						 .run = run_one,
 						 .reproduce = reproduce,
-						 .group = real_results_group,
+						 .group = group_by_cause,
 						 .shrink = shrink_result,
 						 .write = write_scenario};

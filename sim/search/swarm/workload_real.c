@@ -98,9 +98,13 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	struct scenario scenario = result->shrunk_real.scenario;
 	char *head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
 
-	(void)options;
 	scenario.name = result->name;
-	(void)scenario_write(&scenario, &(struct write_notes){.head = head, .names_conf = true}, to);
+	(void)scenario_write(
+		&scenario,
+		&(struct write_notes){.head = head,
+				      .names_conf = true,
+				      .conf_path = scenario.conf ? options->target->relocated_conf : NULL},
+		to);
 	free(head);
 }
 

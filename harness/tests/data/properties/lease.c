@@ -1,25 +1,38 @@
 /*
  * `lease server` on node 3 grants a lease of 8 s; the others ask for it every second. With -DFAULTY a holder measures
- * its lease in rounds of its loop, not by the clock, so it does not notice that it was paused.
+ * its lease in rounds of its loop, not by the clock, so it does not notice that it was paused. With -DWALL_HOLDER or
+ * -DWALL_SERVER, that side measures it by the time of day.
  */
 #include "udp.h"
 
 #define LEASE_MS 8000
 #define MARGIN_MS 3000
 
+#ifdef WALL_SERVER
+#define SERVER_CLOCK CLOCK_REALTIME
+#else
+#define SERVER_CLOCK CLOCK_MONOTONIC
+#endif
+#ifdef WALL_HOLDER
+#define HOLDER_CLOCK CLOCK_REALTIME
+#else
+#define HOLDER_CLOCK CLOCK_MONOTONIC
+#endif
+
 static void serve(void)
 {
 	int fd = open_port(7000);
-	long expiry_ms = now_ms() + LEASE_MS, asked_ms; /* a lease from before a restart may still be valid */
+	long expiry_ms = clock_ms(SERVER_CLOCK) + LEASE_MS,
+	     asked_ms; /* a lease from before a restart may still be valid */
 	struct sockaddr_in from = {0};
 	in_addr_t holder = 0;
 
 	for (;;) {
 		if (!receive_number(fd, -1, &asked_ms, &from) ||
-		    (from.sin_addr.s_addr != holder && now_ms() < expiry_ms))
+		    (from.sin_addr.s_addr != holder && clock_ms(SERVER_CLOCK) < expiry_ms))
 			continue;
 		holder = from.sin_addr.s_addr;
-		expiry_ms = now_ms() + LEASE_MS;
+		expiry_ms = clock_ms(SERVER_CLOCK) + LEASE_MS;
 		send_number(fd, from, asked_ms);
 	}
 }
@@ -36,7 +49,7 @@ int main(int count, char **arguments)
 #ifdef FAULTY
 		const long time_ms = rounds * 1000;
 #else
-		const long time_ms = now_ms();
+		const long time_ms = clock_ms(HOLDER_CLOCK);
 #endif
 		while (receive_number(fd, 0, &granted_ms, &from))
 			expiry_ms = granted_ms + LEASE_MS - MARGIN_MS;

@@ -34,10 +34,15 @@ static int receive_number(int fd, int timeout_ms, long *number, struct sockaddr_
 	       recvfrom(fd, number, sizeof *number, 0, (struct sockaddr *)from, &(socklen_t){sizeof *from}) > 0;
 }
 
-static long now_ms(void)
+static long clock_ms(clockid_t clock)
 {
 	struct timespec now;
 
-	clock_gettime(CLOCK_MONOTONIC, &now);
+	clock_gettime(clock, &now);
 	return now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+static long now_ms(void)
+{
+	return clock_ms(CLOCK_MONOTONIC);
 }
