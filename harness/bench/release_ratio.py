@@ -14,6 +14,7 @@ from harness.support import BUILD, ROOT
 BASELINE = "da89496a"
 LAST_RELEASE = "692dd24e"
 VERSION_1_0_1 = "aa79283a"
+VERSION_1_1_0 = "e726a623"
 
 
 @functools.cache
