@@ -23,7 +23,7 @@ packages_of() {
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
 		packages_of stacks && packages_of wheel
 		packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
-	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
+	stacks) echo redis-server redis-sentinel etcd-server nats-server mariadb-server galera-4 rsync iproute2 iputils-arping \
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;
 	clang) echo clang libclang-rt-dev llvm ;;
 	coverage) echo gcovr lcov ;;

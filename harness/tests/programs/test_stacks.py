@@ -28,7 +28,7 @@ def modification_times():
 def test_setup_installs_what_the_examples_require(program):
     runs = [json.loads(line) for line in votesim(program, "check", "--json", str(STACKS)).stdout.splitlines()]
     required = {package for run in runs for package in run["requires"]}
-    assert len(runs) == len(EXAMPLES) == 9
+    assert len(runs) == len(EXAMPLES) == 10
     assert required - {"python3"} <= set(pathlib.Path(ROOT, "harness", "setup.sh").read_text().split())
 
 
@@ -51,6 +51,14 @@ def test_swarm_finds_that_redis_loses_writes(program, tmp_path):
     assert done.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", done.stdout), done.stdout + done.stderr
     saved = call(program, tmp_path, "run", "--programs", "findings")
     assert saved.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", saved.stderr), saved.stdout + saved.stderr
+
+
+@pytest.mark.full("databases")
+def test_swarm_finds_that_an_outage_loses_messages_of_jetstream(program, tmp_path):
+    done = call(program, tmp_path, "swarm", "--programs", "--runs", "30", "--output", "findings", str(STACKS / "nats/nats.yaml"))
+    assert done.returncode == 1 and re.search(r"messages acknowledged, \d+ lost.*\n.* outage, .*lost-writes", done.stdout), done.stdout + done.stderr
+    saved = call(program, tmp_path, "run", "--programs", "findings")
+    assert saved.returncode == 1 and re.search(r"messages acknowledged, \d+ lost", saved.stderr), saved.stdout + saved.stderr
 
 
 TAKES_THE_LOCK_BACK = """import os, subprocess, sys, time
