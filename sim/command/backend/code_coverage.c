@@ -197,6 +197,23 @@ int code_coverage_require(const struct code_coverage *coverage)
 
 /* ---- after the runs ---- */
 
+/* --real-core runs no other file of corosync. */
+static bool is_core_source(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return text_is_in(slash ? slash + 1 : path, (const char *const[]){"votequorum.c", "vsf_quorum.c", NULL});
+}
+
+static bool read_module(struct code_coverage *coverage, const struct module_counters *module, const char *scratch,
+			char why[WHY_SIZE])
+{
+	const bool is_core = core_default() && strcmp(module->path, real_core_path(core_default())) == 0;
+
+	coverage->sources.is_wanted = is_core ? is_core_source : NULL;
+	return compiler_tools_read(module, scratch, &coverage->sources, why, WHY_SIZE);
+}
+
 /* A module that cannot be read does not cost the others their report. */
 static int read_modules(struct code_coverage *coverage)
 {
@@ -206,7 +223,7 @@ static int read_modules(struct code_coverage *coverage)
 	int status = has_scratch ? 0 : cannot_write(scratch);
 
 	for (uint32_t i = 0; has_scratch && i < coverage->counters.module_count; i++)
-		if (!compiler_tools_read(coverage->counters.modules[i], scratch, &coverage->sources, why, sizeof why))
+		if (!read_module(coverage, coverage->counters.modules[i], scratch, why))
 			status = module_error(coverage->counters.modules[i]->path, why);
 	if (has_scratch)
 		(void)rmdir(scratch);

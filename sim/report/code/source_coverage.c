@@ -17,7 +17,7 @@ static bool is_system_header(const char *path)
 
 struct covered_file *source_coverage_file(struct source_coverage *coverage, const char *path)
 {
-	if (is_system_header(path))
+	if (is_system_header(path) || (coverage->is_wanted && !coverage->is_wanted(path)))
 		return NULL;
 	for (uint32_t i = 0; i < coverage->file_count; i++)
 		if (strcmp(coverage->files[i].path, path) == 0)

@@ -26,9 +26,10 @@ struct source_coverage {
 	struct covered_file *files; /* owned; sorted by source_coverage_finish() */
 	uint32_t file_count;
 	char *root; /* owned: the directory that contains all files, with its final slash; or "" */
+	bool (*is_wanted)(const char *path); /* of the files that are added; NULL: all are */
 };
 
-/* The entry for this path, valid until the next call. NULL: the file is a system header, which is not reported. */
+/* The entry for this path, valid until the next call. NULL: the file is a system header, or is not wanted. */
 struct covered_file *source_coverage_file(struct source_coverage *coverage, const char *path);
 /* Both add to what is there. A negative count, which a process that died within a function can cause, is 0. */
 void covered_file_add_line(struct covered_file *file, uint64_t line, int64_t hits);
