@@ -136,9 +136,14 @@ static bool is_in_built_in(struct baselines *baselines, struct verdict *verdict)
 	return same != NULL;
 }
 
-/* What would explain the violation in corosync 3.1.7 does not explain it in this build. */
+/*
+ * What would explain the violation in corosync 3.1.7 does not explain it in this build. Between two builds a known
+ * defect keeps its id: the old cases need no --known there, so that accepts only new ones, and on purpose.
+ */
 static void blame_build(const struct scenario *scenario, struct verdict *verdict)
 {
+	if (verdict->defect && verdict->kind == VERDICT_BREACH && verdict->comparison & VERDICT_OF_TWO_BUILDS)
+		return;
 	if (verdict->kind == VERDICT_HAZARD && (!verdict->hazard || hazard_is_expected(scenario, verdict)))
 		return;
 	if (verdict->hazard && strstr(verdict->came, " (hazard H"))

@@ -20,7 +20,7 @@ void core_choose_default(struct real_core_build *build, const char *given);
 struct real_core_build *core_default(void);
 /* The argument that was given for the default; NULL: none was. */
 const char *core_default_argument(void);
-/* A search with --against: the build that each verdict is compared with (baseline.h); NULL: none. */
+/* With --against: the build that each verdict is compared with (baseline.h); NULL: none. */
 void core_choose_other(struct real_core_build *build);
 struct real_core_build *core_other(void);
 

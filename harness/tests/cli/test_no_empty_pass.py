@@ -72,7 +72,7 @@ def test_a_program_that_is_not_checked(call, text, warning):
 def test_two_builds_that_fail_alike_fail(call):
     done = call(TRACK + "  - crash: 3\n    expect: {quorate: {1: false}}\n", "run", "--real", "--against", COROSYNC)
     assert done.returncode == 1
-    assert "expected  node 1 is not quorate" in done.stdout and done.stdout.endswith("1 run failed with both builds\n")
+    assert "still failing behaviour: expected node 1 is not quorate" in done.stdout
 
 
 @pytest.mark.needs("corosync")

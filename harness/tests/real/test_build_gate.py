@@ -4,11 +4,13 @@ import json
 import os
 import re
 import shlex
+import shutil
 import struct
 
 import pytest
 
 from harness.mutation.faulty_builds import Executable, broken
+from harness.mutation.faulty_builds.harmless import HARMLESS
 from harness.support import votesim
 from harness.tests.reports.test_page import conf
 
@@ -140,14 +142,17 @@ def test_a_fix_makes_a_finding_go_and_its_reversal_brings_it_back(run, directory
     assert {each["state"] for each in listed if each["kind"] == "behaviour"} == {"gone"}
 
 
-@pytest.mark.parametrize("search", ["explore even.yaml", "swarm --runs=500 four.conf"])
-def test_a_new_split_brain_is_listed_beside_the_known_one(run, directory, splitting, all_defects, search):
-    done = run(*search.split(), "--real-core", f"--against={splitting}", *all_defects, "-o", search[:5])
+@pytest.mark.parametrize("search", ["explore --depth=2 even.yaml", "swarm --runs=500 four.conf"])
+def test_a_new_case_of_a_known_defect_has_its_id(run, directory, splitting, search):
+    compare = *search.split(), "--real-core", f"--against={splitting}"
+    done = run(*compare, "-o", search[:5])
     assert done.returncode == 1 and "DEFECT" not in done.stdout
-    assert len(re.findall("^new finding: I1: ", done.stdout, re.M)) == 1 and "unchanged finding: atb-two-tie-breakers" in done.stdout
-    shortest, = (directory / search[:5]).glob("new-*-I1.yaml")
+    assert re.search(r"\nnew finding: atb-two-tie-breakers: .*\n.*; rule I1.*\n   to accept it: --known atb-two-tie-breakers", done.stdout)
+    shortest = min((directory / search[:5]).glob("new-*-I1.yaml"))
     assert len(re.findall("^  - ", shortest.read_text(), re.M)) == 2
     assert [run("run", f"--real-core={build}", "--known=reference-model", str(shortest)).returncode for build in (COROSYNC, splitting)] == [0, 1]
+    _, listed = changes(run, *compare, "--known=atb-two-tie-breakers")
+    assert {each["fails"] for each in listed if each["state"] == "new" and each["id"] == "atb-two-tie-breakers"} == {False}
 
 
 @pytest.mark.parametrize("search", ["explore even.yaml", "swarm --runs=200"])
@@ -158,8 +163,57 @@ def test_a_build_against_itself_changes_nothing(run, splitting, search):
 
 def test_run_lists_each_change_with_its_shortest_scenario(run, splitting):
     done = run("run", "--real-core", f"--against={splitting}", "both.yaml", "even.yaml", "known.yaml")
-    assert done.returncode == 1 and re.search(r"new finding: I1: .*\n   in 2 runs.*\n.* run even.yaml .*--real-core=splitting", done.stdout)
+    assert done.returncode == 1 and re.search(r"new finding: atb-two-tie-breakers: .*\n.* 2 new.*\n.*\n.* run even.yaml .*--real-core=splitting", done.stdout)
     assert run("run", "--real-core", f"--against={COROSYNC}", "even.yaml").returncode == 0
+
+
+@pytest.mark.parametrize("command", ["run --known=atb-two-tie-breakers known.yaml", "explore --depth=2 even.yaml", "swarm --runs=200"])
+def test_what_is_unchanged_is_one_count_and_a_list_with_v(run, command):
+    brief, whole = (run(*command.split(), "--real-core", f"--against={COROSYNC}", *verbose) for verbose in ([], ["-v"]))
+    _, sentence, count, *rest = brief.stdout.splitlines()
+    assert brief.returncode == 0 and sentence.endswith(": no change.") and len(rest) <= 2
+    assert count.startswith(f"{len(re.findall('^unchanged (finding|behaviour): ', whole.stdout, re.M))} unchanged; -v lists")
+
+
+@pytest.mark.parametrize("command", ["run even.yaml", "explore --depth=1 even.yaml", "swarm --runs=30 four.conf"])
+def test_the_first_line_names_the_builds_and_their_roles(run, splitting, command):
+    done = run(*command.split(), f"--real-core={splitting}", f"--against={COROSYNC}")
+    assert re.match(rf"Base build: \S*splitting .*; changed build: {COROSYNC} .*\nIn .* gone behaviour", done.stdout)
+
+
+def test_a_reworded_warning_is_a_behaviour_also_in_a_file_that_both_builds_refuse(run, directory, executable):
+    HARMLESS["reworded-warning"](executable, str(directory / "reworded"))
+    status, listed = changes(run, "swarm", "--runs=300", "--real-core", "--against=reworded")
+    assert status == 0 and {each["kind"] for each in listed if each["state"] != "unchanged"} == {"behaviour"}
+
+
+def test_a_hazard_that_is_much_rarer_or_more_frequent_has_both_counts(run, directory, fixed):
+    """H9 in four runs. In three, the side that has not lowered its votes is quorate only by the tie breaker."""
+    lowered = "  - setexpected: {node: 4, expected_votes: 2}\n"
+    (directory / "tied.yaml").write_text(CLUSTER + EVEN_SPLIT + lowered)
+    (directory / "alone.yaml").write_text(CLUSTER + "  - isolate: 4\n" + lowered.replace("2}", "1}"))
+    files = ["--known=reference-model", "--known=I3", "alone.yaml", *(shutil.copy(directory / "tied.yaml", directory / f"tied{i}.yaml") for i in range(3))]
+    for builds, words in (((COROSYNC, fixed), r"rarer finding: hazard H9 .*\n.*: 4 with the base build, 1 with the changed one"),
+                          ((fixed, COROSYNC), r"more frequent finding: hazard H9 .*\n.*: 1 with the base build, 4 with the changed one")):
+        done = run("run", f"--real-core={builds[0]}", f"--against={builds[1]}", *files)
+        assert done.returncode == 0 and re.search(words, done.stdout), done.stdout + done.stderr
+
+
+def test_a_failure_of_both_builds_counts_if_the_scenario_is_strict_or_fails_anyway(run, directory, fixed):
+    (directory / "tie.yaml").write_text(CLUSTER + EVEN_SPLIT + "    expect: {quorate: {1: true}}\n")
+    (directory / "never.yaml").write_text(CLUSTER + "sometimes: {members: {1: [1, 3]}}\n")
+    (directory / "reached.yaml").write_text(CLUSTER + EVEN_SPLIT + "sometimes: {quorate: {1: true, 3: false}}\n")
+    cases = {"tie.yaml": 0, "--strict tie.yaml": 1, "--seeds=1..20 reached.yaml": 0, "tie.yaml never.yaml": 1}
+    assert {case: run("run", f"--real-core={fixed}", f"--against={fixed}", *case.split()).returncode for case in cases} == cases
+
+
+def test_a_change_is_seen_where_both_builds_differ_from_the_model(run, directory, executable):
+    """The reference model rests after a node's first difference, which here is a log line."""
+    HARMLESS["reworded-warning"](executable, str(directory / "parent"))
+    HARMLESS["oldest-tracker-first"](Executable(str(directory / "parent")), str(directory / "child"))
+    (directory / "two.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {allow_downscale: 1}}\n"
+                                        "steps: [start: all, trackstart: {node: 1, client: a}, trackstart: {node: 1, client: b}, crash: 2]\n")
+    assert [run("run", "--real-core=parent", f"--against={build}", "two.yaml").returncode for build in ("parent", "child")] == [0, 1]
 
 
 @pytest.mark.parametrize("name", broken.BROKEN)

@@ -71,12 +71,25 @@ def test_a_build_runs_from_its_source_tree(program, tree, name):
 
 
 def test_two_builds_are_compared(program, tree):
-    """Each failure is listed under the build that has it, with a note that explains it."""
+    """The expectation that fails is a consequence of the violation, so it has no entry."""
     done = votesim(program, "run", "--real", "--against=.", "s.yaml", cwd=tree)
-    assert done.returncode == 1 and re.search(
-        r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 5\n      expected  at most 8.31 s after a failure.*\n.*\n"
-        r"    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
-    assert "note      no ring has formed since step 1" in done.stdout and ": 0 identical" in done.stdout
+    assert done.returncode == 1 and re.match(
+        r"Base build: corosync .*; changed build: \S+/exec/corosync .*\nIn 1 run: 1 new finding.\n\n"
+        r"new finding: ring-in-time: expected at most 8.31 s after a failure", done.stdout), done.stdout
+    done = votesim(program, "run", "--real=.", f"--against={COROSYNC}", "s.yaml", cwd=tree)
+    assert done.returncode == 0 and "In 1 run: 1 gone finding." in done.stdout, done.stdout
+
+
+def test_a_file_that_only_some_builds_refuse_is_a_behaviour(program, tmp_path):
+    (tmp_path / "picky").write_text(f'#!/bin/sh\n! grep -qs wait_for_all /etc/corosync/corosync.conf || {{ echo no such option >&2; exit 8; }}\n'
+                                    f'exec {COROSYNC} "$@"\n')
+    (tmp_path / "picky").chmod(0o755)
+    for name, quorum in (("a", "{wait_for_all: 1}"), ("b", "{}")):
+        (tmp_path / f"{name}.yaml").write_text(f"scenario: {name}\ncluster: {{nodes: 1, quorum: {quorum}}}\nsteps: [start: all]\n")
+    for options, status, words in ((["--real"], 1, "1 new behaviour."), (["--real", "--known=reference-model"], 0, "no such option"),
+                                   (["--real=picky"], 0, "1 run failed with both builds")):
+        done = votesim(program, "run", *options, "--against=picky", "a.yaml", "b.yaml", cwd=tmp_path)
+        assert done.returncode == status and words in done.stdout, done.stdout + done.stderr
 
 
 def test_a_build_with_another_prefix_is_explained(program, tree):

@@ -212,10 +212,12 @@ def test_a_campaign_knows_its_build(program, executable, tmp_path):
 
 # ---- code that fails, and files that are no corosync ----
 
-def fake(directory, *options, compiler="gcc"):
+FAKE = f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c"
+
+
+def fake(directory, *options, compiler="gcc", source=FAKE):
     path = str(directory / "corosync")
-    subprocess.run([compiler, "-w", "-fPIE", "-pie", f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", *options, "-l:libqb.so.100", "-o", path],
-                   check=True)
+    subprocess.run([compiler, "-w", "-fPIE", "-pie", source, *options, "-l:libqb.so.100", "-o", path], check=True)
     return path
 
 
@@ -239,6 +241,13 @@ def test_a_fault_fails_its_run_and_the_batch_continues(program, tmp_path, fault,
     done = votesim(program, "run", "-j", "2", "--json", "-", f"--real-core={fake(tmp_path, f'-DFAULT={fault}')}", "s.yaml", cwd=tmp_path)
     aborts = [[verdict["came"] for verdict in failures(run) if verdict.get("rule") == "no-abort"] for run in json.loads(done.stdout)["runs"]]
     assert done.returncode == 1 and aborts[0] and re.search(pattern, aborts[0][0]) and not aborts[1]
+
+
+def test_what_both_builds_use_and_votesim_does_not_provide_is_a_warning(program, split, tmp_path):
+    build = fake(tmp_path, "-DFAULT=CALL(20)")
+    done = votesim(program, "run", f"--real-core={build}", f"--against={build}", split)
+    assert done.returncode == 0 and "warning: votesim does not provide slot 20" in done.stderr
+    assert votesim(program, "run", "--real-core", f"--against={build}", split).returncode == 2
 
 
 @pytest.mark.parametrize("use, name", [('unlink("marker")', "unlink()"), ("CALL(20)", "slot 20 of the daemon's table")])
@@ -344,10 +353,13 @@ def test_a_source_tree_with_packed_relocations(program, split, tmp_path):
 @pytest.mark.parametrize("command", [["run"], ["run", "-j2", "--seeds=1..3"], ["swarm", "--runs=3"], ["explore", "--depth=1"]], ids=" ".join)
 def test_coverage_counts_the_lines_of_an_instrumented_build(program, tmp_path, compiler, options, command):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\nsteps: [start: all, crash: 2, start: 2]\n")
-    votesim(program, *command, f"--real-core={fake(tmp_path, *options, compiler=compiler)}", "--coverage", "out", "s.yaml", cwd=tmp_path)
+    (tmp_path / "totemsrp.c").write_text("int unreachable(int n) { return n + 1; }\n")
+    source = shutil.copy(FAKE, tmp_path / "votequorum.c")
+    build = fake(tmp_path, tmp_path / "totemsrp.c", *options, compiler=compiler, source=source)
+    votesim(program, *command, f"--real-core={build}", "--coverage", "out", "s.yaml", cwd=tmp_path)
+    assert re.findall(r"^SF:.*?(\w+\.c)$", (tmp_path / "out/lcov.info").read_text(), re.M) == ["votequorum.c"]
     counts = {int(line): int(count) for line, count in re.findall(r"^DA:(\d+),(\d+)", (tmp_path / "out/lcov.info").read_text(), re.M)}
-    with open(f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", encoding="utf-8") as source:
-        lines = [line.strip() for line in source]
+    lines = [line.strip() for line in source.read_text().splitlines()]
     starts = counts[1 + lines.index("daemon_table = table;")]
     # The fake fails each run, and a run that fails under a seed is repeated without it.
     assert starts == 3 * (3 * 2 if "-j2" in command else 1) if command[0] == "run" else starts >= 2

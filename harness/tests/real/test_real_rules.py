@@ -248,10 +248,9 @@ def test_against_names_a_run_whose_timing_differs(program, tmp_path, corosync):
     text = "scenario: s\ncluster: {nodes: 1}\nsteps: [start: 1]\n"
     done = run(program, tmp_path, text, "--real", f"--against={build}")
     assert done.returncode == 1
-    assert re.search(r"^TIMING s \(s.yaml\)\n  step 0 \(start\), line 3: node 1 has started\n    after 0.1\d+ s with corosync\n    after 4.5", done.stdout)
-    assert "1 run with timing that differs by more than the margin of 1s" in done.stdout
+    assert re.search(r"new behaviour: timing: in step 0 \(start\), node 1 has started after 4.5\d+ s; with the base build after 0.1", done.stdout)
     done = run(program, tmp_path, text, "--real", f"--against={build}", "--margin", "5s")
-    assert done.returncode == 0 and "0 runs with timing that differs by more than the margin of 5s" in done.stdout
+    assert done.returncode == 0 and "In 1 run: no change." in done.stdout
 
 
 @pytest.mark.parametrize("options, words", [(["--margin", "1s"], "requires --against"), (["--margin", "2"], "a duration with a unit")])

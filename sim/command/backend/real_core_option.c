@@ -77,14 +77,9 @@ struct real_core_build *real_core_option_build(enum compared_build which)
 	return builds[which].build;
 }
 
-void real_core_option_choose(enum compared_build which)
-{
-	core_choose_default(builds[which].build, builds[which].given);
-}
-
 void real_core_option_compare(enum compared_build which)
 {
-	real_core_option_choose(which);
+	core_choose_default(builds[which].build, builds[which].given);
 	core_choose_other(builds[which == BASE_BUILD ? CHANGED_BUILD : BASE_BUILD].build);
 }
 
@@ -94,22 +89,29 @@ bool real_core_option_has_extra_info(void)
 	       (!builds[CHANGED_BUILD].build || real_core_has_extra_info(builds[CHANGED_BUILD].build));
 }
 
+static const char *unsupported_by(enum compared_build which)
+{
+	return builds[which].build ? real_core_unsupported(builds[which].build) : NULL;
+}
+
+/* Two builds that need the same end at the same places, and the rest of their comparison holds. */
 int real_core_option_finish(int status)
 {
-	for (enum compared_build which = BASE_BUILD; which <= CHANGED_BUILD; which++) {
-		const char *missing = builds[which].build ? real_core_unsupported(builds[which].build) : NULL;
+	const char *base = unsupported_by(BASE_BUILD), *changed = unsupported_by(CHANGED_BUILD);
+	const bool is_shared = status == EXIT_HELD && base && changed && strcmp(base, changed) == 0;
 
-		if (!missing)
-			continue;
-		(void)fflush(stdout);
-		fputs("votesim: ", stderr);
-		put_printable(stderr, real_core_path(builds[which].build));
-		fputs(": ", stderr);
-		put_printable(stderr, missing);
-		fputs(", which this build uses, so the results say nothing about it: use --real\n", stderr);
-		return EXIT_USAGE;
-	}
-	return status;
+	if (!base && !changed)
+		return status;
+	(void)fflush(stdout);
+	fputs("votesim: ", stderr);
+	put_printable(stderr,
+		      is_shared ? "warning" : real_core_path(builds[base ? BASE_BUILD : CHANGED_BUILD].build));
+	fputs(": ", stderr);
+	put_printable(stderr, base ? base : changed);
+	fputs(is_shared ? ", which both builds use, so nothing after that call was compared: use --real\n"
+			: ", which this build uses, so the results say nothing about it: use --real\n",
+	      stderr);
+	return is_shared ? status : EXIT_USAGE;
 }
 
 int real_core_option_exclude(void)

@@ -14,9 +14,7 @@ int real_core_option_parse(const char *given);
 int real_core_option_against(const char *given);
 enum compared_build { BASE_BUILD, CHANGED_BUILD };
 struct real_core_build *real_core_option_build(enum compared_build which);
-/* Makes one of the two the core of this process. */
-void real_core_option_choose(enum compared_build which);
-/* The same, and each of its verdicts is compared with the other build. */
+/* Makes one of the two the core of this process. Each of its verdicts is compared with the other build. */
 void real_core_option_compare(enum compared_build which);
 /* Has each build that was given the calls for extra information? */
 bool real_core_option_has_extra_info(void);

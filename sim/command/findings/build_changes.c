@@ -5,98 +5,155 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/command/backend/corosync_features.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
 
-static const char *const state_names[STATE_COUNT] = {"unchanged", "gone", "new"};
+#define MUCH_FACTOR 2u /* by which something must be rarer or more frequent */
+#define LISTED_MAX 10u /* without -v */
+
+enum change_state { NEW, STILL_FAILING, GONE, MORE_FREQUENT, RARER, UNCHANGED, STATE_COUNT };
+
+static const struct {
+	const char *name, *slug;
+	enum case_group shown;
+} states[STATE_COUNT] = {
+	[NEW] = {"new", "new", ONLY_IN_CHANGED},
+	[STILL_FAILING] = {"still failing", "still-failing", IN_BOTH},
+	[GONE] = {"gone", "gone", ONLY_IN_BASE},
+	[MORE_FREQUENT] = {"more frequent", "more-frequent", ONLY_IN_CHANGED},
+	[RARER] = {"rarer", "rarer", ONLY_IN_BASE},
+	[UNCHANGED] = {"unchanged", "unchanged", IN_BOTH},
+};
+static const char *const kind_names[] = {"finding", "behaviour"}; /* by is_behaviour */
 
 /* ---- collecting ---- */
 
-static struct build_change *find_change(const struct build_changes *changes, enum build_change_state state,
-					const struct search_finding *found)
+/* What a build may do otherwise on purpose. CHECK_FIGURES compares real daemons with the model. */
+static bool is_behaviour(const struct build_changes *changes, const struct search_finding *found)
+{
+	return verdict_is_difference(&found->verdict) || found->verdict.check == CHECK_FIGURES ||
+	       found->rule == RULE_NO_LOGGED_ERROR ||
+	       (found->kind == FINDING_NO_QUORUM && !finding_is_defect(found)) ||
+	       (found->kind == FINDING_EXPECTATION && changes->is_of_scenarios);
+}
+
+static struct build_change *find_or_add(struct build_changes *changes, const struct search_finding *found)
+{
+	const struct build_change added = {.found = *found, .is_behaviour = is_behaviour(changes, found)};
+
+	for (struct build_change *each = changes->list; each < changes->list + changes->count; each++)
+		if (each->is_behaviour == added.is_behaviour &&
+		    findings_match(&each->found, found, BY_RULE | BY_SYMPTOM | BY_DEFECT))
+			return each;
+	changes->list = doubled(changes->list, changes->count, sizeof added);
+	changes->list[changes->count] = added;
+	return &changes->list[changes->count++];
+}
+
+static void free_texts(struct change_cases *cases)
+{
+	free(cases->headline);
+	free(cases->scenario);
+	free(cases->command);
+}
+
+struct change_cases *build_changes_add(struct build_changes *changes, struct change_example example)
+{
+	const bool is_base = example.build == BASE_BUILD, is_own = example.found->verdict.comparison & VERDICT_IS_NEW;
+	const bool may_be_intended = !changes->is_of_scenarios || (changes->known && changes->known->differences);
+	const bool fails =
+		example.fails && !is_base && !(is_own && may_be_intended && is_behaviour(changes, example.found));
+	struct change_cases *cases;
+	bool is_best;
+
+	if (is_base && !is_own) /* the changed build has counted it */
+		return NULL;
+	cases = &find_or_add(changes, example.found)
+			 ->cases[is_base  ? ONLY_IN_BASE
+				 : is_own ? ONLY_IN_CHANGED
+					  : IN_BOTH];
+	is_best = !cases->count || (fails != cases->fails ? fails : example.size < cases->size);
+	if (!cases->count || cases->latest != example.example)
+		cases->count += example.count;
+	cases->latest = example.example;
+	if (!is_best)
+		return NULL;
+	free_texts(cases);
+	*cases = (struct change_cases){.count = cases->count,
+				       .fails = fails,
+				       .latest = example.example,
+				       .example = example.example,
+				       .size = example.size,
+				       .found = *example.found};
+	return cases;
+}
+
+static uint64_t count_in(const struct build_change *change, enum case_group only)
+{
+	return change->cases[IN_BOTH].count + change->cases[only].count;
+}
+
+/* A scenario may well expect that no daemon starts: then the changed build has no entry. */
+void build_changes_add_nothing_checked(struct build_changes *changes)
+{
+	const struct search_finding found = {
+		.kind = FINDING_NOTHING_CHECKED, .rule = UINT32_MAX, .verdict.comparison = VERDICT_IS_NEW};
+	struct change_example example = {.build = CHANGED_BUILD, .fails = true, .found = &found};
+
+	for (uint32_t i = 0; i < changes->count; i++)
+		if (count_in(&changes->list[i], ONLY_IN_CHANGED) > example.count)
+			example.count = count_in(&changes->list[i], ONLY_IN_CHANGED);
+	if (example.count)
+		build_changes_add(changes, example)->headline = finding_headline(NULL, &found);
+}
+
+void build_changes_free(struct build_changes *changes)
 {
 	for (uint32_t i = 0; i < changes->count; i++)
-		if (changes->list[i].state == state &&
-		    findings_match(&changes->list[i].found, found, BY_RULE | BY_SYMPTOM | BY_DEFECT))
-			return &changes->list[i];
-	return NULL;
+		for (enum case_group group = 0; group < CASE_GROUPS; group++)
+			free_texts(&changes->list[i].cases[group]);
+	free(changes->list);
 }
 
-/* A build with which nothing was checked has no baseline to excuse it. */
-static bool is_only_here(const struct search_finding *found)
+/* ---- comparing ---- */
+
+static bool change_fails(const struct build_change *change)
 {
-	return found->verdict.comparison & VERDICT_IS_NEW || found->kind == FINDING_NOTHING_CHECKED;
+	return change->cases[ONLY_IN_CHANGED].fails || change->cases[IN_BOTH].fails;
 }
 
-struct build_change *build_changes_add(struct build_changes *changes, struct change_example example)
+/* Each new case of a defect is new. One more case of a hazard is not. */
+static enum change_state state_of(const struct build_change *change)
 {
-	const enum build_change_state state = example.build == BASE_BUILD   ? STATE_GONE
-					      : is_only_here(example.found) ? STATE_NEW
-									    : STATE_UNCHANGED;
-	struct build_change *change = find_change(changes, state, example.found);
+	const uint64_t base = count_in(change, ONLY_IN_BASE), changed = count_in(change, ONLY_IN_CHANGED);
 
-	if (state == STATE_GONE && !is_only_here(example.found))
-		return NULL;
-	if (!change && state != STATE_NEW) /* what some run still has is not gone */
-		change = find_change(changes, state == STATE_GONE ? STATE_UNCHANGED : STATE_GONE, example.found);
-	if (!change) {
-		changes->list = doubled(changes->list, changes->count, sizeof *changes->list);
-		change = &changes->list[changes->count++];
-		*change = (struct build_change){.state = state, .size = UINT64_MAX};
-	} else if (change->state == STATE_GONE && state == STATE_UNCHANGED) {
-		change->state = state;
-		change->gone_count = change->count;
-		change->count = 0;
-		change->size = UINT64_MAX;
-	}
-	if (change->counted[example.build] == example.example)
-		return NULL;
-	change->counted[example.build] = example.example;
-	*(change->state == state ? &change->count : &change->gone_count) += example.count;
-	if (change->state != state || example.size >= change->size)
-		return NULL;
-	change->found = *example.found;
-	change->example = example.example;
-	change->size = example.size;
-	return change;
+	if (change->cases[IN_BOTH].fails && !change->cases[ONLY_IN_CHANGED].fails)
+		return STILL_FAILING;
+	if (change->cases[ONLY_IN_CHANGED].count && (!base || finding_is_defect(&change->found)))
+		return NEW;
+	if (!changed)
+		return GONE;
+	if (changed >= MUCH_FACTOR * base)
+		return MORE_FREQUENT;
+	return base >= MUCH_FACTOR * changed ? RARER : UNCHANGED;
 }
 
-enum compared_build build_change_side(const struct build_change *change)
+enum case_group build_change_shown(const struct build_changes *changes, const struct build_change *change)
 {
-	return change->state == STATE_GONE ? BASE_BUILD : CHANGED_BUILD;
-}
+	const enum change_state state = state_of(change);
 
-static bool is_behaviour(const struct build_change *change)
-{
-	return verdict_is_difference(&change->found.verdict);
-}
-
-static bool is_new_violation(const struct build_change *change)
-{
-	return change->state == STATE_NEW && !is_behaviour(change) && finding_is_defect(&change->found);
-}
-
-static bool fails(const struct build_changes *changes, const struct build_change *change)
-{
-	return is_new_violation(change) && finding_fails(changes->known, &change->found);
+	if (state == UNCHANGED && !changes->lists_all)
+		return CASE_GROUPS;
+	return change->cases[states[state].shown].count ? states[state].shown : ONLY_IN_CHANGED;
 }
 
 bool build_changes_fail(const struct build_changes *changes)
 {
 	for (uint32_t i = 0; i < changes->count; i++)
-		if (fails(changes, &changes->list[i]))
+		if (change_fails(&changes->list[i]))
 			return true;
 	return false;
-}
-
-void build_changes_free(struct build_changes *changes)
-{
-	for (uint32_t i = 0; i < changes->count; i++) {
-		free(changes->list[i].headline);
-		free(changes->list[i].scenario);
-		free(changes->list[i].command);
-	}
-	free(changes->list);
 }
 
 /* ---- text ---- */
@@ -116,66 +173,101 @@ static void print_scenario(const char *text)
 	}
 }
 
-static int save_scenario(const struct build_change *change, uint32_t number, const char *directory)
+static int save_scenario(const struct change_cases *cases, const char *state, uint32_t number, const char *directory)
 {
 	char slug[FINDING_NAME_SIZE], name[FINDING_NAME_SIZE + 32];
 
-	finding_slug(&change->found, slug);
-	(void)snprintf(name, sizeof name, "%s-%u-%s", state_names[change->state], number, slug);
-	return save_finding(directory, name, change->command, print_text, change->scenario);
+	finding_slug(&cases->found, slug);
+	(void)snprintf(name, sizeof name, "%s-%u-%s", state, number, slug);
+	return save_finding(directory, name, cases->command, print_text, cases->scenario);
 }
 
-static int print_change(const struct build_changes *changes, const struct build_change *change, uint32_t number,
-			const char *directory)
+static void print_counts(const struct build_changes *changes, const struct build_change *change)
 {
-	printf("%s %s: ", state_names[change->state], is_behaviour(change) ? "behaviour" : "finding");
-	put_printable(stdout, change->headline);
-	printf("\n   in %" PRIu64 " %s%s", change->count, changes->unit, change->count == 1 ? "" : "s");
-	if (change->gone_count)
-		printf(", and gone from %" PRIu64, change->gone_count);
+	printf("   %ss that show it: %" PRIu64 " with the base build, %" PRIu64 " with the changed one",
+	       changes->unit, count_in(change, ONLY_IN_BASE), count_in(change, ONLY_IN_CHANGED));
+	if (change->cases[ONLY_IN_CHANGED].count && count_in(change, ONLY_IN_BASE))
+		printf(", of which %" PRIu64 " new", change->cases[ONLY_IN_CHANGED].count);
 	if (change->found.rule < check_rule_count)
 		printf("; rule %s: %s", check_rules[change->found.rule].id, check_rules[change->found.rule].says);
 	putchar('\n');
-	if (is_new_violation(change) && !fails(changes, change))
-		print_known_id("   ", changes->known, &change->found.verdict);
-	if (change->scenario && directory)
-		return save_scenario(change, number, directory);
-	if (change->scenario)
-		print_scenario(change->scenario);
-	else if (change->command)
-		printf("   %s\n", change->command);
+}
+
+static int print_change(const struct build_changes *changes, const struct build_change *change, uint32_t number)
+{
+	const enum change_state state = state_of(change);
+	const struct change_cases *cases = &change->cases[build_change_shown(changes, change)];
+
+	printf("\n%s %s: ", states[state].name, kind_names[change->is_behaviour]);
+	put_printable(stdout, cases->headline);
+	putchar('\n');
+	print_counts(changes, change);
+	if (state == NEW && change->is_behaviour && cases->fails)
+		puts("   if it is intended: --known " REFERENCE_MODEL_ID);
+	else if (cases->fails || (state == NEW && known_ids_accept(changes->known, &cases->found.verdict)))
+		print_known_id("   ", changes->known, &cases->found.verdict);
+	if (cases->scenario && changes->directory)
+		return save_scenario(cases, states[state].slug, number, changes->directory);
+	if (cases->scenario && (state == NEW || changes->lists_all))
+		print_scenario(cases->scenario);
+	else if (!cases->scenario && cases->command)
+		printf("   %s\n", cases->command);
 	return 0;
 }
 
-static void print_build(const char *label, enum compared_build which)
+static void print_build(const struct build_changes *changes, const char *role, enum compared_build which)
 {
-	const struct real_core_build *build = real_core_option_build(which);
+	const char *program = changes->daemons[which];
 
-	printf("%s: the real votequorum of corosync %s, ", label, real_core_version(build));
-	put_printable(stdout, real_core_path(build));
-	putchar('\n');
+	fputs(role, stdout);
+	put_printable(stdout, program ? program : real_core_path(real_core_option_build(which)));
+	fputs(program ? " (corosync " : " (votequorum of corosync ", stdout);
+	put_printable(stdout, program ? corosync_version(program) : real_core_version(real_core_option_build(which)));
+	putchar(')');
 }
 
-int build_changes_print(const struct build_changes *changes, const char *directory)
+static void print_summary(const struct build_changes *changes, const char *extent)
 {
-	uint32_t counts[STATE_COUNT] = {0}, violations = 0;
+	uint32_t counts[STATE_COUNT][2] = {{0}}, parts = 0;
+
+	print_build(changes, "Base build: ", BASE_BUILD);
+	print_build(changes, "; changed build: ", CHANGED_BUILD);
+	printf("\nIn %s: ", extent);
+	for (uint32_t i = 0; i < changes->count; i++)
+		counts[state_of(&changes->list[i])][changes->list[i].is_behaviour]++;
+	for (enum change_state state = 0; state < UNCHANGED; state++)
+		for (int kind = 0; kind < 2; kind++)
+			if (counts[state][kind])
+				printf("%s%u %s %s%s", parts++ ? ", " : "", counts[state][kind], states[state].name,
+				       kind_names[kind], counts[state][kind] == 1 ? "" : "s");
+	puts(parts ? "." : "no change.");
+}
+
+/* Within a state, findings come before behaviours, and what fails comes first. */
+static uint32_t rank_of(const struct build_change *change)
+{
+	return 4 * state_of(change) + (change_fails(change) ? 0u : 2u) + change->is_behaviour;
+}
+
+int build_changes_print(const struct build_changes *changes, const char *extent)
+{
+	const uint32_t listed_max = changes->lists_all || changes->directory ? UINT32_MAX : LISTED_MAX;
+	uint32_t shown = 0;
 	int status = 0;
 
-	for (enum build_change_state state = 0; state < STATE_COUNT; state++)
-		for (uint32_t i = 0; i < changes->count; i++) {
-			const struct build_change *change = &changes->list[i];
-
-			if (change->state != state)
-				continue;
-			violations += is_new_violation(change);
-			if (print_change(changes, change, ++counts[state], status ? NULL : directory) != 0)
+	print_summary(changes, extent);
+	for (uint32_t rank = 0; rank < 4 * STATE_COUNT; rank++)
+		for (const struct build_change *each = changes->list; each < changes->list + changes->count; each++)
+			if (rank_of(each) == rank && build_change_shown(changes, each) != CASE_GROUPS &&
+			    ++shown <= listed_max && print_change(changes, each, shown) != 0)
 				status = EXIT_USAGE;
-			putchar('\n');
-		}
-	print_build("Base build", BASE_BUILD);
-	print_build("Changed build", CHANGED_BUILD);
-	printf("%u new, %u gone, %u unchanged; %u new violation%s.\n", counts[STATE_NEW], counts[STATE_GONE],
-	       counts[STATE_UNCHANGED], violations, violations == 1 ? "" : "s");
+	if (shown)
+		putchar('\n');
+	if (shown > listed_max)
+		printf("%u more changes; -v lists them.\n", shown - listed_max);
+	if (shown < changes->count)
+		printf("%u unchanged; -v lists %s.\n", changes->count - shown,
+		       changes->count - shown == 1 ? "it" : "them");
 	return status;
 }
 
@@ -191,23 +283,28 @@ static void write_build(struct json *json, const char *key, enum compared_build 
 
 void build_changes_write_json(const struct build_changes *changes, struct json *json)
 {
+	ALWAYS(changes->lists_all);
 	json_open(json, "builds", '{');
 	write_build(json, "base", BASE_BUILD);
 	write_build(json, "changed", CHANGED_BUILD);
 	json_close(json, '}');
 	json_open(json, "changes", '[');
 	for (const struct build_change *change = changes->list; change < changes->list + changes->count; change++) {
+		const struct change_cases *cases = &change->cases[build_change_shown(changes, change)];
+
 		json_open(json, NULL, '{');
-		json_text(json, "state", state_names[change->state]);
-		json_text(json, "kind", is_behaviour(change) ? "behaviour" : "finding");
-		json_text(json, "title", change->headline);
-		json_text(json, "id", known_id_of(&change->found.verdict));
+		json_text(json, "state", states[state_of(change)].slug);
+		json_text(json, "kind", kind_names[change->is_behaviour]);
+		json_text(json, "title", cases->headline);
+		json_text(json, "id", known_id_of(&cases->found.verdict));
 		json_text(json, "rule",
 			  change->found.rule < check_rule_count ? check_rules[change->found.rule].id : NULL);
-		json_bool(json, "fails", fails(changes, change));
-		json_number(json, "count", change->count);
-		json_number(json, "gone_from", change->gone_count);
-		json_text(json, "scenario", change->scenario);
+		json_bool(json, "fails", change_fails(change));
+		json_number(json, "count", cases->count);
+		json_number(json, "gone_from", change->cases[ONLY_IN_BASE].count);
+		json_number(json, "base_count", count_in(change, ONLY_IN_BASE));
+		json_number(json, "changed_count", count_in(change, ONLY_IN_CHANGED));
+		json_text(json, "scenario", cases->scenario);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

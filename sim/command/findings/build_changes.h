@@ -1,4 +1,4 @@
-/* --real-core --against: what is new, gone or unchanged in the changed build. For run, swarm and explore alike. */
+/* --against: what is new, gone, rarer or more frequent in the changed build, and its report. For run, swarm and explore. */
 #ifndef SIM_COMMAND_FINDINGS_BUILD_CHANGES_H
 #define SIM_COMMAND_FINDINGS_BUILD_CHANGES_H
 
@@ -7,25 +7,36 @@
 #include "sim/judge/known_ids.h"
 #include "sim/search/explore/search_finding.h"
 
-enum build_change_state { STATE_UNCHANGED, STATE_GONE, STATE_NEW, STATE_COUNT }; /* in the order of the report */
+enum case_group { IN_BOTH, ONLY_IN_BASE, ONLY_IN_CHANGED, CASE_GROUPS };
 
-struct build_change {
-	enum build_change_state state;
-	struct search_finding found;
-	uint64_t count;      /* of the runs or sequences that show it */
-	uint64_t gone_count; /* of those in which only the base build has an unchanged finding */
-	const void *example; /* the caller's: the one of least `size` */
+/* The runs or sequences of one group that show a finding or behaviour. */
+struct change_cases {
+	uint64_t count;
+	bool fails;
+	const void *latest; /* example, which may show it again */
+	/* The best example: one that fails, and of these the one of least size. */
+	const void *example;
 	uint64_t size;
-	const void *counted[CHANGED_BUILD + 1]; /* the latest examples, which may show it again */
-	/* The caller sets these from the example. All are owned. */
+	struct search_finding found;
+	/* The caller sets these from that example. All are owned. */
 	char *headline;
 	char *scenario; /* as YAML; NULL: there is none, or `command` runs an existing file */
 	char *command;  /* with a scenario: what comes between "votesim" and its path */
 };
 
+struct build_change {
+	struct search_finding found; /* identifies it */
+	bool is_behaviour;
+	struct change_cases cases[CASE_GROUPS];
+};
+
 struct build_changes {
-	const char *unit; /* "run" or "sequence" */
+	const char *unit;                       /* "run" or "sequence" */
+	const char *daemons[CHANGED_BUILD + 1]; /* with --real; NULL: the builds are those of --real-core */
 	const struct known_ids *known;
+	const char *directory; /* for the scenarios; may be NULL */
+	bool lists_all;
+	bool is_of_scenarios; /* they state behaviours, so a new one fails. In a search only a new finding does. */
 	uint32_t count;
 	struct build_change *list;
 };
@@ -33,20 +44,22 @@ struct build_changes {
 struct change_example {
 	enum compared_build build; /* that has it; VERDICT_IS_NEW says that the other does not */
 	const struct search_finding *found;
+	bool fails; /* if it is new, the command without --against; else the comparison, although the base build has it */
 	uint64_t count;
 	const void *example;
 	uint64_t size;
 };
 
-/* Returns the entry if this is its best example so far, else NULL. */
-struct build_change *build_changes_add(struct build_changes *changes, struct change_example example);
-/* The build whose run shows its example. */
-enum compared_build build_change_side(const struct build_change *change);
-/* Lists the entries, and saves their scenarios if `directory` is not NULL. 0, or EXIT_USAGE if one was not saved. */
-int build_changes_print(const struct build_changes *changes, const char *directory);
+/* Returns its group if this is the best example so far, else NULL. */
+struct change_cases *build_changes_add(struct build_changes *changes, struct change_example example);
+/* After the last example, if the changed build has never formed a ring. Then nothing that it did is accepted. */
+void build_changes_add_nothing_checked(struct build_changes *changes);
+/* The group whose example the report shows. CASE_GROUPS: the entry is only counted. */
+enum case_group build_change_shown(const struct build_changes *changes, const struct build_change *change);
+/* extent: what was compared, such as "300 runs". Returns 0, or EXIT_USAGE if a scenario was not saved. */
+int build_changes_print(const struct build_changes *changes, const char *extent);
 /* The keys "builds" and "changes". */
 void build_changes_write_json(const struct build_changes *changes, struct json *json);
-/* Is there a new violation that --known does not accept? */
 bool build_changes_fail(const struct build_changes *changes);
 void build_changes_free(struct build_changes *changes);
 

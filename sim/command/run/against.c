@@ -10,438 +10,362 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/run/run_timing.h"
 #include "sim/command/findings/sometimes_report.h"
-#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/stage/core_choice.h"
-#include "sim/judge/named_verdicts.h"
 #include "sim/judge/verdict_policy.h"
 #include "sim/report/words/verdicts.h"
 
-#define RUNS_PER_JOB 8u /* that the base build makes before the changed one follows */
+#define RUNS_PER_JOB 8u /* that one build makes before the next follows */
+
+/* The built-in core decides about a failure that both builds have: if it passes, that is a trait of their branch. */
+enum { BUILT_IN = CHANGED_BUILD + 1, SIDES };
+
+struct comparison_side {
+	struct seed_tally tally;
+	struct scenario *scenarios; /* of the current batch; owned, as are the results */
+	struct run_result *results;
+	uint32_t count;
+	uint32_t refused; /* runs in which no daemon started */
+};
 
 struct build_comparison {
 	const struct against *against;
-	struct seed_tally tallies[CHANGED_BUILD + 1];
-	struct run_result *base_results; /* of the runs that the changed build is making */
-	uint32_t base_count, compared_count;
-	uint32_t same, reordered, differ, errors;
-	uint32_t both_fail;     /* runs with a failure that both builds have */
-	uint32_t with_warning;  /* or with a hazard */
-	uint32_t beyond_margin; /* runs in which the time of an event differs too much */
-	char *first_error;      /* owned */
-	bool has_unexecuted;
 	const atomic_int *stop;
-	struct build_changes changes; /* with --real-core */
+	struct comparison_side sides[SIDES];
+	struct build_changes changes;
+	uint32_t compared, reordered, with_warning, excused;
+	bool has_ring;
+	char *error; /* why the first run that was not compared was not; owned */
 };
 
-/* ---- what the other build has too ---- */
+/* One build's result of a run, beside the other's. */
+struct compared_run {
+	struct build_comparison *comparison;
+	enum compared_build build;
+	const struct run_result *result, *other;
+	bool is_unexcused; /* a failure that both builds have fails the comparison */
+	bool has_cause[2]; /* by is_own: the run has an entry of which its other failures are consequences */
+};
 
-/* NULL: the run does not have it in that step. */
-static const struct verdict *find_match(const struct run_result *result, const struct verdict *verdict)
+/* ---- the entries of one run ---- */
+
+static void add_change(struct compared_run *run, struct search_finding found, bool is_own, bool fails)
 {
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (result->verdicts[i].step == verdict->step &&
-		    verdicts_match(&result->verdicts[i], verdict, BY_PLACE))
-			return &result->verdicts[i];
-	return NULL;
+	struct build_comparison *comparison = run->comparison;
+	const struct scenario *scenario = run->result->scenario;
+	struct change_cases *cases;
+
+	run->has_cause[is_own] |= fails || (is_own && verdict_is_difference(&found.verdict));
+	found.verdict.comparison =
+		(found.verdict.comparison & ~(uint32_t)VERDICT_IS_NEW) | (is_own ? VERDICT_IS_NEW : 0);
+	cases = build_changes_add(
+		&comparison->changes,
+		(struct change_example){run->build, &found, fails && (is_own || run->is_unexcused), 1,
+					comparison->sides->tally.collection->runs + comparison->compared,
+					(uint64_t)scenario->step_count << 32 | scenario->node_count});
+	if (!cases)
+		return;
+	real_core_option_compare(run->build);
+	cases->headline = finding_headline(scenario, &found);
+	cases->command = run_command_text(run->result);
 }
 
-static bool fails_in_both(const struct verdict *verdict, const struct run_result *other)
+/* A behaviour that no verdict describes. Frees `text`. */
+static void add_behaviour(struct compared_run *run, const char *subject, char *text, bool is_own)
 {
-	const struct verdict *match = verdict_fails(verdict) ? find_match(other, verdict) : NULL;
+	struct verdict verdict = verdict_of_scenario(run->result->scenario->at, run->result->virtual_ns);
+	struct search_finding found;
 
-	return match && verdict_fails(match);
+	(void)snprintf(verdict.came, sizeof verdict.came, "%s: %s", subject, text);
+	found = finding_without_subject(&verdict);
+	(void)snprintf(found.subject, sizeof found.subject, "%s", subject);
+	add_change(run, found, is_own, is_own || run->result->failures);
+	free(text);
 }
 
-static bool fails_only_here(const struct verdict *verdict, const struct run_result *other)
+static bool other_has(const struct compared_run *run, const struct verdict *verdict)
 {
-	return verdict_fails(verdict) && !fails_in_both(verdict, other);
-}
-
-static bool is_own_violation(const struct verdict *verdict, const struct run_result *other)
-{
-	return verdict_is_violation(verdict) && !find_match(other, verdict);
-}
-
-typedef bool verdict_test(const struct verdict *verdict, const struct run_result *other);
-
-static bool has_any(verdict_test *test, const struct run_result *result, const struct run_result *other)
-{
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (test(&result->verdicts[i], other))
+	for (const struct verdict *each = run->other->verdicts;
+	     each < run->other->verdicts + run->other->verdict_count; each++)
+		if (each->step == verdict->step && verdicts_match(each, verdict, BY_PLACE))
 			return true;
 	return false;
 }
 
-static bool is_stuck_only_here(const struct run_result *result, const struct run_result *other)
-{
-	return result->stuck && !other->stuck;
-}
-
-static bool has_own_failure(const struct run_result *result, const struct run_result *other)
-{
-	return has_any(fails_only_here, result, other) || is_stuck_only_here(result, other);
-}
-
-/* ---- real cores: one entry for each change ---- */
-
-static struct search_finding finding_of(const struct scenario *scenario, const struct verdict *verdict)
+static void add_violation(struct compared_run *run, const struct verdict *verdict)
 {
 	struct search_finding found = finding_without_subject(verdict);
-	const size_t length = strlen(scenario->path);
+	const bool is_own = !other_has(run, verdict);
+	bool fails = verdict_fails(verdict);
 
-	if (found.kind == FINDING_EXPECTATION)
-		(void)snprintf(found.subject, sizeof found.subject, "%u %.64s", verdict->at.line,
-			       scenario->path + (length > 64 ? length - 64 : 0));
-	return found;
+	if (verdict->kind == VERDICT_FINDING)
+		found.verdict.kind = VERDICT_BREACH;
+	if (is_own && verdict_is_difference(verdict)) /* also under a rule that the scenario names in `findings` */
+		fails = verdict_fails_search(run->comparison->changes.known, &found.verdict);
+	add_change(run, found, is_own, fails);
 }
 
-static void add_change(struct build_comparison *comparison, enum compared_build build,
-		       const struct run_result *result, struct search_finding found, bool is_own)
+static void add_expectation(struct compared_run *run, const struct verdict *verdict)
 {
-	const struct scenario *scenario = result->scenario;
-	const struct seed_tally *tally = &comparison->tallies[CHANGED_BUILD];
-	struct build_change *entry;
+	struct search_finding found = finding_without_subject(verdict);
+	const char *path = run->result->scenario->path;
+	const size_t length = strlen(path);
+	const bool is_own = !other_has(run, verdict);
 
-	found.verdict.comparison |= is_own ? VERDICT_IS_NEW : 0;
-	entry = build_changes_add(
-		&comparison->changes,
-		(struct change_example){build, &found, 1, tally->collection->runs + tally->next,
-					(uint64_t)scenario->step_count << 32 | scenario->node_count});
-	if (!entry)
-		return;
-	free(entry->headline);
-	free(entry->command);
-	real_core_option_choose(build);
-	entry->headline = finding_headline(scenario, &found);
-	entry->command = run_command_text(result);
-	real_core_option_choose(BASE_BUILD);
+	(void)snprintf(found.subject, sizeof found.subject, "%u %.64s", verdict->at.line,
+		       path + (length > 64 ? length - 64 : 0));
+	if (!run->has_cause[is_own])
+		add_change(run, found, is_own, true);
 }
 
-/* An expectation that fails beside a changed rule is a consequence, and gets no entry. */
-static void add_changes(struct build_comparison *comparison, enum compared_build build,
-			const struct run_result *result, const struct run_result *other)
+static void add_verdicts(struct compared_run *run)
 {
-	const bool has_cause = has_any(is_own_violation, result, other) || has_any(is_own_violation, other, result);
+	const struct verdict *first = run->result->verdicts, *end = first + run->result->verdict_count;
 
-	for (uint32_t i = 0; i < result->verdict_count; i++) {
-		const struct verdict *each = &result->verdicts[i];
-
-		if (verdict_is_violation(each) || (verdict_fails(each) && !has_cause))
-			add_change(comparison, build, result, finding_of(result->scenario, each),
-				   !find_match(other, each));
-	}
-	if (result->stuck)
-		add_change(comparison, build, result,
-			   (struct search_finding){.kind = FINDING_UNSETTLED, .rule = UINT32_MAX}, !other->stuck);
+	for (const struct verdict *each = first; each < end; each++)
+		if (verdict_is_violation(each))
+			add_violation(run, each);
+	if (run->result->stuck)
+		add_change(run, (struct search_finding){.kind = FINDING_UNSETTLED, .rule = UINT32_MAX},
+			   !run->other->stuck, true);
+	for (const struct verdict *each = first; each < end; each++)
+		if (!verdict_is_violation(each) && verdict_fails(each))
+			add_expectation(run, each);
 }
 
-/* ---- real daemons: each run that differs ---- */
-
-/* Indents continuation lines: a list of callbacks has one per line. */
-static void print_labelled(const char *label, const char *text)
+/* For a run without another change. Only real daemons have races that may give their clients another order. */
+static void add_timing(struct compared_run *run)
 {
-	printf("      %s", label);
-	for (; *text; text++) {
-		putchar(*text);
-		if (*text == '\n')
-			fputs("                ", stdout);
-	}
-	putchar('\n');
-}
+	const struct against *against = run->comparison->against;
+	const struct scenario *scenario = run->result->scenario;
+	const struct timing_difference timing = run_timing_compare(run->other, run->result);
+	const unsigned long long base_ms = timing.after_ns[0] / SCENARIO_MS, ms = timing.after_ns[1] / SCENARIO_MS;
+	const bool is_same = strcmp(run->result->hash, run->other->hash) == 0;
+	char number[STEP_NUMBER_MAX];
 
-/* Remarks are printed too, since they explain a failure: a build did not start, or did not detect a fault. */
-static void print_verdict(const struct run_result *result, const struct verdict *verdict)
-{
-	struct verdict_words words = verdict_words(result->scenario, verdict);
-
-	printf("    line %u\n", verdict->at.line);
-	if (verdict_fails(verdict)) {
-		print_labelled("expected  ", words.expected);
-		print_labelled("got       ", words.came);
-	} else {
-		print_labelled("note      ", words.came);
-	}
-	verdict_words_free(&words);
-}
-
-static void print_own_failures(const char *program, const struct run_result *result, const struct run_result *other)
-{
-	bool has_heading = false;
-
-	for (uint32_t i = 0; i < result->verdict_count; i++) {
-		const struct verdict *verdict = &result->verdicts[i];
-		bool is_own_remark = verdict->kind == VERDICT_REMARK && !find_match(other, verdict);
-
-		if (!fails_only_here(verdict, other) && !is_own_remark)
-			continue;
-		if (!has_heading) {
-			fputs("  only with ", stdout);
-			put_printable(stdout, program);
-			putchar('\n');
-			has_heading = true;
-		}
-		print_verdict(result, verdict);
-	}
-	if (is_stuck_only_here(result, other))
-		printf("  only with %s: %s\n", program, result->stuck);
-}
-
-static void print_common_failures(const struct run_result *result, const struct run_result *other)
-{
-	puts("  with both builds");
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (fails_in_both(&result->verdicts[i], other))
-			print_verdict(result, &result->verdicts[i]);
-}
-
-/* ---- comparing ---- */
-
-static bool has_warning(const struct run_result *result)
-{
-	return result->warnings || result->hazards;
-}
-
-/* NULL: the run can be compared. A daemon that only one build refuses to start is a difference. */
-static char *comparison_error(const struct run_result *result, const struct run_result *other)
-{
-	char *error = startup_error(result), *other_error = startup_error(other);
-	bool is_error = result->not_executed || other_error;
-
-	free(other_error);
-	if (!error && result->stuck && other->stuck)
-		return text_copy(result->stuck);
-	if (is_error)
-		return error;
-	free(error);
-	return NULL;
-}
-
-static void print_heading(const char *word, const struct scenario *scenario)
-{
-	printf("%s ", word);
-	put_run_title(stdout, scenario);
-	fputs(" (", stdout);
-	put_printable(stdout, scenario->path);
-	fputs(")\n", stdout);
-}
-
-static bool report_error(struct build_comparison *comparison, const struct run_result *result,
-			 const struct run_result *other)
-{
-	char *reason = !core_default()        ? comparison_error(result, other)
-		       : result->not_executed ? text_copy(result->stuck)
-					      : NULL,
-	     *error;
-
-	if (!reason)
-		return false;
-	if (asprintf(&error, "with %s: %s", core_default() ? "--real-core" : result->scenario->daemons, reason) < 0)
-		memory_out();
-	free(reason);
-	print_heading("NOT COMPARED", result->scenario);
-	fputs("  ", stdout);
-	put_printable(stdout, error);
-	putchar('\n');
-	comparison->has_unexecuted |= result->not_executed;
-	if (comparison->errors++)
-		free(error);
+	if (timing.gap_ns > against->margin_ns)
+		add_behaviour(
+			run, "timing",
+			text_format(
+				"in step %s (%s), %s after %llu.%03llu s; with the base build after %llu.%03llu s",
+				step_number(scenario, timing.step, number), step_label(&scenario->steps[timing.step]),
+				timing.event, ms / 1000, ms % 1000, base_ms / 1000, base_ms % 1000),
+			true);
+	else if (!is_same && !against->base && !run->result->may_differ)
+		add_behaviour(run, "clients",
+			      text_copy("they get other callbacks or replies than from the base build"), true);
 	else
-		comparison->first_error = error;
+		run->comparison->reordered += !is_same;
+}
+
+/* ---- comparing two results ---- */
+
+static void note_error(struct build_comparison *comparison, const struct run_result *result, const char *reason)
+{
+	if (!comparison->error)
+		comparison->error =
+			text_format("%s, with %s: %s", result->scenario->path,
+				    result->scenario->daemons ? result->scenario->daemons : "--real-core", reason);
+}
+
+/* That corosync refuses to start is a behaviour. Whatever else keeps a run from starting is an error. */
+static bool is_error(struct build_comparison *comparison, const struct run_result *result, const char *start_error,
+		     const char *other_start_error)
+{
+	if (start_error ? startup_was_refused(result) || (!result->not_executed && !other_start_error)
+			: !result->not_executed)
+		return false;
+	note_error(comparison, result, start_error ? start_error : result->stuck);
 	return true;
 }
 
-static bool fails_to_start(const struct run_result *result)
+/* errors: of the starts, by build. */
+static void add_results(struct compared_run runs[2], char *errors[2])
 {
-	char *error = startup_error(result);
-	bool fails = error != NULL;
+	const bool start_differs =
+		!errors[0] != !errors[1] || runs->result->not_executed != runs->other->not_executed;
 
-	free(error);
-	return fails;
+	for (int i = 0; i < 2; i++) {
+		if (errors[i])
+			add_behaviour(&runs[i], "start", text_copy(errors[i]), start_differs);
+		if (!start_differs && !runs[i].result->not_executed)
+			add_verdicts(&runs[i]);
+	}
+	if (!runs[BASE_BUILD].has_cause[true] && !runs[CHANGED_BUILD].has_cause[true])
+		add_timing(&runs[CHANGED_BUILD]);
 }
 
-static void print_timing(const struct against *against, const struct scenario *scenario,
-			 const struct timing_difference *timing)
+static void compare_results(struct build_comparison *comparison, uint32_t index)
 {
-	const struct step *step = &scenario->steps[timing->step];
-	char number[STEP_NUMBER_MAX];
+	struct comparison_side *sides = comparison->sides;
+	const struct run_result *base = sides[BASE_BUILD].results + index,
+				*changed = sides[CHANGED_BUILD].results + index;
+	const bool is_unexcused = changed->strict || sides[BUILT_IN].results[index].failures;
+	struct compared_run runs[] = {{comparison, BASE_BUILD, base, changed, is_unexcused, {false}},
+				      {comparison, CHANGED_BUILD, changed, base, is_unexcused, {false}}};
+	char *errors[2] = {NULL};
 
-	printf("  step %s (%s), line %u: ", step_number(scenario, timing->step, number), step_label(step),
-	       step->at.line);
-	put_printable(stdout, timing->event);
-	putchar('\n');
-	for (int side = 0; side < 2; side++) {
-		unsigned long long ms = timing->after_ns[side] / SCENARIO_MS;
-
-		printf("    after %llu.%03llu s with ", ms / 1000, ms % 1000);
-		put_printable(stdout, side ? against->other : against->one);
-		putchar('\n');
+	for (int i = 0; i < 2 && comparison->against->base; i++)
+		errors[i] = startup_error(runs[i].result);
+	if (!is_error(comparison, base, errors[0], errors[1]) &&
+	    !is_error(comparison, changed, errors[1], errors[0])) {
+		add_results(runs, errors);
+		comparison->compared++;
+		comparison->excused += runs[CHANGED_BUILD].has_cause[false] && !is_unexcused;
+		comparison->with_warning += !changed->strict && (changed->warnings || changed->hazards);
+		comparison->has_ring |= changed->exercised && changed->exercised[RULE_I8];
+		for (int i = 0; i < 2; i++)
+			if (runs[i].result->not_executed && ++sides[i].refused == sides->tally.collection->run_count)
+				note_error(comparison, runs[i].result, errors[i]);
 	}
+	free(errors[0]);
+	free(errors[1]);
 }
 
-static void compare_results(struct build_comparison *comparison, const struct run_result *one,
-			    const struct run_result *other)
-{
-	bool differ = has_own_failure(one, other) || has_own_failure(other, one) ||
-		      fails_to_start(one) != fails_to_start(other);
-	struct timing_difference timing = run_timing_compare(one, other);
-	bool is_beyond = timing.gap_ns > comparison->against->margin_ns;
-	bool is_same = strcmp(one->hash, other->hash) == 0 && !is_beyond;
-	bool both_fail = has_any(fails_in_both, one, other) || (one->stuck && other->stuck);
+/* ---- running ---- */
 
-	comparison->both_fail += both_fail;
-	comparison->with_warning += !one->strict && (has_warning(one) || has_warning(other));
-	comparison->same += is_same && !differ;
-	comparison->reordered += !is_same && !differ;
-	comparison->differ += differ;
-	comparison->beyond_margin += is_beyond;
-	if (core_default()) {
-		add_changes(comparison, CHANGED_BUILD, other, one);
-		add_changes(comparison, BASE_BUILD, one, other);
-	}
-	if (core_default() ? differ || both_fail || !is_beyond : !differ && !is_beyond && !both_fail)
-		return;
-	print_heading(differ ? "DIFFERS" : both_fail ? "FAILED" : "TIMING", one->scenario);
-	if (both_fail)
-		print_common_failures(one, other);
-	if (differ) {
-		print_own_failures(comparison->against->one, one, other);
-		print_own_failures(comparison->against->other, other, one);
-	}
-	if (is_beyond)
-		print_timing(comparison->against, one->scenario, &timing);
-	fflush(stdout);
-}
-
-/* The summary counts what was not compared. */
 static void skip_run(void *ctx, const struct scenario *scenario)
 {
-	(void)ctx;
 	(void)scenario;
+	seed_tally_skip(&((struct comparison_side *)ctx)->tally);
 }
 
-static void keep_base_result(void *ctx, struct run_result *result)
+static void keep_result(void *ctx, struct run_result *result)
 {
-	struct build_comparison *comparison = ctx;
+	struct comparison_side *side = ctx;
 
-	seed_tally_add(&comparison->tallies[BASE_BUILD], result);
-	comparison->base_results[comparison->base_count++] = *result;
+	seed_tally_add(&side->tally, result);
+	side->results[side->count++] = *result;
 	memset(result, 0, sizeof *result); /* take ownership */
 }
 
-static void compare_with_base_result(void *ctx, struct run_result *result)
-{
-	struct build_comparison *comparison = ctx;
-	const struct run_result *base = &comparison->base_results[comparison->compared_count++];
-
-	seed_tally_add(&comparison->tallies[CHANGED_BUILD], result);
-	if (!atomic_load(comparison->stop) && !report_error(comparison, base, result) &&
-	    !report_error(comparison, result, base))
-		compare_results(comparison, base, result);
-}
-
-/* copies: for as many scenarios; they must outlive the results. */
-static void run_build(struct build_comparison *comparison, enum compared_build build, struct batch batch,
-		      struct scenario *copies)
+static void run_side(struct build_comparison *comparison, uint32_t which, const struct scenario *const *scenarios,
+		     uint32_t count)
 {
 	const struct against *against = comparison->against;
-	const struct scenario **runs = allocate(batch.count, sizeof *runs);
-
-	for (uint32_t i = 0; i < batch.count; i++) {
-		copies[i] = *batch.scenarios[i];
-		runs[i] = &copies[i];
-		if (core_default())
-			continue;
-		copies[i].daemons = build == BASE_BUILD ? against->one : against->other;
-		/* Both builds get the same corosync.conf. */
-		copies[i].daemon_features = corosync_features(against->one) | corosync_features(against->other);
-	}
-	batch.scenarios = runs;
-	batch.options.core = real_core_option_build(build);
-	batch.done = build == BASE_BUILD ? keep_base_result : compare_with_base_result;
-	batch_run(&batch);
-	free(runs);
-}
-
-static void compare_runs(struct build_comparison *comparison, const struct scenario *const *scenarios, uint32_t count)
-{
-	struct scenario *copies = allocate(2 * (size_t)count, sizeof *copies);
-	struct batch batch = {.scenarios = scenarios,
+	struct comparison_side *side = &comparison->sides[which];
+	const struct scenario **runs = allocate(count, sizeof *runs);
+	struct batch batch = {.scenarios = runs,
 			      .count = count,
-			      .jobs = comparison->against->jobs,
-			      .options = comparison->against->options,
+			      .jobs = against->jobs,
+			      .options = against->options,
+			      .done = keep_result,
 			      .skipped = skip_run,
-			      .ctx = comparison};
+			      .ctx = side};
 
+	for (uint32_t i = 0; i < count; i++) {
+		side->scenarios[i] = *scenarios[i];
+		side->scenarios[i].daemons = which == BUILT_IN ? NULL : comparison->changes.daemons[which];
+		if (side->scenarios[i].daemons) /* both builds get the same corosync.conf */
+			side->scenarios[i].daemon_features =
+				corosync_features(against->base) | corosync_features(against->changed);
+		runs[i] = &side->scenarios[i];
+	}
+	if (which == BUILT_IN)
+		core_choose_default(NULL, NULL);
+	else
+		real_core_option_compare(which);
 	batch.options.stop = comparison->stop;
 	batch.options.tries_choices = true;
 	run_watch(&batch.options, &startup_watcher, NULL);
 	run_watch(&batch.options, &run_timing_watcher, NULL);
-	comparison->base_results = allocate(count, sizeof *comparison->base_results);
-	comparison->base_count = comparison->compared_count = 0;
-	run_build(comparison, BASE_BUILD, batch, copies);
-	batch.count = comparison->base_count;
-	if (batch.count)
-		run_build(comparison, CHANGED_BUILD, batch, copies + count);
-	for (uint32_t i = 0; i < count; i++)
-		run_result_free(&comparison->base_results[i]);
-	free(comparison->base_results);
-	free(copies);
+	batch_run(&batch);
+	real_core_option_compare(BASE_BUILD);
+	free(runs);
 }
 
-static int report_comparison(const struct build_comparison *comparison, uint32_t count)
+static void compare_batch(struct build_comparison *comparison, const struct scenario *const *scenarios,
+			  uint32_t count)
 {
-	uint32_t compared = comparison->same + comparison->reordered + comparison->differ;
-	char margin[DURATION_TEXT];
+	struct comparison_side *sides = comparison->sides;
+	bool needs_built_in = false;
 
-	duration_text(comparison->against->margin_ns, margin);
-	printf("%u run%s compared: %u identical, %u with different callback timing or order, %u with different "
-	       "results\n",
-	       compared, compared == 1 ? "" : "s", comparison->same, comparison->reordered, comparison->differ);
-	if (compared)
-		printf("%u run%s with timing that differs by more than the margin of %s\n", comparison->beyond_margin,
-		       comparison->beyond_margin == 1 ? "" : "s", margin);
-	if (comparison->with_warning)
-		printf("%u run%s with a warning or a hazard: run without --against to see them\n",
-		       comparison->with_warning, comparison->with_warning == 1 ? "" : "s");
-	if (comparison->both_fail)
-		printf("%u run%s failed with both builds\n", comparison->both_fail,
-		       comparison->both_fail == 1 ? "" : "s");
-	if (count && compared == count)
-		return comparison->differ || comparison->both_fail || comparison->beyond_margin ? EXIT_FAILED
-												: EXIT_HELD;
+	for (struct comparison_side *side = sides; side < sides + SIDES; side++) {
+		side->scenarios = allocate(count, sizeof *side->scenarios);
+		side->results = allocate(count, sizeof *side->results);
+		side->count = 0;
+	}
+	run_side(comparison, BASE_BUILD, scenarios, count);
+	run_side(comparison, CHANGED_BUILD, scenarios, count);
+	for (uint32_t i = 0; i < count; i++) /* `sometimes` fails the last of its runs, and needs them all */
+		needs_built_in |=
+			(sides[BASE_BUILD].results[i].failures && sides[CHANGED_BUILD].results[i].failures) ||
+			scenario_sometimes(scenarios[i]);
+	if (needs_built_in)
+		run_side(comparison, BUILT_IN, scenarios, count);
+	for (uint32_t i = 0; i < count && !atomic_load(comparison->stop); i++) {
+		if (!needs_built_in)
+			seed_tally_skip(&sides[BUILT_IN].tally);
+		compare_results(comparison, i);
+	}
+	for (struct comparison_side *side = sides; side < sides + SIDES; side++) {
+		for (uint32_t i = 0; i < side->count; i++)
+			run_result_free(&side->results[i]);
+		free(side->results);
+		free(side->scenarios);
+	}
+}
+
+/* ---- the report ---- */
+
+static void print_runs(uint32_t count, const char *text)
+{
 	if (count)
-		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - compared, count);
+		printf("%u run%s %s\n", count, count == 1 ? "" : "s", text);
+}
+
+static int report_comparison(struct build_comparison *comparison, uint32_t count)
+{
+	char extent[32];
+
+	(void)snprintf(extent, sizeof extent, "%u run%s", comparison->compared, comparison->compared == 1 ? "" : "s");
+	if (!comparison->has_ring)
+		build_changes_add_nothing_checked(&comparison->changes);
+	if (comparison->compared)
+		(void)build_changes_print(&comparison->changes, extent);
+	print_runs(comparison->excused, "failed with both builds, but not on the built-in core.");
+	print_runs(comparison->reordered, "with other callback timing or order, within the margin.");
+	print_runs(comparison->with_warning, "with a warning or a hazard: run without --against to see them.");
+	if (count && comparison->compared == count && !comparison->error)
+		return build_changes_fail(&comparison->changes) ? EXIT_FAILED : EXIT_HELD;
+	if (comparison->compared < count)
+		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - comparison->compared, count);
+	(void)fflush(stdout);
 	fputs("votesim: ", stderr);
 	put_printable(stderr, !count                          ? "there is no run to compare"
 			      : atomic_load(comparison->stop) ? "interrupted"
-							      : comparison->first_error);
+							      : comparison->error);
 	fputc('\n', stderr);
 	return EXIT_USAGE;
 }
 
 int run_against(const struct against *against, const struct collection *collection)
 {
-	struct build_comparison comparison = {.against = against,
-					      .tallies = {{.collection = collection}, {.collection = collection}},
-					      .stop = interrupt_stops(),
-					      .changes.unit = "run"};
+	struct build_comparison comparison = {
+		.against = against,
+		.stop = interrupt_stops(),
+		.changes = {.unit = "run",
+			    .daemons = {against->base, against->base ? against->changed : NULL},
+			    .known = against->options.known,
+			    .lists_all = against->verbose,
+			    .is_of_scenarios = true}};
 	const uint32_t count = collection->run_count;
 	int status;
 
-	/* The first scenario runs alone, so that a build that does not start is reported at once. */
+	for (uint32_t i = 0; i < SIDES; i++)
+		comparison.sides[i].tally.collection = collection;
+	/* The first scenario runs alone, so that daemons that cannot be started are reported at once. */
 	for (uint32_t first = 0, size = 1; first < count; first += size, size = RUNS_PER_JOB * against->jobs) {
-		compare_runs(&comparison, collection->runs + first, size < count - first ? size : count - first);
-		if (!first && comparison.has_unexecuted && !core_default())
+		compare_batch(&comparison, collection->runs + first, size < count - first ? size : count - first);
+		if (!comparison.compared && against->base)
 			break;
 	}
-	if (core_default())
-		(void)build_changes_print(&comparison.changes, NULL);
-	build_changes_free(&comparison.changes);
 	status = report_comparison(&comparison, count);
-	free(comparison.first_error);
+	build_changes_free(&comparison.changes);
+	free(comparison.error);
 	return status;
 }

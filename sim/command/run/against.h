@@ -1,4 +1,4 @@
-/* run --against=B, with --real=A or --real-core=A: reports the runs whose results or timing differ between two builds of corosync. */
+/* run --against=B, with --real=A or --real-core=A: runs each scenario with two builds of corosync, and compares them. */
 #ifndef SIM_COMMAND_RUN_AGAINST_H
 #define SIM_COMMAND_RUN_AGAINST_H
 
@@ -9,15 +9,16 @@
 #define AGAINST_MARGIN_NS (1000 * SCENARIO_MS)
 
 struct against {
-	const char *one, *other; /* paths of the two builds */
+	const char *base, *changed; /* the daemons; base is NULL with --real-core */
 	uint32_t jobs;
 	struct run_options options; /* for both builds */
 	uint64_t margin_ns;         /* by which the time of an event may differ */
+	bool verbose;
 };
 
 /*
- * Returns the exit status: 1 if a run violates a rule or fails an expectation with only one of the builds, or its timing differs by more than the margin; 2 if a run
- * could not be compared, or there are no runs.
+ * Returns the exit status. 1: the changed build has a finding or a behaviour that is new and not accepted, or a run
+ * fails with both builds and is strict or fails on the built-in core too. 2: a run could not be compared.
  */
 int run_against(const struct against *against, const struct collection *collection);
 

@@ -690,9 +690,12 @@ static int run_recorded(struct run_command *command, const char *path)
 
 static int compare_builds(const struct run_command *command, const struct collection *collection)
 {
-	const struct against against = {core_default() ? real_core_path(core_default()) : command->programs.corosync,
-					command->against, command->jobs, command->options,
-					command->margin ? command->margin_ns : AGAINST_MARGIN_NS};
+	const struct against against = {command->programs.corosync,
+					command->against,
+					command->jobs,
+					command->options,
+					command->margin ? command->margin_ns : AGAINST_MARGIN_NS,
+					command->verbose};
 	const int status = run_against(&against, collection);
 
 	for (uint32_t i = 0; i < collection->skipped_count && status != EXIT_USAGE; i++) {

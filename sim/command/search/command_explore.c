@@ -571,10 +571,14 @@ static void search_build(void *ctx, struct exploration *exploration)
 static int compare_builds(struct explore_command *command, const struct scenario *scenario)
 {
 	const struct scenario told = with_device(command, scenario);
+	const struct build_changes changes = {.unit = "sequence",
+					      .known = &command->known,
+					      .directory = command->folder,
+					      .lists_all = command->verbose || command->lists_json};
 
 	command->cluster = scenario;
-	return explore_against(&(struct explore_against){&told, search_build, print_extent, command, &command->known,
-							 command->folder, command->lists_json});
+	return explore_against(
+		&(struct explore_against){&told, search_build, print_extent, command, changes, command->lists_json});
 }
 
 /* ---- the command ---- */

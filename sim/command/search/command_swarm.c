@@ -83,6 +83,9 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	case OPTION_AGAINST:
 		command->against = given->text;
 		return 0;
+	case OPTION_SWARM_VERBOSE:
+		command->verbose = true;
+		return 0;
 	case OPTION_AROUND_CIB:
 		command->cib = given->text;
 		return 0;
@@ -185,6 +188,8 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->directory && (command->json || command->findings_out))
 		return usage_error("swarm --output works only with the text report: JSON includes the scenarios, and "
 				   "--findings writes no report");
+	if (command->verbose && !command->against)
+		return usage_error("swarm --verbose requires --against: it lists what is unchanged");
 	return command->against ? check_against(command) : 0;
 }
 

@@ -5,7 +5,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/command/findings/build_changes.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/command/findings/sometimes_report.h"
@@ -39,42 +38,57 @@ static int status_of(const struct build_changes *changes, int status)
 	return !status && build_changes_fail(changes) ? EXIT_FAILED : status;
 }
 
+static struct change_cases *add_found(struct build_changes *changes, enum compared_build build,
+				      const struct search_finding *found, uint64_t count, const void *example,
+				      uint64_t size)
+{
+	const bool fails = found->verdict.comparison & VERDICT_IS_NEW && finding_fails(changes->known, found);
+
+	return build_changes_add(changes, (struct change_example){build, found, fails, count, example, size});
+}
+
 /* ---- swarm ---- */
 
-/* Many random clusters lack quorum for a good reason. That is worth an entry only if it is new. */
+/* A random cluster may well have a file that no daemon accepts. */
 static void add_findings(struct build_changes *changes, enum compared_build build, const struct swarm *swarm)
 {
 	for (const struct swarm_finding *each = swarm->findings; each < swarm->findings + swarm->finding_count;
 	     each++)
-		if (each->found.kind != FINDING_NO_QUORUM || finding_is_defect(&each->found) ||
-		    (build == CHANGED_BUILD && each->found.verdict.comparison & VERDICT_IS_NEW))
-			(void)build_changes_add(
-				changes, (struct change_example){build, &each->found, each->runs, each,
-								 (uint64_t)__builtin_popcount(each->features)});
+		if (each->found.kind != FINDING_NOTHING_CHECKED)
+			(void)add_found(changes, build, &each->found, each->runs, each,
+					(uint64_t)__builtin_popcount(each->features));
 }
 
-static void shrink_change(const struct swarm_options *options, struct build_change *change)
+static void shrink_change(const struct swarm_options *options, struct build_change *change, enum case_group group)
 {
+	struct change_cases *cases = &change->cases[group];
 	struct swarm_result result;
 	struct text_stream text;
 
-	real_core_option_compare(build_change_side(change));
-	swarm_result_of(options, change->example, &result);
-	change->headline = result.has_scenario ? finding_headline(result.shrunk.set.scenarios, &result.shrunk.found)
-					       : finding_headline(NULL, &change->found);
+	real_core_option_compare(group == ONLY_IN_BASE ? BASE_BUILD : CHANGED_BUILD);
+	swarm_result_of(options, cases->example, &result);
+	cases->headline = result.has_scenario ? finding_headline(result.shrunk.set.scenarios, &result.shrunk.found)
+					      : finding_headline(NULL, &cases->found);
 	if (result.has_scenario) {
 		options->workload->write(options, &result, text_open(&text));
-		change->scenario = text_close(&text);
-		change->command = run_command();
+		cases->scenario = text_close(&text);
+		cases->command = run_command();
 	}
 	swarm_result_free(&result);
 }
 
 static int report_swarm(const struct swarm_command *command, const struct swarm *changed,
-			const struct build_changes *changes)
+			struct build_changes *changes)
 {
 	struct json json = {.to = stdout};
+	char extent[64];
+	int status;
 
+	for (struct build_change *each = changes->list; each < changes->list + changes->count; each++)
+		if (build_change_shown(changes, each) != CASE_GROUPS)
+			shrink_change(&command->options, each, build_change_shown(changes, each));
+	if (!changed->totals.exercised[RULE_I8])
+		build_changes_add_nothing_checked(changes);
 	if (command->json) {
 		json_open(&json, NULL, '{');
 		swarm_write_totals(&json, changed);
@@ -82,18 +96,21 @@ static int report_swarm(const struct swarm_command *command, const struct swarm 
 		end_json(changes, &json);
 		return 0;
 	}
-	printf("%" PRIu64 " run%s on each build; %" PRIu64 " callbacks checked on the changed one.\n", changed->runs,
-	       changed->runs == 1 ? "" : "s", changed->totals.callbacks);
+	(void)snprintf(extent, sizeof extent, "%" PRIu64 " random run%s", changed->runs,
+		       changed->runs == 1 ? "" : "s");
+	status = build_changes_print(changes, extent);
 	sometimes_print(stdout, command->sometimes, &changed->totals.sometimes, changed->runs);
 	swarm_print_unexercised_rules(changed);
-	putchar('\n');
-	return build_changes_print(changes, command->directory);
+	return status;
 }
 
 int swarm_against(const struct swarm_command *command)
 {
 	const struct swarm_options *options = &command->options;
-	struct build_changes changes = {.unit = "run", .known = &options->known};
+	struct build_changes changes = {.unit = "run",
+					.known = &options->known,
+					.directory = command->directory,
+					.lists_all = command->verbose || command->json};
 	struct swarm swarms[BUILDS] = {0};
 	int status = 0;
 
@@ -105,8 +122,6 @@ int swarm_against(const struct swarm_command *command)
 		status = swarm_status(&swarms[i], 0, options->stop);
 		add_findings(&changes, order[i], &swarms[i]);
 	}
-	for (uint32_t i = 0; i < changes.count && !status; i++)
-		shrink_change(options, &changes.list[i]);
 	if (!status)
 		status = status_of(&changes, report_swarm(command, &swarms[0], &changes));
 	if (!status && swarm_misses_sometimes(command, &swarms[0]))
@@ -130,17 +145,16 @@ static void add_sequences(struct build_changes *changes, enum compared_build bui
 	for (uint32_t i = 0; i < exploration->finding_count; i++) {
 		const struct explore_finding *finding = &exploration->findings[i];
 		const struct search_finding found = finding_without_subject(&finding->verdict);
-		struct build_change *change =
-			build_changes_add(changes, (struct change_example){build, &found, 1 + finding->more, finding,
-									   finding->step_count});
+		struct change_cases *cases =
+			add_found(changes, build, &found, 1 + finding->more, finding, finding->step_count);
 		struct text_stream text;
 
-		if (!change || change->headline) /* shorter sequences come first */
+		if (!cases)
 			continue;
-		tell_scenario(scenario, finding, (uint32_t)(change - changes->list) + 1, text_open(&text));
-		change->scenario = text_close(&text);
-		change->headline = finding_headline(scenario, &found);
-		change->command = run_command();
+		tell_scenario(scenario, finding, i + 1, text_open(&text));
+		cases->scenario = text_close(&text);
+		cases->headline = finding_headline(scenario, &found);
+		cases->command = run_command();
 	}
 }
 
@@ -163,6 +177,7 @@ static int report_exploration(const struct explore_against *against, const struc
 			      const struct build_changes *changes)
 {
 	struct json json = {.to = stdout};
+	int status;
 
 	if (against->json) {
 		json_open(&json, NULL, '{');
@@ -174,6 +189,7 @@ static int report_exploration(const struct explore_against *against, const struc
 		end_json(changes, &json);
 		return 0;
 	}
+	status = build_changes_print(changes, "the explored sequences");
 	for (size_t i = BUILDS; i-- > 0;) {
 		fputs(order[i] == BASE_BUILD ? "On the base build: " : "On the changed build: ", stdout);
 		if (explored[i].works)
@@ -182,13 +198,12 @@ static int report_exploration(const struct explore_against *against, const struc
 			fputs("The cluster does not work even without a failure, so nothing was explored", stdout);
 		puts(".");
 	}
-	putchar('\n');
-	return build_changes_print(changes, against->directory);
+	return status;
 }
 
 int explore_against(const struct explore_against *against)
 {
-	struct build_changes changes = {.unit = "sequence", .known = against->known};
+	struct build_changes changes = against->changes;
 	struct explored_build explored[BUILDS] = {0};
 	int status = 0;
 

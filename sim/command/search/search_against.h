@@ -2,6 +2,7 @@
 #ifndef SIM_COMMAND_SEARCH_SEARCH_AGAINST_H
 #define SIM_COMMAND_SEARCH_SEARCH_AGAINST_H
 
+#include "sim/command/findings/build_changes.h"
 #include "sim/command/search/swarm_output.h"
 #include "sim/search/explore/explore.h"
 
@@ -14,8 +15,7 @@ struct explore_against {
 	void (*print_extent)(void *ctx,
 			     const struct exploration *exploration); /* of the search, without a line end */
 	void *ctx;
-	const struct known_ids *known;
-	const char *directory; /* may be NULL */
+	struct build_changes changes; /* empty, with the settings of the report */
 	bool json;
 };
 int explore_against(const struct explore_against *against);

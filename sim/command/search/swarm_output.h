@@ -20,7 +20,7 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 	const struct sometimes *sometimes; /* of the scenario that is searched; NULL: none */
 	struct run_name run;               /* --run */
 	uint32_t versions;                 /* of corosync, for a corosync.conf; 0: all that are released */
-	bool json, learns;
+	bool json, learns, verbose;
 	bool runs_given, first_given, nodes_given, events_given;
 };
 

@@ -279,6 +279,14 @@ char *startup_error(const struct run_result *result)
 	return NULL;
 }
 
+bool startup_was_refused(const struct run_result *result)
+{
+	const struct startup *startup = run_left(result, &startup_watcher);
+	char reason[REASON_MAX];
+
+	return startup && !result->out_of_memory && daemon_error(startup, reason);
+}
+
 bool startup_has_resources(const struct run_result *result)
 {
 	const struct startup *startup = run_left(result, &startup_watcher);

@@ -15,6 +15,8 @@ extern const struct watcher startup_watcher;
  * scenario expects do not count. To be freed; NULL: everything started.
  */
 char *startup_error(const struct run_result *result);
+/* Whether corosync refused to start on a node where the scenario does not expect that. */
+bool startup_was_refused(const struct run_result *result);
 /* Whether Pacemaker started a resource in that run. */
 bool startup_has_resources(const struct run_result *result);
 
