@@ -1,23 +1,17 @@
-# GitHub Actions: test each change to corosync. Copy to .github/workflows/votesim.yml in corosync's own repository.
+# GitHub Actions: compare each commit of corosync with its parent. What the parent does too cannot fail this job.
+# Copy to .github/workflows/votesim.yml in corosync's own repository. github-corosync-nightly.yml has the long searches.
 # OWNER/votesim is the repository that you got votesim from, and COMMIT a commit or tag of it.
+#
+# If a change of behaviour is intended, end the message of any of its commits with this trailer:
+#     Votesim-Known: reference-model
+# A new finding needs a further trailer, with the id that the job prints.
 name: votesim
 on: [push, pull_request]
 env:
-  # Defects of corosync that the searches with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
-  KNOWN: --known join-storm --known false-pause --known cpg-ghost
-  RUNS: "300" # of each search
+  RUNS: "20000" # of the search
 jobs:
-  judge:
+  compare:
     runs-on: ubuntu-latest
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          # Without --enable-debug, configure appends -O3.
-          - {build: plain, options: "", flags: -g}
-          - {build: coverage, options: --enable-debug, flags: -g --coverage}
-          - {build: sanitizers, options: --enable-debug, flags: "-g -fsanitize=address,undefined -fno-sanitize=alignment"}
-    name: ${{ matrix.build }}
     container:
       image: debian:12
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
@@ -35,68 +29,35 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the version comes from the tags
-      - name: build corosync
+      # In a pull request the parent is the target branch.
+      - name: build the commit and its parent
         id: build
-        env:
-          OPTIONS: ${{ matrix.options }}
-          FLAGS: ${{ matrix.flags }}
-        run: |
-          ./autogen.sh
-          # shellcheck disable=SC2086 # OPTIONS is a list
-          ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var $OPTIONS CFLAGS="$FLAGS" LDFLAGS="$FLAGS"
-          make -j "$(nproc)"
-      # These two fail on each change of votequorum's behaviour. If it is intended, add --known reference-model, and
-      # review what the comparison with the previous commit lists (reports/manual/real-core.md).
-      - name: check votequorum under all rules
-        if: matrix.build != 'sanitizers'
-        run: |
-          votesim run -j auto -q --real-core=. --junit votesim-out/votequorum.xml "$SCENARIOS"
-      - name: search votequorum
-        if: ${{ !cancelled() && steps.build.outcome == 'success' && matrix.build != 'sanitizers' }}
-        run: |
-          votesim swarm -j auto --real-core=. --seed "$GITHUB_SHA" -o votesim-out/found
-      # Runs that real daemons cannot perform, or that need udpu on a build without it, are left out.
-      # A sanitizer's report fails its run.
-      - name: run the scenario library
-        id: library
-        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: |
-          votesim run -j auto -q --real=. --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
-      # The search is guided by the code that it reaches if the build is one for coverage.
-      - name: search with random clusters, workloads and faults
-        if: ${{ !cancelled() && steps.library.outcome != 'skipped' }}
-        env:
-          COVERAGE: ${{ matrix.build == 'coverage' && '--coverage votesim-out/search-coverage' || '' }}
-        run: |
-          # shellcheck disable=SC2086 # KNOWN and COVERAGE are lists of options
-          votesim swarm -j auto --real=. --runs "$RUNS" --seed "$GITHUB_SHA" $KNOWN $COVERAGE -o votesim-out/found
-      # A node rejoins; each node is crashed once after each packet that it sends during the rejoin.
-      - name: search for a crash point that breaks the cluster
-        if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
-        run: |
-          # shellcheck disable=SC2086
-          votesim explore -j auto --real=. --step 6 $KNOWN -o votesim-out/found "$SCENARIOS/partitions/minority-loses-quorum.yaml"
-      # In a pull request the previous commit is the target branch.
-      - name: build the previous commit
-        id: previous
-        if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
         run: |
           git worktree add ../previous HEAD^
-          cd ../previous
-          ./autogen.sh
-          ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var
-          make -j "$(nproc)"
-      # Only a new violation fails it.
-      - name: list what is new, gone or unchanged in votequorum
-        if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
+          for tree in . ../previous; do
+            (cd "$tree" && ./autogen.sh && ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var && make -j "$(nproc)")
+          done
+      - name: read which changes are intended
         run: |
-          votesim swarm -j auto --real-core=../previous --against=. --seed "$GITHUB_SHA" -o votesim-out/changes
-      - name: compare results and timing with the previous commit
-        if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
+          known=$(git log --format='%(trailers:key=Votesim-Known,valueonly)' HEAD^..HEAD | sed -n 's/^[[:alnum:]-]\{1,\}$/--known=&/p' | xargs)
+          echo "KNOWN=$known" >> "$GITHUB_ENV"
+      - name: compare votequorum in the scenario library
         run: |
-          votesim run -j auto --real=../previous --against=. --margin 1s "$SCENARIOS/partitions"
+          # shellcheck disable=SC2086 # KNOWN is a list of options
+          votesim run -j auto --real-core=../previous --against=. $KNOWN "$SCENARIOS"
+      - name: compare votequorum in random runs
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: |
+          # shellcheck disable=SC2086
+          votesim swarm -j auto --real-core=../previous --against=. $KNOWN --runs "$RUNS" --seed "$GITHUB_SHA" -o votesim-out
+      # This adds totem, the client library and timing. The nightly job runs the rest of the library on whole daemons.
+      - name: compare whole daemons
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: |
+          # shellcheck disable=SC2086
+          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes" "$SCENARIOS/regressions"
       - uses: actions/upload-artifact@v6
-        if: always()
+        if: failure()
         with:
-          name: votesim-${{ matrix.build }}
+          name: votesim
           path: votesim-out

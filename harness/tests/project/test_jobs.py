@@ -14,6 +14,7 @@ from harness.tools.documented import find, table
 from harness.tools.documented.run import run
 from harness.tools.systems import jobs, scripts
 
+FOR_COROSYNC = "github-corosync.yml", "github-corosync-nightly.yml"
 STEPS = f"{ROOT}/reports/ci/action/steps.sh"
 PASSES = "scenario: {name}\ncluster: {{nodes: 2}}\nsteps:\n  - start: all\n  - trackstart: {{node: 1}}\n    expect: {{quorate: true}}\n"
 
@@ -39,12 +40,12 @@ def names_of_runs(directory, core="built-in"):
 
 
 @pytest.mark.parametrize("example", table.parameters(find.job_examples()))
-def test_the_commands_of_the_job_for_corosync_work(program, tmp_path, example):
+def test_the_commands_of_the_nightly_job_for_corosync_work(program, tmp_path, example):
     run(example, tmp_path, program)
 
 
 def test_every_other_job_runs_on_a_fresh_system():
-    assert set(jobs.JOBS) == {*scripts.USERS, "github-corosync.yml"}
+    assert set(jobs.JOBS) == {*scripts.USERS, *FOR_COROSYNC}
 
 
 @pytest.mark.parametrize("name", scripts.USERS)
@@ -52,8 +53,9 @@ def test_a_job_uses_only_inputs_and_expressions_that_exist(name):
     assert subprocess.run(["bash", "-n"], input=jobs.script(name, "/src"), text=True).returncode == 0
 
 
-def test_the_job_for_corosync_gets_virtual_nodes_from_the_action():
-    step, = (step for step in jobs.job("github-corosync.yml")["steps"] if step.get("uses") == jobs.ACTION)
+@pytest.mark.parametrize("name", FOR_COROSYNC)
+def test_a_job_for_corosync_gets_virtual_nodes_from_the_action(name):
+    step, = (step for step in jobs.job(name)["steps"] if step.get("uses") == jobs.ACTION)
     assert jobs.action_inputs(step)["programs"] == "true"
 
 

@@ -105,15 +105,14 @@ def test_a_campaign_keeps_its_report_if_coverage_fails(program: str, tmp_path: P
     assert (tmp_path / "campaign/a.yaml/report.html").is_file() and hits(tmp_path / "out/b.yaml", line_of(SERVICE, "O_CREAT")) >= 2
 
 
-def test_the_job_for_corosync(program, tmp_path):
+def test_the_nightly_job_for_corosync(program, tmp_path):
     """Runs the job's votesim commands on a built tree, with one node in place of the library and a short search."""
-    with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
+    with open(f"{ROOT}/reports/ci/github-corosync-nightly.yml", encoding="utf-8") as file:
         job = yaml.safe_load(file)
-    steps = job["jobs"]["judge"]["steps"]
-    library, search, explore, compare = (step["run"] for step in steps if re.search("^votesim .*--real(?!-core)", step.get("run", ""), re.M))
+    steps = job["jobs"]["search"]["steps"]
+    library, search, explore = (step["run"] for step in steps if re.search("^votesim .*--real(?!-core)", step.get("run", ""), re.M))
     tree = tmp_path / "corosync"
     corosync_tree(tree, "gcc --coverage", PROBE)
-    (tmp_path / "previous").symlink_to(tree)
     (tmp_path / "votesim").symlink_to(program)
     (tmp_path / "scenarios/partitions").mkdir(parents=True)
     (tmp_path / "scenarios/partitions/minority-loses-quorum.yaml").write_text(ALONE, encoding="utf-8")
@@ -121,7 +120,7 @@ def test_the_job_for_corosync(program, tmp_path):
                                              "GITHUB_SHA": "0", "COVERAGE": "--coverage votesim-out/search-coverage"}
     environment["KNOWN"] += " --known cpg-ghost"  # the job's development branch has the fix; this tree is a copy of a release
     for command, output in ((library, "probe.c\n"), (search, "guided by code coverage"),
-                            (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c\n"), (compare, "1 identical")):
+                            (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c\n")):
         done = subprocess.run(["sh", "-ec", command], cwd=tree, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0 and output in done.stdout, command + done.stdout + done.stderr
     assert {"library.xml", "library-coverage", "search-coverage", "report"} <= {path.name for path in (tree / "votesim-out").iterdir()}

@@ -32,7 +32,7 @@ entries:
     not_run: reads or changes the reader's cluster
   - commands: ['^kubectl ']
     not_run: needs Kubernetes
-  - commands: ['^\./autogen\.sh', '^\./configure ', '^git worktree add \.\./previous']
+  - commands: ['^\./autogen\.sh', '^\./configure ']
     not_run: builds corosync, whose source is not here
   - commands: ['^make( clean| -j .*)?$']
     page: instrumented.md
@@ -190,7 +190,7 @@ entries:
     why: 20,000 runs take seconds
     prints: '0 findings that the built-in core does not have'
   - commands: ['^votesim explore --real-core --against=TREE ']
-    prints: '0 new, 0 gone'
+    prints: ': no change'
   - commands: ['^addr2line -e corosync ']
     allow: true
     setup: cp "$(command -v corosync)" .
@@ -231,25 +231,18 @@ entries:
     setup: rm -f scenarios core && cp "$ROOT/scenarios/partitions/minority-loses-quorum.yaml" first.yaml
 
   # ---- the sample jobs ----
-  - commands: ['^votesim swarm .*--real-core=']
-    page: github-corosync.yml
-    replace: {swarm: swarm --runs 500}
-    why: 20,000 runs take seconds
-  - commands: ['--real-core=\. ']
-    page: github-corosync.yml
-    variables: {SCENARIOS: scenarios}
   - commands: ['^votesim run ']
-    page: github-corosync.yml
+    page: github-corosync-nightly.yml
     setup: mkdir -p few/partitions && cp scenarios/partitions/{minority-loses-quorum,pause-and-crash-of-another}.yaml few/partitions
     variables: {SCENARIOS: few}
     why: the whole library takes minutes on real daemons
   - commands: ['^votesim swarm ']
-    page: github-corosync.yml
+    page: github-corosync-nightly.yml
     variables: {RUNS: "2"}
     why: 300 runs take minutes
     tier: gate
   - commands: ['^votesim explore ']
-    page: github-corosync.yml
+    page: github-corosync-nightly.yml
     variables: {SCENARIOS: scenarios}
     interrupt: true
     prints: '(?s)\n[1-9]\d* runs?, .*INCOMPLETE: the search was interrupted'

@@ -127,6 +127,6 @@ def job_example(name: str, matrix: dict[str, str]) -> Example:
 
 
 def job_examples() -> list[Example]:
-    """`make systems` runs the other jobs whole. This one needs corosync's source."""
-    name = "github-corosync.yml"
+    """This one needs corosync's source. `make systems` and test_corosync_job.py run the other jobs."""
+    name = "github-corosync-nightly.yml"
     return [job_example(name, matrix) for matrix in job(name)["strategy"]["matrix"]["include"]]
