@@ -117,7 +117,7 @@ def test_only_ids_of_the_new_commits_become_options(program, tmp_path, executabl
 @pytest.mark.time_limit(3600)
 @pytest.mark.parametrize("stride", small_and_large(100, 1))
 def test_the_job_fails_each_faulty_build_that_the_library_fails(program, tmp_path, executable, stride):
-    """To save time, the job gets only the first file that the build fails."""
+    """To save time, the job gets only the first file that the build fails. A build that cannot be loaded has status 2 in both."""
     survivors = real_core.known_reasons(executable) or {}
     jumps = [jump for source in real_core.SOURCES for jump in executable.jumps(source) if jump.address not in survivors][stride // 2::stride]
 
@@ -130,6 +130,6 @@ def test_the_job_fails_each_faulty_build_that_the_library_fails(program, tmp_pat
         return str(jump), alone.returncode, done.returncode
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        caught = [(jump, status) for jump, alone, status in pool.map(status_of, jumps) if alone]
+        caught = [(jump, alone, status) for jump, alone, status in pool.map(status_of, jumps) if alone]
     assert caught and (len(caught) == len(jumps) or not survivors)
-    assert [each for each in caught if each[1] != 1] == []
+    assert [jump for jump, alone, status in caught if status != alone] == []
