@@ -112,7 +112,8 @@ def test_a_report_is_the_verdict(program, tmp_path, compiler):
         assert f"got signed-integer-overflow in main {at('overflows')} signed integer overflow: " in errors and "rule ubsan:" in errors
     if "address" in compiler:
         assert (f"got heap-use-after-free in use {at('reads')} READ of size 1, 0 bytes inside of 8-byte region, in the program bugs "
-                f"#0 use {at('reads')} #1 main {at('calls')} why the memory was freed in main {at('frees')}; allocated in make {at('allocates')}, called from main") in errors
+                f"#0 use {at('reads')} #1 main {at('calls')} "
+                f"why the memory was freed in main {at('frees')}; allocated in make {at('allocates')}, called from main") in errors
     assert not re.search(r"0x[0-9a-f]{6}|==\d+==", done.stdout + done.stderr)
 
 
