@@ -51,15 +51,8 @@ static void remember(struct client_expansion *expansion, const char *name, uint3
 			return;
 	if (expansion->client_count > CLIENTS_MAX) /* reported when the step is parsed */
 		return;
-	if (expansion->client_count == expansion->client_capacity) {
-		const uint32_t capacity = 2 * expansion->client_count + 4;
-		struct named_client *clients = take(&expansion->reader->reading, capacity, sizeof(*clients));
-
-		if (expansion->client_count > 0)
-			memcpy(clients, expansion->clients, expansion->client_count * sizeof(*clients));
-		expansion->clients = clients;
-		expansion->client_capacity = capacity;
-	}
+	expansion->clients = take_grown(&expansion->reader->reading, expansion->clients, expansion->client_count,
+					&expansion->client_capacity, sizeof(*expansion->clients));
 	expansion->clients[expansion->client_count++] = (struct named_client){name, node};
 }
 

@@ -291,6 +291,15 @@ struct index_list read_nodes(struct reader *reader, const struct tree *tree, con
 	return list;
 }
 
+uint32_t read_word(struct reader *reader, const struct tree *tree, const char *what, const char *const *words,
+		   uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++)
+		if (strcmp(tree->text, words[i]) == 0)
+			return i;
+	mistake_word(&reader->reading, tree->at, what, tree->text, words, count);
+}
+
 static _Noreturn void unknown_name(struct reader *reader, const struct tree *tree, const char *text,
 				   const struct names *names)
 {
@@ -568,4 +577,14 @@ const struct field *field(const struct fields *fields, const char *name)
 		if (fields->field[w].tree != NULL && same_key(fields->words->words[w].name, name))
 			return &fields->field[w];
 	return NULL;
+}
+
+uint64_t field_number(const struct fields *fields, const char *name, uint64_t otherwise)
+{
+	return field(fields, name) != NULL ? field(fields, name)->number : otherwise;
+}
+
+const char *field_text(const struct fields *fields, const char *name)
+{
+	return field(fields, name) != NULL ? field(fields, name)->text : NULL;
 }

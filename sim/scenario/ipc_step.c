@@ -3,7 +3,6 @@
 #include <ctype.h>
 
 #include "sim/base/ensure.h"
-#include "sim/scenario/advice.h"
 
 #define CONNECTION_NUMBER_MAX 4095u
 #define REQUEST_HEADER_SIZE 16u
@@ -76,14 +75,6 @@ static void read_request(struct reader *reader, const struct field *send, struct
 	ipc->request = request;
 }
 
-static uint32_t read_service(struct reader *reader, const struct field *open)
-{
-	for (uint32_t i = 0; i < SERVICE_NAMES; i++)
-		if (strcmp(open->text, services[i]) == 0)
-			return i;
-	mistake_word(&reader->reading, open->tree->at, "service", open->text, services, SERVICE_NAMES);
-}
-
 void read_ipc(struct reader *reader, const struct tree *value, struct step *step)
 {
 	struct ipc_step *ipc = take(&reader->reading, 1, sizeof *ipc);
@@ -104,7 +95,7 @@ void read_ipc(struct reader *reader, const struct tree *value, struct step *step
 						CONNECTION_NUMBER_MAX);
 	ipc->action = open ? IPC_OPEN : send ? IPC_SEND : IPC_CLOSE;
 	if (open)
-		ipc->service = read_service(reader, open);
+		ipc->service = read_word(reader, open->tree, "service", services, SERVICE_NAMES);
 	if (send)
 		read_request(reader, send, ipc);
 	step->ipc = ipc;

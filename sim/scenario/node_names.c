@@ -46,15 +46,8 @@ const char *read_new_name(struct reader *reader, const struct tree *tree)
 
 void add_node_name(struct reader *reader, const char *name, uint32_t nodeid)
 {
-	if (reader->name_count == reader->name_room) {
-		uint32_t capacity = reader->name_room == 0 ? 16 : 2 * reader->name_room;
-		struct node_name *names = take(&reader->reading, capacity, sizeof(*names));
-
-		if (reader->name_count > 0)
-			memcpy(names, reader->names, reader->name_count * sizeof(*names));
-		reader->names = names;
-		reader->name_room = capacity;
-	}
+	reader->names = take_grown(&reader->reading, reader->names, reader->name_count, &reader->name_room,
+				   sizeof(*reader->names));
 	reader->names[reader->name_count++] = (struct node_name){name, nodeid};
 }
 
@@ -225,11 +218,9 @@ static void strip_common_domain(struct reader *reader)
 
 void set_display_names(struct reader *reader)
 {
-	struct node_name *names = take(&reader->reading, reader->name_count + 1, sizeof(*names));
+	struct node_name *names = take_copy(&reader->reading, reader->names, reader->name_count, 1, sizeof(*names));
 	uint32_t count = reader->name_count;
 
-	if (count > 0)
-		memcpy(names, reader->names, count * sizeof(*names));
 	qsort(names, count, sizeof(*names), by_name);
 	for (uint32_t i = 0; i < count; i++) {
 		bool shared = (i > 0 && strcmp(names[i - 1].name, names[i].name) == 0) ||

@@ -16,9 +16,7 @@ static bool read_manual(struct reader *reader, const struct field *dispatch)
 {
 	static const char *const ways[] = {"manual", "auto"};
 
-	if (strcmp(dispatch->text, "manual") != 0 && strcmp(dispatch->text, "auto") != 0)
-		mistake_word(&reader->reading, dispatch->tree->at, "dispatch mode", dispatch->text, ways, 2);
-	return strcmp(dispatch->text, "manual") == 0;
+	return read_word(reader, dispatch->tree, "dispatch mode", ways, 2) == 0;
 }
 
 static uint32_t read_callbacks(struct reader *reader, const struct tree *tree)
@@ -43,22 +41,16 @@ static enum verb read_in_callback(struct reader *reader, const struct field *cal
 	static const enum verb verbs[] = {VERB_NONE, VERB_GETINFO, VERB_QDEVICE_POLL, VERB_FINALIZE, VERB_TRACKSTOP};
 	const char *words[5];
 
-	for (uint32_t i = 0; i < 5; i++) {
+	for (uint32_t i = 0; i < 5; i++)
 		words[i] = verbs[i] == VERB_NONE ? "none" : verb_name(verbs[i]);
-		if (strcmp(call->text, words[i]) == 0)
-			return verbs[i];
-	}
-	mistake_word(&reader->reading, call->tree->at, "call from inside a callback", call->text, words, 5);
+	return verbs[read_word(reader, call->tree, "call from inside a callback", words, 5)];
 }
 
 enum client_library read_library(struct reader *reader, const struct field *library)
 {
 	static const char *const libraries[] = {"votequorum", "quorum"}; /* in the order of enum client_library */
 
-	for (uint32_t i = 0; i < 2; i++)
-		if (strcmp(library->text, libraries[i]) == 0)
-			return (enum client_library)i;
-	mistake_word(&reader->reading, library->tree->at, "library", library->text, libraries, 2);
+	return (enum client_library)read_word(reader, library->tree, "library", libraries, 2);
 }
 
 /* Who uses a function of libquorum alone links that. */
@@ -160,24 +152,15 @@ static uint32_t find_scenario_client(const struct reader *reader, uint32_t node,
 
 static void make_room(struct reader *reader, struct position at)
 {
-	uint32_t count = reader->scenario->client_count, room = count == 0 ? 16 : count * 2;
-	struct scenario_client *clients;
-	struct client_use *uses;
+	const uint32_t count = reader->scenario->client_count;
+	uint32_t room = reader->client_room;
 
-	if (count < reader->client_room)
-		return;
-	if (count >= CLIENTS_MAX)
+	if (count >= room && count >= CLIENTS_MAX)
 		mistake(&reader->reading, at, "more than %u clients", CLIENTS_MAX);
-	clients = take(&reader->reading, room, sizeof(*clients));
-	uses = take(&reader->reading, room, sizeof(*uses));
-	if (count > 0) {
-		memcpy(clients, reader->clients, count * sizeof(*clients));
-		memcpy(uses, reader->client_uses, count * sizeof(*uses));
-	}
-	reader->clients = clients;
-	reader->client_uses = uses;
-	reader->client_room = room;
-	reader->scenario->clients = clients;
+	reader->client_uses =
+		take_grown(&reader->reading, reader->client_uses, count, &room, sizeof(struct client_use));
+	reader->scenario->clients = reader->clients = take_grown(
+		&reader->reading, reader->clients, count, &reader->client_room, sizeof(struct scenario_client));
 }
 
 /* The client's library has the function. */

@@ -106,8 +106,7 @@ static void read_listed(struct reader *reader, const struct tree *tree, struct l
 	if (to->nodeid == 0)
 		mistake(&reader->reading, tree->at, "a node: missing key 'nodeid' (or 'name')");
 	to->has_votes = field(&fields, "quorum_votes") != NULL;
-	if (to->has_votes)
-		to->votes = (uint32_t)field(&fields, "quorum_votes")->number;
+	to->votes = (uint32_t)field_number(&fields, "quorum_votes", 1);
 	if (field(&fields, "quorum") != NULL)
 		to->quorum = field(&fields, "quorum")->tree;
 }
@@ -345,11 +344,10 @@ static const struct vq_config *change_file(struct reader *reader, const struct f
 static void change_files(struct reader *reader, const struct file_change *change)
 {
 	uint32_t count = reader->scenario->node_count;
-	const struct vq_config **old = take(&reader->reading, count, sizeof(*old));
+	const struct vq_config **old = take_copy(&reader->reading, reader->files, count, 0, sizeof(*old));
 	bool *shares = take(&reader->reading, count, sizeof(*shares));
 	const struct vq_config *model = NULL;
 
-	memcpy(old, reader->files, count * sizeof(*old));
 	for (uint32_t i = 0; i < count && model == NULL; i++)
 		model = old[i];
 	for (uint32_t i = 0; i < count; i++) {
@@ -418,7 +416,7 @@ static void set_up_devices(struct reader *reader, const struct file_change *chan
 /* NULL: each node has what it had at first. */
 static const struct conf_device *const *devices_of_step(struct reader *reader)
 {
-	const struct conf_device *usual = scenario_device(reader->scenario), **devices;
+	const struct conf_device *usual = scenario_device(reader->scenario);
 	uint32_t count = reader->scenario->node_count;
 	bool differs = false;
 
@@ -427,11 +425,7 @@ static const struct conf_device *const *devices_of_step(struct reader *reader)
 
 		differs = differs || (reader->devices[i] != NULL && reader->devices[i] != first);
 	}
-	if (!differs)
-		return NULL;
-	devices = take(&reader->reading, count, sizeof(*devices));
-	memcpy(devices, reader->devices, count * sizeof(*devices));
-	return devices;
+	return differs ? take_copy(&reader->reading, reader->devices, count, 0, sizeof(*reader->devices)) : NULL;
 }
 
 /* ---- cluster: ------------------------------------------------------------------- */
@@ -460,10 +454,8 @@ static void read_profile(struct reader *reader, const struct field *profile, uin
 {
 	static const char *const profiles[] = {"daemon", "documented"};
 
-	if (strcmp(profile->text, "documented") == 0)
+	if (read_word(reader, profile->tree, "profile", profiles, 2) == 1)
 		*off = (1u << VQ_QUIRK_COUNT) - 1;
-	else if (strcmp(profile->text, "daemon") != 0)
-		mistake_word(&reader->reading, profile->tree->at, "profile", profile->text, profiles, 2);
 }
 
 static const char *path_beside(struct reader *reader, const char *path)
@@ -537,7 +529,6 @@ static struct node_listing from_conf(struct reader *reader, const struct fields 
 static struct node_listing from_keys(struct reader *reader, const struct fields *cluster, struct file_change *change)
 {
 	struct vq_config *quorum = take(&reader->reading, 1, sizeof(*quorum));
-	const struct field *nodelist = field(cluster, "nodelist");
 	struct node_listing list;
 
 	if (field(cluster, "nodes") == NULL)
@@ -546,7 +537,7 @@ static struct node_listing from_keys(struct reader *reader, const struct fields 
 	if (field(cluster, "quorum") != NULL)
 		read_quorum(reader, field(cluster, "quorum")->tree, quorum);
 	change->quorum = quorum;
-	if (nodelist == NULL || nodelist->number != 0) {
+	if (field_number(cluster, "nodelist", true)) {
 		change->node_count = list.count;
 		change->nodes = config_nodes(reader, &list);
 	}
@@ -596,10 +587,10 @@ static uint32_t read_version(struct reader *reader, const struct field *given)
 {
 	static const char *const names[] = {[VQ_VERSION_3_1_7] = "3.1.7", [VQ_VERSION_NEXT] = "next"};
 
-	for (uint32_t version = 0; version <= VQ_VERSION_NEXT; version++)
-		if (given == NULL || strcmp(read_text(reader, given->tree, "corosync"), names[version]) == 0)
-			return version;
-	mistake_word(&reader->reading, given->tree->at, "corosync version", given->tree->text, names, 2);
+	if (given == NULL)
+		return VQ_VERSION_3_1_7;
+	(void)read_text(reader, given->tree, "corosync");
+	return read_word(reader, given->tree, "corosync version", names, 2);
 }
 
 void read_cluster(struct reader *reader, const struct tree *cluster, const struct tree *steps)

@@ -78,7 +78,7 @@ static void set_device_keys(struct reader *reader, struct conf_map *map, const s
 	struct fields device, section;
 
 	fields_read(reader, &words_device, tree, &device);
-	if (field(&device, "timeout") != NULL && field(&device, "timeout")->number == 0)
+	if (field_number(&device, "timeout", 1) == 0)
 		mistake(&reader->reading, field(&device, "timeout")->tree->at,
 			"timeout: 0 leaves the device no time to vote");
 	set_fields(reader, map, "", &device);
@@ -125,9 +125,8 @@ static void copy_nodes(struct reader *reader, struct conf_file *file, const stru
 	struct conf *conf = file->conf;
 
 	conf->node_count = config != NULL ? config->node_count : 0;
-	conf->nodes = take(&reader->reading, conf->node_count + 1, sizeof(*conf->nodes));
-	if (conf->node_count > 0)
-		memcpy(conf->nodes, config->nodes, conf->node_count * sizeof(*conf->nodes));
+	conf->nodes = take_copy(&reader->reading, config != NULL ? config->nodes : NULL, conf->node_count, 1,
+				sizeof(*conf->nodes));
 	file->places = take(&reader->reading, conf->node_count + 1, sizeof(*file->places));
 }
 

@@ -235,7 +235,7 @@ static void read_info(struct reader *reader, const struct tree *tree, struct exp
 	info->at = tree->at;
 	info->node = head.node;
 	info->scope = head.scope;
-	if (field(&fields, "of") != NULL && field(&fields, "of")->number != 0)
+	if (field_number(&fields, "of", 0) != 0)
 		info->of = reader->nodes[read_node(reader, field(&fields, "of")->tree, "of")].nodeid;
 	read_info_fields(reader, &fields, info);
 }
@@ -553,7 +553,7 @@ static void read_callbacks(struct reader *reader, const struct tree *map, enum e
 			   const struct flat_step *flat, struct step *step)
 {
 	struct expectation *expect = &step->expect;
-	uint32_t total = expect->callbacks_count;
+	uint32_t total = 0;
 	const struct index_list *clients;
 	struct callbacks_expected *all;
 
@@ -564,9 +564,7 @@ static void read_callbacks(struct reader *reader, const struct tree *map, enum e
 			reader->scenario->client_count > 0 ? reader->clients[reader->scenario->client_count - 1].name
 							   : "app");
 	clients = read_client_keys(reader, map, step, &total);
-	all = take(&reader->reading, total, sizeof(*all));
-	if (expect->callbacks_count > 0)
-		memcpy(all, expect->callbacks, expect->callbacks_count * sizeof(*all));
+	all = take_copy(&reader->reading, expect->callbacks, expect->callbacks_count, total, sizeof(*all));
 	expect->callbacks = all;
 	for (uint32_t i = 0; i < map->count; i++) {
 		const struct tree *name = map->items[2 * i], *list = map->items[2 * i + 1];

@@ -27,13 +27,6 @@ static uint32_t read_kind(struct reader *reader, const struct tree *tree)
 	mistake_word(&reader->reading, tree->at, "message kind", tree->text, words, VQ_MESSAGE_DEVICE_RENAME);
 }
 
-static uint32_t number_of(const struct fields *fields, const char *key)
-{
-	const struct field *given = field(fields, key);
-
-	return given != NULL ? (uint32_t)given->number : 0;
-}
-
 static const char *name_of(struct reader *reader, const struct fields *fields, const char *key, uint32_t most)
 {
 	const struct field *given = field(fields, key);
@@ -78,15 +71,15 @@ void read_inject(struct reader *reader, const struct tree *value, struct step *s
 	step->nodes.index[0] = (uint32_t)field(&fields, "node")->number;
 	injected->message = (struct vq_message){
 		.kind = read_kind(reader, field(&fields, "kind")->tree),
-		.about = number_of(&fields, "about"),
-		.votes = number_of(&fields, "votes"),
-		.expected_votes = number_of(&fields, "expected_votes"),
-		.flags = number_of(&fields, "flags"),
+		.about = (uint32_t)field_number(&fields, "about", 0),
+		.votes = (uint32_t)field_number(&fields, "votes", 0),
+		.expected_votes = (uint32_t)field_number(&fields, "expected_votes", 0),
+		.flags = (uint32_t)field_number(&fields, "flags", 0),
 		.name = name_of(reader, &fields, "name", VQ_NAME_MAX - 1),
 		.new_name = name_of(reader, &fields, "new_name", VQ_NAME_MAX - 1),
 	};
 	injected->more = name_of(reader, &fields, "more", INJECTED_MORE_MAX);
-	injected->cut = number_of(&fields, "cut");
+	injected->cut = (uint32_t)field_number(&fields, "cut", 0);
 	put_bytes(reader, value, injected);
 	if (could_be_sent(injected, reader->scenario->version, reader->nodes[step->nodes.index[0]].nodeid))
 		mistake(&reader->reading, value->at,

@@ -264,25 +264,21 @@ static void read_link_mtu(struct reader *reader, const struct field *mtu, struct
 
 void read_link(struct reader *reader, const struct tree *value, struct step *step)
 {
-	const struct field *loss, *latency, *up;
 	struct fields fields;
 
 	fields_read(reader, &words_link, value, &fields);
-	loss = field(&fields, "loss");
-	latency = field(&fields, "latency");
-	up = field(&fields, "up");
 	read_paths(reader, &fields, step);
 	step->server = reader->server_named;
 	if (field(&fields, "number") != NULL)
 		read_link_number(reader, field(&fields, "number"), step);
 	if (field(&fields, "mtu") != NULL)
 		read_link_mtu(reader, field(&fields, "mtu"), step);
-	if (loss == NULL && latency == NULL && up == NULL && !step->link_has_mtu)
+	step->link_has_loss = field(&fields, "loss") != NULL;
+	step->link_loss_ppm = (uint32_t)field_number(&fields, "loss", 0);
+	step->link_has_latency = field(&fields, "latency") != NULL;
+	step->link_latency_ns = field_number(&fields, "latency", 0);
+	step->link_has_up = field(&fields, "up") != NULL;
+	step->link_up = field_number(&fields, "up", false);
+	if (!step->link_has_loss && !step->link_has_latency && !step->link_has_up && !step->link_has_mtu)
 		mistake(&reader->reading, value->at, "link: nothing to change: add loss, latency, mtu or up");
-	step->link_has_loss = loss != NULL;
-	step->link_loss_ppm = loss != NULL ? (uint32_t)loss->number : 0;
-	step->link_has_latency = latency != NULL;
-	step->link_latency_ns = latency != NULL ? latency->number : 0;
-	step->link_has_up = up != NULL;
-	step->link_up = up != NULL && up->number != 0;
 }

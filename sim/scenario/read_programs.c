@@ -77,9 +77,7 @@ static struct scenario_program *add_program(struct reader *reader, struct positi
 
 	if (scenario->program_count == PROGRAMS_MAX)
 		mistake(&reader->reading, at, "more than %u programs", PROGRAMS_MAX);
-	programs = take(&reader->reading, scenario->program_count + 1, sizeof(*programs));
-	if (scenario->program_count > 0)
-		memcpy(programs, scenario->programs, scenario->program_count * sizeof(*programs));
+	programs = take_copy(&reader->reading, scenario->programs, scenario->program_count, 1, sizeof(*programs));
 	scenario->programs = programs;
 	programs[scenario->program_count].at = at;
 	return &programs[scenario->program_count++];
@@ -87,9 +85,9 @@ static struct scenario_program *add_program(struct reader *reader, struct positi
 
 static void read_boot(struct reader *reader, const struct fields *fields, struct scenario_program *program)
 {
-	const struct field *boot = field(fields, "boot"), *ready_after = field(fields, "ready_after");
+	const struct field *ready_after = field(fields, "ready_after");
 
-	program->boots = boot != NULL && boot->number != 0;
+	program->boots = field_number(fields, "boot", false);
 	if (ready_after == NULL)
 		return;
 	if (!program->boots)
@@ -156,8 +154,7 @@ static void read_program(struct reader *reader, const struct tree *name, const s
 	program.arguments = read_arguments(reader, field(&fields, "run")->tree, "run");
 	if (field(&fields, "env") != NULL)
 		program.variables = read_variables(reader, field(&fields, "env")->tree);
-	if (field(&fields, "folder") != NULL)
-		program.directory = field(&fields, "folder")->text;
+	program.directory = field_text(&fields, "folder");
 	program.user = read_user(reader, field(&fields, "user"));
 	read_boot(reader, &fields, &program);
 	program.grace_ns = read_grace(reader, field(&fields, "client_rules"));
@@ -200,19 +197,22 @@ void read_requires(struct reader *reader, const struct tree *tree)
 
 /* ---- locating nodes by resource ---- */
 
+static void require_pacemaker(struct reader *reader, const struct tree *tree, const char *key)
+{
+	if (reader->scenario->pacemaker == NULL)
+		mistake(&reader->reading, tree->at,
+			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", key);
+}
+
 static uint32_t located_index(struct reader *reader, const struct located *located)
 {
 	uint32_t count = reader->scenario->located_count;
-	const struct located **all;
 
 	for (uint32_t i = 0; i < count; i++)
 		if (strcmp(reader->located[i]->resource, located->resource) == 0)
 			return i;
-	all = take(&reader->reading, count + 1, sizeof(*all));
-	if (count > 0)
-		memcpy(all, reader->located, count * sizeof(*all));
-	all[count] = located;
-	reader->located = all;
+	reader->located = take_copy(&reader->reading, reader->located, count, 1, sizeof(*reader->located));
+	reader->located[count] = located;
 	return reader->scenario->located_count++;
 }
 
@@ -226,9 +226,7 @@ const struct located *read_located(struct reader *reader, const struct tree *tre
 	primary = strcmp(tree->items[0]->text, "primary") == 0;
 	if (!primary && strcmp(tree->items[0]->text, "has") != 0)
 		return NULL;
-	if (reader->scenario->pacemaker == NULL)
-		mistake(&reader->reading, tree->at,
-			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", tree->items[0]->text);
+	require_pacemaker(reader, tree, tree->items[0]->text);
 	located = take(&reader->reading, 1, sizeof(*located));
 	located->primary = primary;
 	located->resource = read_one_line(reader, tree->items[1], tree->items[0]->text);
@@ -353,8 +351,7 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 	reader->takes_server = reader->names_program_node = false;
 	program->arguments = read_arguments(reader, field(&fields, "command")->tree, "command");
 	program->user = read_user(reader, field(&fields, "user"));
-	if (field(&fields, "folder") != NULL)
-		program->directory = field(&fields, "folder")->text;
+	program->directory = field_text(&fields, "folder");
 	program->timeout_ns = read_timeout(reader, field(&fields, "timeout"));
 	step->program = reader->scenario->program_count - 1;
 }
@@ -442,10 +439,7 @@ static const struct names names_signals = {"signal", "SIG", signals, sizeof(sign
 
 const char *signal_name(int number)
 {
-	for (uint32_t i = 0; i < names_signals.count; i++)
-		if (signals[i].value == (uint32_t)number)
-			return signals[i].name;
-	return NULL;
+	return name_of_value(&names_signals, (uint32_t)number);
 }
 
 void read_signal(struct reader *reader, const struct tree *value, struct step *step)
@@ -502,7 +496,7 @@ void read_pacemaker(struct reader *reader, const struct tree *tree)
 		expected(reader, fencing->tree, "fencing",
 			 "votesim (its own fencing device) or cib (the devices in the CIB)");
 	pacemaker->fences = fencing != NULL && strcmp(fencing->text, "votesim") == 0;
-	pacemaker->agents = field(&fields, "agents") != NULL ? field(&fields, "agents")->text : NULL;
+	pacemaker->agents = field_text(&fields, "agents");
 	pacemaker->stub_agents = pacemaker->agents != NULL && strcmp(pacemaker->agents, PROGRAM_STUB_AGENTS) == 0;
 	if (pacemaker->stub_agents)
 		pacemaker->agents = NULL;
@@ -645,13 +639,6 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 	step->expect.exits = exits;
 }
 
-static void require_pacemaker(struct reader *reader, const struct tree *tree, const char *key)
-{
-	if (reader->scenario->pacemaker == NULL)
-		mistake(&reader->reading, tree->at,
-			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", key);
-}
-
 void read_resources(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct resource_pattern *resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
@@ -732,9 +719,7 @@ static void track_data(struct reader *reader, const char *resource)
 	for (uint32_t i = 0; i < scenario->data_count; i++)
 		if (strcmp(scenario->data[i], resource) == 0)
 			return;
-	all = take(&reader->reading, scenario->data_count + 1, sizeof(*all));
-	if (scenario->data_count > 0)
-		memcpy(all, scenario->data, scenario->data_count * sizeof(*all));
+	all = take_copy(&reader->reading, scenario->data, scenario->data_count, 1, sizeof(*all));
 	all[scenario->data_count++] = resource;
 	scenario->data = all;
 }

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "sim/scenario/advice.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_device.h"
 
@@ -95,17 +94,14 @@ static bool read_outcome(struct reader *reader, const struct tree *tree, uint64_
 	static const char *const words[] = {"pass", "fail"};
 	const struct tree *says = tree;
 	struct fields fields;
-	const char *text;
 
 	if (tree->kind == TREE_MAP) {
 		fields_read(reader, &words_outcome, tree, &fields);
 		says = field(&fields, "says")->tree;
-		*takes_ns = field(&fields, "takes") != NULL ? field(&fields, "takes")->number : 0;
+		*takes_ns = field_number(&fields, "takes", 0);
 	}
-	text = read_text(reader, says, "heuristics");
-	if (strcmp(text, "pass") != 0 && strcmp(text, "fail") != 0)
-		mistake_word(&reader->reading, says->at, "result", text, words, 2);
-	return strcmp(text, "fail") == 0;
+	(void)read_text(reader, says, "heuristics");
+	return read_word(reader, says, "result", words, 2) == 1;
 }
 
 /* On some node, by now or from the start on. */

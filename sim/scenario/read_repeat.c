@@ -20,14 +20,7 @@ void append_flat_step(struct reader *reader, struct flat_steps *steps, struct fl
 {
 	if (steps->count == STEPS_MAX)
 		mistake(&reader->reading, step.tree->at, "steps: more than %u after expanding repeats", STEPS_MAX);
-	if (steps->count == steps->capacity) {
-		struct flat_step *list = take(&reader->reading, 2 * steps->capacity + 2, sizeof(*list));
-
-		if (steps->count > 0)
-			memcpy(list, steps->list, steps->count * sizeof(*list));
-		steps->list = list;
-		steps->capacity = 2 * steps->capacity + 2;
-	}
+	steps->list = take_grown(&reader->reading, steps->list, steps->count, &steps->capacity, sizeof(step));
 	steps->list[steps->count++] = step;
 }
 

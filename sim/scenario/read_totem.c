@@ -1,17 +1,16 @@
 /* Parses the totem section, at the top level and in a reload. */
-#include "sim/scenario/advice.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/reader.h"
 
-static uint32_t read_word(struct reader *reader, const struct field *given, const char *key, const char *const *words)
+static uint32_t read_option_word(struct reader *reader, const struct field *given, const char *key,
+				 const char *const *words)
 {
 	uint32_t count = 0;
 
-	for (; words[count]; count++)
-		if (strcmp(words[count], given->text) == 0)
-			return count;
-	mistake_word(&reader->reading, given->tree->at, key, given->text, words, count);
+	while (words[count])
+		count++;
+	return read_word(reader, given->tree, key, words, count);
 }
 
 void read_totem(struct reader *reader, const struct tree *tree, struct totem *totem)
@@ -27,8 +26,8 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 		mistake(&reader->reading, field(&fields, "token")->tree->at, "token: cannot be 0");
 	given = field(&fields, "transport");
 	if (given)
-		totem_set_transport(totem, TRANSPORT_KNET + read_word(reader, given, "transport",
-								      totem_transport_names + TRANSPORT_KNET));
+		totem_set_transport(totem, TRANSPORT_KNET + read_option_word(reader, given, "transport",
+									     totem_transport_names + TRANSPORT_KNET));
 	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++) {
 		const struct totem_option_key *key = &totem_option_keys[i];
 
@@ -39,7 +38,7 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 			mistake(&reader->reading, given->tree->at, "%s: only knet has it: write 'transport: knet'",
 				key->name);
 		totem_set_option(totem, i,
-				 key->words ? read_word(reader, given, key->name, key->words)
+				 key->words ? read_option_word(reader, given, key->name, key->words)
 					    : (uint32_t)given->number);
 	}
 }

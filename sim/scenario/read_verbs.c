@@ -3,7 +3,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
-#include "sim/scenario/advice.h"
 #include "sim/scenario/ipc_step.h"
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_clients.h"
@@ -61,101 +60,88 @@ static void read_start(struct reader *reader, const struct tree *value, struct s
 	if (value->kind == TREE_MAP) {
 		fields_read(reader, &words_start, value, &fields);
 		nodes = field(&fields, "nodes")->tree;
-		step->together = field(&fields, "together") != NULL && field(&fields, "together")->number != 0;
+		step->together = field_number(&fields, "together", false);
 	}
 	step->nodes = read_startable(reader, nodes, "start");
 }
 
-static enum stop_method read_stop_method(struct reader *reader, const struct tree *tree)
+static void read_some_nodes(struct reader *reader, const struct tree *value, struct step *step)
 {
-	const char *text = read_text(reader, tree, "via");
+	step->located = read_located(reader, value);
+	if (step->located == NULL)
+		step->nodes = read_nodes(reader, value, verb_name(step->verb));
+}
 
-	for (enum stop_method method = STOP_SIGNAL; method < STOP_METHOD_COUNT; method++)
-		if (strcmp(text, stop_method_names[method]) == 0)
-			return method;
-	mistake_word(&reader->reading, tree->at, "stop method", text, stop_method_names, STOP_METHOD_COUNT);
+/* Returns false if the value only names the nodes, and has read them then. */
+static bool read_long_form(struct reader *reader, const struct vocabulary *words, const struct tree *value,
+			   struct step *step, struct fields *fields)
+{
+	step->located = read_located(reader, value);
+	if (step->located != NULL)
+		return false;
+	if (value->kind == TREE_MAP)
+		fields_read(reader, words, value, fields);
+	else
+		step->nodes = (step->verb == VERB_RESTART ? read_startable : read_nodes)(reader, value,
+											 verb_name(step->verb));
+	return value->kind == TREE_MAP;
+}
+
+static const struct field *node_or_nodes(struct reader *reader, const struct fields *fields, const char *example)
+{
+	const struct field *node = field(fields, "node"), *nodes = field(fields, "nodes");
+
+	if ((node == NULL) == (nodes == NULL))
+		mistake(&reader->reading, fields->map->at, "%s: name the node exactly once, as in %s",
+			fields->words->name, example);
+	return node != NULL ? node : nodes;
 }
 
 static void read_stop(struct reader *reader, const struct tree *value, struct step *step)
 {
+	const struct field *via;
 	struct fields fields;
 
-	step->located = read_located(reader, value);
-	if (step->located != NULL)
+	if (!read_long_form(reader, &words_stop, value, step, &fields))
 		return;
-	if (value->kind != TREE_MAP) {
-		step->nodes = read_nodes(reader, value, verb_name(step->verb));
-		return;
-	}
-	fields_read(reader, &words_stop, value, &fields);
 	step->nodes = field(&fields, "nodes")->nodes;
-	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
-	if (field(&fields, "via") != NULL)
-		step->via = read_stop_method(reader, field(&fields, "via")->tree);
+	step->wipe = field_number(&fields, "wipe", false);
+	via = field(&fields, "via");
+	if (via == NULL)
+		return;
+	(void)read_text(reader, via->tree, "via");
+	step->via = read_word(reader, via->tree, "stop method", stop_method_names, STOP_METHOD_COUNT);
 }
 
 #define PACKETS_MAX 1000000u
 
 static void read_crash(struct reader *reader, const struct tree *value, struct step *step)
 {
-	const struct field *node, *nodes, *packet, *from_new_ring;
+	const struct field *packet;
 	struct fields fields;
 
-	step->located = read_located(reader, value);
-	if (step->located != NULL)
+	if (!read_long_form(reader, &words_crash, value, step, &fields))
 		return;
-	if (value->kind != TREE_MAP) {
-		step->nodes = read_nodes(reader, value, verb_name(step->verb));
-		return;
-	}
-	fields_read(reader, &words_crash, value, &fields);
-	node = field(&fields, "node");
-	nodes = field(&fields, "nodes");
 	packet = field(&fields, "packet");
-	from_new_ring = field(&fields, "from_new_ring");
-	if ((node == NULL) == (nodes == NULL))
-		mistake(&reader->reading, value->at,
-			"crash: name the node exactly once, as in {node: 2, packet: 77}");
-	step->nodes = node != NULL ? node->nodes : nodes->nodes;
-	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
+	step->nodes = node_or_nodes(reader, &fields, "{node: 2, packet: 77}")->nodes;
+	step->wipe = field_number(&fields, "wipe", false);
 	step->unsynced = read_unsynced(reader, &fields);
 	step->packet = packet != NULL ? (uint32_t)read_number(reader, packet->tree, "packet", 1, PACKETS_MAX) : 0;
-	step->from_new_ring = from_new_ring != NULL && from_new_ring->number != 0;
+	step->from_new_ring = field_number(&fields, "from_new_ring", false);
 	if (step->from_new_ring && packet == NULL)
-		mistake(&reader->reading, from_new_ring->tree->at,
+		mistake(&reader->reading, field(&fields, "from_new_ring")->tree->at,
 			"from_new_ring: needs 'packet', as in {node: 2, packet: 5, from_new_ring: true}");
 }
 
 static void read_restart(struct reader *reader, const struct tree *value, struct step *step)
 {
-	const struct field *node, *nodes, *down;
 	struct fields fields;
 
-	step->located = read_located(reader, value);
-	if (step->located != NULL)
+	if (!read_long_form(reader, &words_restart, value, step, &fields))
 		return;
-	if (value->kind != TREE_MAP) {
-		step->nodes = read_startable(reader, value, "restart");
-		return;
-	}
-	fields_read(reader, &words_restart, value, &fields);
-	node = field(&fields, "node");
-	nodes = field(&fields, "nodes");
-	down = field(&fields, "down");
-	if ((node == NULL) == (nodes == NULL))
-		mistake(&reader->reading, value->at,
-			"restart: name the node exactly once, as in {node: 1, down: 2m}");
-	step->nodes = read_startable(reader, node != NULL ? node->tree : nodes->tree, "restart");
-	step->has_down = down != NULL;
-	step->down_ns = down != NULL ? down->number : 0;
-}
-
-static void read_some_nodes(struct reader *reader, const struct tree *value, struct step *step)
-{
-	step->located = read_located(reader, value);
-	if (step->located != NULL)
-		return;
-	step->nodes = read_nodes(reader, value, verb_name(step->verb));
+	step->nodes = read_startable(reader, node_or_nodes(reader, &fields, "{node: 1, down: 2m}")->tree, "restart");
+	step->has_down = field(&fields, "down") != NULL;
+	step->down_ns = field_number(&fields, "down", 0);
 }
 
 static void read_freeze(struct reader *reader, const struct tree *value, struct step *step)
@@ -192,23 +178,16 @@ static void read_poll_ring(struct reader *reader, const struct field *ring, stru
 	static const char *const rings[] = {"current", "stale"};
 	uint32_t given;
 
-	if (ring == NULL || (ring->tree->kind == TREE_SCALAR && strcmp(ring->tree->text, "current") == 0))
+	if (ring == NULL)
 		return;
 	if (ring->tree->kind == TREE_SCALAR) {
-		if (strcmp(ring->tree->text, "stale") != 0)
-			mistake_word(&reader->reading, ring->tree->at, "ring", ring->tree->text, rings, 2);
-		step->ring_stale = true;
+		step->ring_stale = read_word(reader, ring->tree, "ring", rings, 2) == 1;
 		return;
 	}
 	given = read_ring(reader, ring->tree, &step->request.ring);
 	if (given != (PATTERN_RING_NODEID | PATTERN_RING_SEQ))
 		mistake(&reader->reading, ring->tree->at, "ring: both nodeid and seq are required");
 	step->ring_given = true;
-}
-
-static uint32_t number_or(const struct fields *fields, const char *name, uint32_t otherwise)
-{
-	return field(fields, name) != NULL ? (uint32_t)field(fields, name)->number : otherwise;
 }
 
 /* One for all library calls: what a call does not take is not in its vocabulary. */
@@ -221,12 +200,12 @@ static void read_call(struct reader *reader, const struct tree *value, struct st
 	fields_read(reader, words_call(step->verb), value, &fields);
 	step->client = client_use(reader, &fields, step->verb);
 	request->op = request_of(step->verb);
-	request->nodeid =
-		number_or(&fields, "of",
-			  step->verb == VERB_SETVOTES ? reader->nodes[reader->clients[step->client].node].nodeid : 0);
-	request->votes = number_or(&fields, "votes", 0);
-	request->cast_vote = number_or(&fields, "cast_vote", step->verb == VERB_QDEVICE_POLL);
-	request->allow = number_or(&fields, "allow", step->verb == VERB_QDEVICE_MASTER_WINS);
+	request->nodeid = (uint32_t)field_number(
+		&fields, "of",
+		step->verb == VERB_SETVOTES ? reader->nodes[reader->clients[step->client].node].nodeid : 0);
+	request->votes = (uint32_t)field_number(&fields, "votes", 0);
+	request->cast_vote = (uint32_t)field_number(&fields, "cast_vote", step->verb == VERB_QDEVICE_POLL);
+	request->allow = (uint32_t)field_number(&fields, "allow", step->verb == VERB_QDEVICE_MASTER_WINS);
 	copy_name(reader, field(&fields, "name"), request->name);
 	copy_name(reader, field(&fields, "new_name"), request->new_name);
 	read_poll_ring(reader, field(&fields, "ring"), step);
@@ -268,23 +247,14 @@ static void read_kill(struct reader *reader, const struct tree *value, struct st
 {
 	struct fields fields;
 
-	step->located = read_located(reader, value);
-	if (step->located != NULL) {
+	if (!read_long_form(reader, &words_kill, value, step, &fields)) { /* the processes of whole nodes */
 		step->verb = VERB_CRASH;
 		step->process = true;
-		return;
-	}
-	if (value->kind != TREE_MAP) { /* processes of whole nodes: all but their machines */
-		step->nodes = read_nodes(reader, value, "kill");
-		step->verb = VERB_CRASH;
-		step->process = true;
-		return;
-	}
-	fields_read(reader, &words_kill, value, &fields);
-	if (field(&fields, "by") != NULL)
+	} else if (field(&fields, "by") != NULL) {
 		read_kill_request(reader, &fields, step);
-	else
+	} else {
 		step->client = client_known(reader, &fields);
+	}
 }
 
 static void read_device_nodes(struct reader *reader, const struct tree *value, struct step *step)
@@ -299,7 +269,7 @@ static void read_device_stop(struct reader *reader, const struct tree *value, st
 
 	if (value->kind == TREE_MAP && read_located(reader, value) == NULL) {
 		fields_read(reader, &words_qdevice_stop, value, &fields);
-		step->disables = number_or(&fields, "disable", false);
+		step->disables = field_number(&fields, "disable", false);
 		value = field(&fields, "node")->tree;
 	}
 	read_device_nodes(reader, value, step);

@@ -75,6 +75,9 @@ void fields_read(struct reader *reader, const struct vocabulary *words, const st
 		 struct fields *fields);
 /* NULL when it was not given, or when the vocabulary has no such word. */
 const struct field *field(const struct fields *fields, const char *name);
+uint64_t field_number(const struct fields *fields, const char *name, uint64_t otherwise);
+/* NULL when it was not given. */
+const char *field_text(const struct fields *fields, const char *name);
 
 /* ---- single values: `key` is for the message ------------------------------- */
 
@@ -95,6 +98,9 @@ uint32_t read_node(struct reader *reader, const struct tree *tree, const char *k
 uint32_t read_key_node(struct reader *reader, const struct tree *key, const char *what, bool *seen);
 /* all, a node, or a list of nodes, none twice; in the order given. qnetd is not in it, but `server_named` says so. */
 struct index_list read_nodes(struct reader *reader, const struct tree *tree, const char *key);
+/* The index of this scalar among `words`. `what` they are is for the message. */
+uint32_t read_word(struct reader *reader, const struct tree *tree, const char *what, const char *const *words,
+		   uint32_t count);
 /* A name, a list of names, or a 32-bit number. */
 uint32_t read_flags(struct reader *reader, const struct tree *tree, const char *key, const struct names *names);
 /* A name or a 32-bit number. */

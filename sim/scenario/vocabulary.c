@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/json_text.h"
 #include "sim/scenario/language.h"
 #include "sim/scenario/vocabulary.h"
 

@@ -7,25 +7,18 @@
 
 /* ---- YAML ---- */
 
-/* Formats a name as a YAML key, quoted if necessary. The caller frees it. */
-static char *key_of(const char *name)
+/* A key that may need quotes. Its value follows without a key. */
+static void write_name(struct yaml *yaml, const char *name)
 {
-	char *key = NULL;
-	size_t size;
-	FILE *to = open_memstream(&key, &size);
-
-	ALWAYS_GETS(to != NULL);
-	yaml_put_text(name, to);
-	fclose(to);
-	return key;
+	yaml_text(yaml, NULL, name);
+	fputs(": ", yaml->to);
+	yaml->comma = false;
 }
 
 void open_named(struct yaml *yaml, const char *name, char bracket)
 {
-	char *key = key_of(name);
-
-	yaml_open(yaml, key, bracket);
-	free(key);
+	write_name(yaml, name);
+	yaml_open(yaml, NULL, bracket);
 }
 
 static void write_texts(struct yaml *yaml, const char *key, const char *const *texts)
@@ -41,10 +34,11 @@ static void write_variables(struct yaml *yaml, const char *const *variables)
 	yaml_open(yaml, "env", '{');
 	for (; variables && *variables; variables++) {
 		size_t size = strcspn(*variables, "=");
-		char *name = strndup(*variables, size), *key = key_of(name);
+		char *name = strndup(*variables, size);
 
-		yaml_text(yaml, key, *variables + size + 1);
-		free(key);
+		ALWAYS_GETS(name != NULL);
+		write_name(yaml, name);
+		yaml_text(yaml, NULL, *variables + size + 1);
 		free(name);
 	}
 	yaml_close(yaml, '}');
@@ -70,10 +64,8 @@ static void write_program_nodes(struct yaml *yaml, const struct scenario *scenar
 static void write_program(struct yaml *yaml, const struct scenario *scenario, const struct scenario_program *program)
 {
 	fputs("  ", yaml->to);
-	yaml_put_text(program->instance_of ? program->instance_of : program->name, yaml->to);
-	fputs(": ", yaml->to);
 	yaml->comma = false;
-	yaml_open(yaml, NULL, '{');
+	open_named(yaml, program->instance_of ? program->instance_of : program->name, '{');
 	write_program_nodes(yaml, scenario, program);
 	write_texts(yaml, "run", program->arguments);
 	if (program->variables)
@@ -99,10 +91,8 @@ static void write_requires(struct yaml *yaml, const struct scenario *scenario)
 	yaml->comma = false;
 	yaml_open(yaml, "requires", '{');
 	for (uint32_t i = 0; i < scenario->package_count; i++) {
-		char *key = key_of(scenario->packages[i].name);
-
-		yaml_text(yaml, key, scenario->packages[i].file);
-		free(key);
+		write_name(yaml, scenario->packages[i].name);
+		yaml_text(yaml, NULL, scenario->packages[i].file);
 	}
 	yaml_close(yaml, '}');
 	fputc('\n', yaml->to);
@@ -163,12 +153,10 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 	const char *name = range_name(scenario->programs, step_programs(step));
 
 	if (step->verb == VERB_SIGNAL) {
-		char *key = key_of(name);
-
 		yaml_open(yaml, "signal", '{');
-		yaml_word(yaml, key, signal_name(step->signal));
+		write_name(yaml, name);
+		yaml_word(yaml, NULL, signal_name(step->signal));
 		yaml_close(yaml, '}');
-		free(key);
 	} else if (name) {
 		yaml_text(yaml, "run", name);
 	} else {

@@ -40,6 +40,21 @@ struct tree_stream {
 	yaml_event_t event;
 };
 
+void *take_copy(struct reading *reading, const void *items, size_t count, size_t more, size_t size)
+{
+	void *copy = take(reading, count + more, size);
+
+	return count > 0 ? memcpy(copy, items, count * size) : copy;
+}
+
+void *take_grown(struct reading *reading, void *items, uint32_t count, uint32_t *capacity, size_t size)
+{
+	if (count < *capacity)
+		return items;
+	*capacity = count == 0 ? 8 : 2 * count;
+	return take_copy(reading, items, count, *capacity - count, size);
+}
+
 static bool is_letter(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
@@ -282,15 +297,7 @@ static void build_scalar(struct tree_stream *stream, struct tree *tree)
 
 static void add_item(struct tree_stream *stream, struct tree *tree, struct tree *item, uint32_t *room, uint32_t used)
 {
-	if (used == *room) {
-		uint32_t more = *room == 0 ? 8 : *room * 2;
-		const struct tree **items = take(stream->reading, more, sizeof(*items));
-
-		if (used > 0)
-			memcpy(items, tree->items, used * sizeof(*items));
-		tree->items = items;
-		*room = more;
-	}
+	tree->items = take_grown(stream->reading, tree->items, used, room, sizeof(*tree->items));
 	tree->items[used] = item;
 	tree->weight += item->weight;
 	tree->reference = tree->reference || item->reference;

@@ -29,6 +29,11 @@ struct tree {
 	const struct tree **items; /* list: count; map: key, value, key, value... */
 };
 
+/* A copy of `count` items, with capacity for `more`. */
+void *take_copy(struct reading *reading, const void *items, size_t count, size_t more, size_t size);
+/* `items` if it has capacity for one more than `count`, else a larger copy. */
+void *take_grown(struct reading *reading, void *items, uint32_t count, uint32_t *capacity, size_t size);
+
 /* ${name} at text: its length, else 0. name: [A-Za-z_][A-Za-z0-9_.-]* */
 size_t tree_reference(const char *text, size_t size);
 

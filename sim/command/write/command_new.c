@@ -1,7 +1,6 @@
 /*
  * votesim new.
  */
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +14,8 @@
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
+#include "sim/base/relative_path.h"
+#include "sim/base/text.h"
 #include "sim/writing/new/ask.h"
 #include "sim/writing/new/starter.h"
 #include "sim/writing/new/sketch.h"
@@ -158,40 +159,27 @@ static int parse_new(struct new_command *command, int argc, char **argv)
 	return 0;
 }
 
-/* How the folder of `from` names `path`; both are relative, or not, as they are given. */
-static void name_from(const char *from, const char *path, char name[PATH_MAX])
+/* How a scenario in the file `output` refers to `path`. The caller frees it. */
+static char *path_for_output(const char *output, const char *path)
 {
-	const char *end = from ? strrchr(from, '/') : NULL;
-	char folder[PATH_MAX], there[PATH_MAX], real[PATH_MAX];
-	size_t same = 0;
+	const char *slash = output && path[0] != '/' ? strrchr(output, '/') : NULL;
+	char *directory = slash ? text_format("%.*s/", (int)(slash - output), output) : NULL;
+	char *relative = directory ? relative_path(directory, path) : NULL;
 
-	(void)snprintf(name, PATH_MAX, "%s", path);
-	if (path[0] == '/' || !end)
-		return;
-	(void)snprintf(folder, sizeof folder, "%.*s", (int)(end > from ? end - from : 1), from);
-	if (!realpath(folder, there) || !realpath(path, real))
-		return;
-	for (size_t i = 0; there[i] == real[i] && there[i]; i++)
-		if (there[i] == '/')
-			same = i;
-	if (strncmp(there, real, strlen(there)) == 0 && real[strlen(there)] == '/')
-		same = strlen(there);
-	name[0] = 0;
-	for (const char *at = there + same; (at = strchr(at, '/')); at++)
-		strncat(name, "../", PATH_MAX - strlen(name) - 1);
-	strncat(name, real + same + 1, PATH_MAX - strlen(name) - 1);
+	free(directory);
+	return relative ? relative : text_copy(path);
 }
 
 static int write_first(const struct new_command *command)
 {
-	char name[PATH_MAX], message[2048], *text;
+	char message[2048], *conf, *text;
 	struct scenario_set set;
-	struct starter_request first = {.conf = name, .path = command->output ? command->output : "first.yaml"};
+	struct starter_request first = {.path = command->output ? command->output : "first.yaml"};
 	int status = cluster_file_read(command->conf, &set);
 
 	if (status)
 		return status;
-	name_from(command->output, command->conf, name);
+	first.conf = conf = path_for_output(command->output, command->conf);
 	first.cluster = &set.scenarios[0];
 	status = cluster_file_starts(command->conf, first.cluster);
 	text = status ? NULL : starter_write(&first, message, sizeof message);
@@ -202,6 +190,7 @@ static int write_first(const struct new_command *command)
 		status = usage_error("%s", message);
 	}
 	free(text);
+	free(conf);
 	scenario_free(&set);
 	return status;
 }

@@ -13,7 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/writing/fmt/layout.h"
 #include "sim/base/printable.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/writing/fmt/scalar.h"
 #include "sim/stage/findings.h"
 
 /* ---- the same? --------------------------------------------------------------- */
@@ -23,14 +23,6 @@ static bool same_word(const char *a, const char *b)
 	return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
-static bool has_break(const struct node *node)
-{
-	for (size_t i = 0; i < node->size; i++)
-		if (source_break(node->text + i, node->size - i) > 0)
-			return true;
-	return false;
-}
-
 /* Quotes make text of what looks like a number; around a whole ${name}, or lines, they change nothing. */
 static bool same_scalar(const struct node *a, const struct node *b)
 {
@@ -38,7 +30,7 @@ static bool same_scalar(const struct node *a, const struct node *b)
 
 	if (a->size != b->size || memcmp(a->text, b->text, a->size) != 0)
 		return false;
-	return !quotes || has_break(a) || (a->size > 0 && tree_reference(a->text, a->size) == a->size);
+	return !quotes || source_has_break(a->text, a->size) || scalar_is_reference(a);
 }
 
 static bool same_node(const struct node *a, const struct node *b)

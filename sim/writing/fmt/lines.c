@@ -1,6 +1,7 @@
 /* Lines under way. */
 #include <string.h>
 
+#include "sim/scenario/yaml_tree.h"
 #include "sim/writing/fmt/lines.h"
 
 void text_put(struct text *text, const char *bytes, size_t size)
@@ -10,13 +11,8 @@ void text_put(struct text *text, const char *bytes, size_t size)
 		return;
 	}
 	if (text->size + size + 1 > text->room) {
-		size_t room = 2 * (text->size + size) + 64;
-		char *more = take(text->reading, room, 1);
-
-		if (text->size > 0)
-			memcpy(more, text->bytes, text->size);
-		text->bytes = more;
-		text->room = room;
+		text->room = 2 * (text->size + size) + 64;
+		text->bytes = take_copy(text->reading, text->bytes, text->size, text->room - text->size, 1);
 	}
 	if (size > 0)
 		memcpy(text->bytes + text->size, bytes, size);
@@ -38,20 +34,17 @@ uint32_t text_width(const struct text *text, size_t from)
 	return width;
 }
 
+static void put_blanks(struct text *text, uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++)
+		text_put(text, " ", 1);
+}
+
 void lines_begin(struct fmt_lines *lines, uint32_t indent)
 {
-	if (lines->count == lines->room) {
-		uint32_t room = lines->room == 0 ? 64 : 2 * lines->room;
-		struct fmt_line *more = take(lines->reading, room, sizeof(*more));
-
-		if (lines->count > 0)
-			memcpy(more, lines->lines, lines->count * sizeof(*more));
-		lines->lines = more;
-		lines->room = room;
-	}
+	lines->lines = take_grown(lines->reading, lines->lines, lines->count, &lines->room, sizeof(*lines->lines));
 	lines->lines[lines->count++] = (struct fmt_line){.text = {.reading = lines->reading}};
-	for (uint32_t i = 0; i < indent; i++)
-		text_put(lines_last(lines), " ", 1);
+	put_blanks(lines_last(lines), indent);
 	lines->fresh = false;
 }
 
@@ -86,12 +79,6 @@ static bool is_aligned(const struct fmt_line *above, const struct fmt_line *belo
 	return above->comment != NULL && below->comment != NULL &&
 	       above->comment->at.line + 1 == below->comment->at.line &&
 	       above->comment->at.column == below->comment->at.column;
-}
-
-static void put_blanks(struct text *text, uint32_t count)
-{
-	for (uint32_t i = 0; i < count; i++)
-		text_put(text, " ", 1);
 }
 
 struct text lines_join(struct fmt_lines *lines)

@@ -18,14 +18,6 @@ bool scalar_is_empty(const struct node *node)
 	return node->kind == NODE_SCALAR && node->raw == NULL && node->tag == NULL && node->anchor == NULL;
 }
 
-static bool has_break(const char *text, size_t size)
-{
-	for (size_t i = 0; i < size; i++)
-		if (source_break(text + i, size - i) > 0)
-			return true;
-	return false;
-}
-
 /* Breaks other than LF and CRLF are part of what is meant, or nearly so. */
 static bool has_rare_break(const char *text, size_t size)
 {
@@ -96,22 +88,22 @@ static bool is_plain_in_quotes(const struct node *node)
 	return true;
 }
 
-static bool is_reference(const struct node *node)
+bool scalar_is_reference(const struct node *node)
 {
 	return node->size > 0 && tree_reference(node->text, node->size) == node->size;
 }
 
 bool scalar_in_line(const struct node *node, bool in_flow, struct text *to)
 {
-	bool broken = has_break(node->raw, node->raw_size);
+	bool broken = source_has_break(node->raw, node->raw_size);
 
 	switch (node->style) {
 	case SCALAR_PLAIN:
 		if (node->raw == NULL)
 			return true;
-		if (in_flow && is_reference(node))
+		if (in_flow && scalar_is_reference(node))
 			put_quoted(node, to);
-		else if (has_break(node->text, node->size))
+		else if (source_has_break(node->text, node->size))
 			return false;
 		else
 			text_put(to, node->text, node->size);
@@ -263,14 +255,14 @@ void scalar_in_lines(const struct node *node, struct fmt_lines *lines, uint32_t 
 	if (has_rare_break(node->raw, node->raw_size)) {
 		struct node quoted = *node;
 
-		if (node->style != SCALAR_PLAIN || has_break(node->text, node->size))
+		if (node->style != SCALAR_PLAIN || source_has_break(node->text, node->size))
 			quoted.style = SCALAR_LITERAL;
 		(void)scalar_in_line(&quoted, false, lines_last(lines));
 		if (header != NULL)
 			lines_comment(lines, header, indent);
 	} else if (block) {
 		put_block(node, lines, indent, header);
-	} else if (!has_break(node->raw, node->raw_size) ||
+	} else if (!source_has_break(node->raw, node->raw_size) ||
 		   (node->style == SCALAR_DOUBLE && memchr(node->raw, '\\', node->raw_size) != NULL)) {
 		(void)scalar_in_line(node, false, lines_last(lines));
 	} else {

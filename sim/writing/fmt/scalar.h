@@ -6,6 +6,8 @@
 
 /* Nothing is written and nothing is meant. */
 bool scalar_is_empty(const struct node *node);
+/* It is one ${name}, and nothing else. */
+bool scalar_is_reference(const struct node *node);
 /* In one line; between brackets `in_flow`. false: it cannot be so written. */
 bool scalar_in_line(const struct node *node, bool in_flow, struct text *to);
 /* Onto the last line and lines below it, indented; of a block scalar the content is. `header`: a comment behind

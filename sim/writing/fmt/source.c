@@ -32,20 +32,6 @@ struct build {
 	yaml_event_t event;
 };
 
-/* Room for one more than count in a list that grows by doubling. */
-static void *grow_source(struct reading *reading, void *list, uint32_t count, uint32_t *room, size_t size)
-{
-	void *more;
-
-	if (count < *room)
-		return list;
-	*room = *room == 0 ? 16 : 2 * *room;
-	more = take(reading, *room, size);
-	if (count > 0)
-		memcpy(more, list, count * size);
-	return more;
-}
-
 size_t source_break(const char *text, size_t size)
 {
 	static const char *const wide[] = {"\xc2\x85", "\xe2\x80\xa8", "\xe2\x80\xa9"};
@@ -60,6 +46,14 @@ size_t source_break(const char *text, size_t size)
 		if (size >= strlen(wide[i]) && memcmp(text, wide[i], strlen(wide[i])) == 0)
 			return strlen(wide[i]);
 	return 0;
+}
+
+bool source_has_break(const char *text, size_t size)
+{
+	for (size_t i = 0; i < size; i++)
+		if (source_break(text + i, size - i) > 0)
+			return true;
+	return false;
 }
 
 /* ---- where things are ------------------------------------------------------- */
@@ -77,7 +71,7 @@ static void index_text(struct build *build)
 	for (uint32_t i = 0; i <= source->size;) {
 		size_t length = 0;
 
-		lines = grow_source(build->reading, lines, source->line_count, &room, sizeof(*lines));
+		lines = take_grown(build->reading, lines, source->line_count, &room, sizeof(*lines));
 		lines[source->line_count++] = i;
 		while (i < source->size && (length = source_break(source->text + i, source->size - i)) == 0)
 			i++;
@@ -142,8 +136,8 @@ static uint32_t add_comment(struct build *build, uint32_t offset)
 		column += ((unsigned char)source->text[i] & 0xc0) != 0x80;
 	while (end < source->size && source_break(source->text + end, source->size - end) == 0)
 		end++;
-	build->comments = grow_source(build->reading, build->comments, source->comment_count, &build->comment_room,
-				      sizeof(*build->comments));
+	build->comments = take_grown(build->reading, build->comments, source->comment_count, &build->comment_room,
+				     sizeof(*build->comments));
 	comment = &build->comments[source->comment_count++];
 	comment->at = (struct source_place){offset, line, column};
 	comment->own_line = begins_line(source, line, offset);
@@ -175,8 +169,8 @@ static void add_header_comment(struct build *build, uint32_t from, uint32_t to)
 
 static void add_scalar(struct build *build, const yaml_token_t *token)
 {
-	build->extents = grow_source(build->reading, build->extents, build->extent_count, &build->extent_room,
-				     sizeof(*build->extents));
+	build->extents = take_grown(build->reading, build->extents, build->extent_count, &build->extent_room,
+				    sizeof(*build->extents));
 	build->extents[build->extent_count++] = (struct extent){token->start_mark.index, token->end_mark.index};
 	if (token->data.scalar.style == YAML_LITERAL_SCALAR_STYLE ||
 	    token->data.scalar.style == YAML_FOLDED_SCALAR_STYLE)
@@ -186,8 +180,8 @@ static void add_scalar(struct build *build, const yaml_token_t *token)
 
 static void add_dash(struct build *build, const yaml_token_t *token)
 {
-	build->dashes = grow_source(build->reading, build->dashes, build->dash_count, &build->dash_room,
-				    sizeof(*build->dashes));
+	build->dashes = take_grown(build->reading, build->dashes, build->dash_count, &build->dash_room,
+				   sizeof(*build->dashes));
 	build->dashes[build->dash_count++] = place_of(build, token->start_mark);
 }
 
@@ -292,7 +286,7 @@ static void build_items(struct build *build, struct node *node, int64_t block_co
 	for (advance_source(build); build->event.type != end; advance_source(build)) {
 		struct source_place dash = dashes ? build->dashes[build->dash_next++] : node->start;
 
-		node->items = grow_source(build->reading, node->items, used, &room, sizeof(struct node *));
+		node->items = take_grown(build->reading, node->items, used, &room, sizeof(struct node *));
 		node->items[used] = build_node(build, block_column);
 		if (dashes)
 			node->items[used]->begin = dash;
@@ -333,7 +327,7 @@ static void count_use(struct node *node)
 	node->uses++;
 	if (node->target != NULL)
 		count_use(node->target);
-	for (uint32_t i = 0; i < node->count * (node->kind == NODE_MAP ? 2 : 1); i++)
+	for (uint32_t i = 0; i < node->count * node_width(node); i++)
 		count_use(node->items[i]);
 }
 
@@ -341,8 +335,8 @@ static void count_use(struct node *node)
 static void link_anchor(struct build *build, struct node *node)
 {
 	if (node->kind != NODE_ALIAS) {
-		build->anchored = grow_source(build->reading, build->anchored, build->anchored_count,
-					      &build->anchored_room, sizeof(struct node *));
+		build->anchored = take_grown(build->reading, build->anchored, build->anchored_count,
+					     &build->anchored_room, sizeof(struct node *));
 		build->anchored[build->anchored_count++] = node;
 		return;
 	}
@@ -384,8 +378,8 @@ static void build_document(struct build *build)
 	const yaml_version_directive_t *version = event->data.document_start.version_directive;
 	struct source_document *document;
 
-	source->documents = grow_source(build->reading, source->documents, source->document_count,
-					&build->document_room, sizeof(*source->documents));
+	source->documents = take_grown(build->reading, source->documents, source->document_count,
+				       &build->document_room, sizeof(*source->documents));
 	document = &source->documents[source->document_count++];
 	document->start = place_of(build, event->start_mark);
 	document->marked = !event->data.document_start.implicit;

@@ -75,5 +75,6 @@ const struct fmt_source *source_read(struct reading *reading, const char *text, 
 
 /* Bytes of a line break (LF, CR, CRLF, and YAML 1.1's NEL, LS, PS) at text: 0 when there is none. */
 size_t source_break(const char *text, size_t size);
+bool source_has_break(const char *text, size_t size);
 
 #endif
