@@ -178,7 +178,7 @@ static const struct {
 	{&words_link, "node",
 	 "name both ends, as in 'between: [[$v], [...]]'; to cut a node off, write the step 'isolate: $v'"},
 	{&words_link, "nodes", "did you mean 'between'?"},
-	{&words_link, "link number ring", "remove it: there is one link between two nodes"},
+	{&words_link, "link ring", "did you mean 'number'?"},
 	{&words_link, "delay", "did you mean 'latency'?"},
 	{&words_link, "drop packetloss", "did you mean 'loss'?"},
 	{&words_network, "delay", "did you mean 'latency'?"},

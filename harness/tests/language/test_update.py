@@ -144,6 +144,7 @@ steps:
         - crash: 2
           expect: {quorate: {others: ‹›false»}, callbacks_last‹›: {app: [nodelist: {members: [3]}, quorum: {quorate: false}]}»}
         """),
+    "exceptions come before others": steps("- isolate: 3\n  expect: {quorate: {1: true, ‹›2: true, »others: false}}\n"),
     "replies": steps("""\
         - getinfo: {node: 1}
           expect: {reply‹›: {error: OK, node_expected_votes: 3, total_votes: 3, quorum: 2}»}
@@ -267,6 +268,10 @@ PARTLY = {
     "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: {all: [1, 2, 3]}»‹, callbacks›»}\n", ["--seeds", "1..40"],
               "left out: callbacks: client@1: it differs between seeds"),
     "races": (CUT + "    expect:‹›\n      quorate: {2: true}»\n", ["--strict"], "left out: quorate: 3: it depends on a race"),
+    "what a bare expect then covers": (CUT + "    expect: {quorate: {2: true}‹, callbacks›»}\n  - expect: {quorate: {2‹›: true»}‹, callbacks›»}\n", [],
+                                       "8:28: left out: callbacks: app@3"),
+    "a field that an error has not": (steps("- getinfo: {node: 1, of: 9}\n  expect: {reply: {‹total_votes, ›»error‹›: NOT_EXIST»}}\n"), [],
+                                      "left out: reply: total_votes"),
     "nothing is left": (CUT + "‹    expect: {quorate: {3: }}\n›»  - heal: all\n    expect: {quorate: true}\n", [], "it depends on a race"),
     "rounds": (steps("- repeat:\n    times: 2\n    steps:\n      - isolate: 3\n        expect: {quorate: {3‹›: false»}‹, callbacks›»}\n"), [],
                "between the rounds of a repeat"),
@@ -349,6 +354,9 @@ steps:
     expect: {within: 10s, exit‹›: {app: 3}», output: {app: [up‹, never›»]}}
   - run: {node: 1, command: [echo, "a: b"]}
     expect: {output: [‹other›"a: b"»]}
+  - run: app@1
+  - wait: 6s
+    expect: {output: {app@1: ‹›[up, "costs "]»}}
 """
 
 

@@ -35,7 +35,7 @@ struct slot {                                   /* a value in the file */
 	const struct node *key, *node, *parent; /* never an alias; in a list, the key is the node itself */
 	const char *label;                      /* "callbacks: app" */
 	const struct value_tree *written, *seen;
-	struct value_tree *following; /* gets the pairs to add after it; NULL: it cannot be removed either */
+	struct value_tree *siblings; /* gets the pairs to add beside it; NULL: it cannot be removed either */
 };
 
 typedef bool slot_corrector(struct file_rewrite *rewrite, struct slot slot);
@@ -95,7 +95,7 @@ static struct slot inner_slot(struct file_rewrite *rewrite, struct slot slot, ui
 	slot.parent = slot.node;
 	slot.key = resolved(item[0]);
 	slot.node = resolved(item[node_width(slot.parent) - 1]);
-	slot.following = NULL;
+	slot.siblings = NULL;
 	if (slot.parent->kind == NODE_MAP)
 		slot.label =
 			take_format(&rewrite->reading, "%s%s%s", slot.label, *slot.label ? ": " : "", slot.key->text);
@@ -184,10 +184,10 @@ static bool correct_pairs(struct file_rewrite *rewrite, struct slot slot, slot_c
 		struct slot pair = inner_slot(rewrite, slot, i);
 
 		if (strcmp(pair.key->text, "<<") != 0) {
-			pair.following = items[i + 1].before;
+			pair.siblings = items[is_others(pair.key) ? i : i + 1].before;
 			items[i].is_removed = !correct_pair(rewrite, pair);
 			removed += items[i].is_removed;
-			added += value_is_shown(pair.following);
+			added += value_is_shown(pair.siblings);
 			continue;
 		}
 		pair.label = slot.label;
@@ -229,16 +229,15 @@ static const struct value_tree *field_in(const struct value_tree *fields, struct
 static bool correct_field(struct file_rewrite *rewrite, struct slot slot)
 {
 	const struct value_tree *written = field_in(slot.written, slot), *seen = field_in(slot.seen, slot);
+	const struct value_tree missing = {.text = "", .unknown = "the run has no such value"};
 
-	if (!written || !seen)
-		return !written || leave_alone(rewrite, slot, "the run has no such value");
-	return correct_to(rewrite, slot, written, seen);
+	return !written || correct_to(rewrite, slot, written, seen ? seen : &missing);
 }
 
 static bool correct_fields(struct file_rewrite *rewrite, struct slot slot)
 {
 	if (slot.node->kind == NODE_MAP)
-		return correct_pairs(rewrite, slot, correct_field, slot.following != NULL);
+		return correct_pairs(rewrite, slot, correct_field, slot.siblings != NULL);
 	if (slot.node->kind == NODE_SCALAR) /* reply: OK */
 		return correct_to(rewrite, slot, slot.written->items[0], slot.seen->items[0]);
 	for (uint32_t i = 0; i < slot.node->count; i++) /* ring: [1, 8] */
@@ -366,7 +365,7 @@ static bool correct_entry(struct file_rewrite *rewrite, struct slot slot)
 {
 	if (rewrite->key != EXPECT_INFO || slot.node->kind != NODE_LIST)
 		return (rewrite->key == EXPECT_REFUSED && is_empty(slot.node)) ||
-		       correct_place(rewrite, slot, slot.following) || is_exception(rewrite, slot);
+		       correct_place(rewrite, slot, slot.siblings) || is_exception(rewrite, slot);
 	for (uint32_t i = 0; i < slot.node->count; i++)
 		(void)correct_place(rewrite, inner_slot(rewrite, slot, i), NULL);
 	return true;
@@ -433,7 +432,7 @@ static bool has_verb(const struct node *step)
 /* Any mapping may be a step: the places of what was observed tell. */
 static bool correct_steps(struct file_rewrite *rewrite, struct slot slot)
 {
-	const char *name = slot.following ? canonical_key(&words_step, slot.key->text) : "";
+	const char *name = slot.siblings ? canonical_key(&words_step, slot.key->text) : "";
 
 	if (strcmp(name, "expect") == 0)
 		return correct_expect(rewrite, slot) || !has_verb(slot.parent);

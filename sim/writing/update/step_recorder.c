@@ -15,7 +15,8 @@ struct step_event {
 	enum observation_kind kind;
 	enum expect_key key;
 	uint32_t owner;
-	uint32_t step; /* that checks it */
+	uint32_t step;      /* that checks it */
+	uint32_t last_step; /* that does instead, if the update leaves out the key of that one */
 	bool is_in_wait;
 	const char *text;
 	struct vq_notification callback;
@@ -113,7 +114,8 @@ static void see_node(const struct step_recorder *recorder, enum expect_key key, 
 static const struct step_event *find_event(const struct step_recorder *recorder, const struct step_event *event,
 					   enum expect_key key, uint32_t owner)
 {
-	while (event && (event->key != key || event->owner != owner || event->step != recorder->step))
+	while (event && (event->key != key || event->owner != owner || recorder->step < event->step ||
+			 recorder->step > event->last_step))
 		event = event->next;
 	return event;
 }
@@ -383,12 +385,17 @@ static void record_step(struct step_recorder *recorder)
 	recorder->end = &recorder->events;
 }
 
+static uint32_t checking_step(const struct scenario *scenario, uint32_t step, enum expect_key key, uint32_t owner)
+{
+	return key == EXPECT_OUTPUT ? step_for_output(scenario, step, owner)
+				    : step_for_event(scenario, step, key, owner);
+}
+
 static void keep_event(struct step_recorder *recorder, const struct observation *seen, enum expect_key key,
 		       uint32_t owner)
 {
 	const struct scenario *scenario = recorder->scenario;
-	const uint32_t step = key == EXPECT_OUTPUT ? step_for_output(scenario, recorder->step, owner)
-						   : step_for_event(scenario, recorder->step, key, owner);
+	const uint32_t step = checking_step(scenario, recorder->step, key, owner);
 	struct arena *arena = recorder->maker.arena;
 	struct step_event *event;
 
@@ -396,6 +403,7 @@ static void keep_event(struct step_recorder *recorder, const struct observation 
 		return;
 	event = *recorder->end = value_memory(arena, 1, sizeof *event);
 	*event = (struct step_event){.kind = seen->kind, .key = key, .owner = owner, .step = step};
+	event->last_step = checking_step(recorder->judge->scenario, recorder->step, key, owner);
 	event->is_in_wait = scenario->steps[recorder->step].verb == VERB_WAIT;
 	event->text = value_format(arena, "%s", seen->text ? seen->text : "");
 	if (key == EXPECT_CALLBACKS) {
@@ -406,8 +414,8 @@ static void keep_event(struct step_recorder *recorder, const struct observation 
 			size ? memcpy(value_memory(arena, size, 1), event->callback.entries, size) : NULL;
 	}
 	recorder->end = &event->next;
-	if (step > recorder->last_checking_step)
-		recorder->last_checking_step = step;
+	if (event->last_step > recorder->last_checking_step)
+		recorder->last_checking_step = event->last_step;
 }
 
 static void record_observation(void *ctx, const struct world_view *view, const struct observation *seen)

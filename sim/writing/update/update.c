@@ -202,12 +202,21 @@ static void choose_runs(struct update *update, FILE *notes)
 	}
 }
 
-static bool waits_for_values(const struct update *update)
+/*
+ * May the new values change what a run shows? A step with `within` lasts longer while a value is wrong. And a key that
+ * is left out leaves its events to a following `wait` or bare `expect`.
+ */
+static bool needs_another_pass(const struct update *update)
 {
 	for (uint32_t i = 0; i < update->run_count; i++)
-		for (uint32_t k = 0; k < update->runs[i]->step_count; k++)
-			if (update->runs[i]->steps[k].expect.within_at.line)
+		for (uint32_t k = 0; k < update->runs[i]->step_count; k++) {
+			const struct step *step = &update->runs[i]->steps[k];
+
+			if (step->expect.within_at.line ||
+			    (k && step[-1].expect.has_empty_values &&
+			     (step->verb == VERB_NONE || (step->verb == VERB_WAIT && step[-1].expect.output_count))))
 				return true;
+		}
 	return false;
 }
 
@@ -228,10 +237,7 @@ static void read_candidate(struct update *update, const char *text)
 		update->refusal = text_format("the result would not be valid (%s): edit it by hand", message);
 }
 
-/*
- * A step with `within` lasts longer while a value is wrong, which may change what later steps show. So each pass runs
- * the result of the last, until that stays the same. It always edits the original text.
- */
+/* Each pass runs the result of the last, until that stays the same. It always edits the original text. */
 static char *run_passes(struct update *update, char **notes)
 {
 	const struct scenario_set *set = update->request->set;
@@ -251,7 +257,7 @@ static char *run_passes(struct update *update, char **notes)
 		free(before);
 		if (!is_stable && !update->refusal)
 			read_candidate(update, text);
-		if (is_stable || update->refusal || !waits_for_values(update))
+		if (is_stable || update->refusal || !needs_another_pass(update))
 			return text;
 		if (pass == PASSES_MAX)
 			update->refusal = text_copy("its values keep changing how long the steps with 'within' last");
