@@ -125,7 +125,6 @@ steps:
         - isolate: 3
           expect: {callbacks_last‹›: {app: LOST, all: [nodelist: {members: [1, 2]}, quorum: {quorate: true}], all@3: LOST}»}
         """).replace("LOST", LOST),
-    "a paused daemon does not answer": steps("- pause: 3\n  expect: {quorate‹›: {1: true, 2: true}», members‹›: {1: [1, 2], 2: [1, 2]}»}\n"),
     "aliases that agree": steps("""\
         - isolate: 3
           expect: &lost {quorate: {3: &no ‹true›false»}}

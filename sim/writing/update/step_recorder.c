@@ -93,7 +93,6 @@ static struct value_tree *seen_info(const struct step_recorder *recorder, struct
 	return info_value(recorder->maker, &pattern);
 }
 
-/* A paused daemon answers only in the simulator. */
 static void see_node(const struct step_recorder *recorder, enum expect_key key, const struct expect_item *item,
 		     struct fact *fact)
 {
@@ -103,7 +102,7 @@ static void see_node(const struct step_recorder *recorder, enum expect_key key, 
 		     : key == EXPECT_MEMBERS ? seen_nodes(recorder, item->owner, NULL)
 					     : seen_info(recorder, *(const struct info_pattern *)(const void *)item);
 	fact->group = node->up ? "all" : NULL;
-	fact->is_idle = node->paused || (recorder->is_example && !node->up);
+	fact->is_idle = recorder->is_example && (node->paused || !node->up);
 	if (recorder->is_example && key == EXPECT_MEMBERS && fact->seen->count)
 		fact->is_idle |= fact->seen->items[0]->number != recorder->scenario->nodes[item->owner].nodeid;
 }
