@@ -547,28 +547,6 @@ static void fill_in(char *to, size_t size, const struct filling *filling, const 
 	to[used] = '\0';
 }
 
-/* What changes nothing in the cluster shows no quorate and members. */
-static bool is_call(const char *text)
-{
-	static const char *const verbs[] = {"initialize", "finalize", "dispatch", "fd_get", "context_",  "getinfo",
-					    "track",      "qdevice_", "fault",    "set",    "getquorate"};
-
-	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		if (strncmp(text, verbs[i], strlen(verbs[i])) == 0)
-			return true;
-	return false;
-}
-
-static void add_text(struct sketch_plan *plan, const struct filling *filling, const char *text, size_t length)
-{
-	struct plan_step *step = &plan->steps[plan->count];
-
-	ALWAYS(plan->count < PLAN_STEPS_MAX);
-	fill_in(step->text, sizeof step->text, filling, text, length);
-	step->is_call = is_call(step->text);
-	plan->count++;
-}
-
 /* A line that is indented belongs to the step before. */
 static void add_steps(struct sketch_plan *plan, const struct filling *filling, const char *text)
 {
@@ -577,7 +555,9 @@ static void add_steps(struct sketch_plan *plan, const struct filling *filling, c
 
 		while (end && end[1] == ' ')
 			end = strchr(end + 1, '\n');
-		add_text(plan, filling, text, end ? (size_t)(end - text) : strlen(text));
+		ALWAYS(plan->count < PLAN_STEPS_MAX);
+		fill_in(plan->steps[plan->count++].text, sizeof plan->steps->text, filling, text,
+			end ? (size_t)(end - text) : strlen(text));
 		text = end ? end + 1 : "";
 	}
 }
@@ -788,31 +768,6 @@ static void make_name(uint32_t cell, char name[128])
 	}
 }
 
-/* As cluster.nodes has them: a number, or a list with an id each. */
-static uint32_t count_nodes(const char *text)
-{
-	uint32_t count = 0;
-
-	if (*text != '[')
-		return (uint32_t)(*text - '0');
-	for (; (text = strstr(text, "nodeid")) != NULL; text++)
-		count++;
-	return count;
-}
-
-static uint32_t nodes_of(enum coverage_kind kind, const uint32_t *place)
-{
-	enum coverage_feature feature = (enum coverage_feature)place[2];
-
-	if (kind == COVERAGE_CONFIGURATION)
-		return count_nodes(check_recipe_of(place)->nodes);
-	if (kind == COVERAGE_ERRORS || kind == COVERAGE_LIBQUORUM || kind == COVERAGE_BEHAVIOURS)
-		return 3;
-	if (kind == COVERAGE_SERVED)
-		return 2;
-	return recipe_of((enum coverage_event)place[1], feature)->quorum ? 4 : nodes_for(feature);
-}
-
 int hole_complete(struct sketch *sketch, char name[128], char *message, size_t message_size)
 {
 	const struct coverage_never *never = coverage_never(sketch->hole);
@@ -829,7 +784,6 @@ int hole_complete(struct sketch *sketch, char name[128], char *message, size_t m
 			 axis_stages.words[place[1]].says);
 		return -1;
 	}
-	sketch->nodes = nodes_of(kind, place);
 	sketch->no_client = kind != COVERAGE_TRACKING && kind != COVERAGE_BEHAVIOURS;
 	if (!sketch->name) {
 		make_name(sketch->hole, name);

@@ -91,19 +91,20 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 static void put_step(const struct sketch *sketch, const struct sketch_plan *plan, uint32_t index, FILE *to)
 {
 	const struct plan_step *step = &plan->steps[index];
-	char *verb = text_format("%.*s", (int)strcspn(step->text, ":"), step->text);
+	char *name = text_format("%.*s", (int)strcspn(step->text, ":"), step->text);
+	const enum verb verb = verb_by_name(name);
 
 	fprintf(to, "  - %s%s%s\n    expect:\n", step->text, step->comment ? " # " : "",
 		step->comment ? step->comment : "");
-	if (!step->is_call)
+	if (!verb_is_call(verb) && verb != VERB_FAULT && (verb < VERB_QDEVICE_START || verb > VERB_QDEVICE_RESUME))
 		fputs("      quorate:\n      members:\n", to);
-	if (sketch->has_hole && verb_is_call(verb_by_name(verb)))
+	if (sketch->has_hole && verb_is_call(verb))
 		fputs("      reply:\n", to);
 	fputs("      refused:\n", to);
 	if (!sketch->no_client && index >= plan->client_from)
 		fprintf(to, "      callbacks:%s\n",
 			index == plan->client_from ? " # exactly these, in this order, since the step started" : "");
-	free(verb);
+	free(name);
 }
 
 static bool fills(const struct sketch *sketch, const struct run_result *result)

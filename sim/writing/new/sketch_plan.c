@@ -124,11 +124,8 @@ static const char *quorum_of(const struct sketch *sketch)
 
 /* ---- steps ---- */
 
-#if defined(__GNUC__)
-__attribute__((format(printf, 3, 4)))
-#endif
-static struct plan_step *
-add(struct sketch_plan *plan, const char *comment, const char *format, ...)
+__attribute__((format(printf, 3, 4))) static void add(struct sketch_plan *plan, const char *comment,
+						      const char *format, ...)
 {
 	struct plan_step *step = &plan->steps[plan->count++];
 	va_list arguments;
@@ -138,7 +135,6 @@ add(struct sketch_plan *plan, const char *comment, const char *format, ...)
 	va_start(arguments, format);
 	ALWAYS(vsnprintf(step->text, sizeof step->text, format, arguments) < (int)sizeof step->text);
 	va_end(arguments);
-	return step;
 }
 
 static void add_track(struct sketch_plan *plan, const struct sketch *sketch)
@@ -149,7 +145,7 @@ static void add_track(struct sketch_plan *plan, const struct sketch *sketch)
 		if (sketch->flags & names_track_flags.list[i].value)
 			snprintf(flags + strlen(flags), sizeof flags - strlen(flags), "%s%s", *flags ? ", " : "",
 				 names_track_flags.list[i].name);
-	add(plan, NULL, "trackstart: {node: 1, client: " SKETCH_CLIENT ", flags: [%s]}", flags)->is_call = true;
+	add(plan, NULL, "trackstart: {node: 1, client: " SKETCH_CLIENT ", flags: [%s]}", flags);
 }
 
 static void put_ids(char *text, size_t size, uint32_t first, uint32_t last)

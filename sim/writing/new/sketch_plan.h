@@ -10,7 +10,6 @@
 struct plan_step {
 	const char *comment; /* NULL: none */
 	char text[400];      /* "crash: 3" */
-	bool is_call;        /* nothing happens to the cluster */
 };
 
 struct sketch_plan {
