@@ -88,7 +88,7 @@ CORRECTED = [
     (steps("partition: [fra, ams]"), "define it under cluster, as in 'groups: {fra: [1, 2]}'", "nodes: 3", "nodes: 3, groups: {fra: [1, 2], ams: [3]}"),
     (steps("{for_each: [1, 2], steps: [reboot: $node]}"), "as in 'restart: [1, 2, 3]'", "{for_each: [1, 2], steps: [reboot: $node]}", "restart: [1, 2]"),
     (steps("link: {node: 3, up: false}"), "write the step 'isolate: 3'", "link: {node: 3, up: false}", "isolate: 3"),
-    (steps("link: {from: 3, to: 1, link: 0, up: false}"), "remove it", "link: 0, ", ""),
+    (steps("link: {from: 3, to: 1, link: 0, up: false}"), "did you mean 'number'?", "link: 0", "number: 0"),
     (steps("expected_votes: 4"), "write 'setexpected: {node: 1, votes: 4}'", "expected_votes: 4", "setexpected: {node: 1, votes: 4}"),
     (steps("trackstart: app"), "as in {node: 1, client: app}", ": app", ": {node: 1, client: app}"),
     (steps("trackstart: {node: 1, name: app}"), "did you mean 'client'?", "name", "client"),

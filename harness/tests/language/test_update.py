@@ -70,6 +70,10 @@ EDITS = {
         - restart: 1
           expect: {callbacks: {app: [‹›nodelist: {context: 7}, quorum, »nodelist: {context: 7}, quorum]}}
         """),
+    "swapped values are corrected in place": steps("""\
+        - restart: 1
+          expect: {callbacks: {app: [{nodelist: {members: [‹1, ›»2, 3]}}, quorum, {nodelist: {members: [‹›1, »2, 3]}}, quorum]}}
+        """),
     "comments stay": steps("""\
         - isolate: 3
           expect:

@@ -53,16 +53,27 @@ static uint32_t pair_score(const struct value_tree *claim, const struct value_tr
 	return score;
 }
 
+/* Only the fields of their callbacks may differ. */
+static bool have_same_shape(const struct value_tree *one, const struct value_tree *other)
+{
+	if (one->kind != VALUE_LIST || one->count != other->count)
+		return one->kind == VALUE_FIELDS || value_matches(one, other);
+	for (uint32_t i = 0; i < one->count; i++)
+		if (!pair_score(one->items[i], other->items[i]))
+			return false;
+	return true;
+}
+
 /* The longest common subsequence, with weights. Of equal choices it takes the latest item, on which the outcomes of
- * a race agree most often. Very long lists are paired by index. */
+ * a race agree most often. Lists of the same shape, and very long ones, are paired by index. */
 uint32_t *value_align(const struct value_tree *claims, const struct value_tree *list)
 {
 	const size_t width = (size_t)list->count + 1;
-	const bool is_long = claims->count * width > ALIGNED_PAIRS_MAX;
+	const bool by_index = claims->count * width > ALIGNED_PAIRS_MAX || have_same_shape(claims, list);
 	uint32_t *pairs = allocate(claims->count, sizeof *pairs);
-	uint32_t *best = allocate(is_long ? 0 : (claims->count + 1) * width, sizeof *best);
+	uint32_t *best = allocate(by_index ? 0 : (claims->count + 1) * width, sizeof *best);
 
-	for (size_t i = is_long ? 0 : claims->count; i-- > 0;)
+	for (size_t i = by_index ? 0 : claims->count; i-- > 0;)
 		for (size_t k = list->count; k-- > 0;) {
 			uint32_t *at = &best[i * width + k];
 
@@ -72,7 +83,7 @@ uint32_t *value_align(const struct value_tree *claims, const struct value_tree *
 		}
 	for (uint32_t i = 0, k = 0; i < claims->count;) {
 		const uint32_t score = k < list->count ? pair_score(claims->items[i], list->items[k]) : 0;
-		const uint32_t *at = is_long ? NULL : &best[i * width + k];
+		const uint32_t *at = by_index ? NULL : &best[i * width + k];
 
 		if (at && k < list->count && *at == at[1])
 			k++;
@@ -83,17 +94,6 @@ uint32_t *value_align(const struct value_tree *claims, const struct value_tree *
 	}
 	free(best);
 	return pairs;
-}
-
-/* Only the fields of their callbacks may differ. */
-static bool have_same_shape(const struct value_tree *one, const struct value_tree *other)
-{
-	if (one->kind != VALUE_LIST || one->count != other->count)
-		return one->kind == VALUE_FIELDS || value_matches(one, other);
-	for (uint32_t i = 0; i < one->count; i++)
-		if (!pair_score(one->items[i], other->items[i]))
-			return false;
-	return true;
 }
 
 static void keep_common_items(struct value_tree *value, const struct value_tree *other, const char *why)
