@@ -31,14 +31,14 @@ struct file_rewrite {
 	enum expect_key key; /* the current one */
 };
 
-struct slot {                                   /* a value in the file */
+struct value_slot {                             /* a value in the file */
 	const struct node *key, *node, *parent; /* never an alias; in a list, the key is the node itself */
 	const char *label;                      /* "callbacks: app" */
 	const struct value_tree *written, *seen;
 	struct value_tree *siblings; /* gets the pairs to add beside it; NULL: it cannot be removed either */
 };
 
-typedef bool slot_corrector(struct file_rewrite *rewrite, struct slot slot);
+typedef bool slot_corrector(struct file_rewrite *rewrite, struct value_slot slot);
 
 /* ---- nodes ---- */
 
@@ -88,7 +88,7 @@ static bool contains(const struct node *node, bool (*test)(const struct node *no
 }
 
 /* Item or pair `index` of a list or mapping. */
-static struct slot inner_slot(struct file_rewrite *rewrite, struct slot slot, uint32_t index)
+static struct value_slot inner_slot(struct file_rewrite *rewrite, struct value_slot slot, uint32_t index)
 {
 	struct node *const *item = slot.node->items + (size_t)index * node_width(slot.node);
 
@@ -133,7 +133,7 @@ static void note(struct file_rewrite *rewrite, const struct node *node, const ch
 	(void)fputc('\n', rewrite->notes);
 }
 
-static bool leave_alone(struct file_rewrite *rewrite, struct slot slot, const char *why)
+static bool leave_alone(struct file_rewrite *rewrite, struct value_slot slot, const char *why)
 {
 	note(rewrite, slot.key, "not updated:", slot.label, why);
 	return true;
@@ -152,7 +152,7 @@ static void note_left_out(struct file_rewrite *rewrite, const struct node *at, c
 				      value->items[i]);
 }
 
-static bool fill(struct file_rewrite *rewrite, struct slot slot, const struct value_tree *value)
+static bool fill(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *value)
 {
 	note_left_out(rewrite, slot.key, slot.label, value);
 	if (!value_is_shown(value))
@@ -162,7 +162,7 @@ static bool fill(struct file_rewrite *rewrite, struct slot slot, const struct va
 	return true;
 }
 
-static bool change_items(struct file_rewrite *rewrite, struct slot slot, const struct item_edit *items)
+static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, const struct item_edit *items)
 {
 	for (uint32_t i = 0; i < slot.node->count * node_width(slot.node); i++)
 		if (items[i / node_width(slot.node)].is_removed && contains(slot.node->items[i], is_needed_elsewhere))
@@ -174,14 +174,14 @@ static bool change_items(struct file_rewrite *rewrite, struct slot slot, const s
 }
 
 /* Also those of the mappings that it merges. If fewer than `least` pairs would remain, the mapping counts as empty. */
-static bool correct_pairs(struct file_rewrite *rewrite, struct slot slot, slot_corrector *correct_pair,
+static bool correct_pairs(struct file_rewrite *rewrite, struct value_slot slot, slot_corrector *correct_pair,
 			  uint32_t least)
 {
 	struct item_edit *items = new_item_edits(&rewrite->edits, slot.node);
 	uint32_t removed = 0, added = 0;
 
 	for (uint32_t i = 0; i < slot.node->count; i++) {
-		struct slot pair = inner_slot(rewrite, slot, i);
+		struct value_slot pair = inner_slot(rewrite, slot, i);
 
 		if (strcmp(pair.key->text, "<<") != 0) {
 			pair.siblings = items[is_others(pair.key) ? i : i + 1].before;
@@ -207,7 +207,7 @@ static bool correct_pairs(struct file_rewrite *rewrite, struct slot slot, slot_c
 
 static slot_corrector correct_value;
 
-static bool correct_to(struct file_rewrite *rewrite, struct slot slot, const struct value_tree *written,
+static bool correct_to(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *written,
 		       const struct value_tree *seen)
 {
 	slot.written = written;
@@ -216,7 +216,7 @@ static bool correct_to(struct file_rewrite *rewrite, struct slot slot, const str
 }
 
 /* `nodes` is a list or a mapping. */
-static const struct value_tree *field_in(const struct value_tree *fields, struct slot slot)
+static const struct value_tree *field_in(const struct value_tree *fields, struct value_slot slot)
 {
 	for (uint32_t i = 0; fields && i < fields->count; i++)
 		if (strcmp(fields->items[i]->key, slot.key->text) == 0 &&
@@ -226,7 +226,7 @@ static const struct value_tree *field_in(const struct value_tree *fields, struct
 	return NULL;
 }
 
-static bool correct_field(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_field(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const struct value_tree *written = field_in(slot.written, slot), *seen = field_in(slot.seen, slot);
 	const struct value_tree missing = {.text = "", .unknown = "the run has no such value"};
@@ -234,7 +234,7 @@ static bool correct_field(struct file_rewrite *rewrite, struct slot slot)
 	return !written || correct_to(rewrite, slot, written, seen ? seen : &missing);
 }
 
-static bool correct_fields(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_fields(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	if (slot.node->kind == NODE_MAP)
 		return correct_pairs(rewrite, slot, correct_field, slot.siblings != NULL);
@@ -262,7 +262,7 @@ static uint32_t find_in_set(const struct value_tree *set, const struct node *nam
 }
 
 /* Of a list or set. A new item comes before the first written one that it precedes in the run. */
-static bool correct_items(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_items(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const struct value_tree *seen = slot.seen;
 	const uint32_t count = slot.node->count;
@@ -271,7 +271,7 @@ static bool correct_items(struct file_rewrite *rewrite, struct slot slot)
 	bool *is_paired = take(&rewrite->reading, seen->count, sizeof *is_paired);
 
 	for (uint32_t i = 0; i < count; i++) {
-		const struct slot item = inner_slot(rewrite, slot, i);
+		const struct value_slot item = inner_slot(rewrite, slot, i);
 
 		pairs[i] = seen->kind == VALUE_SET ? find_in_set(seen, item.key) : pairs[i];
 		items[i].is_removed = pairs[i] == VALUE_UNPAIRED;
@@ -293,7 +293,7 @@ static bool correct_items(struct file_rewrite *rewrite, struct slot slot)
 	return change_items(rewrite, slot, items);
 }
 
-static bool correct_value(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_value(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const struct value_tree *seen = slot.seen;
 
@@ -317,17 +317,17 @@ static bool correct_value(struct file_rewrite *rewrite, struct slot slot)
 /* ---- subjects ---- */
 
 /* An expectation is either at its key or at its value. */
-static const struct fact *place_of(const struct file_rewrite *rewrite, struct slot slot)
+static const struct subject_fact *place_of(const struct file_rewrite *rewrite, struct value_slot slot)
 {
-	const struct fact *place = observed_at(rewrite->observed, rewrite->key, start_of(slot.key));
+	const struct subject_fact *place = observed_at(rewrite->observed, rewrite->key, start_of(slot.key));
 
 	return place ? place : observed_at(rewrite->observed, rewrite->key, start_of(slot.node));
 }
 
 /* `exceptions` gets the subjects that need a key of their own. NULL: there is no place for one. */
-static bool correct_place(struct file_rewrite *rewrite, struct slot slot, struct value_tree *exceptions)
+static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *exceptions)
 {
-	const struct fact *place = place_of(rewrite, slot), *kept;
+	const struct subject_fact *place = place_of(rewrite, slot), *kept;
 	const bool has_empty = contains(slot.node, is_empty), is_of_matrix = contains(slot.node, has_reference);
 	const uint32_t proposed = rewrite->edits.proposed;
 
@@ -345,13 +345,14 @@ static bool correct_place(struct file_rewrite *rewrite, struct slot slot, struct
 }
 
 /* Would a key such as `others` cover the subjects of this entry, if that were removed? */
-static bool is_exception(struct file_rewrite *rewrite, struct slot entry)
+static bool is_exception(struct file_rewrite *rewrite, struct value_slot entry)
 {
 	const char *group = place_of(rewrite, entry)->group;
 
 	for (uint32_t i = 0; group && strcmp(group, entry.key->text) != 0 && i < entry.parent->count; i++) {
-		const struct slot other = inner_slot(rewrite, (struct slot){.node = entry.parent, .label = ""}, i);
-		const struct fact *place = place_of(rewrite, other);
+		const struct value_slot other =
+			inner_slot(rewrite, (struct value_slot){.node = entry.parent, .label = ""}, i);
+		const struct subject_fact *place = place_of(rewrite, other);
 
 		if (other.key != entry.key && place && place->group && strcmp(place->group, group) == 0 &&
 		    strcmp(place->written->key, other.key->text) != 0)
@@ -361,7 +362,7 @@ static bool is_exception(struct file_rewrite *rewrite, struct slot entry)
 }
 
 /* Of a mapping by node, client, program or resource. `refused: {1: }` is complete. */
-static bool correct_entry(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_entry(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	if (rewrite->key != EXPECT_INFO || slot.node->kind != NODE_LIST)
 		return (rewrite->key == EXPECT_REFUSED && is_empty(slot.node)) ||
@@ -373,7 +374,7 @@ static bool correct_entry(struct file_rewrite *rewrite, struct slot slot)
 
 /* ---- expectations ---- */
 
-static bool fill_key(struct file_rewrite *rewrite, struct slot slot, const struct fact *place)
+static bool fill_key(struct file_rewrite *rewrite, struct value_slot slot, const struct subject_fact *place)
 {
 	const struct value_tree *value = place ? whole_value(place, rewrite->key, rewrite->allows_others) : NULL;
 
@@ -383,9 +384,9 @@ static bool fill_key(struct file_rewrite *rewrite, struct slot slot, const struc
 	return slot.node->anchor || !is_empty(slot.node);
 }
 
-static bool correct_key(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 {
-	const struct fact *place;
+	const struct subject_fact *place;
 
 	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
 	if (!expect_key_is_updated(rewrite->key))
@@ -403,7 +404,7 @@ static bool correct_key(struct file_rewrite *rewrite, struct slot slot)
 	return correct_place(rewrite, slot, NULL);
 }
 
-static bool correct_expect(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_expect(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	struct value_tree *keys = value_new(&rewrite->reading.arena, VALUE_FIELDS);
 
@@ -430,7 +431,7 @@ static bool has_verb(const struct node *step)
 }
 
 /* Any mapping may be a step: the places of what was observed tell. */
-static bool correct_steps(struct file_rewrite *rewrite, struct slot slot)
+static bool correct_steps(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const char *name = slot.siblings ? canonical_key(&words_step, slot.key->text) : "";
 
@@ -462,7 +463,7 @@ static void rewrite_documents(void *ctx)
 		rewrite->allows_others = cluster && !contains(cluster, is_others) &&
 					 scenario_find_node(rewrite->runs[first], "others") < 0;
 		rewrite->is_json = root->flow && root->items[0]->style == SCALAR_DOUBLE;
-		(void)correct_steps(rewrite, (struct slot){.key = root, .node = root});
+		(void)correct_steps(rewrite, (struct value_slot){.key = root, .node = root});
 	}
 	rewrite->result = edits_apply(&rewrite->edits);
 	for (uint32_t i = 0; i < rewrite->edits.known.count; i++)

@@ -5,24 +5,25 @@
 
 const char observed_race[] = "it depends on a race of real daemons";
 
-static struct fact **place_at(struct observed *observed, enum expect_key key, struct position at)
+static struct subject_fact **place_at(struct observed *observed, enum expect_key key, struct position at)
 {
 	const uint32_t name[] = {key, at.line, at.column}, known = observed->names.count;
 	const uint32_t number = texts_number(&observed->names, (const char *)name, sizeof name);
 
 	if (number == known) {
-		observed->places = (struct fact **)doubled((void *)observed->places, known, sizeof(struct fact *));
+		observed->places = (struct subject_fact **)doubled((void *)observed->places, known,
+								   sizeof(struct subject_fact *));
 		observed->places[number] = NULL;
 	}
 	return &observed->places[number];
 }
 
-const struct fact *observed_at(struct observed *observed, enum expect_key key, struct position at)
+const struct subject_fact *observed_at(struct observed *observed, enum expect_key key, struct position at)
 {
 	return *place_at(observed, key, at);
 }
 
-static struct fact *fact_of(struct observed *observed, struct fact **link, struct fact shown)
+static struct subject_fact *fact_of(struct observed *observed, struct subject_fact **link, struct subject_fact shown)
 {
 	while (*link && (*link)->written->key && shown.written->key &&
 	       strcmp((*link)->written->key, shown.written->key) != 0)
@@ -30,16 +31,16 @@ static struct fact *fact_of(struct observed *observed, struct fact **link, struc
 	if (*link)
 		return *link;
 	*link = value_memory(&observed->arena, 1, sizeof **link);
-	**link = (struct fact){.written = value_copy(&observed->arena, shown.written),
-			       .seen = value_copy(&observed->arena, shown.seen),
-			       .group = shown.group,
-			       .is_idle = true,
-			       .variant = observed->variant,
-			       .run = observed->run};
+	**link = (struct subject_fact){.written = value_copy(&observed->arena, shown.written),
+				       .seen = value_copy(&observed->arena, shown.seen),
+				       .group = shown.group,
+				       .is_idle = true,
+				       .variant = observed->variant,
+				       .run = observed->run};
 	return *link;
 }
 
-static const char *reason_of_difference(const struct observed *observed, const struct fact *fact)
+static const char *reason_of_difference(const struct observed *observed, const struct subject_fact *fact)
 {
 	if (observed->is_trial)
 		return observed_race;
@@ -49,9 +50,9 @@ static const char *reason_of_difference(const struct observed *observed, const s
 }
 
 void observed_add(struct observed *observed, uint32_t step, enum expect_key key, struct position at,
-		  struct fact shown)
+		  struct subject_fact shown)
 {
-	struct fact *fact = fact_of(observed, place_at(observed, key, at), shown);
+	struct subject_fact *fact = fact_of(observed, place_at(observed, key, at), shown);
 
 	if (observed->is_simulation && !fact->simulated)
 		fact->simulated = value_copy(&observed->arena, shown.seen);

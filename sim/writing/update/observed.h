@@ -7,7 +7,7 @@
 #include "sim/scenario/value_tree.h"
 
 /* A place is a list of these, because one key in the file, such as `all`, may be about several subjects. */
-struct fact {
+struct subject_fact {
 	struct value_tree *written, *seen; /* their key is the subject: "3", "app@3"; NULL if there is none */
 	const char *group;                 /* a key that covers it and its peers: "all", "app"; NULL: none does */
 	bool is_wrong;                     /* in a run that the user has asked for */
@@ -15,15 +15,15 @@ struct fact {
 	uint32_t count;                    /* of times that it was seen in such runs */
 	uint32_t variant, run;             /* of the first time */
 	struct value_tree *simulated;      /* with real daemons: what the simulator shows */
-	struct fact *next;
+	struct subject_fact *next;
 };
 
 struct observed { /* all zero: empty */
 	struct arena arena;
 	struct texts names;
-	struct fact **places; /* by number of the name */
+	struct subject_fact **places; /* by number of the name */
 	struct fact_use {
-		struct fact *fact;
+		struct subject_fact *fact;
 		uint32_t step;
 		enum expect_key key;
 	} * uses; /* by the runs of the current variant */
@@ -38,9 +38,9 @@ extern const char observed_race[]; /* a reason why a value is unknown */
 
 /* Adds what a step has shown once: the first five members of `shown`. It copies the values. */
 void observed_add(struct observed *observed, uint32_t step, enum expect_key key, struct position at,
-		  struct fact shown);
+		  struct subject_fact shown);
 /* NULL: no run has shown anything there. */
-const struct fact *observed_at(struct observed *observed, enum expect_key key, struct position at);
+const struct subject_fact *observed_at(struct observed *observed, enum expect_key key, struct position at);
 /* Leaves it empty. */
 void observed_free(struct observed *observed);
 

@@ -94,7 +94,7 @@ static struct value_tree *seen_info(const struct step_recorder *recorder, struct
 }
 
 static void see_node(const struct step_recorder *recorder, enum expect_key key, const struct expect_item *item,
-		     struct fact *fact)
+		     struct subject_fact *fact)
 {
 	const struct seen_node *node = judge_node(recorder->judge, item->owner);
 
@@ -188,7 +188,7 @@ static struct value_tree *latest_callbacks(const struct step_recorder *recorder,
 
 /* Returns whether the checker accepts it in any case. */
 static bool see_callbacks(const struct step_recorder *recorder, const struct callbacks_expected *expected,
-			  struct fact *fact)
+			  struct subject_fact *fact)
 {
 	const struct scenario_client *client = &recorder->scenario->clients[expected->client];
 	const enum verb verb = recorder->scenario->steps[recorder->step].verb;
@@ -231,7 +231,8 @@ static void put_line(struct value_tree *lines, const char *line, const struct va
 }
 
 /* Of a daemon or a program. Returns whether the written ones are among them, in order. */
-static bool see_lines(const struct step_recorder *recorder, enum expect_key key, uint32_t owner, struct fact *fact)
+static bool see_lines(const struct step_recorder *recorder, enum expect_key key, uint32_t owner,
+		      struct subject_fact *fact)
 {
 	struct value_tree *const *texts = fact->written->items, *lines = value_new(recorder->maker.arena, VALUE_LIST);
 	uint32_t found = 0;
@@ -252,7 +253,7 @@ static bool see_lines(const struct step_recorder *recorder, enum expect_key key,
 	return found == fact->written->count;
 }
 
-static void see_log(const struct step_recorder *recorder, uint32_t node, struct fact *fact)
+static void see_log(const struct step_recorder *recorder, uint32_t node, struct subject_fact *fact)
 {
 	(void)see_lines(recorder, EXPECT_LOG, node, fact);
 	fact->is_idle &= !judge_node(recorder->judge, node)->up;
@@ -260,7 +261,7 @@ static void see_log(const struct step_recorder *recorder, uint32_t node, struct 
 		fact->seen->unknown = "there are too many lines";
 }
 
-static bool see_output(const struct step_recorder *recorder, uint32_t program, struct fact *fact)
+static bool see_output(const struct step_recorder *recorder, uint32_t program, struct subject_fact *fact)
 {
 	const bool passes = see_lines(recorder, EXPECT_OUTPUT, program, fact);
 
@@ -270,7 +271,7 @@ static bool see_output(const struct step_recorder *recorder, uint32_t program, s
 	return passes;
 }
 
-static void see_refusal(const struct step_recorder *recorder, uint32_t node, struct fact *fact)
+static void see_refusal(const struct step_recorder *recorder, uint32_t node, struct subject_fact *fact)
 {
 	const struct step_event *event = find_event(recorder, recorder->events, EXPECT_REFUSED, node);
 
@@ -283,7 +284,8 @@ static void see_refusal(const struct step_recorder *recorder, uint32_t node, str
 		fact->seen = value_word(recorder->maker.arena, VALUE_TEXT, event->text);
 }
 
-static void see_exit(const struct step_recorder *recorder, const struct exit_pattern *pattern, struct fact *fact)
+static void see_exit(const struct step_recorder *recorder, const struct exit_pattern *pattern,
+		     struct subject_fact *fact)
 {
 	const uint32_t status = recorder->statuses[pattern->program] - 1;
 	const bool is_any = pattern->status == STATUS_ANY && status != STATUS_RUNNING;
@@ -329,7 +331,7 @@ static void record_item(const struct step_recorder *recorder, const struct expec
 			const void *pattern)
 {
 	const struct expect_item *item = pattern;
-	struct fact fact = {.written = expected_value(recorder->maker, expect, key, item)};
+	struct subject_fact fact = {.written = expected_value(recorder->maker, expect, key, item)};
 	bool passes = false;
 
 	if (expect_key_is(key, ABOUT_NODE))

@@ -7,19 +7,19 @@
 
 #define NODES_LISTED_MAX 9u /* with more, one key stands for the usual value of `quorate` */
 
-static bool are_alike(const struct fact *one, const struct fact *other)
+static bool are_alike(const struct subject_fact *one, const struct subject_fact *other)
 {
 	return value_matches(one->seen, other->seen) && value_matches(other->seen, one->seen);
 }
 
 /* Without `member`, all are. */
-static bool is_in_group_of(const struct fact *fact, const struct fact *member)
+static bool is_in_group_of(const struct subject_fact *fact, const struct subject_fact *member)
 {
 	return !member || fact == member || (fact->group && member->group && strcmp(fact->group, member->group) == 0);
 }
 
 /* A subject that only some runs have cannot be named. */
-static bool is_partial(const struct fact *place, const struct fact *fact)
+static bool is_partial(const struct subject_fact *place, const struct subject_fact *fact)
 {
 	while (place && place->count <= fact->count)
 		place = place->next;
@@ -27,9 +27,9 @@ static bool is_partial(const struct fact *place, const struct fact *fact)
 }
 
 /* The fact that most of a group are like, if more than half are. NULL: one of them has no value. */
-static const struct fact *usual_fact(const struct fact *place, const struct fact *member)
+static const struct subject_fact *usual_fact(const struct subject_fact *place, const struct subject_fact *member)
 {
-	const struct fact *usual = NULL;
+	const struct subject_fact *usual = NULL;
 	uint32_t lead = 0;
 
 	for (; place; place = place->next) {
@@ -43,19 +43,19 @@ static const struct fact *usual_fact(const struct fact *place, const struct fact
 	return usual;
 }
 
-bool is_wrong_anywhere(const struct fact *place)
+bool is_wrong_anywhere(const struct subject_fact *place)
 {
 	while (place && !place->is_wrong)
 		place = place->next;
 	return place != NULL;
 }
 
-bool subjects_differ(const struct fact *place)
+bool subjects_differ(const struct subject_fact *place)
 {
 	return usual_fact(place, NULL) && !value_is_shown(common_value(place));
 }
 
-const struct value_tree *common_value(const struct fact *place)
+const struct value_tree *common_value(const struct subject_fact *place)
 {
 	struct value_tree *common = value_copy(place->seen->arena, place->seen);
 
@@ -64,13 +64,13 @@ const struct value_tree *common_value(const struct fact *place)
 	return common;
 }
 
-static struct value_tree *put_fact(struct value_tree *map, const char *key, const struct fact *fact)
+static struct value_tree *put_fact(struct value_tree *map, const char *key, const struct subject_fact *fact)
 {
 	map->prefers_block |= fact->seen->prefers_block;
 	return value_put(map, key, value_copy(fact->seen->arena, fact->seen));
 }
 
-static void put_subject(struct value_tree *map, const struct fact *place, const struct fact *fact)
+static void put_subject(struct value_tree *map, const struct subject_fact *place, const struct subject_fact *fact)
 {
 	struct value_tree *entry = put_fact(map, fact->seen->key, fact);
 
@@ -78,29 +78,31 @@ static void put_subject(struct value_tree *map, const struct fact *place, const 
 		entry->unknown = "not every run has it";
 }
 
-const struct fact *split_subjects(const struct fact *place, bool is_empty, struct value_tree *exceptions)
+const struct subject_fact *split_subjects(const struct subject_fact *place, bool is_empty,
+					  struct value_tree *exceptions)
 {
-	const struct fact *kept = place;
+	const struct subject_fact *kept = place;
 
 	while (kept && (is_empty || kept->is_wrong))
 		kept = kept->next;
 	is_empty |= !kept;
 	kept = kept ? kept : usual_fact(place, NULL);
-	for (const struct fact *fact = place; fact; fact = fact->next)
+	for (const struct subject_fact *fact = place; fact; fact = fact->next)
 		if (!kept || (is_empty ? !are_alike(kept, fact) : fact->is_wrong))
 			put_subject(exceptions, place, fact);
 	return kept;
 }
 
 /* The value for the key of the whole group. NULL: each of its subjects is named. */
-static const struct fact *fact_for_group(const struct fact *place, const struct fact *first, enum expect_key key)
+static const struct subject_fact *fact_for_group(const struct subject_fact *place, const struct subject_fact *first,
+						 enum expect_key key)
 {
-	const struct fact *usual = first->group ? usual_fact(place, first) : NULL;
+	const struct subject_fact *usual = first->group ? usual_fact(place, first) : NULL;
 	const bool is_of_nodes = expect_key_is(key, ABOUT_NODE);
 	uint32_t alike = 0, count = 0;
 	bool has_partial = false;
 
-	for (const struct fact *fact = place; usual && fact; fact = fact->next) {
+	for (const struct subject_fact *fact = place; usual && fact; fact = fact->next) {
 		if (!is_in_group_of(fact, first) && !is_of_nodes)
 			continue;
 		if (!fact->group || fact->is_idle || (is_partial(place, fact) && !are_alike(usual, fact)))
@@ -115,31 +117,31 @@ static const struct fact *fact_for_group(const struct fact *place, const struct 
 }
 
 /* `app` comes before its exceptions, and `others` after them. */
-static void put_group(struct value_tree *map, const struct fact *place, const struct fact *first, enum expect_key key,
-		      bool allows_others)
+static void put_group(struct value_tree *map, const struct subject_fact *place, const struct subject_fact *first,
+		      enum expect_key key, bool allows_others)
 {
-	const struct fact *usual = fact_for_group(place, first, key);
+	const struct subject_fact *usual = fact_for_group(place, first, key);
 	const bool is_last = usual && allows_others && expect_key_is(key, ABOUT_NODE);
 	const uint32_t count = map->count;
 
 	if (usual && !is_last)
 		(void)put_fact(map, first->group, usual);
-	for (const struct fact *fact = first; fact; fact = fact->next)
+	for (const struct subject_fact *fact = first; fact; fact = fact->next)
 		if (is_in_group_of(fact, first) && !fact->is_idle && (!usual || !are_alike(usual, fact)))
 			put_subject(map, place, fact);
 	if (is_last)
 		(void)put_fact(map, map->count > count ? "others" : "all", usual);
 }
 
-struct value_tree *whole_value(const struct fact *place, enum expect_key key, bool allows_others)
+struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, bool allows_others)
 {
 	struct value_tree *seen = place->seen, *map = value_new(seen->arena, VALUE_FIELDS);
 
 	if (!seen->key) /* `reply: OK` needs no braces */
 		return value_copy(seen->arena,
 				  key == EXPECT_REPLY && !seen->unknown && seen->count == 1 ? seen->items[0] : seen);
-	for (const struct fact *fact = place; fact; fact = fact->next) {
-		const struct fact *first = place;
+	for (const struct subject_fact *fact = place; fact; fact = fact->next) {
+		const struct subject_fact *first = place;
 
 		while (!is_in_group_of(first, fact))
 			first = first->next;

@@ -5,17 +5,18 @@
 #include "sim/writing/update/observed.h"
 
 /* `place` may be NULL. */
-bool is_wrong_anywhere(const struct fact *place);
+bool is_wrong_anywhere(const struct subject_fact *place);
 /* Has each a value, and not the same? */
-bool subjects_differ(const struct fact *place);
+bool subjects_differ(const struct subject_fact *place);
 /* What is true of all of them. */
-const struct value_tree *common_value(const struct fact *place);
+const struct value_tree *common_value(const struct subject_fact *place);
 /*
  * For a key that the file has: returns the fact whose value it should have, and adds the subjects that differ to
  * `exceptions`. That is one for which the written value is right, if there is any. NULL: all are exceptions.
  */
-const struct fact *split_subjects(const struct fact *place, bool is_empty, struct value_tree *exceptions);
+const struct subject_fact *split_subjects(const struct subject_fact *place, bool is_empty,
+					  struct value_tree *exceptions);
 /* For a key of `expect` without a value: a mapping by subject, if it has any. */
-struct value_tree *whole_value(const struct fact *place, enum expect_key key, bool allows_others);
+struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, bool allows_others);
 
 #endif
