@@ -110,9 +110,8 @@ def _claims() -> Iterator[Claim]:
             for place, path in PLACES[mapping].items():
                 yield Claim(f"{place}.{key}".lstrip("."), entry.get("needs", ""), with_value(passing, (*path, key), entry["value"]), passing)
     for warning, entry in table()["warnings"].items():
-        if "omitted" not in entry:
-            failing = _scenario_of(entry) | {"strict": True}
-            yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": [warning]})
+        failing = _scenario_of(entry) | {"strict": True}
+        yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": [*failing.get("tags", []), warning]})
 
 
 CLAIMS = list(_claims())

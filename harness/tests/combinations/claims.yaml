@@ -9,8 +9,8 @@
 #   value    of the key. With it the scenario must fail, and without it, pass. PLACES of claims.py says where it goes.
 #   steps    further steps, the last of which gets the expectation; the default is `crash: 3`
 #   with     further keys of the scenario; `steps` among them replaces the first two
-#   needs    `programs` or `pacemaker`, if it runs only with --programs; `daemons`, if only with --real
-#   omitted  instead of all that: why there is no scenario, and which test has one
+#   needs    `programs`, `pacemaker` or `busy-program`, if it runs only with --programs; the last two take seconds
+#            `daemons`, if only with --real; `ubsan` or `other-protocol`, if only with that build of builds.py
 
 keys:
   scenario:
@@ -141,7 +141,10 @@ warnings:
   program-killed: {needs: programs, with: {programs: {p: {node: 1, run: kill -9 $$}}}, steps: [run: p, wait: 1s]}
   program-running: {needs: programs, with: {programs: {p: {node: 1, run: sleep 60}}}, steps: [run: p, wait: 1s]}
   program-not-started: {needs: programs, with: {programs: {p: {node: 1, run: "true"}}}}
-  client-rule: {omitted: "it needs another tag, and is a failure without that; see programs/test_client_rules.py"}
+  client-rule:
+    needs: programs
+    with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [cannot-fail, unlikely-error]}
+    steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
   shared-data: {needs: programs, steps: [{run: {node: 1, command: echo x > data}, expect: {exit: 0}}, crash: {node: 1, unsynced: lost}]}
   out-of-memory:
@@ -152,6 +155,8 @@ warnings:
     needs: daemons
     with: {cluster: {nodes: 2}, totem: {token: 1s, heartbeat_failures_allowed: 2}, steps: [start: {nodes: all, together: true}]}
     steps: [{run: {node: 1, command: "true"}, expect: {exit: 0}}, reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}, wait: 3s]
-  preempted: {omitted: "each run computes for seconds: programs/test_escapes.py"}
-  undecoded-packets: {omitted: "it needs a build of corosync with another protocol: real/test_packets.py"}
-  misaligned: {omitted: "it needs a build of corosync with UBSan"}
+  preempted:
+    needs: busy-program
+    steps: [{run: {node: 1, command: "perl -e '1 while ++$n' & sleep 0.01; kill -9 $!"}, expect: {exit: 0}}]
+  misaligned: {needs: ubsan, with: {cluster: {nodes: 2}}, steps: [wait: 1s]}
+  undecoded-packets: {needs: other-protocol, with: {cluster: {nodes: 2}, totem: {transport: knet}}, steps: [wait: 1s]}

@@ -12,6 +12,7 @@ from harness.support import need, votesim
 from harness.votesim.locate import library_path
 
 from . import claims, outputs, refusals
+from .builds import BUILDS
 from .cases import COROSYNC
 from .claims import CLAIMS, text_of
 from .test_options import HAS_REAL_CORE, SEED
@@ -40,13 +41,16 @@ MODES = {
     "session": [],
 }
 VARIANT_MODES = ("run", "shrink", "session")  # for the scenarios with `within`
-PACEMAKER_MODES = ("run", "run-recording", "swarm", "shrink")  # each run takes seconds
+SLOW = ("pacemaker", "busy-program")  # each run takes seconds
+SLOW_MODES = ("run", "run-recording", "swarm", "shrink")
+ON_DAEMONS = ("daemons", *BUILDS)
 
 
 def arguments_of(command, claim, backend):
     name, *words = shlex.split(command)
     is_recording = "recording" in words
-    options = [] if is_recording else BACKENDS[backend] + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
+    chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
+    options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
     if name == "explore":
         options.append("--step=1" if backend == "real" else "--depth=1")  # a step without a fault: only the baseline runs
     if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
@@ -68,6 +72,10 @@ def call(program, tmp_path_factory):
         directory = tmp_path_factory.mktemp("claim")
         (directory / "s.yaml").write_text(text)
         (directory / "cib.xml").write_text(claims.CIB)
+        for name, build in BUILDS.items():
+            if any(f"--real={name}" in arguments for arguments in commands):
+                (directory / name).mkdir()
+                build(directory / name)
         for arguments in commands:
             done = votesim(program, *arguments, cwd=directory, timeout=600)
             assert done.returncode in (0, 1) or (done.returncode == 2 and arguments[-1] != "small.yaml"), done.stderr
@@ -91,10 +99,10 @@ def outcome_of(call, claim, backend, mode):
 
 def applies(claim, backend, mode):
     """test_options.py has the options that a backend refuses whatever the file."""
-    if claim.needs == "daemons" and backend != "real":
+    if claim.needs in ON_DAEMONS and backend != "real":
         return False
-    if claim.needs == "pacemaker":
-        return backend == "built-in" and mode in PACEMAKER_MODES
+    if claim.needs in SLOW:
+        return backend == "built-in" and mode in SLOW_MODES
     return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
                 "real-core": mode in ("exec", "run-recording"),
                 "real": mode in ("session", "swarm-against", "explore-against")}[backend]
@@ -117,7 +125,7 @@ def check_all(call, cases):
 
 
 SIMULATED = [claim for claim in CLAIMS if not claim.needs]
-WITH_NODES = [pytest.param(claim, id=claim.name, marks=pytest.mark.full("seconds") if claim.needs == "pacemaker" else pytest.mark.needs("virtual nodes"))
+WITH_NODES = [pytest.param(claim, id=claim.name, marks=pytest.mark.full("seconds") if claim.needs in SLOW else pytest.mark.needs("virtual nodes"))
               for claim in CLAIMS if claim.needs]
 
 
@@ -127,7 +135,7 @@ def test_every_warning_has_a_scenario(program):
 
 
 def check_cause(call, claim):
-    options = arguments_of("run", claim, "real" if claim.needs == "daemons" else "built-in")
+    options = arguments_of("run", claim, "real" if claim.needs in ON_DAEMONS else "built-in")
     runs = [call(text_of(scenario), options)[0] for scenario in (claim.passing, claim.failing)]
     assert [done.returncode for done in runs] == [0, 1], f"{claim.name} needs a scenario in claims.yaml that fails by it\n{runs[0].stderr}{runs[1].stderr}"
 
