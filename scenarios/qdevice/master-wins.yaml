@@ -32,6 +32,24 @@ steps:
     qdevice_master_wins: {node: 2, client: q2, name: qd, allow: 0}
     expect: {reply: OK, quorate: {1: true, 2: false}, callbacks: {t: [{quorum: {quorate: false}}]}}
 ---
+scenario: master-wins-ends-with-the-master
+description: A node that is quorate only through another node's master loses quorum when that node crashes.
+tags: [qdevice, master_wins]
+cluster: {nodes: 5, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
+steps:
+  - start: [1, 2]
+  - trackstart: {node: 2, client: t, flags: [CHANGES_ONLY]}
+  - qdevice_register: {node: 1, client: q1, name: qd}
+  - qdevice_register: {node: 2, client: q2, name: qd}
+  - qdevice_master_wins: {node: 1, client: q1, name: qd, allow: 1}
+  - qdevice_master_wins: {node: 2, client: q2, name: qd, allow: 1}
+  - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
+  - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
+    expect: {quorate: {1: true, 2: true}}
+  - crash: 1
+  - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
+    expect: {quorate: {2: false}, callbacks_last: {t: [{quorum: {quorate: false}}]}}
+---
 scenario: master-wins-partition
 description: After a partition, the lone node with the voting master stays quorate. The other two, although more numerous, are inquorate as long as the device's votes are expected too.
 tags: [qdevice, master_wins, partition]

@@ -184,21 +184,21 @@ def test_the_server_of_quorum_devices_fails_as_well(program, tmp_path):
 
 def test_findings_of_one_run_have_files_of_their_own(program, tmp_path):
     """Two hazards that are breaches of the same rule."""
-    result = votesim(program, "swarm", "--seed", "14", "--run", "28", "--events", "60", "--nodes", "2..4", "--output", "found", cwd=tmp_path)
+    result = votesim(program, "swarm", "--seed", "14", "--run", "588", "--events", "60", "--nodes", "2..4", "--output", "found", cwd=tmp_path)
     paths = re.findall(r"votesim run (\S+)$", result.stdout, re.M)
     assert len(paths) == len(re.findall(r"^\d+\. ", result.stdout, re.M)) == len(set(paths)) == len(os.listdir(tmp_path / "found"))
-    assert {"found/swarm-I2-hazard-H2-28.yaml", "found/swarm-I2-hazard-H4-28.yaml"} <= set(paths)
+    assert {"found/swarm-I2-hazard-H14-588.yaml", "found/swarm-I2-hazard-H4-588.yaml"} <= set(paths)
 
 
 def test_a_refused_configuration_is_told_in_corosyncs_words(program, tmp_path):
     """Its scenario starts a node, which says the same."""
     says = "auto_tie_breaker & last_man_standing not available in odd sized cluster"
-    result = votesim(program, "swarm", "--seed", "1", "--run", "17", "--output", "found", cwd=tmp_path)
+    result = votesim(program, "swarm", "--seed", "1", "--run", "77", "--output", "found", cwd=tmp_path)
     assert f"no quorum: Corosync does not start: configuration error: {says}.\n   with auto_tie_breaker, last_man_standing;" in result.stdout
-    text = (tmp_path / "found" / "swarm-no-quorum-refused-17.yaml").read_text()
+    text = (tmp_path / "found" / "swarm-no-quorum-refused-77.yaml").read_text()
     assert "  - start: " in text
     assert text.count("\n# why ") == 1 and "refused to start" not in result.stdout + text
-    trace = votesim(program, "run", "--trace", "-", "found/swarm-no-quorum-refused-17.yaml", cwd=tmp_path)
+    trace = votesim(program, "run", "--trace", "-", "found/swarm-no-quorum-refused-77.yaml", cwd=tmp_path)
     assert says in trace.stdout
 
 

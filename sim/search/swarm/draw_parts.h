@@ -129,9 +129,10 @@ struct step *draw_votes_call(struct draw *draw);
 struct step *draw_call_of(struct draw *draw, uint32_t client, enum verb verb);
 
 /* draw_rare.c: what only some runs on simulated daemons have. Each follows the part of the run that it is named after. */
-#define RARE_CLIENTS(nodes) ((nodes) + 2u)
+#define JOIN_CLIENTS 4u
+#define RARE_CLIENTS(nodes) ((nodes) + 2u + JOIN_CLIENTS)
 #define RARE_STEPS_AT_START(nodes) (4u * (nodes) + 2u)
-#define RARE_STEPS_PER_EVENT(nodes) ((nodes) + 2u)
+#define RARE_STEPS_PER_EVENT(nodes) (3u * (nodes) + 11u)
 void draw_rare_cluster(struct draw *draw);
 void draw_rare_clients(struct draw *draw);
 void draw_rare_event(struct draw *draw);

@@ -1,6 +1,6 @@
 /*
  * The parts of votequorum that faults alone do not reach: libquorum, refused reloads, a full queue, devices that clients
- * play on every node, extra information, and unusual files.
+ * play on every node, extra information, unusual files, and calls while a node joins.
  *
  * They have random numbers of their own, so a run keeps its faults when one of them is added here.
  */
@@ -24,6 +24,29 @@ enum rare_trait {
 static bool has_trait(const struct draw *draw, enum rare_trait trait)
 {
 	return draw->rare_traits >> trait & 1;
+}
+
+/* These traits come from the run's seed, so that the runs without them are those that stored findings name. */
+static bool has_join_calls(const struct draw *draw)
+{
+	return !draw->options->real && !draw->options->no_administrator && (draw->drawn.seed >> 2) % 8 == 0;
+}
+
+/* A master's vote matters only to a minority of two or more. */
+static bool is_about_masters(const struct draw *draw)
+{
+	return draw->drawn.scenario.node_count > 2 && (draw->drawn.seed >> 7) % 6 == 0;
+}
+
+static bool is_about_device_votes(const struct draw *draw)
+{
+	return draw->drawn.scenario.node_count > 2 && (draw->drawn.seed >> 7) % 12 == 1;
+}
+
+static bool has_device_splits(const struct draw *draw)
+{
+	return has_trait(draw, RARE_DEVICES) &&
+	       ((draw->drawn.seed >> 5) % 4 != 0 || is_about_masters(draw) || is_about_device_votes(draw));
 }
 
 static void with_own_numbers(struct draw *draw, void (*part)(struct draw *draw))
@@ -65,10 +88,11 @@ static void draw_device_files(struct draw *draw)
 
 	if (draw_one_in(draw, 4))
 		set_key(config, VQ_KEY_WAIT_FOR_ALL, &config->wait_for_all, 1);
-	if (!has_trait(
-		    draw,
-		    RARE_MASTER_WINS)) /* a device that wins must outvote a majority of the nodes, as it does by default */
+	/* With its default votes a device that wins outvotes a majority of the nodes; with one, only master_wins helps it. */
+	if (!has_trait(draw, RARE_MASTER_WINS))
 		set_key(config, VQ_KEY_DEVICE_VOTES, &config->device_votes, 1 + draw_below(draw, config->node_count));
+	else if (is_about_masters(draw) && !draw_one_in(draw, 4))
+		set_key(config, VQ_KEY_DEVICE_VOTES, &config->device_votes, 1);
 	if (draw_one_in(draw, 2))
 		set_key(config, VQ_KEY_DEVICE_TIMEOUT, &config->device_timeout_ms, 500u << draw_below(draw, 10));
 	if (!draw_one_in(draw, 4))
@@ -144,6 +168,10 @@ static void draw_cluster_traits(struct draw *draw)
 
 	for (uint32_t trait = 0; trait < RARE_COUNT; trait++)
 		draw->rare_traits |= (uint32_t)draw_one_in(draw, one_in[trait]) << trait;
+	if (is_about_masters(draw))
+		draw->rare_traits |= 1u << RARE_DEVICES | 1u << RARE_MASTER_WINS;
+	if (is_about_device_votes(draw))
+		draw->rare_traits = (draw->rare_traits | 1u << RARE_DEVICES) & ~(1u << RARE_MASTER_WINS);
 	if (draw->options->no_administrator)
 		draw->rare_traits &= ~(1u << RARE_REFUSED_RELOAD);
 	if (draw->options->base || scenario->device)
@@ -250,6 +278,10 @@ static void add_libquorum_client(struct draw *draw, const char *name)
 
 static void draw_client_traits(struct draw *draw)
 {
+	static const char *const joiners[JOIN_CLIENTS] = {"j", "k", "l", "m"};
+
+	for (uint32_t i = 0; i < JOIN_CLIENTS && has_join_calls(draw); i++)
+		add_client(draw, joiners[i], 0);
 	draw->first_device = draw->drawn.scenario.client_count;
 	if (has_trait(draw, RARE_DEVICES))
 		add_devices(draw);
@@ -359,8 +391,87 @@ static void draw_event_of_trait(struct draw *draw)
 		events[trait](draw);
 }
 
+static struct step *call_after(struct draw *draw, uint32_t client, uint32_t node, enum verb verb, uint64_t after_ns)
+{
+	struct step *step = draw_call_of(draw, client, verb);
+
+	draw->clients[client].node = node;
+	step->settle = false;
+	step->has_after = true;
+	step->after_ns = after_ns;
+	return step;
+}
+
+/*
+ * A starting node forms a ring alone, and meets the others one merge timeout later. A call at the start of their sync
+ * overtakes the caller's nodeinfo, so the starting node gets a message from a node that it does not know. The sync then
+ * overwrites most effects, which only a tracker has seen.
+ */
+static void draw_join_call(struct draw *draw)
+{
+	const struct scenario *scenario = &draw->drawn.scenario;
+	const uint32_t count = scenario->node_count, node = draw_below(draw, count);
+	const uint64_t tracks_ns = (scenario->totem.join_ms + scenario->totem.merge_ms / 2) * SCENARIO_MS;
+	const uint64_t meets_ns = (scenario->totem.join_ms + scenario->totem.merge_ms) * SCENARIO_MS;
+	const uint64_t late_ns =
+		scenario->network.latency_ns * (1 + draw_below(draw, draw_one_in(draw, 4) ? 64 : 8)) / 8;
+	uint32_t client = draw->first_device - JOIN_CLIENTS;
+	struct step *call;
+
+	while (client < draw->first_device && draw->used_client[client])
+		client++;
+	if (client == draw->first_device || draw->paused[node] || draw_one_in(draw, 4))
+		return;
+	if (draw->up[node])
+		draw_one_node(draw, draw_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+	draw_one_node(draw, draw_step(draw, VERB_START), node);
+	draw->up[node] = true;
+	call_after(draw, client, node, VERB_TRACKSTART, tracks_ns);
+	call = call_after(draw, client + 1, draw_below(draw, count),
+			  draw_one_in(draw, 2) ? VERB_SETVOTES : VERB_SETEXPECTED, meets_ns - tracks_ns + late_ns);
+	call->request.nodeid = call->verb == VERB_SETVOTES ? scenario->nodes[node].nodeid : 0;
+	call->request.votes = call->verb == VERB_SETVOTES ? draw_below(draw, 4) : count + draw_below(draw, 2);
+}
+
+/* Only in a split does it matter which nodes let a master win. */
+static void draw_master_split(struct draw *draw)
+{
+	draw_partition(draw, false);
+	for (uint32_t each = draw->first_device; each < draw->first_libquorum; each++) {
+		call_device(draw, each, VERB_QDEVICE_MASTER_WINS);
+		call_device(draw, each, VERB_QDEVICE_POLL);
+	}
+}
+
+/* Members share their device's votes, so these differ only if one side of a split reloads: mostly the side that lost. */
+static void draw_votes_split(struct draw *draw)
+{
+	struct vq_config *config = copy_config(draw, draw->nodes[0].config);
+	const struct step *split = &draw->steps[draw->drawn.scenario.step_count];
+	struct index_list side;
+	struct step *reload;
+
+	draw_partition(draw, false);
+	side = split->groups[split->group_count > 1 && split->groups[1].count < split->groups[0].count];
+	for (uint32_t each = draw->first_device; each < draw->first_libquorum; each++)
+		call_device(draw, each, VERB_QDEVICE_POLL)->request.cast_vote =
+			index_list_has(&side, draw->clients[each].node) == draw_one_in(draw, 6);
+	set_key(config, VQ_KEY_DEVICE_VOTES, &config->device_votes, 1 + draw_below(draw, config->node_count + 1));
+	reload = draw_step(draw, VERB_RELOAD);
+	draw_new_files(draw, reload, config);
+	reload->nodes = side;
+	draw->reloaded = true;
+	draw_recovery(draw);
+}
+
 void draw_rare_event(struct draw *draw)
 {
+	if (has_join_calls(draw))
+		with_own_numbers(draw, draw_join_call);
+	if (has_device_splits(draw) && has_trait(draw, RARE_MASTER_WINS))
+		with_own_numbers(draw, draw_master_split);
+	else if (has_device_splits(draw) && !draw->options->no_administrator)
+		with_own_numbers(draw, draw_votes_split);
 	if (draw->rare_traits)
 		with_own_numbers(draw, draw_event_of_trait);
 }
