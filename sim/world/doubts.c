@@ -5,6 +5,10 @@
 
 #define BIT(doubt) (1u << (doubt))
 
+/*
+ * Trials do not replace tangled-cut, vote-in-sync and lms-order: real daemons fail expectations that only these warn of.
+ * See seeds 3000069 and 3000070 of harness.conform.links; with lms in every cluster, 4000043 and 4000116.
+ */
 const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_PARTIAL_CUT] = {"partial-cut", "a node reaches two others that do not reach each other",
 			       "either can be left out, and the others may never finish their sync"},
