@@ -111,7 +111,8 @@ def _claims() -> Iterator[Claim]:
                 yield Claim(f"{place}.{key}".lstrip("."), entry.get("needs", ""), with_value(passing, (*path, key), entry["value"]), passing)
     for warning, entry in table()["warnings"].items():
         failing = _scenario_of(entry) | {"strict": True}
-        yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": [*failing.get("tags", []), warning]})
+        tags = [*entry.get("with", {}).get("tags", []), warning]
+        yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": tags})
 
 
 CLAIMS = list(_claims())
