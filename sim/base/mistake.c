@@ -119,11 +119,26 @@ void *take(struct reading *reading, size_t count, size_t size)
 	return memory;
 }
 
+void *take_doubled(struct reading *reading, void *list, size_t count, size_t size)
+{
+	if (count == 0)
+		return take(reading, 1, size);
+	return count & (count - 1) ? list : memcpy(take(reading, 2 * count, size), list, count * size);
+}
+
 char *take_text(struct reading *reading, const char *text, size_t size)
 {
 	char *copy = take(reading, size + 1, 1);
 
 	memcpy(copy, text, size);
+	return copy;
+}
+
+char *take_owned(struct reading *reading, char *text)
+{
+	char *copy = take_text(reading, text, strlen(text));
+
+	free(text);
 	return copy;
 }
 

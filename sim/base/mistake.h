@@ -49,7 +49,11 @@ _Noreturn void mistake_follows(struct reading *reading);
 
 /* Memory of the reading; a mistake when there is no more. */
 void *take(struct reading *reading, size_t count, size_t size);
+/* `list`, or a larger copy, with room for one more than `count` items. Only this function may allocate the list. */
+void *take_doubled(struct reading *reading, void *list, size_t count, size_t size);
 char *take_text(struct reading *reading, const char *text, size_t size);
+/* Moves a string from the heap: `text` is freed. */
+char *take_owned(struct reading *reading, char *text);
 #if defined(__GNUC__)
 __attribute__((format(printf, 2, 3)))
 #endif

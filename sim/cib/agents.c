@@ -25,7 +25,7 @@ static void add_agent_path(const struct agent_list *list, const char *path)
 	for (uint32_t i = 0; i < agents->count; i++)
 		if (strcmp(agents->paths[i], path) == 0)
 			return;
-	agents->paths = cib_grow(list->reading, agents->paths, agents->count, sizeof(*agents->paths));
+	agents->paths = take_doubled(list->reading, agents->paths, agents->count, sizeof(*agents->paths));
 	agents->paths[agents->count++] = path;
 }
 

@@ -157,8 +157,9 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 
 		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0)
 			continue;
-		services->services = cib_grow(reading, services->services, services->count, sizeof(*service));
-		lister.primitives = cib_grow(reading, lister.primitives, services->count, sizeof(*lister.primitives));
+		services->services = take_doubled(reading, services->services, services->count, sizeof(*service));
+		lister.primitives =
+			take_doubled(reading, lister.primitives, services->count, sizeof(*lister.primitives));
 		lister.primitives[services->count] = at;
 		service = &services->services[services->count];
 		*service = (struct cib_service){.id = cib_get(at, "id"),

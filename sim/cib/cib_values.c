@@ -9,18 +9,6 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 
-void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size)
-{
-	void *grown;
-
-	if (count > 0 && (count < 8 || (count & (count - 1)) != 0))
-		return list;
-	grown = take(reading, count == 0 ? 8 : 2 * (size_t)count, size);
-	if (count > 0)
-		memcpy(grown, list, count * size);
-	return grown;
-}
-
 struct cib_note *cib_note(struct reading *reading, struct cib *cib, enum cib_note_kind kind, const char *code,
 			  const char *id, uint32_t line, const char *format, ...)
 {
@@ -30,10 +18,9 @@ struct cib_note *cib_note(struct reading *reading, struct cib *cib, enum cib_not
 	va_start(values, format);
 	ALWAYS_GETS(vasprintf(&text, format, values) >= 0);
 	va_end(values);
-	cib->notes = cib_grow(reading, cib->notes, cib->note_count, sizeof *cib->notes);
+	cib->notes = take_doubled(reading, cib->notes, cib->note_count, sizeof *cib->notes);
 	cib->notes[cib->note_count] = (struct cib_note){
-		.kind = kind, .code = code, .id = id, .line = line, .text = take_format(reading, "%s", text)};
-	free(text);
+		.kind = kind, .code = code, .id = id, .line = line, .text = take_owned(reading, text)};
 	return &cib->notes[cib->note_count++];
 }
 
@@ -360,11 +347,7 @@ const char *cib_value(const struct cib *cib, const struct cib_element *element, 
 
 const char *cib_shell_word(struct reading *reading, const char *name)
 {
-	char *quoted = shell_word_copy(name);
-	const char *copy = take_text(reading, quoted, strlen(quoted));
-
-	free(quoted);
-	return copy;
+	return take_owned(reading, shell_word_copy(name));
 }
 
 const struct cib_note *cib_find_note(const struct cib *cib, const char *code)

@@ -1,4 +1,4 @@
-/* Reads values from a CIB as Pacemaker does, and appends to the lists in struct cib. */
+/* Reads values from a CIB as Pacemaker does, and adds notes. */
 #ifndef SIM_CIB_CIB_VALUES_H
 #define SIM_CIB_CIB_VALUES_H
 
@@ -8,8 +8,6 @@
 struct cib_note *cib_note(struct reading *reading, struct cib *cib, enum cib_note_kind kind, const char *code,
 			  const char *id, uint32_t line, const char *format, ...)
 	__attribute__((format(printf, 7, 8)));
-/* Returns `list` (NULL if empty) with capacity for one more item. */
-void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size);
 
 /* Keeps the longest start, stop, promote and demote of each resource, over all of its clone instances. */
 void cib_record_duration(struct reading *reading, struct cib_op_duration **durations, uint32_t *count,

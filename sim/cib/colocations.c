@@ -35,7 +35,7 @@ static void add_pair(struct colocation_lister *lister, struct colocated dependen
 		return;
 	if (!dependent.is_plain || !primary.is_plain || (*attribute != '\0' && strcmp(attribute, "#uname") != 0))
 		score = 0;
-	all->pairs = cib_grow(lister->reading, all->pairs, all->count, sizeof(*all->pairs));
+	all->pairs = take_doubled(lister->reading, all->pairs, all->count, sizeof(*all->pairs));
 	all->pairs[all->count++] = (struct colocation){lister->constraint, dependent, primary, score, 0};
 }
 

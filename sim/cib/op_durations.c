@@ -39,6 +39,6 @@ void cib_record_duration(struct reading *reading, struct cib_op_duration **durat
 	}
 	duration.resource = take_text(reading, duration.resource, length);
 	duration.action = take_text(reading, duration.action, strlen(duration.action));
-	*durations = cib_grow(reading, *durations, *count, sizeof **durations);
+	*durations = take_doubled(reading, *durations, *count, sizeof **durations);
 	(*durations)[(*count)++] = duration;
 }

@@ -35,7 +35,7 @@ static void add_primary(struct reading *reading, struct cib *cib, const char *re
 
 	if (*node == '\0' || is_known(cib, id))
 		return;
-	cib->primaries = cib_grow(reading, cib->primaries, cib->primary_count, sizeof(*cib->primaries));
+	cib->primaries = take_doubled(reading, cib->primaries, cib->primary_count, sizeof(*cib->primaries));
 	cib->primaries[cib->primary_count++] = (struct cib_primary){id, node};
 }
 

@@ -50,7 +50,7 @@ static void parse_cib(void *context)
 
 static void add_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
 {
-	cib->tickets = cib_grow(reading, cib->tickets, cib->ticket_count, sizeof(*cib->tickets));
+	cib->tickets = take_doubled(reading, cib->tickets, cib->ticket_count, sizeof(*cib->tickets));
 	cib->tickets[cib->ticket_count++] =
 		(struct cib_ticket){cib_get(ticket, "id"), cib_is_true(cib_get(ticket, "granted")),
 				    cib_is_true(cib_get(ticket, "standby"))};

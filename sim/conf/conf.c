@@ -55,15 +55,6 @@ const char *corosync_names(uint32_t versions)
 
 /* ---- what is said ------------------------------------------------------------------ */
 
-/* Words with what users wrote in them, fit to be shown. */
-static const char *shown_words(struct reading *reading, const char *words)
-{
-	char *copy = printable_copy(words), *text = take_text(reading, copy, strlen(copy));
-
-	free(copy);
-	return text;
-}
-
 static const char *logged_words(struct conf_file *file, enum conf_voice voice, uint32_t line, const char *words)
 {
 	static const char *const begins[] = {
@@ -92,7 +83,7 @@ void conf_refuse(struct conf_file *file, enum conf_voice voice, uint32_t line, c
 	va_end(arguments);
 	file->refusal.versions = 1u << file->version;
 	file->refusal.line = line;
-	file->refusal.words = shown_words(file->reading, words);
+	file->refusal.words = take_owned(file->reading, printable_copy(words));
 	file->refusal.logged = logged_words(file, voice, line, file->refusal.words);
 	file->refusal.instead = instead;
 	if (file->conf->is_corosync2 && conf_excuse_for_corosync2(file))
@@ -157,7 +148,7 @@ static void note(struct conf_file *file, uint32_t line, bool weighs, const char 
 	if (!conf_notes(file))
 		return;
 	(void)vsnprintf(words, sizeof(words), format, arguments);
-	finding = shown_words(file->reading, words);
+	finding = take_owned(file->reading, printable_copy(words));
 	text = assumption ? take_format(file->reading, "%s votesim assumes %s.", finding, assumption) : finding;
 	if (note_once_more(file, line, text))
 		return;

@@ -11,17 +11,6 @@
 #define IDS_MAX 4096u
 #define SOURCES_MAX 4096u
 
-static void *grown_list(struct log_record *record, const void *old, uint32_t count, uint32_t *room, size_t size)
-{
-	void *grown;
-
-	*room = *room ? 2 * *room : 8;
-	grown = take(&record->reading, *room, size);
-	if (count)
-		memcpy(grown, old, count * size);
-	return grown;
-}
-
 const char *record_quote(struct log_record *record, const char *text, size_t size, size_t max)
 {
 	size_t cut = utf8_cut(text, size, max);
@@ -68,13 +57,7 @@ void ids_add(struct log_record *record, struct ids *ids, uint32_t id)
 		return;
 	if (at == IDS_MAX)
 		mistake(&record->reading, (struct position){0}, "more than %u nodes", IDS_MAX);
-	if ((at & (at - 1)) == 0) { /* room is the next power of two */
-		uint32_t *list = take(&record->reading, at ? (size_t)2 * at : 1, sizeof *list);
-
-		if (at)
-			memcpy(list, ids->list, at * sizeof *list);
-		ids->list = list;
-	}
+	ids->list = take_doubled(&record->reading, ids->list, at, sizeof *ids->list);
 	for (; at && ids->list[at - 1] > id; at--)
 		ids->list[at] = ids->list[at - 1];
 	ids->list[at] = id;
@@ -98,18 +81,14 @@ struct log_source *record_source(struct log_record *record, const char *path, co
 			return &record->sources[i];
 	if (record->count == SOURCES_MAX)
 		mistake(&record->reading, (struct position){0}, "more than %u hosts", SOURCES_MAX);
-	if (record->count == record->room)
-		record->sources =
-			grown_list(record, record->sources, record->count, &record->room, sizeof *record->sources);
+	record->sources = take_doubled(&record->reading, record->sources, record->count, sizeof *record->sources);
 	record->sources[record->count] = (struct log_source){.path = path, .host = host};
 	return &record->sources[record->count++];
 }
 
 struct fact *source_add(struct log_record *record, struct log_source *source, const struct fact *fact)
 {
-	if (source->count == source->room)
-		source->facts =
-			grown_list(record, source->facts, source->count, &source->room, sizeof *source->facts);
+	source->facts = take_doubled(&record->reading, source->facts, source->count, sizeof *source->facts);
 	source->facts[source->count] = *fact;
 	return &source->facts[source->count++];
 }

@@ -117,7 +117,7 @@ struct log_source {
 	const char *path, *host; /* host: "" where lines bear none */
 	uint32_t nodeid;         /* 0: not known yet */
 	uint32_t given_nodeid;   /* by ID=FILE */
-	uint32_t count, room;
+	uint32_t count;
 	struct fact *facts;
 	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time, or by a boot */
 };
@@ -152,7 +152,7 @@ struct log_warning {
 
 struct log_record {
 	struct reading reading; /* memory, and where a mistake leaves to */
-	uint32_t count, room;
+	uint32_t count;
 	struct log_source *sources;
 	bool has_year, has_zone; /* of all times so far */
 	bool any;                /* time was read */

@@ -50,29 +50,14 @@ int64_t ring_cause_ms(const struct members *members, const struct member *member
 
 /* ---- lives ---- */
 
-static void *one_more(struct members *members, const void *list, uint32_t *count, uint32_t *room, size_t size,
-		      void **grown)
-{
-	*grown = (void *)(uintptr_t)list;
-	if (*count == *room) {
-		*room = *room ? 2 * *room : 4;
-		*grown = take(&members->record->reading, *room, size);
-		if (*count)
-			memcpy(*grown, list, *count * size);
-	}
-	return (char *)*grown + (*count)++ * size;
-}
-
 static struct life *begin_life(struct members *members, struct member *member, int64_t from, const struct fact *fact,
 			       const char *guess)
 {
-	void *grown;
-	struct life *life = one_more(members, member->lives, &member->life_count, &member->life_room,
-				     sizeof *member->lives, &grown);
-
-	member->lives = grown;
-	*life = (struct life){.from = from, .to = INT64_MAX, .began = fact, .began_guess = guess};
-	return life;
+	member->lives =
+		take_doubled(&members->record->reading, member->lives, member->life_count, sizeof *member->lives);
+	member->lives[member->life_count] =
+		(struct life){.from = from, .to = INT64_MAX, .began = fact, .began_guess = guess};
+	return &member->lives[member->life_count++];
 }
 
 static struct life *open_life(struct member *member)
@@ -409,17 +394,14 @@ static void find_pauses(struct members *members, struct member *member)
 	for (uint32_t i = 0; i < member->count; i++) {
 		const struct fact *fact = &member->facts[i];
 		const struct member *by;
-		struct pause *pause;
-		void *grown;
 
 		if (fact->kind != FACT_NOT_SCHEDULED || fact->number < PAUSE_MS ||
 		    !(missed_in(members, member->nodeid, fact->ms - fact->number, fact->ms, &by) ||
 		      was_left_behind(member, fact)))
 			continue;
-		pause = one_more(members, member->pauses, &member->pause_count, &member->pause_room,
-				 sizeof *member->pauses, &grown);
-		member->pauses = grown;
-		*pause = (struct pause){fact->ms - fact->number, fact->ms, fact};
+		member->pauses = take_doubled(&members->record->reading, member->pauses, member->pause_count,
+					      sizeof *member->pauses);
+		member->pauses[member->pause_count++] = (struct pause){fact->ms - fact->number, fact->ms, fact};
 	}
 }
 

@@ -30,25 +30,12 @@ struct life_change {
 struct lives_teller {
 	struct lives_story *story;
 	struct members *members;
-	uint32_t count, room;
+	uint32_t count;
 	struct life_change *events;
 	bool *up;          /* and not paused */
 	uint32_t *network; /* by member; a number for each part */
 	uint32_t networks; /* numbers given so far */
 };
-
-static void *more(struct lives_teller *teller, void *list, uint32_t count, uint32_t *room, size_t size)
-{
-	void *grown = list;
-
-	if (count == *room) {
-		*room = *room ? 2 * *room : 16;
-		grown = take(&teller->members->record->reading, *room, size);
-		if (count)
-			memcpy(grown, list, count * size);
-	}
-	return grown;
-}
 
 static uint32_t index_of(const struct lives_teller *teller, uint32_t nodeid)
 {
@@ -60,7 +47,8 @@ static uint32_t index_of(const struct lives_teller *teller, uint32_t nodeid)
 static void happens(struct lives_teller *teller, int64_t ms, enum life_event kind, uint32_t node,
 		    const struct fact *fact, const char *guess)
 {
-	teller->events = more(teller, teller->events, teller->count, &teller->room, sizeof *teller->events);
+	teller->events = take_doubled(&teller->members->record->reading, teller->events, teller->count,
+				      sizeof *teller->events);
 	teller->events[teller->count++] = (struct life_change){ms, kind, node, fact, guess};
 }
 
@@ -131,7 +119,8 @@ static struct told_step *add_step(struct lives_teller *teller, enum verb verb, i
 			"more than %d steps: use a shorter part of the logs, for example with journalctl --since "
 			"--until",
 			STEPS_MOST);
-	story->steps = more(teller, story->steps, story->count, &story->room, sizeof *story->steps);
+	story->steps =
+		take_doubled(&teller->members->record->reading, story->steps, story->count, sizeof *story->steps);
 	for (; at && story->steps[at - 1].ms > ms; at--)
 		story->steps[at] = story->steps[at - 1];
 	story->steps[at] = (struct told_step){.verb = verb, .ms = ms};

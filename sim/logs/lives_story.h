@@ -39,7 +39,7 @@ struct told_step {
 };
 
 struct lives_story {
-	uint32_t count, room;
+	uint32_t count;
 	struct told_step *steps;
 };
 

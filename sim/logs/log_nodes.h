@@ -28,9 +28,9 @@ struct member {
 	bool has_clock_step;
 	uint32_t count;
 	struct fact *facts;
-	uint32_t life_count, life_room;
+	uint32_t life_count;
 	struct life *lives;
-	uint32_t pause_count, pause_room;
+	uint32_t pause_count;
 	struct pause *pauses;
 };
 

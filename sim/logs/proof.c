@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/stage/run.h"
 #include "sim/judge/named_verdicts.h"
 
@@ -46,15 +47,12 @@ static void doubt(struct lives_story *story, const struct members *members, cons
 
 static void name_finding(struct skeleton *skeleton, struct reading *reading, uint32_t rule)
 {
-	struct finding *findings = take(reading, skeleton->finding_count + 1u, sizeof *findings);
-
-	for (uint32_t i = 0; i < skeleton->finding_count; i++) {
-		findings[i] = skeleton->findings[i];
-		if (strcmp(findings[i].rule, check_rules[rule].id) == 0)
+	for (uint32_t i = 0; i < skeleton->finding_count; i++)
+		if (strcmp(skeleton->findings[i].rule, check_rules[rule].id) == 0)
 			return;
-	}
-	findings[skeleton->finding_count++] = (struct finding){{1, 1}, check_rules[rule].id};
-	skeleton->findings = findings;
+	skeleton->findings =
+		take_doubled(reading, skeleton->findings, skeleton->finding_count, sizeof *skeleton->findings);
+	skeleton->findings[skeleton->finding_count++] = (struct finding){{1, 1}, check_rules[rule].id};
 }
 
 /* Notes what comes out otherwise; false: nothing does. */
@@ -112,17 +110,15 @@ void proof_write(struct skeleton *skeleton, struct lives_story *story, const str
 	bool written, again = true;
 
 	while (again) {
-		char *text = NULL;
-		size_t size = 0;
+		struct text_stream stream;
 
-		proof.to = open_memstream(&text, &size);
-		ALWAYS_GETS(proof.to != NULL);
+		proof.to = text_open(&stream);
 		written = attempt(reading, write_once, &proof);
-		ALWAYS_GETS(fclose(proof.to) == 0);
-		again = written && play_skeleton(text, size, skeleton, story, members);
+		text_close(&stream);
+		again = written && play_skeleton(stream.text, stream.size, skeleton, story, members);
 		if (written && !again)
-			fwrite(text, 1, size, to);
-		free(text);
+			fputs(stream.text, to);
+		free(stream.text);
 		if (!written)
 			mistake_follows(reading);
 	}

@@ -17,8 +17,7 @@ enum {
 /* Nobody came, nobody left. */
 static bool is_again(const struct fact *a, const struct fact *b)
 {
-	return !b->joined.count && !b->left.count && a->list.count == b->list.count &&
-	       memcmp(a->list.list, b->list.list, a->list.count * sizeof *a->list.list) == 0;
+	return !b->joined.count && !b->left.count && ids_equal(&a->list, &b->list);
 }
 
 /* The next ring of the same life. */

@@ -302,7 +302,6 @@ static void drop_default_configuration(const struct log_record *record, struct l
 		if (next.ring && (next.ring->nodeid != run.ring->nodeid || (is_new && !next.is_quorate))) {
 			source->facts += run.end;
 			source->count -= run.end;
-			source->room -= run.end;
 			return;
 		}
 	}

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/logs/found_cluster.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
@@ -28,32 +29,10 @@ struct skeleton_maker {
 	uint32_t step_count;
 	uint32_t reloads;
 	int64_t begin_ms;
+	FILE *to;
 };
 
 /* ---- words ---- */
-
-struct skeleton_words {
-	FILE *to;
-	char *text;
-	size_t size;
-};
-
-static void words_open(struct skeleton_words *words)
-{
-	*words = (struct skeleton_words){0};
-	words->to = open_memstream(&words->text, &words->size);
-	ALWAYS_GETS(words->to != NULL);
-}
-
-static const char *words_close(struct skeleton_words *words, struct reading *reading)
-{
-	const char *kept;
-
-	ALWAYS_GETS(fclose(words->to) == 0);
-	kept = words->size ? take_text(reading, words->text, words->size) : NULL;
-	free(words->text);
-	return kept;
-}
 
 static void put_quote(const struct fact *fact, FILE *to)
 {
@@ -66,29 +45,28 @@ static void put_quote(const struct fact *fact, FILE *to)
 
 /* ---- a scenario to put steps into ---- */
 
-static void put_ids(const struct members *members, FILE *to)
+static void read_base(struct skeleton_maker *maker, struct scenario_set *set)
 {
-	for (uint32_t i = 0; i < members->count; i++)
-		fprintf(to, "%s%u", i ? ", " : "", members->list[i].nodeid);
-}
-
-static void read_base(struct skeleton_maker *maker, const char *cluster, struct scenario_set *set)
-{
-	const uint32_t tracked = maker->story->steps[0].nodes.list[0];
+	const struct members *members = maker->members;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 	char message[1024], *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS_GETS(to != NULL);
-	fprintf(to, "scenario: recorded\n%ssteps:\n  - start: all\n", cluster);
-	fprintf(to, "  - trackstart: {node: %u, client: " CLIENT "}\n    settle: false\n", tracked);
-	ALWAYS_GETS(fclose(to) == 0);
-	if (scenario_parse(text, size, "the logs' cluster", set, message, sizeof message) != 0) {
-		free(text);
+	fputs("scenario: recorded\n", to);
+	if (maker->skeleton->conf_count) {
+		for (uint32_t i = 0; i < members->count; i++)
+			fprintf(to, "%s%u", i ? ", " : "cluster: {nodes: [", members->list[i].nodeid);
+		fputs("]}\n", to);
+	} else {
+		cluster_put(maker->story, members, to);
+	}
+	fprintf(to, "steps:\n  - start: all\n  - trackstart: {node: %u, client: " CLIENT "}\n    settle: false\n",
+		maker->story->steps[0].nodes.list[0]);
+	text = take_owned(maker->reading, text_close(&stream));
+	if (scenario_parse(text, strlen(text), "the logs' cluster", set, message, sizeof message) != 0) {
 		maker->reading->path = "the logs";
 		mistake(maker->reading, (struct position){0}, "describe an impossible cluster: %s", message);
 	}
-	free(text);
 }
 
 /* With the machines of a corosync.conf. */
@@ -191,8 +169,7 @@ static bool told_before(const struct told_step *told, uint32_t member)
 	for (uint32_t i = 0; i < member; i++) {
 		const struct ids *other = told->views[i] && !is_doubted(told, i) ? &told->views[i]->list : NULL;
 
-		if (other && other->count == list->count &&
-		    memcmp(other->list, list->list, list->count * sizeof *list->list) == 0)
+		if (other && ids_equal(other, list))
 			return true;
 	}
 	return false;
@@ -227,32 +204,34 @@ static void set_expect(struct skeleton_maker *maker, const struct told_step *tol
 
 static const char *comment_of(struct skeleton_maker *maker, const struct told_step *told)
 {
-	struct skeleton_words words;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+	const char *text;
 
-	words_open(&words);
 	if (told->ms == LOGS_BEGIN_MS && told->verb == VERB_START)
-		fputs("already up when the logs start\n", words.to);
+		fputs("already up when the logs start\n", to);
 	for (uint32_t i = 0; i < told->quote_count; i++)
-		put_quote(told->quotes[i], words.to);
+		put_quote(told->quotes[i], to);
 	if (told->again_count) {
-		fprintf(words.to, "The same ring formed %u more time%s, most recently:\n", told->again_count,
+		fprintf(to, "The same ring formed %u more time%s, most recently:\n", told->again_count,
 			told->again_count > 1 ? "s" : "");
-		put_quote(told->again_last, words.to);
+		put_quote(told->again_last, to);
 	}
 	if (told->guess)
-		fprintf(words.to, "GUESS: %s\n", told->guess);
+		fprintf(to, "GUESS: %s\n", told->guess);
 	if (told->doubt)
-		fprintf(words.to, "GUESS: %s\n", told->doubt);
+		fprintf(to, "GUESS: %s\n", told->doubt);
 	if (told->verb == VERB_RELOAD && maker->skeleton->conf_count < 2)
 		fputs("GUESS: the log does not show what changed; write the new quorum section, or pass\n"
 		      "the new file as another --conf\n",
-		      words.to);
+		      to);
 	if (told->settled && told->hurried)
-		fputs("The next step followed within the same second, so this one has no expectations.\n", words.to);
+		fputs("The next step followed within the same second, so this one has no expectations.\n", to);
 	if (!told->settled)
 		fputs("The next step followed before the cluster had settled, so this one has no expectations.\n",
-		      words.to);
-	return words_close(&words, maker->reading);
+		      to);
+	text = take_owned(maker->reading, text_close(&stream));
+	return *text ? text : NULL;
 }
 
 /* The step that was just added becomes one for each direction; the last of them waits, and expects. */
@@ -387,37 +366,31 @@ static void put_lacks(const struct skeleton_maker *maker, FILE *to)
 static const char *head(struct skeleton_maker *maker)
 {
 	const char *model = maker->scenario->nodes[0].config->device_model;
-	struct skeleton_words words;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	words_open(&words);
 	fputs("Generated by votesim record. The comments above each step quote the log lines that show it.\n"
 	      "GUESS marks what the logs do not show for certain.\n",
-	      words.to);
-	put_lacks(maker, words.to);
+	      to);
+	put_lacks(maker, to);
 	if (model && *model)
 		fputs("The logs do not show when the quorum device registered or how it voted: add qdevice_register\n"
 		      "and qdevice_poll steps, because the quorate expectations depend on them.\n",
-		      words.to);
+		      to);
 	if (maker->skeleton->finding_count)
 		fputs("This scenario violates the rules listed under findings: a corosync defect, unless a GUESS is "
 		      "wrong.\n",
-		      words.to);
+		      to);
 	if (maker->skeleton->unplayed)
 		fputs("GUESS: votesim did not run this scenario to the end, because that takes too long: "
 		      "expectations may fail.\n",
-		      words.to);
-	return words_close(&words, maker->reading);
+		      to);
+	return take_owned(maker->reading, text_close(&stream));
 }
-
-struct skeleton_writing {
-	struct skeleton_maker *maker;
-	FILE *to;
-};
 
 static void write_steps(void *context)
 {
-	const struct skeleton_writing *writing = context;
-	struct skeleton_maker *maker = writing->maker;
+	struct skeleton_maker *maker = context;
 	struct write_notes notes = {.key_a_line = true};
 
 	if (maker->skeleton->conf_count)
@@ -433,32 +406,25 @@ static void write_steps(void *context)
 	add_steps(maker);
 	notes.head = head(maker);
 	notes.before_step = maker->comments;
-	ALWAYS_GETS(scenario_write(maker->scenario, &notes, writing->to) == NULL);
+	ALWAYS_GETS(scenario_write(maker->scenario, &notes, maker->to) == NULL);
 }
 
 void skeleton_write(const struct skeleton *skeleton, struct lives_story *story, const struct members *members,
 		    FILE *to)
 {
-	struct skeleton_maker maker = {
-		.skeleton = skeleton, .story = story, .members = members, .reading = &members->record->reading};
-	struct skeleton_writing writing = {&maker, to};
+	struct skeleton_maker maker = {.skeleton = skeleton,
+				       .story = story,
+				       .members = members,
+				       .reading = &members->record->reading,
+				       .to = to};
 	struct scenario_set set;
-	struct skeleton_words cluster;
 	bool written;
 
 	if (!story->count || story->steps[0].verb != VERB_START)
 		mistake(maker.reading, (struct position){0}, "these logs show no node that is up");
-	words_open(&cluster);
-	if (skeleton->conf_count) {
-		fputs("cluster: {nodes: [", cluster.to);
-		put_ids(members, cluster.to);
-		fputs("]}\n", cluster.to);
-	} else {
-		cluster_put(story, members, cluster.to);
-	}
-	read_base(&maker, words_close(&cluster, maker.reading), &set);
+	read_base(&maker, &set);
 	maker.scenario = &set.scenarios[0];
-	written = attempt(maker.reading, write_steps, &writing);
+	written = attempt(maker.reading, write_steps, &maker);
 	scenario_free(&set); /* also after a mistake, which leaves by longjmp */
 	if (!written)
 		mistake_follows(maker.reading);

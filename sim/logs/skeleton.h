@@ -14,8 +14,8 @@ struct skeleton {
 
 	/* what came of playing it */
 	uint32_t finding_count;
-	const struct finding *findings; /* rules that it breaches */
-	bool unplayed;                  /* it did not come to its end */
+	struct finding *findings; /* rules that it breaches */
+	bool unplayed;            /* it did not come to its end */
 };
 
 /* Mistakes leave to the record's reading. */

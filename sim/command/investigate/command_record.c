@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
@@ -35,28 +36,25 @@ struct record_command {
 	uint32_t confs_read;
 	uint32_t log_count;
 	char **logs;
-	char *text; /* what was made */
-	size_t size;
-	FILE *to;
+	struct text_stream scenario;
 };
 
 /* Does the reader take it? */
 static bool is_name(const char *text)
 {
-	char message[256], *made;
+	char message[256];
 	struct scenario_set set;
-	size_t size;
-	FILE *to = open_memstream(&made, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 	bool taken;
 
-	ALWAYS_GETS(to != NULL);
 	fputs("scenario: ", to);
 	yaml_put_text(text, to);
 	fputs("\ncluster: {nodes: 1}\nsteps: [{start: all}]\n", to);
-	ALWAYS_GETS(fclose(to) == 0);
-	taken = scenario_parse(made, size, "--name", &set, message, sizeof message) == 0;
+	text_close(&stream);
+	taken = scenario_parse(stream.text, stream.size, "--name", &set, message, sizeof message) == 0;
 	scenario_free(&set);
-	free(made);
+	free(stream.text);
 	return taken;
 }
 
@@ -154,28 +152,28 @@ static void record_logs(void *context)
 			"no node starts, stops or leaves in these logs, so there is no scenario to write; "
 			"votesim diagnose explains what they show");
 	skeleton.conf_count = command->conf_count;
-	proof_write(&skeleton, &story, &members, command->to);
+	proof_write(&skeleton, &story, &members, command->scenario.file);
 }
 
 static int record(struct record_command *command)
 {
 	int status = EXIT_USAGE;
+	bool is_recorded;
 
-	command->record.reading.path = "the logs";
-	command->record.reading.variant = "";
-	command->record.reading.message = command->message;
-	command->record.reading.message_size = sizeof command->message;
-	command->to = open_memstream(&command->text, &command->size);
-	ALWAYS_GETS(command->to != NULL);
-	if (attempt(&command->record.reading, record_logs, command)) {
-		ALWAYS_GETS(fflush(command->to) == 0);
-		status = put_made(command->output, command->force, command->text);
+	command->record.reading = (struct reading){.path = "the logs",
+						   .variant = "",
+						   .message = command->message,
+						   .message_size = sizeof command->message};
+	text_open(&command->scenario);
+	is_recorded = attempt(&command->record.reading, record_logs, command);
+	text_close(&command->scenario);
+	if (is_recorded) {
+		status = put_made(command->output, command->force, command->scenario.text);
 	} else {
 		put_printable_first(stderr, command->message);
 		fputc('\n', stderr);
 	}
-	ALWAYS_GETS(fclose(command->to) == 0);
-	free(command->text);
+	free(command->scenario.text);
 	for (uint32_t i = 0; i < command->confs_read; i++)
 		scenario_free(&command->confs[i]);
 	arena_free(command->record.reading.arena.blocks);

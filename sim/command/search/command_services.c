@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/cores.h"
 #include "sim/command/findings/finding_files.h"
@@ -169,15 +170,6 @@ struct services_output {
 	FILE *file;
 };
 
-static char *join_path(const char *directory, const char *name)
-{
-	char *path;
-
-	if (asprintf(&path, "%s/%s", directory, name) < 0)
-		memory_out();
-	return path;
-}
-
 static void write_html(void *ctx)
 {
 	struct services_output *output = ctx;
@@ -188,7 +180,7 @@ static void write_html(void *ctx)
 /* Returns 0, or EXIT_USAGE after printing an error. */
 static int write_report(const char *directory, struct services_output *output)
 {
-	char *path = join_path(directory, "services.html");
+	char *path = text_format("%s/services.html", directory);
 	int status;
 
 	output->file = output_open(path);
@@ -227,7 +219,7 @@ static int save_scenario(const char *directory, const char *name, const struct s
 /* The scenarios refer to these two files by name. Either both are written, or neither. */
 static int save_inputs(const char *directory, const struct outcome *outcome)
 {
-	char *cib = join_path(directory, "cib.xml"), *conf = join_path(directory, "corosync.conf");
+	char *cib = text_format("%s/cib.xml", directory), *conf = text_format("%s/corosync.conf", directory);
 	const char *conflict = finding_file_conflicts(cib, outcome->cib_text)     ? cib
 			       : finding_file_conflicts(conf, outcome->conf_text) ? conf
 										  : NULL;

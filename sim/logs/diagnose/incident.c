@@ -145,12 +145,7 @@ struct log_event *incident_cite(struct incident *incident, struct log_event *eve
 		at--;
 	if (at && incident->evidence[at - 1] == event)
 		return event;
-	if (!(count & (count - 1))) { /* the capacity is the next power of two */
-		struct log_event **grown =
-			take(&incident->timeline->record->reading, count ? 2 * (size_t)count : 1, size);
-
-		incident->evidence = count ? memcpy(grown, incident->evidence, count * size) : grown;
-	}
+	incident->evidence = take_doubled(&incident->timeline->record->reading, incident->evidence, count, size);
 	memmove(&incident->evidence[at + 1], &incident->evidence[at], (incident->evidence_count++ - at) * size);
 	return incident->evidence[at] = event;
 }

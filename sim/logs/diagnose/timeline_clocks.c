@@ -81,7 +81,6 @@ static void drop_quotations(struct log_record *record)
 	     i++) {
 		first->facts++;
 		first->count--;
-		first->room--;
 	}
 	if (!first->count)
 		memmove(first, first + 1, --record->count * sizeof *first);

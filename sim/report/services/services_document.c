@@ -372,7 +372,7 @@ static void compare_group(struct outage_analysis *now, struct outage_analysis *c
 			  const char *group)
 {
 	const struct outage_failure **rows =
-		analysis_alloc(now, now->failure_count + changed->failure_count, sizeof(*rows));
+		arena_take(&now->memory, now->failure_count + changed->failure_count, sizeof(*rows));
 	uint32_t count = merge_rows(now, changed, rows), same = 0;
 	struct doc_node *table;
 

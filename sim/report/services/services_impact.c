@@ -37,7 +37,7 @@ static bool same_impact(struct outage_analysis *analysis, uint32_t group, uint32
 /* Groups with identical results share the column of the first. Returns the headings by group, NULL for the others. */
 static const char **column_headings(struct outage_analysis *analysis)
 {
-	const char **headings = analysis_alloc(analysis, analysis->group_count, sizeof(*headings));
+	const char **headings = arena_take(&analysis->memory, analysis->group_count, sizeof(*headings));
 
 	for (uint32_t group = 0; group < analysis->group_count; group++) {
 		const char *name = analysis->groups[group].name;

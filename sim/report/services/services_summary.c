@@ -205,7 +205,7 @@ static void add_crash(struct summary_lines *lines)
 	struct outage_analysis *analysis = lines->analysis;
 	struct duration_range downtime = {0};
 	const char *stuck = "", *reasons = "", *down = "";
-	bool *is_named = analysis_alloc(analysis, analysis->group_count, sizeof(*is_named));
+	bool *is_named = arena_take(&analysis->memory, analysis->group_count, sizeof(*is_named));
 
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
@@ -519,7 +519,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, LINES_MAX, sizeof(*lines.lines));
+	lines.lines = arena_take(&analysis->memory, LINES_MAX, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);

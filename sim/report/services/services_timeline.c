@@ -125,7 +125,7 @@ static void add_starts(struct timeline *timeline)
 {
 	struct outage_analysis *analysis = timeline->analysis;
 	const struct outcome_placement *placements = timeline->run->placements;
-	bool *listed = analysis_alloc(analysis, timeline->run->placement_count, sizeof(*listed));
+	bool *listed = arena_take(&analysis->memory, timeline->run->placement_count, sizeof(*listed));
 
 	for (uint32_t i = 0; i < timeline->run->placement_count; i++) {
 		const char *phrase;
@@ -160,10 +160,10 @@ struct timeline_entry *services_timeline(struct outage_analysis *analysis, const
 				    .from_ns = run->event_ns[0],
 				    .until_ns = outage_event_end_ns(sequence, run, finding->event)};
 
-	timeline.entries = analysis_alloc(analysis,
-					  sequence->event_count + 2 * run->power_off_count + run->confirmation_count +
-						  run->placement_count + 1,
-					  sizeof(*timeline.entries));
+	timeline.entries = arena_take(&analysis->memory,
+				      sequence->event_count + 2 * run->power_off_count + run->confirmation_count +
+					      run->placement_count + 1,
+				      sizeof(*timeline.entries));
 	add_events(&timeline);
 	add_power(&timeline);
 	add_confirmations(&timeline);

@@ -32,7 +32,7 @@ static bool matches_any(const char *word, const struct cib_services *services)
 
 static void add_duration(struct reading *reading, struct outcome *outcome, const char *text)
 {
-	outcome->durations = cib_grow(reading, outcome->durations, outcome->duration_count, sizeof text);
+	outcome->durations = take_doubled(reading, outcome->durations, outcome->duration_count, sizeof text);
 	outcome->durations[outcome->duration_count++] = text;
 }
 

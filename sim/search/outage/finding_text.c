@@ -22,7 +22,7 @@ static bool is_everything(const struct outage_analysis *analysis, const bool *se
 /* Names a few services individually, and many by their groups. *many: the result is a plural. */
 static const char *name_services(struct outage_analysis *analysis, const bool *services, bool *many)
 {
-	const char **names = analysis_alloc(analysis, analysis->outcome->services.count + 1, sizeof(*names));
+	const char **names = arena_take(&analysis->memory, analysis->outcome->services.count + 1, sizeof(*names));
 	uint32_t total = 0, count = 0;
 
 	*many = false;
@@ -54,7 +54,7 @@ static const char *name_services(struct outage_analysis *analysis, const bool *s
 static const char *list_ids(struct outage_analysis *analysis, const bool *services, bool promotable, uint32_t *count)
 {
 	const struct cib_services *all = &analysis->outcome->services;
-	const char **ids = analysis_alloc(analysis, all->count + 1, sizeof(*ids));
+	const char **ids = arena_take(&analysis->memory, all->count + 1, sizeof(*ids));
 
 	*count = 0;
 	for (uint32_t i = 0; i < all->count; i++)

@@ -414,9 +414,9 @@ void analysis_make_table(struct outage_analysis *analysis)
 	for (uint32_t i = 0; i < outcome->sequence_count;
 	     i++) /* at most two rows per event: its node, another node */
 		most += 2 * outcome->sequences[i].event_count;
-	analysis->failures = analysis_alloc(analysis, most + 1, sizeof(*analysis->failures));
+	analysis->failures = arena_take(&analysis->memory, most + 1, sizeof(*analysis->failures));
 	analysis->cells =
-		analysis_alloc(analysis, (size_t)(most + 1) * analysis->group_count, sizeof(*analysis->cells));
+		arena_take(&analysis->memory, (size_t)(most + 1) * analysis->group_count, sizeof(*analysis->cells));
 	for (uint32_t i = 0; i < outcome->sequence_count; i++)
 		for (uint32_t j = 0; j < outcome->sequences[i].run_count; j++)
 			if (outcome->sequences[i].runs[j].error == NULL)

@@ -10,15 +10,6 @@
 
 /* ---- memory ---- */
 
-void *analysis_alloc(struct outage_analysis *analysis, size_t count, size_t size)
-{
-	void *memory = arena_alloc(&analysis->memory, count, size);
-
-	if (memory == NULL)
-		memory_out();
-	return memory;
-}
-
 const char *analysis_format(struct outage_analysis *analysis, const char *format, ...)
 {
 	va_list arguments;
@@ -28,7 +19,7 @@ const char *analysis_format(struct outage_analysis *analysis, const char *format
 	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
 	va_end(arguments);
 	shown = printable_copy(text);
-	copy = analysis_alloc(analysis, strlen(shown) + 1, 1);
+	copy = arena_take(&analysis->memory, strlen(shown) + 1, 1);
 	memcpy(copy, shown, strlen(shown) + 1);
 	free(shown);
 	free(text);
@@ -159,7 +150,7 @@ static struct outage_group *group_of(struct outage_analysis *analysis, const str
 			return group;
 	}
 	analysis->groups[analysis->group_count].services =
-		analysis_alloc(analysis, analysis->outcome->services.count, sizeof(*analysis->groups->services));
+		arena_take(&analysis->memory, analysis->outcome->services.count, sizeof(*analysis->groups->services));
 	analysis->groups[analysis->group_count].everywhere = everywhere;
 	return &analysis->groups[analysis->group_count++];
 }
@@ -200,11 +191,11 @@ void analysis_make_groups(struct outage_analysis *analysis)
 {
 	const struct cib_services *services = &analysis->outcome->services;
 
-	analysis->groups = analysis_alloc(analysis, services->count, sizeof(*analysis->groups));
+	analysis->groups = arena_take(&analysis->memory, services->count, sizeof(*analysis->groups));
 	analysis->idle = (struct outage_group){
 		.name = "down",
-		.services = analysis_alloc(analysis, services->count, sizeof(*analysis->idle.services))};
-	analysis->late.services = analysis_alloc(analysis, services->count, sizeof(*analysis->late.services));
+		.services = arena_take(&analysis->memory, services->count, sizeof(*analysis->idle.services))};
+	analysis->late.services = arena_take(&analysis->memory, services->count, sizeof(*analysis->late.services));
 	for (uint32_t pass = 0; pass < 2; pass++)
 		for (uint32_t i = 0; i < services->count; i++) {
 			struct outage_group *group;

@@ -165,8 +165,7 @@ uint32_t analysis_count_errors(const struct outage_analysis *analysis, const cha
 const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *analysis,
 						 const struct outcome_sequence **sequence);
 
-/* Both allocate from the analysis's arena. analysis_format() also escapes unprintable characters. */
-void *analysis_alloc(struct outage_analysis *analysis, size_t count, size_t size);
+/* The text is in the analysis's arena, with its unprintable characters escaped. */
 const char *analysis_format(struct outage_analysis *analysis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 /* The mask of nodes on which any service of the group was active (if promotable: promoted) at that time. */

@@ -527,7 +527,7 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 {
 	const struct outcome_sequence *current = &analysis->outcome->sequences[sequence];
 	struct outage_finding *found = &analysis->findings[analysis->finding_count], *same;
-	bool *services = analysis_alloc(analysis, analysis->outcome->services.count, sizeof(*services));
+	bool *services = arena_take(&analysis->memory, analysis->outcome->services.count, sizeof(*services));
 	const struct problem_check check = {current,
 					    &current->runs[run],
 					    event,
@@ -591,7 +591,7 @@ void analysis_make_findings(struct outage_analysis *analysis)
 
 	for (uint32_t i = 0; i < outcome->sequence_count; i++)
 		most += outcome->sequences[i].event_count * outcome->sequences[i].run_count * PROBLEM_COUNT;
-	analysis->findings = analysis_alloc(analysis, most, sizeof(*analysis->findings));
+	analysis->findings = arena_take(&analysis->memory, most, sizeof(*analysis->findings));
 	for (enum outage_problem problem = 0; problem < PROBLEM_COUNT; problem++)
 		for (uint32_t i = 0; i < outcome->sequence_count; i++)
 			for (uint32_t j = 0; j < outcome->sequences[i].run_count; j++)

@@ -45,14 +45,10 @@ struct outage_setup {
 
 static const char *serialize_cib(struct reading *reading, const struct cib *cib)
 {
-	const char *copy;
 	struct text_stream stream;
 
 	cib_write(text_open(&stream), cib->root);
-	text_close(&stream);
-	copy = take_text(reading, stream.text, stream.size);
-	free(stream.text);
-	return copy;
+	return take_owned(reading, text_close(&stream));
 }
 
 /* Is fencing enabled, with a device or a watchdog? */
@@ -236,7 +232,7 @@ static void advance_to_end(void *ctx)
 
 static void *copy_to_outcome(struct outcome *outcome, const void *list, size_t count, size_t size)
 {
-	void *memory = outcome_alloc(outcome, count, size);
+	void *memory = arena_take(&outcome->memory, count, size);
 
 	if (count)
 		memcpy(memory, list, count * size);
@@ -270,7 +266,7 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 /* For a run that ran out of memory and has no result. */
 static void add_failed_run(struct outcome *outcome, struct outcome_sequence *sequence, uint64_t seed)
 {
-	uint64_t *event_ns = outcome_alloc(outcome, sequence->event_count, sizeof *event_ns);
+	uint64_t *event_ns = arena_take(&outcome->memory, sequence->event_count, sizeof *event_ns);
 
 	sequence->runs[sequence->run_count++] = (struct outcome_run){
 		.seed = seed, .error = "memory ran out", .not_executed = true, .event_ns = event_ns};

@@ -27,7 +27,7 @@ struct sequence_generator {
 
 static const char *copy_text(struct outcome *outcome, const char *text)
 {
-	return memcpy(outcome_alloc(outcome, strlen(text) + 1, 1), text, strlen(text) + 1);
+	return memcpy(arena_take(&outcome->memory, strlen(text) + 1, 1), text, strlen(text) + 1);
 }
 
 /* ---- writing the scenario ---- */
@@ -368,7 +368,7 @@ __attribute__((format(printf, 5, 6))) static uint32_t add(struct sequence_genera
 		.name = copy_text(outcome, name),
 		.event_count = count,
 		.events = script->events,
-		.runs = outcome_alloc(outcome, generator->plan->seeds, sizeof *sequence->runs),
+		.runs = arena_take(&outcome->memory, generator->plan->seeds, sizeof *sequence->runs),
 		.redundant_with = OUTAGE_NONE};
 	sequence->scenario = write_scenario(generator, sequence, script);
 	return outcome->sequence_count++;
@@ -571,10 +571,10 @@ const struct sequence_script *sequences_generate(struct outcome *outcome, const 
 {
 	uint32_t cuts[OUTAGE_NODES_MAX], crashes[OUTAGE_NODES_MAX];
 	uint32_t early_losses = outcome->node_count == 2 ? 2 : 1; /* one of more nodes rarely has quorum */
-	struct sequence_generator generator = {outcome, plan,
-					       outcome_alloc(outcome, SEQUENCES_MAX, sizeof *generator.scripts), 0};
+	struct sequence_generator generator = {
+		outcome, plan, arena_take(&outcome->memory, SEQUENCES_MAX, sizeof *generator.scripts), 0};
 
-	outcome->sequences = outcome_alloc(outcome, SEQUENCES_MAX, sizeof *outcome->sequences);
+	outcome->sequences = arena_take(&outcome->memory, SEQUENCES_MAX, sizeof *outcome->sequences);
 	add_network(&generator, cuts);
 	add_crashes(&generator, crashes);
 	if (outcome->is_brief) {

@@ -82,7 +82,7 @@ const char *join_names(struct outage_analysis *analysis, const char *const *name
 
 const char *describe_idle(struct outage_analysis *analysis)
 {
-	const char **names = analysis_alloc(analysis, analysis->idle.count + 1, sizeof(*names));
+	const char **names = arena_take(&analysis->memory, analysis->idle.count + 1, sizeof(*names));
 
 	for (uint32_t i = 0; i < analysis->idle.count; i++)
 		names[i] = describe_service(analysis, analysis->idle.services[i]);
@@ -398,7 +398,7 @@ const char *describe_conf_warning(struct outage_analysis *analysis)
 const char *describe_crm_verify(struct outage_analysis *analysis)
 {
 	const char *phrase = analysis->outcome->cib.verdict.output ? analysis->outcome->cib.verdict.output : "";
-	char *copy = analysis_alloc(analysis, strlen(phrase) + 1, 1), *end = copy;
+	char *copy = arena_take(&analysis->memory, strlen(phrase) + 1, 1), *end = copy;
 
 	while (*phrase != '\0') {
 		size_t size = strcspn(phrase, "\n");

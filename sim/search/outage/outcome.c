@@ -61,15 +61,6 @@ bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, u
 	return false;
 }
 
-void *outcome_alloc(struct outcome *outcome, size_t count, size_t size)
-{
-	void *memory = arena_alloc(&outcome->memory, count, size);
-
-	if (!memory)
-		memory_out();
-	return memory;
-}
-
 void outcome_free(struct outcome *outcome)
 {
 	arena_free(outcome->memory.blocks);

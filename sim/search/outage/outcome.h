@@ -215,8 +215,6 @@ struct outage_plan {
 /* Returns false, with the reason in `why`, if nothing could be run; there is then nothing to free. */
 bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
 void outcome_free(struct outcome *outcome);
-/* Zeroed memory that outcome_free() releases; never NULL. */
-void *outcome_alloc(struct outcome *outcome, size_t count, size_t size);
 
 static inline bool outcome_had_effect(const struct outcome_run *run, uint32_t event)
 {

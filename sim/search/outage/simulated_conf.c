@@ -201,9 +201,7 @@ const char *simulated_conf(struct reading *reading, const struct scenario *clust
 		return rewrite_conf(reading, cluster, nodes, waits);
 	write_translation(&(struct conf_translation){cluster->conf, nodes, count, waits, text_open(&stream)},
 			  cluster);
-	text_close(&stream);
-	text = take_text(reading, stream.text, stream.size);
-	free(stream.text);
+	text = take_owned(reading, text_close(&stream));
 	for (uint32_t i = 0; i < count; i++)
 		nodes[i].id = i + 1;
 	cib_assign_node_ids(reading, cib, nodes, count);

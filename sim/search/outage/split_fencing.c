@@ -50,7 +50,7 @@ void analysis_make_splits(struct outage_analysis *analysis)
 {
 	const struct outcome *outcome = analysis->outcome;
 
-	analysis->splits = analysis_alloc(analysis, analysis->run_count + 1, sizeof(*analysis->splits));
+	analysis->splits = arena_take(&analysis->memory, analysis->run_count + 1, sizeof(*analysis->splits));
 	if (!outcome->fences)
 		return;
 	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
