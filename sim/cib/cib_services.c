@@ -47,10 +47,7 @@ static void fill_clone(const struct service_lister *lister, const struct cib_ele
 	service->instances_max = 1;
 	if (clone == NULL)
 		return;
-	service->kind =
-		cib_is(clone, "master") || cib_is_true(cib_value(lister->cib, clone, "meta_attributes", "promotable"))
-			? CIB_PROMOTABLE
-			: CIB_CLONE;
+	service->kind = cib_is_promotable(lister->cib, primitive) ? CIB_PROMOTABLE : CIB_CLONE;
 	number = clone_number(lister->cib, clone, primitive, instances, (int32_t)lister->nodes);
 	service->instances_max = number < 0 || (uint32_t)number > lister->nodes ? lister->nodes : (uint32_t)number;
 	if (service->kind == CIB_PROMOTABLE) {
@@ -63,11 +60,6 @@ static const char *agent_of(struct reading *reading, const struct cib *cib, cons
 {
 	return take_format(reading, "%s:%s:%s", cib_inherited(cib, primitive, "class"),
 			   cib_inherited(cib, primitive, "provider"), cib_inherited(cib, primitive, "type"));
-}
-
-static const char *top_of(const struct cib_element *element)
-{
-	return cib_get(cib_outermost(element), "id");
 }
 
 /* ---- colocation ---- */
@@ -84,7 +76,7 @@ static void merge_colocations(struct cib_services *services, uint32_t one, uint3
 /* The first service within the resource if it has one location, as a primitive or a promoted instance; or NULL. */
 static const struct cib_service *single_service(const struct service_lister *lister, const struct colocated *side)
 {
-	const struct cib_element *first = cib_next_primitive(side->resource, NULL);
+	const struct cib_element *first = cib_next(side->resource, NULL, "primitive");
 
 	for (uint32_t i = 0; i < lister->services->count; i++) {
 		const struct cib_service *service = &lister->services->services[i];
@@ -101,7 +93,7 @@ static bool is_followed(const struct cib *cib, const struct colocation *pair)
 	const struct cib_element *resource = pair->dependent.resource;
 	int32_t stickiness = 0;
 
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(resource, at)) != NULL;)
+	EACH_ELEMENT(at, resource, "primitive")
 		stickiness += cib_number(cib_meta(cib, at, "resource-stickiness"), 0);
 	return pair->score >= CIB_INFINITY || (pair->score > 0 && pair->score > stickiness);
 }
@@ -149,13 +141,12 @@ static void renumber(struct cib_services *services)
 void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes, struct cib_services *services)
 {
 	struct service_lister lister = {.cib = cib, .nodes = nodes, .services = services};
-	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
 
 	*services = (struct cib_services){0};
-	for (const struct cib_element *at = resources; at != NULL; at = cib_walk(at, resources)) {
+	EACH_ELEMENT(at, cib_section(cib, "resources"), "primitive") {
 		struct cib_service *service;
 
-		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0)
+		if (cib_is_fence_device(cib, at))
 			continue;
 		services->services = take_doubled(reading, services->services, services->count, sizeof(*service));
 		lister.primitives =
@@ -164,7 +155,7 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 		service = &services->services[services->count];
 		*service = (struct cib_service){.id = cib_get(at, "id"),
 						.agent = agent_of(reading, cib, at),
-						.top = top_of(at),
+						.top = cib_get(cib_outermost(at), "id"),
 						.monitor_ms = cib_monitor_ms(cib, at),
 						.tests_connectivity = cib_tests_connectivity(cib, at),
 						.can_disconnect = cib_can_disconnect(cib, at),

@@ -88,6 +88,20 @@ int32_t cib_number(const char *value, int32_t fallback)
 	return number > 1000000 ? 1000000 : number < -1000000 ? -1000000 : (int32_t)number;
 }
 
+struct cib_element *cib_section(const struct cib *cib, const char *name)
+{
+	const struct cib_element *configuration = cib_child(cib->root, "configuration");
+
+	return configuration == NULL ? NULL : cib_child(configuration, name);
+}
+
+struct cib_element *cib_first_in(const struct cib *cib, const char *section)
+{
+	const struct cib_element *found = cib_section(cib, section);
+
+	return found == NULL ? NULL : found->first;
+}
+
 static const struct cib_element *template_of(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_has(element, "template") ? cib_by_id(cib->root, cib_get(element, "template")) : NULL;
@@ -160,8 +174,7 @@ static const char *certain_value(const struct cib *cib, const struct cib_element
 
 const struct cib_element *cib_property(const struct cib *cib, const char *name)
 {
-	const struct cib_element *configuration = cib_child(cib->root, "configuration");
-	const struct cib_element *properties = configuration == NULL ? NULL : cib_child(configuration, "crm_config");
+	const struct cib_element *properties = cib_section(cib, "crm_config");
 
 	return properties == NULL ? NULL : find_pair(cib, properties, "cluster_property_set", name);
 }
@@ -188,7 +201,7 @@ bool cib_fencing_is_disabled(const struct cib *cib)
 /* `section` is rsc_defaults or op_defaults. */
 static const struct cib_element *find_default(const struct cib *cib, const char *section, const char *name)
 {
-	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), section);
+	const struct cib_element *defaults = cib_section(cib, section);
 
 	return defaults == NULL ? NULL : find_pair(cib, defaults, "meta_attributes", name);
 }
@@ -209,8 +222,8 @@ const char *cib_meta(const struct cib *cib, const struct cib_element *resource, 
 
 bool cib_has_meta(const struct cib *cib, const char *name)
 {
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "primitive") && cib_meta_pair(cib, at, name) != NULL)
+	EACH_ELEMENT(at, cib->root, "primitive")
+		if (cib_meta_pair(cib, at, name) != NULL)
 			return true;
 	return false;
 }

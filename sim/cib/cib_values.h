@@ -33,6 +33,9 @@ uint32_t cib_time_ms(const char *value);
 /* Parses an integer or score; INFINITY is 1000000. */
 int32_t cib_number(const char *value, int32_t fallback);
 
+/* A section of the configuration, such as "nodes" or "constraints", and its first element; NULL if there is none. */
+struct cib_element *cib_section(const struct cib *cib, const char *name);
+struct cib_element *cib_first_in(const struct cib *cib, const char *section);
 /* An attribute of a resource, or of its template: its class, type or provider. */
 const char *cib_inherited(const struct cib *cib, const struct cib_element *resource, const char *name);
 /* The nvpair that sets a cluster property, or NULL. */

@@ -75,7 +75,7 @@ static void note_loose_drbd(struct reading *reading, struct cib *cib)
 {
 	if (cib_find_type(cib, "Filesystem", false) == NULL)
 		return;
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+	EACH_ELEMENT(at, cib->root, "primitive") {
 		const struct cib_element *clone = cib_outermost(at);
 		const char *missing =
 			strcmp(cib_inherited(cib, at, "type"), "drbd") == 0 && cib_is_promotable(cib, at)
@@ -103,10 +103,10 @@ static bool is_single(const struct cib *cib, const struct cib_element *resource)
 
 static bool has_only_addresses(const struct cib *cib, const struct cib_element *resource)
 {
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(resource, at)) != NULL;)
+	EACH_ELEMENT(at, resource, "primitive")
 		if (strncmp(cib_inherited(cib, at, "type"), "IPaddr", 6) != 0)
 			return false;
-	return cib_next_primitive(resource, NULL) != NULL;
+	return cib_next(resource, NULL, "primitive") != NULL;
 }
 
 /* Any node attribute may be one that an agent sets. */
@@ -199,7 +199,7 @@ static void note_unbound_drbd(struct reading *reading, struct cib *cib)
 	}
 	if (cib_find_note(cib, "standby") != NULL)
 		return;
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+	EACH_ELEMENT(at, cib->root, "primitive") {
 		const struct cib_element *clone = cib_outermost(at);
 		int32_t instances = cib_number(cib_meta(cib, clone, "clone-max"), CIB_INFINITY);
 

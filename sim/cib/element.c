@@ -65,6 +65,15 @@ struct cib_element *cib_walk(const struct cib_element *element, const struct cib
 	return element->first != NULL ? element->first : cib_walk_past(element, top);
 }
 
+struct cib_element *cib_next(const struct cib_element *top, const struct cib_element *at, const char *name)
+{
+	struct cib_element *next = at == NULL ? (struct cib_element *)(uintptr_t)top : cib_walk_past(at, top);
+
+	while (next != NULL && !cib_is(next, name))
+		next = cib_walk(next, top);
+	return next;
+}
+
 struct cib_element *cib_by_id(const struct cib_element *top, const char *id)
 {
 	struct cib_element *element = cib_walk(top, top);
@@ -183,24 +192,13 @@ static void write_start_tag(FILE *out, const struct cib_element *element, uint32
 
 void cib_write(FILE *out, const struct cib_element *element)
 {
-	const struct cib_element *top = element;
 	uint32_t line = 1;
 
-	write_start_tag(out, element, &line);
-	while (element != top || element->first != NULL) {
-		if (element->first != NULL) {
-			element = element->first;
-			write_start_tag(out, element, &line);
-			continue;
-		}
-		while (element != top && element->next == NULL) {
-			element = element->parent;
-			(void)fprintf(out, "</%s>", element->name);
-		}
-		if (element == top)
-			break;
-		element = element->next;
-		write_start_tag(out, element, &line);
+	for (const struct cib_element *at = element; at != NULL; at = cib_walk(at, element)) {
+		write_start_tag(out, at, &line);
+		for (const struct cib_element *last = at; at->first == NULL && last != element && last->next == NULL;
+		     last = last->parent)
+			(void)fprintf(out, "</%s>", last->parent->name);
 	}
 	(void)fputc('\n', out);
 }

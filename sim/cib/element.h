@@ -37,6 +37,10 @@ struct cib_element *cib_child(const struct cib_element *element, const char *nam
 struct cib_element *cib_walk(const struct cib_element *element, const struct cib_element *top);
 /* Like cib_walk(), but skips the descendants of `element`. */
 struct cib_element *cib_walk_past(const struct cib_element *element, const struct cib_element *top);
+/* The first element with that name after `at` within `top`, which may be one itself; start with NULL. */
+struct cib_element *cib_next(const struct cib_element *top, const struct cib_element *at, const char *name);
+/* In document order. The body may remove `at`. */
+#define EACH_ELEMENT(at, top, name) for (struct cib_element *at = NULL; (at = cib_next(top, at, name)) != NULL;)
 /* The descendant of `top` with that id, or NULL. */
 struct cib_element *cib_by_id(const struct cib_element *top, const char *id);
 
@@ -47,6 +51,7 @@ struct cib_element *cib_add(struct reading *reading, struct cib_element *parent,
 struct cib_element *cib_ensure_child(struct reading *reading, struct cib_element *parent, const char *name);
 void cib_set(struct reading *reading, struct cib_element *element, const char *name, const char *value);
 void cib_unset(struct cib_element *element, const char *name);
+/* The element keeps its own links, so a walk can continue past it. */
 void cib_remove(struct cib_element *element);
 void cib_remove_children(struct cib_element *element);
 /* Makes the element the last child of `parent`. */

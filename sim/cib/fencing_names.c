@@ -11,33 +11,24 @@
 #define OLD "stonith-"
 #define NEW "fencing-"
 
-static bool is_property(const struct cib_element *element)
+static void remove_property(struct cib_element *root, const char *name)
 {
-	return cib_is(element, "nvpair") && element->parent != NULL &&
-	       cib_is(element->parent, "cluster_property_set");
-}
-
-static struct cib_element *find_property(struct cib_element *root, const char *name)
-{
-	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root))
-		if (is_property(at) && strcmp(cib_get(at, "name"), name) == 0)
-			return at;
-	return NULL;
+	EACH_ELEMENT(at, root, "nvpair")
+		if (cib_is(at->parent, "cluster_property_set") && strcmp(cib_get(at, "name"), name) == 0)
+			cib_remove(at);
 }
 
 bool cib_use_old_fencing_names(struct reading *reading, struct cib_element *root)
 {
 	bool renamed = false;
 
-	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
+	EACH_ELEMENT(at, root, "nvpair") {
 		const char *name = cib_get(at, "name");
-		struct cib_element *overridden;
 
-		if (!is_property(at) || strncmp(name, NEW, strlen(NEW)) != 0)
+		if (!cib_is(at->parent, "cluster_property_set") || strncmp(name, NEW, strlen(NEW)) != 0)
 			continue;
 		name = take_format(reading, OLD "%s", name + strlen(NEW));
-		while ((overridden = find_property(root, name)) != NULL) /* the new name takes precedence */
-			cib_remove(overridden);
+		remove_property(root, name); /* the new name takes precedence */
 		cib_set(reading, at, "name", name);
 		renamed = true;
 	}

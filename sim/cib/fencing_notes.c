@@ -419,8 +419,7 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 /* Any fence_watchdog but one with the id "watchdog" aborts the fencer, even with fencing disabled. */
 static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool has_timeout)
 {
-	for (const struct cib_element *device = next_device(cib, cib->root); device;
-	     device = next_device(cib, device)) {
+	for (const struct cib_element *device = cib->root; (device = next_device(cib, device)) != NULL;) {
 		const char *id = cib_get(device, "id");
 
 		if (strcmp(cib_inherited(cib, device, "type"), "fence_watchdog") != 0 ||
@@ -464,9 +463,9 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 
 	if (delay == NULL || cib_time_ms(cib_get(delay, "value")) == 0)
 		return;
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "priority") == 0 &&
-		    cib_is(at->parent, "meta_attributes") && cib_number(cib_get(at, "value"), 0) != 0)
+	EACH_ELEMENT(at, cib->root, "nvpair")
+		if (strcmp(cib_get(at, "name"), "priority") == 0 && cib_is(at->parent, "meta_attributes") &&
+		    cib_number(cib_get(at, "value"), 0) != 0)
 			return;
 	cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
 		 "This delay has no effect, because no resource has a priority.");
@@ -475,7 +474,6 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 void cib_note_fencing(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *watchdog = cib_property(cib, "stonith-watchdog-timeout");
-	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 	bool has_watchdog = watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0;
 
 	note_watchdog_devices(reading, cib, has_watchdog);
@@ -490,11 +488,10 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 			 cib_has_meta(cib, "requires") ? " that requires fencing" : "");
 		return;
 	}
-	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next)
 		if (!has_watchdog || !has_watchdog_fencing(cib, node))
 			note_unfenced_node(reading, cib, node);
 	note_idle_priority_delay(reading, cib);
-	for (const struct cib_element *device = next_device(cib, cib->root); device;
-	     device = next_device(cib, device))
+	for (const struct cib_element *device = cib->root; (device = next_device(cib, device)) != NULL;)
 		note_device(reading, cib, device);
 }

@@ -383,8 +383,8 @@ static const char *describe_order(struct service_explainer *explainer, const str
 {
 	if (!cib_is(order, "rsc_order") || !is_mandatory(order))
 		return NULL;
-	for (const struct cib_element *at = order; at != NULL; at = cib_walk(at, order))
-		if (cib_is(at, "resource_ref") && names_service(primitive, cib_get(at, "id")))
+	EACH_ELEMENT(at, order, "resource_ref")
+		if (names_service(primitive, cib_get(at, "id")))
 			return describe_wait_in_set(explainer, at);
 	if (!names_service(primitive, cib_get(order, "then")) || cib_is_stop_or_demote(cib_get(order, "then-action")))
 		return NULL;

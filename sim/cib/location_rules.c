@@ -12,13 +12,6 @@
 /* In this order, so that "and" is the minimum and "or" the maximum. */
 enum rule_result { RULE_FALSE, RULE_UNKNOWN, RULE_TRUE };
 
-struct cib_element *cib_first_in(const struct cib *cib, const char *section)
-{
-	const struct cib_element *found = cib_child(cib_child(cib->root, "configuration"), section);
-
-	return found == NULL ? NULL : found->first;
-}
-
 uint32_t cib_node_count(const struct cib *cib)
 {
 	uint32_t count = 0;
@@ -30,22 +23,14 @@ uint32_t cib_node_count(const struct cib *cib)
 
 struct cib_element *cib_find_resource(const struct cib *cib, const char *id)
 {
-	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
+	const struct cib_element *resources = cib_section(cib, "resources");
 
 	return *id == '\0' || resources == NULL ? NULL : cib_by_id(resources, id);
 }
 
-const struct cib_element *cib_next_primitive(const struct cib_element *resource, const struct cib_element *at)
-{
-	at = at == NULL ? resource : cib_walk_past(at, resource);
-	while (at != NULL && !cib_is(at, "primitive"))
-		at = cib_walk(at, resource);
-	return at;
-}
-
 const struct cib_element *cib_find_type(const struct cib *cib, const char *type, bool unless_cloned)
 {
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+	EACH_ELEMENT(at, cib->root, "primitive")
 		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) == 0 &&
 		    !(unless_cloned && cib_is_cloned(at)))
 			return at;
@@ -64,7 +49,7 @@ bool cib_is_scattered(const struct cib *cib, const struct cib_element *resource)
 
 bool cib_has_promotable(const struct cib *cib, const struct cib_element *resource)
 {
-	const struct cib_element *primitive = cib_next_primitive(resource, NULL);
+	const struct cib_element *primitive = cib_next(resource, NULL, "primitive");
 
 	return primitive != NULL && cib_is_promotable(cib, primitive);
 }
@@ -72,8 +57,7 @@ bool cib_has_promotable(const struct cib *cib, const struct cib_element *resourc
 bool cib_is_service(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_is(element, "group") || cib_is(element, "clone") || cib_is(element, "master") ||
-	       cib_is(element, "bundle") ||
-	       (cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "stonith") != 0);
+	       cib_is(element, "bundle") || (cib_is(element, "primitive") && !cib_is_fence_device(cib, element));
 }
 
 const struct cib_element *cib_outermost(const struct cib_element *resource)
@@ -163,12 +147,10 @@ bool cib_can_disconnect(const struct cib *cib, const struct cib_element *primiti
 
 bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute)
 {
-	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
-
 	if (strncmp(attribute, "master-", 7) == 0 || strncmp(attribute, "#health", 7) == 0)
 		return true;
-	for (const struct cib_element *at = resources; at != NULL; at = cib_walk(at, resources)) {
-		const char *name = cib_is(at, "primitive") ? cib_attribute_of(reading, cib, at) : NULL;
+	EACH_ELEMENT(at, cib_section(cib, "resources"), "primitive") {
+		const char *name = cib_attribute_of(reading, cib, at);
 
 		if (name != NULL && strcmp(name, attribute) == 0)
 			return true;
@@ -204,12 +186,10 @@ static bool find_attribute_value(const struct location_query *query, const char 
 const char *location_unset_attribute(struct reading *reading, const struct cib *cib,
 				     const struct cib_element *constraint)
 {
-	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint)) {
+	EACH_ELEMENT(at, constraint, "expression") {
 		struct location_query query = {.reading = reading, .cib = cib, .node = cib_first_in(cib, "nodes")};
 		const char *name = cib_get(at, "attribute"), *value = NULL;
 
-		if (!cib_is(at, "expression"))
-			continue;
 		while (query.node != NULL && find_attribute_value(&query, name, &value) && value == NULL)
 			query.node = query.node->next;
 		if (query.node == NULL)
@@ -324,8 +304,8 @@ static const struct cib_element *selector_of(const struct cib *cib, const struct
 	if (cib_has(constraint, "rsc-pattern") && cib_is(resource->parent, "resources") &&
 	    cib_matches_pattern(cib_get(constraint, "rsc-pattern"), cib_get(resource, "id")))
 		return constraint;
-	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint))
-		if (cib_is(at, "resource_ref") && cib_stands_for(cib, cib_get(at, "id"), resource))
+	EACH_ELEMENT(at, constraint, "resource_ref")
+		if (cib_stands_for(cib, cib_get(at, "id"), resource))
 			return at->parent;
 	return cib_stands_for(cib, cib_get(constraint, "rsc"), resource) ? constraint : NULL;
 }

@@ -13,13 +13,9 @@ struct location_query {
 	const char *failed; /* an attribute that is 0, as after a failed ping; NULL: none */
 };
 
-/* The first element of a section of the configuration, such as "nodes" or "constraints"; NULL if there is none. */
-struct cib_element *cib_first_in(const struct cib *cib, const char *section);
 uint32_t cib_node_count(const struct cib *cib);
 /* The element of the resources section with that id, or NULL. */
 struct cib_element *cib_find_resource(const struct cib *cib, const char *id);
-/* The first primitive after `at` within the resource, which may be one itself; start with NULL. */
-const struct cib_element *cib_next_primitive(const struct cib_element *resource, const struct cib_element *at);
 /* The first primitive whose type begins with this text, or NULL. */
 const struct cib_element *cib_find_type(const struct cib *cib, const char *type, bool unless_cloned);
 /* Whether the resource is part of a clone or bundle. A constraint on such a part may not apply to all instances. */

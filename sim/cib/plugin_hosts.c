@@ -33,8 +33,8 @@ static void list_hosts(struct reading *reading, const struct cib *cib, struct ci
 
 void cib_list_plugin_hosts(struct reading *reading, struct cib *cib)
 {
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		for (size_t i = 0; cib_is(at, "primitive") && i < sizeof(plugins) / sizeof(*plugins); i++)
+	EACH_ELEMENT(at, cib->root, "primitive")
+		for (size_t i = 0; i < sizeof(plugins) / sizeof(*plugins); i++)
 			if (strcmp(cib_inherited(cib, at, "type"), plugins[i].type) == 0)
 				list_hosts(reading, cib, at, plugins[i].parameter);
 }

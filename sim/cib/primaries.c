@@ -44,7 +44,6 @@ static void add_primary(struct reading *reading, struct cib *cib, const char *re
 /* The node with the latest timestamp in lpa_SID_lpt (secondaries have small numbers there), or "". */
 static const char *latest_primary(struct reading *reading, const struct cib *cib, const char *sid)
 {
-	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 	char *name = (char *)(uintptr_t)take_format(reading, "lpa_%s_lpt", sid);
 	unsigned long long latest = 0;
 	const char *latest_node = "";
@@ -52,7 +51,7 @@ static const char *latest_primary(struct reading *reading, const struct cib *cib
 	for (char *at = name; *at != '\0'; at++)
 		if (*at >= 'A' && *at <= 'Z')
 			*at = (char)(*at - 'A' + 'a');
-	for (const struct cib_element *node = nodes == NULL ? NULL : nodes->first; node != NULL; node = node->next) {
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		unsigned long long time = strtoull(cib_value(cib, node, "instance_attributes", name), NULL, 10);
 
 		if (time > latest) {
@@ -65,19 +64,12 @@ static const char *latest_primary(struct reading *reading, const struct cib *cib
 
 void cib_find_primaries(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *status = cib_child(cib->root, "status");
-
-	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status))
-		if (cib_is(at, "lrm_rsc_op") && is_promotion(at) && cib_is_within(at, "node_state")) {
-			const struct cib_element *state = at;
-
-			while (!cib_is(state, "node_state"))
-				state = state->parent;
-			add_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
-		}
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "primitive") && strncmp(cib_inherited(cib, at, "type"), "SAPHana", 7) == 0 &&
-		    cib_is_promotable(cib, at))
+	EACH_ELEMENT(state, cib_child(cib->root, "status"), "node_state")
+		EACH_ELEMENT(at, state, "lrm_rsc_op")
+			if (is_promotion(at))
+				add_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
+	EACH_ELEMENT(at, cib->root, "primitive")
+		if (strncmp(cib_inherited(cib, at, "type"), "SAPHana", 7) == 0 && cib_is_promotable(cib, at))
 			add_primary(reading, cib, cib_get(at, "id"),
 				    latest_primary(reading, cib, cib_value(cib, at, "instance_attributes", "SID")));
 }

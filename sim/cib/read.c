@@ -73,12 +73,10 @@ static void extract_status(struct reading *reading, struct cib *cib)
 	struct cib_element *status = cib_ensure_child(reading, cib->root, "status");
 
 	cib->has_status = status->first != NULL;
-	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status)) {
-		if (cib_is(at, "ticket_state"))
-			add_ticket(reading, cib, at);
-		else if (cib_is(at, "lrm_rsc_op"))
-			record_duration(reading, cib, at);
-	}
+	EACH_ELEMENT(at, status, "ticket_state")
+		add_ticket(reading, cib, at);
+	EACH_ELEMENT(at, status, "lrm_rsc_op")
+		record_duration(reading, cib, at);
 	cib_find_primaries(reading, cib);
 	cib->saved = cib_add(reading, NULL, "status", status->line);
 	while (status->first != NULL)
@@ -90,8 +88,8 @@ static void check_resource_count(struct reading *reading, const struct cib *cib)
 {
 	uint32_t count = 0;
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		count += cib_is(at, "primitive");
+	EACH_ELEMENT(at, cib->root, "primitive")
+		count++;
 	if (count > CIB_RESOURCES_MAX)
 		mistake(reading, (struct position){0, 0},
 			"this CIB has %u resources, and at most %u can be simulated: remove some similar ones", count,

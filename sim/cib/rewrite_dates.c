@@ -138,13 +138,11 @@ static const char *owner_id(const struct cib_element *date)
 
 void cib_freeze_dates(struct reading *reading, struct cib *cib)
 {
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		bool holds, is_hourly;
+	EACH_ELEMENT(at, cib->root, "date_expression") {
+		const bool is_hourly =
+			cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
+		const bool holds = cib_date_holds(reading, cib, at);
 
-		if (!cib_is(at, "date_expression"))
-			continue;
-		is_hourly = cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
-		holds = cib_date_holds(reading, cib, at);
 		cib_note(reading, cib, CIB_CHANGED, "date", owner_id(at), at->line,
 			 "The date rule in %s is treated as %s in effect%s%s.", owner_id(at),
 			 holds ? "always" : "never", is_hourly ? "" : ", as on ",
@@ -159,13 +157,7 @@ void cib_freeze_dates(struct reading *reading, struct cib *cib)
 
 void cib_drop_alerts(struct reading *reading, struct cib *cib)
 {
-	struct cib_element *next;
-
-	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_walk(at, cib->root);
-		if (!cib_is(at, "alert"))
-			continue;
-		next = cib_walk_past(at, cib->root);
+	EACH_ELEMENT(at, cib->root, "alert") {
 		cib_remove(at);
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "alert", cib_get(at, "id"), at->line,
 			 "Alert %s is not run.", cib_get(at, "id"));

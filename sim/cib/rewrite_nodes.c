@@ -49,13 +49,25 @@ static bool node_matches(const struct cib_node *node, const struct cib_element *
 	return id != 0 && (id == node->id || id == address_id || id == (address_id & 0x7fffffff));
 }
 
-static void match_nodes(struct node_matching *matching, bool by_name)
+static void match_by(struct node_matching *matching, bool by_name)
 {
 	for (uint32_t i = 0; i < matching->count; i++)
 		for (struct cib_element *at = matching->section->first; at != NULL && matching->matches[i] == NULL;
 		     at = at->next)
 			if (!is_matched(matching, at) && node_matches(&matching->nodes[i], at, by_name))
 				matching->matches[i] = at;
+}
+
+static struct node_matching match_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes,
+					uint32_t count)
+{
+	struct cib_element *section = cib_ensure_child(reading, cib_child(cib->root, "configuration"), "nodes");
+	struct node_matching matching = {reading, section, nodes, count,
+					 take(reading, count, sizeof(*matching.matches))};
+
+	match_by(&matching, true);
+	match_by(&matching, false);
+	return matching;
 }
 
 /* "did you mean ...?", or the list of valid names. */
@@ -88,15 +100,13 @@ static void reject_unknown_node(const struct node_matching *matching, const stru
 static void reject_missing_node(const struct node_matching *matching, const struct cib_node *node)
 {
 	struct reading *reading = matching->reading;
-	const char **names, *name = node->name == NULL ? "" : node->name;
+	const char **names = NULL, *name = node->name == NULL ? "" : node->name;
 	uint32_t count = 0;
 
-	for (const struct cib_element *at = matching->section->first; at != NULL; at = at->next)
-		count++;
-	names = take(reading, count, sizeof(*names));
-	count = 0;
-	for (const struct cib_element *at = matching->section->first; at != NULL; at = at->next)
+	for (const struct cib_element *at = matching->section->first; at != NULL; at = at->next) {
+		names = take_doubled(reading, names, count, sizeof(*names));
 		names[count++] = cib_get(at, "uname");
+	}
 	mistake(reading, (struct position){matching->section->line, 0},
 		"node %u of corosync.conf (%s) is not in this CIB: %s%s", node->id,
 		*name == '\0' ? "without a name" : quoted(reading, name, strlen(name)),
@@ -136,31 +146,21 @@ static void drop_former_node(struct reading *reading, struct cib *cib, struct ci
 /* If the CIB also lacks a node, the two are probably one node under different names, which is an error. */
 void cib_drop_former_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
-	struct cib_element *configuration = cib_child(cib->root, "configuration");
-	struct node_matching matching = {reading, cib_ensure_child(reading, configuration, "nodes"), nodes, count,
-					 take(reading, count, sizeof(*matching.matches))};
+	struct node_matching matching = match_nodes(reading, cib, nodes, count);
 
-	match_nodes(&matching, true);
-	match_nodes(&matching, false);
 	for (uint32_t i = 0; i < count; i++)
 		if (matching.matches[i] == NULL)
 			return;
-	for (struct cib_element *at = matching.section->first, *next; at != NULL; at = next) {
-		next = at->next;
+	for (struct cib_element *at = matching.section->first; at != NULL; at = at->next)
 		if (!is_matched(&matching, at) && strcmp(cib_get(at, "type"), "remote") != 0)
 			drop_former_node(reading, cib, at);
-	}
 }
 
 void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
-	struct cib_element *configuration = cib_child(cib->root, "configuration");
-	struct node_matching matching = {reading, cib_ensure_child(reading, configuration, "nodes"), nodes, count,
-					 take(reading, count, sizeof(*matching.matches))};
+	struct node_matching matching = match_nodes(reading, cib, nodes, count);
 	bool empty = matching.section->first == NULL;
 
-	match_nodes(&matching, true);
-	match_nodes(&matching, false);
 	for (const struct cib_element *at = matching.section->first; at != NULL; at = at->next)
 		if (!is_matched(&matching, at))
 			reject_unknown_node(&matching, at);

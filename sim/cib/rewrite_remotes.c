@@ -42,17 +42,15 @@ static void drop_connection(struct reading *reading, struct cib *cib, struct cib
 /* The VM stays as a plain resource, since it can be multiply active like any other. */
 static void drop_guest_node(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
-	struct cib_element *set = pair->parent, *next;
+	struct cib_element *set = pair->parent;
 	const char *name = cib_get(pair, "value"), *vm = cib_get(set->parent, "id");
 
 	cib_note(reading, cib, CIB_NOT_SIMULATED, "guest-node", vm, pair->line,
 		 "%s runs as a resource but not as a guest node: resources that can run only on %s count as down.",
 		 vm, name);
-	for (pair = set->first; pair != NULL; pair = next) {
-		next = pair->next;
+	for (pair = set->first; pair != NULL; pair = pair->next)
 		if (strncmp(cib_get(pair, "name"), "remote-", 7) == 0)
 			cib_remove(pair);
-	}
 	forget_node(cib, name);
 }
 

@@ -30,8 +30,6 @@ static struct cib_element *engine_of(const struct cib_element *bundle)
 /* Keeps only the meta-attributes, followed by the primitive, as the schema of a clone requires. */
 static void lay_out_clone(struct reading *reading, struct cib_element *clone, struct cib_element *primitive)
 {
-	struct cib_element *next;
-
 	if (primitive == NULL) {
 		primitive = cib_add(reading, clone, "primitive", clone->line);
 		cib_set(reading, primitive, "id", take_format(reading, "%s-container", cib_get(clone, "id")));
@@ -39,11 +37,9 @@ static void lay_out_clone(struct reading *reading, struct cib_element *clone, st
 		cib_set(reading, primitive, "provider", "bundle");
 		cib_set(reading, primitive, "type", "container");
 	}
-	for (struct cib_element *at = clone->first; at != NULL; at = next) {
-		next = at->next;
+	for (struct cib_element *at = clone->first; at != NULL; at = at->next)
 		if (at != primitive && !cib_is(at, "meta_attributes"))
 			cib_remove(at);
-	}
 	cib_move(primitive, clone);
 }
 
@@ -104,14 +100,11 @@ static bool is_bundle_only(const struct cib_element *element)
 
 void cib_convert_resources(struct reading *reading, struct cib *cib)
 {
-	struct cib_element *next;
-
-	for (struct cib_element *at = cib->root; at != NULL; at = next) {
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (cib_is(at, "bundle"))
 			convert_bundle(reading, cib, at);
 		if (cib_has(at, "class"))
 			convert_class(reading, cib, at);
-		next = cib_walk(at, cib->root);
 		if (is_bundle_only(at))
 			cib_remove(at);
 	}

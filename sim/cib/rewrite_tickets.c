@@ -50,17 +50,10 @@ static bool has_note(const struct cib *cib, const char *ticket)
 
 void cib_freeze_tickets(struct reading *reading, struct cib *cib)
 {
-	struct cib_element *next;
-
-	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_walk(at, cib->root);
-		if (!cib_is(at, "rsc_ticket"))
-			continue;
+	EACH_ELEMENT(at, cib->root, "rsc_ticket") {
 		if (!has_note(cib, cib_get(at, "ticket")))
 			note_ticket(reading, cib, at);
-		if (!is_granted(cib, cib_get(at, "ticket")))
-			continue;
-		next = cib_walk_past(at, cib->root);
-		cib_remove(at);
+		if (is_granted(cib, cib_get(at, "ticket")))
+			cib_remove(at);
 	}
 }

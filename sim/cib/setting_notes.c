@@ -107,7 +107,7 @@ static const char *describe_disabled(struct reading *reading, const struct cib *
 {
 	if (!cib_is(resource, "primitive"))
 		return "";
-	if (strcmp(cib_inherited(cib, resource, "class"), "stonith") == 0)
+	if (cib_is_fence_device(cib, resource))
 		return " A disabled device fences no node.";
 	if (!cib_is(resource->parent, "group") || resource->next == NULL || !cib_is(resource->next, "primitive") ||
 	    cib_is_false(cib_meta(cib, resource->parent, "ordered")))
@@ -189,7 +189,7 @@ static void note_meta_attribute(struct reading *reading, struct cib *cib, const 
 	struct name_list list = {0};
 	struct cib_note *note;
 
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+	EACH_ELEMENT(at, cib->root, "primitive") {
 		bool applies = is_below(cib, at, pair) && row->matches(cib_meta(cib, at, row->name)) &&
 			       (row->matches != is_unpromoted || cib_is_promotable(cib, at));
 
@@ -250,17 +250,16 @@ static void note_bundle_attribute(struct reading *reading, struct cib *cib, cons
 /* The node named by a rule such as "#uname eq alfa", or "". */
 static const char *node_of_rule(const struct cib_element *constraint)
 {
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
-		if (cib_is(at, "expression") && strcmp(cib_get(at, "attribute"), "#uname") == 0 &&
-		    strcmp(cib_get(at, "operation"), "eq") == 0)
+	EACH_ELEMENT(at, constraint, "expression")
+		if (strcmp(cib_get(at, "attribute"), "#uname") == 0 && strcmp(cib_get(at, "operation"), "eq") == 0)
 			return cib_get(at, "value");
 	return "";
 }
 
 static bool has_expired(struct reading *reading, const struct cib *cib, const struct cib_element *constraint)
 {
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
-		if (cib_is(at, "date_expression") && !cib_date_holds(reading, cib, at))
+	EACH_ELEMENT(at, constraint, "date_expression")
+		if (!cib_date_holds(reading, cib, at))
 			return true;
 	return false;
 }
@@ -374,7 +373,7 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		if (cib_pair(cib, node, "utilization", name) != NULL)
 			continue;
-		for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		EACH_ELEMENT(at, cib->root, "primitive")
 			if (cib_pair(cib, at, "utilization", name) == requirement)
 				note_node_without(reading, cib, at, requirement, cib_get(node, "uname"));
 	}
@@ -402,7 +401,7 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 						  cib_promoted_role(cib))
 				    : "with an interval, so failures go";
 
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+	EACH_ELEMENT(at, cib->root, "primitive")
 		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 &&
 		    cib_is_promotable(cib, at) == promoted && !cib_has_disabled_monitor(cib, at))
 			add_name(reading, &list, at);
@@ -417,7 +416,7 @@ static void note_disabled_monitors(struct reading *reading, struct cib *cib)
 {
 	struct name_list list = {0};
 
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+	EACH_ELEMENT(at, cib->root, "primitive")
 		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 && cib_has_disabled_monitor(cib, at))
 			add_name(reading, &list, at);
 	if (list.count != 0)
@@ -432,7 +431,7 @@ static void note_on_fail(struct reading *reading, struct cib *cib, const char *v
 	struct name_list list = {0};
 	uint32_t line;
 
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+	EACH_ELEMENT(at, cib->root, "primitive")
 		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) != 0 &&
 		    strcasecmp(cib_monitor_on_fail(cib, at, &line), value) == 0)
 			add_name(reading, &list, at);

@@ -287,9 +287,9 @@ void cib_note_status(struct reading *reading, struct cib *cib)
 {
 	if (cib->saved == NULL)
 		return;
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "primitive") && cib_is_service(cib, at) && !cib_is_within(at, "clone") &&
-		    !cib_is_within(at, "master") && !cib_is_within(at, "bundle"))
+	EACH_ELEMENT(at, cib->root, "primitive")
+		if (cib_is_service(cib, at) && !cib_is_within(at, "clone") && !cib_is_within(at, "master") &&
+		    !cib_is_within(at, "bundle"))
 			note_active_twice(reading, cib, at);
 	for (struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		const char *name = cib_get(node, "uname");

@@ -14,15 +14,9 @@ bool cib_has_temporary_state(const struct cib *cib)
 /* Removes all constraints that depend on the ticket. */
 static void drop_ticket(const struct cib *cib, const char *ticket)
 {
-	struct cib_element *next;
-
-	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_walk_past(at, cib->root);
-		if (!cib_is(at, "rsc_ticket"))
-			next = cib_walk(at, cib->root);
-		else if (strcmp(cib_get(at, "ticket"), ticket) == 0)
+	EACH_ELEMENT(at, cib->root, "rsc_ticket")
+		if (strcmp(cib_get(at, "ticket"), ticket) == 0)
 			cib_remove(at);
-	}
 }
 
 void cib_clear_temporary_state(struct cib *cib)

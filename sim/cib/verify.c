@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/cib/cib_values.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/base/ensure.h"
 #include "sim/base/subprocess.h"
@@ -30,15 +31,11 @@ struct verify_run {
 /* Otherwise crm_verify would schedule a cluster whose nodes are all down. */
 static void set_nodes_up(struct reading *reading, struct cib *cib)
 {
-	struct cib_element *configuration = cib_child(cib->root, "configuration");
-	struct cib_element *nodes = configuration == NULL ? NULL : cib_child(configuration, "nodes");
-	struct cib_element *status = cib_child(cib->root, "status");
+	struct cib_element *status = cib_ensure_child(reading, cib->root, "status");
 
 	cib_set(reading, cib->root, "have-quorum", "1");
 	cib_unset(cib->root, "crm_feature_set"); /* may be newer than the host's; the rewritten CIB omits it too */
-	if (nodes == NULL || status == NULL)
-		return;
-	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next) {
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		struct cib_element *state = cib_add(reading, status, "node_state", 0);
 
 		cib_set(reading, state, "id", cib_get(node, "id"));

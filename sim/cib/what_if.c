@@ -12,8 +12,8 @@ static void set_property(struct reading *reading, struct cib_element *root, cons
 
 	if (cib_child(config, "cluster_property_set") == NULL)
 		cib_set(reading, cib_add(reading, config, "cluster_property_set", 0), "id", "votesim-properties");
-	for (struct cib_element *pair = config->first; pair != NULL; pair = cib_walk(pair, config))
-		if (cib_is(pair, "nvpair") && strcmp(cib_get(pair, "name"), name) == 0)
+	EACH_ELEMENT(pair, config, "nvpair")
+		if (strcmp(cib_get(pair, "name"), name) == 0)
 			cib_set(reading, pair, "value", value);
 	cib_set_pair(reading, config, "cluster_property_set", name, value);
 }
@@ -62,9 +62,7 @@ void cib_add_fencing(struct reading *reading, struct cib_element *root, const ch
 
 static const char *first_of_two(const struct cib *cib)
 {
-	const struct cib_element *configuration = cib_child(cib->root, "configuration"),
-				 *nodes = configuration == NULL ? NULL : cib_child(configuration, "nodes"),
-				 *first = nodes == NULL ? NULL : nodes->first;
+	const struct cib_element *first = cib_first_in(cib, "nodes");
 
 	return first != NULL && first->next != NULL && first->next->next == NULL ? cib_get(first, "uname") : NULL;
 }
@@ -85,12 +83,7 @@ static void clear_bans(struct reading *reading, struct cib *cib, const char *res
 {
 	bool found = false;
 
-	for (struct cib_element *at = cib->root, *next; at != NULL; at = next) {
-		next = cib_walk_past(at, cib->root);
-		if (!cib_is(at, "rsc_location")) {
-			next = cib_walk(at, cib->root);
-			continue;
-		}
+	EACH_ELEMENT(at, cib->root, "rsc_location") {
 		if (strncmp(cib_get(at, "id"), "cli-", 4) != 0 || strcmp(cib_get(at, "rsc"), resource) != 0)
 			continue;
 		cib_remove(at);
@@ -108,8 +101,8 @@ static void set_fencing_delay(struct reading *reading, struct cib *cib, const ch
 	const struct cib_element *delay_max;
 	bool found = false;
 
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") != 0)
+	EACH_ELEMENT(at, cib->root, "primitive") {
+		if (!cib_is_fence_device(cib, at))
 			continue;
 		cib_set_pair(reading, at, "instance_attributes", "pcmk_delay_base",
 			     take_format(reading, "%s:%ss", node, seconds));
@@ -133,7 +126,7 @@ static void interleave_clones(struct reading *reading, const struct cib *cib)
 
 static struct cib_element *require_resource(struct reading *reading, const struct cib *cib, const char *id)
 {
-	struct cib_element *resource = cib_by_id(cib_child(cib_child(cib->root, "configuration"), "resources"), id);
+	struct cib_element *resource = cib_by_id(cib_section(cib, "resources"), id);
 
 	if (resource == NULL)
 		mistake(reading, (struct position){0, 0}, "there is no resource %s", quoted(reading, id, strlen(id)));
@@ -154,9 +147,9 @@ static void end_standby(struct reading *reading, const struct cib *cib, const ch
 {
 	bool found = false;
 
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "standby") == 0 &&
-		    cib_is_true(cib_get(at, "value")) && strcmp(cib_get(at->parent->parent, "uname"), name) == 0) {
+	EACH_ELEMENT(at, cib->root, "nvpair")
+		if (strcmp(cib_get(at, "name"), "standby") == 0 && cib_is_true(cib_get(at, "value")) &&
+		    strcmp(cib_get(at->parent->parent, "uname"), name) == 0) {
 			cib_set(reading, at, "value", "off");
 			found = true;
 		}

@@ -237,8 +237,8 @@ static bool has_silent_devices(const struct outage_event *events, uint32_t count
 
 static bool has_second_level(const struct cib *cib)
 {
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "fencing-level") && atoi(cib_get(at, "index")) > 1)
+	EACH_ELEMENT(at, cib->root, "fencing-level")
+		if (atoi(cib_get(at, "index")) > 1)
 			return true;
 	return false;
 }
