@@ -34,12 +34,6 @@ static inline struct outage_advice configure(const char *cause, const char *sett
 struct outage_advice set_property(struct outage_analysis *analysis, const char *cause, const char *name,
 				  const char *value);
 
-static inline const struct outcome_run *run_of(const struct outage_analysis *analysis,
-					       const struct outage_finding *finding)
-{
-	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
-}
-
 /* The most likely first; only the last one has no change. */
 struct advice_list {
 	uint32_t count;

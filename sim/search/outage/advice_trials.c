@@ -40,14 +40,14 @@ static bool keeps_serving(const struct outage_analysis *analysis, const struct o
 }
 
 /* Were several of these nodes fenced in one run? A delay may only turn a fence race into a fence loop. */
-static bool fenced_in_turn(const struct outcome_sequence *sequence, uint32_t nodes)
+static bool fenced_in_turn(const struct outcome *outcome, uint32_t nodes)
 {
-	for (uint32_t run = 0; run < sequence->run_count; run++) {
+	EACH_RUN(outcome, sequence, run) {
 		uint32_t fenced = 0;
 
-		for (uint32_t i = 0; i < sequence->runs[run].power_off_count; i++)
-			if (sequence->runs[run].power_offs[i].fenced)
-				fenced |= nodes & 1u << sequence->runs[run].power_offs[i].node;
+		for (uint32_t i = 0; i < run->power_off_count; i++)
+			if (run->power_offs[i].fenced)
+				fenced |= nodes & 1u << run->power_offs[i].node;
 		if (fenced & (fenced - 1))
 			return true;
 	}
@@ -73,9 +73,8 @@ static enum advice_result compare_harm(struct outage_analysis *analysis, struct 
 			return ADVICE_FAILS;
 		left = &tried->findings[i];
 	}
-	for (uint32_t i = 0; finding->problem == PROBLEM_FENCE_RACE && i < tried->outcome->sequence_count; i++)
-		if (fenced_in_turn(&tried->outcome->sequences[i], finding->nodes))
-			return ADVICE_FAILS;
+	if (finding->problem == PROBLEM_FENCE_RACE && fenced_in_turn(tried->outcome, finding->nodes))
+		return ADVICE_FAILS;
 	finding->still_down = NULL;
 	if (left == NULL)
 		return ADVICE_HELPS;
@@ -98,9 +97,9 @@ static bool runs_twice(const struct outcome_sequence *sequence, uint32_t service
 /* Does a service run twice that did not in the same sequence without the change? */
 static bool adds_overlap(const struct outcome_sequence *before, const struct outcome *changed)
 {
-	for (uint32_t i = 0; i < changed->sequence_count; i++)
-		for (uint32_t service = 0; service < changed->services.count; service++)
-			if (runs_twice(&changed->sequences[i], service) && !runs_twice(before, service))
+	EACH_RUN(changed, sequence, run)
+		for (uint32_t i = 0; i < run->overlap_count; i++)
+			if (!runs_twice(before, run->overlaps[i].service))
 				return true;
 	return false;
 }

@@ -12,14 +12,14 @@
 
 static uint64_t end_of(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	return outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], run_of(analysis, finding),
+	return outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], finding_run(analysis, finding),
 				   finding->event);
 }
 
 /* The nodes that a device or their watchdog has taken down by the end of the finding's event. */
 static uint32_t fenced_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = run_of(analysis, finding);
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < run->power_off_count; i++)
@@ -31,7 +31,7 @@ static uint32_t fenced_nodes(const struct outage_analysis *analysis, const struc
 /* The nodes that Pacemaker counts as fenced by then. */
 static uint32_t confirmed_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = run_of(analysis, finding);
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < run->confirmation_count; i++)
@@ -45,7 +45,7 @@ const char *quote_scheduler(struct outage_analysis *analysis, const struct outag
 {
 	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
 	const struct outage_event *event = &sequence->events[finding->event];
-	const struct outcome_run *run = run_of(analysis, finding);
+	const struct outcome_run *run = finding_run(analysis, finding);
 
 	for (uint32_t i = run->reason_count; i-- > 0;) {
 		const struct outcome_reason *reason = &run->reasons[i];
@@ -266,7 +266,7 @@ const char *why_unfenced(const struct outcome *outcome, uint32_t nodes)
 /* If so, a lack of quorum does not explain what stays down. */
 static bool starts_anything(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = run_of(analysis, finding);
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint64_t end_ns = end_of(analysis, finding);
 
 	for (uint32_t i = 0; i < run->placement_count; i++)

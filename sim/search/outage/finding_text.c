@@ -107,7 +107,7 @@ static const char *how_long(struct outage_analysis *analysis, const struct outag
 /* "bravo takes over disk with older data than alfa has" */
 static const char *describe_stale_data(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+	const struct outcome_run *run = finding_run(analysis, finding);
 	const struct outcome_stale *first = NULL;
 	const char *services = "", *nodes[2];
 	uint32_t count = 0, left;
@@ -135,7 +135,7 @@ static const char *describe_stale_data(struct outage_analysis *analysis, const s
 /* Do the fenced nodes stay off, as with stonith-action=off? */
 static bool stay_off(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < run->power_off_count; i++)
@@ -145,7 +145,7 @@ static bool stay_off(const struct outage_analysis *analysis, const struct outage
 
 static uint32_t count_fencings(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < run->power_off_count; i++)
@@ -156,7 +156,7 @@ static uint32_t count_fencings(const struct outage_analysis *analysis, const str
 
 static const char *describe_resets(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+	const struct outcome_run *run = finding_run(analysis, finding);
 	uint32_t by_device = 0;
 	const char *text;
 

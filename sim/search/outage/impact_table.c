@@ -411,15 +411,14 @@ void analysis_make_table(struct outage_analysis *analysis)
 	const struct outcome *outcome = analysis->outcome;
 	uint32_t most = 0;
 
-	for (uint32_t i = 0; i < outcome->sequence_count;
-	     i++) /* at most two rows per event: its node, another node */
+	/* At most two rows per event: its node, another node. */
+	for (uint32_t i = 0; i < outcome->sequence_count; i++)
 		most += 2 * outcome->sequences[i].event_count;
 	analysis->failures = arena_take(&analysis->memory, most + 1, sizeof(*analysis->failures));
 	analysis->cells =
 		arena_take(&analysis->memory, (size_t)(most + 1) * analysis->group_count, sizeof(*analysis->cells));
-	for (uint32_t i = 0; i < outcome->sequence_count; i++)
-		for (uint32_t j = 0; j < outcome->sequences[i].run_count; j++)
-			if (outcome->sequences[i].runs[j].error == NULL)
-				add_run(analysis, &outcome->sequences[i], &outcome->sequences[i].runs[j]);
+	EACH_RUN(outcome, sequence, run)
+		if (run->error == NULL)
+			add_run(analysis, sequence, run);
 	drop_rows(analysis);
 }

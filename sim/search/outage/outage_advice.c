@@ -135,37 +135,21 @@ static void advise_stale_data(struct outage_analysis *analysis, const struct out
 uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,
 			   struct outage_advice *list)
 {
+	static void (*const advisers[PROBLEM_COUNT])(struct outage_analysis *, const struct outage_finding *,
+						     struct advice_list *) = {
+		[PROBLEM_MULTIPLE_ACTIVE] = advise_multiple_active, [PROBLEM_FENCE_RACE] = advise_fence_race,
+		[PROBLEM_FENCE_LOOP] = advise_fence_loop,           [PROBLEM_STAYS_DOWN] = advise_downtime,
+		[PROBLEM_STALE_DATA] = advise_stale_data,           [PROBLEM_CLONE_RESTART] = advise_clone_restart,
+	};
 	struct advice_list candidates = {0};
 
 	if (finding->by_watchdog &&
-	    (finding->problem == PROBLEM_FENCE_RACE || finding->problem == PROBLEM_STAYS_DOWN)) {
-		list[0] = text_only(describe_watchdog_reset(analysis, finding));
-		return 1;
-	}
-	if (finding->by_itself) {
-		list[0] = text_only(describe_missing_quorum(analysis, finding));
-		return 1;
-	}
-	switch (finding->problem) {
-	case PROBLEM_MULTIPLE_ACTIVE:
-		advise_multiple_active(analysis, finding, &candidates);
-		break;
-	case PROBLEM_FENCE_RACE:
-		advise_fence_race(analysis, finding, &candidates);
-		break;
-	case PROBLEM_FENCE_LOOP:
-		advise_fence_loop(analysis, finding, &candidates);
-		break;
-	case PROBLEM_STAYS_DOWN:
-		advise_downtime(analysis, finding, &candidates);
-		break;
-	case PROBLEM_CLONE_RESTART:
-		advise_clone_restart(analysis, finding, &candidates);
-		break;
-	default:
-		advise_stale_data(analysis, finding, &candidates);
-		break;
-	}
+	    (finding->problem == PROBLEM_FENCE_RACE || finding->problem == PROBLEM_STAYS_DOWN))
+		add_advice(&candidates, text_only(describe_watchdog_reset(analysis, finding)));
+	else if (finding->by_itself)
+		add_advice(&candidates, text_only(describe_missing_quorum(analysis, finding)));
+	else
+		advisers[finding->problem](analysis, finding, &candidates);
 	memcpy(list, candidates.list, candidates.count * sizeof(*list));
 	return candidates.count;
 }

@@ -159,14 +159,9 @@ static uint32_t initial_nodes_of(const struct outage_analysis *analysis, uint32_
 {
 	uint32_t initial_nodes = 0;
 
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
-
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->runs[j].error == NULL && sequence->event_count != 0)
-				initial_nodes |= analysis_group_nodes(analysis, &sequence->runs[j], group,
-								      sequence->runs[j].event_ns[0] - 1);
-	}
+	EACH_RUN(analysis->outcome, sequence, run)
+		if (run->error == NULL && sequence->event_count != 0)
+			initial_nodes |= analysis_group_nodes(analysis, run, group, run->event_ns[0] - 1);
 	return initial_nodes;
 }
 
@@ -176,18 +171,14 @@ static bool in_no_run(const struct outage_analysis *analysis, uint32_t service,
 {
 	if (analysis->run_count == analysis->unfinished)
 		return false;
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
-
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->runs[j].error == NULL && ran(analysis->outcome, &sequence->runs[j], service))
-				return false;
-	}
+	EACH_RUN(analysis->outcome, sequence, run)
+		if (run->error == NULL && ran(analysis->outcome, run, service))
+			return false;
 	return true;
 }
 
 /* Single-instance services come first. */
-void analysis_make_groups(struct outage_analysis *analysis)
+static void make_groups(struct outage_analysis *analysis)
 {
 	const struct cib_services *services = &analysis->outcome->services;
 
@@ -219,13 +210,10 @@ void analysis_make_groups(struct outage_analysis *analysis)
 
 static void count_runs(struct outage_analysis *analysis)
 {
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
-
-		analysis->sequence_count += sequence->run_count != 0;
-		analysis->run_count += sequence->run_count;
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			analysis->unfinished += sequence->runs[j].error != NULL;
+	EACH_RUN(analysis->outcome, sequence, run) {
+		analysis->sequence_count += run == sequence->runs;
+		analysis->run_count++;
+		analysis->unfinished += run->error != NULL;
 	}
 }
 
@@ -234,7 +222,7 @@ void analysis_make(struct outage_analysis *analysis, const struct outcome *outco
 	*analysis = (struct outage_analysis){.outcome = outcome};
 	name_nodes(analysis);
 	count_runs(analysis);
-	analysis_make_groups(analysis);
+	make_groups(analysis);
 	analysis_make_table(analysis);
 	analysis_make_findings(analysis);
 	analysis_make_splits(analysis);

@@ -135,9 +135,8 @@ static inline const struct impact_cell *impact_at(const struct outage_analysis *
 	return &analysis->cells[failure * analysis->group_count + group];
 }
 
-/* ---- the stages of analysis_make(), in order ---- */
+/* ---- the later stages of analysis_make(), in order ---- */
 
-void analysis_make_groups(struct outage_analysis *analysis);
 void analysis_make_table(struct outage_analysis *analysis);
 void analysis_make_findings(struct outage_analysis *analysis);
 void analysis_make_splits(struct outage_analysis *analysis);
@@ -171,6 +170,13 @@ const char *analysis_format(struct outage_analysis *analysis, const char *format
 /* The mask of nodes on which any service of the group was active (if promotable: promoted) at that time. */
 uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,
 			      uint64_t at_ns);
+/* The run that shows the finding. */
+static inline const struct outcome_run *finding_run(const struct outage_analysis *analysis,
+						    const struct outage_finding *finding)
+{
+	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+}
+
 /* The end of the interval attributed to an event: the next event that had an effect, or the end of the run. */
 uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
 bool outage_is_split(enum outage_kind kind);

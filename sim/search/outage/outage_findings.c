@@ -626,25 +626,19 @@ uint32_t analysis_count_errors(const struct outage_analysis *analysis, const cha
 {
 	uint32_t count = 0;
 
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
-
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->runs[j].not_executed && count++ == 0)
-				*reason = sequence->runs[j].error;
-	}
+	EACH_RUN(analysis->outcome, sequence, run)
+		if (run->not_executed && count++ == 0)
+			*reason = run->error;
 	return count;
 }
 
 const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *analysis,
 						 const struct outcome_sequence **sequence)
 {
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		*sequence = &analysis->outcome->sequences[i];
-		for (uint32_t j = 0; j < (*sequence)->run_count; j++)
-			if ((*sequence)->runs[j].error != NULL && (*sequence)->runs[j].end_ns != 0 &&
-			    !(*sequence)->runs[j].not_executed)
-				return &(*sequence)->runs[j];
+	EACH_RUN(analysis->outcome, each, run) {
+		*sequence = each;
+		if (run->error != NULL && run->end_ns != 0 && !run->not_executed)
+			return run;
 	}
 	return NULL;
 }

@@ -398,12 +398,11 @@ static const char *fatal_error(const struct outcome *outcome)
 {
 	const char *why = "no fault sequence was run";
 
-	for (uint32_t i = 0; i < outcome->sequence_count; i++)
-		for (uint32_t run = 0; run < outcome->sequences[i].run_count; run++) {
-			if (outcome->sequences[i].runs[run].end_ns)
-				return NULL;
-			why = outcome->sequences[i].runs[run].error;
-		}
+	EACH_RUN(outcome, sequence, run) {
+		if (run->end_ns)
+			return NULL;
+		why = run->error;
+	}
 	return why;
 }
 

@@ -115,27 +115,29 @@ const char *describe_seconds(struct outage_analysis *analysis, uint64_t min_ns, 
 /* ---- rows ---- */
 
 static const struct {
-	const char *id, *own_node, *other; /* other: NULL if the failure is not tied to a node */
+	const char *id;
+	const char *of_node; /* what happens to the node that it hits; NULL if the row is not tied to a node */
 } failures[OUTAGE_KIND_COUNT] = {
-	[OUTAGE_CRASH] = {"crash", "its node crashes", "another node crashes"},
-	[OUTAGE_SHUTDOWN] = {"shutdown", "its node is shut down", "another node is shut down"},
-	[OUTAGE_STANDBY] = {"standby", "its node is put in standby", "another node is put in standby"},
-	[OUTAGE_ISOLATE] = {"cut-off", "its node is isolated", "another node is isolated"},
-	[OUTAGE_EVEN_SPLIT] = {"split", "the network splits evenly", NULL},
-	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits briefly", NULL},
-	[OUTAGE_ONE_BACK] = {"power-loss", "power outage, only %s boots", NULL},
-	[OUTAGE_SERVICE_FAILS] = {"service-fails", "one of its resources fails", NULL},
-	[OUTAGE_DISCONNECT] = {"disconnect", "its node loses connectivity", NULL},
+	[OUTAGE_CRASH] = {"crash", "crashes"},
+	[OUTAGE_SHUTDOWN] = {"shutdown", "is shut down"},
+	[OUTAGE_STANDBY] = {"standby", "is put in standby"},
+	[OUTAGE_ISOLATE] = {"cut-off", "is isolated"},
+	[OUTAGE_EVEN_SPLIT] = {"split", NULL},
+	[OUTAGE_BRIEF_SPLIT] = {"short-split", NULL},
+	[OUTAGE_ONE_BACK] = {"power-loss", NULL},
+	[OUTAGE_SERVICE_FAILS] = {"service-fails", NULL},
+	[OUTAGE_DISCONNECT] = {"disconnect", NULL},
 };
 
 const char *impact_row_id(struct outage_analysis *analysis, const struct outage_failure *failure)
 {
-	const char *id = analysis_format(analysis, "%s%s%s",
-					 failure->before == OUTAGE_FENCING_SILENT ? "no-fencing-"
-					 : failure->before == OUTAGE_STOP_FAILS   ? "no-stop-"
-										  : "",
-					 failures[failure->kind].other != NULL && !failure->own_node ? "other-" : "",
-					 failures[failure->kind].id);
+	const char *id =
+		analysis_format(analysis, "%s%s%s",
+				failure->before == OUTAGE_FENCING_SILENT ? "no-fencing-"
+				: failure->before == OUTAGE_STOP_FAILS   ? "no-stop-"
+									 : "",
+				failures[failure->kind].of_node != NULL && !failure->own_node ? "other-" : "",
+				failures[failure->kind].id);
 
 	if (failure->node != OUTAGE_NONE)
 		id = analysis_format(analysis, "%s-%s-back", id, analysis->outcome->nodes[failure->node]);
@@ -165,18 +167,12 @@ static const char *describe_halves(struct outage_analysis *analysis)
 
 static const char *failure_label(struct outage_analysis *analysis, const struct outage_failure *failure)
 {
-	const char *label = failure->own_node ? failures[failure->kind].own_node : failures[failure->kind].other;
-	bool pair = analysis->outcome->node_count == 2;
+	const bool pair = analysis->outcome->node_count == 2;
+	const char *node = failure->own_node ? "its node" : pair ? "the other node" : "another node";
 
 	if (failure->clone != NULL)
 		return describe_instance_failure(analysis, failure->kind, failure->clone, failure->times, "its node");
 	switch (failure->kind) {
-	case OUTAGE_CRASH:
-		return pair && !failure->own_node ? "the other node crashes" : label;
-	case OUTAGE_SHUTDOWN:
-		return pair && !failure->own_node ? "the other node is shut down" : label;
-	case OUTAGE_STANDBY:
-		return pair && !failure->own_node ? "the other node is put in standby" : label;
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
@@ -188,7 +184,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		return failure->times > 1 ? analysis_format(analysis, "a resource fails %u times", failure->times)
 					  : "a resource fails once";
 	default:
-		return label;
+		return analysis_format(analysis, "%s %s", node, failures[failure->kind].of_node);
 	}
 }
 
@@ -220,40 +216,33 @@ bool impact_does_not_move(const struct impact_cell *cell)
 	return cell->may_move && !cell->leaves && !impact_is_bad(cell);
 }
 
-/* " in 1 of 3 runs"; "" if it happened in all. */
-static const char *in_some_runs(struct outage_analysis *analysis, uint32_t count, uint32_t of)
+/* Appends `effect` if some runs had it, with " in 1 of 3 runs" unless all had. */
+static const char *append_effect(struct outage_analysis *analysis, const char *text, const char *effect,
+				 uint32_t count, uint32_t of)
 {
-	return count == of ? "" : analysis_format(analysis, " in %u of %u runs", count, of);
+	if (count == 0)
+		return text;
+	return append_name(analysis, text,
+			   count == of ? effect
+				       : analysis_format(analysis, "%s in %u of %u runs", effect, count, of));
 }
 
 const char *describe_impact(struct outage_analysis *analysis, const struct impact_cell *cell)
 {
 	bool comes_back = cell->already_down == cell->runs && !cell->adds_up;
-	const char *text = "";
+	const char *text = "", *overlap = describe_seconds(analysis, cell->overlap.min_ns, cell->overlap.max_ns);
 
 	if (cell->runs == 0)
 		return "-";
-	if (cell->lasting_overlaps)
-		text = analysis_format(analysis, "RUNS TWICE%s",
-				       in_some_runs(analysis, cell->lasting_overlaps, cell->runs));
-	if (cell->overlap.count)
-		text = analysis_format(analysis, "%s%sRUNS TWICE for %s%s", text, *text ? ", " : "",
-				       describe_seconds(analysis, cell->overlap.min_ns, cell->overlap.max_ns),
-				       in_some_runs(analysis, cell->overlap.count, cell->runs));
-	if (cell->fence_loops)
-		text = analysis_format(analysis, "%s%sFENCE LOOP%s", text, *text ? ", " : "",
-				       in_some_runs(analysis, cell->fence_loops, cell->runs));
+	text = append_effect(analysis, text, "RUNS TWICE", cell->lasting_overlaps, cell->runs);
+	text = append_effect(analysis, text, analysis_format(analysis, "RUNS TWICE for %s", overlap),
+			     cell->overlap.count, cell->runs);
+	text = append_effect(analysis, text, "FENCE LOOP", cell->fence_loops, cell->runs);
 	if (cell->fence_loops == cell->runs) /* the rest depends on when the run ended */
 		return text;
-	if (cell->all_down)
-		text = analysis_format(analysis, "%s%sSTAYS DOWN%s", text, *text ? ", " : "",
-				       in_some_runs(analysis, cell->all_down, cell->runs));
-	if (cell->partly_down)
-		text = analysis_format(analysis, "%s%sPARTLY DOWN%s", text, *text ? ", " : "",
-				       in_some_runs(analysis, cell->partly_down, cell->runs));
-	if (cell->without_failover)
-		text = analysis_format(analysis, "%s%sNO FAILOVER%s", text, *text ? ", " : "",
-				       in_some_runs(analysis, cell->without_failover, cell->runs));
+	text = append_effect(analysis, text, "STAYS DOWN", cell->all_down, cell->runs);
+	text = append_effect(analysis, text, "PARTLY DOWN", cell->partly_down, cell->runs);
+	text = append_effect(analysis, text, "NO FAILOVER", cell->without_failover, cell->runs);
 	if (cell->awaits_fencing && !impact_is_bad(cell))
 		text = "blocked until fencing succeeds";
 	if (cell->downtime.count)
@@ -284,11 +273,9 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 		return describe_instance_failure(analysis, event->kind, service, event->times, node);
 	switch (event->kind) {
 	case OUTAGE_CRASH:
-		return analysis_format(analysis, "%s crashes", node);
 	case OUTAGE_SHUTDOWN:
-		return analysis_format(analysis, "%s is shut down", node);
 	case OUTAGE_STANDBY:
-		return analysis_format(analysis, "%s is put in standby", node);
+		return analysis_format(analysis, "%s %s", node, failures[event->kind].of_node);
 	case OUTAGE_RETURN:
 		return analysis_format(analysis, "%s is restarted", node);
 	case OUTAGE_ISOLATE:
@@ -325,18 +312,13 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 {
 	bool pair = analysis->outcome->node_count == 2;
 
+	if (pair && (event->kind == OUTAGE_ISOLATE || event->kind == OUTAGE_EVEN_SPLIT))
+		return "the network between the two nodes fails";
+	if (failures[event->kind].of_node != NULL)
+		return analysis_format(analysis, "%s %s", node, failures[event->kind].of_node);
 	switch (event->kind) {
-	case OUTAGE_CRASH:
-		return analysis_format(analysis, "%s crashes", node);
-	case OUTAGE_SHUTDOWN:
-		return analysis_format(analysis, "%s is shut down", node);
-	case OUTAGE_STANDBY:
-		return analysis_format(analysis, "%s is put in standby", node);
-	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
-		return pair                            ? "the network between the two nodes fails"
-		       : event->kind == OUTAGE_ISOLATE ? analysis_format(analysis, "%s is isolated", node)
-						       : describe_halves(analysis);
+		return describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
 		return pair ? "the network between the two nodes fails briefly" : "the network splits briefly";
 	case OUTAGE_ONE_BACK:
@@ -387,11 +369,9 @@ const char *describe_cause(struct outage_analysis *analysis, const struct outage
 
 const char *describe_conf_warning(struct outage_analysis *analysis)
 {
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++)
-		for (uint32_t j = 0; j < analysis->outcome->sequences[i].run_count; j++)
-			if (analysis->outcome->sequences[i].runs[j].conf_warning != NULL)
-				return analysis_format(analysis, "%s",
-						       analysis->outcome->sequences[i].runs[j].conf_warning);
+	EACH_RUN(analysis->outcome, sequence, run)
+		if (run->conf_warning != NULL)
+			return analysis_format(analysis, "%s", run->conf_warning);
 	return NULL;
 }
 

@@ -216,6 +216,13 @@ struct outage_plan {
 bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
 void outcome_free(struct outcome *outcome);
 
+/* Two nested loops, so `break` leaves only the runs of one sequence. */
+#define EACH_RUN(outcome, sequence, run)                                              \
+	for (const struct outcome_sequence *sequence = (outcome)->sequences;          \
+	     sequence < (outcome)->sequences + (outcome)->sequence_count; sequence++) \
+		for (const struct outcome_run *run = sequence->runs;                  \
+		     run && run < sequence->runs + sequence->run_count; run++)
+
 static inline bool outcome_had_effect(const struct outcome_run *run, uint32_t event)
 {
 	return !(run->void_events >> event & 1);

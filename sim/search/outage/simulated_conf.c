@@ -62,11 +62,6 @@ static int node_at_line(const struct scenario *cluster, uint32_t line)
 	return -1;
 }
 
-static uint32_t wait_for_all_line(const struct conf *conf)
-{
-	return conf->key_lines[__builtin_ctz(VQ_KEY_WAIT_FOR_ALL)];
-}
-
 /* The user's corosync.conf, with node names added from the CIB, and wait_for_all turned on if `waits`. */
 static const char *rewrite_conf(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes,
 				bool waits)
@@ -85,7 +80,7 @@ static const char *rewrite_conf(struct reading *reading, const struct scenario *
 		size_t length = strcspn(line, "\n");
 		int i = node_at_line(cluster, number);
 
-		if (!waits || number != wait_for_all_line(cluster->conf))
+		if (!waits || number != conf_line(cluster->conf, VQ_KEY_WAIT_FOR_ALL))
 			text = take_format(reading, "%s%.*s\n", text, (int)length, line);
 		if (i >= 0 && nodes[i].name &&
 		    (!cluster->nodes[i].name || strcmp(nodes[i].name, cluster->nodes[i].name) != 0))

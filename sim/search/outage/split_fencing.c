@@ -53,14 +53,9 @@ void analysis_make_splits(struct outage_analysis *analysis)
 	analysis->splits = arena_take(&analysis->memory, analysis->run_count + 1, sizeof(*analysis->splits));
 	if (!outcome->fences)
 		return;
-	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &outcome->sequences[i];
-
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->event_count != 0 && outage_is_split(sequence->events[0].kind) &&
-			    sequence->runs[j].error == NULL)
-				count_result(analysis, result_of(outcome, sequence, &sequence->runs[j]));
-	}
+	EACH_RUN(outcome, sequence, run)
+		if (sequence->event_count != 0 && outage_is_split(sequence->events[0].kind) && run->error == NULL)
+			count_result(analysis, result_of(outcome, sequence, run));
 	for (uint32_t i = 0; i < analysis->split_count; i++)
 		for (uint32_t j = 0; j < analysis->split_count; j++)
 			if (is_same_split(&analysis->splits[i], &analysis->splits[j]))
