@@ -29,12 +29,24 @@ struct pair {
 	const char *which;     /* behind each heading */
 	bool only_differences; /* what is the same is not told */
 	bool told;             /* something was */
+	bool differs;          /* in the current section */
 };
 
 static void compared_heading(struct pair *pair, const char *text)
 {
 	doc_section(pair->doc, NULL, "%s%s", text, pair->which);
+	pair->differs = false;
 }
+
+/* Returns `differs`. */
+static bool note_difference(struct pair *pair, bool differs)
+{
+	pair->differs |= differs;
+	pair->told |= differs;
+	return differs;
+}
+
+#define add_warning(pair, ...) doc_item((pair)->doc->last, DOC_WARNING, "!", __VA_ARGS__)
 
 /* Adds a row if the two differ, or a line for each side if they are long. Returns whether they differ. */
 static bool print_row(struct pair *pair, const char *label, const char *a, const char *b)
@@ -49,13 +61,17 @@ static bool print_row(struct pair *pair, const char *label, const char *a, const
 		doc_item(item, DOC_PLAIN, "A:", "%s", a);
 		doc_item(item, DOC_PLAIN, "B:", "%s", b);
 	}
-	pair->told |= differ;
-	return differ;
+	return note_difference(pair, differ);
 }
 
-static void say_same(struct pair *pair, bool differ)
+static bool print_numbers(struct pair *pair, const char *label, unsigned long long a, unsigned long long b)
 {
-	if (!differ && !pair->only_differences)
+	return print_row(pair, label, page_format(pair->pages[0], "%llu", a), page_format(pair->pages[0], "%llu", b));
+}
+
+static void say_same(struct pair *pair)
+{
+	if (!pair->differs && !pair->only_differences)
 		doc_paragraph(pair->doc->last, DOC_PLAIN, "No differences.");
 }
 
@@ -72,11 +88,6 @@ static const char *value_of(const struct page *page, const char *key)
 static bool has_setting(const struct page *page, const char *key)
 {
 	return strcmp(value_of(page, key), "-") != 0;
-}
-
-static const char *number_text(const struct page *page, uint32_t value)
-{
-	return page_format(page, "%u", value);
 }
 
 /* "1 1 3": by node */
@@ -102,22 +113,14 @@ static const char *nodes_of(const struct page *page)
 	return page_close(page, &stream);
 }
 
-static bool compare_nodes(struct pair *pair)
+static void compare_nodes(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
-	bool differ;
 
-	if (a->scenario->node_count != b->scenario->node_count)
-		return print_row(pair, "nodes", number_text(a, a->scenario->node_count),
-				 number_text(b, b->scenario->node_count));
-	differ = print_row(pair, "nodes", nodes_of(a), nodes_of(b));
-	return print_row(pair, "votes per node", votes_of(a), votes_of(b)) || differ;
-}
-
-static const char *device_setting(const struct page *page, enum vq_key key)
-{
-	return page->settings.device_votes ? number_text(page, conf_effective(page->scenario->nodes[0].config, key))
-					   : "-";
+	if (print_numbers(pair, "nodes", a->scenario->node_count, b->scenario->node_count))
+		return;
+	print_row(pair, "nodes", nodes_of(a), nodes_of(b));
+	print_row(pair, "votes per node", votes_of(a), votes_of(b));
 }
 
 static const char *device_word(const struct page *page, const char *word)
@@ -125,16 +128,14 @@ static const char *device_word(const struct page *page, const char *word)
 	return page->settings.device_votes ? word : "-";
 }
 
+static const char *device_number(const struct page *page, uint32_t value)
+{
+	return device_word(page, page_format(page, "%u", value));
+}
+
 static const char *device_starts(const struct page *page)
 {
 	return device_word(page, page->device.refusal ? "NO" : "yes");
-}
-
-static const char *device_connects(const struct page *page)
-{
-	return page->settings.device_votes
-		       ? number_text(page, (uint32_t)device_connect_ms(page->scenario, &page->device.conf))
-		       : "-";
 }
 
 static const char *device_host(const struct page *page)
@@ -169,7 +170,7 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 	else if (ends)
 		says = "A reload from A to B makes corosync-qdevice exit on all nodes: ffsplit, with which it was "
 		       "started, requires one vote for each node and for the device.";
-	doc_item(pair->doc->last, DOC_WARNING, "!", "%s", says);
+	add_warning(pair, "%s", says);
 }
 
 /* The settings of the device with this prefix that have no row of their own. */
@@ -200,16 +201,15 @@ static bool compare_other_device_keys(struct pair *pair, const char *prefix)
 	return differ;
 }
 
-static bool compare_devices(struct pair *pair)
+static void compare_devices(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	const struct vq_config *one = a->scenario->nodes[0].config, *other = b->scenario->nodes[0].config;
 	bool read, differ, alike; /* what differs, by when it is read */
 
 	if (!a->settings.device_votes && !b->settings.device_votes)
-		return false;
-	read = print_row(pair, "device votes", number_text(a, a->settings.device_votes),
-			 number_text(b, b->settings.device_votes));
+		return;
+	read = print_numbers(pair, "device votes", a->settings.device_votes, b->settings.device_votes);
 	differ = print_row(pair, "corosync-qdevice starts", device_starts(a), device_starts(b));
 	differ |= print_row(pair, "device.net.host", device_host(a), device_host(b));
 	alike = print_row(pair, "device.net.algorithm", device_word(a, a->device.conf.algorithm),
@@ -221,18 +221,20 @@ static bool compare_devices(struct pair *pair)
 			    device_word(b, b->device.rules.keep ? "on" : "off"));
 	read |= print_row(pair, "heuristics", device_word(a, a->device.conf.heuristics ? "run" : "off"),
 			  device_word(b, b->device.conf.heuristics ? "run" : "off"));
-	differ |= print_row(pair, "device.timeout, ms", device_setting(a, VQ_KEY_DEVICE_TIMEOUT),
-			    device_setting(b, VQ_KEY_DEVICE_TIMEOUT));
-	differ |= print_row(pair, "device.sync_timeout, ms", device_setting(a, VQ_KEY_DEVICE_SYNC_TIMEOUT),
-			    device_setting(b, VQ_KEY_DEVICE_SYNC_TIMEOUT));
-	differ |= print_row(pair, "device.net.connect_timeout, ms", device_connects(a), device_connects(b));
+	differ |= print_row(pair, "device.timeout, ms", device_number(a, conf_effective(one, VQ_KEY_DEVICE_TIMEOUT)),
+			    device_number(b, conf_effective(other, VQ_KEY_DEVICE_TIMEOUT)));
+	differ |= print_row(pair, "device.sync_timeout, ms",
+			    device_number(a, conf_effective(one, VQ_KEY_DEVICE_SYNC_TIMEOUT)),
+			    device_number(b, conf_effective(other, VQ_KEY_DEVICE_SYNC_TIMEOUT)));
+	differ |= print_row(pair, "device.net.connect_timeout, ms",
+			    device_number(a, (uint32_t)device_connect_ms(a->scenario, &a->device.conf)),
+			    device_number(b, (uint32_t)device_connect_ms(b->scenario, &b->device.conf)));
 	differ |= compare_other_device_keys(pair, "net.");
 	read |= compare_other_device_keys(pair, "heuristics.");
 	differ |= strcmp(a->device.conf.algorithm, "lms") == 0 &&
 		  one->wait_for_all != other->wait_for_all; /* that has a row */
-	if (read || differ || alike)
+	if (note_difference(pair, read || differ || alike))
 		say_reload(pair, alike ? WANTS_LIKE_OTHERS : differ ? READS_AT_START : READS_AT_RELOAD);
-	return read || differ || alike;
 }
 
 static bool has_knet(const struct pair *pair, uint32_t side)
@@ -274,9 +276,9 @@ static bool warn_of_unlisted(struct pair *pair, uint32_t side)
 	}
 	if (unlisted == 0 || unlisted == own->node_count || strcmp(transport, "udp") == 0)
 		return false;
-	doc_item(pair->doc->last, DOC_WARNING, "!",
-		 "Node %u%s not in the nodelist of %s. While a node runs with %s, unlisted nodes cannot join it.",
-		 first, unlisted > 1 ? " and others are" : " is", side ? "A" : "B", side ? "A" : "B");
+	add_warning(pair,
+		    "Node %u%s not in the nodelist of %s. While a node runs with %s, unlisted nodes cannot join it.",
+		    first, unlisted > 1 ? " and others are" : " is", side ? "A" : "B", side ? "A" : "B");
 	return true;
 }
 
@@ -287,17 +289,16 @@ static bool knows_defaults(const struct conf *a, const struct conf *b)
 }
 
 /* So that "No differences" is never said of files whose totem sections differ in something without a row. */
-static bool compare_other_totem_keys(struct pair *pair)
+static void compare_other_totem_keys(struct pair *pair)
 {
 	static const char *const have_rows[] = {"config_version", "token",      "token_coefficient",
 						"consensus",      "linknumber", NULL};
 	static const char *const of_peers[] = {"transport", "crypto_cipher",  "crypto_hash", "secauth",
 					       "mcastport", "knet_transport", NULL};
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
-	bool differ = false;
 
 	if (!a || !b)
-		return false;
+		return;
 	for (const char *path = ""; (path = conf_next_totem_difference(a, b, path)) != NULL;) {
 		const struct conf_value *one = conf_map_get(&a->map, path), *other = conf_map_get(&b->map, path);
 		const char *key = strrchr(path, '.') + 1;
@@ -306,14 +307,10 @@ static bool compare_other_totem_keys(struct pair *pair)
 			continue;
 		/* totem.key is a secret. */
 		if (strcmp(key, "key") == 0)
-			differ |= print_row(pair, path, one ? "a key" : "-",
-					    !other ? "-"
-					    : one  ? "another key"
-						   : "a key");
+			print_row(pair, path, one ? "a key" : "-", !other ? "-" : one ? "another key" : "a key");
 		else
-			differ |= print_row(pair, path, one ? one->text : "-", other ? other->text : "-");
+			print_row(pair, path, one ? one->text : "-", other ? other->text : "-");
 	}
-	return differ;
 }
 
 /* Returns whether no node at all is left with a link. */
@@ -325,24 +322,26 @@ static bool warn_of_links(struct pair *pair, const struct conf *a, const struct 
 		if (conf_cuts_off(a, b, a->nodes[node].nodeid) && count++ == 0)
 			first = a->nodes[node].nodeid;
 	if (count == 0)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A link between a node with A and a node with B works only if both files give it the same "
-			 "port, protocol and addresses. Host names were not resolved.");
+		add_warning(
+			pair,
+			"A link between a node with A and a node with B works only if both files give it the same "
+			"port, protocol and addresses. Host names were not resolved.");
 	else if (count == a->node_count)
-		doc_item(
-			pair->doc->last, DOC_WARNING, "!",
+		add_warning(
+			pair,
 			"A node with A and a node with B CANNOT COMMUNICATE: no link has the same port, protocol and "
 			"addresses in both files.");
 	else
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "Node %u%s CANNOT JOIN nodes that have the other file, whichever is newer: A and B disagree "
-			 "on %s.",
-			 first, count > 1 ? " and others" : "", count > 1 ? "their addresses" : "its address");
+		add_warning(
+			pair,
+			"Node %u%s CANNOT JOIN nodes that have the other file, whichever is newer: A and B disagree "
+			"on %s.",
+			first, count > 1 ? " and others" : "", count > 1 ? "their addresses" : "its address");
 	return count != 0 && count == a->node_count;
 }
 
 /* A and B may be the files of two nodes of one cluster. */
-static bool compare_peers(struct pair *pair)
+static void compare_peers(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
 	struct peer_setting one[PEER_SETTINGS_MAX], other[PEER_SETTINGS_MAX];
@@ -350,33 +349,32 @@ static bool compare_peers(struct pair *pair)
 	uint32_t count, other_count;
 
 	if (!a || !b)
-		return false;
+		return;
 	count = knows_defaults(a, b) ? conf_peer_settings(a, one) : 0;
 	other_count = conf_peer_settings(b, other);
 	of_link = compare_addresses(pair, a, b);
 	for (uint32_t i = 0; i < count && i < other_count; i++)
 		if (print_row(pair, one[i].key, one[i].value, other[i].value))
 			*(one[i].is_of_link ? &of_link : &of_cluster) = true;
-	of_version = print_row(pair, "config_version",
-			       page_format(pair->pages[0], "%llu", (unsigned long long)a->config_version),
-			       page_format(pair->pages[0], "%llu", (unsigned long long)b->config_version));
+	of_version = print_numbers(pair, "config_version", a->config_version, b->config_version);
 	of_cluster |= has_knet(pair, 0) != has_knet(pair, 1) && !conf_looks_like_corosync2(has_knet(pair, 0) ? a : b);
 	if (of_cluster)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
-			 "encryption.%s",
-			 has_knet(pair, 0) && has_knet(pair, 1)
-				 ? " Since corosync 3.1, a reload on all nodes can change the encryption."
-				 : "");
+		add_warning(
+			pair,
+			"A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
+			"encryption.%s",
+			has_knet(pair, 0) && has_knet(pair, 1)
+				? " Since corosync 3.1, a reload on all nodes can change the encryption."
+				: "");
 	never_meet = of_cluster || (of_link && warn_of_links(pair, a, b));
 	if (of_version && a->config_version && b->config_version && !never_meet)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A node that starts with %s, the older file, exits if it can reach nodes that have %s.",
-			 a->config_version < b->config_version ? "A" : "B",
-			 a->config_version < b->config_version ? "B" : "A");
+		add_warning(pair,
+			    "A node that starts with %s, the older file, exits if it can reach nodes that have %s.",
+			    a->config_version < b->config_version ? "A" : "B",
+			    a->config_version < b->config_version ? "B" : "A");
 	of_nodes = !b->is_corosync2 && warn_of_unlisted(pair, 0);
 	of_nodes |= !a->is_corosync2 && warn_of_unlisted(pair, 1);
-	return of_cluster || of_link || of_version || of_nodes;
+	note_difference(pair, of_cluster || of_nodes);
 }
 
 static void warn_of_same_version(struct pair *pair)
@@ -384,13 +382,13 @@ static void warn_of_same_version(struct pair *pair)
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
 
 	if (a && b && a->config_version && a->config_version == b->config_version)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
-			 "older.%s",
-			 (unsigned long long)a->config_version,
-			 pair->pages[0]->software == SOFTWARE_PROXMOX
-				 ? " Proxmox VE applies a file only if its config_version is higher."
-				 : "");
+		add_warning(pair,
+			    "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
+			    "older.%s",
+			    (unsigned long long)a->config_version,
+			    pair->pages[0]->software == SOFTWARE_PROXMOX
+				    ? " Proxmox VE applies a file only if its config_version is higher."
+				    : "");
 }
 
 static bool moves_address(const struct conf *a, const struct conf *b)
@@ -430,11 +428,10 @@ static void warn_of_reload(struct pair *pair)
 			fprintf(to, "%s%s", count++ ? ", " : "", key->name);
 	page_close(pair->pages[0], &stream);
 	if (count)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A reload does not change %s, which corosync reads only at its start.", stream.text);
+		add_warning(pair, "A reload does not change %s, which corosync reads only at its start.",
+			    stream.text);
 	if (a->conf && b->conf && has_knet(pair, 0) && has_knet(pair, 1) && moves_address(a->conf, b->conf))
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "corosync 3.1 refuses a reload that changes a node's address on an existing link.");
+		add_warning(pair, "corosync 3.1 refuses a reload that changes a node's address on an existing link.");
 }
 
 static uint32_t sync_timeout_ms(const struct page *page)
@@ -450,16 +447,16 @@ static void warn_of_timeouts(struct pair *pair)
 	const uint64_t before_ms = scenario_token_ms(a->scenario), after_ms = scenario_token_ms(b->scenario);
 
 	if (outages_have_heartbeats(a) && after_ms > before_ms)
-		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
+		add_warning(pair, "%s", HEARTBEAT_RELOAD_WARNING);
 	else if (after_ms != before_ms && has_knet(pair, 0) && has_knet(pair, 1) &&
 		 a->scenario->node_count == b->scenario->node_count)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "After one reload from A to B, knet still has the link timeouts of the old token.");
+		add_warning(pair, "After one reload from A to B, knet still has the link timeouts of the old token.");
 	if (a->software != SOFTWARE_PROXMOX && sync_timeout_ms(b) > sync_timeout_ms(a))
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "B has a sync_timeout of %u s. If sbd runs without a disk, it RESETS ALL NODES unless its "
-			 "watchdog timeout (default 5 s) exceeds that.",
-			 sync_timeout_ms(b) / 1000);
+		add_warning(
+			pair,
+			"B has a sync_timeout of %u s. If sbd runs without a disk, it RESETS ALL NODES unless its "
+			"watchdog timeout (default 5 s) exceeds that.",
+			sync_timeout_ms(b) / 1000);
 }
 
 static const char *provider_of(const struct page *page)
@@ -470,45 +467,37 @@ static const char *provider_of(const struct page *page)
 static void compare_settings(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
-	bool differ;
 
 	compared_heading(pair, "Effective settings");
-	differ = compare_nodes(pair);
-	differ |= print_row(pair, "quorum.provider", provider_of(a), provider_of(b));
-	differ |= print_row(pair, "total votes", number_text(a, a->settings.total_votes),
-			    number_text(b, b->settings.total_votes));
-	differ |= print_row(pair, "expected votes", number_text(a, a->settings.expected_votes),
-			    number_text(b, b->settings.expected_votes));
-	differ |= print_row(pair, "quorum", number_text(a, a->settings.quorum), number_text(b, b->settings.quorum));
+	compare_nodes(pair);
+	print_row(pair, "quorum.provider", provider_of(a), provider_of(b));
+	print_numbers(pair, "total votes", a->settings.total_votes, b->settings.total_votes);
+	print_numbers(pair, "expected votes", a->settings.expected_votes, b->settings.expected_votes);
+	print_numbers(pair, "quorum", a->settings.quorum, b->settings.quorum);
 	for (uint32_t side = 0; side < 2; side++)
 		for (uint32_t i = 0; i < pair->pages[side]->settings.setting_count; i++) {
 			const char *key = pair->pages[side]->settings.settings[i].key;
 
 			if (side == 0 || !has_setting(a, key))
-				differ |= print_row(pair, key, value_of(a, key), value_of(b, key));
+				print_row(pair, key, value_of(a, key), value_of(b, key));
 		}
 	if (has_setting(a, "last_man_standing") && has_setting(b, "last_man_standing"))
-		differ |= print_row(
-			pair, "last_man_standing_window, ms",
-			number_text(a, conf_effective(a->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW)),
-			number_text(b,
-				    conf_effective(b->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW)));
-	differ |= print_row(pair, "token, ms", number_text(a, (uint32_t)scenario_token_ms(a->scenario)),
-			    number_text(b, (uint32_t)scenario_token_ms(b->scenario)));
-	differ |= print_row(pair, "consensus, ms", number_text(a, (uint32_t)scenario_consensus_ms(a->scenario)),
-			    number_text(b, (uint32_t)scenario_consensus_ms(b->scenario)));
+		print_numbers(pair, "last_man_standing_window, ms",
+			      conf_effective(a->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW),
+			      conf_effective(b->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW));
+	print_numbers(pair, "token, ms", scenario_token_ms(a->scenario), scenario_token_ms(b->scenario));
+	print_numbers(pair, "consensus, ms", scenario_consensus_ms(a->scenario), scenario_consensus_ms(b->scenario));
 	if (a->limits.is_known && b->limits.is_known)
-		differ |= print_row(pair, "links", number_text(a, a->limits.link_count),
-				    number_text(b, b->limits.link_count));
-	differ |= compare_other_totem_keys(pair);
-	differ |= compare_devices(pair);
-	differ |= compare_peers(pair);
-	if (differ) {
+		print_numbers(pair, "links", a->limits.link_count, b->limits.link_count);
+	compare_other_totem_keys(pair);
+	compare_devices(pair);
+	compare_peers(pair);
+	if (pair->differs) {
 		warn_of_same_version(pair);
 		warn_of_reload(pair);
 	}
 	warn_of_timeouts(pair);
-	say_same(pair, differ);
+	say_same(pair);
 }
 
 /* "... (line 17)": where a setting stands is no difference. */
@@ -591,16 +580,15 @@ static void compare_survives(struct pair *pair)
 	};
 	const bool needs_time =
 		survive_needs_time(&pair->answers[0]->survive) || survive_needs_time(&pair->answers[1]->survive);
-	bool differ = false;
 
 	compared_heading(pair, "Failure tolerance");
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
 		if (rows[i].kind != SURVIVE_CRASH_IN_TURN || !needs_time)
-			differ |= print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
-					    survived(pair, 1, rows[i].kind));
-	differ |= print_row(pair, "rolling restart, one node at a time", rolling(pair, 0), rolling(pair, 1));
-	differ |= print_row(pair, "needed for quorum after a power outage", come_back(pair, 0), come_back(pair, 1));
-	say_same(pair, differ);
+			print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
+				  survived(pair, 1, rows[i].kind));
+	print_row(pair, "rolling restart, one node at a time", rolling(pair, 0), rolling(pair, 1));
+	print_row(pair, "needed for quorum after a power outage", come_back(pair, 0), come_back(pair, 1));
+	say_same(pair);
 }
 
 static const struct survive_split *split_like(const struct page_answer *answer, const struct survive_split *split)
@@ -619,7 +607,6 @@ static void compare_splits(struct pair *pair)
 	const struct survive *one = &pair->answers[0]->survive;
 	const bool counts_nodes = words_one_vote_each(pair->pages[0]) && words_one_vote_each(pair->pages[1]);
 	uint32_t both = 0;
-	bool differ = false;
 
 	for (uint32_t i = 0; i < one->split_count; i++)
 		both += split_like(pair->answers[1], &one->splits[i]) != NULL;
@@ -634,55 +621,51 @@ static void compare_splits(struct pair *pair)
 			continue;
 		parts = words_parts(pair->pages[0], &one->splits[i]);
 		label = page_format(pair->pages[0], "%s%s", parts, counts_nodes ? "" : " votes");
-		differ |= print_row(pair, label, who_compared(pair->pages[0], &one->splits[i]),
-				    who_compared(pair->pages[1], other));
+		print_row(pair, label, who_compared(pair->pages[0], &one->splits[i]),
+			  who_compared(pair->pages[1], other));
 	}
-	if (!differ && !pair->only_differences &&
+	if (!pair->differs && !pair->only_differences &&
 	    (both < one->split_count || both < pair->answers[1]->survive.split_count))
 		doc_paragraph(pair->doc->last, DOC_PLAIN,
 			      "No differences among the splits that both clusters can have.");
 	else
-		say_same(pair, differ);
+		say_same(pair);
 }
 
 /* ---- faults ---- */
 
-static bool compare_links_in_use(struct pair *pair)
+static void compare_links_in_use(struct pair *pair)
 {
 	const char *texts[] = {outages_link_in_use(pair->pages[0]), outages_link_in_use(pair->pages[1])};
-	const bool differ = strcmp(texts[0] ? texts[0] : "", texts[1] ? texts[1] : "") != 0;
 
-	for (uint32_t side = 0; side < 2; side++) {
-		if (differ && texts[side])
+	if (!note_difference(pair, strcmp(texts[0] ? texts[0] : "", texts[1] ? texts[1] : "") != 0))
+		return;
+	for (uint32_t side = 0; side < 2; side++)
+		if (texts[side])
 			doc_paragraph(pair->doc->last, DOC_PLAIN, "%c: %s", "AB"[side], texts[side]);
-	}
-	pair->told |= differ;
-	return differ;
 }
 
 static void compare_outages(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
-	bool differ;
 
 	if (!a->limits.is_known || !b->limits.is_known)
 		return;
 	compared_heading(pair, "Outages, pauses and links");
-	differ = print_row(pair, "network outage that a node survives",
-			   outages_limit_text(pair->pages[0], a->limits.outage_ms),
-			   outages_limit_text(pair->pages[0], b->limits.outage_ms));
-	differ |=
-		print_row(pair, "pause that a node survives", outages_limit_text(pair->pages[0], a->limits.pause_ms),
-			  outages_limit_text(pair->pages[0], b->limits.pause_ms));
-	differ |= print_row(pair, "failover time after a crash", failover_time(a, FAULT_POWER_LOSS, false),
-			    failover_time(b, FAULT_POWER_LOSS, false));
-	differ |= print_row(pair, "one network fails", outages_network_text(a), outages_network_text(b));
+	print_row(pair, "network outage that a node survives",
+		  outages_limit_text(pair->pages[0], a->limits.outage_ms),
+		  outages_limit_text(pair->pages[0], b->limits.outage_ms));
+	print_row(pair, "pause that a node survives", outages_limit_text(pair->pages[0], a->limits.pause_ms),
+		  outages_limit_text(pair->pages[0], b->limits.pause_ms));
+	print_row(pair, "failover time after a crash", failover_time(a, FAULT_POWER_LOSS, false),
+		  failover_time(b, FAULT_POWER_LOSS, false));
+	print_row(pair, "one network fails", outages_network_text(a), outages_network_text(b));
 	if (outages_network_is_known(a) && outages_network_is_known(b) &&
 	    outages_survives_network(a) != outages_survives_network(b))
 		doc_paragraph(pair->doc->last, DOC_PLAIN, "Only %s survives the loss of a network.",
 			      outages_survives_network(a) ? "A" : "B");
-	differ |= compare_links_in_use(pair);
-	say_same(pair, differ);
+	compare_links_in_use(pair);
+	say_same(pair);
 	outages_add_not_simulated(a, pair->doc->last);
 }
 
@@ -696,7 +679,6 @@ static const char *fault_of(const struct pair *pair, uint32_t side, enum fault f
 static void compare_faults(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
-	bool differ = false;
 
 	if ((!a->served && !b->served) || a->scenario->node_count != b->scenario->node_count)
 		return;
@@ -704,9 +686,9 @@ static void compare_faults(struct pair *pair)
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
 		const char *label = faults_label(faults_split_needs_names(b) ? b : a, fault);
 
-		differ |= print_row(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
+		print_row(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
 	}
-	say_same(pair, differ);
+	say_same(pair);
 }
 
 static bool surprises(const struct page *page, const char *id)
@@ -724,9 +706,8 @@ static void compare_surprises(struct pair *pair)
 		for (uint32_t i = 0; i < pair->pages[side]->surprises.count; i++) {
 			const struct surprise *surprise = &pair->pages[side]->surprises.all[i];
 
-			if (surprises(pair->pages[1 - side], surprise->id))
-				continue;
-			doc_item(pair->doc->last, DOC_PLAIN, side ? "B -" : "A -", "%s", surprise->says);
+			if (!surprises(pair->pages[1 - side], surprise->id))
+				doc_item(pair->doc->last, DOC_PLAIN, side ? "B -" : "A -", "%s", surprise->says);
 		}
 }
 
@@ -734,10 +715,9 @@ static void compare_surprises(struct pair *pair)
 
 enum sort { SORT_LOSS, SORT_SPLIT, SORT_OTHER };
 
-static bool is_of(const struct way *way, enum sort sort)
+static enum sort sort_of(const struct way *way)
 {
-	return way->rule == WAY_RULE_LOSS ? sort == SORT_LOSS
-					  : (way->rule == RULE_I1) == (sort == SORT_SPLIT) && sort != SORT_LOSS;
+	return way->rule == WAY_RULE_LOSS ? SORT_LOSS : way->rule == RULE_I1 ? SORT_SPLIT : SORT_OTHER;
 }
 
 /* All that is told of it. */
@@ -772,31 +752,26 @@ static void print_way(struct doc_node *list, const struct page *page, const stru
 }
 
 /* A sequence that one side lacks can still harm it, if a part of that sequence is enough there. */
-static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
+static void print_only(struct pair *pair, uint32_t side, enum sort sort)
 {
 	const struct ways *ways = &pair->answers[side]->ways;
+	const uint32_t most = pair->look->ways_max ? pair->look->ways_max : UINT32_MAX;
 	struct doc_node *list = NULL;
-	uint32_t all = 0, told = 0;
+	uint32_t all = 0;
 
 	for (uint32_t i = 0; i < ways->count; i++) {
 		const struct way *way = &ways->ways[i];
-		const char *says;
+		const char *says = sort_of(way) == sort ? says_way(pair->pages[side], way) : NULL;
 
-		if (!is_of(way, sort))
+		if (!says || has_way(pair, 1 - side, way, says))
 			continue;
-		says = says_way(pair->pages[side], way);
-		if (!has_way(pair, 1 - side, way, says)) {
-			if (all++ == 0)
-				list = doc_item(pair->doc->last, DOC_PLAIN, "", "With %s:", side ? "B" : "A");
-			if (!pair->look->ways_max || told < pair->look->ways_max) {
-				print_way(list, pair->pages[side], way, says);
-				told++;
-			}
-		}
+		if (!list)
+			list = doc_item(pair->doc->last, DOC_PLAIN, "", "With %s:", side ? "B" : "A");
+		if (all++ < most)
+			print_way(list, pair->pages[side], way, says);
 	}
-	printer_untold(list, all - told);
-	pair->told |= all > 0;
-	return all > 0;
+	printer_untold(list, all > most ? all - most : 0);
+	note_difference(pair, all > 0);
 }
 
 static uint32_t count_of(const struct page_answer *answer, enum sort sort)
@@ -804,21 +779,21 @@ static uint32_t count_of(const struct page_answer *answer, enum sort sort)
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < answer->ways.count; i++)
-		count += is_of(&answer->ways.ways[i], sort);
+		count += sort_of(&answer->ways.ways[i]) == sort;
 	return count;
 }
 
 static void compare_ways(struct pair *pair, enum sort sort, const char *text)
 {
-	bool any = count_of(pair->answers[0], sort) || count_of(pair->answers[1], sort), differ;
+	bool any = count_of(pair->answers[0], sort) || count_of(pair->answers[1], sort);
 
 	if (sort == SORT_OTHER && !any)
 		return;
 	compared_heading(pair, text);
-	differ = print_only(pair, 0, sort);
-	differ |= print_only(pair, 1, sort);
+	print_only(pair, 0, sort);
+	print_only(pair, 1, sort);
 	if (any || sort == SORT_LOSS)
-		say_same(pair, differ);
+		say_same(pair);
 }
 
 /* What was not found, and how far was looked, which is not the same for both. */
@@ -866,21 +841,16 @@ static void compare_unserved(const struct pair *pair)
 			     : "While the qnetd of B is down, B behaves like A.");
 }
 
-static void add_refusals(struct pair *pair)
-{
-	for (uint32_t side = 0; side < 2; side++)
-		if (pair->pages[side]->refusal)
-			doc_item(pair->doc, DOC_BAD, "", "corosync would not start with %s: %s",
-				 pair->pages[side]->shown_path, pair->pages[side]->refusal);
-}
-
 struct doc_node *page_compare(const struct page *a, const struct page *b, const struct page_look *look)
 {
 	struct pair pair = {.pages = {a, b}, .answers = {&a->answer, &b->answer}, .look = look, .which = ""};
 
 	if (a->refusal || b->refusal) {
 		pair.doc = doc_create("%s", "");
-		add_refusals(&pair);
+		for (uint32_t side = 0; side < 2; side++)
+			if (pair.pages[side]->refusal)
+				doc_item(pair.doc, DOC_BAD, "", "corosync would not start with %s: %s",
+					 pair.pages[side]->shown_path, pair.pages[side]->refusal);
 		return pair.doc;
 	}
 	pair.doc = doc_create("Comparison of two configurations");
