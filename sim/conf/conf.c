@@ -137,17 +137,19 @@ static bool note_once_more(struct conf_file *file, uint32_t line, const char *te
 	return false;
 }
 
-static void note(struct conf_file *file, uint32_t line, bool weighs, const char *assumption, const char *format,
-		 va_list arguments)
+void conf_remark(struct conf_file *file, uint32_t line, bool weighs, const char *assumption, const char *format, ...)
 {
 	struct conf *conf = file->conf;
 	char words[512];
 	const char *finding, *text;
 	uint32_t at;
+	va_list arguments;
 
 	if (!conf_notes(file))
 		return;
+	va_start(arguments, format);
 	(void)vsnprintf(words, sizeof(words), format, arguments);
+	va_end(arguments);
 	finding = take_owned(file->reading, printable_copy(words));
 	text = assumption ? take_format(file->reading, "%s votesim assumes %s.", finding, assumption) : finding;
 	if (note_once_more(file, line, text))
@@ -161,33 +163,6 @@ static void note(struct conf_file *file, uint32_t line, bool weighs, const char 
 	}
 	conf->remark[at] = (struct conf_remark){line, text, text, finding, weighs};
 	conf->remarks[at] = line == 0 ? text : take_format(file->reading, "Line %u: %s", line, text);
-}
-
-void conf_note(struct conf_file *file, uint32_t line, const char *format, ...)
-{
-	va_list arguments;
-
-	va_start(arguments, format);
-	note(file, line, false, NULL, format, arguments);
-	va_end(arguments);
-}
-
-void conf_warn(struct conf_file *file, uint32_t line, const char *format, ...)
-{
-	va_list arguments;
-
-	va_start(arguments, format);
-	note(file, line, true, NULL, format, arguments);
-	va_end(arguments);
-}
-
-void conf_warn_assuming(struct conf_file *file, uint32_t line, const char *assumption, const char *format, ...)
-{
-	va_list arguments;
-
-	va_start(arguments, format);
-	note(file, line, true, assumption, format, arguments);
-	va_end(arguments);
 }
 
 /* ---- what the file says ------------------------------------------------------------ */
@@ -206,18 +181,9 @@ void conf_each_quorum(const struct vq_config *config, void (*put)(void *ctx, con
 	}
 }
 
-static uint32_t bit_of(enum vq_key key)
-{
-	uint32_t bit = 0;
-
-	while (1u << bit != (uint32_t)key)
-		bit++;
-	return bit;
-}
-
 uint32_t conf_line(const struct conf *conf, enum vq_key key)
 {
-	return conf->key_lines[bit_of(key)];
+	return conf->key_lines[__builtin_ctz(key)];
 }
 
 static void take_quorum(struct conf_file *file)
@@ -234,7 +200,7 @@ static void take_quorum(struct conf_file *file)
 		else
 			conf_set_text(key, &conf->config, value->text);
 		conf->config.given |= (uint32_t)key->bit;
-		conf->key_lines[bit_of(key->bit)] = value->line;
+		conf->key_lines[__builtin_ctz(key->bit)] = value->line;
 	}
 }
 
@@ -540,7 +506,7 @@ static void note_unsimulated(struct conf_file *file)
 	totem.given_options = 0;
 	unsimulated_find(&cluster, &found);
 	for (const struct unsimulated_setting *one = found.settings; one < found.settings + found.count; one++)
-		(one->changes_results ? conf_warn : conf_note)(file, one->line, "%s", one->text);
+		conf_remark(file, one->line, one->changes_results, NULL, "%s", one->text);
 }
 
 static void note_whole(struct conf_file *file)

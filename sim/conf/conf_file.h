@@ -49,12 +49,13 @@ void conf_refuse(struct conf_file *file, enum conf_voice voice, uint32_t line, c
 		 const char *format, ...) __attribute__((format(printf, 5, 6)));
 /* What is likely not meant; nothing when the file is read once more for another version. */
 bool conf_notes(const struct conf_file *file); /* false: what is noted is not kept */
-void conf_note(struct conf_file *file, uint32_t line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+void conf_remark(struct conf_file *file, uint32_t line, bool weighs, const char *assumption, const char *format, ...)
+	__attribute__((format(printf, 5, 6)));
+#define conf_note(file, line, ...) conf_remark(file, line, false, NULL, __VA_ARGS__)
 /* The same of what makes the cluster another one than the file seems to say. */
-void conf_warn(struct conf_file *file, uint32_t line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+#define conf_warn(file, line, ...) conf_remark(file, line, true, NULL, __VA_ARGS__)
 /* The warning ends with "votesim assumes ASSUMPTION." */
-void conf_warn_assuming(struct conf_file *file, uint32_t line, const char *assumption, const char *format, ...)
-	__attribute__((format(printf, 4, 5)));
+#define conf_warn_assuming(file, line, assumption, ...) conf_remark(file, line, true, assumption, __VA_ARGS__)
 /* From that line on. */
 void conf_drop_notes(struct conf_file *file, uint32_t line);
 

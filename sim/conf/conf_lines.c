@@ -171,10 +171,9 @@ static void note_overwritten(struct conf_lines *lines, const struct conf_value *
 {
 	const bool is_address = strstr(value->path, ".ring0_addr") != NULL;
 
-	(is_address ? conf_warn : conf_note)(
-		lines->file, value->line, "%s is also set on line %u. This value takes effect.%s", value->path,
-		line_before,
-		is_address ? " Use ring1_addr for a second address, and a node section for each node." : "");
+	conf_remark(lines->file, value->line, is_address, NULL,
+		    "%s is also set on line %u. This value takes effect.%s", value->path, line_before,
+		    is_address ? " Use ring1_addr for a second address, and a node section for each node." : "");
 }
 
 static void store(struct conf_lines *lines, struct conf_value value)
@@ -334,26 +333,24 @@ static const char *unknown_phrase(void)
 static void note_unknown(struct conf_lines *lines, const char *name)
 {
 	const struct conf_section *section = lines->section;
-	void (*tell)(struct conf_file * file, uint32_t line, const char *format, ...) = conf_note;
+	bool weighs;
 	const char *near, *home, *shown;
 
 	if (!conf_notes(lines->file))
 		return;
-	if (strncmp(section->path, "quorum", strlen("quorum")) == 0 ||
-	    strncmp(section->path, "nodelist", strlen("nodelist")) == 0)
-		tell = conf_warn;
 	near = conf_nearest_key(section, name);
 	home = conf_home(name);
-	if (is_main_timeout(home != NULL ? name : near))
-		tell = conf_warn;
+	weighs = strncmp(section->path, "quorum", strlen("quorum")) == 0 ||
+		 strncmp(section->path, "nodelist", strlen("nodelist")) == 0 ||
+		 is_main_timeout(home != NULL ? name : near);
 	note_slip(lines, near);
 	shown = quoted(lines->file->reading, name, strlen(name));
 	if (home != NULL)
-		tell(lines->file, lines->line, "%s setting %s in %s. It belongs in %s.", unknown_phrase(), shown,
-		     section->path, home);
+		conf_remark(lines->file, lines->line, weighs, NULL, "%s setting %s in %s. It belongs in %s.",
+			    unknown_phrase(), shown, section->path, home);
 	else if (near != NULL)
-		tell(lines->file, lines->line, "%s setting %s in %s. Did you mean '%s'?", unknown_phrase(), shown,
-		     section->path, near);
+		conf_remark(lines->file, lines->line, weighs, NULL, "%s setting %s in %s. Did you mean '%s'?",
+			    unknown_phrase(), shown, section->path, near);
 	else if (section->key_count > 0)
 		conf_note(lines->file, lines->line, "%s setting %s in %s.", unknown_phrase(), shown, section->path);
 }
