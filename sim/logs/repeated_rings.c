@@ -32,7 +32,8 @@ static const struct fact *next_ring(const struct member *member, const struct fa
 	return NULL;
 }
 
-uint32_t ring_repeats(const struct member *member, const struct fact *ring, const struct fact **last)
+/* How often the ring was formed anew before something changed; last (may be NULL): the last time, unless never. */
+static uint32_t ring_repeats(const struct member *member, const struct fact *ring, const struct fact **last)
 {
 	uint32_t count = 0;
 

@@ -5,8 +5,6 @@
 #include "sim/logs/log_nodes.h"
 #include "sim/logs/lives_story.h"
 
-/* How often the ring was formed anew before something changed; last (may be NULL): the last time, unless never. */
-uint32_t ring_repeats(const struct member *member, const struct fact *ring, const struct fact **last);
 /* Does it come again and again, until something changes or the log ends? */
 bool ring_is_restless(const struct member *member, const struct fact *ring);
 /*

@@ -336,10 +336,7 @@ static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
 
 void find_departures(struct diagnosis *diagnosis)
 {
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
-		struct log_event *event = &diagnosis->timeline.events[i];
-
+	EACH_LOGGED(&diagnosis->timeline, event)
 		if (event->fact->kind == FACT_RING && event->fact->left.count && !event->is_explained)
 			explain_ring(diagnosis, event);
-	}
 }

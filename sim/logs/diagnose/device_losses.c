@@ -27,7 +27,7 @@ void excuse_device_starts(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (event->fact->kind == FACT_DEVICE_LOST)
 			event->is_explained |= is_early_attempt(timeline, event) && has_moved_on(timeline, event);
 }
@@ -51,7 +51,7 @@ void find_device_losses(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (event->fact->kind == FACT_DEVICE_LOST && !event->is_explained)
 			explain_device(diagnosis, event);
 }

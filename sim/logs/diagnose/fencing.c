@@ -137,7 +137,7 @@ void find_fence_races(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (struct log_event *plan = timeline->events; plan < timeline->events + timeline->count; plan++) {
+	EACH_LOGGED(timeline, plan) {
 		if (plan->fact->kind != FACT_FENCE_PLANNED || plan->is_explained)
 			continue;
 		if (is_overtaken(timeline, plan))
@@ -302,7 +302,7 @@ void find_fencings(struct diagnosis *diagnosis)
 	for (uint32_t i = 0; i < timeline->count; i++)
 		if (may_loop(&timeline->events[i]))
 			i = (uint32_t)(find_fence_loop(diagnosis, &timeline->events[i]) - timeline->events);
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (!event->is_explained && KIND(event->fact->kind) & KINDS_FENCE)
 			explain_fencing(diagnosis, event);
 }

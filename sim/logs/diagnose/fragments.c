@@ -117,8 +117,7 @@ static void find_lost_members(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		struct log_event *event = &timeline->events[i];
+	EACH_LOGGED(timeline, event) {
 		const struct fact *fact = event->fact;
 		bool is_quorum_loss = KIND(fact->kind) & KINDS_QUORUM && !fact->number;
 

@@ -74,8 +74,7 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 
 void find_refused_nodes(struct diagnosis *diagnosis)
 {
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
-		struct log_event *event = &diagnosis->timeline.events[i];
+	EACH_LOGGED(&diagnosis->timeline, event) {
 		enum fact_kind kind = event->is_explained ? FACT_NONE : event->fact->kind;
 
 		if (kind == FACT_OLD_CONFIG)
@@ -203,10 +202,9 @@ void find_lonely_nodes(struct diagnosis *diagnosis)
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	bool *is_checked = take(&timeline->record->reading, timeline->node_count, sizeof *is_checked);
 
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (!timeline->events[i].is_explained &&
-		    KIND(timeline->events[i].fact->kind) & (KIND(FACT_KILLED) | KIND(FACT_ENDED)))
-			explain_exit(diagnosis, &timeline->events[i]);
+	EACH_LOGGED(timeline, event)
+		if (!event->is_explained && KIND(event->fact->kind) & (KIND(FACT_KILLED) | KIND(FACT_ENDED)))
+			explain_exit(diagnosis, event);
 	for (uint32_t i = timeline->count; i-- > 0;) {
 		struct log_event *event = &timeline->events[i];
 

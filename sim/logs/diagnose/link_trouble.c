@@ -57,9 +57,7 @@ static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 
 void find_link_trouble(struct diagnosis *diagnosis)
 {
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
-		struct log_event *event = &diagnosis->timeline.events[i];
-
+	EACH_LOGGED(&diagnosis->timeline, event) {
 		if (event->is_explained)
 			continue;
 		if (event->fact->kind == FACT_LINK_DOWN && !is_peer_absent(&diagnosis->timeline, event, true))
@@ -68,8 +66,8 @@ void find_link_trouble(struct diagnosis *diagnosis)
 			explain_retransmits(diagnosis, event);
 	}
 	/* An absent peer acknowledges no probe of any size. */
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
-		if (!diagnosis->timeline.events[i].is_explained && is_mtu_trouble(&diagnosis->timeline.events[i]) &&
-		    !is_peer_absent(&diagnosis->timeline, &diagnosis->timeline.events[i], false))
-			explain_mtu(diagnosis, &diagnosis->timeline.events[i]);
+	EACH_LOGGED(&diagnosis->timeline, event)
+		if (!event->is_explained && is_mtu_trouble(event) &&
+		    !is_peer_absent(&diagnosis->timeline, event, false))
+			explain_mtu(diagnosis, event);
 }

@@ -142,6 +142,9 @@ bool log_covers(const struct log_node *node, int64_t from_ms, int64_t to_ms);
 #define is_pacemaker_stopping(timeline, node, ms) \
 	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)
 
+/* All events, however many they are. */
+#define EACH_LOGGED(timeline, event) \
+	for (struct log_event *event = (timeline)->events; event < (timeline)->events + (timeline)->count; event++)
 #define EACH_MATCH(timeline, event, query)                                     \
 	for (struct log_event *event = timeline_first(timeline, query); event; \
 	     event = timeline_next(timeline, event, query))

@@ -80,7 +80,7 @@ static void find_link_states(struct log_timeline *timeline)
 	struct log_event **list = take(&timeline->record->reading, timeline->count, sizeof(struct log_event *));
 	uint32_t count = 0;
 
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (KIND(event->fact->kind) & KINDS_LINK)
 			list[count++] = event;
 	qsort(list, count, sizeof(struct log_event *), compare_link_events);
@@ -98,7 +98,7 @@ void timeline_find_states(struct log_timeline *timeline)
 		struct state_changes *changes = &timeline->states[state];
 
 		changes->list = take(&timeline->record->reading, timeline->count, sizeof(struct log_event *));
-		for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+		EACH_LOGGED(timeline, event)
 			if (is_edge(&states[state].begins, event->fact) || is_edge(&states[state].ends, event->fact))
 				changes->list[changes->count++] = event;
 		qsort(changes->list, changes->count, sizeof(struct log_event *), compare_changes);

@@ -151,7 +151,7 @@ void find_statements(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (event->fact->detail && event->fact->detail < STATEMENT_COUNT && !is_normal(timeline, event))
 			explain_statement(diagnosis, event);
 }

@@ -133,7 +133,7 @@ static void compare_config_versions(struct diagnosis *diagnosis)
 	struct log_event *oldest = NULL, *newest = NULL;
 	struct incident *incident;
 
-	for (struct log_event *line = timeline->events; line < timeline->events + timeline->count; line++) {
+	EACH_LOGGED(timeline, line) {
 		if (line->fact->detail != STATUS_CONFIG_VERSION || !line->node->nodeid)
 			continue;
 		if (oldest && (line->node == oldest->node || line->node == newest->node))
@@ -156,8 +156,8 @@ void find_status_output(struct diagnosis *diagnosis)
 	struct tool_output output = {0};
 
 	compare_config_versions(diagnosis);
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
-		if (diagnosis->timeline.events[i].fact->kind == FACT_STATUS)
-			add_line(diagnosis, &output, &diagnosis->timeline.events[i]);
+	EACH_LOGGED(&diagnosis->timeline, event)
+		if (event->fact->kind == FACT_STATUS)
+			add_line(diagnosis, &output, event);
 	finish_output(diagnosis, &output);
 }

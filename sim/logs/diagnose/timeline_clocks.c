@@ -156,9 +156,9 @@ static struct log_clock *collect_clocks(const struct log_timeline *timeline)
 	uint32_t *counts = take(reading, timeline->node_count, sizeof *counts);
 	bool *has_other_file = take(reading, timeline->node_count, sizeof *has_other_file);
 
-	for (uint32_t i = 0; i < timeline->count; i++)
-		counts[timeline->events[i].node - timeline->nodes]++;
-	for (const struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++) {
+	EACH_LOGGED(timeline, event)
+		counts[event->node - timeline->nodes]++;
+	EACH_LOGGED(timeline, event) {
 		const ptrdiff_t node = event->node - timeline->nodes;
 
 		if (event->fact->kind == FACT_STATUS)
@@ -217,7 +217,7 @@ void timeline_align_clocks(struct log_timeline *timeline)
 			guess_uptime(timeline, &clocks[i]);
 		timeline->nodes[i].clock = clocks[i];
 	}
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+	EACH_LOGGED(timeline, event)
 		if (event->fact->kind != FACT_STATUS)
 			event->ms += clock_shift_ms(&event->node->clock, event->fact);
 }

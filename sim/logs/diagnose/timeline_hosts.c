@@ -21,9 +21,9 @@ static void merge_nodes(struct log_timeline *timeline, struct log_node *into, st
 	from->quorate_seq = into->quorate_seq;
 	*into = *from;
 	*from = (struct log_node){0};
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].node == from)
-			timeline->events[i].node = into;
+	EACH_LOGGED(timeline, event)
+		if (event->node == from)
+			event->node = into;
 }
 
 /* NULL: none or several leave a ring in this period. */
@@ -43,8 +43,7 @@ static struct log_node *only_node_leaving(const struct log_timeline *timeline, i
 /* A host whose log does not show its id is the node that left a ring alone when that host was fenced. */
 static void identify_fenced_hosts(struct log_timeline *timeline)
 {
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct log_event *ring = &timeline->events[i];
+	EACH_LOGGED(timeline, ring) {
 		const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
 						  ring->ms - MINUTE_MS,
 						  ring->ms + (timeline->is_proxmox ? 2 : 1) * MINUTE_MS};
@@ -94,7 +93,7 @@ static const char *only_new_name_lost(const struct log_timeline *timeline, const
 
 static void identify_lost_hosts(struct log_timeline *timeline)
 {
-	for (const struct log_event *ring = timeline->events; ring < timeline->events + timeline->count; ring++) {
+	EACH_LOGGED(timeline, ring) {
 		struct log_node *left = ring->fact->left.count && !timeline->lacks_times
 						? only_unnamed_leaving(timeline, ring)
 						: NULL;
@@ -177,7 +176,7 @@ static bool is_only_end(const struct log_timeline *timeline, const struct log_ev
 /* Likewise, it is the node that left when the corosync of that host ended. */
 static void identify_ended_hosts(struct log_timeline *timeline)
 {
-	for (const struct log_event *end = timeline->events; end < timeline->events + timeline->count; end++) {
+	EACH_LOGGED(timeline, end) {
 		const int64_t ms = end->node->nodeid ? NO_TIME : expected_ring_ms(timeline, end);
 		struct log_node *left =
 			ms == NO_TIME ? NULL

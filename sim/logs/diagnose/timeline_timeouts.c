@@ -12,13 +12,10 @@ static bool infer_token_from_warning(struct log_timeline *timeline)
 {
 	uint32_t least_ms = UINT32_MAX, token_ms;
 
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct log_event *event = &timeline->events[i];
-
+	EACH_LOGGED(timeline, event)
 		if (event->fact->kind == FACT_SILENCE && event->fact->number < least_ms &&
 		    !first_event(timeline, KINDS_PAUSE, event->node, event->ms - SECOND_MS, event->ms + SECOND_MS))
 			least_ms = event->fact->number;
-	}
 	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)
 		return false;
 	token_ms = least_ms * 4 / 3 + TIMER_ERROR_MS;

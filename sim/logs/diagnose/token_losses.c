@@ -167,9 +167,7 @@ void find_token_losses(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		struct log_event *event = &timeline->events[i];
-
+	EACH_LOGGED(timeline, event) {
 		if (event->fact->kind == FACT_SILENCE &&
 		    is_link_change(timeline, token_last_seen_ms(timeline, event), event->ms + SECOND_MS))
 			continue;
@@ -177,8 +175,7 @@ void find_token_losses(struct diagnosis *diagnosis)
 					     (is_same_ring_again(event) && !follows_a_change(timeline, event))))
 			explain_token_loss(diagnosis, event);
 	}
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		struct log_event *event = &timeline->events[i];
+	EACH_LOGGED(timeline, event) {
 		struct incident *incident;
 
 		if (event->is_explained || event->fact->kind != FACT_NOT_SCHEDULED)

@@ -147,7 +147,7 @@ void find_watchdog_resets(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++) {
+	EACH_LOGGED(timeline, event) {
 		const enum fact_kind kind = event->is_explained ? FACT_NONE : event->fact->kind;
 
 		if (kind == FACT_WATCHDOG_EXPIRED && event->fact->detail == SIGN_HA_CLIENT_DIED) {
