@@ -2,6 +2,7 @@
 
 #include "sim/cib/cib_values.h"
 #include "sim/cib/location_rules.h"
+#include "sim/conf/conf_values.h"
 
 bool sbd_needs_both_nodes(const struct vq_config *config)
 {
@@ -10,8 +11,7 @@ bool sbd_needs_both_nodes(const struct vq_config *config)
 
 uint32_t sbd_excessive_sync_timeout_s(const struct vq_config *config, uint32_t watchdog_s)
 {
-	uint32_t ms = config->given & VQ_KEY_DEVICE_SYNC_TIMEOUT ? config->device_sync_timeout_ms
-								 : VQ_DEVICE_SYNC_TIMEOUT_MS;
+	uint32_t ms = conf_effective(config, VQ_KEY_DEVICE_SYNC_TIMEOUT);
 
 	return config->device_model && *config->device_model && ms / 1000 > watchdog_s ? ms / 1000 : 0;
 }

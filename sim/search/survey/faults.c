@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "sim/conf/conf_values.h"
+
 #define RUNS 80u
 #define RUNS_OF_MANY 16u /* nodes, whose runs take longer */
 #define MANY 8u
@@ -206,8 +208,7 @@ static void ask_about_fault(struct fault_asking *asking, struct fault_told *told
 /* The heartbeat, 0.8 of it, and the time between two votes, half of it, are shorter. */
 static uint64_t device_timeout_ns(const struct vq_config *config)
 {
-	return (config->given & VQ_KEY_DEVICE_TIMEOUT ? config->device_timeout_ms : VQ_DEVICE_TIMEOUT_MS) *
-	       SCENARIO_MS;
+	return conf_effective(config, VQ_KEY_DEVICE_TIMEOUT) * SCENARIO_MS;
 }
 
 static void begin_faults(struct fault_asking *asking, const struct scenario *scenario,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/conf/conf_values.h"
 #include "sim/world/qnetd/qnetd_rules.h"
 #include "sim/conf/conf.h"
 
@@ -49,10 +50,7 @@ struct step device_server_follows(struct step step, uint32_t node)
 
 uint64_t device_connect_ms(const struct scenario *scenario, const struct conf_device *conf)
 {
-	const struct vq_config *config = scenario->nodes[0].config;
-	uint64_t timeout_ms =
-		config->given & VQ_KEY_DEVICE_TIMEOUT ? config->device_timeout_ms : VQ_DEVICE_TIMEOUT_MS;
-	uint64_t heartbeat_ms = timeout_ms * 4 / 5;
+	uint64_t heartbeat_ms = (uint64_t)conf_effective(scenario->nodes[0].config, VQ_KEY_DEVICE_TIMEOUT) * 4 / 5;
 
 	if (conf->connect_timeout_ms)
 		return conf->connect_timeout_ms;

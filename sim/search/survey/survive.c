@@ -33,6 +33,7 @@ struct survival_asker {
 	uint64_t (*met)[2];
 	uint32_t met_count;
 	uint8_t *part; /* of a split */
+	struct arena arena;
 };
 
 static void do_step(struct survival_asker *asker, struct step step)
@@ -121,15 +122,13 @@ static void fill_order(const struct classes *classes, enum order_by by, bool des
 static void make_orders(struct survival_asker *asker)
 {
 	for (uint32_t i = 0; i < 2u * ORDER_BY_COUNT; i++) {
-		uint32_t *order = allocate(asker->n, sizeof *order);
+		uint32_t *order = arena_take(&asker->arena, asker->n, sizeof *order);
 		bool known = false;
 
 		fill_order(asker->classes, (enum order_by)(i / 2), i % 2, order);
 		for (uint32_t k = 0; k < asker->order_count; k++)
 			known = known || memcmp(asker->orders[k], order, asker->n * sizeof *order) == 0;
-		if (known)
-			free(order);
-		else
+		if (!known)
 			asker->orders[asker->order_count++] = order;
 	}
 }
@@ -140,7 +139,7 @@ static void begin_row(struct survival_asker *asker, enum survive_kind kind)
 {
 	asker->row = &asker->survive->rows[kind];
 	asker->row->asked = true;
-	asker->row->lost = allocate(asker->n, sizeof *asker->row->lost);
+	asker->row->lost = arena_take(&asker->survive->arena, asker->n, sizeof *asker->row->lost);
 	asker->row->fewest_votes_kept = UINT32_MAX;
 	asker->lost_count = UINT32_MAX;
 	asker->met_count = 0;
@@ -257,7 +256,7 @@ static void find_fatal_nodes(struct survival_asker *asker)
 	struct survive *survive = asker->survive;
 	const bool depends = asker->n > 1 && asker->kept[1] && asker->kept[1] < asker->tried[1];
 
-	survive->is_fatal = allocate(asker->n, sizeof *survive->is_fatal);
+	survive->is_fatal = arena_take(&survive->arena, asker->n, sizeof *survive->is_fatal);
 	for (uint32_t node = 0; node < asker->n; node++) {
 		if (depends) {
 			probe_restart(asker->probe);
@@ -415,15 +414,14 @@ static struct survive_split *split_of(struct survival_asker *asker, const uint32
 
 	if (known)
 		return &survive->splits[known - survive->splits];
-	survive->splits = realloc(survive->splits, (survive->split_count + 1) * sizeof *survive->splits);
-	ALWAYS_GETS(survive->splits != NULL);
+	survive->splits = doubled(survive->splits, survive->split_count, sizeof *survive->splits);
 	split = &survive->splits[survive->split_count++];
 	memset(split, 0, sizeof *split);
 	split->part_count = part_count;
 	memcpy(split->parts, parts, part_count * sizeof *parts);
-	split->in_every = allocate(asker->n, sizeof *split->in_every);
+	split->in_every = arena_take(&survive->arena, asker->n, sizeof *split->in_every);
 	memset(split->in_every, true, asker->n * sizeof *split->in_every);
-	split->lost_in = allocate(asker->n, sizeof *split->lost_in);
+	split->lost_in = arena_take(&survive->arena, asker->n, sizeof *split->lost_in);
 	return split;
 }
 
@@ -458,7 +456,7 @@ static void keep_example(const struct survival_asker *asker, uint8_t **example)
 {
 	if (*example)
 		return;
-	*example = allocate(asker->n, 1);
+	*example = arena_take(&asker->survive->arena, asker->n, 1);
 	memcpy(*example, asker->part, asker->n);
 }
 
@@ -587,25 +585,13 @@ static void ask_splits(struct survival_asker *asker)
 
 static void begin_survival(struct survival_asker *asker)
 {
-	asker->set = allocate(asker->n, sizeof *asker->set);
-	asker->other = allocate(asker->n, sizeof *asker->other);
-	asker->tried = allocate(asker->n + 1, sizeof *asker->tried);
-	asker->kept = allocate(asker->n + 1, sizeof *asker->kept);
-	asker->met = allocate(MET_MAX, sizeof *asker->met);
-	asker->part = allocate(asker->n, 1);
+	asker->set = arena_take(&asker->arena, asker->n, sizeof *asker->set);
+	asker->other = arena_take(&asker->arena, asker->n, sizeof *asker->other);
+	asker->tried = arena_take(&asker->arena, asker->n + 1, sizeof *asker->tried);
+	asker->kept = arena_take(&asker->arena, asker->n + 1, sizeof *asker->kept);
+	asker->met = arena_take(&asker->arena, MET_MAX, sizeof *asker->met);
+	asker->part = arena_take(&asker->arena, asker->n, 1);
 	make_orders(asker);
-}
-
-static void end_survival(struct survival_asker *asker)
-{
-	for (uint32_t i = 0; i < asker->order_count; i++)
-		free(asker->orders[i]);
-	free(asker->set);
-	free(asker->other);
-	free(asker->tried);
-	free(asker->kept);
-	free(asker->met);
-	free(asker->part);
 }
 
 void survive_ask(struct survive *survive, const struct scenario *scenario, const struct classes *classes,
@@ -633,21 +619,13 @@ void survive_ask(struct survive *survive, const struct scenario *scenario, const
 	end_return_row(&asker);
 	ask_rolling_restart(&asker);
 	ask_splits(&asker);
-	end_survival(&asker);
+	arena_free(asker.arena.blocks);
 }
 
 void survive_free(struct survive *survive)
 {
-	for (uint32_t i = 0; i < SURVIVE_KIND_COUNT; i++)
-		free(survive->rows[i].lost);
-	for (uint32_t i = 0; i < survive->split_count; i++) {
-		free(survive->splits[i].in_every);
-		free(survive->splits[i].lost_in);
-		free(survive->splits[i].lost);
-		free(survive->splits[i].several);
-	}
 	free(survive->splits);
-	free(survive->is_fatal);
+	arena_free(survive->arena.blocks);
 	memset(survive, 0, sizeof *survive);
 }
 

@@ -7,6 +7,7 @@
 #ifndef SIM_SEARCH_SURVEY_SURVIVE_H
 #define SIM_SEARCH_SURVEY_SURVIVE_H
 
+#include "sim/base/arena.h"
 #include "sim/search/explore/classes.h"
 #include "sim/search/survey/page_device.h"
 
@@ -35,7 +36,7 @@ struct survive_row {
 	uint32_t fewest_votes_kept, most_votes_lost;
 	uint32_t lost_count; /* a way of always + 1 nodes that loses quorum; 0: none. Return: one of always - 1 that
 			      * does not suffice */
-	uint32_t *lost;      /* indices, in order; owned */
+	uint32_t *lost;      /* indices, in order */
 };
 
 struct survive_split {       /* all splits into parts of these sizes */
@@ -44,17 +45,16 @@ struct survive_split {       /* all splits into parts of these sizes */
 	uint32_t tried;
 	uint32_t wins[3];     /* splits in which only a part of that size went on; counted for the first of a size */
 	uint32_t none, split; /* nobody, more than one */
-	bool *in_every;       /* by node: in every part that went on; owned */
-	uint8_t *
-		lost_in; /* by node: bit r if its part of parts[r] votes was not always the only quorate one; owned */
-	uint8_t *lost;   /* a split after which nobody goes on: node -> part; NULL: none; owned */
-	uint8_t *several; /* likewise: more than one */
+	bool *in_every;       /* by node: in every part that went on */
+	uint8_t *lost_in;     /* by node: bit r if its part of parts[r] votes was not always the only quorate one */
+	uint8_t *lost;        /* a split after which nobody goes on: node -> part; NULL: none */
+	uint8_t *several;     /* likewise: more than one */
 };
 
 struct survive {
 	struct survive_row rows[SURVIVE_KIND_COUNT];
 	uint32_t fatal_count;
-	bool *is_fatal; /* by node: its crash alone costs quorum; owned */
+	bool *is_fatal; /* by node: its crash alone costs quorum */
 	uint32_t split_count;
 	struct survive_split *splits; /* two parts first, then by the largest part, descending; owned */
 	bool splits_sampled;
@@ -62,6 +62,7 @@ struct survive {
 	uint32_t
 		rolling_lost; /* nodes, stopped and started one at a time: first that costs quorum; UINT32_MAX: none */
 	uint64_t tried;       /* events */
+	struct arena arena;   /* what the rows and the splits point to */
 };
 
 /* server_node: as from device_server_node(), if the probe has a server that works; else SERVER_ON_NO_NODE. */

@@ -73,11 +73,11 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 	trial->node_count = n;
 	trial->server_node = SERVER_ON_NO_NODE;
 	trial->late_loss_ns = survive_late_loss_ns(scenario);
-	trial->nodes = allocate(n, sizeof *trial->nodes);
-	trial->start = allocate(n, sizeof *trial->start);
-	trial->order = allocate(n, sizeof *trial->order);
-	trial->others = allocate(n, sizeof *trial->others);
-	trial->groups = allocate((size_t)2 * EVENTS_MAX, sizeof *trial->groups);
+	trial->nodes = arena_take(&trial->arena, n, sizeof *trial->nodes);
+	trial->start = arena_take(&trial->arena, n, sizeof *trial->start);
+	trial->order = arena_take(&trial->arena, n, sizeof *trial->order);
+	trial->others = arena_take(&trial->arena, n, sizeof *trial->others);
+	trial->groups = arena_take(&trial->arena, (size_t)2 * EVENTS_MAX, sizeof *trial->groups);
 	for (uint32_t node = 0; node < n; node++)
 		trial->order[node] = node;
 	trial->probe =
@@ -89,11 +89,7 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 void trial_close(struct page_trial *trial)
 {
 	probe_destroy(trial->probe);
-	free(trial->nodes);
-	free(trial->start);
-	free(trial->order);
-	free(trial->others);
-	free(trial->groups);
+	arena_free(trial->arena.blocks);
 }
 
 void trial_restart(struct page_trial *trial)

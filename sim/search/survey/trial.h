@@ -35,6 +35,7 @@ struct page_trial {
 	struct index_list *groups; /* two of each event */
 	uint32_t event_count;
 	uint64_t late_loss_ns;
+	struct arena arena;
 };
 
 /* All nodes up and settled. device: NULL: there are none. Scenario and device must outlive it. */
