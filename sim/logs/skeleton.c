@@ -5,7 +5,6 @@
 #include "sim/logs/skeleton.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"

@@ -1,7 +1,5 @@
 #include "sim/search/outage/outcome.h"
 
-#include "sim/base/ensure.h"
-
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns)
 {
 	uint32_t nodes = 0;

@@ -1,6 +1,5 @@
 #include "sim/search/survey/trial.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
