@@ -66,7 +66,7 @@ void put_votesim(FILE *file, const char *command)
 	fprintf(file, " %s", command);
 }
 
-char *votesim_command_copy(const char *command, char *const *arguments)
+char *own_command_copy(const char *command, char *const *arguments)
 {
 	struct text_stream text;
 

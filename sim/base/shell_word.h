@@ -14,6 +14,6 @@ extern const char *program_called;
 /* That and a command of votesim's: "./votesim run". */
 void put_votesim(FILE *file, const char *command);
 /* The same with these arguments, which end with NULL. The caller frees it. */
-char *votesim_command_copy(const char *command, char *const *arguments);
+char *own_command_copy(const char *command, char *const *arguments);
 
 #endif

@@ -301,7 +301,7 @@ int command_exec(int argc, char **argv)
 	struct collection collection;
 	int status;
 
-	command.command_line = votesim_command_copy("exec", argv + 1); /* before getopt reorders argv */
+	command.command_line = own_command_copy("exec", argv + 1); /* before getopt reorders argv */
 	status = parse_exec(&command, argc, argv);
 	if (status == 0) {
 		collect(&collection, argv + optind, 1, command.only);

@@ -219,7 +219,7 @@ int command_probe(int argc, char **argv)
 			return usage_error(
 				"a scenario reads ${...} as a matrix value: write $NAME in '%s', or use a script",
 				*argument);
-	command.save_command = votesim_command_copy("probe -o probe", argv + 1); /* before getopt reorders argv */
+	command.save_command = own_command_copy("probe -o probe", argv + 1); /* before getopt reorders argv */
 	status = run_from_source(&source, end, argv);
 	free(command.save_command);
 	free(command.client.conf_path);
