@@ -84,10 +84,11 @@ uint32_t expect_total(const struct expectation *expect, uint32_t traits)
 const struct expect_item *expect_item_at(const struct expectation *expect, enum expect_key key, uint32_t index)
 {
 	const struct expect_row *row = &expect_rows[key];
-	const char *items = (const char *)expect + row->items_at;
+	const void *field = (const char *)expect + row->items_at;
+	const char *items = field;
 
 	if (row->storage != STORED_ONE)
-		memcpy(&items, items, sizeof items);
+		memcpy(&items, field, sizeof items);
 	for (uint32_t i = 0; row->storage == STORED_SHARED && i <= index; i++)
 		index += expect->callbacks[i].key != key;
 	return (const void *)(items + index * row->item_size);
