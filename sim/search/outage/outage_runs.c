@@ -422,6 +422,7 @@ bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, cha
 					     .body = run_next,
 					     .ctx = &runner});
 	close(runner.conf);
+	outcome_sort_runs(outcome);
 	outcome->stopped = is_over(&runner) && !runner.cannot_start;
 	error = outcome->stopped ? NULL : fatal_error(outcome);
 	if (!error)

@@ -1,5 +1,7 @@
 #include "sim/search/outage/outcome.h"
 
+#include <stdlib.h>
+
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns)
 {
 	uint32_t nodes = 0;
@@ -57,6 +59,23 @@ bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, u
 		if (run->placements[i].service == service && run->placements[i].promoted == promoted)
 			return true;
 	return false;
+}
+
+static int compare_seeds(const void *one, const void *other)
+{
+	const struct outcome_run *a = one, *b = other;
+
+	return (a->seed > b->seed) - (a->seed < b->seed);
+}
+
+void outcome_sort_runs(struct outcome *outcome)
+{
+	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
+		struct outcome_sequence *sequence = &outcome->sequences[i];
+
+		if (sequence->run_count > 1)
+			qsort(sequence->runs, sequence->run_count, sizeof *sequence->runs, compare_seeds);
+	}
 }
 
 void outcome_free(struct outcome *outcome)

@@ -214,6 +214,8 @@ struct outage_plan {
 
 /* Returns false, with the reason in `why`, if nothing could be run; there is then nothing to free. */
 bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
+/* By seed. Parallel runs are stored as they finish. */
+void outcome_sort_runs(struct outcome *outcome);
 void outcome_free(struct outcome *outcome);
 
 /* Two nested loops, so `break` leaves only the runs of one sequence. */

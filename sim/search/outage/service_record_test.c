@@ -217,6 +217,18 @@ static void a_fencing_is_confirmed_once(void **state)
 	record_watcher.free(run);
 }
 
+static void runs_are_sorted_by_seed(void **state)
+{
+	struct outcome_run finished[] = {{.seed = 1}, {.seed = 3, .end_ns = 30}, {.seed = 2}};
+	struct outcome_sequence both[] = {{.runs = NULL}, {.runs = finished, .run_count = 3}};
+
+	(void)state;
+	outcome_sort_runs(&(struct outcome){.sequences = both, .sequence_count = 2});
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(finished[i].seed, i + 1);
+	assert_int_equal(finished[2].end_ns, 30);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -226,6 +238,7 @@ int main(void)
 		cmocka_unit_test_setup(the_last_reason_of_the_scheduler_is_kept, begin),
 		cmocka_unit_test_setup(a_fencing_is_confirmed_once, begin),
 		cmocka_unit_test_setup(fencing_ends_all_placements, begin),
+		cmocka_unit_test(runs_are_sorted_by_seed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
