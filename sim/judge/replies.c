@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/judge/exemptions.h"
+#include "sim/judge/twin.h"
 
 static enum rule_number rule_of(enum verb verb)
 {
