@@ -279,6 +279,7 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 	case OUTAGE_RETURN:
 		return analysis_format(analysis, "%s is restarted", node);
 	case OUTAGE_ISOLATE:
+		ALWAYS(event->node != OUTAGE_NONE);
 		return analysis_format(analysis, "the network splits: %s",
 				       describe_split(analysis, 1u << event->node));
 	case OUTAGE_EVEN_SPLIT:
