@@ -72,13 +72,6 @@ static int read_into(const char *path, uint32_t versions, bool allows_paste, str
 	return status;
 }
 
-static int tell_mistake(const char *message)
-{
-	put_printable_first(stderr, message);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
-}
-
 static int want_one(const char *path, struct scenario_set *set)
 {
 	int status = 0;
@@ -111,7 +104,7 @@ int cluster_file_read_for_json(const char *path, const char *name, uint32_t vers
 		return want_one(path, set);
 	refusal = refusal_in(message, path);
 	if (!refusal)
-		return tell_mistake(message);
+		return input_error("%s", message);
 	json_open(&json, NULL, '{');
 	json_text(&json, "path", name);
 	json_text(&json, "refused", refusal);
@@ -125,7 +118,7 @@ int cluster_file_read_pasted(const char *path, uint32_t versions, bool allows_pa
 	char message[MESSAGE_MAX];
 
 	return read_into(path, versions, allows_paste, set, message) == 0 ? want_one(path, set)
-									  : tell_mistake(message);
+									  : input_error("%s", message);
 }
 
 int cluster_file_read_for(const char *path, uint32_t versions, struct scenario_set *set)

@@ -18,12 +18,8 @@ int put_made(const char *path, bool force, const char *text)
 		fputs(text, stdout);
 		return EXIT_HELD;
 	}
-	if (!force && access(path, F_OK) == 0) {
-		fputs("votesim: ", stderr);
-		put_printable(stderr, path);
-		fputs(" already exists: use --force to overwrite it\n", stderr);
-		return EXIT_USAGE;
-	}
+	if (!force && access(path, F_OK) == 0)
+		return input_error("votesim: %s already exists: use --force to overwrite it", path);
 	file = output_open(path);
 	if (!file)
 		return cannot_write(path);

@@ -17,7 +17,6 @@
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
-#include "sim/base/printable.h"
 #include "sim/programs/live_run.h"
 
 /* ---- which option is meant ---- */
@@ -324,11 +323,8 @@ static void warn_if_replaced(enum command command, const struct option_given *gi
 	values[given->option] = value;
 	if (!earlier || strcmp(earlier, value) == 0 || is_repeatable(command, given->option))
 		return;
-	fprintf(stderr, "votesim: warning: --%s was given twice: '", option_table[given->option].name);
-	put_printable(stderr, value);
-	fputs("' replaces '", stderr);
-	put_printable(stderr, earlier);
-	fputs("'\n", stderr);
+	print_escaped_line(stderr, "votesim: warning: --%s was given twice: '%s' replaces '%s'",
+			   option_table[given->option].name, value, earlier);
 }
 
 int take_options(enum command command, int argc, char **argv, take_option *use, void *ctx)

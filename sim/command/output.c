@@ -70,11 +70,8 @@ int cannot_write(const char *path)
 {
 	const char *why = refusal ? refusal : strerror(errno);
 
-	fputs("votesim: cannot write ", stderr);
-	put_printable(stderr, strcmp(path, "-") == 0 ? "to standard output" : path);
-	fputs(refusal ? ": that " : ": ", stderr);
-	put_printable(stderr, why);
-	fputc('\n', stderr);
+	print_escaped_line(stderr, "votesim: cannot write %s%s%s",
+			   strcmp(path, "-") == 0 ? "to standard output" : path, refusal ? ": that " : ": ", why);
 	refusal = NULL;
 	return EXIT_USAGE;
 }
@@ -139,16 +136,10 @@ int output_write(FILE *file, const char *path, void (*write)(void *ctx), void *c
 
 int output_folder(const char *path)
 {
-	const char *why;
-
 	interrupt_cleans(clean_up);
 	if (whole_folder_make(path) == 0)
 		return 0;
-	why = strerror(errno);
-	fputs("votesim: cannot write to directory ", stderr);
-	put_printable(stderr, path);
-	fprintf(stderr, ": %s\n", why);
-	return EXIT_USAGE;
+	return input_error("votesim: cannot write to directory %s: %s", path, strerror(errno));
 }
 
 /* ---- the end ---- */

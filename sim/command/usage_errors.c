@@ -1,4 +1,4 @@
-/* Errors on the command line. */
+/* Errors on the command line and in input files, and other lines that quote users. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,19 +11,46 @@
 
 const char *current_command;
 
+static void print_line_with(void (*escape)(FILE *to, const char *text), FILE *to, const char *format,
+			    va_list arguments)
+{
+	char *text;
+
+	if (vasprintf(&text, format, arguments) < 0)
+		memory_out();
+	escape(to, text);
+	fputc('\n', to);
+	free(text);
+}
+
+void print_escaped_line(FILE *to, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	print_line_with(put_printable, to, format, arguments);
+	va_end(arguments);
+}
+
+int input_error(const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	print_line_with(put_printable_first, stderr, format, arguments);
+	va_end(arguments);
+	return EXIT_USAGE;
+}
+
 int usage_error(const char *format, ...)
 {
 	va_list arguments;
-	char *text;
 
-	va_start(arguments, format);
-	if (vasprintf(&text, format, arguments) < 0)
-		memory_out();
-	va_end(arguments);
 	fputs("votesim: ", stderr);
-	put_printable(stderr, text);
-	free(text);
-	fprintf(stderr, "\nTry 'votesim%s%s --help'.\n", current_command ? " " : "",
+	va_start(arguments, format);
+	print_line_with(put_printable, stderr, format, arguments);
+	va_end(arguments);
+	fprintf(stderr, "Try 'votesim%s%s --help'.\n", current_command ? " " : "",
 		current_command ? current_command : "");
 	return EXIT_USAGE;
 }

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
@@ -21,12 +20,7 @@
 
 static int module_error(const char *module, const char *why)
 {
-	fputs("votesim: --coverage: ", stderr);
-	put_printable(stderr, module);
-	fputs(": ", stderr);
-	put_printable(stderr, why);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("votesim: --coverage: %s: %s", module, why);
 }
 
 /* ---- before the runs ---- */
@@ -290,9 +284,9 @@ void code_coverage_close(struct code_coverage *coverage, FILE *to)
 		return;
 	if (to && coverage->sources.file_count) {
 		source_coverage_print(to, &coverage->sources);
-		fputs("each line: ", to);
-		put_printable(to, coverage->directory);
-		fputs("/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info\n", to);
+		print_escaped_line(
+			to, "each line: %s/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info",
+			coverage->directory);
 	} else if (to && coverage->is_optional && !coverage->counters.module_count) {
 		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
 	}

@@ -1,7 +1,6 @@
 #include "sim/command/backend/left_out.h"
 
 #include "sim/base/ensure.h"
-#include "sim/base/printable.h"
 #include "sim/command/commands.h"
 
 static bool is_named(const struct scenario *scenario, char *const *paths, int path_count)
@@ -15,10 +14,8 @@ static bool is_named(const struct scenario *scenario, char *const *paths, int pa
 static void print_obstacle(const struct backend_limits *limits, const struct scenario *scenario, struct position at,
 			   const char *reason)
 {
-	put_printable(stderr, scenario->path);
-	fprintf(stderr, ":%u:%u: not with %s: ", at.line, at.column, limits->option);
-	put_printable(stderr, reason);
-	fputc('\n', stderr);
+	print_escaped_line(stderr, "%s:%u:%u: not with %s: %s", scenario->path, at.line, at.column, limits->option,
+			   reason);
 }
 
 /* All runs of a matrix have the same reason, which is printed once. */

@@ -108,10 +108,10 @@ static void print_refusal(const struct scenario *scenario)
 {
 	const char *left_out = live_programs_left_out();
 
-	put_printable(stderr, scenario->path);
-	fprintf(stderr, ":%u:%u: this scenario starts programs%s%s\n", first_program_position(scenario).line,
-		first_program_position(scenario).column, left_out ? ", but " : " on your machine: ",
-		left_out ? left_out : "review it, then pass --programs to allow them");
+	print_escaped_line(stderr, "%s:%u:%u: this scenario starts programs%s%s", scenario->path,
+			   first_program_position(scenario).line, first_program_position(scenario).column,
+			   left_out ? ", but " : " on your machine: ",
+			   left_out ? left_out : "review it, then pass --programs to allow them");
 }
 
 /* The caller has printed the location. */
@@ -119,12 +119,10 @@ static int print_unknown_user(const char *name)
 {
 	char *suggestion = node_user_suggestion(name);
 
-	fputs("this host has no user '", stderr);
-	put_printable(stderr, name);
-	fputs(suggestion ? "': did you mean '" : "': `getent passwd` lists its users", stderr);
 	if (suggestion)
-		put_printable(stderr, suggestion);
-	fputs(suggestion ? "'?\n" : "\n", stderr);
+		print_escaped_line(stderr, "this host has no user '%s': did you mean '%s'?", name, suggestion);
+	else
+		print_escaped_line(stderr, "this host has no user '%s': `getent passwd` lists its users", name);
 	free(suggestion);
 	return EXIT_USAGE;
 }
@@ -300,11 +298,11 @@ static bool report_if_exists(const struct live_keep *keep, const struct scenario
 	char *path = live_keep_path(keep, scenario, node);
 	const bool exists = access(path, F_OK) == 0;
 
-	if (exists) {
-		fputs("votesim: --keep: ", stderr);
-		put_printable(stderr, path);
-		fputs(" already exists, and this run's files would be mixed with it: use a new directory\n", stderr);
-	}
+	if (exists)
+		print_escaped_line(stderr,
+				   "votesim: --keep: %s already exists, and this run's files would be mixed with it: "
+				   "use a new directory",
+				   path);
 	free(path);
 	return exists;
 }
@@ -331,10 +329,6 @@ int check_kept_files(const struct program_options *options)
 {
 	if (!options->keep.has_failed)
 		return 0;
-	fputs("votesim: --keep: some of the nodes' files could not be copied to ", stderr);
-	put_printable(stderr, options->keep.directory);
-	fputs(": ", stderr);
-	put_printable(stderr, options->keep.why);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("votesim: --keep: some of the nodes' files could not be copied to %s: %s",
+			   options->keep.directory, options->keep.why);
 }

@@ -25,9 +25,7 @@ static uint32_t program_count;
 
 static void print_problem(const char *program, const char *problem)
 {
-	fputs("votesim: ", stderr);
-	put_printable(stderr, program);
-	fprintf(stderr, ": %s\n", problem);
+	print_escaped_line(stderr, "votesim: %s: %s", program, problem);
 }
 
 const char *real_corosync_find(const char *given)
@@ -160,9 +158,7 @@ static void name_files_that_need_udpu(const struct collection *collection)
 		if (!last_path)
 			fputs("votesim: this corosync has only knet, so the runs that need udpu are left out of:\n",
 			      stderr);
-		fputs("  ", stderr);
-		put_printable(stderr, last_path = scenario->path);
-		fputc('\n', stderr);
+		print_escaped_line(stderr, "  %s", last_path = scenario->path);
 	}
 }
 

@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/input_files.h"
 #include "sim/base/output_digest.h"
-#include "sim/base/printable.h"
+#include "sim/command/commands.h"
 #include "sim/command/output.h"
 
 #define ATTRIBUTE "user.votesim.digest"
@@ -68,13 +68,12 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 	char *path = numbered_path(directory, name, number);
 
 	while (finding_file_conflicts(path, text)) {
-		if (number == 1) {
-			fputs("votesim: warning: ", stderr);
-			put_printable(stderr, path);
-			fputs(input_files_find(path) ? " is an input" : " was changed or was not written by votesim",
-			      stderr);
-			fputs(": it is kept, and the new file gets another name\n", stderr);
-		}
+		if (number == 1)
+			print_escaped_line(stderr,
+					   "votesim: warning: %s%s: it is kept, and the new file gets another name",
+					   path,
+					   input_files_find(path) ? " is an input"
+								  : " was changed or was not written by votesim");
 		free(path);
 		path = numbered_path(directory, name, ++number);
 	}

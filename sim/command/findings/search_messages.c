@@ -21,12 +21,7 @@
 
 int search_error(const struct scenario *scenario, const char *reason)
 {
-	fputs("votesim: ", stderr);
-	put_printable(stderr, scenario->path);
-	fputs(": ", stderr);
-	put_printable(stderr, reason);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("votesim: %s: %s", scenario->path, reason);
 }
 
 void print_baseline_failure(const struct run_result *baseline)
@@ -135,9 +130,7 @@ int require_votequorum(const struct scenario *scenario)
 
 static void warn_about(const struct scenario *scenario, const char *text)
 {
-	fputs("votesim: warning: ", stderr);
-	put_printable(stderr, scenario->path);
-	fprintf(stderr, ": %s\n", text);
+	print_escaped_line(stderr, "votesim: warning: %s: %s", scenario->path, text);
 }
 
 void warn_about_sometimes(const struct scenario *scenario)
@@ -180,9 +173,7 @@ static void write_unsimulated(void *ctx)
 	for (uint32_t i = 0; i < cib.note_count; i++) {
 		if (cib.notes[i].kind != CIB_NOT_SIMULATED)
 			continue;
-		fputs("not simulated: ", notes->to);
-		put_printable(notes->to, cib.notes[i].text);
-		fputc('\n', notes->to);
+		print_escaped_line(notes->to, "not simulated: %s", cib.notes[i].text);
 	}
 }
 
@@ -212,9 +203,7 @@ static void write_warnings(const void *ctx, FILE *to)
 	for (uint32_t i = 0; i < baseline->verdict_count; i++) {
 		if (baseline->verdicts[i].kind != VERDICT_WARNING)
 			continue;
-		fprintf(to, "line %u: ", baseline->verdicts[i].at.line);
-		put_printable(to, baseline->verdicts[i].came);
-		fputc('\n', to);
+		print_escaped_line(to, "line %u: %s", baseline->verdicts[i].at.line, baseline->verdicts[i].came);
 	}
 	if (pacemaker && pacemaker->stub_agents)
 		write_cib_warnings(baseline->scenario, to);

@@ -2,16 +2,15 @@
 
 #include <inttypes.h>
 
-#include "sim/base/printable.h"
+#include "sim/command/commands.h"
 
 void sometimes_print(FILE *to, const struct sometimes *sometimes, const struct sometimes_tally *tally, uint64_t runs)
 {
-	for (uint32_t i = 0; sometimes && i < sometimes->count; i++) {
-		fputs("sometimes: ", to);
-		put_printable(to, sometimes->conditions[i].description);
-		fprintf(to, ": %s in %" PRIu64 " of %" PRIu64 " run%s\n",
-			tally->runs[i] ? "true" : "NEVER REACHED, true", tally->runs[i], runs, runs == 1 ? "" : "s");
-	}
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		print_escaped_line(to, "sometimes: %s: %s in %" PRIu64 " of %" PRIu64 " run%s",
+				   sometimes->conditions[i].description,
+				   tally->runs[i] ? "true" : "NEVER REACHED, true", tally->runs[i], runs,
+				   runs == 1 ? "" : "s");
 }
 
 void sometimes_write_json(struct json *json, const struct sometimes *sometimes, const struct sometimes_tally *tally)

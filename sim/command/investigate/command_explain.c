@@ -69,9 +69,7 @@ static void tell_expected(const char *path, uint32_t line, const char *of, const
 		put_printable(stdout, path);
 		printf(":%u", line);
 	}
-	fputs(of, stdout);
-	put_printable(stdout, client);
-	putchar('\n');
+	print_escaped_line(stdout, "%s%s", of, client);
 }
 
 /* The shortest stretch that no interleaving gives: how far any came, what was recorded there, what came instead. */
@@ -150,11 +148,8 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 	uint64_t began_ms = clock_ms(), took_ms;
 	int status;
 
-	if (recording_read(path, scenario, limits->bytes / 4, &recording, message, sizeof message) != 0) {
-		put_printable_first(stderr, message);
-		fputc('\n', stderr);
-		return EXIT_USAGE;
-	}
+	if (recording_read(path, scenario, limits->bytes / 4, &recording, message, sizeof message) != 0)
+		return input_error("%s", message);
 	left.bytes -= recording.bytes < left.bytes ? recording.bytes : left.bytes;
 	warn_about_programs(scenario);
 	left.stop = interrupt_stops();

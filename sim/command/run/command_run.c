@@ -437,9 +437,8 @@ static void write_page(void *ctx)
 
 		if (history_is_whole(run_left(result, &history_watcher), what, sizeof what))
 			continue;
-		fputs("votesim: the report omits some events of ", stderr);
-		put_printable(stderr, result->scenario->name);
-		fprintf(stderr, ": %s\n", what);
+		print_escaped_line(stderr, "votesim: the report omits some events of %s: %s", result->scenario->name,
+				   what);
 	}
 }
 

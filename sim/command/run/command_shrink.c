@@ -22,7 +22,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/search/explore/told_story.h"
-#include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/shrink/shrink_real.h"
@@ -178,11 +177,7 @@ static int write_scenario(const struct shrink_command *command, void (*print)(co
 /* About the scenario, on standard error. */
 static void complain(const struct scenario *scenario, const char *text)
 {
-	fputs("votesim: ", stderr);
-	put_printable(stderr, scenario->path);
-	fputs(": ", stderr);
-	put_printable(stderr, scenario->name);
-	fprintf(stderr, ": %s\n", text);
+	print_escaped_line(stderr, "votesim: %s: %s: %s", scenario->path, scenario->name, text);
 }
 
 static void put_real(const void *ctx, FILE *to)

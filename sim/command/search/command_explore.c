@@ -666,9 +666,7 @@ static int status_of_paste(const struct scenario *scenario, int status)
 	if (!scenario->conf || !scenario->conf->paste_refusal)
 		return status;
 	(void)fflush(stdout);
-	put_printable_first(stderr, scenario->conf->paste_refusal);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("%s", scenario->conf->paste_refusal);
 }
 
 static int tell_page(struct explore_command *command, const struct scenario *scenario)

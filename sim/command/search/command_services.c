@@ -154,9 +154,7 @@ static int run_search(const struct services_command *command, struct outage_plan
 		fputs("\r\033[K", stderr);
 	if (finished)
 		return 0;
-	put_printable_first(stderr, why);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("%s", why);
 }
 
 /* ---- files ---- */
@@ -227,13 +225,11 @@ static int save_inputs(const char *directory, const struct outcome *outcome)
 
 	if (status == 0)
 		status = finding_file_write(conf, outcome->conf_text);
-	if (conflict) {
-		fputs("votesim: --save: ", stderr);
-		put_printable(stderr, conflict);
-		fputs(" was modified or not written by votesim, so nothing was saved; remove it or choose another "
-		      "directory\n",
-		      stderr);
-	}
+	if (conflict)
+		print_escaped_line(stderr,
+				   "votesim: --save: %s was modified or not written by votesim, so nothing was "
+				   "saved; remove it or choose another directory",
+				   conflict);
 	free(cib);
 	free(conf);
 	return status;
@@ -281,12 +277,8 @@ static int status_of(const struct services_output *output)
 	const struct outcome_sequence *sequence;
 	const char *reason = NULL;
 
-	if (analysis_count_errors(&output->now, &reason) || analysis_count_errors(analysis, &reason)) {
-		fputs("votesim: not all runs could be executed: ", stderr);
-		put_printable(stderr, reason);
-		fputc('\n', stderr);
-		return EXIT_USAGE;
-	}
+	if (analysis_count_errors(&output->now, &reason) || analysis_count_errors(analysis, &reason))
+		return input_error("votesim: not all runs could be executed: %s", reason);
 	if (analysis_unsettled_run(analysis, &sequence) != NULL ||
 	    cib_find_note(&analysis->outcome->cib, CIB_NOTE_SBD_SYNC_TIMEOUT) != NULL)
 		return EXIT_FAILED;

@@ -28,7 +28,6 @@
 #include "sim/conf/conf.h"
 #include "sim/scenario/seed.h"
 #include "sim/search/swarm/stored_findings.h"
-#include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/stage/core_choice.h"
@@ -436,8 +435,7 @@ static int read_services(const struct swarm_command *command, struct scenario_se
 	int status;
 
 	if (!whole) {
-		put_printable(stderr, command->cib);
-		fprintf(stderr, ": %s\n", strerror(errno));
+		print_escaped_line(stderr, "%s: %s", command->cib, strerror(errno));
 		return EXIT_USAGE;
 	}
 	to = open_memstream(&steps, &size);

@@ -17,7 +17,6 @@
 #include "sim/command/findings/search_messages.h"
 #include "sim/base/text.h"
 #include "sim/search/explore/packets.h"
-#include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/judge/verdict_policy.h"
@@ -79,11 +78,8 @@ static int save_scenario(const struct explore_real *command, const struct packet
 		       finding->node + 1, finding->first);
 	path = finding_file_path(command->directory, name, text);
 	status = finding_file_write(path, text);
-	if (status == 0) {
-		fputs("  ", stdout);
-		put_printable(stdout, path);
-		putchar('\n');
-	}
+	if (status == 0)
+		print_escaped_line(stdout, "  %s", path);
 	free(path);
 	free(text);
 	return status;
@@ -130,10 +126,9 @@ static void print_summary(const struct packet_search *search)
 	for (uint32_t i = 0; i < search->error_count; i++) {
 		const struct packet_error *error = &search->errors[i];
 
-		printf("   step %s, node %s, packet %u: ", step_number(scenario, error->step, number),
-		       node_called(scenario, error->node, id), error->packet);
-		put_printable(stdout, error->reason);
-		putchar('\n');
+		print_escaped_line(stdout, "   step %s, node %s, packet %u: %s",
+				   step_number(scenario, error->step, number), node_called(scenario, error->node, id),
+				   error->packet, error->reason);
 	}
 }
 

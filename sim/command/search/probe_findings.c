@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/command/commands.h"
 #include "sim/judge/client_rules.h"
 #include "sim/judge/rules.h"
 
@@ -94,9 +95,7 @@ static void print_scenario(FILE *to, const struct scenario *scenario, uint32_t s
 	for (uint32_t number = 1; *line && number < end; number++) {
 		char *text = text_format("%.*s", (int)strcspn(line, "\n"), line);
 
-		fprintf(to, "  %-10s", number == 1 ? "scenario" : "");
-		put_printable(to, text);
-		fputc('\n', to);
+		print_escaped_line(to, "  %-10s%s", number == 1 ? "scenario" : "", text);
 		line += strlen(text) + 1;
 		free(text);
 	}

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"
 #include "sim/logs/diagnose/log_directory.h"
@@ -34,9 +33,7 @@ static bool have_same_content(const char *one, const char *other)
 
 static void print_note(const char *before, const char *path, const char *after)
 {
-	fprintf(stderr, "votesim: %s", before);
-	put_printable(stderr, path);
-	fprintf(stderr, "%s\n", after);
+	print_escaped_line(stderr, "votesim: %s%s%s", before, path, after);
 }
 
 static void find_file(void *ctx)
@@ -79,7 +76,5 @@ int report_directory_resolve(enum report_file wanted, const char **path, char bu
 		*path = buffer;
 		return 0;
 	}
-	put_printable_first(stderr, message);
-	fputc('\n', stderr);
-	return EXIT_USAGE;
+	return input_error("%s", message);
 }

@@ -140,9 +140,7 @@ static void print_incomplete(const struct swarm *swarm)
 	printf("INCOMPLETE: %" PRIu64 " run%s not executed, the first of them run %" PRIu64 ".\n", missing,
 	       missing == 1 ? " was" : "s were", first);
 	for (uint32_t i = 0; i < swarm->error_count && i < ERRORS_PRINTED; i++) {
-		printf("   run %" PRIu64 ": ", swarm->errors[i].run);
-		put_printable(stdout, swarm->errors[i].reason);
-		putchar('\n');
+		print_escaped_line(stdout, "   run %" PRIu64 ": %s", swarm->errors[i].run, swarm->errors[i].reason);
 	}
 	if (swarm->error_count > ERRORS_PRINTED)
 		printf("   and %u more with an error: --format json lists all\n",
@@ -160,10 +158,9 @@ int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop)
 	} else if (stop && atomic_load(stop)) {
 		fprintf(stderr, "votesim: interrupted; to continue, use --first %" PRIu64 "\n", first);
 	} else if (swarm->error_count) {
-		fprintf(stderr, "votesim: %u run%s could not be executed; run %" PRIu64 ": ", swarm->error_count,
-			swarm->error_count == 1 ? "" : "s", swarm->errors[0].run);
-		put_printable(stderr, swarm->errors[0].reason);
-		fputc('\n', stderr);
+		print_escaped_line(stderr, "votesim: %u run%s could not be executed; run %" PRIu64 ": %s",
+				   swarm->error_count, swarm->error_count == 1 ? "" : "s", swarm->errors[0].run,
+				   swarm->errors[0].reason);
 	} else {
 		fprintf(stderr, "votesim: the search is incomplete; to continue, use --first %" PRIu64 "\n", first);
 	}
@@ -399,9 +396,9 @@ static void print_summary(const struct swarm_options *options, const struct swar
 
 	printf("%" PRIu64 " run%s", swarm->runs, plural(swarm->runs));
 	if (options->draw.real) {
-		fputs(" with real daemons on ", stdout);
-		put_printable(stdout, options->draw.base ? target->scenario->path : "random clusters");
-		printf(": %u finding%s\n", count, plural(count));
+		print_escaped_line(stdout, " with real daemons on %s: %u finding%s",
+				   options->draw.base ? target->scenario->path : "random clusters", count,
+				   plural(count));
 		return;
 	}
 	if (target) {

@@ -135,10 +135,8 @@ static void put_refusal(const struct conf_asked *asked, const struct conf_refusa
 	put_printable_first(stderr, asked->path);
 	if (refusal->line != 0)
 		fprintf(stderr, ":%u", refusal->line);
-	fprintf(stderr, ": corosync %s %s not start with this file: ", corosync_names(refusing),
-		(refusing & (refusing - 1)) != 0 ? "do" : "does");
-	put_printable(stderr, refusal->words);
-	putc('\n', stderr);
+	print_escaped_line(stderr, ": corosync %s %s not start with this file: %s", corosync_names(refusing),
+			   (refusing & (refusing - 1)) != 0 ? "do" : "does", refusal->words);
 	if (refusal->instead != NULL)
 		put_line(stderr, 0, refusal->instead);
 	if (refusal->at_start)
@@ -238,11 +236,9 @@ static void put_taken(const struct conf_asked *asked, FILE *to)
 	if (!conf->has_quorum)
 		return;
 	put_features(asked, to);
-	if (conf->config.device_model != NULL && conf->device.refusal == NULL) {
-		fprintf(to, "  quorum device: %s, tie breaker ", conf->device.algorithm);
-		put_printable(to, conf->device.tie_breaker);
-		fputc('\n', to);
-	}
+	if (conf->config.device_model != NULL && conf->device.refusal == NULL)
+		print_escaped_line(to, "  quorum device: %s, tie breaker %s", conf->device.algorithm,
+				   conf->device.tie_breaker);
 }
 
 static void put_remarks(const struct conf_asked *asked, FILE *to)

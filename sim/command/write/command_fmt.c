@@ -62,11 +62,8 @@ static int read_file(struct fmt_file *file)
 	enum fmt_result result;
 
 	file->text = file_read(file->path, TREE_BYTES_MAX, false, &file->size, &why);
-	if (!file->text) {
-		put_printable_first(stderr, file->path);
-		fprintf(stderr, ": %s\n", why);
-		return EXIT_USAGE;
-	}
+	if (!file->text)
+		return input_error("%s: %s", file->path, why);
 	result = fmt_text(file->text, file->size, file->path, &file->formatted, &file->formatted_size, message,
 			  sizeof message);
 	if (result == FMT_DONE)
@@ -96,9 +93,7 @@ static int put_laid_out(const struct fmt_file *file)
 		return EXIT_HELD;
 	if (output_replace(file->path, file->formatted, file->formatted_size, NULL) != 0)
 		return EXIT_USAGE;
-	fputs("formatted ", stdout);
-	put_printable(stdout, file->path);
-	putchar('\n');
+	print_escaped_line(stdout, "formatted %s", file->path);
 	return EXIT_HELD;
 }
 

@@ -98,12 +98,9 @@ static int check_existing(struct behaviour_file *file, bool force)
 	file->is_current = has_text(file->path, file->text);
 	if (force || file->is_current || access(file->path, F_OK) != 0)
 		return 0;
-	fputs("votesim: ", stderr);
-	put_printable(stderr, file->path);
-	fputs(" already exists with other content, so nothing was written: use --force to overwrite it, or another "
-	      "directory\n",
-	      stderr);
-	return EXIT_USAGE;
+	return input_error("votesim: %s already exists with other content, so nothing was written: use --force to "
+			   "overwrite it, or another directory",
+			   file->path);
 }
 
 /* The guard lets only the value of -o replace a scenario, so each file takes that place in turn. */
