@@ -47,11 +47,8 @@ struct critical_search {
 
 static void note_question(struct critical_search *search, uint32_t n, uint32_t picked, enum choice_kind what)
 {
-	if (search->question_count == search->question_room) {
-		search->question_room = search->question_room ? 2 * search->question_room : 256;
-		search->questions = realloc(search->questions, search->question_room * sizeof *search->questions);
-		ALWAYS_GETS(search->questions != NULL);
-	}
+	search->questions = grown_memory(search->questions, search->question_count, &search->question_room,
+					 sizeof *search->questions);
 	search->questions[search->question_count++] = (struct question){
 		n, picked, what, world_step(search->stage.world), world_now_ns(search->stage.world)};
 }
@@ -259,16 +256,24 @@ static void try_drawn_choices(struct critical_search *search, struct critical_fr
 
 static void try_choices(struct critical_search *search, struct critical_from *from, uint32_t step)
 {
-	uint32_t tries_max = search->critical->options.continuations_max;
+	struct critical *critical = search->critical;
+	const uint32_t tries_max = critical->options.continuations_max;
 
 	note_questions(search);
 	if (search->question_count == 0)
 		return;
 	/* two choices together make more than can be tried one by one */
 	if (!try_single_choices(search, from, step, tries_max / 2) || search->question_count > 1)
-		search->critical->cut = true;
+		critical->cut = true;
 	search->deviate = UINT32_MAX;
 	try_drawn_choices(search, from, tries_max);
+	if (from->choices.well) {
+		critical->by_choices_found = true;
+		critical->by_choices_step = step;
+		critical->by_choices = *from;
+	} else {
+		critical->by_choices_tried += from->choices.tried;
+	}
 }
 
 /* ---- all steps ---- */
@@ -296,13 +301,6 @@ static void look_for_step(struct critical_search *search, uint32_t step)
 		critical->after_tried +=
 			from.left_out_tried + from.rest_left_out_tried + from.with_another.tried + from.choices.tried;
 	}
-	if (from.choices.well) {
-		critical->by_choices_found = true;
-		critical->by_choices_step = step;
-		critical->by_choices = from;
-	} else {
-		critical->by_choices_tried += from.choices.tried;
-	}
 	if (critical->found)
 		search->cost = 0; /* what lies beyond has a budget of its own */
 }
@@ -317,18 +315,10 @@ static void look_further(struct critical_search *search, uint32_t step)
 	try_without(search, &from, step);
 	if (critical->by_choices_found)
 		return;
-	if (search->cost >= search->cost_max) {
+	if (search->cost >= search->cost_max)
 		critical->cut = true;
-		return;
-	}
-	try_choices(search, &from, step);
-	if (from.choices.well) {
-		critical->by_choices_found = true;
-		critical->by_choices_step = step;
-		critical->by_choices = from;
-	} else {
-		critical->by_choices_tried += from.choices.tried;
-	}
+	else
+		try_choices(search, &from, step);
 }
 
 static void search_back(struct critical_search *search, uint32_t last)
@@ -412,9 +402,8 @@ void critical_find(const struct replay *replay, const struct critical_options *o
 		return;
 	open_search(&search);
 	read_run(&search);
-	if (options->quorate) {
+	if (options->quorate)
 		critical->ended_badly = ends_without_quorum(&search);
-	}
 	if (critical->bad.kind)
 		last = critical->bad.step;
 	if (critical->ended_badly)

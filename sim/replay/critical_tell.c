@@ -4,16 +4,9 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/replay/show.h"
 #include "sim/report/words/facts.h"
 #include "sim/report/words/observations.h"
-
-static void put_step(const struct scenario *scenario, uint32_t step, FILE *to)
-{
-	wording_step_number(scenario, step, to);
-	fputs(" (", to);
-	wording_step(scenario, step, to);
-	fputc(')', to);
-}
 
 static void put_bad(const struct scenario *scenario, const struct critical *critical, FILE *to)
 {
@@ -30,7 +23,7 @@ static void put_bad(const struct scenario *scenario, const struct critical *crit
 	else
 		fprintf(to, "Rule %s is violated in ", check_rules[bad->rule].id);
 	if (bad->kind)
-		put_step(scenario, bad->step, to);
+		show_step(scenario, bad->step, to);
 	fputs(".\n", to);
 }
 
@@ -47,7 +40,7 @@ static void put_choice(const struct scenario *scenario, const struct critical_ch
 	if (!choice->found)
 		return;
 	fprintf(to, "      for example if at %s s, in ", fact_seconds(choice->time_ns, time));
-	put_step(scenario, choice->step, to);
+	show_step(scenario, choice->step, to);
 	fprintf(to, ", %s\n", choice_description(choice->what));
 }
 
@@ -63,7 +56,7 @@ static void put_before(const struct scenario *scenario, const struct critical_fr
 	put_tries("without this step and one later step", &from->with_another, to);
 	if (from->with_another.well) {
 		fputs("      the first such later step is ", to);
-		put_step(scenario, from->another, to);
+		show_step(scenario, from->another, to);
 		fputc('\n', to);
 	}
 	put_tries("with all steps, in other orders of events", &from->choices, to);
@@ -103,7 +96,7 @@ static void put_averting(const struct scenario *scenario, const struct critical 
 		if (!critical->averts[i])
 			continue;
 		fputs("  ", to);
-		put_step(scenario, i, to);
+		show_step(scenario, i, to);
 		fputc('\n', to);
 	}
 }
@@ -121,7 +114,7 @@ static void put_by_choices(const struct scenario *scenario, const struct critica
 		return;
 	}
 	fputs("With all steps, the last step before which another order of events prevents the failure is ", to);
-	put_step(scenario, critical->by_choices_step, to);
+	show_step(scenario, critical->by_choices_step, to);
 	fprintf(to, ": %u of %u tried orders do.\n", critical->by_choices.choices.well,
 		critical->by_choices.choices.tried);
 	put_choice(scenario, &critical->by_choices.choice, to);

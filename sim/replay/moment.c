@@ -14,6 +14,7 @@ const char *const moment_flag_names[8] = {
 	"quorate",           "leaving",      "wait_for_all",     "first",
 	"device_registered", "device_alive", "device_cast_vote", "device_master_wins",
 };
+const char *const moment_timer_names[VQ_TIMER_COUNT] = {"last_man_standing", "device"};
 
 struct moment_teller {
 	const struct replay *replay;
@@ -30,9 +31,7 @@ static uint32_t id_of(const struct moment_teller *teller, uint32_t node)
 
 static uint32_t *ids_room(const struct moment_teller *teller)
 {
-	uint32_t *ids = allocate(teller->scenario->node_count + 1, sizeof *ids);
-
-	return ids;
+	return allocate(teller->scenario->node_count + 1, sizeof(uint32_t));
 }
 
 /* ---- a node's votequorum ---- */
@@ -177,12 +176,15 @@ static void tell_ring_of(const struct moment_teller *teller, uint32_t slot, bool
 
 static void tell_timers(struct told_facts *facts, const struct look_node *node)
 {
-	static const char *const names[] = {"last_man_standing", "device"};
-
 	facts_object(facts, "timers");
 	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++)
-		facts_time(facts, names[i], node->timer_ns[i]);
+		facts_time(facts, moment_timer_names[i], node->timer_ns[i]);
 	facts_end(facts);
+}
+
+const char *moment_node_state(const struct look_node *node)
+{
+	return !node->up ? "down" : node->paused ? "paused" : node->stopping ? "stopping" : "up";
 }
 
 static void tell_node(const struct moment_teller *teller, uint32_t index)
@@ -193,7 +195,7 @@ static void tell_node(const struct moment_teller *teller, uint32_t index)
 
 	if (!facts_item(facts, "node", "node", id_of(teller, index), NULL))
 		return;
-	facts_text(facts, "state", !node.up ? "down" : node.paused ? "paused" : node.stopping ? "stopping" : "up");
+	facts_text(facts, "state", moment_node_state(&node));
 	facts_number(facts, "boots", node.boots);
 	facts_number(facts, "network", node.network);
 	tell_reached(teller, index);
@@ -400,7 +402,7 @@ static void tell_due(void *ctx, const struct look_event *event)
 	if (event->number != LOOK_NONE)
 		facts_number(facts, "message", event->number);
 	if (event->timer != LOOK_NONE)
-		facts_text(facts, "timer", event->timer == VQ_TIMER_DEVICE ? "device" : "last_man_standing");
+		facts_text(facts, "timer", moment_timer_names[event->timer]);
 	facts_end(facts);
 }
 

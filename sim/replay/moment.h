@@ -12,6 +12,10 @@
 
 /* Names of the bits of struct vq_message.flags. */
 extern const char *const moment_flag_names[8];
+extern const char *const moment_timer_names[VQ_TIMER_COUNT];
+struct look_node;
+/* "up", "down", "paused" or "stopping". */
+const char *moment_node_state(const struct look_node *node);
 
 void moment_tell(const struct replay *replay, struct told_facts *facts);
 /* One JSON object and a newline. */

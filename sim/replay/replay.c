@@ -40,8 +40,7 @@ static void date_verdicts(struct replay *replay, uint32_t *dated, uint64_t event
 
 	if (count == *dated)
 		return;
-	replay->verdict_events = realloc(replay->verdict_events, count * sizeof *replay->verdict_events);
-	ALWAYS_GETS(replay->verdict_events != NULL);
+	replay->verdict_events = reallocate(replay->verdict_events, count, sizeof *replay->verdict_events);
 	while (*dated < count)
 		replay->verdict_events[(*dated)++] = event;
 }
@@ -60,6 +59,9 @@ static void survey_run(struct replay *replay, const struct run_options *options)
 		date_verdicts(replay, &dated, survey.event);
 	}
 	replay->events = survey.event;
+	for (uint32_t i = 0; i < replay->scenario->step_count; i++)
+		if (!replay->steps[i].ended)
+			replay->steps[i].end = replay->events;
 	run_end(run);
 	date_verdicts(replay, &dated, survey.event);
 }

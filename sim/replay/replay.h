@@ -19,7 +19,7 @@
 struct replay_step {
 	bool begun, ended;
 	uint64_t before; /* the moment before it acts */
-	uint64_t end;    /* the moment at which its expectations are judged */
+	uint64_t end;    /* the moment at which its expectations are judged; the last one if it never ends */
 	uint64_t begin_ns, end_ns;
 };
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/replay/critical.h"
 #include "sim/replay/moment.h"
 #include "sim/replay/show.h"
@@ -55,10 +56,7 @@ static bool session_wants(struct session *session, const char *what)
 
 static void tell_moment(const struct session *session)
 {
-	if (session->json)
-		moment_json(session->replay, session->out);
-	else
-		show_where(session->replay, session->out);
+	(session->json ? moment_json : show_where)(session->replay, session->out);
 }
 
 static bool move_to(struct session *session, uint64_t event)
@@ -128,7 +126,7 @@ static bool end_of_step(struct session *session, uint32_t index)
 {
 	const struct replay_step *step = &session->replay->steps[index];
 
-	move_to(session, step->ended ? step->end : session->replay->events);
+	move_to(session, step->end);
 	session->from = step->before;
 	return true;
 }
@@ -141,7 +139,7 @@ static bool do_step(struct session *session, const struct session_words *words)
 	if (words->count > 1)
 		return read_step(session, words->word[1], &step) && end_of_step(session, step);
 	while (step < replay->scenario->step_count && replay->steps[step].begun &&
-	       (replay->steps[step].ended ? replay->steps[step].end : replay->events) <= replay->event)
+	       replay->steps[step].end <= replay->event)
 		step++;
 	if (step == replay->scenario->step_count || !replay->steps[step].begun)
 		return refuse(session, "there is no further step; use 'back' to go back");
@@ -152,8 +150,6 @@ static bool do_before(struct session *session, const struct session_words *words
 {
 	uint32_t step;
 
-	if (words->count < 2)
-		return session_wants(session, "a step number");
 	return read_step(session, words->word[1], &step) && move_to(session, session->replay->steps[step].before);
 }
 
@@ -161,8 +157,6 @@ static bool do_event(struct session *session, const struct session_words *words)
 {
 	uint64_t event;
 
-	if (words->count < 2)
-		return session_wants(session, "an event number");
 	return read_number(session, words->word[1], 0, session->replay->events, &event) && move_to(session, event);
 }
 
@@ -171,8 +165,6 @@ static bool do_time(struct session *session, const struct session_words *words)
 	uint64_t time_ns;
 	const char *unit;
 
-	if (words->count < 2)
-		return session_wants(session, "a time since the start: 1500ms, 2s, 1m");
 	if (amount_duration(words->word[1], &time_ns, &unit) != AMOUNT_OK)
 		return refuse(session, "expected a time such as 1500ms, 2s or 1.5s, got '%s'", words->word[1]);
 	return move_to(session, replay_at_time(session->replay, time_ns));
@@ -206,29 +198,23 @@ static bool do_watch(struct session *session, const struct session_words *words)
 {
 	char path[FACT_PATH_MAX] = "", id[16];
 	uint32_t node = 0;
-	char **watch = &session->watches[session->watch_count];
 
-	if (words->count < 2)
-		return session_wants(session,
-				     "the start of a line of 'diff', as in 'watch node 2 votequorum quorate'");
 	if (session->watch_count == SESSION_WATCHES_MAX)
 		return refuse(session, "%u values are already watched; use 'unwatch' to clear them",
 			      SESSION_WATCHES_MAX);
 	for (uint32_t i = 1; i < words->count; i++) {
 		const char *word = words->word[i];
-		bool is_node = strcmp(words->word[i - 1], "node") == 0 && read_node(session, word, &node);
+		const bool is_node = strcmp(words->word[i - 1], "node") == 0;
 
+		if (is_node && !read_node(session, word, &node))
+			return false;
 		if (is_node)
 			(void)snprintf(id, sizeof id, "%u", session->replay->scenario->nodes[node].nodeid);
-		if (strcmp(words->word[i - 1], "node") == 0 && !is_node)
-			return false;
 		if (strlen(path) + strlen(word) + sizeof id > sizeof path)
 			return refuse(session, "the text is too long");
 		strcat(strcat(path, i > 1 ? " " : ""), is_node ? id : word);
 	}
-	*watch = strdup(path);
-	ALWAYS_GETS(*watch != NULL);
-	session->watch_count++;
+	session->watches[session->watch_count++] = text_copy(path);
 	return true;
 }
 
@@ -357,55 +343,13 @@ static bool do_continue(struct session *session, const struct session_words *wor
 
 /* ---- showing ---- */
 
-static bool do_where(struct session *session, const struct session_words *words)
-{
-	(void)words;
-	tell_moment(session);
-	return true;
-}
-
-static bool do_list(struct session *session, const struct session_words *words)
-{
-	(void)words;
-	if (session->json)
-		show_steps_json(session->replay, session->out);
-	else
-		show_steps(session->replay, session->out);
-	return true;
-}
-
 static bool do_node(struct session *session, const struct session_words *words)
 {
 	uint32_t node = 0;
 
-	if (words->count < 2)
-		return session_wants(session, "a node's id or name");
 	if (!read_node(session, words->word[1], &node))
 		return false;
-	if (session->json)
-		moment_node_json(session->replay, node, session->out);
-	else
-		show_node(session->replay, node, session->out);
-	return true;
-}
-
-static bool do_who(struct session *session, const struct session_words *words)
-{
-	(void)words;
-	if (session->json)
-		moment_json(session->replay, session->out);
-	else
-		show_who(session->replay, session->out);
-	return true;
-}
-
-static bool do_due(struct session *session, const struct session_words *words)
-{
-	(void)words;
-	if (session->json)
-		moment_json(session->replay, session->out);
-	else
-		show_due(session->replay, session->out);
+	(session->json ? moment_node_json : show_node)(session->replay, node, session->out);
 	return true;
 }
 
@@ -454,20 +398,8 @@ static bool do_log(struct session *session, const struct session_words *words)
 
 	if (words->count > 1 && !read_number(session, words->word[1], 1, UINT64_MAX, &count))
 		return false;
-	if (session->json)
-		show_log_json(session->replay, count < here ? here - count : 0, here, session->out);
-	else
-		show_log(session->replay, count < here ? here - count : 0, here, session->out);
-	return true;
-}
-
-static bool do_why(struct session *session, const struct session_words *words)
-{
-	(void)words;
-	if (session->json)
-		show_why_json(session->replay, session->out);
-	else
-		show_why(session->replay, session->out);
+	(session->json ? show_log_json : show_log)(session->replay, count < here ? here - count : 0, here,
+						   session->out);
 	return true;
 }
 
@@ -519,32 +451,44 @@ static const struct command {
 	const char *name, *also;
 	const char *takes;
 	const char *says;
-	bool (*run)(struct session *session, const struct session_words *words);
-	uint32_t words_max; /* 0: the name alone */
+	bool (*run)(struct session *session, const struct session_words *words); /* NULL: it only shows */
+	uint32_t words_max;                                                      /* 0: the name alone */
+	const char *needs; /* NULL: it works without an argument */
+	void (*show)(const struct replay *replay, FILE *to), (*show_json)(const struct replay *replay, FILE *to);
 } commands[] = {
-	{"next", "n", "[N]", "go forward one event, or N, and show them", do_next, 1},
-	{"back", "b", "[N]", "go back one event, or N", do_back, 1},
-	{"step", "s", "[K]", "go to the end of step K, or of the next step", do_step, 1},
-	{"before", NULL, "K", "go to just before step K starts", do_before, 1},
-	{"event", "e", "N", "go to just after event N; 0 is the start", do_event, 1},
-	{"time", "t", "T", "go to the last event up to that time: 1500ms, 2s", do_time, 1},
-	{"start", NULL, "", "go to the start of the run", do_start, 0},
-	{"end", NULL, "", "go to the end of the run", do_end, 0},
-	{"watch", NULL, "WORDS", "watch the lines of 'diff' that start with WORDS", do_watch, WORDS_MAX},
-	{"unwatch", NULL, "", "clear all watches", do_unwatch, 0},
-	{"continue", "c", "[back]", "run to the next (back: previous) change or failure", do_continue, 1},
-	{"where", NULL, "", "show the current position", do_where, 0},
-	{"list", "l", "", "show the steps, with events, times and failures", do_list, 0},
-	{"node", NULL, "N", "show the state of node N and its clients", do_node, 1},
-	{"who", "w", "", "show the partitions, and each node's view of them", do_who, 0},
-	{"due", NULL, "", "show the pending events and their times", do_due, 0},
-	{"diff", "d", "[event N|before K]", "show what changed in the last move, or since that point", do_diff, 2},
-	{"log", NULL, "[N]", "show the last N events (default 10)", do_log, 1},
-	{"why", NULL, "", "show the run's failures, and where they occur", do_why, 0},
-	{"critical", NULL, "[quorate]", "find the last step at which the failure was avoidable", do_critical, 1},
-	{"json", NULL, "[node N]", "show the state, or that of node N, as a line of JSON", do_json, 2},
-	{"help", "h", "", "show this list", do_help, 0},
-	{"quit", "q", "", "exit replay", do_quit, 0},
+	{"next", "n", "[N]", "go forward one event, or N, and show them", do_next, .words_max = 1},
+	{"back", "b", "[N]", "go back one event, or N", do_back, .words_max = 1},
+	{"step", "s", "[K]", "go to the end of step K, or of the next step", do_step, .words_max = 1},
+	{"before", NULL, "K", "go to just before step K starts", do_before, .words_max = 1, .needs = "a step number"},
+	{"event", "e", "N", "go to just after event N; 0 is the start", do_event, .words_max = 1,
+	 .needs = "an event number"},
+	{"time", "t", "T", "go to the last event up to that time: 1500ms, 2s", do_time, .words_max = 1,
+	 .needs = "a time since the start: 1500ms, 2s, 1m"},
+	{"start", NULL, "", "go to the start of the run", .run = do_start},
+	{"end", NULL, "", "go to the end of the run", .run = do_end},
+	{"watch", NULL, "WORDS", "watch the lines of 'diff' that start with WORDS", do_watch, .words_max = WORDS_MAX,
+	 .needs = "the start of a line of 'diff', as in 'watch node 2 votequorum quorate'"},
+	{"unwatch", NULL, "", "clear all watches", .run = do_unwatch},
+	{"continue", "c", "[back]", "run to the next (back: previous) change or failure", do_continue,
+	 .words_max = 1},
+	{"where", NULL, "", "show the current position", .show = show_where, .show_json = moment_json},
+	{"list", "l", "", "show the steps, with events, times and failures", .show = show_steps,
+	 .show_json = show_steps_json},
+	{"node", NULL, "N", "show the state of node N and its clients", do_node, .words_max = 1,
+	 .needs = "a node's id or name"},
+	{"who", "w", "", "show the partitions, and each node's view of them", .show = show_who,
+	 .show_json = moment_json},
+	{"due", NULL, "", "show the pending events and their times", .show = show_due, .show_json = moment_json},
+	{"diff", "d", "[event N|before K]", "show what changed in the last move, or since that point", do_diff,
+	 .words_max = 2},
+	{"log", NULL, "[N]", "show the last N events (default 10)", do_log, .words_max = 1},
+	{"why", NULL, "", "show the run's failures, and where they occur", .show = show_why,
+	 .show_json = show_why_json},
+	{"critical", NULL, "[quorate]", "find the last step at which the failure was avoidable", do_critical,
+	 .words_max = 1},
+	{"json", NULL, "[node N]", "show the state, or that of node N, as a line of JSON", do_json, .words_max = 2},
+	{"help", "h", "", "show this list", .run = do_help},
+	{"quit", "q", "", "exit replay", .run = do_quit},
 };
 #define COMMANDS (sizeof commands / sizeof commands[0])
 
@@ -601,17 +545,20 @@ static bool run_command(struct session *session, char *text)
 		return refuse_unknown(session, words.word[0]);
 	if (words.count - 1 > command->words_max)
 		return refuse(session, "%s does not take '%s'", command->name, words.word[command->words_max + 1]);
-	return command->run(session, &words);
+	if (words.count == 1 && command->needs)
+		return session_wants(session, command->needs);
+	if (command->run)
+		return command->run(session, &words);
+	(session->json ? command->show_json : command->show)(session->replay, session->out);
+	return true;
 }
 
 static bool run_or_say(struct session *session, const char *text, size_t size)
 {
-	char *copy = strndup(text, size), *shown = strndup(text, size);
+	char *copy = text_format("%.*s", (int)size, text), *shown = text_copy(copy);
 	char error[SESSION_ERROR_MAX];
-	bool done;
+	const bool done = run_command(session, copy);
 
-	ALWAYS_GETS(copy != NULL && shown != NULL);
-	done = run_command(session, copy);
 	if (!done) {
 		char *begin = shown + strspn(shown, " \t");
 

@@ -14,33 +14,30 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/world/look_inside.h"
 
-static void put_seconds(uint64_t time_ns, FILE *to)
-{
-	char text[FACT_SECONDS_MAX];
-
-	fprintf(to, "%s s", fact_seconds(time_ns, text));
-}
-
 static uint32_t id_of(const struct replay *replay, uint32_t node)
 {
 	return replay->scenario->nodes[node].nodeid;
 }
 
+void show_step(const struct scenario *scenario, uint32_t step, FILE *to)
+{
+	wording_step_number(scenario, step, to);
+	fputs(" (", to);
+	wording_step(scenario, step, to);
+	fputc(')', to);
+}
+
 void show_where(const struct replay *replay, FILE *to)
 {
 	uint32_t step = replay_step_at(replay, replay->event);
+	char time[FACT_SECONDS_MAX];
 
-	fprintf(to, "event %llu of %llu, ", (unsigned long long)replay->event, (unsigned long long)replay->events);
-	put_seconds(world_now_ns(replay->stage.world), to);
-	if (step == UINT32_MAX) {
-		fputs(", before the first step", to);
-	} else {
-		fputs(", ", to);
-		wording_step_number(replay->scenario, step, to);
-		fputs(" (", to);
-		wording_step(replay->scenario, step, to);
-		fputc(')', to);
-	}
+	fprintf(to, "event %llu of %llu, %s s, ", (unsigned long long)replay->event,
+		(unsigned long long)replay->events, fact_seconds(world_now_ns(replay->stage.world), time));
+	if (step == UINT32_MAX)
+		fputs("before the first step", to);
+	else
+		show_step(replay->scenario, step, to);
 	fprintf(to, ", %s\n", look_settled(replay->stage.world) ? "settled" : "not settled");
 }
 
@@ -82,17 +79,14 @@ void show_steps(const struct replay *replay, FILE *to)
 {
 	for (uint32_t i = 0; i < replay->scenario->step_count; i++) {
 		const struct replay_step *step = &replay->steps[i];
-		char number[STEP_NUMBER_MAX];
+		char number[STEP_NUMBER_MAX], time[FACT_SECONDS_MAX];
 
 		fprintf(to, "%4s  ", step_number(replay->scenario, i, number));
-		if (!step->begun)
-			fputs("not started  ", to);
-		else
-			fprintf(to, "events %llu to %llu, from ", (unsigned long long)step->before + 1,
-				(unsigned long long)(step->ended ? step->end : replay->events));
 		if (step->begun)
-			put_seconds(step->begin_ns, to);
-		fputs(step->begun ? "  " : "", to);
+			fprintf(to, "events %llu to %llu, from %s s  ", (unsigned long long)step->before + 1,
+				(unsigned long long)step->end, fact_seconds(step->begin_ns, time));
+		else
+			fputs("not started  ", to);
 		wording_step(replay->scenario, i, to);
 		fputc('\n', to);
 		for (uint32_t k = 0; k < replay->result.verdict_count; k++) {
@@ -120,17 +114,14 @@ static void put_verdict(const struct replay *replay, uint32_t index, FILE *to)
 {
 	const struct verdict *verdict = &replay->result.verdicts[index];
 	struct verdict_words words = verdict_words(replay->scenario, verdict);
-	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
+	char name[WORDING_CLIENT_MAX], id[NODE_ROOM], time[FACT_SECONDS_MAX];
 
 	put_verdict_kind(verdict, to);
-	fprintf(to, " at event %llu, ", (unsigned long long)replay->verdict_events[index]);
-	put_seconds(verdict->time_ns, to);
+	fprintf(to, " at event %llu, %s s", (unsigned long long)replay->verdict_events[index],
+		fact_seconds(verdict->time_ns, time));
 	if (verdict->step < replay->scenario->step_count) {
 		fputs(", ", to);
-		wording_step_number(replay->scenario, verdict->step, to);
-		fputs(" (", to);
-		wording_step(replay->scenario, verdict->step, to);
-		fputc(')', to);
+		show_step(replay->scenario, verdict->step, to);
 	}
 	if (verdict->node < replay->scenario->node_count)
 		fprintf(to, ", node %s", node_called(replay->scenario, verdict->node, id));
@@ -185,18 +176,6 @@ static void put_core_members(const struct replay *replay, const struct vq *vq, c
 		ids[i] = vq_look_member(vq, i);
 	print_nodeids(replay->scenario, ids, look->member_count, to);
 	free(ids);
-}
-
-static const char *sync_words(uint32_t sync)
-{
-	static const char *const words[] = {
-		[VQ_SYNC_NONE] = "none",
-		[VQ_SYNC_BEGUN] = "begun: the ring is installed",
-		[VQ_SYNC_HELD] = "held: the node waits for the quorum device",
-		[VQ_SYNC_PROCESSED] = "processed: the node waits for the other nodes",
-	};
-
-	return words[sync];
 }
 
 static void show_features(const struct vq *vq, const struct vq_look *look, FILE *to)
@@ -258,6 +237,12 @@ static void show_records(const struct replay *replay, const struct vq *vq, const
 
 static void show_core(const struct replay *replay, const struct vq *vq, FILE *to)
 {
+	static const char *const syncs[] = {
+		[VQ_SYNC_NONE] = "none",
+		[VQ_SYNC_BEGUN] = "begun: the ring is installed",
+		[VQ_SYNC_HELD] = "held: the node waits for the quorum device",
+		[VQ_SYNC_PROCESSED] = "processed: the node waits for the other nodes",
+	};
 	struct vq_look look;
 
 	vq_look(vq, &look);
@@ -267,22 +252,19 @@ static void show_core(const struct replay *replay, const struct vq *vq, FILE *to
 	put_core_members(replay, vq, &look, to);
 	if (look.ring.seq)
 		fprintf(to, " (ring %u.%llu)", look.ring.nodeid, (unsigned long long)look.ring.seq);
-	fprintf(to, "\n  sync                %s\n", sync_words(look.sync));
+	fprintf(to, "\n  sync                %s\n", syncs[look.sync]);
 	show_features(vq, &look, to);
 	show_records(replay, vq, &look, to);
 }
 
 static void show_timers(const struct look_node *node, FILE *to)
 {
-	static const char *const names[] = {"last_man_standing", "device"};
+	char time[FACT_SECONDS_MAX];
 
-	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++) {
-		if (node->timer_ns[i] != LOOK_NEVER_NS) {
-			fprintf(to, "  timer               %s, due at ", names[i]);
-			put_seconds(node->timer_ns[i], to);
-			fputc('\n', to);
-		}
-	}
+	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++)
+		if (node->timer_ns[i] != LOOK_NEVER_NS)
+			fprintf(to, "  timer               %s, due at %s s\n", moment_timer_names[i],
+				fact_seconds(node->timer_ns[i], time));
 }
 
 struct shown_lines {
@@ -304,10 +286,8 @@ static void put_told(const struct replay *replay, uint32_t client, FILE *to)
 	const struct told_client *told = told_client(replay->told, client);
 	const struct vq_entry *members = told_members(replay->told, client);
 
-	if (!told->has_nodelist && !told->has_quorum && !told->has_expected)
-		fputs("no callbacks yet", to);
-	else
-		fputs("last notified:", to);
+	fputs(told->has_nodelist || told->has_quorum || told->has_expected ? "last notified:" : "no callbacks yet",
+	      to);
 	if (told->has_nodelist) {
 		fputs(" members ", to);
 		wording_members(replay->scenario, members, told->member_count, to);
@@ -378,11 +358,7 @@ void show_node(const struct replay *replay, uint32_t index, FILE *to)
 	char id[NODE_ROOM];
 
 	fprintf(to, "node %s is %s, booted %u time%s", node_called(replay->scenario, index, id),
-		!node.up        ? "down"
-		: node.paused   ? "paused"
-		: node.stopping ? "stopping"
-				: "up",
-		node.boots, node.boots == 1 ? "" : "s");
+		moment_node_state(&node), node.boots, node.boots == 1 ? "" : "s");
 	if (node.config_step != LOOK_NONE) {
 		fputs(", with the configuration of ", to);
 		wording_step_number(replay->scenario, node.config_step, to);
@@ -529,18 +505,16 @@ static void put_due(void *ctx, const struct look_event *event)
 	};
 	const struct shown_lines *lines = ctx;
 	struct look_ring ring;
-	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
+	char name[WORDING_CLIENT_MAX], id[NODE_ROOM], time[FACT_SECONDS_MAX];
 
-	fputs("  at ", lines->to);
-	put_seconds(event->time_ns, lines->to);
-	fputs("  ", lines->to);
+	fprintf(lines->to, "  at %s s  ", fact_seconds(event->time_ns, time));
 	if (event->node != LOOK_NONE)
 		fprintf(lines->to, "node %s: ", node_called(lines->replay->scenario, event->node, id));
 	if (event->client != LOOK_NONE)
 		fprintf(lines->to, "client %s ", wording_client(lines->replay->scenario, event->client, name));
 	fputs(words[event->kind], lines->to);
 	if (event->timer != LOOK_NONE)
-		fprintf(lines->to, " (%s)", event->timer == VQ_TIMER_DEVICE ? "device" : "last_man_standing");
+		fprintf(lines->to, " (%s)", moment_timer_names[event->timer]);
 	if (event->number != LOOK_NONE)
 		fprintf(lines->to, ", number %u", event->number);
 	if (event->ring != LOOK_NONE && look_ring(lines->replay->stage.world, event->ring, &ring))
@@ -561,14 +535,12 @@ void show_due(const struct replay *replay, FILE *to)
 static void put_line(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct shown_lines *lines = ctx;
-	char *text = wording_line(lines->replay->scenario, observation);
+	char *text = wording_line(lines->replay->scenario, observation), time[FACT_SECONDS_MAX];
 
 	(void)view;
-	if (text) {
-		fprintf(lines->to, "%6llu  ", (unsigned long long)lines->replay->event + 1);
-		put_seconds(observation->time_ns, lines->to);
-		fprintf(lines->to, "  %s\n", text);
-	}
+	if (text)
+		fprintf(lines->to, "%6llu  %s s  %s\n", (unsigned long long)lines->replay->event + 1,
+			fact_seconds(observation->time_ns, time), text);
 	free(text);
 }
 

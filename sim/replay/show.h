@@ -7,6 +7,8 @@
 #include "sim/replay/replay.h"
 #include "sim/report/words/facts.h"
 
+/* "step 2 (partition 1 2 | 3)" */
+void show_step(const struct scenario *scenario, uint32_t step, FILE *to);
 /* "event 57 of 340, 8.580800 s, step 2 (partition 1 2 | 3), settled" */
 void show_where(const struct replay *replay, FILE *to);
 /* Every step with its time and its moments, and the verdicts that fell in it. */

@@ -49,7 +49,7 @@ void show_steps_json(const struct replay *replay, FILE *to)
 		json_bool(&json, "begun", step->begun);
 		if (step->begun) {
 			json_number(&json, "before", step->before);
-			json_number(&json, "end", step->ended ? step->end : replay->events);
+			json_number(&json, "end", step->end);
 			json_number(&json, "begin_t", step->begin_ns);
 		}
 		json_close(&json, '}');

@@ -31,13 +31,6 @@ struct replay_command {
 	bool json;
 };
 
-static void keep_command(struct replay_command *command, const char *text)
-{
-	command->commands = realloc(command->commands, (command->command_count + 1) * sizeof *command->commands);
-	ALWAYS_GETS(command->commands != NULL);
-	command->commands[command->command_count++] = text;
-}
-
 static int take_replay_option(void *ctx, const struct option_given *given)
 {
 	struct replay_command *command = ctx;
@@ -52,7 +45,8 @@ static int take_replay_option(void *ctx, const struct option_given *given)
 		command->json = true;
 		return 0;
 	case OPTION_COMMANDS:
-		keep_command(command, given->text);
+		command->commands = doubled(command->commands, command->command_count, sizeof *command->commands);
+		command->commands[command->command_count++] = given->text;
 		return 0;
 	default:
 		return parse_program_option(&command->programs, given);

@@ -669,9 +669,8 @@ static void keep_choices(struct explain_search *search)
 			explanation->asked[asked->what]++;
 			if (picked(asked) == 0)
 				continue;
-			explanation->choices = realloc(explanation->choices, (explanation->choice_count + 1) *
-										     sizeof *explanation->choices);
-			ALWAYS_GETS(explanation->choices != NULL);
+			explanation->choices = doubled(explanation->choices, explanation->choice_count,
+						       sizeof *explanation->choices);
 			explanation->choices[explanation->choice_count++] = (struct explained_choice){
 				branch->time_ns, asked->step, asked->what, picked(asked), asked->n,
 			};

@@ -325,10 +325,9 @@ static bool has_ring(const struct recorded *line)
 /* Number the recorded rings 1.. in the order of (nodeid, sequence), in place of their sequences. */
 static void number_rings(struct recording *recording)
 {
-	struct ring_name *names = calloc(recording->line_count + 1, sizeof *names);
+	struct ring_name *names = allocate(recording->line_count + 1, sizeof *names);
 	uint32_t count = 0, distinct = 0;
 
-	ALWAYS_GETS(names != NULL);
 	for (uint32_t i = 0; i < recording->client_count; i++)
 		for (uint32_t k = 0; k < recording->streams[2 * i].count; k++) {
 			const struct recorded *line = &recording->streams[2 * i].lines[k];
@@ -407,15 +406,14 @@ static bool is_of_use(const struct recording_reader *reader)
 int recording_read(const char *path, const struct scenario *scenario, size_t most, struct recording *recording,
 		   char *message, size_t message_size)
 {
-	struct recording_reader reader = {.scenario = scenario, .recording = recording};
+	struct recording_reader reader = {
+		.reading = {.path = path, .variant = "", .message = message, .message_size = message_size},
+		.scenario = scenario,
+		.recording = recording};
 	const char *why;
 	bool good;
 
 	memset(recording, 0, sizeof *recording);
-	reader.reading.path = path;
-	reader.reading.variant = "";
-	reader.reading.message = message;
-	reader.reading.message_size = message_size;
 	reader.text =
 		file_read(path, most < RECORDING_BYTES_MAX ? most : RECORDING_BYTES_MAX, false, &reader.size, &why);
 	if (!reader.text) {
@@ -423,9 +421,8 @@ int recording_read(const char *path, const struct scenario *scenario, size_t mos
 		return -1;
 	}
 	recording->client_count = scenario->client_count;
-	recording->streams = calloc(2 * (size_t)scenario->client_count + 1, sizeof *recording->streams);
-	recording->watched = calloc(scenario->client_count + 1, sizeof *recording->watched);
-	ALWAYS_GETS(recording->streams != NULL && recording->watched != NULL);
+	recording->streams = allocate(2 * (size_t)scenario->client_count + 1, sizeof *recording->streams);
+	recording->watched = allocate(scenario->client_count + 1, sizeof *recording->watched);
 	good = read_lines(&reader) && is_of_use(&reader);
 	free(reader.text);
 	recording->memory = reader.kept.blocks;
@@ -509,21 +506,11 @@ static bool same_callback(const struct recording *recording, struct recording_pr
 
 static bool same_info(const struct recorded *line, const struct vq_info *got)
 {
-	const struct vq_info *info = line->info;
-	const uint32_t recorded[] = {
-		info->node_id,          info->node_state,  info->node_votes, info->node_expected_votes,
-		info->highest_expected, info->total_votes, info->quorum,     info->flags,
-		info->qdevice_votes,
-	};
-	const uint32_t came[] = {
-		got->node_id,     got->node_state, got->node_votes, got->node_expected_votes, got->highest_expected,
-		got->total_votes, got->quorum,     got->flags,      got->qdevice_votes,
-	};
-
-	for (uint32_t i = 0; i < INFO_QDEVICE_NAME; i++)
-		if (line->given & 1u << i && recorded[i] != came[i])
+	for (enum info_field field = 0; field < INFO_QDEVICE_NAME; field++)
+		if (line->given & 1u << field &&
+		    info_field_number(line->info, field) != info_field_number(got, field))
 			return false;
-	return !(line->given & 1u << INFO_QDEVICE_NAME) || strcmp(info->qdevice_name, got->qdevice_name) == 0;
+	return !(line->given & 1u << INFO_QDEVICE_NAME) || strcmp(line->info->qdevice_name, got->qdevice_name) == 0;
 }
 
 static bool same_reply(const struct recorded *line, const struct observation *got)
