@@ -28,13 +28,9 @@ void mistake_follows(struct reading *reading)
 	longjmp(reading->escape->jump, 1);
 }
 
-static bool is_first(const struct reading *reading, struct position at)
+static bool is_before(struct position a, struct position b)
 {
-	if (!reading->failed)
-		return true;
-	if (at.line != reading->first.line)
-		return at.line < reading->first.line;
-	return at.column < reading->first.column;
+	return a.line != b.line ? a.line < b.line : a.column < b.column;
 }
 
 static void write_message(const struct reading *reading, char *to, size_t room, struct position at,
@@ -60,11 +56,6 @@ static void write_message(const struct reading *reading, char *to, size_t room, 
 	}
 	if (reading->variant[0] != '\0')
 		(void)snprintf(to + used, room - used, " [%s]", reading->variant);
-}
-
-static bool is_before(struct position a, struct position b)
-{
-	return a.line != b.line ? a.line < b.line : a.column < b.column;
 }
 
 /* Where it belongs in their order; one that does not fit pushes out the last. NULL: there is no room, or it is known. */
@@ -98,7 +89,7 @@ void mistake(struct reading *reading, struct position at, const char *format, ..
 		va_end(arguments);
 	}
 
-	if (is_first(reading, in_file)) {
+	if (!reading->failed || is_before(in_file, reading->first)) {
 		va_start(arguments, format);
 		write_message(reading, reading->message, reading->message_size, at, format, arguments);
 		va_end(arguments);

@@ -56,8 +56,7 @@ char *shell_word_copy(const char *word)
 	struct text_stream stream;
 
 	put_shell_word(text_open(&stream), word);
-	text_close(&stream);
-	return stream.text;
+	return text_close(&stream);
 }
 
 void put_votesim(FILE *file, const char *command)

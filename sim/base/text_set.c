@@ -44,10 +44,7 @@ static void append_text(struct texts *texts, const char *text, size_t size)
 		texts->bytes_room = 2 * texts->bytes_room + size;
 		texts->bytes = reallocate(texts->bytes, texts->bytes_room, 1);
 	}
-	if (texts->count == texts->room) {
-		texts->room = 2 * texts->room + 64;
-		texts->ends = reallocate(texts->ends, texts->room, sizeof *texts->ends);
-	}
+	texts->ends = grown_memory(texts->ends, texts->count, &texts->room, sizeof *texts->ends);
 	if (size)
 		memcpy(texts->bytes + used, text, size);
 	texts->ends[texts->count++] = used + size;

@@ -23,8 +23,7 @@ static char *reproduce_text(struct api_session *session)
 		fputc(' ', to);
 	}
 	fputs(OPEN_SCENARIO_PATH, to);
-	text_close(&stream);
-	return stream.text;
+	return text_close(&stream);
 }
 
 static bool is_selected(const struct verdict *verdict, enum verdict_selection selection)

@@ -23,9 +23,8 @@ static bool runs_programs(const struct backend *backend, uint32_t node)
 
 static bool require_isolation(const char *who, char *why, size_t why_size)
 {
-	if (nodes_isolation_warning())
-		snprintf(why, why_size, "%s requires isolated nodes: %s", who, nodes_isolation_warning());
-	return !nodes_isolation_warning();
+	return !nodes_isolation_warning() ||
+	       fail_with(why, why_size, "%s requires isolated nodes: %s", who, nodes_isolation_warning());
 }
 
 /* ---- the simulated corosync: it runs in the world, and only its IPC sockets are on the nodes ---- */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/writer.h"
 
@@ -41,15 +42,12 @@ static char *round_text(const struct scenario_writer *writer, uint32_t from, uin
 			const struct repeated *repeat)
 {
 	struct scenario_writer buffered = *writer;
-	char *text = NULL;
-	size_t size = 0;
+	struct text_stream text;
 
-	buffered.yaml.to = open_memstream(&text, &size);
-	ALWAYS_GETS(buffered.yaml.to != NULL);
+	buffered.yaml.to = text_open(&text);
 	buffered.indent += 6;
 	write_steps(&buffered, from, to, round_of(&writer->scenario->steps[from], repeat));
-	ALWAYS_GETS(fclose(buffered.yaml.to) == 0);
-	return text;
+	return text_close(&text);
 }
 
 /*

@@ -23,9 +23,7 @@
 static void add_file(struct collection *collection, const char *path)
 {
 	collection->files = doubled(collection->files, collection->file_count, sizeof *collection->files);
-	collection->files[collection->file_count] = strdup(path);
-	ALWAYS_GETS(collection->files[collection->file_count] != NULL);
-	collection->file_count++;
+	collection->files[collection->file_count++] = text_copy(path);
 }
 
 const char *message_without_position(const char *message, const char *path)
@@ -48,8 +46,7 @@ static void mistake(struct collection *collection, const char *path, struct posi
 	fputc('\n', stderr);
 	collection->mistaken = doubled(collection->mistaken, collection->mistakes, sizeof *collection->mistaken);
 	mistaken = &collection->mistaken[collection->mistakes++];
-	*mistaken = (struct mistaken){strdup(path), at, strdup(message_without_position(message, path))};
-	ALWAYS_GETS(mistaken->path != NULL && mistaken->what != NULL);
+	*mistaken = (struct mistaken){text_copy(path), at, text_copy(message_without_position(message, path))};
 }
 
 void collection_error(struct collection *collection, const char *path, const char *format, ...)
@@ -160,8 +157,7 @@ void collect_files(struct collection *collection, char *const *paths, int path_c
 void collect_all(struct collection *collection, char *const *paths, int path_count, bool allows_empty_values)
 {
 	collect_files(collection, paths, path_count);
-	collection->sets = calloc(collection->file_count + 1, sizeof *collection->sets);
-	ALWAYS_GETS(collection->sets != NULL);
+	collection->sets = allocate(collection->file_count + 1, sizeof *collection->sets);
 	for (uint32_t i = 0; i < collection->file_count; i++)
 		read_file(collection, collection->files[i], allows_empty_values);
 }

@@ -11,11 +11,7 @@ void inputs_add(struct inputs *inputs, uint64_t query, uint32_t steps_begun, con
 	struct input_entry *entry;
 	void *data = NULL;
 
-	if (inputs->count == inputs->capacity) {
-		inputs->capacity = inputs->capacity ? 2 * inputs->capacity : 64;
-		inputs->entries = realloc(inputs->entries, inputs->capacity * sizeof *inputs->entries);
-		ALWAYS_GETS(inputs->entries != NULL);
-	}
+	inputs->entries = grown_memory(inputs->entries, inputs->count, &inputs->capacity, sizeof *inputs->entries);
 	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].query < query);
 	entry = &inputs->entries[inputs->count++];
 	*entry = (struct input_entry){query, steps_begun, *incoming};

@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 
 #define CANDIDATES_SHOWN 8u
 
@@ -34,11 +35,7 @@ static bool matches_glob(const char *pattern, const char *text)
 
 static char *full_name(const struct scenario *scenario)
 {
-	char *name;
-
-	if (asprintf(&name, *scenario->variant ? "%s [%s]" : "%s%s", scenario->name, scenario->variant) < 0)
-		memory_out();
-	return name;
+	return text_format(*scenario->variant ? "%s [%s]" : "%s%s", scenario->name, scenario->variant);
 }
 
 char *selection_name(const struct scenario *scenario)
@@ -90,7 +87,7 @@ static char *split_seed(const char *pattern, uint64_t *seed)
 	const char *number = strrchr(pattern, ' ');
 	const size_t word = strlen(SEED_VARIANT);
 	size_t length;
-	char *end, *name;
+	char *end;
 
 	if (!number || (size_t)(++number - pattern) < word + 2 || *number < '0' || *number > '9' ||
 	    strncmp(number - word, SEED_VARIANT, word) != 0)
@@ -101,9 +98,7 @@ static char *split_seed(const char *pattern, uint64_t *seed)
 	if (errno || strcmp(end, "]") != 0 ||
 	    (strncmp(pattern + length, " [", 2) != 0 && strncmp(pattern + length, ", ", 2) != 0))
 		return NULL;
-	if (asprintf(&name, "%.*s%s", (int)length, pattern, pattern[length] == ',' ? "]" : "") < 0)
-		memory_out();
-	return name;
+	return text_format("%.*s%s", (int)length, pattern, pattern[length] == ',' ? "]" : "");
 }
 
 static bool mark_seeded_name(struct collection *collection, const char *pattern, bool *marks)
@@ -198,18 +193,15 @@ static char *suggestion(const struct candidates *candidates, const char *pattern
 	const char *nearest = pattern ? nearest_word(pattern, words, candidates->count) : NULL;
 	const uint32_t shown = candidates->count < CANDIDATES_SHOWN ? candidates->count : CANDIDATES_SHOWN;
 	char *list = shown ? joined_words(words, shown, "', '", "', '") : NULL, *text;
-	int size;
 
 	if (nearest)
-		size = asprintf(&text, "did you mean '%s'?", nearest);
+		text = text_format("did you mean '%s'?", nearest);
 	else if (!list)
-		size = asprintf(&text, "they have no %s", plural);
+		text = text_format("they have no %s", plural);
 	else if (shown < candidates->count)
-		size = asprintf(&text, "their %s are '%s' and %u more", plural, list, candidates->count - shown);
+		text = text_format("their %s are '%s' and %u more", plural, list, candidates->count - shown);
 	else
-		size = asprintf(&text, "their %s are '%s'", plural, list);
-	if (size < 0)
-		memory_out();
+		text = text_format("their %s are '%s'", plural, list);
 	free(list);
 	return text;
 }

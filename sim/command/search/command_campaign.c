@@ -14,6 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/program_lookup.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/text.h"
 #include "sim/command/search/campaign_inputs.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
@@ -33,8 +34,7 @@ struct campaign {
 
 static void add_word(struct words *words, char *word)
 {
-	words->list = realloc(words->list, (words->count + 2) * sizeof *words->list);
-	ALWAYS_GETS(words->list != NULL);
+	words->list = reallocate(words->list, words->count + 2, sizeof *words->list);
 	words->list[words->count++] = word;
 	words->list[words->count] = NULL;
 }
@@ -48,11 +48,7 @@ static void free_words(struct words *words)
 
 static void add_option(struct words *words, const char *name, const char *value)
 {
-	char *word;
-
-	if (asprintf(&word, value ? "--%s=%s" : "--%s", name, value) < 0)
-		memory_out();
-	add_word(words, word);
+	add_word(words, text_format(value ? "--%s=%s" : "--%s", name, value));
 }
 
 static void add_number_option(struct words *words, const char *name, uint64_t number)

@@ -22,10 +22,8 @@ static bool is_new(struct diagnostics *diagnostics, const char *path, struct pos
 void diagnostics_add(struct diagnostics *diagnostics, bool is_error, const char *id, const char *path,
 		     struct position at, const char *problem, const char *advice)
 {
-	char *message;
+	char *message = text_format("%s%s%s", problem, advice ? "; " : "", advice ? advice : "");
 
-	if (asprintf(&message, "%s%s%s", problem, advice ? "; " : "", advice ? advice : "") < 0)
-		memory_out();
 	if (!is_new(diagnostics, path, at, message)) {
 		free(message);
 		return;

@@ -74,14 +74,22 @@ static void write_command_head(FILE *file, const char *command, const char *give
 	fputs("::", file);
 }
 
+/* A further line of an annotation, unless `text` is empty. */
+static void write_detail(FILE *file, const char *label, const char *text)
+{
+	if (!*text)
+		return;
+	fprintf(file, "%%0A%s ", label);
+	write_escaped(file, text, "");
+}
+
 static void write_reproduce(FILE *file, const struct run_result *run)
 {
 	char *command = run_command_text(run);
 
 	if (!run->plain)
 		fprintf(file, "%%0Aseed %llu", (unsigned long long)run->seed);
-	write_escaped(file, "\nreproduce ", "");
-	write_escaped(file, command, "");
+	write_detail(file, "reproduce", command);
 	free(command);
 }
 
@@ -102,25 +110,15 @@ static void write_note(FILE *file, const char *command, const struct report_note
 		write_escaped(file, "\ngot ", "");
 	}
 	write_escaped(file, words.came, "");
-	if (words.why[0]) {
-		write_escaped(file, "\nwhy ", "");
-		write_escaped(file, words.why, "");
-	}
-	if (*repeats) {
-		write_escaped(file, "\nalso ", "");
-		write_escaped(file, repeats, "");
-	}
+	write_detail(file, "why", words.why);
+	write_detail(file, "also", repeats);
+	write_detail(file, "in", round);
 	free(repeats);
 	verdict_words_free(&words);
-	if (*round) {
-		write_escaped(file, "\nin ", "");
-		write_escaped(file, round, "");
-	}
 	free(round);
 	if (verdict->rule < check_rule_count) {
-		write_escaped(file, "\nrule ", "");
-		write_escaped(file, verdict_id(note->run, verdict), "");
-		write_escaped(file, ": ", "");
+		write_detail(file, "rule", verdict_id(note->run, verdict));
+		fputs(": ", file);
 		write_escaped(file, check_rules[verdict->rule].says, "");
 	}
 	if (note->kind <= NOTE_HAZARD && needs_reproducing(note->run))

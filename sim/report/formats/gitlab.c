@@ -13,7 +13,6 @@
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/base/json_text.h"
-#include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
@@ -23,13 +22,12 @@
 static void write_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
-	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came), *text = NULL, *shown;
+	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came);
 	const char *colon = *note_label(note->verdict, label) ? ": " : "";
 	char *repeats = failure_repeats_text(note->run, note->verdict);
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream text;
+	FILE *to = text_open(&text);
 
-	ALWAYS_GETS(to != NULL);
 	fprintf(to, "%s%s%s: %s%s%s", title, *round ? ", " : "", round, label, colon, message);
 	if (words.why[0])
 		fprintf(to, "; %s%s", words.expected[0] ? "why: " : "", words.why);
@@ -42,11 +40,8 @@ static void write_description(struct json *json, const char *title, const char *
 		fputs("; reproduce: ", to);
 		put_run_command(to, note->run);
 	}
-	ALWAYS_GETS(fclose(to) == 0);
-	shown = printable_lines_copy(text);
-	json_text(json, "description", shown);
-	free(shown);
-	free(text);
+	json_shown_text(json, "description", text_close(&text));
+	free(text.text);
 	free(message);
 	verdict_words_free(&words);
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 static void append_history(struct history *history, const struct observation *at, const char *text, size_t size)
 {
@@ -143,15 +144,12 @@ static void put_groups(FILE *to, const struct scenario *scenario, const struct w
 
 static void tell_reach(struct history *history, const struct world_view *view, const struct observation *observation)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream groups;
 
-	ALWAYS_GETS(to != NULL);
-	put_groups(to, history->scenario, view);
-	ALWAYS_GETS(fclose(to) == 0);
-	append_history(history, observation, text, size);
-	free(text);
+	put_groups(text_open(&groups), history->scenario, view);
+	(void)text_close(&groups);
+	append_history(history, observation, groups.text, groups.size);
+	free(groups.text);
 }
 
 /* ---- all ---- */

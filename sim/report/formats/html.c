@@ -11,7 +11,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/formats/history.h"
 #include "sim/report/formats/report.h"
 #include "sim/base/text_file.h"
@@ -23,15 +25,7 @@
 #define SOURCE_MAX (64u << 20)
 
 /* The template, from reports/html/src, as built by `make report-template`. */
-__asm__(".pushsection .rodata\n"
-	".global report_template\n"
-	".global report_template_end\n"
-	"report_template:\n"
-	".incbin \"reports/html/dist/report.html\"\n"
-	"report_template_end:\n"
-	".byte 0\n"
-	".popsection\n");
-extern const char report_template[], report_template_end[];
+EMBED_FILE(report_template, "reports/html/dist/report.html")
 
 static const char hole[] = "<!--votesim-data-->";
 
@@ -48,8 +42,7 @@ static void put_varint(struct column *column, uint64_t number)
 {
 	if (column->size + 10 > column->room) {
 		column->room = 2 * column->room + 64;
-		column->bytes = realloc(column->bytes, column->room);
-		ALWAYS_GETS(column->bytes != NULL);
+		column->bytes = reallocate(column->bytes, column->room, 1);
 	}
 	for (; number >= 128; number >>= 7)
 		column->bytes[column->size++] = (unsigned char)(number | 128);
@@ -360,13 +353,10 @@ void page_fill(FILE *file, const char *template, const char *end, const char *da
 
 void page_write(FILE *file, const struct results *results)
 {
-	size_t size = 0;
-	char *data = NULL;
-	FILE *to = open_memstream(&data, &size);
+	struct text_stream data;
 
-	ALWAYS_GETS(to != NULL);
-	put_data(to, results);
-	ALWAYS_GETS(fclose(to) == 0);
-	page_fill(file, report_template, report_template_end, data, size);
-	free(data);
+	put_data(text_open(&data), results);
+	(void)text_close(&data);
+	page_fill(file, report_template, report_template_end, data.text, data.size);
+	free(data.text);
 }

@@ -181,10 +181,8 @@ static void put_note(FILE *file, const struct run_result *result, const struct v
 /* For readers a class is a package, a dot and a name: the file's ending goes, and no other dot stays. */
 static void put_class(FILE *file, const char *path)
 {
-	char *class = strdup(path), *ending;
+	char *class = text_copy(path), *ending = strrchr(class, '.');
 
-	ALWAYS_GETS(class != NULL);
-	ending = strrchr(class, '.');
 	if (ending && ending > class && ending[-1] != '/' && !strchr(ending, '/'))
 		*ending = 0;
 	for (char *at = class; *at; at++)

@@ -137,19 +137,14 @@ static void put_directories(FILE *file, const struct results *results)
 
 static void put_place(FILE *file, const struct scenario *scenario, const struct verdict *verdict)
 {
-	char *place = NULL;
-	size_t size = 0;
-	FILE *to;
+	struct text_stream place;
 
 	if (verdict->step >= scenario->step_count)
 		return;
-	to = open_memstream(&place, &size);
-	ALWAYS_GETS(to != NULL);
-	wording_place(scenario, verdict->step, to);
-	ALWAYS_GETS(fclose(to) == 0);
+	wording_place(scenario, verdict->step, text_open(&place));
 	fputs(", ", file);
-	put_plain(file, place);
-	free(place);
+	put_plain(file, text_close(&place));
+	free(place.text);
 }
 
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
@@ -242,23 +237,20 @@ static void put_remark_line(FILE *file, const struct run_result *result, const s
 /* A run that failed, or, with a verdict, a remark. False: there is no room. */
 static bool put_part(FILE *file, size_t *room, const struct run_result *result, const struct verdict *verdict)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *part = open_memstream(&text, &size);
+	struct text_stream part;
 	bool fits;
 
-	ALWAYS_GETS(part != NULL);
 	if (verdict)
-		put_remark_line(part, result, verdict);
+		put_remark_line(text_open(&part), result, verdict);
 	else
-		put_run(part, result);
-	ALWAYS_GETS(fclose(part) == 0);
-	fits = size <= *room;
+		put_run(text_open(&part), result);
+	(void)text_close(&part);
+	fits = part.size <= *room;
 	if (fits) {
-		fwrite(text, 1, size, file);
-		*room -= size;
+		fputs(part.text, file);
+		*room -= part.size;
 	}
-	free(text);
+	free(part.text);
 	return fits;
 }
 

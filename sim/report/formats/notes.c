@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/words/repeated_failures.h"
 
 enum note_kind note_kind_of(const struct verdict *verdict)
@@ -40,13 +41,7 @@ const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]
 
 char *note_message(const char *expected, const char *got)
 {
-	char *message;
-
-	if (!*expected)
-		return text_copy(got);
-	if (asprintf(&message, "expected %s, got %s", expected, got) < 0)
-		memory_out();
-	return message;
+	return *expected ? text_format("expected %s, got %s", expected, got) : text_copy(got);
 }
 
 bool needs_reproducing(const struct run_result *run)

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 /* Removes ".", ".." and repeated slashes from an absolute path, in place. */
 static void normalize_path(char *path)
@@ -37,10 +38,8 @@ static void normalize_path(char *path)
 
 static char *join_path(const char *directory, const char *path)
 {
-	size_t size = strlen(directory) + strlen(path) + 2;
-	char *absolute = allocate(size, 1);
+	char *absolute = text_format("%s/%s", directory, path);
 
-	snprintf(absolute, size, "%s/%s", directory, path);
 	normalize_path(absolute);
 	return absolute;
 }
@@ -70,8 +69,7 @@ static const char *path_below_git_root(const char *absolute)
 
 		if (absolute[size] != '/')
 			continue;
-		git = allocate(size + sizeof "/.git", 1);
-		snprintf(git, size + sizeof "/.git", "%.*s/.git", (int)size, absolute);
+		git = text_format("%.*s/.git", (int)size, absolute);
 		exists = access(git, F_OK) == 0;
 		free(git);
 		if (exists)
@@ -91,8 +89,7 @@ char *repository_path(const char *path)
 		rest = path_below_git_root(absolute);
 	if (!rest)
 		rest = path_below(absolute, cwd);
-	found = strdup(rest && *rest ? rest : path);
-	ALWAYS_GETS(found != NULL);
+	found = text_copy(rest && *rest ? rest : path);
 	free(absolute);
 	free(cwd);
 	return found;

@@ -59,9 +59,8 @@ struct run_table {
 	uint64_t time_ns, shown_ns; /* now, and in the last line that has a time */
 	uint64_t totem_event;       /* enum srp_event: of the last observation; 0: it was of another kind */
 	char cause[128];            /* why the last node has gathered */
-	FILE *to;
-	char *text;
-	size_t size;
+	struct text_stream text;
+	FILE *to; /* of `text` */
 };
 
 static void *begin_table(const struct scenario *scenario, const void *ctx)
@@ -84,8 +83,7 @@ static void *begin_table(const struct scenario *scenario, const void *ctx)
 			table->cell_width = length + 2;
 	}
 	table->columns = TIME_WIDTH + (uint64_t)scenario->node_count * table->cell_width <= table->width;
-	table->to = open_memstream(&table->text, &table->size);
-	ALWAYS_GETS(table->to != NULL);
+	table->to = text_open(&table->text);
 	return table;
 }
 
@@ -105,12 +103,9 @@ static void put_wrapped(struct run_table *table, uint32_t column, uint32_t inden
 
 	while (*text) {
 		size_t size = strcspn(text, " \n");
-		char *word = strndup(text, size), *shown;
-		uint32_t width;
+		char *word = text_format("%.*s", (int)size, text), *shown = printable_copy(word);
+		const uint32_t width = (uint32_t)strlen(shown);
 
-		ALWAYS_GETS(word != NULL);
-		shown = printable_copy(word);
-		width = (uint32_t)strlen(shown);
 		if (!first && column + 1 + width > table->width && !is_ci_command(word)) {
 			fprintf(table->to, "\n%*s", (int)indent, "");
 			column = indent;
@@ -596,10 +591,8 @@ static void table_verdict(void *ctx, const struct verdict *verdict)
 static void *finish_table(void *ctx)
 {
 	struct run_table *table = ctx;
-	char *text;
+	char *text = text_close(&table->text);
 
-	fclose(table->to);
-	text = table->text;
 	for (uint32_t i = 0; i < table->ring_count; i++)
 		free(table->rings[i].members);
 	free(table->rings);
