@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/link_address.h"
@@ -38,12 +39,12 @@ static void respond_addresses(struct world *world, uint32_t connection, uint32_t
 	unsigned char bytes[32 + 16 * LINKS_MAX] = {0};
 
 	for (uint32_t link = 0; node != NONE && link < LINKS_MAX; link++) {
-		struct address address;
+		struct network_address address;
 
 		if (!node_has_link(world, node, link))
 			continue;
 		address = link_address(world, node, link);
-		wire_set_u32(bytes, 24, address.family);
+		wire_set_u32(bytes, 24, address.is_ipv6 ? AF_INET6 : AF_INET);
 		memcpy(bytes + 32 + 16 * (size_t)count++, address.bytes, sizeof address.bytes);
 	}
 	wire_set_header(bytes, response_ids[ADDRESSES], 32 + 16 * (size_t)count,
@@ -190,8 +191,7 @@ static void decide_shutdown(struct world *world, uint32_t node, bool timed_out)
 
 	if (!cfg->requester)
 		return;
-	for (uint32_t i = connection_next(world, SERVICE_CFG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CFG, node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CFG, node) {
 		uint32_t flags_of_client = connection_of(world, i)->state;
 
 		if (flags_of_client & ASKED && !timed_out)
@@ -288,8 +288,7 @@ static void cfg_reload(struct world *world, uint32_t node)
 
 	daemon_reload(world, node, node_of(world, node)->file_config);
 	error = cmap_reloaded(world, node);
-	for (uint32_t i = connection_next(world, SERVICE_CFG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CFG, node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CFG, node) {
 		if (!(connection_of(world, i)->state & RELOADING))
 			continue;
 		connection_of(world, i)->state &= ~(uint32_t)RELOADING;

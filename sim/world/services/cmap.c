@@ -358,8 +358,7 @@ static void cmap_primary(struct world *world, uint32_t node, bool quorate)
 
 static void destroy_map(struct world *world, uint32_t node)
 {
-	for (uint32_t i = connection_next(world, SERVICE_CMAP, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CMAP, node, i))
+	EACH_CONNECTION(i, world, SERVICE_CMAP, node)
 		iterators_free(world, i);
 	trackers_remove(world, node, NONE);
 	map_clear(world, node);

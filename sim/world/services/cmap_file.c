@@ -58,25 +58,10 @@ static void add_value(struct key_list *list, const struct conf_value *value)
 {
 	uint64_t number = value->is_number ? (uint64_t)value->number : strtoull(value->text, NULL, 10);
 
-	switch (type_of(value)) {
-	case VALUE_U64:
-		list_u64(list, value->path, number);
-		break;
-	case VALUE_U32:
-		list_u32(list, value->path, (uint32_t)number);
-		break;
-	case VALUE_I32:
-		list_add(list, value->path, VALUE_I32, &(int32_t){(int32_t)number}, 4);
-		break;
-	case VALUE_U16:
-		list_add(list, value->path, VALUE_U16, &(uint16_t){(uint16_t)number}, 2);
-		break;
-	case VALUE_U8:
-		list_add(list, value->path, VALUE_U8, &(uint8_t){(uint8_t)number}, 1);
-		break;
-	default:
+	if (type_of(value) == VALUE_TEXT)
 		list_text(list, value->path, value->text);
-	}
+	else
+		list_integer(list, value->path, type_of(value), number);
 }
 
 /* Totem timers, which a reload may have replaced. */

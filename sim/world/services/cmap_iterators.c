@@ -42,8 +42,7 @@ void use_stats_map(struct world *world, uint32_t connection, bool uses)
 
 bool iterators_defer_delete(struct world *world, uint32_t node, const char *key)
 {
-	for (uint32_t connection = connection_next(world, SERVICE_CMAP, node, NONE); connection != NONE;
-	     connection = connection_next(world, SERVICE_CMAP, node, connection))
+	EACH_CONNECTION(connection, world, SERVICE_CMAP, node)
 		for (uint32_t i = first_iterator(world, connection); i; i = iterator_at(world, i)->next) {
 			if (uses_stats_map(world, connection) || strcmp(iterator_at(world, i)->last, key) != 0)
 				continue;

@@ -31,6 +31,22 @@ void list_text(struct key_list *list, const char *name, const char *text)
 	list_add(list, name, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
 }
 
+uint32_t integer_bytes(void *to, enum value_type type, uint64_t value)
+{
+	const uint32_t size = 1u << (type - VALUE_I8) / 2;
+	const uint32_t skipped = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? (uint32_t)sizeof value - size : 0;
+
+	memcpy(to, (const char *)&value + skipped, size);
+	return size;
+}
+
+void list_integer(struct key_list *list, const char *name, enum value_type type, uint64_t value)
+{
+	unsigned char bytes[sizeof value];
+
+	list_add(list, name, type, bytes, integer_bytes(bytes, type, value));
+}
+
 void list_u8(struct key_list *list, const char *name, bool value)
 {
 	list_add(list, name, VALUE_U8, &(uint8_t){value}, 1);

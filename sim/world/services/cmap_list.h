@@ -30,6 +30,9 @@ struct cmap_key {
 	unsigned char bytes[KEY_VALUE_SIZE];
 };
 
+/* Stores a value of an integer type as the host has it. Returns its size. */
+uint32_t integer_bytes(void *to, enum value_type type, uint64_t value);
+
 struct key_list { /* zero it before use; free(keys) afterwards */
 	struct cmap_key *keys;
 	uint32_t count, capacity;
@@ -39,6 +42,8 @@ void list_add(struct key_list *list, const char *name, uint32_t type, const void
 /* Changes the order of the others. */
 void list_remove(struct key_list *list, const char *name);
 void list_text(struct key_list *list, const char *name, const char *text);
+/* `type` is an integer type, to whose size the value is cut. */
+void list_integer(struct key_list *list, const char *name, enum value_type type, uint64_t value);
 void list_u8(struct key_list *list, const char *name, bool value);
 void list_u32(struct key_list *list, const char *name, uint32_t value);
 void list_u64(struct key_list *list, const char *name, uint64_t value);

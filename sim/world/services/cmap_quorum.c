@@ -13,18 +13,12 @@ static enum value_type type_of(const struct conf_key *key)
 void cmap_quorum_keys(const struct vq_config *config, struct key_list *list)
 {
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
-		const char *text = key->kind == CONF_TEXT ? conf_text(key, config) : NULL;
-		uint32_t number = key->kind == CONF_TEXT ? 0 : conf_number(key, config);
-		uint8_t byte = (uint8_t)number;
-
 		if (!conf_is_set(config, key))
 			continue;
-		if (text)
-			list_add(list, key->path, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
-		else if (type_of(key) == VALUE_U8)
-			list_add(list, key->path, VALUE_U8, &byte, 1);
-		else if (type_of(key) == VALUE_U32)
-			list_add(list, key->path, VALUE_U32, &number, 4);
+		if (key->kind != CONF_TEXT)
+			list_integer(list, key->path, type_of(key), conf_number(key, config));
+		else if (conf_text(key, config))
+			list_text(list, key->path, conf_text(key, config));
 	}
 }
 

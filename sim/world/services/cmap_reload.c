@@ -22,7 +22,7 @@ static void add_services(struct key_list *list)
 		list_text(list, key_name("internal_configuration.service.", i, ".name"), text);
 		list_u32(list, key_name("internal_configuration.service.", i, ".ver"), 0);
 		snprintf(text, sizeof text, "runtime.services.%s.service_id", names[i]);
-		list_add(list, text, VALUE_U16, &(uint16_t){(uint16_t)i}, 2);
+		list_integer(list, text, VALUE_U16, i);
 	}
 }
 
@@ -33,7 +33,7 @@ static void add_resources(struct key_list *list)
 	list_u64(list, "resources.system.load_15min.last_updated", 0);
 	list_u64(list, "resources.system.load_15min.poll_period", 3000);
 	list_text(list, "resources.system.load_15min.state", "stopped");
-	list_add(list, "resources.system.memory_used.current", VALUE_I32, &(int32_t){0}, 4);
+	list_integer(list, "resources.system.memory_used.current", VALUE_I32, 0);
 	list_u64(list, "resources.system.memory_used.last_updated", 0);
 	list_u64(list, "resources.system.memory_used.poll_period", 3000);
 	list_text(list, "resources.system.memory_used.state", "stopped");

@@ -45,22 +45,9 @@ struct statistic {
 
 static struct value value_of(const struct statistic *statistic, uint64_t *storage)
 {
-	uint32_t u32 = (uint32_t)statistic->number;
-
 	if (statistic->type == VALUE_TEXT)
 		return (struct value){VALUE_TEXT, (uint32_t)strlen(statistic->text) + 1, statistic->text};
-	*storage = 0;
-	if (statistic->type == VALUE_U64)
-		memcpy(storage, &statistic->number, 8);
-	else if (statistic->type == VALUE_U8)
-		memcpy(storage, &(uint8_t){(uint8_t)statistic->number}, 1);
-	else
-		memcpy(storage, &u32, 4);
-	return (struct value){statistic->type,
-			      statistic->type == VALUE_U64  ? 8u
-			      : statistic->type == VALUE_U8 ? 1u
-							    : 4u,
-			      storage};
+	return (struct value){statistic->type, integer_bytes(storage, statistic->type, statistic->number), storage};
 }
 
 /* The key's name is `stem` followed by the statistic's name. */
@@ -122,8 +109,7 @@ static void consider_connections(struct stats_search *search, const struct world
 	char stem[KEY_SIZE];
 
 	for (uint32_t service = 0; service < SERVICE_COUNT; service++)
-		for (uint32_t at = connection_next(world, (enum corosync_service)service, node, NONE); at != NONE;
-		     at = connection_next(world, (enum corosync_service)service, node, at)) {
+		EACH_CONNECTION(at, world, (enum corosync_service)service, node) {
 			describe_connection(world, at, stem, list);
 			if (may_match(search, stem))
 				CONSIDER_ALL(search, stem, list);
@@ -235,8 +221,7 @@ static void clear_connections(struct world *world, uint32_t node)
 {
 	cmap_node(world, node)->active = cmap_node(world, node)->closed = 0;
 	for (uint32_t service = 0; service < SERVICE_COUNT; service++)
-		for (uint32_t at = connection_next(world, (enum corosync_service)service, node, NONE); at != NONE;
-		     at = connection_next(world, (enum corosync_service)service, node, at)) {
+		EACH_CONNECTION(at, world, (enum corosync_service)service, node) {
 			struct connection_counts *counts = connection_counts(world, at);
 
 			counts->requests = counts->responses = counts->events = 0;

@@ -26,8 +26,7 @@ bool cpg_receives_events(const struct world *world, uint32_t connection, const s
 void cpg_hash_connections(const struct world *world, XXH3_state_t *hash)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
-		for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-		     i = connection_next(world, SERVICE_CPG, node, i)) {
+		EACH_CONNECTION(i, world, SERVICE_CPG, node) {
 			const struct cpg_connection *state = cpg_connection_of(world, i);
 
 			XXH3_128bits_update(hash, state, offsetof(struct cpg_connection, iterations));
@@ -40,8 +39,7 @@ static uint32_t connection_before(const struct world *world, uint32_t node, uint
 {
 	uint32_t found = NONE;
 
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CPG, node) {
 		uint32_t other = cpg_connection_of(world, i)->serial;
 
 		if (other < serial && (found == NONE || other > cpg_connection_of(world, found)->serial))
@@ -100,8 +98,7 @@ static void cpg_node_event(struct world *world, enum node_news change, uint32_t 
 		end_all(world, node);
 	if (change != NODE_DIES && change != NODE_LOSES_POWER)
 		return;
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i))
+	EACH_CONNECTION(i, world, SERVICE_CPG, node)
 		free_state(world, i);
 }
 
@@ -109,8 +106,7 @@ static void cpg_node_event(struct world *world, enum node_news change, uint32_t 
 
 static bool has_joined(const struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group)
 {
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CPG, node) {
 		const struct cpg_connection *other = cpg_connection_of(world, i);
 
 		if (other->phase != CPG_OUT && other->pid == pid && cpg_compare(&other->group, group) == 0)

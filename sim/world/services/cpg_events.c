@@ -38,8 +38,7 @@ void cpg_write_process(const struct world *world, unsigned char *bytes, size_t a
 static void send_to_group(struct world *world, uint32_t node, const struct cpg_group *group,
 			  const unsigned char *bytes, size_t size)
 {
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i))
+	EACH_CONNECTION(i, world, SERVICE_CPG, node)
 		if (cpg_receives_events(world, i, group))
 			connection_send_event(world, i, bytes, size);
 }
@@ -73,8 +72,7 @@ static size_t write_members(const struct world *world, uint32_t node, const stru
 /* Clients that asked for an initial ring event get it after the first confchg since their join. */
 static void after_confchg(struct world *world, uint32_t node, const struct cpg_group *group)
 {
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CPG, node) {
 		struct cpg_connection *connection = cpg_connection_of(world, i);
 
 		if (cpg_receives_events(world, i, group))

@@ -75,8 +75,7 @@ void cpg_send_message(struct world *world, uint32_t connection, const struct cpg
 /* Marks the local connection whose join has been delivered. */
 static void complete_join(struct world *world, const struct cpg_process *process)
 {
-	for (uint32_t i = connection_next(world, SERVICE_CPG, process->node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, process->node, i)) {
+	EACH_CONNECTION(i, world, SERVICE_CPG, process->node) {
 		struct cpg_connection *connection = cpg_connection_of(world, i);
 
 		if (connection->phase == CPG_JOINING && connection->pid == process->pid &&

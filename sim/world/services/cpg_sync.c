@@ -157,8 +157,7 @@ static void finish_sync(struct world *world, uint32_t node)
 	vanished = remote_difference(world, node, cpg_first(world, node), cpg_first_announced(world, node));
 	apply_and_notify(world, node, &joined, CPG_NODE_UP);
 	apply_and_notify(world, node, &vanished, CPG_PROCESS_DOWN);
-	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_CPG, node, i))
+	EACH_CONNECTION(i, world, SERVICE_CPG, node)
 		cpg_notify_ring(world, i);
 }
 

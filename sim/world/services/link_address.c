@@ -1,8 +1,6 @@
 #include "sim/world/services/link_address.h"
 
 #include <stdio.h>
-#include <string.h>
-#include <sys/socket.h>
 
 bool node_has_link(const struct world *world, uint32_t node, uint32_t link)
 {
@@ -16,19 +14,9 @@ bool nodes_have_link(const struct world *world, uint32_t node, uint32_t other, u
 	return node == other ? link == 0 : node_has_link(world, other, link);
 }
 
-struct address link_address(const struct world *world, uint32_t node, uint32_t link)
+struct network_address link_address(const struct world *world, uint32_t node, uint32_t link)
 {
-	const struct network_address given = network_address_of(world->scenario, node, link);
-	struct address address = {.family = given.is_ipv6 ? AF_INET6 : AF_INET};
-
-	memcpy(address.bytes, given.bytes, sizeof address.bytes);
-	snprintf(address.text, sizeof address.text, "%s", given.text);
-	return address;
-}
-
-struct address node_address(const struct world *world, uint32_t node)
-{
-	return link_address(world, node, 0);
+	return network_address_of(world->scenario, node, link);
 }
 
 void node_name(const struct world *world, uint32_t node, char name[256])

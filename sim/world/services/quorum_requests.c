@@ -35,8 +35,7 @@ static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_
 {
 	uint32_t found = NONE;
 
-	for (uint32_t i = connection_next(world, SERVICE_QUORUM, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_QUORUM, node, i))
+	EACH_CONNECTION(i, world, SERVICE_QUORUM, node)
 		if (track_order(world, i) && track_order(world, i) < order &&
 		    (found == NONE || track_order(world, i) > track_order(world, found)))
 			found = i;

@@ -621,8 +621,7 @@ void service_hold(struct world *world, enum corosync_service service, uint32_t n
 {
 	uint32_t reasons = held ? reason : 0;
 
-	for (uint32_t i = connection_next(world, service, node, NONE); i != NONE;
-	     i = connection_next(world, service, node, i)) {
+	EACH_CONNECTION(i, world, service, node) {
 		struct connection *connection = connection_of(world, i);
 
 		connection->held = (uint8_t)(held ? connection->held | reason : connection->held & ~(uint32_t)reason);

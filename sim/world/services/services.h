@@ -122,6 +122,9 @@ void votequorum_deferred_reply(struct world *world, uint32_t client, const struc
 struct connection *connection_of(const struct world *world, uint32_t connection);
 /* Iterates over the open connections to a node's service, by number. Start with NONE; ends with NONE. */
 uint32_t connection_next(const struct world *world, enum corosync_service service, uint32_t node, uint32_t after);
+#define EACH_CONNECTION(i, world, service, node)                                    \
+	for (uint32_t i = connection_next(world, service, node, NONE); (i) != NONE; \
+	     (i) = connection_next(world, service, node, i))
 /* Associates the connection with the scenario client that represents it. */
 void connection_bind_client(struct world *world, uint32_t connection, uint32_t client);
 uint32_t connection_of_client(const struct world *world, uint32_t client);
