@@ -144,7 +144,9 @@ static const char *critical_reason(const struct critical_from *from)
 
 static void put_found(const struct scenario *scenario, const struct critical *critical, FILE *to)
 {
-	fprintf(to, "Step %u (", critical->step);
+	char number[STEP_NUMBER_MAX];
+
+	fprintf(to, "Step %s (", step_number(scenario, critical->step, number));
 	wording_step(scenario, critical->step, to);
 	fprintf(to,
 		") is the critical step, the last one before which the run could still succeed.\n"

@@ -187,6 +187,12 @@ def test_the_critical_step(program, file):
     assert critical["left_out_ends_well"] and critical["other_interleavings"]["well"] == 0 < critical["other_interleavings"]["tried"]
 
 
+def test_the_critical_step_has_the_number_that_other_commands_take(program, tmp_path):
+    (tmp_path / "run.yaml").write_text(
+        RUN.replace("  - partition", "  - repeat: {times: 3, steps: [{wait: 1s}]}\n  - partition"))
+    assert "Step 3 (partition 1 2 | 3) is the critical step" in replay(program, str(tmp_path / "run.yaml"), "critical")
+
+
 def test_a_scenario_that_makes_its_own_choices(program, tmp_path):
     """As votesim shrink writes them: the moments are those of the run that it found."""
     (tmp_path / "run.yaml").write_text(RUN + "choices:\n  order: {3: 1}\n")
