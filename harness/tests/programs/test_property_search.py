@@ -149,6 +149,17 @@ def test_lines_that_are_printed_during_a_fault_count_for_the_step(program, tmp_p
     assert search(program, tmp_path, "--runs", "16") == []
 
 
+@pytest.mark.parametrize("runs", small_and_large(16, 200))
+def test_faults_before_a_step_leave_its_action_to_it(program, tmp_path, runs):
+    """Whatever they restart, `once` starts only by its step, and `daemon` is there to be stopped."""
+    once = "[ -e /var/lib/go ] || echo too early; sleep 9999"
+    steps = [{"run": "daemon"}, command("touch /var/lib/go; sync"), command("true", node=2), {"run": "once"},
+             {"signal": {"daemon": "TERM"}, "expect": {"exit": {"daemon": 143}}}]
+    programs = {"daemon": {"node": 2, "run": ["sleep", "9999"]}, "once": {"node": 1, "run": once}, "p": {"node": 3, "run": ["sleep", "9999"], "boot": True}}
+    write_scenario(tmp_path, steps, cluster={"nodes": 3}, programs=programs, never={"output": {"once": ["too early"]}})
+    assert search(program, tmp_path, "--runs", str(runs)) == []
+
+
 def test_a_line_that_recurs_must_come_after_the_fault(program, tmp_path):
     hangs = WORKER.replace("echo too late; exit 3; }", "sleep 999; }; echo tick")
     write_scenario(tmp_path, [{"wait": "5s", "expect": {"output": {"p": ["tick"]}}}], tags=["steady-clocks"],

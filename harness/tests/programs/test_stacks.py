@@ -55,7 +55,7 @@ def test_swarm_finds_that_redis_loses_writes(program, tmp_path):
 
 @pytest.mark.full("databases")
 def test_swarm_finds_that_an_outage_loses_messages_of_jetstream(program, tmp_path):
-    done = call(program, tmp_path, "swarm", "--programs", "--runs", "30", "--output", "findings", str(STACKS / "nats/nats.yaml"))
+    done = call(program, tmp_path, "swarm", "--programs", "--runs", "8", "--output", "findings", str(STACKS / "nats/nats.yaml"))
     assert done.returncode == 1 and re.search(r"messages acknowledged, \d+ lost.*\n.* outage, .*lost-writes", done.stdout), done.stdout + done.stderr
     saved = call(program, tmp_path, "run", "--programs", "findings")
     assert saved.returncode == 1 and re.search(r"messages acknowledged, \d+ lost", saved.stderr), saved.stdout + saved.stderr

@@ -430,7 +430,7 @@ static bool simplify_moment(struct plan_shrinking *shrinking, uint32_t index)
 		const uint64_t rounded_ns = i ? (fault.offset_ns / units_ns[i] + 1) * units_ns[i] : 0;
 
 		simpler.faults[index].offset_ns = rounded_ns;
-		simpler.faults[index].elapsed_ns = fault.elapsed_ns - fault.offset_ns + rounded_ns;
+		simpler.faults[index].elapsed_ns += fault.elapsed_ns ? rounded_ns - fault.offset_ns : 0;
 		if (try_plan(shrinking, &simpler))
 			return true;
 	}

@@ -347,6 +347,16 @@ static void draw_paths(struct timed_draw *draw, struct inject_fault *fault)
 	}
 }
 
+/* Faults that follow one before a step also come before its action, however long they take. Only a wait has none. */
+static void set_elapsed(const struct timed_draw *draw, struct inject_fault *fault, uint64_t elapsed_ns)
+{
+	const enum verb verb = draw->scenario->steps[fault->before].verb;
+	const bool precedes_action = fault->start != START_SETTLED && verb != VERB_WAIT && verb != VERB_NONE &&
+				     !draw->plan->faults[draw->plan->count - 1].elapsed_ns;
+
+	fault->elapsed_ns = precedes_action ? 0 : elapsed_ns;
+}
+
 /* What a power loss discards is the point of an outage. */
 static void add_to_plan(struct timed_draw *draw, struct inject_fault fault)
 {
@@ -355,6 +365,7 @@ static void add_to_plan(struct timed_draw *draw, struct inject_fault fault)
 		fault.unsynced = UNSYNCED_LOST;
 	if (fault.kind == INJECT_OUTAGE && __builtin_popcount(fault.nodes) == 1)
 		fault.kind = INJECT_CRASH;
+	set_elapsed(draw, &fault, fault.elapsed_ns);
 	if (draw->plan->count < INJECT_FAULTS_MAX && (fault.nodes || is_of_program(fault.kind)))
 		draw->plan->faults[draw->plan->count++] = fault;
 }
@@ -508,7 +519,7 @@ static bool draw_moment(struct timed_draw *draw, struct inject_fault *fault)
 	}
 	fault->before = aim.step;
 	fault->offset_ns = aim.offset_ns;
-	fault->elapsed_ns = end_of_faults_ns(draw->plan, aim.step) + aim.offset_ns;
+	set_elapsed(draw, fault, end_of_faults_ns(draw->plan, aim.step) + aim.offset_ns);
 	fault->program = draw_victim(draw, &aim, fault->elapsed_ns);
 	return fault->program != NONE;
 }
