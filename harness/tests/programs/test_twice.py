@@ -50,6 +50,15 @@ def test_what_is_left_to_chance_follows_the_seed(program, tmp_path, command):
     assert len(set(re.findall(r"^held +(\w+)", done.stdout, re.MULTILINE))) == 2
 
 
+def test_the_random_bytes_of_nss_do_not_depend_on_the_hosts_files(program, tmp_path):
+    """NSS reads the status of /var/tmp. corosync loads it, and the IVs of knet's packets come from it."""
+    (tmp_path / "iv.py").write_text("import ctypes\nctypes.CDLL('libnss3.so', ctypes.RTLD_GLOBAL).NSS_NoDB_Init(None)\n"
+                                    "iv = ctypes.create_string_buffer(16)\n"
+                                    "assert ctypes.CDLL(None).PK11_GenerateRandom(iv, 16) == 0\nprint(iv.raw.hex())\n")
+    ivs = [shell(program, tmp_path, f"touch -d @{time} /var/tmp; /usr/bin/python3 iv.py").stdout.split()[0] for time in (1, 2)]
+    assert ivs[0] == ivs[1] != "0" * 32 and len(ivs[0]) == 32
+
+
 def test_the_time_stamp_counter_follows_virtual_time(program, tmp_path):
     assert shell(program, tmp_path, f"{probes()} counter").stdout.startswith("2000 MHz\n")
 
