@@ -310,10 +310,11 @@ def test_keep_reports_a_full_disk(program, tmp_path):
     if os.geteuid() != 0:
         pytest.skip("mounts are for root")
     scenario = write_scenario(str(tmp_path), 1, run(1, "head -c 100000 /dev/zero > /var/lib/mine"))
-    command = 'mkdir -p "$1"; mount -t tmpfs -o size=8k small "$1"; shift; exec "$@"'
+    command = ('kept=$1; shift; mkdir -p "$kept"; mount -t tmpfs -o size=8k small "$kept"; "$@" >/dev/null; echo $?; ls "$kept"; '
+               'mount -o remount,size=1m "$kept"; "$@" >/dev/null; echo $?; ls "$kept"; wc -c <"$kept/node1/var/lib/mine"')
     done = votesim(["unshare", "-m", "sh", "-c", command, "sh", str(tmp_path / "kept"), program],
                    "run", "--programs", "--keep", str(tmp_path / "kept"), scenario)
-    assert done.returncode == 2
+    assert done.stdout.split() == ["2", "node1.votesim-partial", "0", "node1", "100000"]
     assert done.stderr == f"votesim: --keep: some of the nodes' files could not be copied to {tmp_path}/kept: node1: No space left on device\n"
 
 

@@ -317,21 +317,24 @@ void node_files_lose_memory(uint32_t node)
 	files.nodes[node].has_lost_memory = true;
 }
 
+/* The copy gets its name when it is whole, so that a failed or killed one is not mistaken for the node's files. */
 static bool keep_node(uint32_t node)
 {
-	static const char *const stores[] = {"disk", "apart"};
-	char path[NODE_PATH_MAX], to[NODE_PATH_MAX], name[NODE_NAME_SIZE];
+	static const char *const stores[] = {"disk", "apart", "memory"};
+	const size_t count = sizeof stores / sizeof *stores - files.nodes[node].has_lost_memory;
+	char path[NODE_PATH_MAX], to[NODE_PATH_MAX], partial[NODE_PATH_MAX], name[NODE_NAME_SIZE];
 	char *directory = keep_file_name(name_of_node(files.scenario, node, name));
 
 	snprintf(to, sizeof to, "/proc/self/fd/%d/%s", files.keep_fd, directory);
+	snprintf(partial, sizeof partial, "/proc/self/fd/%d/%s.votesim-partial", files.keep_fd, directory);
 	free(directory);
-	for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
+	tree_remove(partial);
+	for (size_t i = 0; i < count; i++) {
 		store_path(node, stores[i], "", path);
-		if (!keep_written(path, to))
+		if (!keep_written(path, partial))
 			return false;
 	}
-	store_path(node, "memory", "", path);
-	return files.nodes[node].has_lost_memory || keep_written(path, to);
+	return access(partial, F_OK) != 0 || rename(partial, to) == 0;
 }
 
 bool node_files_keep(char *why, size_t why_size)
