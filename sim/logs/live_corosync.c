@@ -11,6 +11,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/host_clock.h"
 #include "sim/base/process_signals.h"
 
 #define LIBRARY "libvotequorum.so.8"
@@ -200,22 +201,14 @@ static void load_libvotequorum(struct log_record *record, struct votequorum_libr
 	*(void **)&library->finalize = symbol(record, handle, "finalize");
 }
 
-static int64_t monotonic_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
 /* Until a signal, the end of the time, or the daemon's. */
 static void follow_callbacks(const struct votequorum_library *library, uint64_t handle, int fd, uint64_t seconds)
 {
-	const int64_t until = seconds ? monotonic_ms() + (int64_t)seconds * 1000 : INT64_MAX;
+	const int64_t until = seconds ? (int64_t)host_clock_ms(CLOCK_MONOTONIC) + (int64_t)seconds * 1000 : INT64_MAX;
 
 	while (!ended) {
 		struct pollfd ready = {.fd = fd, .events = POLLIN};
-		int64_t left = until - monotonic_ms();
+		int64_t left = until - (int64_t)host_clock_ms(CLOCK_MONOTONIC);
 
 		if (left <= 0)
 			return;

@@ -109,8 +109,7 @@ void expect_filter(struct expectation *expect, struct arena *arena,
 			continue;
 		}
 		memcpy(&items, member, sizeof items);
-		copies = arena_alloc(arena, *count, row->item_size);
-		ALWAYS_GETS(copies != NULL);
+		copies = arena_take(arena, *count, row->item_size);
 		for (uint32_t i = 0; i < *count; i++) {
 			void *copy =
 				memcpy(copies + kept * row->item_size, items + i * row->item_size, row->item_size);

@@ -2,13 +2,13 @@
  * votesim explain: is there an interleaving that gives exactly this recording?
  */
 #include <stdio.h>
-#include <time.h>
 
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/replay/explain/explain.h"
+#include "sim/base/host_clock.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
@@ -131,21 +131,13 @@ static int tell_explanation(const struct scenario *scenario, const struct record
 	return EXIT_FAILED;
 }
 
-static uint64_t clock_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (uint64_t)now.tv_sec * 1000u + (uint64_t)now.tv_nsec / 1000000u;
-}
-
 static int explain_one(const struct scenario *scenario, const char *path, const struct explain_limits *limits)
 {
 	struct explain_limits left = *limits;
 	struct explanation explanation;
 	struct recording recording;
 	char message[1024];
-	uint64_t began_ms = clock_ms(), took_ms;
+	uint64_t began_ms = host_clock_ms(CLOCK_MONOTONIC), took_ms;
 	int status;
 
 	if (recording_read(path, scenario, limits->bytes / 4, &recording, message, sizeof message) != 0)
@@ -154,7 +146,7 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 	warn_about_programs(scenario);
 	left.stop = interrupt_stops();
 	explain(scenario, &recording, &left, &explanation);
-	took_ms = clock_ms() - began_ms;
+	took_ms = host_clock_ms(CLOCK_MONOTONIC) - began_ms;
 	left.bytes = limits->bytes; /* as it was given */
 	status = tell_explanation(scenario, &recording, path, &left, &explanation);
 	/* not beside the result, which is the same every time */

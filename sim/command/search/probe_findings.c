@@ -23,7 +23,7 @@ static bool is_client_rule(const struct verdict *verdict)
 }
 
 /* What a program does wrong when nothing has failed, it also does wrong after each failure. */
-static bool has_same_cause(const struct verdict *known, const struct verdict *added)
+static bool explains(const struct verdict *known, const struct verdict *added)
 {
 	if (known->rule != added->rule || known->expectation != added->expectation || known->hazard != added->hazard)
 		return false;
@@ -48,7 +48,7 @@ static void add_verdict(struct probe_findings *findings, const struct run_result
 {
 	struct probe_finding *finding = findings->list;
 
-	while (finding < findings->list + findings->count && !has_same_cause(&finding->verdict, verdict))
+	while (finding < findings->list + findings->count && !explains(&finding->verdict, verdict))
 		finding++;
 	if (finding == findings->list + findings->count) {
 		findings->list = doubled(findings->list, findings->count, sizeof *findings->list);

@@ -5,17 +5,15 @@
 #include "sim/report/terminal/explore_pace.h"
 
 #include <sys/resource.h>
-#include <time.h>
+
+#include "sim/base/host_clock.h"
 
 #define BETWEEN_S 0.2
 #define KEEP_EVERY_S 10.0
 
 static double now_s(void)
 {
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
+	return (double)host_clock_ms(CLOCK_MONOTONIC) / 1000;
 }
 
 void pace_begin(struct explore_pace *pace)

@@ -1,7 +1,8 @@
 #include "sim/search/shrink/shrink.h"
 
 #include <stdio.h>
-#include <time.h>
+
+#include "sim/base/host_clock.h"
 
 #define SECONDS_MAX 110u
 
@@ -11,10 +12,7 @@
  */
 static uint64_t time_ms(bool is_real)
 {
-	struct timespec now = {0};
-
-	(void)clock_gettime(is_real ? CLOCK_MONOTONIC : CLOCK_THREAD_CPUTIME_ID, &now);
-	return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
+	return host_clock_ms(is_real ? CLOCK_MONOTONIC : CLOCK_THREAD_CPUTIME_ID);
 }
 
 bool shrink_is_over(const struct shrinker *shrinker)
