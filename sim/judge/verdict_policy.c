@@ -38,6 +38,22 @@ bool verdict_fails_search(const struct known_ids *known, const struct verdict *v
 	return verdict_decide(&(struct verdict_policy){.known = known}, &decided);
 }
 
+const struct verdict *worst_violation(const struct known_ids *known, const struct verdict *verdicts, uint32_t count)
+{
+	const struct verdict *worst = NULL;
+	int worst_rank = -1;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const int rank = 2 * verdict_fails_search(known, &verdicts[i]) + !verdicts[i].defect;
+
+		if (verdicts[i].kind == VERDICT_BREACH && rank > worst_rank) {
+			worst = &verdicts[i];
+			worst_rank = rank;
+		}
+	}
+	return worst;
+}
+
 static bool is_note(const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS ||

@@ -17,6 +17,8 @@ struct verdict_policy {
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict);
 /* The same answer in a search, where only --known can accept a violation. The verdict stays as it is. */
 bool verdict_fails_search(const struct known_ids *known, const struct verdict *verdict);
+/* The one that stands for a run: what `known` accepts hides no other, nor does a known defect. NULL: there is none. */
+const struct verdict *worst_violation(const struct known_ids *known, const struct verdict *verdicts, uint32_t count);
 /* Is it the violation of a rule, whether or not that fails the run? */
 bool verdict_is_violation(const struct verdict *verdict);
 

@@ -120,23 +120,6 @@ struct packet_trial { /* of one node in one step */
 	bool is_over;
 };
 
-/* What --known accepts does not hide another violation, nor does a known defect. */
-static const struct verdict *worst_violation(const struct packet_search *search, const struct run_result *result)
-{
-	const struct verdict *worst = NULL;
-	int worst_rank = -1;
-
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
-		const int rank = 2 * verdict_fails_search(search->known, each) + !each->defect;
-
-		if (each->kind == VERDICT_BREACH && rank > worst_rank) {
-			worst = each;
-			worst_rank = rank;
-		}
-	}
-	return worst;
-}
-
 static bool is_same_finding(const struct verdict *one, const struct verdict *other)
 {
 	const struct search_finding a = finding_of_verdict(one), b = finding_of_verdict(other);
@@ -186,7 +169,8 @@ static void run_finished(void *ctx, struct run_result *result)
 {
 	struct packet_trial *trial = ctx;
 	const struct times *times = run_left(result, &times_watcher);
-	const struct verdict *violation = worst_violation(trial->search, result);
+	const struct verdict *violation =
+		worst_violation(trial->search->known, result->verdicts, result->verdict_count);
 
 	if (trial->is_over || is_interrupted(trial->search))
 		return;
@@ -251,7 +235,7 @@ bool packets_run_baseline(struct packet_search *search)
 	search->error = startup_error(&search->baseline);
 	if (!search->error && search->baseline.stuck)
 		search->error = text_copy(search->baseline.stuck);
-	violation = worst_violation(search, &search->baseline);
+	violation = worst_violation(search->known, search->baseline.verdicts, search->baseline.verdict_count);
 	return !search->error && (!violation || violation->defect || verdict_is_sanitizer_report(violation));
 }
 

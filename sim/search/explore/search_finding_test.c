@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
 
 static struct search_finding expectation(uint32_t variant, uint64_t values, const char *observed)
@@ -101,6 +102,22 @@ static void known_defects_differ_between_two_builds_and_in_a_random_search(void 
 	assert_true(verdicts_match(&one, &other, BY_RULE));
 }
 
+static void an_accepted_or_explained_violation_does_not_hide_another(void **state)
+{
+	const struct verdict verdicts[] = {{.kind = VERDICT_EXPECTATION, .rule = UINT32_MAX},
+					   {.kind = VERDICT_BREACH, .rule = RULE_I1, .defect = 1},
+					   {.kind = VERDICT_BREACH, .rule = RULE_I2, .defect = 2},
+					   {.kind = VERDICT_BREACH, .rule = RULE_I3}};
+	const struct known_ids known = {.rules = {[RULE_I3] = true}, .defects = 1u << 1};
+
+	(void)state;
+	assert_null(worst_violation(NULL, verdicts, 1));
+	assert_ptr_equal(worst_violation(NULL, verdicts, 3), &verdicts[1]);
+	assert_ptr_equal(worst_violation(NULL, verdicts, 4), &verdicts[3]);
+	assert_ptr_equal(worst_violation(&known, verdicts, 2), &verdicts[1]);
+	assert_ptr_equal(worst_violation(&known, verdicts, 4), &verdicts[2]);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -109,6 +126,7 @@ int main(void)
 		cmocka_unit_test(findings_differ_by_their_subject),
 		cmocka_unit_test(hazards_differ_from_violations),
 		cmocka_unit_test(known_defects_differ_between_two_builds_and_in_a_random_search),
+		cmocka_unit_test(an_accepted_or_explained_violation_does_not_hide_another),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
