@@ -360,4 +360,5 @@ def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     usr = tmp_path / "root/usr"
     assert (usr / "share/doc/votesim/reports/manual/guide.md").is_file()
     assert dead_links(usr) == [] and [path for path in usr.rglob("*") if not path.exists()] == []
+    assert [path.name for path in (usr / "share/doc").rglob("*.gz")] == ["changelog.gz"]
     assert "all passed" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout
