@@ -51,6 +51,8 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
+    if claim.needs in BUILDS:  # what only the base build has is gone, and passes
+        words = [word.replace(COROSYNC, claim.needs) for word in words]
     if name == "explore":
         options.append("--step=1" if backend == "real" else "--depth=1")  # a step without a fault: only the baseline runs
     if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
@@ -100,6 +102,8 @@ def outcome_of(call, claim, backend, mode):
 def applies(claim, backend, mode):
     """test_options.py has the options that a backend refuses whatever the file."""
     if claim.needs in ON_DAEMONS and backend != "real":
+        return False
+    if claim.name == "warning.undecided" and backend == "real":  # real daemons decide the race
         return False
     if claim.needs in SLOW:
         return backend == "built-in" and mode in SLOW_MODES
