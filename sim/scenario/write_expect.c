@@ -74,6 +74,8 @@ void write_expect(struct yaml *yaml, const struct scenario *scenario, const stru
 	if (expect->within_at.line)
 		yaml_duration(yaml, "within", expect->within_ns);
 	write_expect_keys(yaml, scenario, expect);
+	if (!expect_total(expect, 0) && !expect->always) /* the reader rejects an `expect` without keys */
+		yaml_word(yaml, expect_key_name(EXPECT_QUORATE), "{}");
 	yaml_close(yaml, '}');
 }
 

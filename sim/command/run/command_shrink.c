@@ -206,8 +206,6 @@ static int write_real(const struct shrink_command *command, const struct scenari
 static int write_whole_run(const struct shrink_command *command, const struct scenario *scenario,
 			   const struct shrunk_real *shrunk)
 {
-	if (shrunk->finding.verdict.warning == WARNING_EMPTY_EXPECTATION) /* a written scenario omits it */
-		return search_error(scenario, "it fails by an empty expectation, which needs no shrinking");
 	fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk->scenario.step_count,
 		shrunk->scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk->runs,
 		atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
