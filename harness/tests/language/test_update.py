@@ -254,7 +254,7 @@ def test_an_error_that_the_option_would_not_fix_does_not_name_it(program, tmp_pa
     assert done.returncode == 2 and error in done.stderr and "--update" not in done.stderr
 
 
-@pytest.mark.parametrize("arguments", [["-"], ["--list", "."], ["/dev/null"]])
+@pytest.mark.parametrize("arguments", [["-"], ["--list", "."], ["/dev/null"], ["--keep=kept", "."], ["--record=recording", "."]])
 def test_what_cannot_be_updated_is_refused(program, tmp_path, arguments):
     done = votesim(program, "run", "--update", *arguments, cwd=tmp_path)
     assert done.returncode == 2 and done.stderr.startswith("votesim: --update ")

@@ -249,6 +249,9 @@ static int parse_run(struct run_command *command, int argc, char **argv)
 			return usage_error("--watch requires files or directories: it cannot watch standard input");
 	if (status == 0 && command->update && (command->against || command->list))
 		return usage_error("--update cannot be combined with --%s", command->list ? "list" : "against");
+	if (status == 0 && command->update && (command->programs.record || command->programs.keep.directory))
+		return usage_error("--update runs a scenario several times: update it first, then run it with --%s",
+				   command->programs.record ? "record" : "keep");
 	if (status == 0 && command->update)
 		status = update_check_paths(argv + optind, argc - optind);
 	if (status == 0 && command->against)
