@@ -59,10 +59,11 @@ struct character_range {
 	uint32_t first, last;
 };
 
+/* The ranges ascend, so ASCII ends the search at once. */
 static bool is_among(uint32_t c, const struct character_range *ranges, size_t count)
 {
-	for (size_t i = 0; i < count; i++)
-		if (c >= ranges[i].first && c <= ranges[i].last)
+	for (size_t i = 0; i < count && c >= ranges[i].first; i++)
+		if (c <= ranges[i].last)
 			return true;
 	return false;
 }
