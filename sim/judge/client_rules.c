@@ -165,7 +165,8 @@ static const struct {
 	 "a correct client dispatches with CS_DISPATCH_ALL whenever the descriptor of a handle is readable: one "
 	 "change can queue several events"},
 	{"releases its old connection before it opens a new one",
-	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone"},
+	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone, "
+	 "and closes what it has opened for that connection"},
 	{"exits within 90 s after SIGTERM",
 	 "a correct client checks for SIGTERM in each loop, and waits in poll(): a blocking dispatch does not return "
 	 "when a signal arrives"},
