@@ -434,10 +434,8 @@ static int read_services(const struct swarm_command *command, struct scenario_se
 	FILE *to;
 	int status;
 
-	if (!whole) {
-		print_escaped_line(stderr, "%s: %s", command->cib, strerror(errno));
-		return EXIT_USAGE;
-	}
+	if (!whole)
+		return input_error("%s: %s", command->cib, strerror(errno));
 	to = open_memstream(&steps, &size);
 	ALWAYS_GETS(to != NULL);
 	fputs("  - start: all\n  - wait: 10s\n  - wait: 10s\n  - wait: 10s\npacemaker: {agents: stand-ins, cib: ",
