@@ -69,6 +69,7 @@ XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
 MARKS =
+PASSED =
 BASE = HEAD
 TRUTH = $(wildcard harness/conform/truth/*.jsonl)
 # make V=1 shows the commands.
@@ -323,11 +324,12 @@ test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pace
 	@$(PYTEST) -n $(JOBS) -m "needs and not full" --fail-on-skip
 
 # One extra worker, because the real-time tests mostly sleep. MARKS=full leaves out the tests of the other two tiers.
+# PASSED=FILE continues an interrupted run (harness/tests/resume.py).
 test-all:  ## all tests: also valgrind, other architectures, browsers, packages, Debian 13, real time (root)
 	@harness/setup.sh run test test-gate test-all
 	@harness/make/npm.sh
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
-	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip
+	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip $(PASSED:%=--passed-file=%)
 
 systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots; SYSTEMS=parts (root, slow)
 	@harness/setup.sh systems

@@ -4,10 +4,11 @@ import os
 import pwd
 import shutil
 import uuid
+from pathlib import Path
 
 import pytest
 
-from . import durations, skips
+from . import durations, resume, skips
 from harness import support
 from .time_limit import Limit
 
@@ -23,6 +24,7 @@ COMPUTE_NICE = 10
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--durations-file", metavar="FILE", help="write each test's duration to FILE, longest first")
+    parser.addoption("--passed-file", metavar="FILE", help="leave out the tests that FILE lists, and append each that passes")
     parser.addoption("--fail-on-skip", action="store_true", help=f"fail a test that is skipped, unless {skips.LIST} allows it")
 
 
@@ -30,6 +32,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips.Skips(config.getoption("--fail-on-skip")))
     config.pluginmanager.register(durations.Clock())
+    if path := config.getoption("--passed-file"):
+        config.pluginmanager.register(resume.Resume(config, Path(path)))
     if hasattr(config, "workerinput"):
         return
     if path := config.getoption("--durations-file"):

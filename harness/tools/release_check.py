@@ -1,7 +1,7 @@
 """Runs everything that a release must pass, in one fresh clone of the last commit. `make release-check` calls it.
 
 Each check runs even if an earlier one has failed. A second call for the same commit continues: it repeats only the checks that did not
-pass. To repeat all, delete build/release-check.
+pass, and of test-all only the tests that did not. To repeat all, delete build/release-check.
 The exit status is 1 if a check fails, 2 if there are uncommitted changes, and 130 after an interruption.
 """
 
@@ -17,7 +17,7 @@ from harness.support import BUILD, ROOT
 # The gate comes first, so that it meets a tree in which nothing is built.
 CHECKS = {
     "gate": ["bash", ".ci/run"],
-    "test-all": ["make", "test-all", "MARKS=full"],  # the gate has run the rest
+    "test-all": ["make", "test-all", "MARKS=full", "PASSED=../test-all.tests"],  # the gate has run the rest
     **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
     "links": [sys.executable, "-m", "harness.conform.links"],
     "previous-release": [sys.executable, "-m", "harness.bench.compare.release", "--seed=2001"],  # test-all has the seeds before it

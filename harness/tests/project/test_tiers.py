@@ -110,3 +110,40 @@ def test_no_test_builds_what_it_runs():
             if re.search(r"support import .*\bmake\b|support\.make\(", file.read()) and path != __file__:
                 found.append(path)
     assert found == []
+
+
+UNFINISHED = f"""
+import os
+
+@pytest.fixture
+def teardown():
+    yield
+    assert os.path.exists("fixed")
+
+@pytest.mark.xdist_group("group")
+def test_sound():
+    open("ran", "x").close()
+
+def test_failing():
+    assert os.path.exists("fixed")
+
+def test_failing_teardown(teardown):
+    pass
+
+{NEEDS}def test_skipped():
+    os.path.exists("fixed") or pytest.skip("no tool")
+
+def test_interrupted():
+    os.path.exists("fixed") or os._exit(1)
+"""
+
+
+@pytest.mark.parametrize("workers", ["0", "1"])
+def test_a_run_continues_with_the_tests_that_have_not_passed(suite, tmp_path, workers):
+    options = "--passed-file=passed", "--dist=loadgroup", "--max-worker-restart=0", "-n", workers
+    assert suite(UNFINISHED, *options).returncode == 1
+    (tmp_path / "fixed").touch()
+    done = suite(UNFINISHED, *options)
+    assert done.returncode == 0 and "4 passed" in done.stdout and "Passed earlier: 1," in done.stdout, done.stdout
+    done = suite(UNFINISHED, *options)
+    assert done.returncode == 0 and "Passed earlier: 5," in done.stdout, done.stdout
