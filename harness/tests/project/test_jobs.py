@@ -53,6 +53,20 @@ def test_a_job_uses_only_inputs_and_expressions_that_exist(name):
     assert subprocess.run(["bash", "-n"], input=jobs.script(name, "/src"), text=True).returncode == 0
 
 
+@pytest.mark.parametrize("text, failed, runs", [
+    ("", 0, True), ("", 1, False), ("always() && inputs.set != ''", 1, True), ("${{ !cancelled() && inputs.empty != '' }}", 1, False),
+    ("inputs.empty != '' || inputs.set != ''", 0, True), ("inputs.empty != '' || inputs.set != ''", 1, False),
+    ("inputs.empty != '' || inputs.set == ''", 0, False), ("inputs.set != '' || inputs.set != '' && inputs.empty != ''", 0, True)])
+def test_a_step_runs_by_its_condition(text, failed, runs):
+    done = subprocess.run(["bash", "-c", f"failed={failed}; {jobs.condition(text, {'set': 'a b', 'empty': ''})}"], capture_output=True, text=True)
+    assert (done.returncode == 0, done.stderr) == (runs, "")
+
+
+def test_a_condition_that_cannot_be_translated_is_refused():
+    with pytest.raises(ValueError, match="cannot evaluate"):
+        jobs.condition("inputs.set == 'a' or 'b'", {"set": "a"})
+
+
 @pytest.mark.parametrize("name", FOR_COROSYNC)
 def test_a_job_for_corosync_gets_virtual_nodes_from_the_action(name):
     step, = (step for step in jobs.job(name)["steps"] if step.get("uses") == jobs.ACTION)

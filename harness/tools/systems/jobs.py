@@ -16,6 +16,7 @@ from harness.support import ROOT
 JOBS = sorted(os.path.basename(path) for path in glob.glob(f"{ROOT}/reports/ci/*.yml"))
 ACTION = "OWNER/votesim/reports/ci/action@COMMIT"
 EXPRESSION = re.compile(r"\$\{\{ (.*?) \}\}")
+EVEN_AFTER_FAILURE = "always()", "!cancelled()"
 
 GITHUB_RUNNER = """\
 export GITHUB_ACTIONS=true RUNNER_TEMP=/tmp/runner GITHUB_STEP_SUMMARY=$SERVICE/summary.md
@@ -67,7 +68,7 @@ def action_inputs(step: dict[str, Any]) -> dict[str, str]:
 def operand(text: str, inputs: dict[str, str]) -> str:
     """An operand of a GitHub expression, as a word of the shell."""
     match text.split("."):
-        case _ if text.startswith("'"):
+        case _ if re.fullmatch("'[^']*'", text):
             return text
         case ["inputs", name]:
             return shlex.quote(inputs[name])
@@ -82,11 +83,18 @@ def word(value: str, inputs: dict[str, str]) -> str:
     return "".join(operand(part, inputs) if index % 2 else shlex.quote(part) for index, part in enumerate(EXPRESSION.split(value)))
 
 
+def term(text: str, inputs: dict[str, str]) -> str:
+    if text in ("", *EVEN_AFTER_FAILURE):
+        return "true"
+    left, operator, right = text.split(" ", 2)
+    return f"[ {operand(left, inputs)} {operator} {operand(right, inputs)} ]"
+
+
 def condition(text: str, inputs: dict[str, str]) -> str:
-    terms = [term for term in EXPRESSION.sub(r"\1", text).split(" && ") if term]
-    comparisons = [term.split(" ", 2) for term in terms if term not in ("always()", "!cancelled()")]
-    tests = [f"[ {operand(left, inputs)} {operator} {operand(right, inputs)} ]" for left, operator, right in comparisons]
-    return " && ".join(['[ "$failed" = 0 ]' if len(comparisons) == len(terms) else "true", *tests])
+    """The `if` of a step, as a command of the shell. Raises ValueError for what it cannot translate."""
+    alternatives = [alternative.split(" && ") for alternative in EXPRESSION.sub(r"\1", text).split(" || ")]
+    command = " || ".join(f"{{ {' && '.join(term(each, inputs) for each in terms)}; }}" for terms in alternatives)
+    return command if any(function in text for function in EVEN_AFTER_FAILURE) else f'[ "$failed" = 0 ] && {{ {command}; }}'
 
 
 def github_step(step: dict[str, Any], inputs: dict[str, str], source: str) -> str:
