@@ -24,6 +24,8 @@ FEW = ["reload/device-checks-combined.yaml", "reload/device-comes-too-late.yaml"
        "errors/finalize-while-dispatching.yaml", "hazards/defect-two-reloads-abort.yaml"]
 ON_DAEMONS = "scenario: s\ncluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}\nsteps:\n  - start: all\n  - crash: 2\n    expect: {quorate: {1: true}}\n"
 LINES_MAX = 15
+# The whole job takes three CPU minutes, so it gets one build of each kind: a log line, the order of trackers, a fixed defect.
+KINDS = "reworded-warning", "oldest-tracker-first", "without-abort"
 
 
 def steps_after_build():
@@ -77,8 +79,8 @@ class Job:
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
-@pytest.mark.parametrize("is_whole", small_and_large(False, True))
-@pytest.mark.parametrize("name", HARMLESS)
+@pytest.mark.parametrize("name, is_whole", [*(pytest.param(name, False, id=f"{name}-small") for name in HARMLESS),
+                                            *(pytest.param(name, True, id=f"{name}-large", marks=pytest.mark.full("the whole job")) for name in KINDS)])
 def test_what_the_parent_does_too_passes_in_a_few_lines(program, tmp_path, executable, few, name, is_whole):
     job = Job(program, tmp_path, executable, HARMLESS[name], HARMLESS[name])
     for step in (LIBRARY_STEP, SEARCH_STEP, DAEMON_STEP):
