@@ -63,7 +63,7 @@ def check(tree: Path, directory: Path, checks: dict[str, list[str]]) -> int:
     clone = results / "clone"
     if not results.exists():
         shutil.rmtree(directory, ignore_errors=True)
-    if not (results / f"{next(iter(checks))}.passed").exists():
+    if not clone.exists() or not (results / f"{next(iter(checks))}.passed").exists():
         shutil.rmtree(clone, ignore_errors=True)
         git(tree, "clone", "-q", ".", str(clone))
     print(f"Checking {commit}", flush=True)

@@ -2,6 +2,7 @@
 
 import importlib.util
 import re
+import shutil
 import signal
 
 import pytest
@@ -54,6 +55,13 @@ def test_it_continues_after_an_interruption_but_not_on_another_commit(tree, tmp_
     runs.unlink()
     commit(tree)
     assert check(tree, tmp_path / "out", checks) == 0 and runs.read_text().split() == ["first", "second", "third"]
+
+
+def test_it_continues_after_the_clone_was_deleted(tree, tmp_path, capsys):
+    checks = {"first": ["true"], "second": ["sh", "-c", f"test -e .gitignore && ! mkdir {tmp_path}/attempted"]}
+    assert check(tree, tmp_path / "out", checks) == 1
+    shutil.rmtree(next((tmp_path / "out").glob("*/clone")))
+    assert check(tree, tmp_path / "out", checks) == 0 and "passed  first  (earlier)" in capsys.readouterr().out
 
 
 def test_a_failed_first_check_is_repeated_in_a_fresh_clone_and_named_as_flaky(tree, tmp_path, capsys):
