@@ -64,7 +64,8 @@ def test_each_option_and_some_pairs(runner, form, backend):
     forms = [form] if form in INPUTS else [name for name in INPUTS if name not in ("run", "explore", "swarm")]
     singles = [case for name in forms for case in sample(in_process(name, backend, cases.singles), 3 if name in SLOW else 1000)]
     pairs = [case for name in forms if name not in SLOW for case in in_process(name, backend, cases.pairs)]
-    assert len(runner.check_all(singles + sample(pairs, 40))) > len(singles) / 2
+    chosen = [case for case in singles + sample(pairs, 40) if not case.has("pacemaker")]  # `make test` does not install it
+    assert len(runner.check_all(chosen)) > len(singles) / 2
 
 
 @HAS_REAL_CORE
@@ -90,6 +91,7 @@ def test_each_option_on_each_backend(runner, form):
 @pytest.mark.parametrize("backend", [BUILT_IN, REAL_CORE])
 @pytest.mark.parametrize("form", ["run", "explore", "swarm", "others"])
 def test_each_pair_of_options(runner, form, backend):
+    need("pacemakerd", "pacemaker")
     forms = [form] if form in INPUTS else [name for name in INPUTS if name not in ("run", "explore", "swarm", *SLOW)]
     pairs = [case for name in forms for case in in_process(name, backend, cases.pairs)]
     assert len(runner.check_all(pairs)) > len(pairs) / 4
