@@ -306,9 +306,10 @@ run:  ## install missing dependencies, build, run the scenario library on the bu
 	@./votesim run -q -j $(JOBS) scenarios/
 	@harness/make/get_corosync.sh ./votesim build/corosync || exit 0; \
 		echo "Running it on corosync's own votequorum..."; ./votesim run -q -j $(JOBS) --real-core scenarios/
-	@echo "votesim works. Next, explore failures of your cluster:  ./votesim explore corosync.conf"
-	@echo "               Generate scenarios for it:              ./votesim new corosync.conf"
-	@echo "               Learn to write your own:                reports/manual/guide.md"
+	@echo "votesim works. Next, test your own client:              ./votesim probe -- ./client"
+	@echo "               Explore failures of your cluster:        ./votesim explore corosync.conf"
+	@echo "               Generate scenarios for it:               ./votesim new corosync.conf"
+	@echo "               Learn to write your own:                 reports/manual/guide.md"
 
 # The tiers of harness/README.md. The durations of each run are left in build/durations/.
 PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$(BUILD)/durations/$@.tsv harness/tests
