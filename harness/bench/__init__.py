@@ -28,7 +28,7 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import first_builds, large_journal, program_search, python_sessions, real_core, real_search, release_ratio
+from harness.bench import cluster_report, first_builds, large_journal, program_search, python_sessions, real_core, real_search, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -50,7 +50,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "program_runs", "idle_ratio", "stacks", "disks", "pages", "diagnose"]
+         "program_runs", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -157,6 +157,11 @@ def cores(times: int) -> list[dict]:
 def builds(times: int) -> list[dict]:
     """`make run` and `make install QUICK=1` from nothing."""
     return [row(*figure) for figure in first_builds.figures(times)]
+
+
+def cluster_reports(times: int) -> list[dict]:
+    """`votesim explore corosync.conf`."""
+    return [row(*figure) for figure in cluster_report.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def program_runs(times: int) -> list[dict]:

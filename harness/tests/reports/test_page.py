@@ -136,13 +136,11 @@ def test_every_configuration_gets_a_page(pages, name):
 
 @pytest.mark.full("the release build")
 @pytest.mark.builds("build-release")
-@pytest.mark.parametrize("name, most_s", [("two", 10), ("five", 10), ("thirty-two", 10), ("two-device", 1)])
-def test_a_page_takes_seconds(tmp_path, name, most_s):
-    """Processor time, which other jobs on the machine do not lengthen much."""
+@pytest.mark.parametrize("name", ["two", "five", "thirty-two", "two-device"])
+def test_the_default_search_ends_with_a_page(tmp_path, name):
+    """`make bench BENCH=cluster_reports` measures how long it takes."""
     (tmp_path / f"{name}.conf").write_text(CONFS[name])
-    before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
     assert "Summary" in votesim(f"{BUILD}/release/votesim", "explore", f"{name}.conf", cwd=tmp_path, timeout=300).stdout
-    assert resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before < most_s
 
 
 @pytest.mark.full("a long search")

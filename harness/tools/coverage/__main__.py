@@ -33,7 +33,7 @@ PYTEST = ["-m", "not full and not builds and not without_gcov", "harness/tests",
           *(f"--ignore=harness/tests/{name}" for name in ("project", "simulator/test_units.py", "simulator/test_canary.py"))]
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
 # Tests that search large clusters, or run the library again, through lines that smaller ones run through, too.
-NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte",
+NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "jobs_change_nothing", "threads_change_no_byte",
                                                     "test_statements_about", "faults_of_real_daemons", "a_broken_core"))
 JOBS = os.cpu_count() or 1
 SLOWEST_FIRST = ["swarm_test", "world_test", "explore_test"]
