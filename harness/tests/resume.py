@@ -2,6 +2,7 @@
 
 Each test that passes is appended to the file at once, and the tests that are already in it are deselected. The file does not say which
 commit it belongs to: that is the job of `make release-check`.
+Each failure is appended to the file of the same name with the suffix .failed, so that an interruption does not hide it.
 """
 
 from pathlib import Path
@@ -34,6 +35,9 @@ class Resume:
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if not report.passed:
             self.not_passed.add(report.nodeid)
+        if report.failed and not self.is_worker:
+            with self.path.with_suffix(".failed").open("a", encoding="utf-8") as file:
+                file.write(f"FAILED {report.nodeid}\n{report.longreprtext}\n")
         if report.when == "teardown" and report.nodeid not in self.not_passed and not self.is_worker:
             with self.path.open("a", encoding="utf-8") as file:
                 file.write(f"{report.nodeid}\n")

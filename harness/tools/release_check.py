@@ -17,9 +17,10 @@ from harness.support import BUILD, ROOT
 # The gate comes first, so that it meets a tree in which nothing is built.
 CHECKS = {
     "gate": ["bash", ".ci/run"],
-    "test-all": ["make", "test-all", "MARKS=full", "PASSED=../test-all.tests"],  # the gate has run the rest
-    **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
     "links": [sys.executable, "-m", "harness.conform.links"],
+    # The gate has run the rest. A failing test writes test-all.failed at once.
+    "test-all": ["make", "test-all", "MARKS=full", "PASSED=../test-all.tests"],
+    **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
     "previous-release": [sys.executable, "-m", "harness.bench.compare.release", "--seed=2001"],  # test-all has the seeds before it
 }
 # Variables that would select another build, or fewer tests, than a fresh machine has.

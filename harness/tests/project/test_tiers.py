@@ -147,3 +147,4 @@ def test_a_run_continues_with_the_tests_that_have_not_passed(suite, tmp_path, wo
     assert done.returncode == 0 and "4 passed" in done.stdout and "Passed earlier: 1," in done.stdout, done.stdout
     done = suite(UNFINISHED, *options)
     assert done.returncode == 0 and "Passed earlier: 5," in done.stdout, done.stdout
+    assert "::test_failing\n" in (tmp_path / "passed.failed").read_text()
