@@ -34,7 +34,9 @@ PYTEST = ["-m", "not full and not builds and not without_gcov", "harness/tests",
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
 # Tests that search large clusters, or run the library again, through lines that smaller ones run through, too.
 NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "jobs_change_nothing", "threads_change_no_byte",
-                                                    "test_statements_about", "faults_of_real_daemons", "a_broken_core"))
+                                                    "test_statements_about", "faults_of_real_daemons", "a_broken_core",
+                                                    "test_determinism", "a_long_or_threaded_session", "given_by_some_interleaving",
+                                                    "give_their_verdicts_unless", "random_scenarios_agree"))
 JOBS = os.cpu_count() or 1
 SLOWEST_FIRST = ["swarm_test", "world_test", "explore_test"]
 
@@ -77,7 +79,7 @@ def run(command: list[str], program: str) -> bool:
 def run_everything() -> bool:
     build = os.path.relpath(FOLDER, ROOT)
     make("test-programs")  # some tests name files of the default build
-    make("test-programs", BUILD=build, OPT="-O0", UNIT_FILES="1", CFLAGS="-g1 -w",
+    make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
          LDFLAGS="--coverage", CPPFLAGS="--coverage -fprofile-update=atomic")  # runs have threads
     for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True):
         os.unlink(path)
