@@ -180,10 +180,19 @@ void doubts_before_action(struct world *world, const struct step *action)
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
 	if (devices(world) && changes_members(action) && lms_has_rivals(world))
-		doubt_passes(world, DOUBT_LMS_ORDER);
+		races->had_lms_rivals = true;
 }
 
 /* ---- ends ---- */
+
+/* A cut between nodes that are already apart forms none. Under some cuts, real daemons form unsimulated rings. */
+static bool step_may_form_ring(const struct world *world)
+{
+	const struct state *state = state_of(world);
+
+	return state->ring_generation != state->races.ring_generation || !world_at_rest(world) ||
+	       state->races.lasting || cuts_in_effect(world);
+}
 
 static bool is_one_ring_of_all(const struct world *world)
 {
@@ -250,13 +259,15 @@ void doubts_step_ends(struct world *world, uint32_t index)
 	const struct step *step = &world->scenario->steps[index];
 	struct step_doubts doubts = {.end_ns = state_of(world)->now_ns};
 
-	if (devices(world) &&
-	    ((cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step)))
+	if (devices(world) && step_may_form_ring(world) &&
+	    (races->had_lms_rivals || (cuts_one_way(step) && lms_has_rivals(world)) ||
+	     joins_holder_of_lms_vote(world, step)))
 		doubt_passes(world, DOUBT_LMS_ORDER);
 	doubts.at_end = standing_doubts(world) | remembered_doubts(world);
 	doubts.during = doubts.at_end | races->lasting | races->passing;
 	races->lasting = doubts.at_end;
-	races->was_reloaded = false;
+	races->was_reloaded = races->had_lms_rivals = false;
+	races->ring_generation = state_of(world)->ring_generation;
 	if (world_at_rest(world)) {
 		races->passing = 0;
 	} else {

@@ -294,7 +294,9 @@ struct races {
 	uint32_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
-	uint8_t was_reloaded, reserved[5];
+	uint8_t was_reloaded;
+	uint8_t had_lms_rivals;   /* when this step acted */
+	uint32_t ring_generation; /* when it began */
 };
 
 struct state { /* the head of the block */

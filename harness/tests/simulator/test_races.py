@@ -172,6 +172,19 @@ def test_a_passing_doubt_covers_only_the_events_of_its_step(run):
     assert not run(steps % "quorate: {3: true}", cluster=devices(4, "lms")).undecided
 
 
+@pytest.mark.parametrize("fault, expected", [
+    ("link: {between: [1, 3], up: false}", set()),
+    ("link: {from: 1, to: 3, up: false}", set()),
+    ("link: {between: [1, 2], number: 0, up: false}", set()),
+    ("crash: 3", set()),
+    ("restart: 3", {"lms-order"}),
+    ("heal: all", {"lms-order"}),
+])
+def test_lms_has_no_race_without_a_new_ring(run, fault, expected):
+    done = run(f"{{wait: 20s}}, {{isolate: 3}}, {{wait: 20s}}, {{{fault}, {KEEPS % 1}}}", head=KNET, cluster=devices(3, "lms", links=2))
+    assert ids(done) == expected and not done.failures
+
+
 def test_beyond_the_bound_every_expectation_under_a_race_warns(run):
     steps = "{wait: 20s}, {repeat: {times: 100, steps: [{isolate: {node: 3, for: 4200ms}}, {wait: 20s}]}}, " + PAIR + ", expect: {quorate: {2: true}}}"
     [warning] = run(steps, head=KNET).undecided
