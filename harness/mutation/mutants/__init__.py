@@ -59,9 +59,9 @@ def patched_files(name: str) -> list[str]:
         return re.findall(r"^\+\+\+ b/(\S+)", file.read(), re.M)
 
 
-def apply(name: str) -> str:
+def apply(name: str, parent: str | os.PathLike[str]) -> str:
     """Copies of the patch's files with the patch applied, in a folder that is returned. Raises DoesNotApply."""
-    folder = os.path.join(FOLDER, name)
+    folder = os.path.join(parent, name)
     shutil.rmtree(folder, ignore_errors=True)
     for source in patched_files(name):
         if not source.endswith(".c") or not os.path.exists(os.path.join(ROOT, source)):
@@ -75,9 +75,12 @@ def apply(name: str) -> str:
     return folder
 
 
-def build(name: str) -> str:
-    """Patch, compile and link the mutant; returns its folder, in which `votesim` is. Needs build/ made. Raises DoesNotApply."""
-    folder = apply(name)
+def build(name: str, parent: str | os.PathLike[str]) -> str:
+    """Patch, compile and link the mutant; returns its folder, in which `votesim` is. Needs build/ made. Raises DoesNotApply.
+
+    The folder is replaced, so tests that can run in parallel must not share `parent`.
+    """
+    folder = apply(name, parent)
     objects = []
     for source in patched_files(name):
         objects.append(os.path.join(folder, source[:-2] + ".o"))
@@ -187,7 +190,7 @@ def examine(name: str, recordings: Recordings) -> Mutant:
     """Build one mutant and let everybody look at it."""
     with open(os.path.join(PATCHES, name + ".patch"), encoding="utf-8") as file:
         mutant = Mutant(name, file.readline().strip())
-    folder = build(name)
+    folder = build(name, FOLDER)
     judge_library(f"{folder}/votesim", mutant, f"{folder}/results.json")
     recordings.judge(f"{folder}/votesim", mutant, f"{folder}/results-recordings.json")
     if not mutant.killed:

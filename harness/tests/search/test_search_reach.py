@@ -38,7 +38,7 @@ def test_the_sound_core_never_differs(program, tmp_path):
 
 @pytest.mark.parametrize("name", ["setexpected-of-a-stranger-dropped", "history-27-device-votes-of-quorate-not-believed", "history-28-any-cast-vote-wins"])
 def test_a_short_search_finds_a_mutant_of_each_kind(name, tmp_path):
-    assert differs_from_model(f"{mutants.build(name)}/votesim", tmp_path, 0, RUNS // 5, 0)
+    assert differs_from_model(f"{mutants.build(name, tmp_path)}/votesim", tmp_path, 0, RUNS // 5, 0)
 
 
 @pytest.mark.full("thousands of searches")
@@ -46,6 +46,6 @@ def test_a_short_search_finds_a_mutant_of_each_kind(name, tmp_path):
 @pytest.mark.parametrize("name, minimum", MINIMUMS.items())
 def test_each_mutant_is_found_often(name, minimum, seed, tmp_path):
     """A run can have several findings, so slices of runs are counted: never more than the runs that fail."""
-    program = f"{mutants.build(name)}/votesim"
+    program = f"{mutants.build(name, tmp_path)}/votesim"
     failing = (first for first in range(0, RUNS, SLICE) if differs_from_model(program, tmp_path, first, SLICE, seed))
     assert len(list(itertools.islice(failing, minimum))) == minimum

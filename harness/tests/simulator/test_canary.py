@@ -19,8 +19,8 @@ def parts() -> list[str]:
 
 
 @pytest.mark.parametrize("name", mutants.names())
-def test_a_broken_core_makes_the_library_fail(name, parts):
-    program = f"{mutants.build(name)}/votesim"
+def test_a_broken_core_makes_the_library_fail(name, parts, tmp_path):
+    program = f"{mutants.build(name, tmp_path)}/votesim"
     for part in parts:
         run = votesim(program, "run", "-q", part)
         if run.returncode and "nothing was run" not in run.stdout:
@@ -33,7 +33,7 @@ def test_a_broken_core_makes_the_library_fail(name, parts):
 def test_the_judge_catches_a_broken_server(name, parts, tmp_path):
     """By its rule, not by what scenarios expect: random stories expect nothing."""
     results = str(tmp_path / "results.json")
-    votesim(f"{mutants.build(name)}/votesim", "run", "-q", "--json", results, "scenarios/qdevice")
+    votesim(f"{mutants.build(name, tmp_path)}/votesim", "run", "-q", "--json", results, "scenarios/qdevice")
     assert "one-part" in {rule for _, rule in mutants.failures(results)}
 
 

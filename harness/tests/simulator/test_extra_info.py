@@ -188,7 +188,7 @@ steps:
 @pytest.mark.parametrize("name", [name for name in mutants.names() if name.startswith("extra-info-")])
 def test_the_rule_catches_a_core_that_omits_a_callback(tmp_path: pathlib.Path, name: str) -> None:
     steps = "  - trackstart: {node: 1, client: late, context: 7}\n  - stop: 2\n"
-    done = run_text(f"{mutants.build(name)}/votesim", tmp_path, PUBLISHED + steps)
+    done = run_text(f"{mutants.build(name, tmp_path)}/votesim", tmp_path, PUBLISHED + steps)
     assert done.returncode == 1 and "rule      extra-info" in done.stderr
 
 

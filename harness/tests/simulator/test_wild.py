@@ -148,10 +148,9 @@ def test_what_no_scenario_says_is_skipped(program, tmp_path):
 
 
 @pytest.mark.parametrize("name", CAUGHT)
-def test_a_broken_core_is_caught(name, given, tmp_path, monkeypatch):
+def test_a_broken_core_is_caught(name, given, tmp_path):
     """By at least one recording that the healthy core gives."""
-    monkeypatch.setattr(mutants, "FOLDER", str(tmp_path / "mutants"))  # another test makes those of build/ anew
-    broken = os.path.join(mutants.build(name), "votesim")
+    broken = os.path.join(mutants.build(name, tmp_path / "mutants"), "votesim")
     assert any(judge.judge(one, broken, str(tmp_path), 0.1)[0] == "different" for one in given)
 
 
