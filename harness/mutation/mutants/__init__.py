@@ -92,9 +92,8 @@ def build(name: str, parent: str | os.PathLike[str]) -> str:
     return folder
 
 
-def build_test(name: str, test: str) -> str:
-    """Link the C test `test` (core/NAME_test) with the mutant, built before; returns the program's path."""
-    folder = os.path.join(FOLDER, name)
+def build_test(name: str, folder: str, test: str) -> str:
+    """Link the C test `test` (core/NAME_test) with the mutant in `folder`; returns the program's path."""
     objects = glob.glob(f"{folder}/core/*.o")
     program = os.path.join(folder, os.path.basename(test))
     run_compiler(name, [*COMPILE, "-o", program, "-rdynamic", f"{BUILD}/harness/make/test_main.o", object_of(f"{test}.c"), *objects,
@@ -196,7 +195,7 @@ def examine(name: str, recordings: Recordings) -> Mutant:
     if not mutant.killed:
         for test in sorted(glob.glob(f"{ROOT}/core/*_test.c")):
             test = os.path.relpath(test, ROOT)[:-2]
-            if subprocess.run([build_test(name, test)], cwd=ROOT, capture_output=True, timeout=TIMEOUT_S).returncode:
+            if subprocess.run([build_test(name, folder, test)], cwd=ROOT, capture_output=True, timeout=TIMEOUT_S).returncode:
                 mutant.tests.append(test)
     return mutant
 
