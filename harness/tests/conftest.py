@@ -4,6 +4,7 @@ import os
 import pwd
 import shutil
 import uuid
+import zlib
 from pathlib import Path
 
 import pytest
@@ -82,7 +83,9 @@ def group_of(item: pytest.Function) -> str:
     """One name for the tests that share a fixture of their module, which each worker would have to make again; "" for any other test."""
     shared = [name for name, definitions in item._fixtureinfo.name2fixturedefs.items() if definitions[-1].scope == "module"]
     parameters = item.callspec.params if hasattr(item, "callspec") else {}
-    return "-".join([item.path.stem, *(str(parameters[name]) for name in shared if name in parameters)]) if shared else ""
+    # xdist appends the name to the test's id, and ignores one that has a "]".
+    digests = [f"{zlib.crc32(ascii(parameters[name]).encode()):08x}" for name in shared if name in parameters]
+    return "-".join([item.path.stem, *digests]) if shared else ""
 
 
 def when(item: pytest.Item) -> tuple:

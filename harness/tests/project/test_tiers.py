@@ -138,6 +138,23 @@ def test_interrupted():
 """
 
 
+SHARED = r"""
+@pytest.fixture(scope="module", params=["two\nlines", ["a list"]])
+def shared(request):
+    open(f"made-{request.param_index}", "x").close()
+
+@pytest.mark.parametrize("number", range(4))
+def test_it(shared, number):
+    pass
+"""
+
+
+def test_a_shared_fixture_with_any_parameter_is_made_once_and_leaves_ids_on_one_line(suite, tmp_path):
+    done = suite(SHARED, "--passed-file=passed", "--dist=loadgroup", "-n", "2")
+    assert done.returncode == 0, done.stdout
+    assert len((tmp_path / "passed").read_text().splitlines()) == 8
+
+
 @pytest.mark.parametrize("workers", ["0", "1"])
 def test_a_run_continues_with_the_tests_that_have_not_passed(suite, tmp_path, workers):
     options = "--passed-file=passed", "--dist=loadgroup", "--max-worker-restart=0", "-n", workers
