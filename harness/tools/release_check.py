@@ -62,8 +62,8 @@ def check(tree: Path, directory: Path, checks: dict[str, list[str]]) -> int:
     commit = git(tree, "rev-parse", "HEAD")[:12]
     results = directory / commit
     clone = results / "clone"
-    if not results.exists():
-        shutil.rmtree(directory, ignore_errors=True)
+    for other in set(directory.glob("*/clone")) - {clone}:  # a clone takes gigabytes, but the record beside it took hours
+        shutil.rmtree(other, ignore_errors=True)
     if not clone.exists() or not (results / f"{next(iter(checks))}.passed").exists():
         shutil.rmtree(clone, ignore_errors=True)
         git(tree, "clone", "-q", ".", str(clone))

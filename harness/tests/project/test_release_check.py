@@ -64,6 +64,18 @@ def test_it_continues_after_the_clone_was_deleted(tree, tmp_path, capsys):
     assert check(tree, tmp_path / "out", checks) == 0 and "passed  first  (earlier)" in capsys.readouterr().out
 
 
+def test_checking_another_commit_deletes_the_clone_but_keeps_the_record(tree, tmp_path):
+    runs = tmp_path / "runs"
+    checks = {"only": ["sh", "-c", f"git rev-parse HEAD >>{runs}"]}
+    commit(tree)
+    first, second = git(tree, "rev-list", "HEAD").split()
+    for revision in (first, second, first):
+        git(tree, "checkout", "-q", revision)
+        assert check(tree, tmp_path / "out", checks) == 0
+        assert [clone.parent.name for clone in (tmp_path / "out").glob("*/clone")] == [revision[:12]]
+    assert runs.read_text().split() == [first, second]
+
+
 def test_a_failed_first_check_is_repeated_in_a_fresh_clone_and_named_as_flaky(tree, tmp_path, capsys):
     checks = {"gate": ["sh", "-c", f"test ! -e built && touch built && ! mkdir {tmp_path}/attempted"]}
     assert [check(tree, tmp_path / "out", checks) for _ in range(2)] == [1, 0]
