@@ -273,28 +273,28 @@ def parent_of(pid: str) -> str:
     return stat_fields(pid)[1]
 
 
-def left_over() -> set[str]:
-    return {os.path.join(directory, name) for directory in ("/dev/shm", "/tmp") for name in os.listdir(directory)
-            if name.startswith("votesim-") and not name.startswith(("votesim-ground-", "votesim-campaign-"))}
+def left_over(temporary) -> set[str]:
+    """`temporary` is the run's own TMPDIR: /tmp also has the directories of other tests' runs."""
+    return {*os.listdir(temporary), *(name for name in os.listdir("/dev/shm") if name.startswith("votesim"))}
 
 
 @pytest.mark.parametrize("wrapper", [(), FORBIDDEN], ids=["namespaces", "without"])
-def test_a_killed_run_leaves_nothing_behind(clients, wrapper):
+def test_a_killed_run_leaves_nothing_behind(clients, wrapper, tmp_path):
     """Kills the run at ten random times. The programs have threads and children, some of them daemonized."""
     delays = random.Random(1)
-    existing = left_over()
+    existing = left_over(tmp_path)
     for _ in range(10):
         mark = uuid.uuid4().hex
         command = f"(setsid sh -c 'sleep 1000; :' {mark} &); while {clients}/crowd; do sleep 0.001; done"
         process = subprocess.Popen([*wrapper, BACKEND_DRIVER, "10000000", "--", "sh", "-c", command, "--", f"{clients}/crowd", mark], stdout=subprocess.DEVNULL,
-                                   stderr=subprocess.DEVNULL, env={**os.environ, "MARK": mark})
+                                   stderr=subprocess.DEVNULL, env={**os.environ, "MARK": mark, "TMPDIR": str(tmp_path)})
         time.sleep(delays.uniform(0, 0.4))
         process.send_signal(signal.SIGKILL)
         process.wait()
         until = time.monotonic() + 20
-        while (alive(mark) or left_over() - existing) and time.monotonic() < until:
+        while (alive(mark) or left_over(tmp_path) - existing) and time.monotonic() < until:
             time.sleep(0.05)
-        assert (alive(mark), left_over() - existing) == ([], set())
+        assert (alive(mark), left_over(tmp_path) - existing) == ([], set())
 
 
 def test_without_namespaces_a_process_inside_execve_is_killed_too(tmp_path):
