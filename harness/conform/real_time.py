@@ -234,11 +234,11 @@ class Judgement(NamedTuple):
     losses: list[float] = []    # timing.losses
 
 
-def judge(program: str, run: dict, played: dict, seconds: float, searches: Searches | None = None) -> Judgement:
-    """Compares one play with the simulator. Evidence of what is different stays in FOLDER."""
+def judge(program: str, run: dict, played: dict, directory: str | os.PathLike[str], seconds: float, searches: Searches | None = None) -> Judgement:
+    """Compares one play with the simulator. Evidence of what is different stays in `directory`."""
     searches = searches or Searches()
-    os.makedirs(FOLDER, exist_ok=True)
-    name = os.path.join(FOLDER, re.sub(r"[^A-Za-z0-9=.,-]+", "_", f"{os.path.basename(run['path'])} {expanded.title(run)}")[:180])
+    os.makedirs(directory, exist_ok=True)
+    name = os.path.join(directory, re.sub(r"[^A-Za-z0-9=.,-]+", "_", f"{os.path.basename(run['path'])} {expanded.title(run)}")[:180])
     scenarios = candidates(run, played)
     for kind, (text, _) in scenarios.items():
         with open(f"{name}.{kind}.yaml", "w", encoding="utf-8") as file:
@@ -338,7 +338,7 @@ def play_some(tasks: list[tuple[dict, dict]], program: str, options, speed: floa
                 if played is None:
                     yield result, Judgement("different", "the cluster could not be run"), None
                 else:
-                    waiting[judges.submit(judge, program, run, played, options.seconds, searches)] = (result, played)
+                    waiting[judges.submit(judge, program, run, played, FOLDER, options.seconds, searches)] = (result, played)
                 yield from judged([future for future in waiting if future.done()])
             while waiting:
                 processes.check_ended()

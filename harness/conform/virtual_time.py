@@ -138,7 +138,7 @@ def compare_run(program: str, run: Line, options: argparse.Namespace, searches: 
     except CannotRun as error:
         return error.judgement, time.monotonic() - begin
     seconds = time.monotonic() - begin
-    return real_time.judge(program, run, recorded, options.seconds, searches), seconds
+    return real_time.judge(program, run, recorded, real_time.FOLDER, options.seconds, searches), seconds
 
 
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:

@@ -213,7 +213,7 @@ def as_played(trace, speed=1.0, factor=1.0, **more):
 def test_a_timeout_that_is_off_by_half_is_told(program, tmp_path, factor, speed, told):
     run = read_one(program, tmp_path / "crash.yaml", CRASH)
     trace = expanded.trace(program, run["path"])
-    verdict, why, losses = conform.judge(program, run, as_played(trace, speed, factor), 5)
+    verdict, why, losses = conform.judge(program, run, as_played(trace, speed, factor), tmp_path, 5)
     assert (verdict == "different") == told, why
     assert losses == [pytest.approx(factor, abs=0.01)]
     if told:
@@ -229,7 +229,7 @@ def test_one_client_that_is_late_is_none_of_the_clusters(program, tmp_path):
     played = as_played(trace)
     for line in played["lines"]:
         line["t"] += 5e9 * (line["client"] == "b" and line["step"] == 4)
-    verdict, why, _ = conform.judge(program, run, played, 5)
+    verdict, why, _ = conform.judge(program, run, played, tmp_path, 5)
     assert verdict == "same", why
 
 
@@ -360,7 +360,7 @@ def test_a_difference_is_told_and_fails(program, tmp_path):
     run, = expanded.read(program, [str(path)])
     played = {"lines": [{"step": 1, "node": 1, "client": "a", "reply": "trackstart", "error": 6}], "began": [0, 1], "done": [0, 1], "speed": 1,
               "complaints": [], "died": []}
-    verdict, why, _ = conform.judge(program, run, played, 5)
+    verdict, why, _ = conform.judge(program, run, played, tmp_path, 5)
     assert verdict == "different" and "recorded" in why
     results = [{"path": run["path"], "title": "one", "verdict": verdict, "why": why, "seconds": 1.0}]
     telling.write_junit(str(tmp_path / "junit.xml"), "conform", results, {"corosync": "3"})
@@ -374,17 +374,17 @@ def test_daemons_with_another_token_than_the_simulators_are_told(program, tmp_pa
 
     def attempt():
         played = player.play(run)
-        there = conform.judge(program, run, played, 30)
-        other = conform.judge(program, {**run, "totem": {**run["totem"], "token_ms": 350}}, played, 30)
+        there = conform.judge(program, run, played, tmp_path, 30)
+        other = conform.judge(program, {**run, "totem": {**run["totem"], "token_ms": 350}}, played, tmp_path, 30)
         assert played["speed"] == 1 and len(played["began"]) == 4
         good = there.verdict == "same" and other.verdict == "different" and "the timing differs" in other.why
         return played["late_ms"] / 1000, "" if good else f"{there}\n{other}"
     late.judged(attempt)
 
 
-def wrong_with(program, run, played) -> tuple[float, str]:
+def wrong_with(program, tmp_path, run, played) -> tuple[float, str]:
     """By how many seconds the machine was late, and what is wrong with what was played."""
-    verdict, why, _ = conform.judge(program, run, played, 30)
+    verdict, why, _ = conform.judge(program, run, played, tmp_path, 30)
     good = verdict in ("same", "explained") and not played["died"] and not played["complaints"]
     return played["late_ms"] / 1000, "" if good else f"{verdict}: {why} {played['died']} {played['complaints']}"
 
@@ -404,7 +404,7 @@ def leaps_s(log: str) -> list[float]:
 @LIVE
 @pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not installed: apt-get install libfaketime")
 @pytest.mark.parametrize("clocks", [{1: "+3y", 2: "-40d"}, {1: "+0 i30", 2: "-2d i3600"}], ids=["skewed", "jumping"])
-def test_wall_clocks_do_not_matter(program, clocks):
+def test_wall_clocks_do_not_matter(program, tmp_path, clocks):
     """Daemons whose wall clocks differ by years say the same, and so do those whose clock jumps each time that it is
     looked at. That their clocks are so is seen in their logs."""
     run = next(run for run in smoke_runs(program) if run["scenario"] == "partition-minority-loses-quorum")
@@ -417,13 +417,13 @@ def test_wall_clocks_do_not_matter(program, clocks):
             assert days(logs[2]) & days(logs[3]) == set(), "node 2 has the host's clock"
         else:
             assert max(leaps_s(logs[1])) >= 29 and max(leaps_s(logs[2])) >= 3500, "their clocks do not jump"
-        return wrong_with(program, run, played)
+        return wrong_with(program, tmp_path, run, played)
     late.judged(attempt)
 
 
 @LIVE
 @pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not installed: apt-get install libfaketime")
-def test_clocks_five_times_as_fast(program):
+def test_clocks_five_times_as_fast(program, tmp_path):
     """What takes totem more than a token of 3 s and consensus is over in a fifth of that, and comes out the same."""
     run = next(run for run in smoke_runs(program) if run["scenario"] == "partition-minority-loses-quorum")
     partition = next(number for number, step in enumerate(run["steps"]) if step["verb"] == "partition")
@@ -433,6 +433,6 @@ def test_clocks_five_times_as_fast(program):
         played = player.play(run, speed=5)
         lasted_s = time.monotonic() - begin
         assert played["began"][partition + 1] - played["began"][partition] > 3.6e9, "totem did not wait for its token"
-        late_s, wrong = wrong_with(program, run, played)
+        late_s, wrong = wrong_with(program, tmp_path, run, played)
         return late_s, wrong or ("" if played["began"][-1] / 1e9 > 2 * lasted_s else "its clocks are not faster than the wall's")
     late.judged(attempt)
