@@ -109,6 +109,7 @@ struct verdict {
 	uint32_t variant;     /* which failure mode, as the rule's own code numbers them */
 	uint32_t pair[2];     /* two nodes that contradict each other; UINT32_MAX: none */
 	uint32_t awaited[2];  /* of `output` and `exit`: the program; the missing text, or whether it was running */
+	uint32_t programs[2]; /* 1 + each program that it is about; 0: none. Reports quote their last events. */
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
