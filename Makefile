@@ -37,7 +37,7 @@ INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
 HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/base/xxhash \
-	$(addprefix sim/judge/,check expectations grammar invariants twin twin_comparison twin_messages twin_quorum twin_records) \
+	$(addprefix sim/judge/,check cluster_state expectations grammar invariants twin twin_comparison twin_messages twin_quorum twin_records) \
 	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/api_session \
 	$(addprefix sim/world/,application choice component core_host daemon hash_settled knet_links membership participants partitions \
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \

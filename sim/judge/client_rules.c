@@ -501,22 +501,36 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 
 /* ---- the life of an instance ---- */
 
-static void warn_of_unchecked(const struct judge *judge, uint32_t program)
+#define UNCHECKED_RULES "client_rules could not check whether %s is deaf, leaves events unread or leaks: "
+
+static void warn_of_real_daemons(const struct judge *judge, uint32_t program)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
-	const bool is_real = judge->scenario->daemons != NULL;
 	struct verdict verdict;
 
-	if ((instance_of(judge, program)->has_called && !is_real) || !judge->view->has_programs(judge->view->world) ||
-	    !judge_warning(judge, &verdict, is_real ? WARNING_UNCHECKED_CALLBACKS : WARNING_CANNOT_FAIL,
-			   declared->at))
+	if (!judge->scenario->daemons || !judge->view->has_programs(judge->view->world) ||
+	    !judge_warning(judge, &verdict, WARNING_UNCHECKED_CALLBACKS, declared->at))
 		return;
 	verdict.step = NOBODY;
-	say(verdict.came, "client_rules could not check whether %s is deaf, leaves events unread or leaks: %s",
-	    declared->name,
-	    is_real ? "its calls to real daemons are not observed"
-		    : "it never connected to libvotequorum or libquorum");
-	warning_report(judge, &verdict, is_real ? "run it without --real too" : "see what it prints with -v");
+	say(verdict.came, UNCHECKED_RULES "its calls to real daemons are not observed", declared->name);
+	warning_report(judge, &verdict, "run it without --real too");
+}
+
+uint32_t client_rules_count(const struct scenario *scenario)
+{
+	return scenario->daemons ? 0 : scenario->program_count;
+}
+
+bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[number];
+
+	if (!declared->grace_ns || instance_of(judge, number)->has_called)
+		return true;
+	claim->at = declared->at;
+	say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum", declared->name);
+	claim->fix = "see what it prints with -v";
+	return false;
 }
 
 static void follow_instance(const struct judge *judge, uint32_t program)
@@ -552,7 +566,7 @@ static void follow_program(const struct judge *judge, uint32_t program)
 		check_unread(judge, program);
 	}
 	if (seen->kind == OBSERVE_RUN_END)
-		warn_of_unchecked(judge, program);
+		warn_of_real_daemons(judge, program);
 	else if (seen->program_plus_one == program + 1)
 		follow_connection(judge);
 	else if (is_about_instance(seen) && seen->context == program)

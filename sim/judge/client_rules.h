@@ -2,7 +2,7 @@
 #ifndef SIM_JUDGE_CLIENT_RULES_H
 #define SIM_JUDGE_CLIENT_RULES_H
 
-#include "sim/judge/check.h"
+#include "sim/judge/checkers.h"
 
 /* With this tag, a scenario reports the violations of these rules and of `needs_quorum` as warnings. */
 #define UNLIKELY_ERROR_TAG "unlikely-error"
@@ -17,6 +17,8 @@
 size_t client_rules_size(const struct scenario *scenario);
 /* Before the rest of the checker has seen the observation. */
 void client_rules_observe(const struct judge *judge);
+uint32_t client_rules_count(const struct scenario *scenario);
+bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 /* For OBSERVE_CLIENT_DIED: a client of the scenario has ended in this call. */
 void client_exit_report(const struct judge *judge, enum verb verb);
 /* judge_tell() for both kinds of violation. */

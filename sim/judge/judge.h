@@ -172,9 +172,9 @@ struct vote_history {
 
 struct check {
 	/* what each observation asks for */
-	uint8_t has_onlookers; /* who judge every one */
+	uint64_t active_rows; /* a bit for each row of checkers.c that takes part */
 	/* What the checker can observe; see set_visibility() in check.c. */
-	uint8_t sees_messages;           /* all input of each votequorum, so the reference model runs in lockstep */
+	uint16_t sees_messages;          /* all input of each votequorum, so the reference model runs in lockstep */
 	uint16_t sees_live_state : 1;    /* getinfo is current between any two events */
 	uint16_t sees_exact_log : 1;     /* a node's log has only votequorum's notices, so they can be counted */
 	uint16_t sees_ring_attempts : 1; /* no new ring means that no node is trying to form one */
@@ -212,7 +212,7 @@ struct check {
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
 	/* Likewise for client_rules.c, needs_quorum.c and progress.c. */
 	uint32_t client_rules_at, needs_quorum_at, progress_at;
-	uint32_t told_at, streams_at, size;
+	uint32_t told_at, streams_at, timed_bytes, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
 	uint32_t stream_count, stream_size, seen_size, seen_entries, seen_callbacks;

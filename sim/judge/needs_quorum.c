@@ -80,21 +80,23 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 		holder->holds = 0;
 }
 
-static void warn_of_unused_need(const struct judge *judge, uint32_t number)
+uint32_t needs_quorum_count(const struct scenario *scenario)
+{
+	return scenario->quorum_need_count;
+}
+
+bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
 	const struct exclusive_role *role = &judge->scenario->quorum_needs[number].role;
-	struct verdict verdict;
 
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		if (need_holders(judge, number)[i].has_held)
-			return;
-	if (!judge->view->has_programs(judge->view->world) ||
-	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
-		return;
-	verdict.step = NOBODY;
-	say(verdict.came, "needs_quorum checked nothing: no instance printed a line with ");
-	append_texts(verdict.came, role->from);
-	warning_report(judge, &verdict, "compare 'from' with the output that -v shows");
+			return true;
+	claim->at = role->at;
+	say(claim->reason, "needs_quorum checked nothing: no instance printed a line with ");
+	append_texts(claim->reason, role->from);
+	claim->fix = "compare 'from' with the output that -v shows";
+	return false;
 }
 
 void needs_quorum_observe(const struct judge *judge)
@@ -105,7 +107,5 @@ void needs_quorum_observe(const struct judge *judge)
 		for (uint32_t k = 0; k < scenario->program_count && !programs_are_ending(judge); k++)
 			if (role_has_program(&scenario->quorum_needs[i].role, k))
 				follow_holder(judge, &scenario->quorum_needs[i], k, &need_holders(judge, i)[k]);
-		if (judge->seen->kind == OBSERVE_RUN_END)
-			warn_of_unused_need(judge, i);
 	}
 }

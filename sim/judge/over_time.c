@@ -181,6 +181,8 @@ void timed_begin(const struct judge *judge)
 {
 	const uint32_t step = judge->check->step;
 
+	if (!judge_step(judge, step))
+		return;
 	if (!timed_of(judge)->watch_count)
 		timed_of(judge)->watch_count = count_watches(judge->scenario);
 	track_started_nodes(judge, &judge->scenario->steps[step]);

@@ -11,6 +11,7 @@
 
 #include <signal.h>
 
+#include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/run_properties.h"
 
@@ -66,8 +67,6 @@ static struct progress_watch *watch_of(const struct judge *judge)
 
 void progress_init(const struct judge *judge)
 {
-	if (!judge->scenario->progress)
-		return;
 	watch_of(judge)->clock_ns = NEVER_NS;
 	for (uint32_t i = 0; i < judge->scenario->step_count; i++)
 		watch_of(judge)->has_corosync |= judge->scenario->steps[i].verb == VERB_START;
@@ -151,21 +150,25 @@ static void set_clock(const struct judge *judge, uint64_t clock_ns)
 
 static void end_watch(const struct judge *judge)
 {
-	struct verdict verdict;
-
 	set_clock(judge, NEVER_NS);
 	watch_of(judge)->is_over = 1;
 	judge->check->expectations += watch_of(judge)->is_checked;
-	if (watch_of(judge)->is_checked || !judge->view->has_programs(judge->view->world) ||
-	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, judge->scenario->progress->at))
-		return;
-	verdict.step = NOBODY;
-	say(verdict.came, "progress was not checked: its clock never ran for ");
-	say_seconds(verdict.came, judge->scenario->progress->every_ns / SCENARIO_MS);
-	warning_report(
-		judge, &verdict,
-		"it runs while a settled, quorate partition has a majority of each program's instances, and no "
-		"fault has touched them for 'every': wait longer, or lower 'every'");
+}
+
+uint32_t progress_count(const struct scenario *scenario)
+{
+	return scenario->progress != NULL;
+}
+
+bool progress_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
+{
+	ALWAYS(number == 0 && watch_of(judge)->is_over);
+	claim->at = judge->scenario->progress->at;
+	say(claim->reason, "progress was not checked: its clock never ran for ");
+	say_seconds(claim->reason, judge->scenario->progress->every_ns / SCENARIO_MS);
+	claim->fix = "it runs while a settled, quorate partition has a majority of each program's instances, and no "
+		     "fault has touched them for 'every': wait longer, or lower 'every'";
+	return watch_of(judge)->is_checked;
 }
 
 /* ---- partitions ---- */

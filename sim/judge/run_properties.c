@@ -100,21 +100,12 @@ bool properties_watch_program(const struct scenario *scenario, uint32_t program)
 
 bool properties_name_program(const struct scenario *scenario, uint32_t program)
 {
-	const struct sometimes *sometimes = scenario_sometimes(scenario);
-
-	for (uint32_t i = 0; i < scenario->role_count; i++)
-		if (role_has_program(&scenario->roles[i], program))
+#define FIND_PROGRAM(name, count, scope, field, names_program) \
+	for (uint32_t i = 0; i < (uint32_t)(count); i++)       \
+		if (names_program)                             \
 			return true;
-	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
-		if (role_has_program(&scenario->quorum_needs[i].role, program))
-			return true;
-	if (patterns_have_program(scenario->never, scenario->never_count, program) ||
-	    (scenario->progress &&
-	     patterns_have_program(scenario->progress->lines, scenario->progress->count, program)))
-		return true;
-	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
-		if (range_has_program(sometimes->conditions[i].line.programs, program))
-			return true;
+	SCENARIO_CHECKS(SKIP_ROW, FIND_PROGRAM)
+#undef FIND_PROGRAM
 	return false;
 }
 
@@ -392,24 +383,26 @@ static bool is_unmatched(const struct role_holder *holders, struct program_range
 	return true;
 }
 
-static void warn_of_unmatched_role(const struct judge *judge, uint32_t number)
+uint32_t exclusive_count(const struct scenario *scenario)
+{
+	return scenario->role_count;
+}
+
+bool exclusive_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
 	const struct exclusive_role *role = &judge->scenario->roles[number];
 	const bool is_unused = properties_of(judge)->roles[number].phase == ROLE_UNUSED;
 	char programs[512] = "";
-	struct verdict verdict;
 
 	for (uint32_t i = 0; i < role->range_count && !is_unused; i++)
 		if (is_unmatched(holders_of(judge, number), role->ranges[i]))
 			say(programs, "%s%s", *programs ? ", " : " of ",
 			    range_name(judge->scenario->programs, role->ranges[i]));
-	if (!(is_unused || *programs) || !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
-		return;
-	verdict.step = NOBODY;
-	say(verdict.came, "exclusive checked nothing%s: no instance printed a line with ", programs);
-	append_texts(verdict.came, role->from);
-	warning_report(judge, &verdict,
-		       "compare 'from' with the output that -v shows, and let the program flush each line");
+	claim->at = role->at;
+	say(claim->reason, "exclusive checked nothing%s: no instance printed a line with ", programs);
+	append_texts(claim->reason, role->from);
+	claim->fix = "compare 'from' with the output that -v shows, and let the program flush each line";
+	return !is_unused && !*programs;
 }
 
 /* ---- never, sometimes ---- */
@@ -513,7 +506,5 @@ void properties_run_end(const struct judge *judge)
 		end_instant(judge, i);
 		if (watch->phase == ROLE_VIOLATED)
 			report_violation(judge, watch, judge->seen->time_ns);
-		if (judge->view->has_programs(judge->view->world))
-			warn_of_unmatched_role(judge, i);
 	}
 }

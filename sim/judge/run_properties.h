@@ -2,12 +2,14 @@
 #ifndef SIM_JUDGE_RUN_PROPERTIES_H
 #define SIM_JUDGE_RUN_PROPERTIES_H
 
-#include "sim/judge/check.h"
+#include "sim/judge/checkers.h"
 
 size_t properties_size(const struct scenario *scenario);
 void properties_init(const struct judge *judge);
 /* For the start of a step and each observation of programs, before program_expectations.c sees it. */
 void properties_observe(const struct judge *judge);
+uint32_t exclusive_count(const struct scenario *scenario);
+bool exclusive_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 /* Between two events, like `always`. */
 void sometimes_sample(const struct judge *judge);
 void properties_run_end(const struct judge *judge);

@@ -120,7 +120,7 @@ void listeners_begin(const struct judge *judge)
 	const struct step *step = judge_step(judge, judge->check->step);
 	const bool is_bare = is_bare_expect(judge->scenario, judge->check->step);
 
-	for (uint32_t i = 0; i < judge->check->client_count && judge->check->listeners_at; i++) {
+	for (uint32_t i = 0; i < judge->check->client_count && judge->warns && step; i++) {
 		struct listener *listener = listener_of(judge, i);
 
 		listener->has_tracked = (listener->has_tracked && is_connected(judge, i)) || starts_tracking(step, i);

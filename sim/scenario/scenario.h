@@ -154,7 +154,8 @@ struct scenario_client {
 
 /*
  * Everything that a scenario can check: KEY(id, name, storage, span, about, compares, within, race) for the keys of
- * `expect`, PROPERTY(name, count, scope) for those at the top level. expect_keys.h explains the traits. The storage is
+ * `expect`, PROPERTY(name, count, scope, field, names_program) for those at the top level. Zero in `field` removes a
+ * property; `names_program` says whether its entry i is about `program`. expect_keys.h explains the traits. The storage is
  * in struct expectation: a LIST, the list SHARED by the keys about callbacks, or ONE item with a uint32_t as its flag.
  */
 /* clang-format off */
@@ -176,11 +177,14 @@ struct scenario_client {
 	KEY(NEVER_STALE, never_stale, LIST(never_stale_count, never_stale), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(AWAY, away, LIST(away_count, away), EVENTS, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(SPLIT_BRAIN, split_brain, ONE(has_split_brain, split_brain_at), MOMENT, CLUSTER, QUORUM, WAITS, AT_END) \
-	PROPERTY(exclusive, scenario->role_count, EACH_RUN) \
-	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN) \
-	PROPERTY(progress, scenario->progress != NULL, EACH_RUN) \
-	PROPERTY(never, scenario->never_count, EACH_RUN) \
-	PROPERTY(sometimes, scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0, SOME_RUN)
+	PROPERTY(exclusive, scenario->role_count, EACH_RUN, role_count, role_has_program(&scenario->roles[i], program)) \
+	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN, quorum_need_count, \
+		 role_has_program(&scenario->quorum_needs[i].role, program)) \
+	PROPERTY(progress, scenario->progress != NULL, EACH_RUN, progress, \
+		 patterns_have_program(scenario->progress->lines, scenario->progress->count, program)) \
+	PROPERTY(never, scenario->never_count, EACH_RUN, never_count, range_has_program(scenario->never[i].programs, program)) \
+	PROPERTY(sometimes, scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0, SOME_RUN, step_count, \
+		 range_has_program(scenario_sometimes(scenario)->conditions[i].line.programs, program))
 /* clang-format on */
 #define SKIP_ROW(...)
 #define EXPECT_KEY_ID(id, ...) EXPECT_##id,
@@ -728,7 +732,7 @@ bool scenario_has_programs(const struct scenario *scenario);
 /* Of these scopes. */
 static inline uint32_t scenario_property_count(const struct scenario *scenario, uint32_t scopes)
 {
-#define COUNT_PROPERTY(name, count, scope) (scopes & SCOPE_##scope ? (count) : 0) +
+#define COUNT_PROPERTY(name, count, scope, ...) (scopes & SCOPE_##scope ? (count) : 0) +
 	return SCENARIO_CHECKS(SKIP_ROW, COUNT_PROPERTY) 0;
 }
 static inline bool scenario_has_properties(const struct scenario *scenario)

@@ -173,11 +173,11 @@ static struct scenario cluster_alone(const struct scenario *from)
 	struct scenario cluster = *from;
 
 	cluster.finding_count = cluster.step_count = cluster.package_count = 0;
-	cluster.role_count = cluster.never_count = 0;
+#define REMOVE_PROPERTY(name, count, scope, field, ...) cluster.field = 0;
+	SCENARIO_CHECKS(SKIP_ROW, REMOVE_PROPERTY)
 	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
 	cluster.simulated_only = NULL;
 	cluster.pacemaker = NULL;
-	cluster.progress = NULL;
 	cluster.workload = (struct scenario_workload){0};
 	return cluster;
 }

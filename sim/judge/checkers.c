@@ -1,0 +1,81 @@
+/*
+ * Checkers see an observation in the order of their rows: first what is owed from before, then the stream of a connection,
+ * last what the observation changes. So the rows above cluster_observe() see the nodes as they were until now.
+ */
+#include "sim/judge/checkers.h"
+
+#include "sim/judge/client_rules.h"
+#include "sim/judge/cluster_state.h"
+#include "sim/judge/flag_rules.h"
+#include "sim/judge/judge.h"
+#include "sim/judge/latest_callbacks.h"
+#include "sim/judge/needs_quorum.h"
+#include "sim/judge/progress.h"
+#include "sim/judge/real_checks.h"
+#include "sim/judge/run_properties.h"
+#include "sim/judge/sanitizer_rules.h"
+#include "sim/judge/twin_comparison.h"
+
+#define ON(kind) (UINT64_C(1) << OBSERVE_##kind)
+#define ON_RANGE(first, last) (2 * ON(last) - ON(first))
+#define ON_INSTANCE_LOG (UINT64_C(1) << EVENT_INSTANCE_LOG)
+#define ON_DAEMONS (ON_INSTANCE_LOG - 1)              /* everything else */
+#define ON_VISIBLE ((ON(SENT) - 1) | ON_INSTANCE_LOG) /* from outside a daemon */
+#define ON_PROGRAMS (ON_RANGE(PROGRAM_STARTED, LOG) | ON_INSTANCE_LOG)
+#define STATE(name) .state = offsetof(struct check, name##_at)
+
+const struct checker checkers[] = {
+	{ON_VISIBLE, client_rules_observe, STATE(client_rules), .size = client_rules_size,
+	 .count_claims = client_rules_count, .was_tested = client_rules_were_tested},
+	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
+	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested},
+	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
+	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},
+	{ON(CORE_ANSWER), .observe = replies_answer},
+	{ON(REMARK), .observe = judge_remark},
+	{ON(DEVICE), .observe = inert_server},
+	{ON(DEVICE), .observe = qnetd_rules_observe},
+	{ON(FENCED), .observe = cluster_fenced},
+	{ON(LOG), .observe = sanitizer_rules_observe},
+	{ON_PROGRAMS, properties_observe, STATE(properties), WITH_PROPERTIES, properties_size, properties_init,
+	 exclusive_count, exclusive_was_tested},
+	{ON_PROGRAMS, programs_observe, STATE(programs), .size = programs_size},
+	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size},
+	{ON_DAEMONS, stale_observe, STATE(stale), .size = stale_size, .init = stale_init},
+	{ON_DAEMONS, libquorum_observe, STATE(libquorum), .size = libquorum_size},
+	{ON_DAEMONS, real_daemons_observe, STATE(groups), WITH_REAL_DAEMONS, .size = real_daemons_size},
+	{ON_DAEMONS, workload_checks_observe, STATE(workload), .size = workload_checks_size},
+	{ON_DAEMONS, real_checks_before, STATE(real), WITH_REAL_DAEMONS, .size = real_checks_size},
+
+	{ON_RANGE(RUN_END, CLIENT_DIED), .observe = cluster_observe},
+	{ON(CALLBACK), latest_record, STATE(latest), WITH_CALLBACKS_LAST, .size = latest_size},
+	{ON(CALLBACK), expect_callback, .traits = WITH_CALLBACKS},
+
+	{ON(STEP_BEGIN), .observe = cluster_step_begin},
+	{ON(STEP_BEGIN), properties_observe, STATE(properties)},
+	{ON(STEP_BEGIN), programs_begin, STATE(programs)},
+	{ON(STEP_BEGIN), resources_begin, STATE(resources)},
+	{ON(STEP_BEGIN), stale_begin, STATE(stale)},
+	{ON(STEP_BEGIN), timed_begin, STATE(timed), WITH_SAMPLING, .size = timed_size},
+	{ON(STEP_BEGIN), listeners_begin, STATE(listeners), WITH_CALLBACKS, .size = listeners_size},
+	{ON(STEP_BEGIN), .observe = cluster_apply_step},
+
+	{ON(STEP_END), .observe = cluster_check_step},
+	{ON(STEP_END), always_end, STATE(timed)},
+	{ON(STEP_END), .observe = cluster_step_end},
+
+	{ON(RUN_END), always_run_end, STATE(timed)},
+	{ON(RUN_END), properties_run_end, STATE(properties)},
+	{ON_VISIBLE, progress_observe, STATE(progress), .size = progress_size, .init = progress_init,
+	 .count_claims = progress_count, .was_tested = progress_was_tested},
+	{ON(RUN_END), checkers_report_untested, STATE(programs)},
+	{ON(RUN_END), programs_run_end, STATE(programs)},
+	{ON(RUN_END), .observe = sanitizer_rules_run_end},
+	{ON(RUN_END), .observe = inert_run_end},
+	{ON(RUN_END), .observe = checked_run_end},
+
+	{ON_DAEMONS, real_checks_after, STATE(real)},
+};
+const uint32_t checker_count = sizeof checkers / sizeof *checkers;
+
+_Static_assert(sizeof checkers / sizeof *checkers <= 64 && EVENT_COUNT <= 64, "both are bits of a mask");

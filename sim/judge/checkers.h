@@ -1,0 +1,46 @@
+/* The table of checkers. check.c lays out their state, routes the observations, and asks for their evidence. */
+#ifndef SIM_JUDGE_CHECKERS_H
+#define SIM_JUDGE_CHECKERS_H
+
+#include "sim/judge/check.h"
+
+/* An event is an enum observation_kind, or this: an OBSERVE_LOG about a program, which no daemon has written. */
+#define EVENT_INSTANCE_LOG OBSERVE_KIND_COUNT
+#define EVENT_COUNT (EVENT_INSTANCE_LOG + 1)
+
+enum run_trait {
+	WITH_REAL_DAEMONS = 1,
+	WITH_REAL_CORE = 2,
+	WITH_PROPERTIES = 4,
+	WITH_SAMPLING = 8, /* `always`, `within` or `sometimes` */
+	WITH_CALLBACKS = 16,
+	WITH_CALLBACKS_LAST = 32,
+};
+
+/* Why something that the scenario claims could not have failed in this run. */
+struct untested_claim {
+	struct position at;
+	char reason[512];
+	const char *fix;
+};
+
+/* A checker that acts at several points of the order has several rows, with the same `state`. The first has the size. */
+struct checker {
+	uint64_t events; /* a bit for each */
+	void (*observe)(const struct judge *judge);
+	uint32_t state;  /* where struct check has the offset of its state; 0: it has none of its own */
+	uint32_t traits; /* enum run_trait: it takes part only in runs that have these */
+	size_t (*size)(const struct scenario *scenario); /* 0: it does not take part */
+	void (*init)(const struct judge *judge);         /* NULL: zeros will do */
+	/* For claims about programs that have a deadline, a window or an excuse. If false, it has filled in `claim`. */
+	uint32_t (*count_claims)(const struct scenario *scenario);
+	bool (*was_tested)(const struct judge *judge, uint32_t number, struct untested_claim *claim);
+};
+
+extern const struct checker checkers[];
+extern const uint32_t checker_count;
+
+/* Warns of each claim that was never due. */
+void checkers_report_untested(const struct judge *judge);
+
+#endif
