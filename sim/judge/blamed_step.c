@@ -125,8 +125,7 @@ const struct step *why_acting_step(const struct judge *judge)
 	return judge_step(judge, step);
 }
 
-/* Did the next step end this one before the cluster had settled? */
-static bool is_cut_short(const struct judge *judge)
+bool step_is_cut_short(const struct judge *judge)
 {
 	const struct step *next = judge_step(judge, judge->check->step + 1);
 
@@ -137,7 +136,7 @@ static void append_cut_short(const struct judge *judge, char why[WHY_MAX])
 {
 	const struct step *next = judge_step(judge, judge->check->step + 1);
 
-	if (!is_cut_short(judge))
+	if (!step_is_cut_short(judge))
 		return;
 	why_append(why, "; '%s' in ",
 		   next->has_at      ? "at"
@@ -150,7 +149,7 @@ static void append_cut_short(const struct judge *judge, char why[WHY_MAX])
 
 static bool is_about_to_join(const struct judge *judge, uint32_t node, uint32_t other)
 {
-	return is_cut_short(judge) && !set_has(judge_ring(judge, node), other) &&
+	return step_is_cut_short(judge) && !set_has(judge_ring(judge, node), other) &&
 	       judge->view->reaches(judge->view->world, node, other);
 }
 
@@ -435,7 +434,7 @@ static void tell_still_member(const struct judge *judge, uint32_t node, uint32_t
 
 bool why_no_ring_yet(const struct judge *judge, uint32_t node, char why[WHY_MAX])
 {
-	if (is_cut_short(judge) && unnoticed_loss(judge, node) != NOBODY)
+	if (step_is_cut_short(judge) && unnoticed_loss(judge, node) != NOBODY)
 		tell_still_member(judge, node, unnoticed_loss(judge, node), why);
 	for (uint32_t i = 0; i < judge->check->node_count && !*why; i++)
 		(void)tell_about_to_join(judge, node, i, why);

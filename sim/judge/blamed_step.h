@@ -46,5 +46,7 @@ void why_silent_before(const struct judge *judge, uint32_t node, char why[WHY_MA
 __attribute__((format(printf, 2, 3))) void why_append(char why[WHY_MAX], const char *format, ...);
 /* "step 2 (stop 1)"; the node may be NOBODY. */
 void why_append_step(const struct judge *judge, char why[WHY_MAX], uint32_t number, uint32_t node);
+/* Did the next step end this one before the cluster had settled? */
+bool step_is_cut_short(const struct judge *judge);
 
 #endif

@@ -249,6 +249,28 @@ static bool feed_streams(const struct judge *judge, const struct expectation *ex
 	return is_covered;
 }
 
+/* Are the pattern's nodes among the callback's, and in its order if they are a list? */
+static bool has_entries(const struct callback_pattern *pattern, const struct vq_notification *came)
+{
+	for (uint32_t i = 0, next = 0; i < pattern->count; i++, next++) {
+		next = pattern->given & PATTERN_NODES_ORDERED ? next : 0;
+		while (next < came->count && !entry_among(&pattern->entries[i], &came->entries[next], 1, true))
+			next++;
+		if (next == came->count)
+			return false;
+	}
+	return true;
+}
+
+/* A callback lists every node, so an exclusion that names only some would otherwise never match. */
+static bool is_excluded(const struct callback_pattern *pattern, const struct vq_notification *came)
+{
+	const uint32_t differs = pattern_differs(pattern, came);
+
+	return !differs ||
+	       ((differs == PATTERN_NODES || differs == PATTERN_NODES_ORDERED) && has_entries(pattern, came));
+}
+
 static void match_excluded(const struct judge *judge, const struct callbacks_expected *expected,
 			   struct callback_stream *stream)
 {
@@ -257,7 +279,7 @@ static void match_excluded(const struct judge *judge, const struct callbacks_exp
 	stream->came++;
 	stream->is_superseded |= stream->wrong && came->kind == stream->wrong_kind;
 	for (uint32_t i = 0; i < expected->count && !stream->wrong; i++) {
-		if (pattern_differs(&expected->patterns[i], came))
+		if (!is_excluded(&expected->patterns[i], came))
 			continue;
 		stream->wrong = stream->came;
 		stream->wrong_kind = (uint8_t)came->kind;
@@ -291,6 +313,8 @@ void expect_callback(const struct judge *judge)
 	if (!now)
 		return;
 	judge_client(judge, judge->seen->client)->last[DID_RECEIVE] = judge->check->step + 1;
+	if (judge->warns)
+		listener_receives(judge);
 	feed_exclusions(judge);
 	for (uint32_t i = step_for_event(judge->scenario, judge->check->step, EXPECT_CALLBACKS, judge->seen->client);
 	     i > judge->check->step; i--)

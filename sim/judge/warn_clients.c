@@ -1,11 +1,14 @@
 /* Warnings about a scenario's clients: errors that no step expects, and callback expectations that prove nothing. */
 #include <string.h>
 
+#include "sim/judge/blamed_step.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/check_steps.h"
 #include "sim/judge/expect_period.h"
+#include "sim/judge/latest_callbacks.h"
 #include "sim/judge/warn_expectations.h"
 #include "sim/judge/why_clients.h"
+#include "sim/scenario/expect_keys.h"
 
 #define CALLBACKS_NAMED 4u
 
@@ -20,7 +23,7 @@ struct listener {
 	uint8_t is_checked_exactly; /* its latest expectation was an exact `callbacks` */
 	uint8_t has_tracked;        /* it has called trackstart on its current connection */
 	uint8_t could_listen;       /* it was tracking during the period that its next expectation covers */
-	uint8_t reserved;
+	uint8_t received_kinds;     /* a bit for each kind of callback that its current connection has received */
 };
 
 size_t listeners_size(const struct scenario *scenario)
@@ -124,6 +127,8 @@ void listeners_begin(const struct judge *judge)
 		struct listener *listener = listener_of(judge, i);
 
 		listener->has_tracked = (listener->has_tracked && is_connected(judge, i)) || starts_tracking(step, i);
+		if (!is_bare && listener->received_kinds && !is_connected(judge, i))
+			listener->received_kinds = 0;
 		if (!is_bare || expects_callbacks_of(&step[-1].expect, i))
 			listener->could_listen = listener->has_tracked;
 		/*
@@ -138,6 +143,24 @@ void listeners_begin(const struct judge *judge)
 bool client_could_listen(const struct judge *judge, uint32_t client)
 {
 	return judge->check->listeners_at && listener_of(judge, client)->could_listen;
+}
+
+void listener_receives(const struct judge *judge)
+{
+	const uint32_t kind = judge->seen->notification->kind;
+
+	if (kind <= VQ_EXTRA_INFO)
+		listener_of(judge, judge->seen->client)->received_kinds |= (uint8_t)(1u << kind);
+}
+
+bool latest_is_outdated(const struct judge *judge, uint32_t client, uint32_t kind)
+{
+	const uint32_t acting = (uint32_t)(why_acting_step(judge) - judge->scenario->steps);
+
+	if (judge->scenario->clients[client].real || !latest_callback(judge, client, kind).kind)
+		return false;
+	return !(listener_of(judge, client)->received_kinds & 1u << kind) ||
+	       (!is_connected(judge, client) && judge_client(judge, client)->last[DID_RECEIVE] <= acting);
 }
 
 /* The snapshot that trackstart itself delivers needs no expectation. */
@@ -210,6 +233,51 @@ static void warn_of_no_connection(const struct judge *judge, const struct callba
 		       "call trackstart for this client before this step, or remove the expectation");
 }
 
+static void warn_of_outdated(const struct judge *judge, const struct callbacks_expected *expected, uint32_t kind)
+{
+	struct verdict verdict;
+
+	if (!latest_is_outdated(judge, expected->client, kind) ||
+	    !judge_warning(judge, &verdict, WARNING_NO_CONNECTION, expected->at))
+		return;
+	begin_client_warning(judge, &verdict, expected->client);
+	say(verdict.came,
+	    "callbacks_last says nothing about this step: the latest %s callback of %s is from a connection that has "
+	    "ended",
+	    callback_name(kind), judge->scenario->clients[expected->client].name);
+	warning_report(judge, &verdict,
+		       "call trackstart with CHANGES for this client first, or remove the expectation");
+}
+
+/* Does the step, or a bare `expect` after it, check events of this client or program? */
+static bool checks_events_of(const struct scenario *scenario, uint32_t step, uint32_t about, uint32_t owner)
+{
+	const struct expectation *expect = &scenario->steps[step].expect;
+
+	do {
+		for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
+			for (uint32_t i = 0; expect_key_is(key, SPAN_EVENTS | about) && i < expect_count(expect, key);
+			     i++)
+				if (expect_item_at(expect, key, i)->owner == owner)
+					return true;
+		expect = is_bare_expect(scenario, ++step) ? &scenario->steps[step].expect : NULL;
+	} while (expect);
+	return false;
+}
+
+void warn_of_short_exclusion(const struct judge *judge, enum expect_key key, struct position at, uint32_t owner)
+{
+	const uint32_t about = expect_key_is(key, ABOUT_CLIENT) ? ABOUT_CLIENT : ABOUT_PROGRAM;
+	struct verdict verdict;
+
+	if (!step_is_cut_short(judge) || checks_events_of(judge->scenario, judge->check->step + 1, about, owner) ||
+	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, at))
+		return;
+	say(verdict.came, "%s misses the effect of this step: the next step starts before the cluster has settled",
+	    expect_key_name(key));
+	warning_report(judge, &verdict, "repeat the exclusion in the next step, or expect there what may arrive");
+}
+
 /* A `wait` appears to cover the step before it. */
 static bool misses_excluded(const struct judge *judge, const struct callbacks_expected *expected)
 {
@@ -238,6 +306,10 @@ void listeners_end(const struct judge *judge, const struct callbacks_expected *e
 		warn_of_unchecked(judge, expected);
 	else if (silence_name(expected) && !came && !listener->could_listen)
 		warn_of_no_connection(judge, expected);
+	else if (expected->key == EXPECT_CALLBACKS_EXCLUDE)
+		warn_of_short_exclusion(judge, expected->key, expected->at, expected->client);
+	for (uint32_t i = 0; expected->key == EXPECT_CALLBACKS_LAST && i < expected->count; i++)
+		warn_of_outdated(judge, expected, expected->patterns[i].kind);
 	listener->unchecked = 0;
 	listener->is_checked_exactly = expected->key == EXPECT_CALLBACKS;
 }

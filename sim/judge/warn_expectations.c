@@ -74,6 +74,35 @@ static void find_impossible_exclusions(const struct finder *finder, const struct
 			      callback_name(expected->patterns[i].kind));
 }
 
+/* A node is a member of each ring that it reports. Several clients may share the pattern. */
+static bool lists_own_node(const struct scenario *scenario, const struct expectation *expect,
+			   const struct callbacks_expected *expected, const struct callback_pattern *pattern)
+{
+	for (const struct callbacks_expected *other = expect->callbacks;
+	     other < expect->callbacks + expect->callbacks_count; other++)
+		for (uint32_t i = 0; other->at.line == expected->at.line && other->at.column == expected->at.column &&
+				     i < pattern->count;
+		     i++)
+			if (pattern->entries[i].nodeid ==
+			    scenario->nodes[scenario->clients[other->client].node].nodeid)
+				return true;
+	return false;
+}
+
+static void find_impossible_members(const struct finder *finder, const struct expectation *expect,
+				    const struct callbacks_expected *expected)
+{
+	for (uint32_t i = 0; expected->key == EXPECT_CALLBACKS_EXCLUDE && i < expected->count; i++)
+		if (expected->patterns[i].given & PATTERN_MEMBERS && expected->patterns[i].count &&
+		    !lists_own_node(finder->scenario, expect, expected, &expected->patterns[i]))
+			found(finder, WARNING_CANNOT_FAIL, expected->patterns[i].at,
+			      "list the whole membership, or exclude one node's state, as in 'quorum: {nodes: {3: "
+			      "member}}'",
+			      "callbacks_exclude cannot fail: 'members' is the whole list, which always has the node "
+			      "of client %s",
+			      finder->scenario->clients[expected->client].name);
+}
+
 static void find_in_expectation(const struct finder *finder, const struct expectation *expect)
 {
 	if (!expect || !expect->at.line || expect->has_empty_values)
@@ -82,8 +111,10 @@ static void find_in_expectation(const struct finder *finder, const struct expect
 		found(finder, WARNING_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
 		      "expect has nothing to compare");
 	find_empty_parts(finder, expect);
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
 		find_impossible_exclusions(finder, &expect->callbacks[i]);
+		find_impossible_members(finder, expect, &expect->callbacks[i]);
+	}
 	if (expect->has_split_brain && !expect->split_brain && finder->scenario->node_count == 1)
 		found(finder, WARNING_CANNOT_FAIL, expect->split_brain_at, "remove it",
 		      "a single node cannot have a split brain");

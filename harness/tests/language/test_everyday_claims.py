@@ -43,6 +43,12 @@ CASES = {
     "another check after an exclusion": (THREE, [START, TRACK, f"{{crash: 3, expect: {{callbacks_exclude: {LOST}}}}}", "name: bare"],
                                          "{callbacks: {app: [nodelist, quorum]}}", None),
     "excluded beside within": (THREE, [START, TRACK, "isolate: 1"], f"{{within: 1m, quorate: {{1: false}}, callbacks_exclude: {LOST}}}", "never receives"),
+    "a part of nodes": (THREE, [START, TRACK, "crash: 3"], "{callbacks_exclude: {app: [quorum: {nodes: {3: dead}}]}}", "never receives"),
+    "a part of nodes as a list": (THREE, [START, TRACK, "crash: 3"], "{callbacks_exclude: {app: [quorum: {nodes: [[3, dead]]}]}}", "never receives"),
+    "another part of nodes": (THREE, [START, TRACK, "crash: 3"], "{callbacks_exclude: {app: [quorum: {nodes: {2: dead, 3: dead}}]}}", None),
+    "an exclusion that the next step continues": (THREE, [START, TRACK, f"{{crash: 3, expect: {{callbacks_exclude: {LOST}}}}}", "wait: 30s\n    after: 1s"],
+                                                  f"{{callbacks_exclude: {LOST}}}", None),
+    "the latest of a new connection": (THREE, [START, TRACK, "restart: 1", TRACK, "wait: 1s"], f"{{callbacks_last: {HELD}}}", None),
     "the latest is old": (THREE, [START, TRACK, "isolate: 1", "wait: 1s", "crash: 3"],
                           "{callbacks_last: {app: [quorum: {quorate: false}, nodelist: {members: [1]}]}}", None),
     "the latest differs": (THREE, [START, TRACK, "isolate: 1"], f"{{callbacks_last: {HELD}}}", "it is quorum: {quorate: false}"),
@@ -97,6 +103,10 @@ def test_a_shrunk_scenario_fails_alike(program, tmp_path, call, case):
     ([TRACK, "restart: 1", "isolate: 1"], f"{{callbacks_exclude: {LOST}}}", "cannot fail: app lost its connection"),
     (["trackstart: {node: 1, client: app, dispatch: manual}", "isolate: 1"], f"{{callbacks_exclude: {LOST}}}", "never dispatches"),
     (["trackstart: {node: 1, client: app, callbacks: [nodelist]}", "isolate: 1"], f"{{callbacks_exclude: {LOST}}}", "has no quorum callback"),
+    ([TRACK, "crash: 2"], "{callbacks_exclude: {app: [nodelist: {members: [3]}]}}", "'members' is the whole list"),
+    ([TRACK, f"{{crash: [2, 3], expect: {{callbacks_exclude: {LOST}}}}}", "wait: 30s\n    after: 1s"], "{quorate: false}", "misses the effect of this step"),
+    *(([TRACK, *ending], f"{{callbacks_last: {HELD}}}", "from a connection that has ended")
+      for ending in (["restart: 1", "crash: [2, 3]"], ["crash: 1"], ["restart: 1", "trackstart: {node: 1, client: app, flags: CHANGES_ONLY}"])),
 ])
 def test_a_claim_that_cannot_fail_is_a_warning(call, steps, expect, warning):
     assert warning in failures(call(THREE, [START, *steps], expect, "run", "--strict", "--json", "-"))[0]
