@@ -12,6 +12,7 @@ from harness.support import ROOT, need, votesim
 HEAD = "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - trackstart: {node: 3, client: app, flags: CHANGES_ONLY, context: 7}\n"
 LOST = "[nodelist: {members: [3]}, quorum: {quorate: false}]"
 CUT = HEAD + "  - link: {between: [1, 3], up: false}\n"  # real daemons race: node 1 or node 3 ends up alone
+TWO = "scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - isolate: 1\n"
 
 
 @pytest.fixture
@@ -129,6 +130,20 @@ steps:
         - isolate: 3
           expect: {callbacks_last‹›: {app: LOST, all: [nodelist: {members: [1, 2]}, quorum: {quorate: true}], all@3: LOST}»}
         """).replace("LOST", LOST),
+    "several edits at the end of one line": steps("""\
+        - crash: 1
+          expect:
+            callbacks:
+              app:
+                - nodelist:
+                    members:
+                      - ‹1›2
+                      - 3
+                - quorum: {quorate: true}»
+            # a comment
+            split_brain:‹› false»
+        """),
+    "a declared split brain": TWO + "    expect: {split_brain: true, quorate: {1: true, 2: ‹false›true»}}\n",
     "aliases that agree": steps("""\
         - isolate: 3
           expect: &lost {quorate: {3: &no ‹true›false»}}
@@ -192,6 +207,11 @@ cluster: {nodes: 1}
 steps: [{start: all, expect: {quorate: ‹false›true»}}]
 """,
 }
+DROPPED = {
+    "fields stay": ["callbacks: app: quorum"],
+    "comments stay": ["callbacks: app: expected_votes: {expected_votes: 3}", "callbacks: app: quorum"],
+    "some callbacks": ["callbacks_include: app: expected_votes"],
+}
 ENCODINGS = {"utf-8": str.encode, "crlf": lambda text: text.replace("\n", "\r\n").encode(), "bom": lambda text: text.encode("utf-8-sig"),
              "utf-16": lambda text: text.replace("\n", "\r\n").encode("utf-16"), "utf-16-be": lambda text: f"\ufeff{text}".encode("utf-16-be")}
 
@@ -200,7 +220,8 @@ ENCODINGS = {"utf-8": str.encode, "crlf": lambda text: text.replace("\n", "\r\n"
 def test_only_the_values_change(update, name):
     before, after = versions(EDITS[name])
     done = update(before, "-q")
-    assert (done.text, done.returncode, done.stderr) == (after, 0, "")
+    assert (done.text, done.returncode) == (after, 0), done.stderr
+    assert [re.sub(r"^\S+ dropped: (.*): .*", r"\1", line) for line in done.stderr.splitlines()] == DROPPED.get(name, [])
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)
@@ -275,6 +296,8 @@ PARTLY = {
                                        "8:28: left out: callbacks: app@3"),
     "a field that an error has not": (steps("- getinfo: {node: 1, of: 9}\n  expect: {reply: {‹total_votes, ›»error‹›: NOT_EXIST»}}\n"), [],
                                       "left out: reply: total_votes"),
+    "a key between two that are filled in": (steps("- wait: 5s\n  expect: {split_brain: ‹, callbacks_include: ›false», quorate: {1: ‹›true»}}\n"), [],
+                                             "left out: callbacks_include"),
     "nothing is left": (CUT + "‹    expect: {quorate: {3: }}\n›»  - heal: all\n    expect: {quorate: true}\n", [], "it depends on a race"),
     "rounds": (steps("- repeat:\n    times: 2\n    steps:\n      - isolate: 3\n        expect: {quorate: {3‹›: false»}‹, callbacks›»}\n"), [],
                "between the rounds of a repeat"),
@@ -306,8 +329,12 @@ STAYS_WRONG = {
     "an alias that is right elsewhere": (steps("- expect: {quorate: {3: &q true}}\n- isolate: 3\n  expect: {quorate: {3: *q}}\n"), "an alias also"),
     "a value of the matrix": (MATRIX + '    expect: {members: {3: ["${gone}", 3]}}\n', "not updated: members: 3"),
     "a race": (CUT + "    expect: {members: {3: [1]}}\n", "not updated: members: 3: it depends on a race"),
-    "a split brain": ("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - isolate: 1\n    expect: {split_brain: false}\n",
-                      "forbids a split brain"),
+    "a forbidden split brain": (TWO + "    expect: {split_brain: false}\n  - expect: {split_brain: true}\n", "forbids a split brain"),
+    "an undeclared split brain": (TWO + "    expect: {quorate: {1: false, 2: true}}\n", "not updated: s has a split brain (line 5"),
+    "an empty value declares no split brain": (TWO + "    expect: {split_brain}\n", "s has a split brain"),
+    "a split brain that is declared too late": (TWO + "  - heal: all\n    expect: {split_brain: true}\n", "s has a split brain"),
+    "the top-level always": (steps("- isolate: 3\n  expect:\n") + "always: {quorate: true}\n", "s fails the property on line 8"),
+    "sometimes": (steps("- crash: 1\n  expect:\n") + "sometimes: {quorate: {3: false}}\n", "s fails the property on line 8"),
     "a step of nothing but a race": (CUT + "  - expect: {quorate: {3: }}\n", "has left one empty"),
     "a violated rule": (ABORTS + "  - expect: {members}\n", "s.yaml: not updated: defect-two-reloads-abort violates the rule no-abort"),
     "a rule that another outcome violates": (
@@ -323,6 +350,13 @@ def test_what_must_not_be_blessed_still_fails(update, name):
     before, after = versions(template)
     done = update(before, "-q")
     assert (done.text, done.returncode) == (after, 1) and message in done.stderr
+
+
+@pytest.mark.parametrize("seed", ["--seed=22", "--seeds=22", "--only=s [seed=22]"])
+def test_the_run_without_a_seed_always_counts(update, seed):
+    text = MERGE + "  - heal: all\n    expect: {callbacks: {client: [nodelist, quorum]}}\n"
+    done = update(text, seed)
+    assert (done.text, done.returncode) == (text, 1) and "it differs between seeds" in done.stderr
 
 
 def test_a_scenario_that_is_not_selected_keeps_its_empty_values(update):
@@ -368,6 +402,22 @@ def test_the_output_and_status_of_programs(update):
     before, after = versions(PROGRAMS)
     done = update(before, "--programs")
     assert (done.text, done.returncode) == (after, 0), done.stderr
+
+
+@pytest.mark.needs("virtual nodes")
+@pytest.mark.parametrize("command, more, expect, message", [
+    ("kill -SEGV $$", "", "exit: {app: 0}", "s has a crash of app (line 3, signal 11"),
+    ("kill -TRAP $$", "", "exit: {app: any}, output: {app: [ready]}", "s has a crash of app"),
+    ("kill -ABRT $$", "", "quorate", "s has a crash of app"),
+    ("kill -SEGV $$", "", "exit: {app: 139}, output: {app: [‹ready›panic»]}", "dropped: output: app: ready"),
+    ("sleep 99", "never: {output: {app: [panic]}}", "output: {app: [ready]}", "s fails the property on line 4"),
+    ("sleep 99", "never: {output: {app: [fatal]}}", "output: {app: [panic‹, no write lost›»]}", 'dropped: output: app: "no write lost"'),
+])
+def test_nothing_is_learnt_from_a_crash_or_a_failed_property(update, command, more, expect, message):
+    before, after = versions(f"scenario: s\ncluster: {{nodes: 1}}\nprograms: {{app: {{node: 1, boot: true, run: 'sleep 3; echo panic; {command}'}}}}\n"
+                             f"{more}\nsteps:\n  - start: all\n  - wait: 9s\n    expect: {{{expect}}}\n")
+    done = update(before, "--programs", "--strict")
+    assert (done.text, done.returncode) == (after, before == after) and message in done.stderr
 
 
 @pytest.mark.needs("virtual nodes")

@@ -152,6 +152,15 @@ static void note_left_out(struct file_rewrite *rewrite, const struct node *at, c
 				      value->items[i]);
 }
 
+/* Item `index` of the lines or callbacks that the file expects. */
+static void note_dropped(struct file_rewrite *rewrite, struct value_slot slot, const struct node *at, uint32_t index)
+{
+	note(rewrite, at, "dropped:",
+	     take_format(&rewrite->reading, "%s: %s", slot.label,
+			 item_text(&rewrite->edits, slot.written->items[index])),
+	     "the run does not have it there");
+}
+
 static bool fill(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *value)
 {
 	note_left_out(rewrite, slot.key, slot.label, value);
@@ -167,8 +176,11 @@ static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, c
 	for (uint32_t i = 0; i < slot.node->count * node_width(slot.node); i++)
 		if (items[i / node_width(slot.node)].is_removed && contains(slot.node->items[i], is_needed_elsewhere))
 			return leave_alone(rewrite, slot, "that would remove an anchor, or a value of the matrix");
-	for (uint32_t i = 0; i <= slot.node->count; i++)
+	for (uint32_t i = 0; i <= slot.node->count; i++) {
 		note_left_out(rewrite, slot.key, slot.label, items[i].before);
+		if (items[i].is_removed && slot.node->kind == NODE_LIST && slot.seen->kind != VALUE_SET)
+			note_dropped(rewrite, slot, slot.node->items[i], i);
+	}
 	edit_items(&rewrite->edits, slot.node, items, style_of(rewrite, slot.node));
 	return true;
 }
@@ -308,6 +320,9 @@ static bool correct_value(struct file_rewrite *rewrite, struct value_slot slot)
 		return true; /* `<<` has merged or overridden it */
 	if (seen->kind == VALUE_FIELDS)
 		return correct_fields(rewrite, slot);
+	if (slot.node->kind == NODE_SCALAR && slot.written->kind == VALUE_LIST &&
+	    (!seen->count || !value_matches(slot.written->items[0], seen->items[0])))
+		note_dropped(rewrite, slot, slot.node, 0);
 	if (slot.node->kind == NODE_SCALAR) /* one line, or one node of a resource, needs no brackets */
 		return fill(rewrite, slot,
 			    seen->count == 1 && expect_key_is(rewrite->key, COMPARES_OTHER) ? seen->items[0] : seen);

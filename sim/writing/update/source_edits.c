@@ -19,12 +19,6 @@ static uint32_t line_end(const struct fmt_source *source, uint32_t at)
 	return at;
 }
 
-static uint32_t next_line(const struct fmt_source *source, uint32_t at)
-{
-	at = line_end(source, at);
-	return at + (uint32_t)source_break(source->text + at, source->size - at);
-}
-
 /* The line break of this line, or else of the first. */
 static const char *line_break(const struct source_edits *edits, uint32_t at)
 {
@@ -125,6 +119,14 @@ static const char *flow_text(struct source_edits *edits, const struct value_tree
 	return kept_text(edits, &stream);
 }
 
+const char *item_text(struct source_edits *edits, const struct value_tree *item)
+{
+	struct text_stream stream;
+
+	value_print_item(text_open(&stream), item, true, (struct value_style){0});
+	return kept_text(edits, &stream);
+}
+
 static bool needs_block(struct source_edits *edits, const struct value_tree *value, size_t column)
 {
 	return value->kind != VALUE_SET && value->count &&
@@ -157,7 +159,7 @@ void edit_value(struct source_edits *edits, const struct node *node, const struc
 		struct value_style style, const struct node *key)
 {
 	const struct fmt_source *source = edits->source;
-	const char *text = flow_text(edits, value, style), *before = " ";
+	const char *text = flow_text(edits, value, style);
 	uint32_t end = content_end(source, node);
 	struct text_stream stream;
 
@@ -168,12 +170,11 @@ void edit_value(struct source_edits *edits, const struct node *node, const struc
 		print_block(edits, text_open(&stream), value, line_break(edits, end), (int)key->start.column + 2);
 		propose(edits, node, end, end, kept_text(edits, &stream), 0);
 	} else {
-		if (source->text[end - 1] != ':' && !node->anchor && !node->tag)
-			before = ": ";
-		else if (source->text[end] == ' ' && source->text[end + 1] != '#')
-			before = "";
-		end += !*before;
-		propose(edits, node, end, end, take_format(edits->reading, "%s%s", before, text), 0);
+		const bool has_colon = source->text[end - 1] == ':' || node->anchor || node->tag;
+
+		propose(edits, node, end, end, take_format(edits->reading, "%s %s", has_colon ? "" : ":", text), 0);
+		if (has_colon && source->text[end] == ' ' && source->text[end + 1] != '#')
+			propose(edits, node, end, end + 1, "", 0);
 	}
 }
 
@@ -194,17 +195,20 @@ static struct item_extent extent_of(const struct fmt_source *source, const struc
 				    strspn(source->text + source->lines[start.line], " ") >= start.column};
 }
 
-/* Removes the lines of an item of a block, except for their comments. */
+/*
+ * Removes the lines of an item of a block, except for their comments. Each goes with the line break before it, because
+ * other edits append to the end of a line.
+ */
 static void remove_lines(struct source_edits *edits, const struct node *node, struct item_extent item)
 {
 	const struct fmt_source *source = edits->source;
 
-	for (uint32_t at = source->lines[item.start.line]; at < item.end; at = next_line(source, at)) {
-		const uint32_t comment = comment_from(source, at),
+	for (uint32_t line = item.start.line; line < source->line_count && source->lines[line] < item.end; line++) {
+		const uint32_t at = source->lines[line], comment = comment_from(source, at),
 			       first = at + (uint32_t)strspn(source->text + at, " ");
 
 		if (comment == comment_from(source, line_end(source, at)))
-			propose(edits, node, at, next_line(source, at), "", 0);
+			propose(edits, node, line_end(source, source->lines[line - 1]), line_end(source, at), "", 0);
 		else if (first < source->comments[comment].at.offset)
 			propose(edits, node, first, source->comments[comment].at.offset, "", 0);
 	}

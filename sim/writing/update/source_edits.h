@@ -28,6 +28,9 @@ struct source_edits { /* the reading has the texts; the caller frees `known` and
 void edit_value(struct source_edits *edits, const struct node *node, const struct value_tree *value,
 		struct value_style style, const struct node *key);
 
+/* In the memory of the reading. */
+const char *item_text(struct source_edits *edits, const struct value_tree *item);
+
 struct item_edit {
 	bool is_removed;
 	struct value_tree *before; /* its items are inserted */

@@ -180,7 +180,8 @@ static struct value_tree *latest_callbacks(const struct step_recorder *recorder,
 
 		if (i == expected->count && list->count)
 			break;
-		if (latest.kind)
+		if (latest.kind &&
+		    (i < expected->count || !latest_is_outdated(recorder->judge, expected->client, kind)))
 			put_callback(recorder, list, expected, latest);
 	}
 	return list;

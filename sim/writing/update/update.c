@@ -3,10 +3,10 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
-#include "sim/judge/rules.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/stage/race_warnings.h"
 #include "sim/stage/selection.h"
+#include "sim/writing/update/bad_run.h"
 #include "sim/writing/update/corrections.h"
 #include "sim/writing/update/step_recorder.h"
 
@@ -21,7 +21,9 @@ struct update {
 	struct observed observed;
 	struct race_log races; /* of the current variant */
 	uint64_t events;       /* of its longest run */
-	char *refusal;         /* why the file must stay as it is; owned */
+	uint64_t sometimes;    /* the conditions that a run of the current scenario has met */
+	bool has_hazard;
+	char *refusal; /* why the file must stay as it is; owned */
 };
 
 static uint32_t variant_of(const struct scenario_set *set, const struct scenario *run)
@@ -35,27 +37,16 @@ static uint32_t variant_of(const struct scenario_set *set, const struct scenario
 
 /* ---- one run ---- */
 
-static void refuse_file(struct update *update, const struct scenario *scenario, const char *what, const char *detail)
+/* Frees `why`. NULL refuses nothing. */
+static void refuse_file(struct update *update, const struct scenario *scenario, char *why)
 {
 	char *name = selection_name(scenario);
 
-	if (!update->refusal)
-		update->refusal = text_format("%s %s%s%s", name, what, detail,
+	if (why && !update->refusal)
+		update->refusal = text_format("%s %s%s", name, why,
 					      update->observed.is_trial ? " in another outcome of a race" : "");
 	free(name);
-}
-
-/* A step may declare that members of one ring disagree, but an empty value declares nothing. */
-static void refuse_violations(struct update *update, const struct run_result *result)
-{
-	for (uint32_t i = 0; i < result->verdict_count; i++) {
-		const struct verdict *verdict = &result->verdicts[i];
-
-		if (verdict->kind == VERDICT_BREACH ||
-		    (verdict->kind == VERDICT_HAZARD && !verdict->hazard && verdict->rule == RULE_I2 &&
-		     result->scenario->steps[verdict->step].expect.has_empty_values))
-			refuse_file(update, result->scenario, "violates the rule ", check_rules[verdict->rule].id);
-	}
+	free(why);
 }
 
 static void add_step_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
@@ -69,8 +60,10 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 	const bool is_trial = update->observed.is_trial, is_simulation = update->observed.is_simulation;
 	struct run_result result;
 	struct run *run = run_begin(scenario, &options, &result);
+	struct crash_watch crash;
 	uint32_t ended_count;
 
+	watch_crashes(run, &crash);
 	if (!is_trial && !scenario->daemons)
 		world_watch_races(run_stage(run)->world,
 				  (struct race_watcher){.ctx = &update->races, .step_ended = add_step_doubts});
@@ -78,10 +71,12 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 				 update->request->set, &update->observed, false);
 	if (!is_trial && result.events > update->events)
 		update->events = result.events;
-	if (!is_simulation)
-		refuse_violations(update, &result);
 	if (!is_simulation && !is_trial && (result.stuck || ended_count < scenario->step_count))
-		refuse_file(update, scenario, "does not finish", "");
+		refuse_file(update, scenario, text_copy("does not finish"));
+	if (!is_simulation)
+		refuse_file(update, scenario, why_run_is_bad(&result, &crash));
+	update->sometimes |= is_simulation || is_trial ? 0 : result.sometimes;
+	update->has_hazard |= result.hazards > 0;
 	run_result_free(&result);
 }
 
@@ -147,6 +142,50 @@ static void observe_races(struct update *update, struct scenario scenario, struc
 
 /* ---- the file ---- */
 
+static bool is_same_document(const struct scenario *one, const struct scenario *other)
+{
+	return one->at.line == other->at.line && one->at.column == other->at.column;
+}
+
+/* With the expectations of the last pass. */
+static struct scenario scenario_to_run(const struct update *update, const struct scenario *run)
+{
+	struct scenario scenario = *run;
+
+	scenario.strict = false;
+	if (update->candidate.count)
+		scenario.steps = update->candidate.scenarios[update->observed.variant].steps;
+	return scenario;
+}
+
+/* The file must still pass without the seeds of the command line. */
+static void observe_plain_run(struct update *update, const struct scenario *run, struct run_options options)
+{
+	const struct scenario *written = &update->request->set->scenarios[update->observed.variant];
+	struct scenario plain = scenario_to_run(update, run);
+
+	if (!options.has_seed && run->variant == written->variant)
+		return;
+	options.has_seed = false;
+	plain.variant = written->variant;
+	plain.has_seed = written->has_seed;
+	plain.seed = written->seed;
+	plain.has_choices = written->has_choices;
+	observe_one_run(update, &plain, options);
+}
+
+/* After the last run of a scenario. */
+static void refuse_unmet_sometimes(struct update *update, const struct scenario *scenario)
+{
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
+
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		if (!(update->sometimes >> i & 1))
+			refuse_file(update, scenario,
+				    text_format("fails the property on line %u", sometimes->conditions[i].at.line));
+	update->sometimes = 0;
+}
+
 static void observe_all_runs(struct update *update)
 {
 	const struct scenario_set *set = update->request->set;
@@ -162,21 +201,20 @@ static void observe_all_runs(struct update *update)
 
 	observed_free(&update->observed);
 	for (uint32_t i = 0; i < update->run_count && !update->refusal; i++) {
-		struct scenario scenario = *update->runs[i];
+		const struct scenario *run = update->runs[i],
+				      *next = i + 1 < update->run_count ? update->runs[i + 1] : NULL;
+		struct scenario scenario;
 
-		update->observed.variant = variant_of(set, &scenario);
-		scenario.strict = false;
-		if (update->candidate.count)
-			scenario.steps = update->candidate.scenarios[update->observed.variant].steps;
+		update->observed.variant = variant_of(set, run);
+		scenario = scenario_to_run(update, run);
 		observe_one_run(update, &scenario, options);
-		if (i + 1 == update->run_count || update->runs[i + 1]->steps != update->runs[i]->steps)
-			observe_races(update, scenario, options);
+		if (next && next->steps == run->steps)
+			continue;
+		observe_plain_run(update, run, options);
+		observe_races(update, scenario, options);
+		if (!next || !is_same_document(run, next))
+			refuse_unmet_sometimes(update, run);
 	}
-}
-
-static bool is_same_document(const struct scenario *one, const struct scenario *other)
-{
-	return one->at.line == other->at.line && one->at.column == other->at.column;
 }
 
 /* A value must be true of each variant, so a scenario is updated only if all can run. */
@@ -204,7 +242,7 @@ static void choose_runs(struct update *update, FILE *notes)
 
 /*
  * May the new values change what a run shows? A step with `within` lasts longer while a value is wrong. And a key that
- * is left out leaves its events to a following `wait` or bare `expect`.
+ * is left out leaves its events to a following `wait` or bare `expect`. A hazard may have lost its declaration.
  */
 static bool needs_another_pass(const struct update *update)
 {
@@ -217,7 +255,7 @@ static bool needs_another_pass(const struct update *update)
 			     (step->verb == VERB_NONE || (step->verb == VERB_WAIT && step[-1].expect.output_count))))
 				return true;
 		}
-	return false;
+	return update->has_hazard;
 }
 
 /* The edits are not trusted: the result must be a file with the same runs and steps. */

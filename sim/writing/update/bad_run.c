@@ -1,0 +1,130 @@
+#include "sim/writing/update/bad_run.h"
+
+#include "sim/base/text.h"
+#include "sim/judge/rules.h"
+#include "sim/scenario/expect_keys.h"
+
+#define KILLED_BY 128u /* plus the signal: an exit status */
+#define LAST_STANDARD_SIGNAL 31u
+
+/* ---- crashes ---- */
+
+/* The signals that a step can send are those with which one stops a program on purpose. */
+static bool is_crash(uint64_t status)
+{
+	return status > KILLED_BY && status <= KILLED_BY + LAST_STANDARD_SIGNAL &&
+	       !signal_name((int)(status - KILLED_BY));
+}
+
+static bool is_exit_declared(const struct scenario *scenario, const struct observation *ended)
+{
+	for (uint32_t i = ended->step; i < scenario->step_count; i++) {
+		const struct expectation *expect = &scenario->steps[i].expect;
+
+		for (uint32_t k = 0; k < expect->exit_count; k++)
+			if (expect->exits[k].program == ended->context)
+				return expect->exits[k].status == ended->number;
+	}
+	return false;
+}
+
+static void observe_exit(void *ctx, const struct world_view *view, const struct observation *seen)
+{
+	struct crash_watch *watch = ctx;
+
+	(void)view;
+	if (seen->kind != OBSERVE_PROGRAM_ENDED || watch->status || seen->context >= watch->scenario->program_count ||
+	    !is_crash(seen->number) || is_exit_declared(watch->scenario, seen))
+		return;
+	watch->program = (uint32_t)seen->context;
+	watch->status = (uint32_t)seen->number;
+}
+
+void watch_crashes(struct run *run, struct crash_watch *watch)
+{
+	*watch = (struct crash_watch){.scenario = run_stage(run)->judge.scenario};
+	stage_observe(run_stage(run), (struct observer){.ctx = watch, .observe = observe_exit, .is_passive = true});
+}
+
+static char *describe_crash(const struct crash_watch *crash)
+{
+	const struct scenario_program *program = &crash->scenario->programs[crash->program];
+
+	return text_format("has a crash of %s (line %u, signal %u; expect the exit status %u if that is intended)",
+			   program->name ? program->name : "the command", program->at.line, crash->status - KILLED_BY,
+			   crash->status);
+}
+
+/* ---- verdicts ---- */
+
+static bool is_of_top_always(const struct scenario *scenario, struct position at)
+{
+	const struct expectation *always = scenario->steps->always_after;
+
+	for (enum expect_key key = 0; always && key < EXPECT_KEY_COUNT; key++)
+		for (uint32_t i = 0; i < expect_count(always, key); i++)
+			if (memcmp(expect_item_at(always, key, i), &at, sizeof at) == 0)
+				return true;
+	return false;
+}
+
+/* A kind of expectation that is not listed here counts as a property. */
+static bool is_of_property(const struct scenario *scenario, const struct verdict *verdict)
+{
+	switch (verdict->expectation) {
+	case EXPECTED_QUORATE:
+	case EXPECTED_INQUORATE:
+	case EXPECTED_MEMBERS:
+	case EXPECTED_INFO:
+	case EXPECTED_SPLIT_BRAIN:
+	case EXPECTED_PLACEMENT:
+		return is_of_top_always(scenario, verdict->at);
+	case EXPECTED_OTHER:
+	case EXPECTED_CALLBACKS:
+	case EXPECTED_REPLY:
+	case EXPECTED_REFUSAL:
+	case EXPECTED_LOG:
+	case EXPECTED_IN_TIME:
+	case EXPECTED_OUTPUT:
+	case EXPECTED_EXIT:
+	case EXPECTED_DOWNTIME:
+		return false;
+	default:
+		return true;
+	}
+}
+
+/* A step may declare that members of one ring disagree, but an empty value declares nothing. */
+static bool is_violation(const struct scenario *scenario, const struct verdict *verdict)
+{
+	return verdict->kind == VERDICT_BREACH ||
+	       (verdict->kind == VERDICT_HAZARD && !verdict->hazard && verdict->rule == RULE_I2 &&
+		scenario->steps[verdict->step].expect.has_empty_values);
+}
+
+static char *why_verdict_is_bad(const struct scenario *scenario, const struct verdict *verdict)
+{
+	if (is_violation(scenario, verdict))
+		return text_format("violates the rule %s", check_rules[verdict->rule].id);
+	if (verdict->kind == VERDICT_HAZARD && verdict->rule == RULE_I1 && !hazard_is_expected(scenario, verdict))
+		return text_format(
+			"has a split brain (line %u; expect 'split_brain: true' there if that is intended)",
+			scenario->steps[verdict->step].at.line);
+	if (verdict->warning == WARNING_OUT_OF_MEMORY)
+		return text_format("has a program that runs out of memory");
+	if (verdict->kind != VERDICT_EXPECTATION || !is_of_property(scenario, verdict))
+		return NULL;
+	return text_format("%s on line %u",
+			   verdict->expectation == EXPECTED_PROGRAM_START ? "cannot start the program"
+									  : "fails the property",
+			   verdict->at.line);
+}
+
+char *why_run_is_bad(const struct run_result *result, const struct crash_watch *crash)
+{
+	char *why = NULL;
+
+	for (uint32_t i = 0; i < result->verdict_count && !why; i++)
+		why = why_verdict_is_bad(result->scenario, &result->verdicts[i]);
+	return why || !crash->status ? why : describe_crash(crash);
+}
