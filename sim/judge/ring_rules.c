@@ -161,18 +161,20 @@ static void check_ring_is_not_early(const struct judge *judge)
 
 /* ---- one-token ---- */
 
-/* A timer may resend the first token just when a copy of the commit token arrives, but not at once. */
+/*
+ * A timer may resend the first token, also one that is left from the previous ring. A daemon runs expired timers when a
+ * packet wakes it, so that can look like an answer to a copy of the commit token. But no timer expires unless time passes.
+ */
 static void check_token_start(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct real_check_node *node = real_check_node(judge, seen->node);
-	const uint64_t resend_ns = node->totem.token_start_ns + SCENARIO_MS;
+	const bool may_be_resent = seen->context == 1 && seen->time_ns > node->totem.token_start_ns;
 	struct verdict verdict;
 
 	node->totem.token_start_ns = seen->time_ns;
 	judge_exercise(judge, RULE_ONE_TOKEN);
-	if (!seen->context || (seen->context == 1 && seen->time_ns >= resend_ns) ||
-	    !judge_breach(judge, &verdict, RULE_ONE_TOKEN, NOBODY, NOBODY))
+	if (!seen->context || may_be_resent || !judge_breach(judge, &verdict, RULE_ONE_TOKEN, NOBODY, NOBODY))
 		return;
 	verdict.node = seen->node;
 	say(verdict.expected, "node " NODE_ID " starts one token for ", judge_id(judge, seen->node));
