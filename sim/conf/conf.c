@@ -621,13 +621,25 @@ void conf_ask_text(struct reading *reading, const char *text, size_t size, struc
 		ask_corosync2(reading, text, size, conf, &defaults);
 }
 
-struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version)
+static struct conf_file read_only_lines(struct reading *reading, const char *text, enum corosync version)
 {
 	struct conf_file file = {
 		.reading = reading, .conf = take(reading, 1, sizeof(struct conf)), .version = version};
 
 	conf_read_lines(&file, text, strlen(text));
-	return file.map;
+	return file;
+}
+
+struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version)
+{
+	return read_only_lines(reading, text, version).map;
+}
+
+uint32_t conf_nodes_for_token(struct reading *reading, const char *text)
+{
+	const struct conf_file file = read_only_lines(reading, text, COROSYNC_3_1_7);
+
+	return conf_counted(&file);
 }
 
 struct conf_source {

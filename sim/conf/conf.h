@@ -173,6 +173,8 @@ bool conf_accept(struct reading *reading, struct conf *conf, const struct conf *
 
 /* Only the keys of a text, as one version reads them, whether or not it takes the file. */
 struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version);
+/* The number of nodes to which corosync applies token_coefficient. It can differ from the size of the nodelist. */
+uint32_t conf_nodes_for_token(struct reading *reading, const char *text);
 
 /* ---- a daemon that does not start with the file ---------------------------------- */
 

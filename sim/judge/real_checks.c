@@ -38,6 +38,7 @@ void real_checks_before(const struct judge *judge)
 	ring_rules_observe(judge);
 	knet_restarts_observe(judge);
 	cfg_requests_observe(judge);
+	program_requests_observe(judge);
 	settings_rules_observe(judge);
 	log_rules_observe(judge);
 	vote_rules_observe(judge);

@@ -101,7 +101,9 @@ struct real_check_node {
 	uint8_t ghost_causes;   /* enum ghost_cause bits */
 	uint8_t has_exited;     /* and no new daemon has logged its start */
 	uint8_t exit_verb;      /* enum verb of the request at exit_due_ns */
-	uint8_t reserved[6];
+	uint8_t has_joined;     /* its daemon has settled on a ring with others */
+	uint8_t blames_file;    /* its daemon has logged that it exits because of its config_version */
+	uint8_t reserved[4];
 };
 
 #define TRACKER_CONTEXTS 8u
@@ -280,6 +282,11 @@ bool is_cfg_request(const struct observation *seen);
 void cfg_requests_observe(const struct judge *judge);
 void cfg_requests_settled(const struct judge *judge);
 
+/* ---- program_requests.c: what a user's program has asked of corosync counts like a step ---- */
+void program_requests_observe(const struct judge *judge);
+/* A figure is not as the steps imply, and a program can explain that. */
+void program_has_set_votes(const struct judge *judge);
+
 /* ---- log_rules.c: no-logged-error, and the objections of a reload ---- */
 void log_rules_observe(const struct judge *judge);
 
@@ -299,6 +306,8 @@ bool daemon_drops_joins(const struct judge *judge);
 /* ---- vote_rules.c: what getinfo returns ---- */
 void vote_rules_observe(const struct judge *judge);
 void vote_rules_settled(const struct judge *judge);
+/* Votes or expected votes change, and no step says to what. */
+void vote_rules_note_change(const struct judge *judge, bool may_change_own_votes);
 
 /* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, and the replies of trackstart and trackstop ---- */
 void tracker_rules_observe(const struct judge *judge);

@@ -20,21 +20,10 @@
 struct file_reading {
 	struct reading reading;
 	const char *text;
-	uint32_t node_count;
 	struct node_settings *settings;
 };
 
 #define DEFAULT_OF(identifier, key, usual) {"totem." key, usual},
-
-/* token_coefficient counts only the nodes that have link 0. */
-static uint32_t nodes_on_link_0(const struct conf_map *map, uint32_t node_count)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < node_count; i++)
-		count += conf_map_find(map, "nodelist.node.%u.ring0_addr", i) != NULL;
-	return count;
-}
 
 static void derive_timeouts(uint32_t due[SETTING_COUNT], const struct conf_map *map, uint32_t node_count)
 {
@@ -46,7 +35,7 @@ static void derive_timeouts(uint32_t due[SETTING_COUNT], const struct conf_map *
 		.token_retransmit_ms = due[SETTING_RETRANSMIT],
 		.hold_ms = due[SETTING_HOLD],
 	};
-	const struct totem_times times = totem_times(&totem, nodes_on_link_0(map, node_count));
+	const struct totem_times times = totem_times(&totem, node_count);
 
 	due[SETTING_TOKEN] = (uint32_t)times.token_ms;
 	due[SETTING_CONSENSUS] = (uint32_t)times.consensus_ms;
@@ -73,7 +62,7 @@ static void parse_settings(void *ctx)
 		if (!due[i] && i != SETTING_TOKEN_WARNING)
 			due[i] = keys[i].usual;
 	}
-	derive_timeouts(due, &map, file->node_count);
+	derive_timeouts(due, &map, conf_nodes_for_token(&file->reading, file->text));
 	settings->uses_knet = strcmp(conf_map_text(&map, "totem.transport", "knet"), "knet") == 0;
 	settings->pong_count = conf_map_number(&map, "totem.interface.0.knet_pong_count", 0);
 	if (!settings->pong_count)
@@ -106,7 +95,6 @@ static void read_settings(const struct judge *judge, struct node_settings *setti
 	struct file_reading file = {
 		.reading = {.path = "", .variant = "", .message = message, .message_size = sizeof message},
 		.text = text,
-		.node_count = seen->config ? seen->config->node_count : 0,
 		.settings = settings,
 	};
 
@@ -292,6 +280,53 @@ static void check_outdated_node_is_alone(const struct judge *judge, uint32_t nod
 	judge_tell(judge, &verdict);
 }
 
+/* A peer that has exited during the node's sync may have sent its version before. */
+static bool may_have_met_newer_file(const struct judge *judge, const struct real_check_node *own)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct real_check_node *peer = real_check_node(judge, node);
+		const bool is_up = judge_node(judge, node)->up;
+
+		if (peer == own || (!is_up && !peer->reach && peer->exit_ns < own->sync_began_ns))
+			continue;
+		if (!is_up || !peer->settings.file_is_known ||
+		    peer->settings.config_version > own->settings.config_version)
+			return true;
+	}
+	return real_checks(judge)->reload_is_pending;
+}
+
+static void check_exit_is_for_old_file(const struct judge *judge, uint32_t node)
+{
+	const struct real_check_node *own = real_check_node(judge, node);
+	const char *reason = own->has_joined ? "only its first ring with others compares config_version"
+			     : !own->settings.config_version        ? "its file has no config_version"
+			     : !may_have_met_newer_file(judge, own) ? "no other node has a higher config_version"
+								    : NULL;
+	struct verdict verdict;
+
+	if (!reason || subject_is_waived(judge, (struct check_subject){.check = CHECK_NODE_SETTINGS, .node = node}) ||
+	    !judge_breach(judge, &verdict, RULE_SETTINGS, node, NOBODY))
+		return;
+	verdict.check = CHECK_NODE_SETTINGS;
+	verdict.variant = SETTING_COUNT + 1;
+	say(verdict.expected, "node " NODE_ID " keeps running, because %s", judge_id(judge, node), reason);
+	say(verdict.came, "it exits as if its corosync.conf were outdated");
+	judge_tell(judge, &verdict);
+}
+
+/* A daemon that exits in its first sync may never have been seen up. */
+static void note_exit(const struct judge *judge, struct real_check_node *node)
+{
+	if (node->blames_file && judge->seen->kind == OBSERVE_NODE_REFUSED) {
+		node->settings.file_is_known = !real_checks(judge)->reload_is_pending;
+		read_settings(judge, &node->settings);
+	}
+	if (node->blames_file)
+		check_exit_is_for_old_file(judge, judge->seen->node);
+	node->was_alone = node->has_joined = node->blames_file = 0;
+}
+
 void settings_rules_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -319,9 +354,10 @@ void settings_rules_observe(const struct judge *judge)
 		note_undecrypted_packet(judge);
 	} else if (seen->kind == OBSERVE_LOG) {
 		settings->awaits_reload &= judge->logged->kind != DAEMON_LOG_RELOAD;
+		real_check_node(judge, seen->node)->blames_file |= judge->logged->kind == DAEMON_LOG_OLD_FILE;
 		note_first_ring(judge);
-	} else if (seen->kind == OBSERVE_NODE_DOWN) {
-		real_check_node(judge, seen->node)->was_alone = 0;
+	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {
+		note_exit(judge, real_check_node(judge, seen->node));
 	} else if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen)) {
 		check_admin_reply(judge);
 	} else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_GATHER && some_node_awaits_reload(judge)) {
@@ -365,6 +401,8 @@ void settings_rules_settled(const struct judge *judge)
 		    subject_is_waived(judge, (struct check_subject){.check = CHECK_NODE_SETTINGS, .node = node}))
 			continue;
 		check_outdated_node_is_alone(judge, node);
+		real_check_node(judge, node)->has_joined |=
+			real_check_node(judge, node)->was_alone && ring_members(judge, node) != node_bit(node);
 		settings->due[SETTING_TWO_NODE] = twins_look(judge, node)->two_node;
 		for (enum daemon_setting setting = SETTING_TOKEN; setting < SETTING_COUNT; setting++)
 			if (settings->checked & settings->reported & 1u << setting)

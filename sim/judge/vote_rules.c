@@ -41,7 +41,8 @@ static void demand(const struct figures *figures, enum rule_number rule, const c
 	say(verdict.came, "%s %u, with total votes %u, expected votes %u and members ", what, got,
 	    figures->info.total_votes, figures->info.node_expected_votes);
 	say_set(verdict.came, judge, &figures->members);
-	judge_tell(judge, &verdict);
+	if (!judge_tell(judge, &verdict))
+		program_has_set_votes(judge);
 }
 
 static void report_figure(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client,
@@ -387,6 +388,15 @@ static void forget_dues(const struct judge *judge)
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		real_check_node(judge, node)->votes.knows_votes =
 			real_check_node(judge, node)->votes.due_expected_votes = 0;
+}
+
+void vote_rules_note_change(const struct judge *judge, bool may_change_own_votes)
+{
+	struct node_votes *votes = &real_check_node(judge, judge->seen->node)->votes;
+
+	real_checks(judge)->vote_changes = 2;
+	votes->due_expected_votes = 0;
+	votes->knows_votes &= !may_change_own_votes;
 }
 
 static bool has_paused_node(const struct judge *judge)

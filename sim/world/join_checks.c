@@ -10,19 +10,31 @@
 
 #define MESSAGE_START "Received config version ("
 
-static void warn_of_version(struct world *world, uint32_t node, const char *message, size_t size)
-{
-	char *text = text_format("node %u exits at its first ring with other nodes, because its corosync.conf is "
-				 "older: \"%.*s\". Copy the current file to it, and start it again",
-				 world->scenario->nodes[node].nodeid, (int)size, message);
-
-	observe_node(world, OBSERVE_REMARK, NONE, 0, text);
-	free(text);
-}
-
 static uint64_t running_version(const struct world *world, uint32_t node)
 {
 	return config_version_of(world->scenario, node, node_of(world, node)->running_config);
+}
+
+static bool has_older_file(const struct world *world, uint32_t node)
+{
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (node_of(world, other)->boots && running_version(world, other) > running_version(world, node))
+			return true;
+	return false;
+}
+
+/* A real daemon may be wrong, or a program may have edited a file. The checker decides that. */
+static void warn_of_version(struct world *world, uint32_t node, const char *message, size_t size)
+{
+	char *text = text_format(
+		has_older_file(world, node)
+			? "node %u exits at its first ring with other nodes, because its corosync.conf is "
+			  "older: \"%.*s\". Copy the current file to it, and start it again"
+			: "node %u exits, although the scenario gives no node a newer corosync.conf: \"%.*s\"",
+		world->scenario->nodes[node].nodeid, (int)size, message);
+
+	observe_node(world, OBSERVE_REMARK, NONE, 0, text);
+	free(text);
 }
 
 /* corosync.conf(5), config_version: only the first ring with others counts, not a merge after a split. */

@@ -186,6 +186,16 @@ def test_a_build_that_ignores_config_version(program: str, tmp_path: Path, coros
     assert broken_rules(done) == {"settings-in-force"} and "node 2 exits, because the others have a higher" in done.stderr, done.stderr
 
 
+@pytest.mark.parametrize("version", [5, 6], ids=["same", "newest"])
+def test_a_build_that_exits_without_an_older_file(program, tmp_path, corosync, version):
+    build = wrapped_build(tmp_path, corosync, '[ "$(hostname)" = node2 ] || sed -i "s/config_version: 5/config_version: 9/" /etc/corosync/corosync.conf')
+    text = f"scenario: s\ncluster: {{nodes: 2, overrides: {{2: {{config_version: {version}}}}}}}\ntotem: {{config_version: 5}}\nsteps: [start: 1, start: 2]\n"
+    done = run(program, tmp_path, text, f"--real={build}")
+    assert broken_rules(done) == {"settings-in-force"} and "node 2 keeps running, because no other node has a higher" in done.stderr, done.stderr
+    assert "older" not in done.stdout
+    assert run(program, tmp_path, text, "--real").returncode == 0
+
+
 SOUND = """scenario: s
 cluster: {nodes: 3}
 totem: {token: 1s}
@@ -421,8 +431,18 @@ def test_a_reload_that_moves_votes_is_not_blamed_on_the_tie_breaker(program, tmp
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("atb-two-tie-breakers", "votes-disagreement")] == [1, 0]
 
 
-def test_nodes_without_link_0_do_not_raise_the_token(program, tmp_path):
-    nodes = "".join(f"node {{\nname: n{node}\nnodeid: {node}\nring1_addr: 10.1.0.{node}\n}}\n" for node in (1, 2, 3))
-    (tmp_path / "c.conf").write_text(f"totem {{\nversion: 2\ncluster_name: c\n}}\nnodelist {{\n{nodes}}}\nquorum {{\nprovider: corosync_votequorum\n}}\n")
+def test_a_timer_of_the_previous_ring_may_resend_the_first_token(program, tmp_path):
+    text = ("scenario: s\nseed: 711719\nchoices: {}\ncluster: {nodes: 3}\nnetwork: {jitter: 200us}\nsteps: [start: {nodes: all, together: true}]\n"
+            "totem: {transport: knet, token: 1s, token_coefficient: 100ms, join: 100ms, token_retransmit: 200ms, hold: 50ms}\n")
+    done = run(program, tmp_path, text, "--real", "--record", "r")
+    assert done.returncode == 0 and "\ntoken start 1 9 1\n" in (tmp_path / "r").read_text(), done.stderr
+
+
+@pytest.mark.parametrize("transport, keys", [("knet", "name: n{0}\nnodeid: {0}\nring1_addr: 10.1.0.{0}"), ("udpu", "ring0_addr: 10.1.0.{0}")],
+                         ids=["without link 0", "only an address"])
+def test_the_token_follows_the_nodes_that_corosync_counts(program, tmp_path, transport, keys):
+    nodes = "".join(f"node {{\n{keys.format(node)}\n}}\n" for node in (1, 2, 3))
+    (tmp_path / "c.conf").write_text(f"totem {{\nversion: 2\ncluster_name: c\ntransport: {transport}\n}}\nnodelist {{\n{nodes}}}\n"
+                                     "quorum {\nprovider: corosync_votequorum\n}\n")
     done = run(program, tmp_path, "scenario: s\ncluster: {corosync_conf: c.conf}\nsteps: [start: all, wait: 5s]\n", "--real")
     assert done.returncode == 0, done.stderr

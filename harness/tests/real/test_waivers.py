@@ -73,8 +73,8 @@ def test_rules_are_still_checked_after_a_program(run):
 
 def test_a_program_that_changes_votes_gets_a_warning_and_no_failure(run):
     need("/usr/sbin/corosync-quorumtool", "corosync")
-    done, result = run(HEAD + "  - {run: {node: 1, command: corosync-quorumtool -e 5}, expect: {exit: 0}}\n")
-    assert done.returncode == 0 and rules(result, "warning") == {"expected-votes"}
+    done, result = run(HEAD + "  - {run: {node: 1, command: corosync-quorumtool -v 2 -n 1}, expect: {exit: 0}}\n")
+    assert done.returncode == 0 and rules(result, "warning") == {"votes", "expected-votes"}
 
 
 @pytest.mark.parametrize("steps, waiver", [

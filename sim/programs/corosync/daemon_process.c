@@ -205,9 +205,14 @@ void daemon_report_loss(const struct daemons_plan *plan, enum lost_reason reason
 		       &(struct incoming){.kind = IN_LOST, .lost_reason = reason, .data = why, .size = strlen(why)});
 }
 
+bool status_is_signal(int status)
+{
+	return status > 128 && status < 128 + NSIG;
+}
+
 const char *exit_status_text(int status, char text[REAL_TEXT_MAX])
 {
-	snprintf(text, REAL_TEXT_MAX, status > 128 ? "signal %d" : "exit status %d",
-		 status > 128 ? status - 128 : status);
+	snprintf(text, REAL_TEXT_MAX, status_is_signal(status) ? "signal %d" : "exit status %d",
+		 status_is_signal(status) ? status - 128 : status);
 	return text;
 }

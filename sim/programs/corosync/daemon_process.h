@@ -37,5 +37,7 @@ void daemon_report(const struct daemons_plan *plan, uint32_t node, const struct 
 void daemon_report_loss(const struct daemons_plan *plan, enum lost_reason reason, const char *why);
 /* "signal 11" or "exit status 1" */
 const char *exit_status_text(int status, char text[REAL_TEXT_MAX]);
+/* Is it 128 + a signal? corosync also exits with 255. */
+bool status_is_signal(int status);
 
 #endif

@@ -45,6 +45,7 @@ struct daemon {
 	char last_line[REAL_TEXT_MAX]; /* the last output that is not a log line, such as a failed assertion */
 	bool is_stopping;              /* a clean stop is under way */
 	bool needs_request;            /* the daemon has not been asked to stop yet */
+	bool stops_by_itself;          /* it has logged that, whoever has asked it */
 	bool needs_wipe;
 	bool has_ring;
 	bool has_unloaded;     /* votequorum, on its way to exit */
@@ -254,7 +255,7 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 	daemon->stored_votes = 0;
 	*daemon->error = *daemon->last_line = '\0';
 	daemon->stop_method = STOP_SIGNAL;
-	daemon->has_ring = daemon->has_unloaded = daemon->has_spun_at_exit = false;
+	daemon->has_ring = daemon->has_unloaded = daemon->has_spun_at_exit = daemon->stops_by_itself = false;
 	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
 	if (!daemon_process_start(&daemons->build, ORIGIN_DAEMON, &daemon->process, node, corosync, NULL))
 		return;
@@ -347,7 +348,7 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 		request_stop_if_ready(daemons, node);
 		break;
 	case NODE_DIES:
-		if (!daemon->is_stopping)
+		if (!daemon->is_stopping && !daemon->stops_by_itself)
 			kill_daemon(daemons, node);
 		break;
 	case NODE_LOSES_POWER:
@@ -454,10 +455,12 @@ static void note_error(struct daemon *daemon, const char *line, size_t size)
 
 static void note_progress(struct daemons *daemons, uint32_t node, const char *text)
 {
-	const enum daemon_log_kind kind = daemon_log_parse(text).kind;
+	const struct daemon_log_line line = daemon_log_parse(text);
 
-	daemons->daemons[node].has_unloaded |= kind == DAEMON_LOG_VOTEQUORUM_UNLOADED;
-	if (kind != DAEMON_LOG_NEW_RING)
+	daemons->daemons[node].stops_by_itself |=
+		daemon_log_announces_stop(&line, daemons->plan.scenario->nodes[node].nodeid);
+	daemons->daemons[node].has_unloaded |= line.kind == DAEMON_LOG_VOTEQUORUM_UNLOADED;
+	if (line.kind != DAEMON_LOG_NEW_RING)
 		return;
 	if (daemons->daemons[node].has_ring)
 		network_note_new_ring(daemons->plan.network, node);
@@ -532,7 +535,7 @@ static bool collect_shutdown(struct daemons *daemons, uint32_t node)
 static void report_exit(struct daemons *daemons, uint32_t node, int status)
 {
 	const struct daemon *daemon = &daemons->daemons[node];
-	const char *error = status > 128 || !*daemon->error ? daemon->last_line : daemon->error;
+	const char *error = status_is_signal(status) || !*daemon->error ? daemon->last_line : daemon->error;
 	char how[REAL_TEXT_MAX];
 
 	if (!*error && !daemon->is_stopping)

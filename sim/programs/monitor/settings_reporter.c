@@ -27,7 +27,8 @@ static void report(const char *key, const void *data, size_t size)
 	struct real_message message = {.kind = REAL_MSG_SETTING};
 	char line[REAL_LINE_MAX];
 
-	if (size > sizeof message.value || daemon_setting_find(key) == SETTING_COUNT)
+	if (size > sizeof message.value ||
+	    (daemon_setting_find(key) == SETTING_COUNT && strcmp(key, GIVEN_VOTES_KEY) != 0))
 		return;
 	memcpy(&message.value, data, size); /* little-endian */
 	(void)snprintf(message.text, sizeof message.text, "%s", key);

@@ -18,6 +18,10 @@ static const struct {
 	{DAEMON_LOG_NO_ACTIVE_LINKS, "[KNET  ] host: host: ", " has no active links"},
 	{DAEMON_LOG_UNDECRYPTED, "[KNET  ] rx: Unable to decrypt", ""},
 	{DAEMON_LOG_VOTEQUORUM_UNLOADED, "Service engine unloaded: corosync vote quorum", ""},
+	{DAEMON_LOG_OLD_FILE, "Received config version (", ""},
+	{DAEMON_LOG_SHUTDOWN, "[CFG   ] Node ", " was shut down by sysadmin"},
+	{DAEMON_LOG_SIGNALLED, "Node was shut down by a signal", ""},
+	{DAEMON_LOG_KILLED, "[CFG   ] Killed by node ", ""},
 	{DAEMON_LOG_FIXED_KEY, "[CFG   ] Modified entry '", " cannot be changed at run-time"},
 	{DAEMON_LOG_OUTSIDER, "[CPG   ] ", " can't mcast to group "},
 	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[TOTEM ] "},
@@ -76,11 +80,18 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		parse_version(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NEW_RING)
 		parse_ring(&parsed, rest);
-	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS)
+	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS || parsed.kind == DAEMON_LOG_SHUTDOWN ||
+		 parsed.kind == DAEMON_LOG_KILLED)
 		parsed.peer = read_number(&rest, 10);
 	else if (parsed.kind == DAEMON_LOG_FIXED_KEY || parsed.kind == DAEMON_LOG_PROTOCOL_ERROR)
 		parsed.detail = rest;
 	return parsed;
+}
+
+bool daemon_log_announces_stop(const struct daemon_log_line *line, uint32_t nodeid)
+{
+	return line->kind == DAEMON_LOG_OLD_FILE || line->kind == DAEMON_LOG_SIGNALLED ||
+	       (line->kind == DAEMON_LOG_SHUTDOWN && line->peer == nodeid);
 }
 
 bool daemon_log_next_id(const char **list, uint32_t *nodeid)

@@ -4,6 +4,8 @@
 
 #define TOTEM_SETTINGS_PREFIX "runtime.config.totem."
 #define QUORUM_SETTINGS_PREFIX "runtime.votequorum."
+/* The expected votes of the file, of cmap or of setexpected. Monitors report only its changes. */
+#define GIVEN_VOTES_KEY QUORUM_SETTINGS_PREFIX "ev_barrier"
 
 /* SETTING(identifier, key without its prefix, default of corosync.conf(5); 0 if it is derived) */
 #define TOTEM_SETTINGS(SETTING)                                        \

@@ -9,12 +9,14 @@
 #include "sim/base/ensure.h"
 #include "sim/world/real/daemon_log.h"
 #include "sim/world/real/real_daemons.h"
+#include "sim/world/real/real_workload.h"
 
 #define EFFECT_NS (1 * SCENARIO_MS) /* for a daemon's immediate reaction to an operation */
 #define TIMEOUT_NS (1000 * SCENARIO_MS)
 
 struct admin_state {
 	uint64_t done_ns;         /* when all operations count as done */
+	uint64_t program_nodes;   /* on which a user's program has started, as bits */
 	uint32_t running;         /* operations that have not returned */
 	uint32_t pending_count;   /* of reload_pending */
 	uint8_t reload_pending[]; /* by node: it has yet to read its file */
@@ -202,18 +204,46 @@ static enum vq_notice find_notice(const char *line)
 	return (enum vq_notice)0;
 }
 
+static bool has_run_program(const struct world *world, int node)
+{
+	return node >= 0 && admin_of(world)->program_nodes >> node & 1;
+}
+
+/* An exit that a program has requested counts like that of a step. Without a possible requester, it stays an abort. */
+static void follow_requested_exit(struct world *world, uint32_t node, const struct daemon_log_line *line)
+{
+	struct node_state *state = node_of(world, node);
+
+	if (!state->up || state->leaving)
+		return;
+	if (line->kind == DAEMON_LOG_KILLED &&
+	    has_run_program(world, scenario_node_index(world->scenario, line->peer))) {
+		real_daemon_expect_kill(world, node);
+	} else if (daemon_log_announces_stop(line, world->scenario->nodes[node].nodeid) &&
+		   has_run_program(world, (int)node)) {
+		state->leaving = LEAVES;
+		workload_daemon_stops(world, node);
+		real_daemons_unsettle(world);
+	}
+}
+
 static void admin_input(struct world *world, const struct incoming *input)
 {
+	struct daemon_log_line parsed;
 	enum vq_notice notice;
 	char *line;
 
+	if (input->kind == IN_STARTED && world->scenario->programs[input->program].node < world->node_count)
+		admin_of(world)->program_nodes |= UINT64_C(1) << world->scenario->programs[input->program].node;
 	if (input->kind != IN_LOG || input->node >= world->node_count)
 		return;
 	line = input_text(input);
 	notice = find_notice(line);
 	if (notice)
 		observe_node(world, OBSERVE_NOTICE, input->node, notice, vq_notice_message(notice));
-	if (daemon_log_parse(line).kind == DAEMON_LOG_RELOAD)
+	parsed = daemon_log_parse(line);
+	follow_requested_exit(world, input->node, &parsed);
+	if (parsed.kind == DAEMON_LOG_RELOAD)
 		clear_pending_reload(world, input->node);
 	free(line);
 }

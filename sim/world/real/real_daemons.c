@@ -551,9 +551,15 @@ static void handle_exit(struct world *world, uint32_t node, const char *error)
 	observe(world, &(struct observation){.kind = OBSERVE_NODE_REFUSED,
 					     .node = node,
 					     .client = NONE,
+					     .context = node_of(world, node)->running_config,
 					     .text = has_wrong_prefix(error) ? WRONG_PREFIX_TEXT : error,
 					     .config = daemon_config(world, node)});
 	note_change(world, false);
+}
+
+void real_daemon_expect_kill(struct world *world, uint32_t node)
+{
+	real_node(world, node)->crash_is_armed = ARMED_BY_REQUEST;
 }
 
 void real_daemon_kill_failed(struct world *world, uint32_t node)
@@ -901,7 +907,7 @@ static bool can_kill(const struct world *world, uint32_t killer, uint32_t node)
 static void real_crash(struct world *world, uint32_t node, const struct step *step)
 {
 	if (step->has_killer && can_kill(world, step->killer, node)) {
-		real_node(world, node)->crash_is_armed = ARMED_BY_REQUEST;
+		real_daemon_expect_kill(world, node);
 		real_admin_kill(world, step->killer, node);
 	} else if (!step->packet) {
 		daemon_crash(world, node, step);

@@ -19,6 +19,8 @@ void real_daemon_disconnected(struct world *world, uint32_t node);
 bool real_daemon_announces_itself(const struct incoming *input);
 /* OBSERVE_NODE_UP or OBSERVE_RELOADED; `context` identifies the file, as for scenario_conf(). */
 void real_daemon_observe_file(struct world *world, enum observation_kind kind, uint32_t node);
+/* The daemon's next exit is the result of corosync-cfgtool -k. */
+void real_daemon_expect_kill(struct world *world, uint32_t node);
 /* The request to kill the daemon has failed, so it is killed directly. */
 void real_daemon_kill_failed(struct world *world, uint32_t node);
 bool real_daemon_is_in_sync(const struct world *world, uint32_t node);
