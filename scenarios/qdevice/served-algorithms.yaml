@@ -23,7 +23,7 @@ steps:
 ---
 scenario: served-refused-node-asks-again
 description: A node that was denied the vote gets it on the same ring when its corosync-qdevice restarts and is qnetd's only client. The test algorithm denies no node, so both are quorate (hazard H11).
-tags: [qdevice, qnetd]
+tags: [qdevice, qnetd, H11]
 matrix: {algorithm: [ffsplit, lms, 2nodelms, test]}
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: "${algorithm}"}}}}
 steps:
@@ -38,7 +38,7 @@ steps:
 ---
 scenario: served-heuristics-by-algorithm
 description: With every algorithm, the node whose heuristics pass stays quorate, although the other node is the tie breaker.
-tags: [qdevice, qnetd, heuristics]
+tags: [qdevice, qnetd, heuristics, H11]
 matrix: {algorithm: [ffsplit, lms, 2nodelms, test]}
 cluster:
   nodes: 2

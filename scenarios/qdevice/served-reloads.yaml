@@ -68,7 +68,7 @@ steps:
 ---
 scenario: served-reload-takes-a-running-node-away
 description: qnetd rejects node 4's new nodelist, which no longer contains node 4. Its corosync-qdevice unregisters and exits; the other nodes keep the vote.
-tags: [qdevice, qnetd, reload]
+tags: [qdevice, qnetd, reload, H9]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {transport: udpu, token: 1000, token_coefficient: 0} # with knet, the removed node behaves differently
 steps:

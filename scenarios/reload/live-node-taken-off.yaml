@@ -2,7 +2,7 @@
 # never notified. It keeps reporting that it is quorate, with the full membership.
 scenario: reload-takes-a-live-node-off
 description: A reload removes a running node from the nodelist. The others drop it and stay quorate. It gets no callback, and no later reload reaches it until it restarts.
-tags: [reload, hazard]
+tags: [reload, hazard, H9]
 matrix: {wait_for_all: [0, 1]}
 cluster:
   nodes: 3

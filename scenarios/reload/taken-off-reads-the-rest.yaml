@@ -2,7 +2,7 @@ scenario: reload-taken-off-reads-the-rest
 description: |
   A running node that a reload removes from the nodelist still applies the rest of its new file: going from three nodes to two, it enables two_node.
   It stays quorate forever, as in live-node-taken-off.yaml.
-tags: [reload, two-node, hazard]
+tags: [reload, two-node, hazard, H9]
 cluster: {nodes: 3}
 totem: {transport: udpu} # with knet, the removed node behaves differently
 steps:
@@ -15,7 +15,7 @@ steps:
 ---
 scenario: reload-taken-off-hears-nobody
 description: With expected_votes in the file, the removed node has one vote and uses the configured value. It receives none of the messages that the others send when they reload.
-tags: [reload, two-node, hazard]
+tags: [reload, two-node, hazard, H9]
 matrix:
   "on": [[1, 2, 3], [3, 1, 2]]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
@@ -30,7 +30,7 @@ steps:
 ---
 scenario: reload-taken-off-hears-itself
 description: The removed node gets the token directly from the node that requested the reload, so it receives its own message. It then expects the votes that it still counts.
-tags: [reload, two-node, hazard]
+tags: [reload, two-node, hazard, H9]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
 totem: {transport: udpu} # with knet, the removed node behaves differently
 steps:
