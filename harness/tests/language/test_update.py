@@ -352,7 +352,7 @@ def test_what_must_not_be_blessed_still_fails(update, name):
     assert (done.text, done.returncode) == (after, 1) and message in done.stderr
 
 
-@pytest.mark.parametrize("seed", ["--seed=22", "--seeds=22", "--only=s [seed=22]"])
+@pytest.mark.parametrize("seed", ["--seed=22", "--seeds=22", "--only=s [seed 22]"])
 def test_the_run_without_a_seed_always_counts(update, seed):
     text = MERGE + "  - heal: all\n    expect: {callbacks: {client: [nodelist, quorum]}}\n"
     done = update(text, seed)

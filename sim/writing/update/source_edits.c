@@ -217,11 +217,14 @@ static void remove_lines(struct source_edits *edits, const struct node *node, st
 static void remove_item(struct source_edits *edits, const struct node *node, uint32_t index, bool follows_kept)
 {
 	const struct item_extent item = extent_of(edits->source, node, index);
+	const char *last = edits->source->text + item.end - 1;
+	const bool has_blank = strncmp(last, ": ,", 3) == 0 || strncmp(last, ": }", 3) == 0;
 
 	if (!node->flow && item.begins_line)
 		remove_lines(edits, node, item);
 	else if (follows_kept)
-		propose(edits, node, extent_of(edits->source, node, index - 1).end, item.end, "", item.start.column);
+		propose(edits, node, extent_of(edits->source, node, index - 1).end, item.end + has_blank, "",
+			item.start.column);
 	else
 		propose(edits, node, item.start.offset,
 			index + 1 < node->count ? extent_of(edits->source, node, index + 1).start.offset
