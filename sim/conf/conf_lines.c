@@ -283,7 +283,7 @@ static void check_word(struct conf_lines *lines, const struct conf_key *key, str
 	conf_refuse(lines->file, CONF_PARSER, value.line, NULL, "%s", key->refusal);
 }
 
-/* Users and groups by name are taken to be there. */
+/* Users and groups by name are taken to be there. Their keys are text, and end with the name. */
 static void check_user(struct conf_lines *lines, const char *name, struct conf_value value)
 {
 	bool user = strcmp(name, "uid") == 0;
@@ -297,8 +297,11 @@ static void check_user(struct conf_lines *lines, const char *name, struct conf_v
 		conf_map_set(lines->file->reading, &lines->file->map, value);
 		return;
 	}
-	if (first == '_' || (first >= 'a' && first <= 'z') || (first >= 'A' && first <= 'Z'))
+	if (first == '_' || (first >= 'a' && first <= 'z') || (first >= 'A' && first <= 'Z')) {
+		value.path = take_format(lines->file->reading, "uidgid.config.%s.%s", name, value.text);
+		conf_map_set(lines->file->reading, &lines->file->map, value);
 		return;
+	}
 	conf_refuse(lines->file, CONF_PARSER, value.line, NULL,
 		    "The '%s' %s is not found in /etc/%s, please read the documentation.", value.text,
 		    user ? "user" : "group", user ? "passwd" : "group");

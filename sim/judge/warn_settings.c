@@ -4,6 +4,7 @@
 
 #include "sim/conf/conf.h"
 #include "sim/judge/judge.h"
+#include "sim/scenario/config_version.h"
 #include "sim/scenario/node_overrides.h"
 
 /* They have a command, but no mode, so they are off. */
@@ -27,8 +28,49 @@ static bool has_idle_writeback(const struct scenario *scenario)
 	return scenario_writeback_ns(scenario) != 0;
 }
 
+/* Does a step start the node after this reload, and before the next? */
+static bool starts_after(const struct scenario *scenario, const struct step *reload, uint32_t node)
+{
+	bool is_up = false;
+
+	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++) {
+		if (step > reload && step->verb == VERB_RELOAD && step->refused == RELOAD_TAKEN)
+			break;
+		if (!index_list_has(&step->nodes, node))
+			continue;
+		if (step > reload && (step->verb == VERB_RESTART || (step->verb == VERB_START && !is_up)))
+			return true;
+		if (step->verb == VERB_START || step->verb == VERB_STOP || step->verb == VERB_CRASH)
+			is_up = step->verb == VERB_START;
+	}
+	return false;
+}
+
+static void find_start_outside_on(const struct scenario *scenario, const struct step *reload, weakness_report *report,
+				  void *ctx)
+{
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		char what[512] = "", id[NODE_ROOM];
+
+		if (!reload_replaces_unread(scenario, reload, node) || !starts_after(scenario, reload, node))
+			continue;
+		say(what,
+		    "node %s is not in 'on', but later starts with the new file: a reload writes it on every node",
+		    node_called(scenario, node, id));
+		report(ctx,
+		       &(struct weakness){WARNING_SETTING, NOBODY, reload->at, what,
+					  "with a 'config_version' in totem, a node outside 'on' keeps its old file; "
+					  "tag the scenario 'setting' if it is meant to get the new one"});
+		return;
+	}
+}
+
 void idle_settings_find(const struct scenario *scenario, weakness_report *report, void *ctx)
 {
+	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++)
+		if (step->verb == VERB_RELOAD && step->refused == RELOAD_TAKEN &&
+		    step->nodes.count < scenario->node_count)
+			find_start_outside_on(scenario, step, report, ctx);
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
 		const char *reason = override_without_effect(scenario, node);
 		char what[512] = "", id[NODE_ROOM];

@@ -244,6 +244,9 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 	case OUT_STOP: /* without Pacemaker there is nothing to wait for */
 		backend_emit(backend, &(struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
 		break;
+	case OUT_BAD_CONF:
+		backend_refuse_conf(backend, outgoing->node);
+		break;
 	case OUT_END:
 		backend_warn_of_missed_faults(backend, true);
 		backend_signal_programs(backend, SIGTERM);
@@ -265,6 +268,7 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < backend->scenario->step_count) {
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);
+		backend->may_have_edits = true;
 		backend_apply_faults(backend, step);
 		backend_expect_exits(backend, step);
 	}
@@ -380,7 +384,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 	bool intercepts_calls = engine_will_intercept(plan->time);
 	struct backend *backend;
 
-	if (!scenario)
+	if (!scenario || !backend_check_uidgid(scenario, why, why_size))
 		return NULL;
 	process_prepare_parent(intercepts_calls);
 	if (!nodes_enter(&(struct node_files_plan){.scenario = scenario,

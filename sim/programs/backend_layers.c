@@ -40,12 +40,14 @@ static bool open_simulated(struct backend *backend, char *why, size_t why_size)
 {
 	(void)why, (void)why_size;
 	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
+	backend_open_confs(backend);
 	return true;
 }
 
 static void close_simulated(struct backend *backend)
 {
 	ipc_destroy(backend->ipc);
+	backend_close_confs(backend);
 	for (struct queued_output *output; (output = backend->outputs); free(output))
 		backend->outputs = output->next;
 }
@@ -61,6 +63,7 @@ static void simulated_node_event(struct backend *backend, enum node_news event, 
 		return;
 	if (!backend->ipc || node >= backend->cluster->node_count)
 		return;
+	backend_report_first_uidgid(backend, node);
 	machine_network_enter(machine);
 	if (!ipc_open(backend->ipc, node, machine_socket_prefix(machine, prefix, sizeof prefix), why, sizeof why))
 		backend_fail(backend, LOST_ERROR, why);
@@ -140,6 +143,7 @@ static bool collect_simulated(struct backend *backend, bool has_activity)
 	bool found = false;
 
 	(void)has_activity;
+	backend->may_have_edits = true;
 	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true) {
 		if (incoming.kind == IN_CONNECT)
 			identify_program(backend, &incoming);

@@ -76,6 +76,8 @@ struct backend {
 	char ipc_error[BACKEND_ERROR_SIZE];
 	struct queued_output *outputs; /* of the simulated corosync, for its clients */
 	uint32_t output_node;          /* the node that got the last of them */
+	struct node_conf *confs;       /* by node; NULL with real daemons */
+	bool may_have_edits;           /* programs or steps have run since those were read */
 	struct daemons *daemons;
 	struct pacemaker *pacemaker;
 	bool (*mount)(void *pacemaker, uint32_t node, char *why, size_t why_size); /* see machine_boot() */
@@ -121,6 +123,18 @@ void backend_prepare_start(struct backend_program *program);
 void backend_end_lingering(struct backend_program *program);
 /* Signals each of its processes. */
 void backend_signal_processes(const struct backend_program *program, int number);
+
+/* backend_conf.c */
+/* False: the scenario's `uidgid` has a name that the host does not know. */
+bool backend_check_uidgid(const struct scenario *scenario, char *why, size_t why_size);
+void backend_open_confs(struct backend *backend);
+void backend_close_confs(struct backend *backend);
+/* When the node's daemon starts. */
+void backend_report_first_uidgid(struct backend *backend, uint32_t node);
+/* Emits what has changed in the nodes' /etc/corosync. True: some input is queued. */
+bool backend_report_confs(struct backend *backend);
+/* OUT_BAD_CONF */
+void backend_refuse_conf(struct backend *backend, uint32_t node);
 
 /* backend_faults.c */
 /* False: `why` explains that `who` cannot work on this engine. */

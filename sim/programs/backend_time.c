@@ -289,7 +289,7 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 			else
 				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
 		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns) &&
-			   !backend_report_overdue(backend)) {
+			   !backend_report_overdue(backend) && !backend_report_confs(backend)) {
 			if (until_ns != UINT64_MAX)
 				backend->last_input_ns = until_ns;
 			return false;

@@ -95,3 +95,16 @@ bool reload_skips_node(const struct scenario *scenario, const struct step *reloa
 	return !index_list_has(&reload->nodes, node) && has_file_before(scenario, reload, node) &&
 	       config_version_of(scenario, node, 1 + (uint32_t)(reload - scenario->steps)) != 0;
 }
+
+bool reload_replaces_unread(const struct scenario *scenario, const struct step *reload, uint32_t node)
+{
+	const uint32_t file = 1 + (uint32_t)(reload - scenario->steps);
+	uint32_t before = file - 1;
+
+	if (index_list_has(&reload->nodes, node) || !has_file_before(scenario, reload, node) ||
+	    reload_skips_node(scenario, reload, node))
+		return false;
+	while (before && (scenario->steps[before - 1].verb != VERB_RELOAD || scenario->steps[before - 1].refused))
+		before--;
+	return changes_files(scenario, before, file);
+}

@@ -17,5 +17,7 @@ void config_version_advance(const struct scenario *scenario, struct config_versi
 
 /* Does the reload leave the node's file as it is? If files have versions, only the nodes in `on` get the new one. */
 bool reload_skips_node(const struct scenario *scenario, const struct step *reload, uint32_t node);
+/* Does it change the file of a node that it does not tell to reload? */
+bool reload_replaces_unread(const struct scenario *scenario, const struct step *reload, uint32_t node);
 
 #endif

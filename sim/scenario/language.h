@@ -51,6 +51,7 @@ VOCABULARY(words_cluster, "cluster",
 	{"memory", WORD_OTHER, OPTIONAL},
 	{"stored_expected_votes", WORD_OTHER, OPTIONAL},
 	{"overrides", WORD_OTHER, OPTIONAL},
+	{"uidgid", WORD_OTHER, OPTIONAL},
 	{"qnetd", WORD_BOOL, OPTIONAL},
 	{"quirks", WORD_OTHER, OPTIONAL},
 	{"profile", WORD_TEXT, OPTIONAL});
@@ -58,6 +59,9 @@ VOCABULARY(words_overrides, "a node's overrides",
 	{"authkey", WORD_TEXT, OPTIONAL},
 	{"cluster_name", WORD_TEXT, OPTIONAL},
 	{"config_version", WORD_NUMBER, OPTIONAL});
+VOCABULARY(words_uidgid, "uidgid",
+	{"uid", WORD_OTHER, OPTIONAL},
+	{"gid", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_node, "a node",
 	{"nodeid", WORD_OTHER, OPTIONAL},
 	{"name", WORD_OTHER, OPTIONAL},
@@ -692,6 +696,7 @@ static const struct alias aliases[] = {
 	{"scenario", &words_scenario}, \
 	{"cluster", &words_cluster}, \
 	{"overrides", &words_overrides}, \
+	{"uidgid", &words_uidgid}, \
 	{"node", &words_node}, \
 	{"quorum", &words_quorum}, \
 	{"device", &words_device}, \

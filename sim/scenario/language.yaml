@@ -477,6 +477,11 @@ mappings:
         description: "By node: another `authkey`, `cluster_name` or `config_version` than the other nodes have."
         examples: [{1: {config_version: 2}}]
         default: none
+      uidgid:
+        value: uidgid
+        description: The users and groups whose programs may connect to corosync, besides root and those of a `corosync_conf`.
+        examples: [{uid: [daemon], gid: [100]}]
+        default: none
       qnetd:
         value: boolean
         description: "true: corosync-qdevice runs on every node, and one corosync-qnetd serves them all. Requires quorum.device."
@@ -528,6 +533,23 @@ mappings:
         description: The version of the node's first file. A node whose version is not 0 exits if another member of its first ring with others has a higher one.
         examples: [2]
         default: the cluster's version
+
+  uidgid:
+    title: uidgid
+    description: Who may connect to corosync. Any other program gets CS_ERR_ACCESS.
+    keys:
+      uid:
+        value: "[text] | text"
+        label: list of names or numbers
+        description: Users. The real user id of a process counts, not the effective one.
+        examples: [[daemon]]
+        default: only root
+      gid:
+        value: "[text] | text"
+        label: list of names or numbers
+        description: Groups. The real group id of a process counts, not its supplementary groups.
+        examples: [[100]]
+        default: only root
 
   node:
     title: a node

@@ -19,6 +19,7 @@
 #include "sim/scenario/read_qnetd.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/node_overrides.h"
+#include "sim/scenario/uidgid_key.h"
 
 struct listed_node {
 	struct position at;
@@ -622,6 +623,8 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 		read_stored(reader, expand_group_keys(reader, field(&fields, "stored_expected_votes")->tree));
 	if (field(&fields, "overrides") != NULL)
 		read_overrides(reader, expand_group_keys(reader, field(&fields, "overrides")->tree));
+	if (field(&fields, "uidgid") != NULL)
+		scenario->uidgid = read_uidgid(reader, field(&fields, "uidgid")->tree);
 	read_qnetd(reader, &fields, steps);
 	check_groups(reader);
 	set_up_devices(reader, &change, cluster->at);

@@ -689,7 +689,8 @@ struct scenario {
 	uint64_t writeback_ns;    /* 0: not given; or WRITEBACK_NEVER */
 	uint64_t memory_bytes;    /* of each virtual node; 0: not given */
 	enum preemption preemption;
-	bool has_clean_environment; /* programs do not inherit votesim's */
+	const struct uidgid *uidgid; /* uidgid_key.h; NULL: not given */
+	bool has_clean_environment;  /* programs do not inherit votesim's */
 	struct network network;
 	struct scenario_workload workload; /* runs only with `daemons` */
 	bool has_seed;

@@ -52,7 +52,7 @@ extern const struct vocabulary words_scenario, words_cluster, words_node, words_
 	words_exclusive, words_never, words_sometimes, words_away, words_fault, words_kill, words_inject,
 	words_expect, words_always, words_info, words_reply, words_nodelist_callback, words_quorum_callback,
 	words_expected_votes_callback, words_extra_info_callback, words_ring, words_outcome, words_workload,
-	words_disk, words_clock, words_overrides;
+	words_disk, words_clock, words_overrides, words_uidgid;
 extern const struct vocabulary words_outage, words_isolate, words_partition, words_qdevice_stop, words_ipc,
 	words_needs_quorum, words_progress;
 

@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/network_address.h"
+#include "sim/scenario/uidgid_key.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/totem_options.h"
@@ -187,6 +188,16 @@ static void write_nodelist(struct conf_writer *writer, const struct scenario *sc
 	close_sections(writer, 0);
 }
 
+static void write_access(struct conf_writer *writer, const struct uidgid *uidgid)
+{
+	fputc('\n', writer->to);
+	for (enum id_kind kind = 0; kind < ID_KIND_COUNT; kind++)
+		for (uint32_t i = 0; i < uidgid->lists[kind].count; i++)
+			write_key(writer, kind == ID_USER ? "uidgid.uid" : "uidgid.gid",
+				  uidgid->lists[kind].names[i]);
+	close_sections(writer, 0);
+}
+
 /* ---- the user's own file ---- */
 
 static bool opens_section(const char *line, size_t size, const char *section)
@@ -244,8 +255,7 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 	ALWAYS_GETS(writer.to != NULL);
 	if (scenario->conf != NULL && reload == 0) {
 		fputs(scenario->conf->text, writer.to);
-		if (scenario->daemons)
-			write_overrides(&writer, scenario);
+		write_overrides(&writer, scenario);
 	} else if (conf.config != NULL) {
 		if (scenario->conf != NULL) {
 			copy_other_sections(&writer, scenario->conf);
@@ -262,6 +272,8 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 	}
 	if (conf.config != NULL)
 		write_node_keys(&writer, scenario, node, reload);
+	if (conf.config != NULL && scenario->uidgid != NULL)
+		write_access(&writer, scenario->uidgid);
 	ALWAYS_GETS(fclose(writer.to) == 0);
 	return text;
 }

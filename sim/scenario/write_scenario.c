@@ -15,6 +15,7 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/machine_keys.h"
+#include "sim/scenario/uidgid_key.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/workload_key.h"
@@ -537,6 +538,7 @@ static void write_head(struct scenario_writer *writing)
 	write_choices(writing);
 	write_cluster(writing);
 	write_cluster_machines(scenario, to);
+	write_uidgid(&writing->yaml, scenario->uidgid);
 	write_totem_line(writing);
 	write_network(writing);
 	write_workload(&writing->yaml, &scenario->workload);

@@ -164,6 +164,9 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_CLIENT_MESSAGE:
 		return is_of_node &&
 		       (incoming->client < scenario->client_count || incoming->client >= CLIENT_WORKLOAD);
+	case IN_CONF:
+		return is_of_node && incoming->conf_state <= CONF_UNSIMULATED;
+	case IN_UIDGID:
 	case IN_BUSY:
 	case IN_STOPPED:
 	case IN_DAEMON_EXITED:

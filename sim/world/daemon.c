@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/scenario/config_version.h"
+#include "sim/world/conf_files.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/clock_drift.h"
 #include "sim/world/daemon_ops.h"
@@ -122,7 +122,7 @@ static void boot(struct world *world, uint32_t node)
 	state->keys_lost = 0;
 	state->serves = 0;
 	state->running_config = state->file_config;
-	state->checks_version = config_version_of(world->scenario, node, state->running_config) != 0;
+	state->checks_version = conf_file_version(world, node, state->running_config) != 0;
 	state->ring_seq++; /* recording two-node: 21, then 26 after a restart */
 	state->last_arrival_ns = 0;
 	ring_open_first(world, node);
@@ -145,7 +145,7 @@ static void tell_refused(struct world *world, uint32_t node, enum vq_refusal ref
 /* Corosync does not take its file, and ends at once. */
 static bool is_file_refused(struct world *world, uint32_t node)
 {
-	const struct corosync_conf conf = scenario_conf(world->scenario, node, node_of(world, node)->file_config);
+	const struct corosync_conf conf = conf_file_of(world, node, node_of(world, node)->file_config);
 	char words[CONF_WORDS_MAX];
 	const char *refusal = daemon_refusal(&conf, words);
 
@@ -160,7 +160,8 @@ static void simulated_start(struct world *world, uint32_t node)
 {
 	const char *refusal;
 
-	if (is_file_refused(world, node))
+	if (!conf_file_require_simulated(world, node, node_of(world, node)->file_config) ||
+	    is_file_refused(world, node))
 		return;
 	boot(world, node);
 	refusal = core_start(world, node, daemon_config(world, node));

@@ -5,14 +5,14 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/config_version.h"
 #include "sim/scenario/node_overrides.h"
+#include "sim/world/conf_files.h"
 
 #define MESSAGE_START "Received config version ("
 
 static uint64_t running_version(const struct world *world, uint32_t node)
 {
-	return config_version_of(world->scenario, node, node_of(world, node)->running_config);
+	return conf_file_version(world, node, node_of(world, node)->running_config);
 }
 
 static bool has_older_file(const struct world *world, uint32_t node)

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
+#include "sim/world/conf_files.h"
 #include "sim/world/link_notes.h"
 #include "sim/world/network.h"
 #include "sim/world/races.h"
@@ -75,7 +76,7 @@ static struct knet_pair *pair_of(const struct world *world, uint32_t node, uint3
 
 static struct knet_settings settings_in(const struct world *world, uint32_t node, uint32_t file, uint32_t link)
 {
-	return knet_settings_with(world->knet->settings[link], scenario_conf(world->scenario, node, file).totem);
+	return knet_settings_with(world->knet->settings[link], conf_file_of(world, node, file).totem);
 }
 
 static struct knet_settings settings_of(const struct world *world, uint32_t node, uint32_t link)
@@ -116,7 +117,7 @@ uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet
  */
 void knet_links_reload(struct world *world, uint32_t node, uint32_t reload)
 {
-	const struct corosync_conf conf = scenario_conf(world->scenario, node, reload);
+	const struct corosync_conf conf = conf_file_of(world, node, reload);
 	const struct totem_times totem = totem_times(conf.totem, conf.config->node_count);
 	const uint64_t old_token_ms = daemon_times(world, node).token_ms, token_ns = totem.token_ms * SCENARIO_MS;
 	uint64_t down_ns = NEVER_NS; /* how long all links can be down */

@@ -29,6 +29,9 @@ enum log_flag {
 
 #define LOG_OF_INSTANCE (~(LOG_LINGERS - 1u)) /* a mask of those */
 
+/* corosync has refused a client with ACCESS; UID:GID follows. */
+#define LOG_DENIED_TEXT "Denied connection attempt from "
+
 #define LOG_PART_SEPARATOR " | "
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/world/look_inside.h"
 
 #include "sim/base/ensure.h"
+#include "sim/world/conf_files.h"
 #include "sim/world/daemon_ops.h"
 
 enum look_phase look_phase(const struct world *world)
@@ -37,7 +38,7 @@ struct look_node look_node(const struct world *world, uint32_t node)
 		.boots = state->boots,
 		.ring = state->ring,
 		.delivered = state->delivered,
-		.config_step = state->running_config ? state->running_config - 1 : LOOK_NONE,
+		.config_step = conf_file_origin(world, state->running_config) - 1, /* or LOOK_NONE */
 		.disk_expected_votes = state->stored_barrier,
 		.disk_ring_seq = state->ring_seq,
 	};

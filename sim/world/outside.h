@@ -34,6 +34,13 @@ enum lost_reason {
 	LOST_INTERRUPTED, /* see run_options.stop */
 };
 
+/* Of a node's corosync.conf. Recordings store these values. */
+enum conf_state {
+	CONF_AS_WRITTEN, /* by votesim */
+	CONF_EDITED,
+	CONF_UNSIMULATED, /* edited in a way that only a real daemon can apply */
+};
+
 /* Recordings store these values. Each comment lists the members of struct incoming that the kind uses. */
 enum incoming_kind {
 	/* IPC with the simulated corosync */
@@ -56,6 +63,9 @@ enum incoming_kind {
 	IN_DAEMON_EXITED,  /* node, exit_status; data: its last error message */
 	/* IPC with the simulated corosync, continued */
 	IN_READ, /* connection, read_count: its program has read so many more events */
+	/* a node's files, for the simulated corosync */
+	IN_CONF,   /* node, conf_state; data: the text of its corosync.conf, if that is CONF_EDITED */
+	IN_UIDGID, /* node, is_initial; data: whom its files admit, as in "uid.1 gid.107 " */
 };
 
 /* A recording stores each union as one column, named after the union's first member. */
@@ -82,6 +92,8 @@ struct incoming {
 		uint32_t is_of_program; /* 0: the peer is no program of the scenario, or the recording does not say */
 		uint32_t read_count;
 		uint32_t is_notable; /* not 0: worth showing to the user; see log_flags.h */
+		uint32_t is_initial; /* the daemon has started with it */
+		enum conf_state conf_state;
 		enum power power;
 		enum resource_deed resource_event;
 		enum lost_reason lost_reason;
@@ -103,6 +115,7 @@ enum outgoing_kind {
 	OUT_END,        /* the last step has ended: stop all programs */
 	OUT_COMMAND,    /* node, client; data: a command of real/client_protocol.h */
 	OUT_DROP,       /* node, service, connection: hang up; IN_CLOSE follows */
+	OUT_BAD_CONF,   /* node: its daemon reads a file that is CONF_UNSIMULATED; IN_LOST follows */
 };
 
 struct outgoing {

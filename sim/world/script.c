@@ -83,36 +83,6 @@ static void callers_speak_last(struct world *world, const struct step *step)
 	}
 }
 
-static bool lists_node(const struct vq_config *config, uint32_t nodeid)
-{
-	for (uint32_t i = 0; i < config->node_count; i++)
-		if (config->nodes[i].nodeid == nodeid)
-			return true;
-	return false;
-}
-
-/* corosync-qdevice notices a new nodelist by its ids, not by the nodes' votes. */
-static bool lists_alike(const struct vq_config *one, const struct vq_config *other)
-{
-	if (one->node_count != other->node_count)
-		return false;
-	for (uint32_t i = 0; i < one->node_count; i++)
-		if (one->nodes[i].nodeid != other->nodes[i].nodeid && !lists_node(other, one->nodes[i].nodeid))
-			return false;
-	return true;
-}
-
-static void reload_node(struct world *world, uint32_t node, uint32_t reload)
-{
-	const struct vq_config *before = daemon_config(world, node);
-
-	world_reserve_call(world);
-	world->daemon_ops->reload(world, node, reload);
-	participants_hear(world, NODE_READS_FILE, node);
-	if (before && !lists_alike(before, daemon_config(world, node)))
-		participants_hear(world, NODE_LISTS_OTHERS, node);
-}
-
 /* Is it on the ring of one that reloads? */
 static bool hears_of_reload(const struct world *world, const struct step *step, uint32_t node)
 {
@@ -122,7 +92,7 @@ static bool hears_of_reload(const struct world *world, const struct step *step, 
 	return false;
 }
 
-/* Nodes that did not list each other may do so now, or no longer. Who has no new file yet reads the old one again. */
+/* Who has no new file yet reads the old one again. */
 static void reload_as_told(struct world *world, uint32_t index)
 {
 	const struct step *step = step_of(world, index);
@@ -130,14 +100,11 @@ static void reload_as_told(struct world *world, uint32_t index)
 
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (index_list_has(&step->nodes, node))
-			reload_node(world, node, index + 1);
+			node_reload(world, node, index + 1);
 		else if (hears_of_reload(world, step, node))
-			reload_node(world, node, node_of(world, node)->file_config);
+			node_reload(world, node, node_of(world, node)->file_config);
 	callers_speak_last(world, step);
-	if (agreed && daemons_agree_on_nodelist(world))
-		return;
-	observe_node(world, OBSERVE_REACH, NONE, 0, NULL);
-	daemons_reach_changed(world);
+	daemons_reloaded(world, agreed);
 }
 
 static void new_files(struct world *world, uint32_t step)

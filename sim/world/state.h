@@ -97,7 +97,7 @@ struct node_state {
 	uint64_t last_arrival_ns; /* of a packet that is under way to it */
 	uint64_t met_ns;          /* since when it hears another ring, and one of the two lost members; or NEVER_NS */
 	uint32_t stored_barrier;  /* on disk */
-	uint32_t file_config;     /* the file: 0 as at the start, else 1 + the step that changed it */
+	uint32_t file_config;     /* the file on its disk, by the numbers of conf_files.h */
 	uint32_t running_config;  /* what the daemon has read, likewise */
 	uint32_t boots;
 	uint32_t group;          /* network partition */
@@ -366,10 +366,12 @@ struct world {
 	bool uniform;     /* every packet takes the same time: one event delivers to all */
 	struct script_sleep sleep;
 	enum script_ending ending;
-	struct outside outside; /* next is NULL: no real program takes part */
-	struct lossy *lossy;    /* NULL: every path is sound, or what is lost only comes later */
-	struct knet *knet;      /* NULL: the daemons are real, or do not use knet */
-	char *lost;             /* why its programs cannot go on, STUCK_LOST */
+	struct outside outside;           /* next is NULL: no real program takes part */
+	struct lossy *lossy;              /* NULL: every path is sound, or what is lost only comes later */
+	struct knet *knet;                /* NULL: the daemons are real, or do not use knet */
+	char *lost;                       /* why its programs cannot go on, STUCK_LOST */
+	struct edited_file *edited_files; /* conf_files.h */
+	uint32_t edited_file_count;
 	uint32_t node_count, client_count;
 	struct vq_limits limits;
 	struct vq_host host; /* what every core is called with */
@@ -690,7 +692,11 @@ void daemon_tell_config(struct world *world, enum observation_kind kind, uint32_
 			const struct vq_config *config);
 /* Why corosync does not take a file, in its own words; NULL: it does. votequorum is asked later. */
 const char *daemon_refusal(const struct corosync_conf *conf, char words[CONF_WORDS_MAX]);
-/* It reads the file of the step `reload` - 1. */
+/* A reload on one node, of which its quorum device hears too. file: see conf_files.h */
+void node_reload(struct world *world, uint32_t node, uint32_t file);
+/* Call it after reloads. agreed: daemons_agree_on_nodelist() before them. */
+void daemons_reloaded(struct world *world, bool agreed);
+/* The part of the simulated daemon. */
 void daemon_reload(struct world *world, uint32_t node, uint32_t reload);
 /* EVENT_DROP */
 void daemon_dropped(struct world *world, uint32_t node, uint32_t boots);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/conf_files.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
@@ -288,6 +289,7 @@ void world_destroy(struct world *world)
 		world->core_ops->free(world);
 	free(world->block);
 	free(world->lost);
+	conf_files_free(world);
 	free(world->clients_at_node);
 	participants_free(world);
 	free(world->times);

@@ -20,6 +20,7 @@ SECTIONS = [
     ("Top level", "", ""),
     ("cluster", "cluster", ""),
     ("Node entry", "node", "In `cluster.nodes` and `reload.nodes`. A bare id is short for `{nodeid: ID}`, and a bare name for `{name: NAME}`."),
+    ("uidgid", "uidgid", "In `cluster`: [who may connect](programs.md#who-may-connect)."),
     ("quorum", "quorum", "The corosync.conf section, with the keys and defaults of votequorum(5)."),
     ("device", "device", "`quorum.device` of corosync.conf."),
     ("net", "net", "`quorum.device.net` of corosync.conf."),

@@ -63,7 +63,7 @@ char *keep_file_name(const char *name)
 	return file;
 }
 
-static bool is_generated(const struct stat *status)
+bool keep_is_generated(const struct stat *status)
 {
 	return status->st_mtim.tv_sec == generated_mtime.tv_sec && status->st_mtim.tv_nsec == generated_mtime.tv_nsec;
 }
@@ -113,7 +113,8 @@ static bool keep_entry(const char *from, size_t store_length, const char *to)
 		errno = ENAMETOOLONG;
 		return false;
 	}
-	if (!is_generated(&status) && !is_unchanged_copy(from, path, &status) && !copy_entry(from, target, &status))
+	if (!keep_is_generated(&status) && !is_unchanged_copy(from, path, &status) &&
+	    !copy_entry(from, target, &status))
 		return false;
 	return !S_ISDIR(status.st_mode) || keep_directory(from, store_length, to);
 }

@@ -226,6 +226,19 @@ void node_files_on_step(const struct step *step)
 		files.nodes[step->nodes.index[i]].wipes_disk = true;
 }
 
+uint32_t node_files_conf_version(uint32_t node)
+{
+	return files.nodes[node].reload;
+}
+
+bool node_disk_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX])
+{
+	if (!files.nodes[node].boots || files.nodes[node].wipes_disk)
+		return false;
+	store_path(node, "disk", path, buffer);
+	return true;
+}
+
 void node_memory_enter(uint32_t node)
 {
 	char path[NODE_PATH_MAX];

@@ -41,6 +41,10 @@ void node_files_booted(uint32_t node);
 struct file_usage node_files_usage(uint32_t node);
 /* Called when a step starts, which may change corosync.conf or wipe a disk. */
 void node_files_on_step(const struct step *step);
+/* The version of corosync.conf that votesim has written there last, as for scenario_conf(). */
+uint32_t node_files_conf_version(uint32_t node);
+/* Where votesim finds a file that the node has written to its disk. False: the node has no disk, or it will be wiped. */
+bool node_disk_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);
 /* The node has lost power. */
 void node_files_lose_memory(uint32_t node);
 /* After all programs have exited: saves what each node wrote, for --keep. */

@@ -60,6 +60,20 @@ bool node_user_exists(const char *name)
 	return find_user(name) != NULL;
 }
 
+bool node_id_lookup(const char *name, bool is_group, uint32_t *id)
+{
+	const struct passwd *user;
+	const struct group *group;
+
+	if (read_id(name, id))
+		return true;
+	user = is_group ? NULL : getpwnam(name);
+	group = is_group ? getgrnam(name) : NULL;
+	if (user || group)
+		*id = user ? user->pw_uid : group->gr_gid;
+	return user || group;
+}
+
 char *node_user_suggestion(const char *name)
 {
 	const struct passwd *entry;

@@ -11,6 +11,8 @@
 
 /* Accepts a name or a numeric uid. */
 bool node_user_exists(const char *name);
+/* Of a user or a group. A number stands for itself. False: the host has no such name. */
+bool node_id_lookup(const char *name, bool is_group, uint32_t *id);
 /* The closest user name, or NULL. The caller frees it. */
 char *node_user_suggestion(const char *name);
 

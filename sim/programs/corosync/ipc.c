@@ -16,10 +16,10 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/syscalls/common/lazy_zero.h"
+#include "sim/programs/corosync/ipc_peer.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
 
@@ -486,51 +486,10 @@ static void finish_handshake(struct ipc *ipc, struct ipc_connection *connection,
 		end_connection(connection); /* refused, or the client has gone */
 }
 
-/* The last number after "NSpid:" is the pid in the process's own namespace. */
-static uint32_t namespace_pid(pid_t pid)
-{
-	char path[64], line[256];
-	uint32_t own = (uint32_t)pid;
-	FILE *file;
-
-	snprintf(path, sizeof path, "/proc/%ld/status", (long)pid);
-	file = fopen(path, "re");
-	while (file && fgets(line, sizeof line, file)) {
-		if (strncmp(line, "NSpid:", 6) != 0)
-			continue;
-		own = (uint32_t)strtoul(strrchr(line, '\t') ? strrchr(line, '\t') : line + 6, NULL, 10);
-		break;
-	}
-	if (file)
-		fclose(file);
-	return own;
-}
-
-struct ipc_peer { /* the data of IN_CONNECT */
-	uint32_t pid;
-	char name[16];
-};
-
-static struct ipc_peer identify_peer(int fd, pid_t *process)
-{
-	struct ucred credentials = {0};
-	struct ipc_peer peer = {0};
-	char path[64];
-
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &credentials, &(socklen_t){sizeof credentials}) != 0)
-		return peer;
-	*process = credentials.pid;
-	peer.pid = namespace_pid(credentials.pid);
-	snprintf(path, sizeof path, "/proc/%ld/comm", (long)credentials.pid);
-	read_file_once(path, peer.name, sizeof peer.name);
-	peer.name[strcspn(peer.name, "\n")] = 0;
-	return peer;
-}
-
 static void begin_handshake(struct ipc *ipc, struct watch *watch)
 {
 	struct ipc_connection *connection = unused_connection(ipc);
-	struct ipc_peer peer;
+	struct wire_peer peer;
 
 	*connection = (struct ipc_connection){
 		.phase = PHASE_PENDING, .node = watch->service->node, .service = watch->service->number};
@@ -541,7 +500,7 @@ static void begin_handshake(struct ipc *ipc, struct watch *watch)
 		return;
 	}
 	update_epoll(ipc, watch, EPOLL_CTL_MOD);
-	peer = identify_peer(watch->fd, &connection->process);
+	peer = ipc_identify_peer(watch->fd, &connection->process);
 	queue_input(ipc, IN_CONNECT, connection, &peer, sizeof peer);
 }
 

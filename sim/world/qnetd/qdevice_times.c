@@ -1,4 +1,5 @@
 /* How long a quorum device does what: all hangs on quorum.device.timeout, but for how long it sleeps. */
+#include "sim/world/conf_files.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/daemon_ops.h"
 
@@ -6,22 +7,22 @@
 
 struct corosync_conf device_file(const struct world *world, uint32_t node)
 {
-	return scenario_conf(world->scenario, node, world->daemon_ops->device_file(world, node));
+	return conf_file_of(world, node, world->daemon_ops->device_file(world, node));
 }
 
 bool device_is_configured(const struct world *world, uint32_t node)
 {
-	return scenario_conf(world->scenario, node, node_of(world, node)->file_config).config->device_model != NULL;
+	return conf_file_of(world, node, node_of(world, node)->file_config).config->device_model != NULL;
 }
 
 const struct conf_device *device_heuristics_of(const struct world *world, uint32_t node)
 {
-	return scenario_conf(world->scenario, node, node_of(world, node)->running_config).device;
+	return conf_file_of(world, node, node_of(world, node)->running_config).device;
 }
 
 enum heuristics_mode device_heuristics_mode(const struct world *world, uint32_t node)
 {
-	const struct corosync_conf file = scenario_conf(world->scenario, node, node_of(world, node)->running_config);
+	const struct corosync_conf file = conf_file_of(world, node, node_of(world, node)->running_config);
 
 	return file.config->device_model ? file.device->mode : HEURISTICS_OFF;
 }

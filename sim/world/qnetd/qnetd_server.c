@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "sim/world/conf_files.h"
 #include "sim/world/qnetd/qnetd_rules.h"
 #include "sim/world/qnetd/qdevice.h"
 
@@ -101,7 +102,7 @@ static void speak(struct world *world, uint32_t node)
 /* Those that the device's file asks for. */
 static struct qnetd_rules rules_asked(const struct world *world, uint32_t node, uint32_t file)
 {
-	const struct conf_device *device = scenario_conf(world->scenario, node, file).device;
+	const struct conf_device *device = conf_file_of(world, node, file).device;
 
 	return device == scenario_device(world->scenario) ? devices(world)->rules
 							  : qnetd_rules_of(world->scenario, device);

@@ -270,24 +270,43 @@ static void kill_node(struct world *world, uint32_t connection, uint32_t nodeid)
 		schedule(world, other, world->scenario->network.latency_ns, EVENT_KILL);
 }
 
-static void reload_all(struct world *world, uint32_t connection)
+static void request_reload(struct world *world, uint32_t connection)
 {
-	uint32_t ring = node_of(world, connection_of(world, connection)->node)->ring;
-
 	connection_of(world, connection)->state |= RELOADING;
 	connection_defer_response(world, connection);
-	for (uint32_t i = 0; i < world->node_count; i++)
-		if (node_of(world, i)->up && node_of(world, i)->ring == ring)
-			schedule(world, i, world->scenario->network.latency_ns, EVENT_RELOAD);
+	schedule(world, connection_of(world, connection)->node, world->scenario->network.latency_ns, EVENT_RELOAD);
+}
+
+/* Each node of the caller's ring reads its own file. As in a `reload` step, the caller announces its votes last. */
+static int reload_ring(struct world *world, uint32_t caller)
+{
+	const uint32_t ring = node_of(world, caller)->ring;
+	const bool agreed = daemons_agree_on_nodelist(world);
+	int result = VQ_OK;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		int error;
+
+		if (!node_of(world, node)->up || node_of(world, node)->ring != ring)
+			continue;
+		if (node_of(world, node)->file_config != node_of(world, node)->running_config)
+			cmap_refresh(world, node); /* an unfilled map would record the reload twice */
+		node_reload(world, node, node_of(world, node)->file_config);
+		error = cmap_reloaded(world, node);
+		result = node == caller ? error : result;
+	}
+	world_reserve_call(world);
+	ring_speak_from(world, ring, caller + 1);
+	ring_lose_dropped(world, ring, caller);
+	daemons_reloaded(world, agreed);
+	return result;
 }
 
 /* Reloads, and responds to the local clients that requested it. */
 static void cfg_reload(struct world *world, uint32_t node)
 {
-	int error;
+	const int error = reload_ring(world, node);
 
-	daemon_reload(world, node, node_of(world, node)->file_config);
-	error = cmap_reloaded(world, node);
 	EACH_CONNECTION(i, world, SERVICE_CFG, node) {
 		if (!(connection_of(world, i)->state & RELOADING))
 			continue;
@@ -344,7 +363,7 @@ static void cfg_request(struct world *world, uint32_t connection, const unsigned
 				       world->scenario->nodes[connection_of(world, connection)->node].nodeid);
 		break;
 	case RELOAD:
-		reload_all(world, connection);
+		request_reload(world, connection);
 		break;
 	case NODE_STATUS:
 		respond_node_status(world, connection, wire_u32(bytes, 16), wire_u32(bytes, 24));

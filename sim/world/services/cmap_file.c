@@ -2,6 +2,8 @@
  * Keys come from the user's corosync.conf if there is one. Otherwise, and for sections that a reload has replaced,
  * they are derived from the scenario.
  */
+#include "sim/world/conf_files.h"
+#include "sim/world/services/access.h"
 #include "sim/world/services/cmap_map.h"
 
 #include <stdio.h>
@@ -17,7 +19,7 @@
 
 struct user_conf { /* the flags say which sections are still in effect */
 	const struct conf *conf;
-	bool has_nodelist, has_totem;
+	bool has_nodelist, has_totem, has_uidgid;
 };
 
 /* ---- from the user's corosync.conf ---- */
@@ -73,8 +75,12 @@ static bool is_timer(const char *path)
 }
 
 /* votequorum's keys come from its parsed configuration. totem.key is a secret, and must stay out of recordings. */
-static bool is_skipped(const struct user_conf *user, const char *path)
+static bool is_skipped(const struct user_conf *user, const struct conf_value *value)
 {
+	const char *path = value->path;
+
+	if (has_prefix(path, "uidgid."))
+		return !user->has_uidgid || !value->is_number;
 	return (has_prefix(path, "nodelist.") && !user->has_nodelist) || (is_timer(path) && !user->has_totem) ||
 	       cmap_is_read_by_quorum(path) || strcmp(path, "totem.key") == 0;
 }
@@ -84,8 +90,7 @@ static void add_user_conf(struct key_list *list, const struct user_conf *user)
 	const struct conf_map *map = &user->conf->map;
 
 	for (uint32_t i = 0; i < map->room; i++)
-		if (map->slots[i].path && strlen(map->slots[i].path) <= KEY_MAX &&
-		    !is_skipped(user, map->slots[i].path))
+		if (map->slots[i].path && strlen(map->slots[i].path) <= KEY_MAX && !is_skipped(user, &map->slots[i]))
 			add_value(list, &map->slots[i]);
 }
 
@@ -206,11 +211,17 @@ static void add_node_keys(struct key_list *list, const struct scenario *scenario
 		replace_text(list, "totem.cluster_name", own->cluster_name);
 }
 
-void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct key_list *list)
+static const char *default_transport(const struct world *world)
+{
+	return cmap_has_knet(world) ? "knet" : "udpu";
+}
+
+static void add_scenario_file(struct key_list *list, const struct world *world, uint32_t node, uint32_t reload,
+			      bool has_uidgid)
 {
 	struct corosync_conf file = scenario_conf(world->scenario, node, reload);
 	const struct conf *conf = world->scenario->conf;
-	struct user_conf user = {.conf = conf};
+	struct user_conf user = {.conf = conf, .has_uidgid = has_uidgid};
 
 	if (conf) {
 		user.has_nodelist = same_nodes(file.config, conf);
@@ -218,18 +229,32 @@ void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct
 		add_user_conf(list, &user);
 	} else {
 		list_text(list, "totem.cluster_name", "votesim");
-		list_text(list, "totem.transport", cmap_has_knet(world) ? "knet" : "udpu");
+		list_text(list, "totem.transport", default_transport(world));
 		list_u32(list, "totem.version", 2);
 		list_text(list, "quorum.provider", "corosync_votequorum");
 		add_device(list, world, file.device);
 	}
 	if (!user.has_nodelist)
 		add_nodelist(list, world, file.config);
-	add_local_node_pos(list, world, node, file.config);
 	if (!user.has_totem)
 		add_timers(list, file.totem);
 	add_totem_options(list, world->scenario, file.totem);
 	add_node_keys(list, world->scenario, node, reload);
-	cmap_quorum_keys(file.config, list);
+}
+
+void file_keys(const struct world *world, uint32_t node, uint32_t file, struct key_list *list)
+{
+	const struct vq_config *config = conf_file_of(world, node, file).config;
+	const struct conf *edited = conf_file_edited(world, file);
+	const bool has_access_keys = access_keys(world, node, list);
+
+	if (edited)
+		add_user_conf(list, &(struct user_conf){.conf = edited, .has_nodelist = true, .has_totem = true});
+	else
+		add_scenario_file(list, world, node, file, !has_access_keys);
+	if (edited && !world->scenario->conf)
+		replace_text(list, "totem.transport", default_transport(world));
+	add_local_node_pos(list, world, node, config);
+	cmap_quorum_keys(config, list);
 	list_sort(list);
 }

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/config_version.h"
+#include "sim/world/conf_files.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 
@@ -32,7 +32,7 @@ static uint64_t config_version(const struct world *world, uint32_t node, uint32_
 	    cmap_node(world, other)->config == node_of(world, other)->running_config)
 		value = map_get(world, other, "totem.config_version");
 	else if (is_member || !value.type)
-		return config_version_of(world->scenario, other, node_of(world, other)->running_config);
+		return conf_file_version(world, other, node_of(world, other)->running_config);
 	if (value.type == VALUE_U64)
 		memcpy(&version, value.bytes, sizeof version);
 	return version;

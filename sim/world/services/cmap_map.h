@@ -162,7 +162,7 @@ bool values_equal(struct value one, struct value other);
 
 #define LOCAL_NODE_POS "nodelist.local_node_pos" /* the node's own index; not in the file */
 
-/* A node's corosync.conf as sorted keys. `reload` is 0 for the initial file, else 1 + the step that changed it. */
-void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct key_list *list);
+/* A node's corosync.conf as sorted keys. file: see conf_files.h */
+void file_keys(const struct world *world, uint32_t node, uint32_t file, struct key_list *list);
 
 #endif

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/world/conf_files.h"
+#include "sim/world/services/access.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 
@@ -85,8 +87,7 @@ static void fill_map(struct world *world, uint32_t node)
 	add_resources(&list);
 	if (!cmap_node(world, node)->reload_status)
 		add_bind_addresses(&list, world, node);
-	totem_keys(&file, scenario_conf(world->scenario, node, config).totem, daemon_config(world, node)->node_count,
-		   &list);
+	totem_keys(&file, conf_file_of(world, node, config).totem, daemon_config(world, node)->node_count, &list);
 	totem_ping_keys(world, node, &file, cmap_node(world, node)->ping_token_ms, &list);
 	set_all(world, node, &list);
 	set_all(world, node, &file);
@@ -152,8 +153,7 @@ static void set_file_keys(struct world *world, uint32_t node, const struct key_l
 		if (strcmp(file->keys[i].name, "quorum.provider") != 0)
 			list_add(&list, file->keys[i].name, file->keys[i].type, file->keys[i].bytes,
 				 file->keys[i].size);
-	totem_keys(file, scenario_conf(world->scenario, node, config).totem, daemon_config(world, node)->node_count,
-		   &list);
+	totem_keys(file, conf_file_of(world, node, config).totem, daemon_config(world, node)->node_count, &list);
 	list_sort(&list);
 	set_all(world, node, &list);
 	free(list.keys);
@@ -183,14 +183,14 @@ static void reload_map(struct world *world, uint32_t node)
 /* A file that the parser rejects leaves totemconfig_reload_in_progress set, and changes nothing else. */
 static bool is_refused_by_parser(const struct world *world, uint32_t node)
 {
-	return node_of(world, node)->map & MAP_RELOADING && !(cmap_node(world, node)->map_flags & MAP_RELOADING);
+	return node_of(world, node)->map & MAP_RELOADING;
 }
 
 /* After a reload, knet's ping timers derive from the token timeout that applied before it. */
 static uint32_t token_before(const struct world *world, uint32_t node)
 {
 	const struct cmap_node *map = cmap_node(world, node);
-	struct corosync_conf before = scenario_conf(world->scenario, node, map->config);
+	struct corosync_conf before = conf_file_of(world, node, map->config);
 
 	return (uint32_t)totem_times(map->has_totem ? &map->totem : before.totem, before.config->node_count).token_ms;
 }
@@ -212,6 +212,8 @@ int cmap_reloaded(struct world *world, uint32_t node)
 	map->quorum_reread = 1;
 	map->has_totem = map->has_totem && map->reload_status != VQ_OK;
 	map->ping_token_ms = token_ms;
+	if (map->reload_status == VQ_OK)
+		access_read_files(world, node);
 	if (map->is_filled)
 		reload_map(world, node);
 	return cmap_node(world, node)->reload_status;

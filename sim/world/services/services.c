@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/conf_files.h"
+#include "sim/world/services/access.h"
 #include "sim/world/services/wire.h"
 
 static const struct service_kind *const kinds[SERVICE_COUNT] = {
@@ -21,6 +23,7 @@ struct services_layout { /* offsets in the world's block */
 	size_t clients_at; /* per scenario client: its connection */
 	size_t used_at;    /* high-water mark of connection numbers */
 	size_t sent_at;    /* per node: struct ring_position */
+	size_t access_at;  /* per node: struct node_access */
 	size_t faults_at, faults_bytes;
 	size_t state_at[SERVICE_COUNT], state_bytes[SERVICE_COUNT]; /* per node */
 };
@@ -119,7 +122,7 @@ static bool delay_hot_retry(struct world *world, uint32_t number)
 {
 	const uint32_t node = connection_of(world, number)->node;
 
-	if (!injected_error_is_retried_hot(world, number))
+	if (!injected_error_is_retried_hot(world, number) && !access_is_retried_hot(world, number))
 		return false;
 	world_reserve(world, 1, 0);
 	participant_event(world, &corosync_services, state_of(world)->now_ns + HOT_RETRY_DELAY_NS, true,
@@ -132,6 +135,11 @@ static bool delay_hot_retry(struct world *world, uint32_t number)
 void *injected_errors_state(const struct world *world)
 {
 	return world->block + layout_of(world)->faults_at;
+}
+
+struct node_access *access_of(const struct world *world, uint32_t node)
+{
+	return (struct node_access *)(void *)(world->block + layout_of(world)->access_at) + node;
 }
 
 void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node)
@@ -381,6 +389,10 @@ static int open_service_connection(struct world *world, uint32_t number)
 		connection_observe_result(world, number, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN);
 		return EAGAIN;
 	}
+	if (!access_check(world, number)) {
+		connection_observe_result(world, number, VERB_INITIALIZE, VQ_ERR_ACCESS);
+		return EACCES;
+	}
 	fault = injected_error_take(world, number, VERB_INITIALIZE);
 	if (fault) {
 		injected_error_observe(world, number, VERB_INITIALIZE, fault);
@@ -506,6 +518,12 @@ static void services_input(struct world *world, const struct incoming *input)
 	case IN_CLOSE:
 		end_connection(world, input->connection);
 		break;
+	case IN_CONF:
+		conf_files_input(world, input);
+		break;
+	case IN_UIDGID:
+		access_input(world, input);
+		break;
 	case IN_READ:
 		if (connection_of(world, input->connection)->phase == CONNECTION_OPEN)
 			connection_observe(world, input->connection,
@@ -533,7 +551,9 @@ static size_t services_join(struct world *world, size_t at, void **own)
 	at += 2 * sizeof(uint32_t);
 	layout->sent_at = at;
 	at += world->node_count * sizeof(struct ring_position);
-	layout->faults_at = at = (at + 7) & ~(size_t)7;
+	layout->access_at = at = (at + 7) & ~(size_t)7;
+	at += world->node_count * sizeof(struct node_access);
+	layout->faults_at = at;
 	layout->faults_bytes = injected_errors_size(world->scenario);
 	at += layout->faults_bytes;
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
@@ -552,6 +572,7 @@ static void services_hash(const struct world *world, XXH3_state_t *hash)
 	XXH3_128bits_update(hash, connection_of(world, 0), *used(world) * sizeof(struct connection));
 	XXH3_128bits_update(hash, client_slot(world, 0), world->client_count * sizeof(uint32_t));
 	XXH3_128bits_update(hash, last_sent(world, 0), world->node_count * sizeof(struct ring_position));
+	XXH3_128bits_update(hash, access_of(world, 0), world->node_count * sizeof(struct node_access));
 	XXH3_128bits_update(hash, injected_errors_state(world), layout_of(world)->faults_bytes);
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
 		XXH3_128bits_update(hash, service_node_state(world, (enum corosync_service)i, 0),
@@ -608,6 +629,8 @@ static void services_node_event(struct world *world, enum node_news change, uint
 			kinds[i]->node_event(world, change, node);
 	if (change == NODE_DIES || change == NODE_LOSES_POWER)
 		end_all(world, node);
+	else if (change == NODE_BOOTS)
+		access_read_files(world, node);
 	else if (change == NODE_RESUMES)
 		schedule_resume(world, node, 0);
 }

@@ -41,7 +41,8 @@ struct connection_counts { /* in the pool */
 	uint64_t requests, responses;
 	uint32_t events;
 	uint32_t pid, serial; /* pid in the client's namespace; counts the node's connections */
-	char program[20];     /* process name */
+	uint32_t uid, gid;
+	char program[20]; /* process name */
 };
 
 #define REQUEST_PADDING 1024u

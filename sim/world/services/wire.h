@@ -34,7 +34,12 @@ static inline void wire_set_u64(void *bytes, size_t at, uint64_t value)
 	memcpy((unsigned char *)bytes + at, &value, sizeof value);
 }
 
-#define WIRE_PEER_PID_SIZE 4u /* the data of IN_CONNECT is the client's pid, then its name */
+/* The data of IN_CONNECT. What an input lacks is zero: older recordings have no ids. */
+struct wire_peer {
+	uint32_t pid;
+	char name[16];
+	uint32_t uid, gid;
+};
 
 /* The padding in a request header is uninitialized client memory, which differs from run to run. */
 static inline void wire_clear_padding(void *request, size_t size)
