@@ -12,6 +12,7 @@
 #include <signal.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/fault_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/run_properties.h"
 
@@ -28,9 +29,10 @@ struct progress_instance {
 	uint64_t calm_ns; /* `every` after the last fault that has touched it; 0: none has since its start */
 	uint32_t machine; /* a node, or node_count for the quorum server */
 	uint32_t status;
-	uint32_t life;
-	uint16_t is_disturbed; /* by a fault that lasts */
-	uint16_t is_counted;   /* the clock is set, and it is in the partition */
+	uint16_t life;
+	uint16_t is_terminated; /* by a step or by fencing; it may take its time to exit */
+	uint16_t is_disturbed;  /* by a fault that lasts */
+	uint16_t is_counted;    /* the clock is set, and it is in the partition */
 };
 
 struct progress_machine {
@@ -43,11 +45,12 @@ struct progress_watch {
 	uint64_t reset_ns; /* the last fault or ring */
 	uint64_t line_ns;
 	uint32_t line_program_plus_one;
-	uint32_t due_step; /* in which the next line is due */
+	uint32_t due_step;  /* in which the next line is due */
+	uint32_t link_step; /* of has_link_fault; NOBODY: there are several */
 	uint8_t has_corosync, is_checked, is_reported, is_over;
 	uint8_t has_link_fault; /* that world_view.way does not show, or whose end is not observed */
 	uint8_t has_network_fault;
-	uint8_t reserved[2];
+	uint8_t reserved[6];
 	char line[ROLE_QUOTE_BYTES];
 	struct progress_instance instances[];
 };
@@ -117,6 +120,7 @@ static void end_silence(const struct judge *judge)
 	verdict_add_mode(&verdict, !watch->line_program_plus_one);
 	verdict.time_ns = silent_since_ns(watch) + progress->every_ns;
 	verdict.step = watch->due_step;
+	verdict.programs[0] = watch->line_program_plus_one;
 	say(verdict.expected, "progress: at least every ");
 	say_seconds(verdict.expected, progress->every_ns / SCENARIO_MS);
 	for (uint32_t i = 0; i < progress->count; i++)
@@ -330,13 +334,53 @@ static void apply_to_machine(const struct judge *judge, const struct step *step,
 		machine->drifts = step->clock.drift_ppm != 0;
 }
 
+static bool restores_link(const struct judge *judge, const struct step *step, const struct step *fault)
+{
+	if (!fault || step->link_has_number != fault->link_has_number || step->link_number != fault->link_number ||
+	    fault->link_has_up > step->link_has_up || fault->link_has_mtu > step->link_has_mtu ||
+	    fault->link_has_loss > step->link_has_loss || fault->link_has_latency > step->link_has_latency)
+		return false;
+	for (uint32_t i = 0, count = judge->scenario->node_count; i <= count; i++)
+		for (uint32_t k = 0; k <= count; k++) {
+			const uint32_t from = i < count ? i : SERVER_INDEX, to = k < count ? k : SERVER_INDEX;
+
+			if (link_has_way(fault, from, to) && !link_has_way(step, from, to))
+				return false;
+		}
+	return true;
+}
+
+/* For a step whose effect world_view.way does not show. */
+static void apply_hidden_link(const struct judge *judge, const struct step *step)
+{
+	const struct network *usual = &judge->scenario->network;
+	struct progress_watch *watch = watch_of(judge);
+	const bool impairs = step->link_mtu || (step->link_has_up && !step->link_up) ||
+			     step->link_loss_ppm > usual->loss_ppm || step->link_latency_ns > usual->latency_ns;
+
+	reset_clock(judge, step->for_ns + judge->scenario->progress->every_ns);
+	if (step->for_ns)
+		return;
+	if (impairs) {
+		watch->link_step = watch->has_link_fault ? NOBODY : judge->seen->step;
+		watch->has_link_fault = watch->has_network_fault = 1;
+	} else if (watch->has_link_fault && restores_link(judge, step, judge_step(judge, watch->link_step))) {
+		watch->has_link_fault = 0;
+	}
+}
+
+static void terminate_machine(const struct judge *judge, uint32_t machine)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		watch_of(judge)->instances[i].is_terminated |= watch_of(judge)->instances[i].machine == machine;
+}
+
 static void apply_step(const struct judge *judge, const struct step *step)
 {
 	struct progress_watch *watch = watch_of(judge);
 	const uint32_t server = judge->scenario->node_count;
 
-	if (step->verb == VERB_NONE || step->verb == VERB_WAIT || step->verb == VERB_RUN ||
-	    step->verb == VERB_START || step->verb == VERB_IPC || verb_is_call(step->verb))
+	if (!step_is_fault(step))
 		return;
 	reset_clock(judge, 0);
 	if (step->server && step->freezes) /* the end of that is not observed */
@@ -345,10 +389,12 @@ static void apply_step(const struct judge *judge, const struct step *step)
 		apply_to_machine(judge, step, step->nodes.index[i]);
 	if (step->server && step->verb != VERB_PARTITION)
 		apply_to_machine(judge, step, server);
-	for (uint32_t i = 0; i < step_programs(step).count; i++)
+	for (uint32_t i = 0; i < step_programs(step).count; i++) {
 		touch(judge, step->program + i);
-	if (step->verb == VERB_LINK && (step->link_mtu || step->link_has_number || step->server))
-		watch->has_link_fault = watch->has_network_fault = 1;
+		watch->instances[step->program + i].is_terminated |= step_terminates(step);
+	}
+	if (step->verb == VERB_LINK && (step->link_has_mtu || step->link_has_number || step->server))
+		apply_hidden_link(judge, step);
 	if (step->verb != VERB_HEAL)
 		return;
 	watch->has_link_fault = 0;
@@ -379,16 +425,31 @@ static void note_start(const struct judge *judge, uint32_t program)
 		touch(judge, program);
 }
 
-/* Any program may finish its work, except a watched daemon. A command or the memory limit may kill it. */
+static bool is_exit_excused(const struct judge *judge, const struct progress_instance *instance)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+	const bool is_killed = instance->status == 128 + SIGKILL;
+
+	if (instance->is_terminated || instance->is_disturbed || watch_of(judge)->has_link_fault ||
+	    (instance->calm_ns && judge->seen->time_ns <= instance->calm_ns))
+		return true;
+	if (watch_of(judge)->has_network_fault && !instance->is_counted)
+		return true;
+	/* The memory limit, or a step's command, may have killed it. */
+	return (is_killed && judge->scenario->memory_bytes) ||
+	       ((is_killed || instance->status == 128 + SIGTERM) && step && step->verb == VERB_RUN);
+}
+
+/* Any program may finish its work, except a watched daemon. */
 static enum instance_life life_after_exit(const struct judge *judge, uint32_t program)
 {
 	const struct progress_instance *instance = &watch_of(judge)->instances[program];
 
-	if (instance->calm_ns || instance->status == 128 + SIGKILL || instance->status == 128 + SIGTERM)
+	if (is_exit_excused(judge, instance))
 		return LIFE_REMOVED;
 	if (!instance->status && !(judge->scenario->programs[program].boots && is_watched(judge, program)))
 		return LIFE_NONE;
-	return instance->is_counted && is_watched(judge, program) ? LIFE_FAILED : LIFE_REMOVED;
+	return LIFE_FAILED;
 }
 
 static void note_line(const struct judge *judge)
@@ -470,6 +531,8 @@ static bool note_cluster(const struct judge *judge)
 		apply_step(judge, judge_step(judge, seen->step));
 	if (seen->kind == OBSERVE_REACH)
 		note_network(judge);
+	if (seen->kind == OBSERVE_POWER_LOST)
+		terminate_machine(judge, seen->node);
 	if (seen->kind == OBSERVE_FAULT)
 		touch_machine(judge, judge->scenario->clients[seen->client].node);
 	if (seen->kind == OBSERVE_REACH || seen->kind == OBSERVE_RING)

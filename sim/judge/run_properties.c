@@ -194,6 +194,8 @@ static void begin_violation(const struct judge *judge, uint32_t role, uint32_t o
 			  NOBODY);
 	watch->verdict.time_ns = properties->instant_ns;
 	watch->verdict.step = properties->instant_step;
+	for (uint32_t i = 0; i < 2; i++)
+		watch->verdict.programs[i] = holders[watch->pair[i]].program + 1;
 	say(watch->verdict.expected, "exclusive: at most one instance of ");
 	append_role(watch->verdict.expected, judge, &judge->scenario->roles[role]);
 	append_holder(watch->verdict.came, judge, &holders[watch->pair[0]]);
@@ -419,6 +421,7 @@ static void report_forbidden_line(const struct judge *judge, const struct line_p
 	char quote[4 * ROLE_QUOTE_BYTES];
 
 	judge_expectation(judge, &verdict, EXPECTED_NEVER, pattern->at, judge->seen->node, NOBODY);
+	verdict.programs[0] = (uint32_t)judge->seen->context + 1;
 	say(verdict.expected, "never: %s prints no line with \"%s\"",
 	    range_name(judge->scenario->programs, pattern->programs), pattern->text);
 	copy_quote(quote, sizeof quote, judge->seen->text, pattern->text);

@@ -117,6 +117,26 @@ def test_without_corosync_the_network_defines_the_partitions(program, tmp_path, 
     assert blamed(votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)) == instances
 
 
+@pytest.mark.parametrize("end", ["exit 0", "exit 1", "kill -9 $$"])
+@pytest.mark.parametrize("fault", [[{"isolate": 3}, HEAL], [{"pause": "all", "for": "1s"}], [{"signal": {"app": "CONT"}}]], ids=json.dumps)
+def test_an_old_fault_excuses_no_exit(program, tmp_path, fault, end):
+    def result(rounds):
+        app = daemon(f"for i in $(seq {rounds}); do echo moved; sleep 15; done; {end}")
+        return blamed(check(program, tmp_path, [ONCE, *fault, LONG], "--strict", programs={"app": app}))
+
+    assert (result(7), result(99)) == ("app@1 (exited) app@2 (exited) app@3 (exited)", None)
+
+
+def test_another_program_that_fails_by_itself_is_no_excuse(program, tmp_path):
+    assert blamed(check(program, tmp_path, [TWICE], programs={"app": daemon(), "other": daemon("sleep 5; exit 1", node=3)}))
+
+
+@pytest.mark.parametrize("restored, instances", [([1, 2], "app@1 app@2 app@3"), ([1, 3], "")])
+def test_the_fault_of_one_link_ends_when_that_link_is_back(program, tmp_path, restored, instances):
+    steps = [{"link": {"between": nodes, "number": 1, "up": up}} for nodes, up in (([1, 2], False), (restored, True))]
+    assert blamed(check(program, tmp_path, [*steps, LONG], cluster={"links": 2})) == instances
+
+
 def test_any_text_of_any_instance_counts(program, tmp_path):
     programs = {"a": daemon("sleep 15; echo one; sleep 30; echo two; sleep 99", 1), "b": daemon("sleep 30; echo three; sleep 99", 2)}
     progress = PROGRESS | {"output": {"a": ["one", "two"], "b": ["three"]}}
