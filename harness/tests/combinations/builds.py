@@ -24,4 +24,12 @@ def with_other_protocol(directory: Path) -> None:
     wrapped_build(directory / "exec", COROSYNC, f"export FAULT='version 4' LD_PRELOAD={directory}/shim.so")
 
 
+def with_other_text(path: Path, text: str) -> None:
+    """A copy of the installed executable in which the last letter of a string constant differs."""
+    image, constant = Path(COROSYNC).read_bytes(), text.encode() + b"\0"
+    assert constant in image
+    path.write_bytes(image.replace(constant, constant[:-2] + b"X\0"))
+    path.chmod(0o755)
+
+
 BUILDS = {"ubsan": with_ubsan, "other-protocol": with_other_protocol}

@@ -12,7 +12,7 @@ from harness.support import need, votesim
 from harness.votesim.locate import library_path
 
 from . import claims, outputs, refusals
-from .builds import BUILDS
+from .builds import BUILDS, with_other_text
 from .cases import COROSYNC
 from .claims import CLAIMS, text_of
 from .test_options import HAS_REAL_CORE, SEED
@@ -22,21 +22,22 @@ UNCHECKED = "warns"  # it passes, and says that it has not checked the claim
 STORED = refusals.CLAIMS
 BACKENDS = {"built-in": [], "real-core": ["--real-core"], "real": ["--real"]}
 REPORTS = " ".join(f"--{name}=out/{name}" for name in outputs.FORMATS)
+CHANGED = "./changed"  # another build, which behaves the same
 # Each gets the backend, and the file. Of several commands, the first that does not succeed decides.
 MODES = {
     "run": ["run"],
     "run-reports": [f"run -q {REPORTS}"],
     "run-seeds": ["run --seeds=0,0 -j2 -x"],
     "run-twice": ["run --twice"],
-    "run-against": [f"run --against={COROSYNC}"],
+    "run-against": [f"run --against={CHANGED}"],
     "run-recording": ["run --record=recording", "run recording"],
     "exec": ["exec --node=1 FILE -- true"],
     "shrink": ["shrink --output=small.yaml", "run small.yaml"],
     "swarm": ["swarm --runs=1"],
-    "swarm-against": [f"swarm --runs=1 --against={COROSYNC}"],
+    "swarm-against": [f"swarm --runs=1 --against={CHANGED}"],
     "swarm-load": ["swarm --runs=1 --findings=found", "swarm --load=found"],
     "explore": ["explore"],
-    "explore-against": [f"explore --against={COROSYNC}"],
+    "explore-against": [f"explore --against={CHANGED}"],
     "campaign": ["campaign --runs=1 -j1 -o campaign"],
     "session": [],
 }
@@ -52,7 +53,7 @@ def arguments_of(command, claim, backend):
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
-        words = [word.replace(COROSYNC, claim.needs) for word in words]
+        words = [word.replace(CHANGED, claim.needs) for word in words]
     if name == "explore":
         options.append("--step=1" if backend == "real" else "--depth=1")  # a step without a fault: only the baseline runs
     if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
@@ -74,6 +75,8 @@ def call(program, tmp_path_factory):
         directory = tmp_path_factory.mktemp("claim")
         (directory / "s.yaml").write_text(text)
         (directory / "cib.xml").write_text(claims.CIB)
+        if any(f"--against={CHANGED}" in arguments for arguments in commands):
+            with_other_text(directory / CHANGED, "corosync profile loading service")
         for name, build in BUILDS.items():
             if any(f"--real={name}" in arguments for arguments in commands):
                 (directory / name).mkdir()
@@ -152,6 +155,23 @@ def test_each_scenario_fails_only_by_its_claim(call):
 @pytest.mark.parametrize("claim", WITH_NODES)
 def test_each_scenario_with_programs_fails_only_by_its_claim(call, claim):
     check_cause(call, claim)
+
+
+@HAS_REAL_CORE
+@pytest.mark.parametrize("expect", [{"quorate": {1: True}}, {"callbacks_last": {"app": [{"quorum": {"quorate": True}}]}}, {"always": {"quorate": {1: True}}}])
+def test_against_accepts_a_known_rule_but_no_expectation(call, tmp_path, expect):
+    def compare(build, keys):
+        scenario = claims.BASE | {"cluster": {"nodes": 4, "quorum": {"auto_tie_breaker": 1}}, "steps": [*claims.BASE["steps"], {"crash": [3, 4]} | keys]}
+        return call(text_of(scenario), ["run", "--strict", "--real-core", f"--against={build}", *known, "s.yaml"])[0]
+
+    known = ["--known=configuration", "--known=settings-in-force"]
+    with_other_text(tmp_path / "no-tie-breaker", "quorum.auto_tie_breaker")
+    failed = compare(tmp_path / "no-tie-breaker", {"expect": expect})
+    assert failed.returncode == 1 and "new behaviour: expected " in failed.stdout
+    assert compare(tmp_path / "no-tie-breaker", {}).returncode == 0
+    for build in CHANGED, COROSYNC:
+        done = compare(build, {"expect": expect})
+        assert (done.returncode, "The builds are identical" in done.stdout) == (0, build == COROSYNC)
 
 
 def test_an_expectation_in_a_race_is_undecided(call):

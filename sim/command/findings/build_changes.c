@@ -27,7 +27,7 @@ static const struct {
 };
 static const char *const kind_names[] = {"finding", "behaviour"}; /* by is_behaviour */
 
-/* ---- collecting ---- */
+/* ---- what fails ---- */
 
 /* What a build may do otherwise on purpose. CHECK_FIGURES compares real daemons with the model. */
 static bool is_behaviour(const struct build_changes *changes, const struct search_finding *found)
@@ -37,6 +37,41 @@ static bool is_behaviour(const struct build_changes *changes, const struct searc
 	       (found->kind == FINDING_NO_QUORUM && !finding_is_defect(found)) ||
 	       (found->kind == FINDING_EXPECTATION && changes->is_of_scenarios);
 }
+
+enum failure_condition { FAILS_NEVER, FAILS_ALWAYS, FAILS_UNLESS_INTENDED, FAILS_IF_STRICT_OR_BUILT_IN };
+
+/* When something that fails the command without --against fails the comparison too. Each pair: a finding, a behaviour. */
+static const struct {
+	enum failure_condition in_scenario[2], in_search[2];
+} decisions[CASE_GROUPS] = {
+	[ONLY_IN_CHANGED] = {{FAILS_ALWAYS, FAILS_UNLESS_INTENDED}, {FAILS_ALWAYS, FAILS_NEVER}},
+	[IN_BOTH] = {{FAILS_IF_STRICT_OR_BUILT_IN, FAILS_IF_STRICT_OR_BUILT_IN}, {FAILS_NEVER, FAILS_NEVER}},
+	[ONLY_IN_BASE] = {{FAILS_NEVER, FAILS_NEVER}, {FAILS_NEVER, FAILS_NEVER}},
+};
+
+static enum case_group group_of(const struct change_example *example)
+{
+	if (!(example->found->verdict.comparison & VERDICT_IS_NEW))
+		return IN_BOTH;
+	return example->build == BASE_BUILD ? ONLY_IN_BASE : ONLY_IN_CHANGED;
+}
+
+bool change_example_fails(const struct build_changes *changes, const struct change_example *example)
+{
+	const enum case_group group = group_of(example);
+	const enum failure_condition *pair =
+		changes->is_of_scenarios ? decisions[group].in_scenario : decisions[group].in_search;
+	const bool holds[] = {
+		[FAILS_NEVER] = false,
+		[FAILS_ALWAYS] = true,
+		[FAILS_UNLESS_INTENDED] = !changes->known || !changes->known->differences,
+		[FAILS_IF_STRICT_OR_BUILT_IN] = example->is_strict || example->fails_built_in,
+	};
+
+	return example->fails && holds[pair[is_behaviour(changes, example->found)]];
+}
+
+/* ---- collecting ---- */
 
 static struct build_change *find_or_add(struct build_changes *changes, const struct search_finding *found)
 {
@@ -60,19 +95,14 @@ static void free_texts(struct change_cases *cases)
 
 struct change_cases *build_changes_add(struct build_changes *changes, struct change_example example)
 {
-	const bool is_base = example.build == BASE_BUILD, is_own = example.found->verdict.comparison & VERDICT_IS_NEW;
-	const bool may_be_intended = !changes->is_of_scenarios || (changes->known && changes->known->differences);
-	const bool fails =
-		example.fails && !is_base && !(is_own && may_be_intended && is_behaviour(changes, example.found));
+	const enum case_group group = group_of(&example);
+	const bool fails = change_example_fails(changes, &example);
 	struct change_cases *cases;
 	bool is_best;
 
-	if (is_base && !is_own) /* the changed build has counted it */
+	if (example.build == BASE_BUILD && group == IN_BOTH) /* the changed build has counted it */
 		return NULL;
-	cases = &find_or_add(changes, example.found)
-			 ->cases[is_base  ? ONLY_IN_BASE
-				 : is_own ? ONLY_IN_CHANGED
-					  : IN_BOTH];
+	cases = &find_or_add(changes, example.found)->cases[group];
 	is_best = !cases->count || (fails != cases->fails ? fails : example.size < cases->size);
 	if (!cases->count || cases->latest != example.example)
 		cases->count += example.count;
@@ -215,12 +245,35 @@ static int print_change(const struct build_changes *changes, const struct build_
 	return 0;
 }
 
+static const char *build_path(const struct build_changes *changes, enum compared_build which)
+{
+	return changes->daemons[which] ? changes->daemons[which] : real_core_path(real_core_option_build(which));
+}
+
+/* As after a forgotten rebuild. With --real, equal executables in two places may still load different libraries. */
+static bool are_builds_identical(const struct build_changes *changes)
+{
+	FILE *base = fopen(build_path(changes, BASE_BUILD), "re"),
+	     *changed = fopen(build_path(changes, CHANGED_BUILD), "re");
+	bool is_equal = base && changed;
+
+	for (int byte = 0; is_equal && byte != EOF;) {
+		byte = getc_unlocked(base);
+		is_equal = byte == getc_unlocked(changed);
+	}
+	if (base)
+		(void)fclose(base);
+	if (changed)
+		(void)fclose(changed);
+	return is_equal;
+}
+
 static void print_build(const struct build_changes *changes, const char *role, enum compared_build which)
 {
 	const char *program = changes->daemons[which];
 
 	fputs(role, stdout);
-	put_printable(stdout, program ? program : real_core_path(real_core_option_build(which)));
+	put_printable(stdout, build_path(changes, which));
 	fputs(program ? " (corosync " : " (votequorum of corosync ", stdout);
 	put_printable(stdout, program ? corosync_version(program) : real_core_version(real_core_option_build(which)));
 	putchar(')');
@@ -232,6 +285,10 @@ static void print_summary(const struct build_changes *changes, const char *exten
 
 	print_build(changes, "Base build: ", BASE_BUILD);
 	print_build(changes, "; changed build: ", CHANGED_BUILD);
+	if (are_builds_identical(changes))
+		fputs(changes->daemons[BASE_BUILD] ? ". Their executables are identical."
+						   : ". The builds are identical: was the changed one rebuilt?",
+		      stdout);
 	printf("\nIn %s: ", extent);
 	for (uint32_t i = 0; i < changes->count; i++)
 		counts[state_of(&changes->list[i])][changes->list[i].is_behaviour]++;

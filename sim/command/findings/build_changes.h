@@ -44,12 +44,15 @@ struct build_changes {
 struct change_example {
 	enum compared_build build; /* that has it; VERDICT_IS_NEW says that the other does not */
 	const struct search_finding *found;
-	bool fails; /* if it is new, the command without --against; else the comparison, although the base build has it */
+	bool fails; /* the command without --against */
 	uint64_t count;
 	const void *example;
 	uint64_t size;
+	bool is_strict, fails_built_in; /* of a run */
 };
 
+/* Does it fail the comparison? */
+bool change_example_fails(const struct build_changes *changes, const struct change_example *example);
 /* Returns its group if this is the best example so far, else NULL. */
 struct change_cases *build_changes_add(struct build_changes *changes, struct change_example example);
 /* After the last example, if the changed build has never formed a ring. Then nothing that it did is accepted. */

@@ -42,35 +42,60 @@ struct build_comparison {
 	char *error; /* why the first run that was not compared was not; owned */
 };
 
+/* A failed expectation is taken for the consequence of an earlier entry of its run, unless it weighs more. */
+enum entry_weight { ENTRY_HARMLESS, ENTRY_ACCEPTED, ENTRY_FAILS };
+
 /* One build's result of a run, beside the other's. */
 struct compared_run {
 	struct build_comparison *comparison;
 	enum compared_build build;
 	const struct run_result *result, *other;
-	bool is_unexcused; /* a failure that both builds have fails the comparison */
-	bool has_cause[2]; /* by is_own: the run has an entry of which its other failures are consequences */
+	bool fails_built_in;
+	enum entry_weight heaviest[2]; /* by is_own */
 };
 
 /* ---- the entries of one run ---- */
 
+static struct change_example example_of(const struct compared_run *run, struct search_finding *found, bool is_own,
+					bool fails)
+{
+	const struct scenario *scenario = run->result->scenario;
+
+	found->verdict.comparison =
+		(found->verdict.comparison & ~(uint32_t)VERDICT_IS_NEW) | (is_own ? VERDICT_IS_NEW : 0);
+	return (struct change_example){run->build,
+				       found,
+				       fails,
+				       1,
+				       run->comparison->sides->tally.collection->runs + run->comparison->compared,
+				       (uint64_t)scenario->step_count << 32 | scenario->node_count,
+				       run->result->strict,
+				       run->fails_built_in};
+}
+
+static enum entry_weight weight_of(const struct compared_run *run, struct change_example example)
+{
+	const struct verdict *verdict = &example.found->verdict;
+
+	if (change_example_fails(&run->comparison->changes, &example))
+		return ENTRY_FAILS;
+	return example.fails || (verdict->comparison & VERDICT_IS_NEW && verdict_is_difference(verdict))
+		       ? ENTRY_ACCEPTED
+		       : ENTRY_HARMLESS;
+}
+
 static void add_change(struct compared_run *run, struct search_finding found, bool is_own, bool fails)
 {
-	struct build_comparison *comparison = run->comparison;
-	const struct scenario *scenario = run->result->scenario;
-	struct change_cases *cases;
+	const struct change_example example = example_of(run, &found, is_own, fails);
+	const enum entry_weight weight = weight_of(run, example);
+	struct change_cases *cases = build_changes_add(&run->comparison->changes, example);
 
-	run->has_cause[is_own] |= fails || (is_own && verdict_is_difference(&found.verdict));
-	found.verdict.comparison =
-		(found.verdict.comparison & ~(uint32_t)VERDICT_IS_NEW) | (is_own ? VERDICT_IS_NEW : 0);
-	cases = build_changes_add(
-		&comparison->changes,
-		(struct change_example){run->build, &found, fails && (is_own || run->is_unexcused), 1,
-					comparison->sides->tally.collection->runs + comparison->compared,
-					(uint64_t)scenario->step_count << 32 | scenario->node_count});
+	if (weight > run->heaviest[is_own])
+		run->heaviest[is_own] = weight;
 	if (!cases)
 		return;
 	real_core_option_compare(run->build);
-	cases->headline = finding_headline(scenario, &found);
+	cases->headline = finding_headline(run->result->scenario, &found);
 	cases->command = run_command_text(run->result);
 }
 
@@ -120,7 +145,7 @@ static void add_expectation(struct compared_run *run, const struct verdict *verd
 
 	(void)snprintf(found.subject, sizeof found.subject, "%u %.64s", verdict->at.line,
 		       path + (length > 64 ? length - 64 : 0));
-	if (!run->has_cause[is_own])
+	if (weight_of(run, example_of(run, &found, is_own, true)) > run->heaviest[is_own])
 		add_change(run, found, is_own, true);
 }
 
@@ -197,7 +222,7 @@ static void add_results(struct compared_run runs[2], char *errors[2])
 		if (!start_differs && !runs[i].result->not_executed)
 			add_verdicts(&runs[i]);
 	}
-	if (!runs[BASE_BUILD].has_cause[true] && !runs[CHANGED_BUILD].has_cause[true])
+	if (!runs[BASE_BUILD].heaviest[true] && !runs[CHANGED_BUILD].heaviest[true])
 		add_timing(&runs[CHANGED_BUILD]);
 }
 
@@ -206,9 +231,9 @@ static void compare_results(struct build_comparison *comparison, uint32_t index)
 	struct comparison_side *sides = comparison->sides;
 	const struct run_result *base = sides[BASE_BUILD].results + index,
 				*changed = sides[CHANGED_BUILD].results + index;
-	const bool is_unexcused = changed->strict || sides[BUILT_IN].results[index].failures;
-	struct compared_run runs[] = {{comparison, BASE_BUILD, base, changed, is_unexcused, {false}},
-				      {comparison, CHANGED_BUILD, changed, base, is_unexcused, {false}}};
+	const bool fails_built_in = sides[BUILT_IN].results[index].failures;
+	struct compared_run runs[] = {{comparison, BASE_BUILD, base, changed, fails_built_in, {ENTRY_HARMLESS}},
+				      {comparison, CHANGED_BUILD, changed, base, fails_built_in, {ENTRY_HARMLESS}}};
 	char *errors[2] = {NULL};
 
 	for (int i = 0; i < 2 && comparison->against->base; i++)
@@ -217,7 +242,7 @@ static void compare_results(struct build_comparison *comparison, uint32_t index)
 	    !is_error(comparison, changed, errors[1], errors[0])) {
 		add_results(runs, errors);
 		comparison->compared++;
-		comparison->excused += runs[CHANGED_BUILD].has_cause[false] && !is_unexcused;
+		comparison->excused += runs[CHANGED_BUILD].heaviest[false] == ENTRY_ACCEPTED;
 		comparison->with_warning += !changed->strict && (changed->warnings || changed->hazards);
 		comparison->has_ring |= changed->exercised && changed->exercised[RULE_I8];
 		for (int i = 0; i < 2; i++)

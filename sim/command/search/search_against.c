@@ -42,9 +42,9 @@ static struct change_cases *add_found(struct build_changes *changes, enum compar
 				      const struct search_finding *found, uint64_t count, const void *example,
 				      uint64_t size)
 {
-	const bool fails = found->verdict.comparison & VERDICT_IS_NEW && finding_fails(changes->known, found);
+	const bool fails = finding_fails(changes->known, found);
 
-	return build_changes_add(changes, (struct change_example){build, found, fails, count, example, size});
+	return build_changes_add(changes, (struct change_example){build, found, fails, count, example, .size = size});
 }
 
 /* ---- swarm ---- */
