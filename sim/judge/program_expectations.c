@@ -226,6 +226,7 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 	if (matched == output->count)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_OUTPUT, output->at, node_of(judge, output->program), NOBODY);
+	verdict.programs[0] = output->program + 1;
 	verdict.awaited[0] = output->program;
 	verdict.awaited[1] = matched;
 	say(verdict.expected, "%s prints a line with \"%s\"", name_of(judge, output->program),
@@ -253,6 +254,7 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 	if (exit_holds(judge, pattern))
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_EXIT, pattern->at, node_of(judge, pattern->program), NOBODY);
+	verdict.programs[0] = pattern->program + 1;
 	verdict.awaited[0] = pattern->program;
 	verdict.awaited[1] = program->phase == RUNNING;
 	verdict_add_mode(&verdict, program->phase);

@@ -62,3 +62,23 @@ pid_t host_pid_of(const struct shared *shared, struct shared_thread *thread)
 		thread->host_pid = found;
 	return (pid_t)thread->host_pid;
 }
+
+pid_t host_tid_of(const struct shared_thread *thread)
+{
+	uint32_t found = thread->host_pid;
+	const struct dirent *entry;
+	char path[64];
+	DIR *tasks;
+
+	(void)snprintf(path, sizeof path, "/proc/%u/task", thread->host_pid);
+	tasks = opendir(path);
+	while (tasks && (entry = readdir(tasks))) {
+		const uint32_t tid = (uint32_t)strtoul(entry->d_name, NULL, 10);
+
+		if (tid && innermost_pid(tid) == thread->tid)
+			found = tid;
+	}
+	if (tasks)
+		closedir(tasks);
+	return (pid_t)found;
+}

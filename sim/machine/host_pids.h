@@ -12,5 +12,7 @@ pid_t host_pid_of(const struct shared *shared, struct shared_thread *thread);
 ino_t pid_namespace_of(uint32_t pid);
 /* A process's pid in its own namespace. 0: unknown. */
 uint32_t innermost_pid(uint32_t pid);
+/* The thread's own id in votesim's namespace. Its host_pid must be known. */
+pid_t host_tid_of(const struct shared_thread *thread);
 
 #endif

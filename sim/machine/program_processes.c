@@ -45,14 +45,37 @@ const struct shared_thread *program_next_process(const struct shared *shared, ui
 	return next;
 }
 
+static uint64_t loop_ns(const struct shared *shared, const struct shared_thread *thread)
+{
+	return thread->tight_loop_ns ? thread->tight_loop_ns : thread_spin_ns(shared, thread);
+}
+
+static bool is_busier(const struct shared *shared, const struct shared_thread *one, const struct shared_thread *other)
+{
+	if (one->is_preempted != other->is_preempted)
+		return one->is_preempted;
+	if (loop_ns(shared, one) != loop_ns(shared, other))
+		return loop_ns(shared, one) > loop_ns(shared, other);
+	return one->thread_time.system_ns > other->thread_time.system_ns;
+}
+
+struct shared_thread *program_busiest_thread(struct shared *shared, uint32_t program)
+{
+	struct shared_thread *busiest = NULL;
+
+	for (struct shared_thread *thread = shared->threads; thread < shared->threads + shared->slots_used; thread++)
+		if (program_has_thread(thread, program) && (!busiest || is_busier(shared, thread, busiest)))
+			busiest = thread;
+	return busiest;
+}
+
 uint64_t program_spin_ns(const struct shared *shared, uint32_t program)
 {
 	uint64_t longest_ns = 0;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		const struct shared_thread *thread = &shared->threads[i];
-		const uint64_t spin_ns =
-			thread->tight_loop_ns ? thread->tight_loop_ns : thread_spin_ns(shared, thread);
+		const uint64_t spin_ns = loop_ns(shared, thread);
 
 		if (program_has_thread(thread, program) && spin_ns > longest_ns)
 			longest_ns = spin_ns;

@@ -23,5 +23,7 @@ const struct shared_thread *program_next_process(const struct shared *shared, ui
 uint64_t program_spin_ns(const struct shared *shared, uint32_t program);
 /* Of all its processes, as far as votesim may look at them. */
 uint32_t program_count_descriptors(const struct shared *shared, uint32_t program);
+/* The thread that loops, or else the one that has made the most system calls. NULL: it has none. */
+struct shared_thread *program_busiest_thread(struct shared *shared, uint32_t program);
 
 #endif

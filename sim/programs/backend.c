@@ -340,6 +340,7 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 	if (!engine)
 		return false;
 	backend->engine = engine;
+	backend_watch_crashes(backend);
 	if (nodes_cleanup_pid())
 		engine->ops->set_helper(engine, nodes_cleanup_pid(), true);
 	if (engine->intercepts_calls)

@@ -177,6 +177,7 @@ bool backend_collect_programs(struct backend *backend, bool has_activity)
 			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
 			found = true;
 		}
+		backend_emit_stack(program);
 		if (has_activity) {
 			found |= reap_first(program, false);
 			report_closed_output(program);
@@ -189,6 +190,7 @@ bool backend_collect_programs(struct backend *backend, bool has_activity)
 
 void backend_reap_killed(struct backend_program *program)
 {
+	backend_emit_stack(program);
 	if (!reap_first(program, true))
 		(void)read_output(program);
 	backend_end_lingering(program);

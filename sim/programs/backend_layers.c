@@ -137,6 +137,14 @@ static void identify_program(struct backend *backend, struct incoming *connect)
 	ipc_report_reads(backend->ipc, connect->connection);
 }
 
+static void collect_reads(struct backend *backend)
+{
+	struct incoming incoming;
+
+	while (backend->ipc && ipc_next_read(backend->ipc, &incoming))
+		backend_emit(backend, &incoming);
+}
+
 static bool collect_simulated(struct backend *backend, bool has_activity)
 {
 	struct incoming incoming;
@@ -159,6 +167,7 @@ const struct layer_ops simulated_corosync_layer = {
 	.disconnect = disconnect_simulated,
 	.send = queue_output,
 	.deliver = deliver_to_one_node,
+	.collect_reads = collect_reads,
 	.collect = collect_simulated,
 };
 

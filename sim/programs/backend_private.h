@@ -30,6 +30,8 @@ struct layer_ops {
 	bool (*send)(struct backend *backend, const struct outgoing *outgoing);
 	/* Delivers some of what send() has queued. False: the queue is empty. */
 	bool (*deliver)(struct backend *backend);
+	/* Emits what the programs have read, which precedes the output and the crashes that it causes. */
+	void (*collect_reads)(struct backend *backend);
 	/* Emits the layer's new inputs. has_activity: see process_any_activity(). True: programs may be runnable again. */
 	bool (*collect)(struct backend *backend, bool has_activity);
 	/* The layer's next timeout; UINT64_MAX: none. */
@@ -51,6 +53,8 @@ struct backend_program {
 	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */
 	uint32_t starts;       /* counted only with --preempt */
 	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
+	char *stack;           /* taken, but not yet emitted */
+	uint32_t stack_count;
 };
 
 struct backend {
@@ -135,6 +139,12 @@ void backend_report_first_uidgid(struct backend *backend, uint32_t node);
 bool backend_report_confs(struct backend *backend);
 /* OUT_BAD_CONF */
 void backend_refuse_conf(struct backend *backend, uint32_t node);
+
+/* backend_stacks.c */
+void backend_watch_crashes(struct backend *backend);
+/* Of its busiest thread. what: follows the program's name, such as "spins". */
+void backend_take_stack(struct backend *backend, uint32_t program, const char *what);
+void backend_emit_stack(struct backend_program *program);
 
 /* backend_faults.c */
 /* False: `why` explains that `who` cannot work on this engine. */

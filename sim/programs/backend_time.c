@@ -90,6 +90,8 @@ static bool collect(struct backend *backend)
 	bool has_activity = process_any_activity() || backend->must_collect;
 	bool found;
 
+	if (backend->layers[0]->collect_reads)
+		backend->layers[0]->collect_reads(backend);
 	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
 	backend_warn_of_refusals(backend);
 	found = backend_warn_of_memory(backend);

@@ -144,8 +144,10 @@ static bool collect_client(struct client_monitor *monitor, uint32_t program)
 	client->failures += refusals - client->refusals;
 	client->refusals = refusals;
 	loops = report_loop(monitor, program, now_ns);
-	if (loops)
+	if (loops) {
+		backend_take_stack(monitor->backend, program, "loops");
 		backend_signal_processes(&monitor->backend->programs[program], SIGKILL);
+	}
 	if (loops || now_ns - client->window_ns >= WINDOW_NS) {
 		client->window_ns = now_ns;
 		client->calls = client->failures = 0;
@@ -171,6 +173,8 @@ uint64_t client_monitor_limit_ns(const struct client_monitor *monitor)
 void client_monitor_report_survivors(struct client_monitor *monitor)
 {
 	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
-		if (is_monitored(monitor->backend, i) && backend_program_lives(&monitor->backend->programs[i]))
+		if (is_monitored(monitor->backend, i) && backend_program_lives(&monitor->backend->programs[i])) {
 			report_waits(monitor, i, LOG_STUCK, "it is still running");
+			backend_take_stack(monitor->backend, i, "hangs");
+		}
 }

@@ -20,6 +20,7 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
 #include "sim/programs/instrumented/sanitizer_report.h"
+#include "sim/programs/instrumented/stack_report.h"
 #include "sim/scenario/node_name.h"
 
 #define POLL_MS 50
@@ -362,6 +363,10 @@ static void add_input(struct live *live, struct live_message *message, const cha
 	message->incoming.data = data;
 	if (message->incoming.kind == IN_LOG && message->incoming.is_notable & LOG_SANITIZER)
 		rewritten = sanitizer_report_rewrite(&message->incoming, &live->sanitizer_places);
+	else if (message->incoming.kind == IN_LOG && message->incoming.is_notable & LOG_STACK) {
+		message->incoming.data = rewritten = stack_report_symbolize(data);
+		message->incoming.size = strlen(rewritten);
+	}
 	inputs_add(live->inputs, message->query, message->steps_begun, &message->incoming);
 	free(rewritten);
 }

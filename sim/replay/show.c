@@ -13,6 +13,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/world/look_inside.h"
+#include "sim/report/words/failure_details.h"
 
 static uint32_t id_of(const struct replay *replay, uint32_t node)
 {
@@ -110,6 +111,13 @@ static void put_lines(FILE *to, const char *label, const char *text)
 	free(shown);
 }
 
+static void put_details(struct failure_details details, FILE *to)
+{
+	for (uint32_t i = 0; i < details.count; i++)
+		put_lines(to, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
+}
+
 static void put_verdict(const struct replay *replay, uint32_t index, FILE *to)
 {
 	const struct verdict *verdict = &replay->result.verdicts[index];
@@ -137,6 +145,8 @@ static void put_verdict(const struct replay *replay, uint32_t index, FILE *to)
 	if (words.why[0])
 		put_lines(to, "why", words.why);
 	verdict_words_free(&words);
+	if (verdict->programs[0])
+		put_details(failure_details(&replay->result, verdict, NULL), to);
 	fprintf(to, "  %-10s", "where");
 	put_printable(to, replay->scenario->path);
 	fprintf(to, ":%u:%u\n", verdict->at.line, verdict->at.column);
@@ -306,7 +316,7 @@ static void show_client(const struct replay *replay, uint32_t client, FILE *to)
 	struct shown_lines lines = {to, replay};
 	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
 
-	fprintf(to, "  client %s of node %s: %s; ", wording_client(replay->scenario, client, name),
+	fprintf(to, "  client %s of node %s: %s; ", told_name(replay->told, replay->scenario, client, name),
 		node_called(replay->scenario, replay->scenario->clients[client].node, id), phases[look.phase]);
 	put_told(replay, client, to);
 	if (look.waiting_step != LOOK_NONE)

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/stage/trace.h"
 
 struct told {
 	uint32_t client_count;
@@ -115,6 +117,7 @@ void told_observe(struct told *told, const struct observation *observation)
 		struct told_client *client = at(told, observation->client);
 
 		client->has_reply = true;
+		client->program_plus_one = observation->program_plus_one;
 		client->reply_verb = observation->verb;
 		client->reply_error = (int32_t)observation->number;
 	}
@@ -123,6 +126,21 @@ void told_observe(struct told *told, const struct observation *observation)
 const struct told_client *told_client(const struct told *told, uint32_t client)
 {
 	return at(told, client);
+}
+
+const char *told_name(const struct told *told, const struct scenario *scenario, uint32_t client,
+		      char text[WORDING_CLIENT_MAX])
+{
+	const uint32_t program_plus_one = at(told, client)->program_plus_one;
+	char shown[PRINTABLE_MAX];
+	const char *name;
+
+	if (!program_plus_one)
+		return wording_client(scenario, client, text);
+	name = trace_program_name(scenario, program_plus_one - 1);
+	printable(name, strlen(name), shown);
+	(void)snprintf(text, WORDING_CLIENT_MAX, "%s", shown);
+	return text;
 }
 
 const struct vq_entry *told_members(const struct told *told, uint32_t client)

@@ -5,7 +5,7 @@
 #ifndef SIM_REPLAY_TOLD_H
 #define SIM_REPLAY_TOLD_H
 
-#include "sim/world/observe.h"
+#include "sim/report/words/observations.h"
 
 struct told_client {
 	uint64_t callbacks; /* since its process began */
@@ -17,6 +17,7 @@ struct told_client {
 	uint32_t member_count, node_count;
 	uint32_t reply_verb; /* enum verb: the last call that a step made */
 	int32_t reply_error;
+	uint32_t program_plus_one; /* that has this connection */
 };
 
 #define TOLD_VOTE_MAX 128u
@@ -29,6 +30,9 @@ void told_observe(struct told *told, const struct observation *observation);
 const struct told_client *told_client(const struct told *told, uint32_t client);
 /* A place for a connection of real programs is worth showing once one has used it. */
 bool told_is_shown(const struct told *told, const struct scenario *scenario, uint32_t client);
+/* As wording_client(), but a connection has the name of its program. */
+const char *told_name(const struct told *told, const struct scenario *scenario, uint32_t client,
+		      char text[WORDING_CLIENT_MAX]);
 /* member_count entries of the last nodelist, node_count of the last quorum notification. */
 const struct vq_entry *told_members(const struct told *told, uint32_t client);
 const struct vq_entry *told_nodes(const struct told *told, uint32_t client);

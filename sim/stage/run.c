@@ -324,6 +324,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	trace_observe(&run->trace, view, observation);
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
+	accounts_add(&run->result->accounts, observation);
 	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
 	if (run->result->failures)
 		why_late(run->scenario, observation, run->result->verdicts, run->result->verdict_count);
@@ -425,6 +426,9 @@ bool run_advance(struct run *run)
 		run->result->interrupted = true;
 		return false;
 	}
+	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
+		if (run->watching[i].watcher->sample)
+			run->watching[i].watcher->sample(run->watching[i].ctx, &run->stage.judge);
 	return !run->why_not[0] && !(run->has_storm && run->ends_at_storm) && stage_advance(&run->stage);
 }
 
@@ -460,11 +464,21 @@ static void end_watchers(struct run *run)
 	}
 }
 
+static bool is_about_a_program(const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (result->verdicts[i].programs[0])
+			return true;
+	return false;
+}
+
 void run_end(struct run *run)
 {
 	if (run->is_set_up)
 		run_complete(run);
 	end_watchers(run);
+	if (!is_about_a_program(run->result))
+		accounts_free(&run->result->accounts);
 	if (run->programs)
 		run->result->edges = run->programs->close(run->started);
 	trace_free(&run->trace);
@@ -535,6 +549,7 @@ void run_result_free(struct run_result *result)
 	free(result->words);
 	free(result->limits);
 	inputs_free(&result->inputs);
+	accounts_free(&result->accounts);
 	free(result->edges.list);
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && result->left[i].watcher; i++)
 		result->left[i].watcher->free(result->left[i].what);

@@ -8,6 +8,7 @@
 
 #include "sim/stage/code_edges.h"
 #include "sim/stage/inputs.h"
+#include "sim/stage/program_account.h"
 #include "sim/stage/stage.h"
 #include "sim/stage/trace.h"
 #include "sim/stage/watcher.h"
@@ -96,6 +97,7 @@ struct run_result {
 	uint32_t waived[WAIVERS_MAX]; /* checks, by row of check_waivers */
 	struct inputs inputs;         /* of the programs that were started; owned */
 	struct code_edges edges;      /* empty unless the programs are instrumented, and their counters were read */
+	struct program_accounts accounts; /* empty unless a verdict is about a program */
 	struct run_left {
 		const struct watcher *watcher;
 		void *what; /* owned */

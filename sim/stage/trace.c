@@ -252,16 +252,16 @@ static void put_reply(struct trace_line *line, const struct observation *observa
 		put_field(line, "context", observation->context);
 }
 
-static const char *program_name(const struct trace *trace, const struct observation *observation)
+const char *trace_program_name(const struct scenario *scenario, uint32_t program)
 {
-	const char *name = trace->scenario->programs[observation->context].name;
+	const char *name = scenario->programs[program].name;
 
 	return name ? name : "command";
 }
 
 static void put_program(struct trace_line *line, const struct trace *trace, const struct observation *observation)
 {
-	put_string_field(line, "program", program_name(trace, observation));
+	put_string_field(line, "program", trace_program_name(trace->scenario, (uint32_t)observation->context));
 	if (observation->kind == OBSERVE_PROGRAM_STARTED)
 		put_string_field(line, "state", "started");
 	else if (observation->kind == OBSERVE_PROGRAM_ENDED)
@@ -505,7 +505,7 @@ void trace_observe(void *ctx, const struct world_view *view, const struct observ
 	char *start;
 
 	(void)view;
-	if (!visible && (!trace->all || observation->automatic || observation->kind == OBSERVE_READ))
+	if (!visible && (!trace->all || observation->automatic || trace_omits(observation)))
 		return;
 	start = begin_line(trace, room_for(observation));
 	line.at = start;

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
 
 #define TRACE_TEXT_MAX 512u /* bytes of a text that are told */
@@ -27,6 +28,13 @@ struct trace {
 	void *hash_state;
 };
 
+/* Released hashes do not have reads, and a stack depends on the host's tools and on where a loop was interrupted. */
+static inline bool trace_omits(const struct observation *observation)
+{
+	return observation->kind == OBSERVE_READ ||
+	       (observation->kind == OBSERVE_LOG && observation->number & LOG_STACK);
+}
+
 void trace_init(struct trace *trace, const struct scenario *scenario, bool keep, bool all, bool label);
 void trace_free(struct trace *trace);
 /* struct observer.observe; ctx is the trace. */
@@ -35,5 +43,7 @@ void trace_observe(void *ctx, const struct world_view *view, const struct observ
 void trace_hash(struct trace *trace, char hex[33]);
 /* The 128-bit digest of an XXH3 state, in the same form. */
 void trace_hash_hex(const void *state, char hex[33]);
+/* Its name, or "command" for that of a single step. */
+const char *trace_program_name(const struct scenario *scenario, uint32_t program);
 
 #endif

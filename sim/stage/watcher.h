@@ -13,6 +13,7 @@ struct watcher {
 	void *(*begin)(const struct scenario *scenario, const void *settings);
 	void (*observe)(void *ctx, const struct world_view *view, const struct observation *observation);
 	void (*judged)(void *ctx, const struct verdict *verdict); /* of the last observation; may be NULL */
+	void (*sample)(void *ctx, const struct judge *judge);     /* between any two events; may be NULL */
 	void *(*end)(void *ctx);                                  /* ctx is gone; what stays, for run_left() */
 	void (*free)(void *left);
 };

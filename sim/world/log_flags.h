@@ -25,6 +25,8 @@ enum log_flag {
 	LOG_SPIN = 8192,
 	LOG_HOT_RETRY = 16384,
 	LOG_STUCK = 32768,
+	/* Where a thread crashes, spins or hangs, in parts: what it does, then its frames ("#0 ...") and any advice. */
+	LOG_STACK = 1 << 24,
 };
 
 #define LOG_OF_INSTANCE (~(LOG_LINGERS - 1u)) /* a mask of those */

@@ -19,29 +19,59 @@ static struct shared_client *my_client(void)
 	return program < SHARED_CLIENTS && shared->clients[program].is_watched ? &shared->clients[program] : NULL;
 }
 
+static bool is_scenario_program(void)
+{
+	return my_slot()->program_plus_one - 1 < shared->crash.program_count;
+}
+
+static void offer_stack(int number)
+{
+	const uint64_t mask = block_signals();
+
+	shared->crash.slot = caller_slot_index();
+	shared->crash.signal = (uint32_t)number;
+	await_scheduler(&shared->crash.is_pending);
+	restore_signals(mask);
+}
+
 void client_watch_note_crash(int number)
 {
 	struct shared_client *client = my_client();
 
+	if (is_scenario_program())
+		offer_stack(number);
 	if (!client || client->crash_signal)
 		return;
 	K(prctl, PR_GET_NAME, client->crashed_name);
 	client->crash_signal = (uint32_t)number;
 }
 
-static void on_crash(int number)
+static void prepare_crash(int number)
 {
 	static const struct kernel_sigaction default_action;
 
 	client_watch_note_crash(number);
 	K(rt_sigaction, number, &default_action, 0, sizeof default_action.blocked);
+}
+
+static void on_crash(int number)
+{
+	prepare_crash(number);
 	K(tgkill, K(getpid), K(gettid), number);
+}
+
+bool client_watch_take_crash(int number, const struct kernel_sigaction *action)
+{
+	if (action->handler != (void *)on_crash)
+		return false;
+	prepare_crash(number);
+	return true;
 }
 
 void client_watch_wrap_action(int number, struct kernel_sigaction *action)
 {
 	for (size_t i = 0; i < CRASH_SIGNAL_COUNT; i++)
-		if (number == crash_signals[i] && action->handler == (void *)SIG_DFL && my_client())
+		if (number == crash_signals[i] && action->handler == (void *)SIG_DFL && is_scenario_program())
 			action->handler = (void *)on_crash;
 }
 
@@ -53,7 +83,9 @@ void client_watch_unwrap_action(struct kernel_sigaction *action)
 
 void client_watch_start(void)
 {
-	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && my_client(); i++) {
+	if (shared->crash.admits_debugger) /* Yama admits only ancestors, and gdb is none */
+		K(prctl, PR_SET_PTRACER, PR_SET_PTRACER_ANY);
+	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && is_scenario_program(); i++) {
 		struct kernel_sigaction action = {0};
 
 		K(rt_sigaction, crash_signals[i], 0, &action, sizeof action.blocked);

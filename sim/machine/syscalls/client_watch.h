@@ -1,4 +1,4 @@
-/* What only the process itself can see of a program with `client_rules`: a crash, and a connection to a missing corosync. */
+/* What only the process itself can see of a program: a crash, and with `client_rules` a connection to a missing corosync. */
 #ifndef SIM_MACHINE_SYSCALLS_CLIENT_WATCH_H
 #define SIM_MACHINE_SYSCALLS_CLIENT_WATCH_H
 
@@ -8,6 +8,8 @@
 void client_watch_start(void);
 /* The process is about to be killed by this signal. */
 void client_watch_note_crash(int number);
+/* True: the action stood in for the default one, which is restored, and the caller lets the signal kill the process. */
+bool client_watch_take_crash(int number, const struct kernel_sigaction *action);
 /* Changes an action that the program sets into the one for the kernel; and back. */
 void client_watch_wrap_action(int number, struct kernel_sigaction *action);
 void client_watch_unwrap_action(struct kernel_sigaction *action);

@@ -197,6 +197,13 @@ struct shared_client { /* see client_watch.h */
 	char crashed_name[16];
 };
 
+struct shared_crash { /* a thread that is about to be killed waits for votesim to read its stack */
+	_Atomic uint32_t is_pending;
+	uint32_t slot, signal;
+	uint32_t program_count; /* those of the scenario; others do not wait */
+	uint32_t admits_debugger;
+};
+
 enum handoff_state { HANDOFF_FORBIDDEN, HANDOFF_ALLOWED, HANDOFF_IN_PROGRESS };
 
 struct shared_handoff {           /* see handoff.h */
@@ -268,6 +275,7 @@ struct shared {
 	uint32_t timers_used, timerfds; /* like slots_used; a counter */
 	struct shared_timer timers[SHARED_TIMERS];
 	struct shared_exit exits[SHARED_EXITS];
+	struct shared_crash crash;
 	struct shared_client clients[SHARED_CLIENTS]; /* by program */
 	struct shared_file files[SHARED_FILES];
 	struct shared_network network;

@@ -10,11 +10,27 @@
 
 /*
  * The sa_restorer of all handlers. It is in our text, so its rt_sigreturn is not intercepted. Unwinders and debuggers
- * recognize a signal frame by exactly these bytes, and gdb by the name __restore_rt.
+ * recognize a signal frame by exactly these bytes, and gdb by the name __restore_rt. libdw needs call frame information:
+ * %rsp points to the ucontext_t, whose registers begin at offset 40, in the order of the DWARF numbers listed here.
  */
 void signal_return(void) __attribute__((visibility("hidden")));
-__asm__(".text\n.hidden signal_return\nnop\nsignal_return:\n.type __restore_rt, @function\n__restore_rt: mov $15, "
-	"%rax\nsyscall\n.size __restore_rt, . - __restore_rt\n");
+__asm__(".text\n"
+	".hidden signal_return\n"
+	".cfi_startproc simple\n"
+	".cfi_signal_frame\n"
+	".cfi_escape 0x0f, 4, 0x77, 0xa0, 0x01, 0x06\n" /* the frame's address is the saved %rsp, at 160(%rsp) */
+	".set .Lsaved_at, 40\n"
+	".irp number, 8, 9, 10, 11, 12, 13, 14, 15, 5, 4, 6, 3, 1, 0, 2, 7, 16\n"
+	".cfi_escape 0x10, \\number, 3, 0x77, (.Lsaved_at & 0x7f) | 0x80, .Lsaved_at >> 7\n"
+	".set .Lsaved_at, .Lsaved_at + 8\n"
+	".endr\n"
+	"nop\n"
+	"signal_return:\n"
+	".type __restore_rt, @function\n"
+	"__restore_rt: mov $15, %rax\n"
+	"syscall\n"
+	".size __restore_rt, . - __restore_rt\n"
+	".cfi_endproc\n");
 
 /*
  * The program resumes here, with all signals blocked, after an interrupted call with a temporary mask. This runs the
@@ -181,7 +197,7 @@ static bool interrupts(int number)
 	K(rt_sigaction, number, 0, &action, 8);
 	if (is_ignored(&action, number))
 		return false;
-	if (action.handler != (void *)SIG_DFL)
+	if (action.handler != (void *)SIG_DFL && !client_watch_take_crash(number, &action))
 		return true;
 	if (may_stop(number))
 		stop_self(number);

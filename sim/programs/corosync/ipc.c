@@ -112,7 +112,6 @@ struct ipc_input { /* queued for ipc_next() */
 	struct ipc_input *next;
 	enum incoming_kind kind;
 	uint32_t connection;
-	uint32_t read_count;
 	size_t size;
 	unsigned char bytes[];
 };
@@ -185,7 +184,6 @@ static bool pop_input(struct ipc *ipc, struct incoming *incoming)
 		.node = connection->node,
 		.service = connection->service,
 		.connection = input->connection,
-		.read_count = input->read_count,
 		.data = input->size ? input->bytes : NULL,
 		.size = input->size,
 	};
@@ -560,27 +558,38 @@ static bool poll_sockets(struct ipc *ipc)
 	return true;
 }
 
-static void report_reads(struct ipc *ipc, struct ipc_connection *connection)
+static bool find_read(const struct ipc *ipc, struct ipc_connection *connection, struct incoming *incoming)
 {
 	struct qb_ipcs_connection_stats_2 *stats;
+	uint32_t count;
 
 	if (!connection->unread || connection->first || connection->phase != PHASE_OPEN)
-		return;
+		return false;
 	stats = call_qb_ipcs_connection_stats_get_2(connection->qb, 0);
-	if (stats && stats->event_q_length < connection->unread) {
-		queue_input(ipc, IN_READ, connection, NULL, 0);
-		ipc->last->read_count = connection->unread - stats->event_q_length;
-		connection->unread = stats->event_q_length;
-	}
+	count = stats && stats->event_q_length < connection->unread ? connection->unread - stats->event_q_length : 0;
 	free(stats);
+	connection->unread -= count;
+	*incoming = (struct incoming){.kind = IN_READ,
+				      .node = connection->node,
+				      .service = connection->service,
+				      .connection = (uint32_t)(connection - ipc->connections),
+				      .read_count = count};
+	return count > 0;
+}
+
+bool ipc_next_read(struct ipc *ipc, struct incoming *incoming)
+{
+	for (uint32_t i = 0; i < ipc->watch_count; i++)
+		if (ipc->watches[i].kind == WATCH_CONNECTION && find_read(ipc, ipc->watches[i].connection, incoming))
+			return true;
+	return false;
 }
 
 bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 {
 	flush_backlogs(ipc);
-	for (uint32_t i = 0; i < ipc->watch_count; i++) /* before the requests and hangups that followed them */
-		if (ipc->watches[i].kind == WATCH_CONNECTION)
-			report_reads(ipc, ipc->watches[i].connection);
+	if (ipc_next_read(ipc, incoming)) /* before the requests and hangups that followed it */
+		return true;
 	do
 		run_jobs(ipc);
 	while (!ipc->first && poll_sockets(ipc));
@@ -867,6 +876,11 @@ pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
 	(void)ipc;
 	(void)outgoing;
 	return 0;
+}
+
+bool ipc_next_read(struct ipc *ipc, struct incoming *incoming)
+{
+	return ipc_next(ipc, incoming);
 }
 
 void ipc_report_reads(struct ipc *ipc, uint32_t connection)

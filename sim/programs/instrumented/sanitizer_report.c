@@ -78,14 +78,6 @@ char *sanitizer_scrub(const char *line)
 
 /* ---- frames ---- */
 
-static bool is_runtime_module(const char *module)
-{
-	static const char *const prefixes[] = {"libasan.",   "libubsan.",  "libclang_rt.", "libc.so",  "libc-",
-					       "libpthread", "libstdc++.", "ld-linux",     "turns.so", NULL};
-
-	return starts_with_any(basename(module), prefixes);
-}
-
 /* A static runtime is part of the executable. Its interceptors have the names of libc's functions, and no lines. */
 static bool is_runtime_function(const char *function, const char *source, bool has_line)
 {
@@ -101,14 +93,11 @@ static bool is_runtime_function(const char *function, const char *source, bool h
 static void add_frame(struct call_stack *stack, const char *function, char *source, const char *module,
 		      uint64_t offset)
 {
-	char *discriminator = strstr(source, " (discriminator"), *colon = strrchr(source, ':');
-	const bool has_line = colon && !starts_with(source, "??") && strtoul(colon + 1, NULL, 10) > 0;
+	const bool has_line = trim_source_line(source);
 	struct stack_frame *frame;
 
 	if (stack->count == stack->capacity || is_runtime_function(function, source, has_line))
 		return;
-	if (discriminator)
-		*discriminator = '\0';
 	frame = &stack->frames[stack->count++];
 	frame->is_own = has_line && !starts_with(source, "/usr/include/");
 	(void)snprintf(frame->function, sizeof frame->function, "%s", starts_with(function, "??") ? "" : function);

@@ -25,13 +25,24 @@ static bool has_symbols(const char *module)
 	return found;
 }
 
+static bool find_tool(char path[PATH_MAX])
+{
+	return host_tool_find(NULL, "addr2line", 0, path) || host_tool_find(NULL, "llvm-addr2line", 0, path);
+}
+
+bool symbolizer_is_installed(void)
+{
+	char path[PATH_MAX];
+
+	return find_tool(path);
+}
+
 static char *ask_tool(const char *module, uint64_t offset)
 {
 	char tool[PATH_MAX], address[24], why[8], *answer = NULL;
 
 	(void)snprintf(address, sizeof address, "0x%" PRIx64, offset);
-	if (has_symbols(module) &&
-	    (host_tool_find(NULL, "addr2line", 0, tool) || host_tool_find(NULL, "llvm-addr2line", 0, tool)))
+	if (has_symbols(module) && find_tool(tool))
 		answer = host_tool_run((const char *const[]){tool, "-f", "-i", "-C", "-e", module, address, NULL},
 				       why, sizeof why);
 	return answer ? answer : text_copy("??\n??:0\n");
@@ -57,4 +68,24 @@ char *symbolize(const char *module, uint64_t offset)
 	pthread_mutex_unlock(&lock);
 	free(question);
 	return answer;
+}
+
+bool trim_source_line(char *source)
+{
+	char *discriminator = strstr(source, " (discriminator"), *colon = strrchr(source, ':');
+
+	if (discriminator)
+		*discriminator = '\0';
+	return colon && *source != '?' && strtoul(colon + 1, NULL, 10) > 0;
+}
+
+bool is_runtime_module(const char *module)
+{
+	static const char *const prefixes[] = {"libasan.",   "libubsan.",  "libclang_rt.", "libc.so", "libc-",
+					       "libpthread", "libstdc++.", "ld-linux",     "turns.so"};
+
+	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+		if (strncmp(basename(module), prefixes[i], strlen(prefixes[i])) == 0)
+			return true;
+	return false;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
 #define SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /*
@@ -10,5 +11,10 @@
  * the same stack in many runs.
  */
 char *symbolize(const char *module, uint64_t offset);
+bool symbolizer_is_installed(void);
+/* Cuts the second of those lines down to FILE:LINE. False: it has no line number. */
+bool trim_source_line(char *source);
+/* Is it the C library, a sanitizer's runtime, or votesim's own library? */
+bool is_runtime_module(const char *module);
 
 #endif

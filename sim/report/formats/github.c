@@ -14,6 +14,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/failure_details.h"
 
 #define SHOWN 10u      /* per level and job step */
 #define TITLE_MAX 250u /* GitHub's limit is 255 characters */
@@ -98,7 +99,7 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
 	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX], title[512];
-	char *repeats = failure_repeats_text(note->run, verdict);
+	struct failure_details details = failure_details(note->run, verdict, NULL);
 
 	run_title(note->run->scenario, title, sizeof title);
 	write_command_head(file, command, note->run->scenario->path, verdict->at, title);
@@ -111,9 +112,10 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	}
 	write_escaped(file, words.came, "");
 	write_detail(file, "why", words.why);
-	write_detail(file, "also", repeats);
+	for (uint32_t i = 0; i < details.count; i++)
+		write_detail(file, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
 	write_detail(file, "in", round);
-	free(repeats);
 	verdict_words_free(&words);
 	free(round);
 	if (verdict->rule < check_rule_count) {

@@ -17,23 +17,23 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/base/xxhash.h"
-#include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/failure_details.h"
 
 static void write_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
 	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came);
 	const char *colon = *note_label(note->verdict, label) ? ": " : "";
-	char *repeats = failure_repeats_text(note->run, note->verdict);
+	struct failure_details details = failure_details(note->run, note->verdict, NULL);
 	struct text_stream text;
 	FILE *to = text_open(&text);
 
 	fprintf(to, "%s%s%s: %s%s%s", title, *round ? ", " : "", round, label, colon, message);
 	if (words.why[0])
 		fprintf(to, "; %s%s", words.expected[0] ? "why: " : "", words.why);
-	if (*repeats)
-		fprintf(to, "; also: %s", repeats);
-	free(repeats);
+	for (uint32_t i = 0; i < details.count; i++)
+		fprintf(to, "; %s: %s", details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
 	if (note->kind <= NOTE_HAZARD && needs_reproducing(note->run)) {
 		if (!note->run->plain)
 			fprintf(to, "; seed %llu", (unsigned long long)note->run->seed);

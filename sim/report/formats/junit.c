@@ -16,6 +16,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/failure_details.h"
 
 /* Of one line or, as a verdict has them, of several. */
 static void put_shown(FILE *file, char *shown)
@@ -63,7 +64,8 @@ static void put_more(FILE *file, const struct run_result *result, const struct v
 
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
-	char label[NOTE_LABEL_MAX], *repeats = failure_repeats_text(result, verdict);
+	char label[NOTE_LABEL_MAX];
+	struct failure_details details = failure_details(result, verdict, NULL);
 
 	put_where(file, result, verdict);
 	if (*note_label(verdict, label))
@@ -78,11 +80,11 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 		fputs("&#10;why: ", file);
 		put_lines(file, verdict->why);
 	}
-	if (*repeats) {
-		fputs("&#10;also: ", file);
-		put_lines(file, repeats);
+	for (uint32_t i = 0; i < details.count; i++) {
+		fprintf(file, "&#10;%s: ", details.all[i].label);
+		put_lines(file, details.all[i].text);
 	}
-	free(repeats);
+	failure_details_free(&details);
 	put_more(file, result, verdict, false);
 }
 

@@ -16,6 +16,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/failure_details.h"
 
 #define PAGE_BYTES 340000u /* of 1,048,576 for a step, in which the action runs two cores and a probe */
 #define DIRECTORIES_SHOWN 100u
@@ -151,7 +152,8 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 {
 	const struct scenario *scenario = result->scenario;
 	struct verdict_words words = verdict_words(scenario, verdict);
-	char label[NOTE_LABEL_MAX], *repeats = failure_repeats_text(result, verdict);
+	char label[NOTE_LABEL_MAX];
+	struct failure_details details = failure_details(result, verdict, NULL);
 
 	fputs("\n- ", file);
 	put_plain(file, scenario->path);
@@ -168,9 +170,9 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	put_code(file, result->mistaken ? "mistake" : "got", words.came);
 	if (words.why[0])
 		put_code(file, "why", words.why);
-	if (*repeats)
-		put_code(file, "also", repeats);
-	free(repeats);
+	for (uint32_t i = 0; i < details.count; i++)
+		put_code(file, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
 	verdict_words_free(&words);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/failure_details.h"
 
 static const char *kind_name(const struct run_result *result, const struct verdict *verdict)
 {
@@ -51,6 +52,20 @@ static void put_named(struct json *json, const struct scenario *scenario, const 
 	verdict_words_free(&words);
 }
 
+static void put_programs(struct json *json, const struct run_result *result, const struct verdict *verdict,
+			 put_json_text *put)
+{
+	struct failure_details details = failure_details(result, verdict, NULL);
+
+	json_open(json, "programs", '[');
+	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
+		put(json, NULL, trace_program_name(result->scenario, verdict->programs[i] - 1));
+	json_close(json, ']');
+	for (uint32_t i = 0; i < details.count; i++)
+		put(json, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
+}
+
 static void put_verdict(struct json *json, const struct run_result *result, const struct verdict *verdict,
 			put_json_text *put)
 {
@@ -83,6 +98,8 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 	put(json, "came", verdict->came);
 	if (verdict->why[0])
 		put(json, "why", verdict->why);
+	if (verdict->programs[0])
+		put_programs(json, result, verdict, put);
 	put_named(json, scenario, verdict, put);
 	json_close(json, '}');
 }

@@ -12,6 +12,7 @@
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/failure_details.h"
 
 /* An unescaped backslash would undo the escape of a '#' after it. */
 static void put_harmless(FILE *file, const char *text)
@@ -58,7 +59,7 @@ static void put_text(FILE *file, int indent, const char *key, const char *text)
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
 	struct verdict_words words = verdict_words(result->scenario, verdict);
-	char *repeats = failure_repeats_text(result, verdict);
+	struct failure_details details = failure_details(result, verdict, NULL);
 
 	fprintf(file, "    - rule: %s\n      line: %u\n      column: %u\n", verdict_id(result, verdict),
 		verdict->at.line, verdict->at.column);
@@ -71,9 +72,9 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	put_text(file, 6, "came", words.came);
 	if (words.why[0])
 		put_text(file, 6, "why", words.why);
-	if (*repeats)
-		put_text(file, 6, "also", repeats);
-	free(repeats);
+	for (uint32_t i = 0; i < details.count; i++)
+		put_text(file, 6, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
 	verdict_words_free(&words);
 }
 

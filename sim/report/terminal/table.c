@@ -20,6 +20,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/real/totem_event.h"
+#include "sim/stage/program_account.h"
 
 #define TIME_WIDTH 13u /* "  123.456789 " and a blank */
 #define CELL_MIN 8u
@@ -455,10 +456,11 @@ static void ask_cells(struct run_table *table, const struct world_view *view)
 	}
 }
 
-/* Of what a device that votes by itself is told and does only what bears on its vote is news, and what a real program
- * is told shows in what that prints. */
+/* Of what a device that votes by itself is told and does only what bears on its vote is news. */
 static bool is_told(const struct scenario *scenario, const struct observation *observation)
 {
+	if (account_owner(observation) != NO_ACCOUNT)
+		return true;
 	if (observation->client != UINT32_MAX &&
 	    (scenario->clients[observation->client].qdevice || scenario->clients[observation->client].real))
 		return false;
@@ -472,9 +474,6 @@ static bool is_told(const struct scenario *scenario, const struct observation *o
 	case OBSERVE_CALLBACK:
 	case OBSERVE_CONSUMED:
 	case OBSERVE_CLIENT_DIED:
-	case OBSERVE_PROGRAM_STARTED:
-	case OBSERVE_PROGRAM_LINE:
-	case OBSERVE_PROGRAM_ENDED:
 	case OBSERVE_RESOURCE:
 	case OBSERVE_FENCED:
 		return true;

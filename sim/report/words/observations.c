@@ -14,6 +14,8 @@
 #include "sim/world/outside.h"
 #include "sim/scenario/extra_info_key.h"
 #include "sim/world/real/totem_event.h"
+#include "sim/report/words/program_events.h"
+#include "sim/stage/program_account.h"
 
 #define ROW_MIN 3u /* so many in a row, as delivered, are told by the first and the last */
 
@@ -441,11 +443,8 @@ static bool put_totem_event(const struct scenario *scenario, const struct observ
 	return true;
 }
 
-static void put_reply(const struct observation *observation, FILE *to)
+void wording_reply_values(const struct observation *observation, FILE *to)
 {
-	const char *error = vq_error_name((int)observation->number);
-
-	fprintf(to, "gets %s from %s", error ? error : "an error", verb_name(observation->verb));
 	if (observation->number != VQ_OK || !observation->reply)
 		return;
 	if (observation->verb == VERB_GETQUORATE) {
@@ -455,6 +454,14 @@ static void put_reply(const struct observation *observation, FILE *to)
 	fprintf(to, ": total votes %u, expected %u, quorum %u%s", observation->reply->info.total_votes,
 		observation->reply->info.highest_expected, observation->reply->info.quorum,
 		observation->reply->info.flags & VQ_INFO_QUORATE ? ", quorate" : "");
+}
+
+static void put_reply(const struct observation *observation, FILE *to)
+{
+	const char *error = vq_error_name((int)observation->number);
+
+	fprintf(to, "gets %s from %s", error ? error : "an error", verb_name(observation->verb));
+	wording_reply_values(observation, to);
 }
 
 static void put_client_event(const struct scenario *scenario, const struct observation *observation, FILE *to)
@@ -491,26 +498,16 @@ static void put_client_event(const struct scenario *scenario, const struct obser
 	}
 }
 
-static void put_program_event(const struct scenario *scenario, const struct observation *observation, FILE *to)
-{
-	char id[NODE_ROOM];
-	const char *name = scenario->programs[observation->context].name;
-
-	put_printable(to, name ? name : "the command");
-	fprintf(to, " on node %s", node_called(scenario, observation->node, id));
-	if (observation->kind == OBSERVE_PROGRAM_STARTED) {
-		fputs(" begins", to);
-	} else if (observation->kind == OBSERVE_PROGRAM_ENDED) {
-		fprintf(to, " ends with exit status %llu", (unsigned long long)observation->number);
-	} else {
-		fputs(": ", to);
-		put_printable(to, observation->text);
-	}
-}
-
 bool wording_observation(const struct scenario *scenario, const struct observation *observation, FILE *to)
 {
 	char id[NODE_ROOM];
+
+	if (account_owner(observation) != NO_ACCOUNT) {
+		print_program_event(scenario, observation, to);
+		return true;
+	}
+	if (observation->program_plus_one) /* its account has the same in another event */
+		return false;
 	switch (observation->kind) {
 	case OBSERVE_STEP_BEGIN:
 		wording_step_number(scenario, observation->step, to);
@@ -542,11 +539,6 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 		return true;
 	case OBSERVE_REMARK:
 		remark_print(scenario, observation->text, to);
-		return true;
-	case OBSERVE_PROGRAM_STARTED:
-	case OBSERVE_PROGRAM_LINE:
-	case OBSERVE_PROGRAM_ENDED:
-		put_program_event(scenario, observation, to);
 		return true;
 	case OBSERVE_RESOURCE:
 		put_printable(to, observation->text);

@@ -27,5 +27,7 @@ const char *wording_client(const struct scenario *scenario, uint32_t client, cha
 const char *wording_node_state(uint32_t state);
 void wording_members(const struct scenario *scenario, const struct vq_entry *entries, uint32_t count, FILE *to);
 void wording_notification(const struct scenario *scenario, const struct vq_notification *notification, FILE *to);
+/* ": quorate", or what else a successful query has returned. */
+void wording_reply_values(const struct observation *observation, FILE *to);
 
 #endif

@@ -23,6 +23,7 @@
 #include "sim/base/shell_word.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/core_choice.h"
+#include "sim/report/words/failure_details.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"
@@ -259,13 +260,11 @@ static void put_words(FILE *file, const struct scenario *scenario, const struct 
 	verdict_words_free(&words);
 }
 
-static void put_repeats(FILE *file, const struct run_result *result, const struct verdict *verdict)
+static void put_details(FILE *file, struct failure_details details)
 {
-	char *repeats = failure_repeats_text(result, verdict);
-
-	if (*repeats)
-		put_indented(file, "also", repeats);
-	free(repeats);
+	for (uint32_t i = 0; i < details.count; i++)
+		put_indented(file, details.all[i].label, details.all[i].text);
+	failure_details_free(&details);
 }
 
 static void put_verdict(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
@@ -288,7 +287,7 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	put_run_title(file, result->scenario);
 	fputc('\n', file);
 	put_words(file, result->scenario, verdict);
-	put_repeats(file, result, verdict);
+	put_details(file, failure_details(result, verdict, verdicts->again));
 	put_rule(file, verdict);
 	put_hazard(file, verdict->hazard);
 	put_where(file, result->scenario, verdict);

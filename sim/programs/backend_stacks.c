@@ -1,0 +1,73 @@
+/* Takes the stacks of the scenario's programs. Each is emitted after the output that precedes it. */
+#include <signal.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "sim/machine/host_pids.h"
+#include "sim/machine/program_processes.h"
+#include "sim/machine/turns.h"
+#include "sim/programs/backend_private.h"
+#include "sim/programs/instrumented/debugger.h"
+#include "sim/programs/instrumented/stack_report.h"
+#include "sim/stage/trace.h"
+#include "sim/world/log_flags.h"
+
+#define STACKS_MAX 32u /* of one program, which may restart a crashing worker for ever */
+
+static bool is_debugged(const struct backend *backend, uint32_t program)
+{
+	const char *name = getenv(DEBUGGED_PROGRAM_VARIABLE);
+
+	return name && strcmp(name, trace_program_name(backend->scenario, program)) == 0;
+}
+
+static void take_stack(struct backend *backend, struct shared_thread *thread, const char *what)
+{
+	const uint32_t index = thread->program_plus_one - 1;
+	struct backend_program *program;
+	pid_t pid;
+
+	if (index >= backend->scenario->program_count)
+		return;
+	program = &backend->programs[index];
+	if (program->stack || program->stack_count == STACKS_MAX)
+		return;
+	pid = host_pid_of(turns_shared_state(backend->engine), thread);
+	program->stack = stack_report_take(pid, host_tid_of(thread), what, is_debugged(backend, index));
+	program->stack_count++;
+}
+
+static void take_crash_stack(void *ctx)
+{
+	struct backend *backend = ctx;
+	struct shared *shared = turns_shared_state(backend->engine);
+	char what[64];
+
+	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)shared->crash.signal));
+	take_stack(backend, &shared->threads[shared->crash.slot % SHARED_THREADS], what);
+}
+
+void backend_watch_crashes(struct backend *backend)
+{
+	if (!backend->engine->intercepts_calls)
+		return;
+	turns_attach_crashes(backend->engine, take_crash_stack, backend);
+	turns_shared_state(backend->engine)->crash.program_count = backend->scenario->program_count;
+	turns_shared_state(backend->engine)->crash.admits_debugger = getenv(DEBUGGED_PROGRAM_VARIABLE) != NULL;
+}
+
+void backend_take_stack(struct backend *backend, uint32_t program, const char *what)
+{
+	struct shared_thread *thread = program_busiest_thread(turns_shared_state(backend->engine), program);
+
+	if (thread)
+		take_stack(backend, thread, what);
+}
+
+void backend_emit_stack(struct backend_program *program)
+{
+	if (program->stack)
+		backend_emit_log(program, LOG_STACK, program->stack);
+	free(program->stack);
+	program->stack = NULL;
+}

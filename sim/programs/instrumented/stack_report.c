@@ -1,0 +1,123 @@
+#include "sim/programs/instrumented/stack_report.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/programs/instrumented/debugger.h"
+#include "sim/programs/instrumented/symbolizer.h"
+#include "sim/programs/instrumented/unwinder.h"
+#include "sim/world/log_flags.h"
+
+#define STACK_FRAMES_MAX 8u
+
+struct taken_stack {
+	FILE *to;
+	char *runtime_frame; /* the outermost of the C library's frames since the last of the program */
+	char function[200];  /* the innermost one outside the system's libraries */
+};
+
+static bool is_system_library(const char *module)
+{
+	return strncmp(module, "/usr/lib", strlen("/usr/lib")) == 0 || strncmp(module, "/lib", strlen("/lib")) == 0;
+}
+
+/* Of the C library, only the function that the program has called is of interest: abort(), but not raise(). */
+static void take_frame(void *ctx, const struct unwound_frame *frame)
+{
+	struct taken_stack *stack = ctx;
+	char *line = text_format("\n#%" PRIx64 " %.*s %s", frame->offset, (int)strcspn(frame->symbol, " @\n"),
+				 frame->symbol, frame->module);
+
+	if (is_runtime_module(frame->module)) {
+		free(stack->runtime_frame);
+		stack->runtime_frame = strcmp(basename(frame->module), "turns.so") == 0 ? NULL : text_copy(line);
+	} else {
+		(void)fprintf(stack->to, "%s%s", stack->runtime_frame ? stack->runtime_frame : "", line);
+		free(stack->runtime_frame);
+		stack->runtime_frame = NULL;
+		if (!*stack->function && !is_system_library(frame->module))
+			(void)snprintf(stack->function, sizeof stack->function, "%s", frame->symbol);
+	}
+	free(line);
+}
+
+char *stack_report_take(pid_t process, pid_t thread, const char *what, bool starts_debugger)
+{
+	struct text_stream text;
+	struct taken_stack stack = {.to = text_open(&text)};
+	char why[200];
+
+	(void)fputs(what, stack.to);
+	if (!unwind_thread(thread, take_frame, &stack, why, sizeof why))
+		(void)fprintf(stack.to, "\nnot available: %s", why);
+	free(stack.runtime_frame);
+	if (starts_debugger)
+		debugger_attach(process, thread, stack.function);
+	return text_close(&text);
+}
+
+struct printed_stack {
+	FILE *to;
+	uint32_t count;
+	bool is_complete, has_lines;
+};
+
+/* source: FILE:LINE, or NULL. */
+static void print_frame(struct printed_stack *stack, const char *function, const char *source,
+			const struct unwound_frame *frame)
+{
+	(void)fprintf(stack->to, LOG_PART_SEPARATOR "#%u ", stack->count++);
+	if (source)
+		(void)fprintf(stack->to, "%.200s at %s", function, basename(source));
+	else if (*function)
+		(void)fprintf(stack->to, "%.200s (%s)", function, basename(frame->module));
+	else
+		(void)fprintf(stack->to, "%s+0x%" PRIx64, basename(frame->module), frame->offset);
+	stack->has_lines |= source != NULL;
+	stack->is_complete = stack->count == STACK_FRAMES_MAX || strcmp(function, "main") == 0;
+}
+
+/* One frame can stand for several inlined functions. */
+static void print_functions(struct printed_stack *stack, char *line)
+{
+	struct unwound_frame frame = {.offset = strtoull(strsep(&line, " ") + 1, NULL, 16)};
+	char *symbols, *rest;
+
+	frame.symbol = strsep(&line, " ");
+	frame.module = line;
+	if (!frame.module) /* the rest of a path with a newline */
+		return;
+	rest = symbols = symbolize(frame.module, frame.offset);
+	for (const char *function; !stack->is_complete && (function = strsep(&rest, "\n")) && rest;) {
+		char *source = strsep(&rest, "\n");
+
+		print_frame(stack, *function == '?' ? frame.symbol : function,
+			    trim_source_line(source) ? source : NULL, &frame);
+	}
+	free(symbols);
+}
+
+char *stack_report_symbolize(const char *taken)
+{
+	struct text_stream text;
+	struct printed_stack stack = {.to = text_open(&text)};
+	char *lines = text_copy(taken), *rest = lines;
+
+	(void)fputs(strsep(&rest, "\n"), stack.to);
+	while (rest && !stack.is_complete) {
+		char *line = strsep(&rest, "\n");
+
+		if (*line == '#')
+			print_functions(&stack, line);
+		else
+			(void)fprintf(stack.to, LOG_PART_SEPARATOR "%s", line);
+	}
+	if (stack.count && !stack.has_lines)
+		(void)fprintf(stack.to, LOG_PART_SEPARATOR "for files and lines, %s",
+			      symbolizer_is_installed() ? "build the program with -g, and do not strip it"
+							: "install binutils, which has addr2line");
+	free(lines);
+	return text_close(&text);
+}

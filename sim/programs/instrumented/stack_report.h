@@ -1,0 +1,16 @@
+/* The stack of a thread that has crashed, spins or hangs, as the text of a LOG_STACK. */
+#ifndef SIM_PROGRAMS_INSTRUMENTED_STACK_REPORT_H
+#define SIM_PROGRAMS_INSTRUMENTED_STACK_REPORT_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+/*
+ * In the process that runs the programs. Returns `what` the thread does, and a line "#OFFSET SYMBOL MODULE" for each
+ * frame. The caller frees it.
+ */
+char *stack_report_take(pid_t process, pid_t thread, const char *what, bool starts_debugger);
+/* In the parent process, which keeps the symbolizer's answers for all runs: the same with source lines. */
+char *stack_report_symbolize(const char *taken);
+
+#endif

@@ -1,0 +1,206 @@
+/*
+ * A failure quotes the last events of its programs. A program that polls or logs a heartbeat would fill that space
+ * with one event, so repeats are left out, and its latest callback is quoted however old it is.
+ */
+#include "sim/report/words/failure_details.h"
+
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/shell_word.h"
+#include "sim/base/text.h"
+#include "sim/programs/instrumented/debugger.h"
+#include "sim/report/words/program_events.h"
+#include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/verdicts.h"
+
+#define QUOTED_OF_ONE 6u
+#define QUOTED_OF_EACH 4u       /* if the failure is about two programs */
+#define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK))
+#define QUOTE_BYTES 200u
+
+struct quotation {
+	const struct run_result *result;
+	const struct account_event *end; /* the first event after the failure */
+	const struct account_event *events[QUOTED_MAX];
+	uint32_t count;
+};
+
+static char *text_of(const struct quotation *quotation, const struct account_event *event)
+{
+	const struct observation observation = account_observation(event);
+
+	return program_event_text(quotation->result->scenario, &observation);
+}
+
+static bool is_quoted(const struct quotation *quotation, const struct account_event *event)
+{
+	for (uint32_t i = 0; i < quotation->count; i++)
+		if (quotation->events[i] == event)
+			return true;
+	return false;
+}
+
+/* Does a quoted event of the same program have the same text? */
+static bool is_repeat(const struct quotation *quotation, const struct account_event *event)
+{
+	char *text = text_of(quotation, event);
+	bool found = false;
+
+	for (uint32_t i = 0; i < quotation->count && !found; i++) {
+		char *other = text_of(quotation, quotation->events[i]);
+
+		found = quotation->events[i]->program == event->program && strcmp(text, other) == 0;
+		free(other);
+	}
+	free(text);
+	return found;
+}
+
+static void quote(struct quotation *quotation, const struct account_event *event)
+{
+	uint32_t at = quotation->count;
+
+	if (is_quoted(quotation, event))
+		return;
+	ALWAYS(quotation->count < QUOTED_MAX);
+	for (; at > 0 && quotation->events[at - 1] > event; at--)
+		quotation->events[at] = quotation->events[at - 1];
+	quotation->events[at] = event;
+	quotation->count++;
+}
+
+static void quote_program(struct quotation *quotation, uint32_t program, uint32_t wanted)
+{
+	const struct account_event *first = quotation->result->accounts.events, *event = quotation->end;
+	const struct account_event *callback = NULL;
+
+	while (event != first && (wanted || !callback)) {
+		if ((--event)->program != program)
+			continue;
+		if (!callback && event->kind == OBSERVE_CALLBACK)
+			callback = event;
+		if (wanted && (callback || !is_repeat(quotation, event))) {
+			quote(quotation, event);
+			wanted--;
+		}
+	}
+	for (wanted = QUOTED_FROM_CALLBACK; callback && callback != quotation->end && wanted; callback++)
+		if (callback->program == program) {
+			quote(quotation, callback);
+			wanted--;
+		}
+}
+
+static struct quotation quotation_of(const struct run_result *result, const struct verdict *verdict)
+{
+	struct quotation quotation = {result, .end = result->accounts.events};
+
+	for (uint32_t i = 0; i < result->accounts.count && quotation.end->time_ns <= verdict->time_ns &&
+			     quotation.end->step <= verdict->step;
+	     i++)
+		quotation.end++;
+	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
+		quote_program(&quotation, verdict->programs[i] - 1,
+			      verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE);
+	return quotation;
+}
+
+/* The events of the same program between this one and its next quoted one. */
+static uint32_t count_omitted(const struct quotation *quotation, const struct account_event *quoted)
+{
+	uint32_t count = 0;
+
+	for (const struct account_event *event = quoted + 1; event != quotation->end; event++) {
+		if (event->program == quoted->program && is_quoted(quotation, event))
+			break;
+		count += event->program == quoted->program;
+	}
+	return count;
+}
+
+static char *events_text(const struct quotation *quotation)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	for (uint32_t i = 0; i < quotation->count; i++) {
+		const struct account_event *event = quotation->events[i];
+		const char *name = quotation->result->scenario->programs[event->program].name;
+		const uint32_t omitted = count_omitted(quotation, event);
+		const unsigned long long ms = event->time_ns / SCENARIO_MS;
+		char *text = text_of(quotation, event);
+		const size_t size = utf8_cut(text, strlen(text), QUOTE_BYTES);
+
+		(void)fprintf(to, "%s%llu.%03llu s  %s %.*s%s", i ? "\n" : "", ms / 1000, ms % 1000,
+			      name ? name : "the command", (int)size, text, text[size] ? "..." : "");
+		if (omitted)
+			(void)fprintf(to, "\n(%u more)", omitted);
+		free(text);
+	}
+	return text_close(&stream);
+}
+
+/* Takes the text. */
+static void add_detail(struct failure_details *details, const char *label, char *text)
+{
+	ALWAYS(details->count < sizeof details->all / sizeof *details->all);
+	if (*text)
+		details->all[details->count++] = (struct failure_detail){label, text};
+	else
+		free(text);
+}
+
+static char *debug_command(const struct run_result *result, uint32_t program, const char *reproduce)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	(void)fputs(DEBUGGED_PROGRAM_VARIABLE "=", to);
+	put_shell_word(to, trace_program_name(result->scenario, program));
+	(void)fputc(' ', to);
+	if (reproduce)
+		(void)fputs(reproduce, to);
+	else
+		put_run_command(to, result);
+	return text_close(&stream);
+}
+
+static void add_stack(struct failure_details *details, const struct quotation *quotation, const char *reproduce)
+{
+	for (uint32_t i = quotation->count; i-- > 0;) {
+		const struct observation event = account_observation(quotation->events[i]);
+		char *frames = program_event_stack(&event);
+
+		if (!frames)
+			continue;
+		add_detail(details, "stack", frames);
+		if (quotation->result->inputs.count) /* a recording starts no program */
+			add_detail(details, "debug",
+				   debug_command(quotation->result, quotation->events[i]->program, reproduce));
+		return;
+	}
+}
+
+struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
+				       const char *reproduce)
+{
+	struct failure_details details = {0};
+
+	add_detail(&details, "also", failure_repeats_text(result, verdict));
+	if (verdict->programs[0]) {
+		const struct quotation quotation = quotation_of(result, verdict);
+
+		add_detail(&details, "events", events_text(&quotation));
+		add_stack(&details, &quotation, reproduce);
+	}
+	return details;
+}
+
+void failure_details_free(struct failure_details *details)
+{
+	while (details->count)
+		free(details->all[--details->count].text);
+}

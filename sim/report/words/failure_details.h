@@ -1,0 +1,23 @@
+/* What every format prints after a failure's `expected`, `got` and `why`. */
+#ifndef SIM_REPORT_WORDS_FAILURE_DETAILS_H
+#define SIM_REPORT_WORDS_FAILURE_DETAILS_H
+
+#include "sim/stage/run.h"
+
+struct failure_detail {
+	const char *label;
+	char *text; /* may have several lines */
+};
+
+/* Those of these that the failure has: `also`; and of its programs `events`, `stack` and the command `debug`. */
+struct failure_details {
+	struct failure_detail all[4];
+	uint32_t count;
+};
+
+/* reproduce: the command that repeats the run; NULL: that of put_run_command(). */
+struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
+				       const char *reproduce);
+void failure_details_free(struct failure_details *details);
+
+#endif

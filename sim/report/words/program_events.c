@@ -1,0 +1,177 @@
+#include "sim/report/words/program_events.h"
+
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/report/words/observations.h"
+#include "sim/scenario/node_lists.h"
+#include "sim/scenario/program_faults.h"
+#include "sim/stage/program_account.h"
+#include "sim/world/log_flags.h"
+
+static const char *library_of(const struct scenario *scenario, const struct observation *event)
+{
+	return client_library_name(scenario->clients[event->client].library);
+}
+
+static void print_track_flags(uint32_t flags, FILE *to)
+{
+	static const struct {
+		uint32_t flag;
+		const char *name;
+	} names[] = {{VQ_TRACK_CURRENT, "CS_TRACK_CURRENT"},
+		     {VQ_TRACK_CHANGES, "CS_TRACK_CHANGES"},
+		     {VQ_TRACK_CHANGES_ONLY, "CS_TRACK_CHANGES_ONLY"}};
+	const char *separator = "";
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		if (!(flags & names[i].flag))
+			continue;
+		(void)fprintf(to, "%s%s", separator, names[i].name);
+		flags &= ~names[i].flag;
+		separator = " | ";
+	}
+	if (flags || !*separator)
+		(void)fprintf(to, "%s%#x", separator, flags);
+}
+
+static void print_call(const struct scenario *scenario, const struct observation *call, FILE *to)
+{
+	(void)fprintf(to, "calls %s_%s(", library_of(scenario, call), verb_name(call->verb));
+	if (call->verb == VERB_TRACKSTART)
+		print_track_flags(call->request->flags, to);
+	else if (call->verb == VERB_QDEVICE_POLL)
+		(void)fprintf(to, "cast_vote %u", call->request->cast_vote);
+	else if (call->verb == VERB_SETVOTES)
+		(void)fprintf(to, "nodeid %u, votes %u", call->request->nodeid, call->request->votes);
+	else
+		(void)fprintf(to, "%u", call->request->votes);
+	(void)fputc(')', to);
+}
+
+static void print_result(const struct scenario *scenario, const struct observation *reply, FILE *to)
+{
+	const char *error = vq_error_name((int)reply->number);
+	char id[NODE_ROOM];
+
+	if (reply->verb == VERB_FINALIZE) { /* corosync cannot tell that call from an exit */
+		(void)fprintf(to, "disconnects from %s", library_of(scenario, reply));
+		return;
+	}
+	if (error)
+		(void)fprintf(to, "gets CS_%s%s", reply->number == VQ_OK ? "" : "ERR_", error);
+	else
+		(void)fprintf(to, "gets error %d", (int)reply->number);
+	(void)fprintf(to, " from %s_%s()", library_of(scenario, reply), verb_name(reply->verb));
+	wording_reply_values(reply, to);
+	if (reply->verb == VERB_GETINFO && reply->number == VQ_OK &&
+	    wording_node_state(reply->reply->info.node_state))
+		(void)fprintf(to, "; %s %s", nodeid_called(scenario, reply->reply->info.node_id, id),
+			      wording_node_state(reply->reply->info.node_state));
+}
+
+/* Returns the next part; NULL: there is none. */
+static const char *print_part(const char *text, FILE *to)
+{
+	const char *end = strstr(text, LOG_PART_SEPARATOR);
+	char *part = text_format("%.*s", (int)(end ? (size_t)(end - text) : strlen(text)), text);
+
+	put_printable(to, part);
+	free(part);
+	return end ? end + strlen(LOG_PART_SEPARATOR) : NULL;
+}
+
+/* With the first frame that has a source line: "#1 FUNCTION at FILE:LINE". */
+static void print_stack_summary(const char *text, FILE *to)
+{
+	const char *frames = print_part(text, to), *line = frames ? strstr(frames, " at ") : NULL;
+	const char *frame = line ? memrchr(frames, '#', (size_t)(line - frames)) : NULL;
+
+	if (!frame)
+		return;
+	(void)fputs(" in", to);
+	(void)print_part(frame + strcspn(frame, " "), to);
+}
+
+static void print_predicate(const struct scenario *scenario, const struct observation *event, FILE *to)
+{
+	switch (event->kind) {
+	case OBSERVE_PROGRAM_STARTED:
+		(void)fputs("begins", to);
+		break;
+	case OBSERVE_PROGRAM_ENDED:
+		(void)fprintf(to, "ends with exit status %llu", (unsigned long long)event->number);
+		break;
+	case OBSERVE_PROGRAM_LINE:
+		(void)fputs("prints: ", to);
+		put_printable(to, event->text);
+		break;
+	case OBSERVE_CALL:
+		print_call(scenario, event, to);
+		break;
+	case OBSERVE_FAULT:
+		(void)fputs("meets an injected fault", to);
+		break;
+	case OBSERVE_REPLY:
+		print_result(scenario, event, to);
+		break;
+	case OBSERVE_CALLBACK:
+		(void)fputs("is sent ", to);
+		wording_notification(scenario, event->notification, to);
+		break;
+	case OBSERVE_READ:
+		(void)fprintf(to, "reads %u callback%s of lib%s", event->count, event->count == 1 ? "" : "s",
+			      library_of(scenario, event));
+		break;
+	default:
+		ALWAYS(event->kind == OBSERVE_LOG);
+		if (event->number & LOG_STACK)
+			print_stack_summary(event->text, to);
+		else
+			(void)fputs("tries to connect, but corosync is not running", to);
+	}
+}
+
+char *program_event_text(const struct scenario *scenario, const struct observation *event)
+{
+	struct text_stream text;
+
+	print_predicate(scenario, event, text_open(&text));
+	return text_close(&text);
+}
+
+void print_program_event(const struct scenario *scenario, const struct observation *event, FILE *to)
+{
+	const struct scenario_program *program = &scenario->programs[account_owner(event)];
+	char id[NODE_ROOM];
+
+	put_printable(to, program->name ? program->name : "the command");
+	if (!program->instance_of) /* the name of an instance has its node */
+		(void)fprintf(to, " on node %s", node_called(scenario, event->node, id));
+	if (event->kind == OBSERVE_PROGRAM_LINE) {
+		(void)fputs(": ", to);
+		put_printable(to, event->text);
+	} else {
+		(void)fputc(' ', to);
+		print_predicate(scenario, event, to);
+	}
+}
+
+char *program_event_stack(const struct observation *event)
+{
+	const char *part = event->kind == OBSERVE_LOG && event->number & LOG_STACK
+				   ? strstr(event->text, LOG_PART_SEPARATOR)
+				   : NULL;
+	struct text_stream text;
+	FILE *to;
+
+	if (!part)
+		return NULL;
+	to = text_open(&text);
+	part += strlen(LOG_PART_SEPARATOR);
+	while ((part = print_part(part, to)))
+		(void)fputc('\n', to);
+	return text_close(&text);
+}

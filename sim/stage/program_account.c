@@ -1,0 +1,114 @@
+#include "sim/stage/program_account.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/world/log_flags.h"
+
+/* The other calls are represented by their results. */
+static bool has_arguments(const struct observation *call)
+{
+	return call->request && (call->verb == VERB_TRACKSTART || call->verb == VERB_SETEXPECTED ||
+				 call->verb == VERB_SETVOTES || call->verb == VERB_QDEVICE_POLL);
+}
+
+uint32_t account_owner(const struct observation *observation)
+{
+	const uint32_t caller = observation->program_plus_one ? observation->program_plus_one - 1 : NO_ACCOUNT;
+
+	switch (observation->kind) {
+	case OBSERVE_PROGRAM_STARTED:
+	case OBSERVE_PROGRAM_LINE:
+	case OBSERVE_PROGRAM_ENDED:
+		return (uint32_t)observation->context;
+	case OBSERVE_LOG:
+		return observation->number & (LOG_STACK | LOG_REFUSED) ? (uint32_t)observation->context : NO_ACCOUNT;
+	case OBSERVE_CALL:
+		return has_arguments(observation) ? caller : NO_ACCOUNT;
+	case OBSERVE_FAULT:
+	case OBSERVE_REPLY:
+	case OBSERVE_CALLBACK:
+	case OBSERVE_READ:
+		return caller;
+	default:
+		return NO_ACCOUNT;
+	}
+}
+
+static void *copy_of(const void *bytes, size_t size)
+{
+	return bytes ? memcpy(allocate(1, size), bytes, size) : NULL;
+}
+
+static struct vq_notification *copy_notification(const struct vq_notification *notification)
+{
+	const size_t size = notification->count * sizeof *notification->entries;
+	struct vq_notification *copy = allocate(1, sizeof *copy + size);
+
+	*copy = *notification;
+	copy->entries = size ? memcpy(copy + 1, notification->entries, size) : NULL;
+	return copy;
+}
+
+static void *copy_payload(const struct observation *observation)
+{
+	switch (observation->kind) {
+	case OBSERVE_CALL:
+		return copy_of(observation->request, sizeof *observation->request);
+	case OBSERVE_REPLY:
+		return copy_of(observation->reply, sizeof *observation->reply);
+	case OBSERVE_CALLBACK:
+		return copy_notification(observation->notification);
+	default:
+		return observation->text ? text_copy(observation->text) : NULL;
+	}
+}
+
+void accounts_add(struct program_accounts *accounts, const struct observation *observation)
+{
+	const uint32_t program = account_owner(observation);
+
+	if (program == NO_ACCOUNT)
+		return;
+	accounts->events = doubled(accounts->events, accounts->count, sizeof *accounts->events);
+	accounts->events[accounts->count] = (struct account_event){
+		.time_ns = observation->time_ns,
+		.number = observation->number,
+		.program = program,
+		.step = observation->step,
+		.client = observation->client,
+		.count = observation->count,
+		.kind = observation->kind,
+		.verb = observation->verb,
+		.payload = copy_payload(observation),
+	};
+	accounts->count++;
+}
+
+void accounts_free(struct program_accounts *accounts)
+{
+	for (uint32_t i = 0; i < accounts->count; i++)
+		free(accounts->events[i].payload);
+	free(accounts->events);
+	*accounts = (struct program_accounts){0};
+}
+
+struct observation account_observation(const struct account_event *event)
+{
+	struct observation observation = {.kind = event->kind,
+					  .client = event->client,
+					  .number = event->number,
+					  .verb = event->verb,
+					  .count = event->count};
+
+	if (event->kind == OBSERVE_CALL)
+		observation.request = event->payload;
+	else if (event->kind == OBSERVE_REPLY)
+		observation.reply = event->payload;
+	else if (event->kind == OBSERVE_CALLBACK)
+		observation.notification = event->payload;
+	else
+		observation.text = event->payload;
+	return observation;
+}
