@@ -228,8 +228,8 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 # The client that runs next to each real corosync, as an ordinary program.
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
-		core/votequorum.h sim/scenario/scenario.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
+		core/votequorum.h sim/scenario/scenario.h sim/programs/load/corosync_libraries.h sim/world/observe.h $(LAZY_ZERO) $(BUILD)/flags
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 

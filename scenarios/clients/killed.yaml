@@ -27,6 +27,7 @@ steps:
 scenario: client-killed-while-registering
 description: A device process dies between qdevice_register and the reply. The device stays registered, and a new process can take it over.
 tags: [clients, kill, qdevice]
+simulated_only: whether a real client has sent its request before it is killed varies from build to build
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
   - start: all

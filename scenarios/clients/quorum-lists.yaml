@@ -48,8 +48,7 @@ steps:
     expect: {reply: OK, callbacks_include: {a: [quorum]}}
   - trackstop: {node: 1, client: a}
     expect: {reply: OK}
-  - fault: {node: 1, client: a, call: getquorate, error: TRY_AGAIN}
-  - getquorate: {node: 1, client: a}
+  - dispatch: {node: 1, client: a, type: ONE_NONBLOCKING}
     expect: {reply: TRY_AGAIN}
   - crash: 1
   - getquorate: {node: 1, client: a}
@@ -78,3 +77,24 @@ steps:
     expect: {callbacks: {old: []}, callbacks_include: {new: [nodelist: {members: [1, 2, 3, 4, 5], joined: [4, 5], left: [4, 5]}]}}
   - isolate: 1
     expect: {callbacks: {old: [], new: [nodelist: {members: [1], joined: [], left: [2, 3, 4, 5]}, quorum: {quorate: false, members: [1]}]}}
+---
+scenario: quorum-track-flags
+description: CURRENT and CHANGES deliver a snapshot, and CHANGES and CHANGES_ONLY each later change. A client without callbacks gets nothing.
+tags: [clients, libquorum, flags]
+matrix:
+  model: [0, 1]
+cluster: {nodes: 2}
+steps:
+  - start: all
+  - trackstart: {node: 1, client: current, library: quorum, model: "${model}", callbacks: [quorum], flags: [CURRENT]}
+    expect: {callbacks: {current: [quorum]}}
+  - trackstart: {node: 1, client: changes, library: quorum, model: "${model}", callbacks: [quorum], flags: [CHANGES]}
+    expect: {callbacks: {changes: [quorum]}}
+  - trackstart: {node: 1, client: only, library: quorum, model: "${model}", callbacks: [quorum], flags: [CHANGES_ONLY]}
+    expect: {callbacks: {only: []}}
+  - trackstart: {node: 1, client: none, library: quorum, model: "${model}", callbacks: [], flags: [CHANGES]}
+    expect: {reply: OK}
+  - stop: 2
+    expect: {callbacks: {changes: [quorum], only: [quorum]}}
+  - getquorate: {node: 1, client: none}
+    expect: {reply: {quorate: false}}

@@ -1,4 +1,4 @@
-/* Checks the notifications and replies that libquorum clients get from the quorum service. */
+/* Checks the notifications and replies that libquorum clients get from the quorum service. Real daemons: real_libquorum.c. */
 #include "sim/judge/judge.h"
 
 #include <string.h>
@@ -32,7 +32,7 @@ static size_t client_size(uint32_t node_count)
 
 size_t libquorum_size(const struct scenario *scenario)
 {
-	for (uint32_t i = 0; i < scenario->client_count; i++)
+	for (uint32_t i = 0; i < scenario->client_count && !scenario->daemons; i++)
 		if (scenario->clients[i].library == LIBRARY_QUORUM)
 			return scenario->node_count * node_size(scenario->node_count) +
 			       scenario->client_count * client_size(scenario->node_count);

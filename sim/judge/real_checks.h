@@ -116,9 +116,20 @@ struct context_tally { /* nodelist and quorum callbacks with one context */
 	uint32_t was_tracked;
 };
 
+/* What a client of libquorum has last received. */
+struct libquorum_view {
+	struct vq_ring_id ring; /* of its last nodelist; seq 0: the next one need not follow it */
+	uint64_t members;
+	uint32_t queried; /* 1 + the result of getquorate; 0: its node has changed since */
+	/* since its queue was last empty */
+	uint16_t awaits_snapshot;
+	uint16_t may_have_gap; /* it has not been tracking all the time */
+};
+
 /* What a client has requested and received since its queue was last known to be empty. */
 struct tracker_window {
 	struct context_tally tallies[TRACKER_CONTEXTS];
+	struct libquorum_view libquorum;
 	uint64_t context;            /* with which it tracks */
 	uint64_t requested_context;  /* of its last trackstart */
 	uint64_t change_ns;          /* when its node last notified its trackers */
@@ -309,8 +320,14 @@ void vote_rules_settled(const struct judge *judge);
 /* Votes or expected votes change, and no step says to what. */
 void vote_rules_note_change(const struct judge *judge, bool may_change_own_votes);
 
-/* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, and the replies of trackstart and trackstop ---- */
+/* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, finalize-closes, and the replies of trackstart and trackstop ---- */
 void tracker_rules_observe(const struct judge *judge);
 void tracker_rules_settled(const struct judge *judge);
+
+/* ---- real_libquorum.c: the contents of libquorum's callbacks and replies; tracker_rules.c counts them ---- */
+void real_libquorum_observe(const struct judge *judge, struct tracker_window *window);
+/* The cluster has settled; the client's queue is empty, too. */
+void real_libquorum_check_query(const struct judge *judge, uint32_t client, struct tracker_window *window);
+void real_libquorum_drained(const struct judge *judge, uint32_t client, struct tracker_window *window);
 
 #endif

@@ -85,6 +85,7 @@ enum rule_number {
 	RULE_NO_STORM,
 	RULE_NO_LOGGED_ERROR,
 	RULE_NO_LEAK,
+	RULE_FINALIZE_CLOSES,
 	/* of sanitizers in any real program */
 	RULE_ASAN,
 	RULE_UBSAN,

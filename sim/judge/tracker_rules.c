@@ -6,9 +6,12 @@
 
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
+#include "sim/world/real/client_protocol.h"
 
 static bool wants(const struct judge *judge, uint32_t client, enum vq_notification_kind kind)
 {
+	if (kind == VQ_NODELIST && is_of_libquorum(judge, client) && !judge->scenario->clients[client].model)
+		return false;
 	return judge->scenario->clients[client].callbacks & 1u << kind;
 }
 
@@ -40,6 +43,8 @@ static void check_reply(const struct judge *judge, enum rule_number rule, int du
 {
 	const struct observation *seen = judge->seen;
 
+	if (is_of_libquorum(judge, seen->client))
+		rule = RULE_LIBQUORUM_REPLY;
 	judge_exercise(judge, rule);
 	if ((int)seen->number != due)
 		judge_say_variant(judge, rule, variant_of_errors(due, (int)seen->number), seen->node, seen->client,
@@ -60,6 +65,21 @@ static void note_trackstart(const struct judge *judge, struct tracker_window *wi
 	window->context = window->requested_context;
 }
 
+static void check_handle(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	if (seen->verb == VERB_DISPATCH && seen->context == HANDLE_DIFFERS_IN_CALLBACK)
+		judge_say(judge, RULE_HANDLE, seen->node, seen->client, "dispatch passes its handle to each callback",
+			  "a callback got another handle");
+	if (seen->verb != VERB_FINALIZE || !seen->context)
+		return;
+	judge_exercise(judge, RULE_FINALIZE_CLOSES);
+	if (seen->context == HANDLE_STAYS_CONNECTED)
+		judge_say(judge, RULE_FINALIZE_CLOSES, seen->node, seen->client, "finalize closes the connection",
+			  "its descriptor is still open: an earlier call may have kept a reference to the handle");
+}
+
 static void note_reply(const struct judge *judge, struct tracker_window *window)
 {
 	const struct observation *seen = judge->seen;
@@ -77,7 +97,8 @@ static void note_reply(const struct judge *judge, struct tracker_window *window)
 	} else if (seen->verb == VERB_TRACKSTART && is_answered) {
 		note_trackstart(judge, window);
 	} else if (seen->verb == VERB_TRACKSTOP && is_answered) {
-		check_reply(judge, RULE_TRACKSTOP_REPLY, window->is_tracking ? VQ_OK : VQ_ERR_NOT_EXIST);
+		check_reply(judge, RULE_TRACKSTOP_REPLY,
+			    window->is_tracking || is_of_libquorum(judge, seen->client) ? VQ_OK : VQ_ERR_NOT_EXIST);
 		window->is_tracking = 0;
 	} else if (seen->verb == VERB_DISPATCH && seen->number == VQ_OK) {
 		window->is_drained = step && step->verb == VERB_DISPATCH && step->client == seen->client &&
@@ -102,7 +123,7 @@ static void note_call(const struct judge *judge, struct tracker_window *window)
 	}
 	if (seen->verb != VERB_TRACKSTART || !seen->request)
 		return;
-	window->requested_context = seen->request->context;
+	window->requested_context = is_of_libquorum(judge, seen->client) ? 0 : seen->request->context;
 	window->requested_flags = seen->request->flags;
 	(void)get_tally(window, window->requested_context); /* another thread may dispatch before the reply */
 }
@@ -146,6 +167,7 @@ static void note_node_event(const struct judge *judge, struct tracker_window *wi
 	enum observation_kind kind = judge->seen->kind;
 
 	window->saw_change = 1;
+	window->libquorum.queried = 0;
 	window->change_ns = judge->seen->time_ns;
 	window->is_drained = 0;
 	if (kind == OBSERVE_NODE_DOWN || kind == OBSERVE_NODE_REFUSED)
@@ -165,6 +187,7 @@ void tracker_rules_observe(const struct judge *judge)
 		note_call(judge, tracker_window(judge, seen->client));
 		break;
 	case OBSERVE_REPLY:
+		check_handle(judge);
 		note_reply(judge, tracker_window(judge, seen->client));
 		break;
 	case OBSERVE_CALLBACK:
@@ -186,6 +209,8 @@ void tracker_rules_observe(const struct judge *judge)
 	default:
 		break;
 	}
+	if (is_of_libquorum(judge, seen->client))
+		real_libquorum_observe(judge, tracker_window(judge, seen->client));
 }
 
 /* ---- with an empty queue ---- */
@@ -240,6 +265,8 @@ static void check_window(const struct judge *judge, uint32_t client, struct trac
 		check_count(judge, client, tally, VQ_QUORUM, tally->syncs);
 	}
 	check_latest(judge, client, window);
+	if (is_of_libquorum(judge, client))
+		real_libquorum_drained(judge, client, window);
 	window->tally_count = window->last_quorate = 0;
 	window->last_ring = (struct vq_ring_id){0};
 	window->is_incomplete = window->saw_change = 0;
@@ -254,6 +281,8 @@ void tracker_rules_settled(const struct judge *judge)
 		const struct scenario_client *client = &judge->scenario->clients[i];
 		struct tracker_window *window = tracker_window(judge, i);
 
+		if (window->libquorum.queried && !check_is_waived(judge, CHECK_TRACKERS))
+			real_libquorum_check_query(judge, i, window);
 		if (window->is_open && real_check_node(judge, client->node)->reach &&
 		    judge_client(judge, i)->asked.verb == VERB_NONE && (!client->manual || window->is_drained) &&
 		    !check_is_waived(judge, CHECK_TRACKERS))

@@ -56,14 +56,6 @@ const char *real_corosync_find(const char *given)
 
 /* ---- scenarios that real daemons cannot run ---- */
 
-static bool links_libquorum(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->client_count; i++)
-		if (client_links_libquorum(scenario, i) && !scenario->clients[i].real)
-			return true;
-	return false;
-}
-
 static const char *transport_obstacle(const struct scenario *scenario)
 {
 	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_WITHOUT_UDPU)
@@ -93,10 +85,6 @@ static const char *step_obstacle(const struct scenario *scenario, const struct s
 		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
 	if (link_is_to_self(step) && scenario_transport(scenario) == TRANSPORT_KNET)
 		return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
-	if (step->verb == VERB_DISPATCH && step->expect.reply.has_dispatched && step->expect.reply.dispatched &&
-	    !scenario->clients[step->client].callbacks)
-		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
-		       "remove 'dispatched', or run without --real";
 	return NULL;
 }
 
@@ -117,9 +105,6 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		       "--real";
 	if (scenario_is_served(scenario) && !(scenario->daemon_features & DAEMON_HAS_QNETD))
 		return "real quorum devices need the packages corosync-qdevice and corosync-qnetd";
-	if (links_libquorum(scenario))
-		return "libquorum clients are only simulated: remove 'library: quorum', or run a program that links "
-		       "libquorum with votesim exec --real";
 	if (scenario->conf && !scenario->conf->has_quorum && !scenario->refusal)
 		return "its corosync.conf does not set quorum.provider, so corosync would run without votequorum";
 	if (!scenario->nodelist_count)

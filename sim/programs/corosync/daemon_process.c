@@ -135,9 +135,7 @@ static bool uses_own_libraries(const struct daemon_build *build, enum process_or
 /* A build with its own C library needs its own loader. That cannot start votesim's programs if it is older than the host's. */
 static bool uses_loader(const struct daemon_build *build, enum process_origin origin)
 {
-	if (!*build->loader || origin == ORIGIN_DEVICE || (origin != ORIGIN_DAEMON && build->has_older_libc))
-		return false;
-	return origin != ORIGIN_CLIENT || daemon_build_has_extra_info(build);
+	return *build->loader && origin != ORIGIN_DEVICE && (origin == ORIGIN_DAEMON || !build->has_older_libc);
 }
 
 bool daemon_process_start(const struct daemon_build *build, enum process_origin origin, struct process *process,

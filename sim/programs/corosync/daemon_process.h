@@ -10,10 +10,9 @@
 
 struct daemon_build {
 	const struct daemons_plan *plan;
-	char libraries[PATH_MAX]; /* "LD_LIBRARY_PATH=..." if the build has its own libraries, else "" */
-	char loader[PATH_MAX +
-		    32];     /* its ld.so if it has its own C library, which only corosync then uses; else "" */
-	bool has_older_libc; /* than the host, so that its loader cannot start programs that were built here */
+	char libraries[PATH_MAX];   /* "LD_LIBRARY_PATH=..." if the build has its own libraries, else "" */
+	char loader[PATH_MAX + 32]; /* its ld.so if it has its own C library; else "" */
+	bool has_older_libc;        /* than the host, so that its loader cannot start programs that were built here */
 };
 
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan);

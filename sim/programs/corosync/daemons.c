@@ -113,10 +113,17 @@ static void start_client_process(struct daemons *daemons, struct client_process 
 	close(ends[0]);
 }
 
+static const char *role_of(const struct scenario *scenario, const struct scenario_client *client)
+{
+	if (client->library == LIBRARY_QUORUM)
+		return client->model ? "quorum1" : "quorum0";
+	return scenario->version == VQ_VERSION_NEXT ? "next" : "client";
+}
+
 static void start_client(struct daemons *daemons, uint32_t index)
 {
 	const struct scenario_client *client = &daemons->plan.scenario->clients[index];
-	const char *role = daemons->plan.scenario->version == VQ_VERSION_NEXT ? "next" : "client";
+	const char *role = role_of(daemons->plan.scenario, client);
 	char callbacks[16], slow_ns[24], in_callback[16];
 	const char *const arguments[] = {daemons->program, role,        callbacks, client->manual ? "1" : "0",
 					 slow_ns,          in_callback, NULL};

@@ -1,16 +1,19 @@
 /*
- * A libvotequorum client that runs beside a real corosync on a virtual node. It reads commands from standard input and prints
- * messages to standard output (sim/world/real/client_protocol.h).
+ * A client of libvotequorum or libquorum beside a real corosync on a virtual node. It reads commands from standard input and
+ * prints messages to standard output (sim/world/real/client_protocol.h).
  *
  * usage: client monitor NODEID...                            the daemon's monitor; queries are about these nodes
  *        client client CALLBACKS MANUAL SLOW_NS IN_CALLBACK  a client of the scenario: struct scenario_client, as numbers
  *        client next CALLBACKS MANUAL SLOW_NS IN_CALLBACK    the same in a scenario with `corosync: next`
+ *        client quorum0 ..., client quorum1 ...              the same with libquorum, and that model
  *        client shutdown FORCE                               corosync-cfgtool -H; exits with 0 if that is granted
  */
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +22,7 @@
 #include <unistd.h>
 
 #include "sim/machine/syscalls/common/lazy_zero.h"
+#include "sim/programs/monitor/quorum_callbacks.h"
 #include "sim/programs/monitor/settings_reporter.h"
 #include "sim/world/real/client_protocol.h"
 
@@ -38,25 +42,14 @@
 
 typedef uint64_t handle;
 
-struct ring_id {
-	uint32_t nodeid;
-	uint64_t seq;
-};
-
-struct library_callbacks {
-	void (*quorum)(handle, uint64_t context, uint32_t quorate, uint32_t count, struct vq_entry *nodes);
-	void (*expected_votes)(handle, uint64_t context, uint32_t expected_votes);
-	void (*nodelist)(handle, uint64_t context, struct ring_id ring, uint32_t count, uint32_t *nodes);
-};
-
 struct library_model { /* of the next corosync */
 	int model;
-	struct library_callbacks callbacks;
+	struct libvotequorum_callbacks callbacks;
 	void (*extra_info)(handle, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes);
 };
 
 static struct {
-	int (*initialize)(handle *, struct library_callbacks *);
+	int (*initialize)(handle *, struct libvotequorum_callbacks *);
 	int (*finalize)(handle);
 	int (*dispatch)(handle, int type);
 	int (*fd_get)(handle, int *fd);
@@ -70,13 +63,15 @@ static struct {
 	int (*qdevice_register)(handle, const char *name);
 	int (*qdevice_unregister)(handle, const char *name);
 	int (*qdevice_update)(handle, const char *name, const char *new_name);
-	int (*qdevice_poll)(handle, const char *name, unsigned int cast_vote, struct ring_id ring);
+	int (*qdevice_poll)(handle, const char *name, unsigned int cast_vote, struct library_ring ring);
 	int (*qdevice_master_wins)(handle, const char *name, unsigned int allow);
 	/* NULL up to 3.1.10 */
 	int (*model_initialize)(handle *, struct library_model *);
 	int (*set_qdevice_extra_info)(handle, uint32_t size, const void *bytes);
 	int (*get_qdevice_extra_info)(handle, unsigned int nodeid, uint32_t *size, void *bytes);
-} library;
+} library; /* a client of libquorum has that library's functions for handles here */
+
+struct libquorum_functions libquorum;
 
 struct group_name {
 	uint32_t length;
@@ -128,7 +123,16 @@ static void load_votequorum(bool needs_extra_info)
 			dlsym(dlopen("libvotequorum.so.8", RTLD_NOW), "votequorum_model_initialize");
 	else if (!(LOAD(model_initialize) && LOAD(set_qdevice_extra_info) && LOAD(get_qdevice_extra_info)))
 		exit(1);
-	lazy_zero_install();
+}
+
+static void load_quorum(void)
+{
+#define LOAD_INTO(table, name) (table.name = load_function("libquorum.so.5", "quorum_" #name))
+	if (!(LOAD_INTO(library, finalize) && LOAD_INTO(library, dispatch) && LOAD_INTO(library, fd_get) &&
+	      LOAD_INTO(library, context_get) && LOAD_INTO(library, context_set) && LOAD_INTO(library, trackstop) &&
+	      LOAD_INTO(libquorum, initialize) && LOAD_INTO(libquorum, model_initialize) &&
+	      LOAD_INTO(libquorum, getquorate) && LOAD_INTO(libquorum, trackstart)))
+		exit(1);
 }
 
 /* ---- state ---- */
@@ -138,13 +142,18 @@ enum library_phase { FRESH, OPEN, DISCONNECTED /* a call has returned CS_ERR_LIB
 static handle connection;
 static enum library_phase phase;
 static int fd = -1;
-static struct ring_id last_ring;      /* of the last nodelist callback */
+static struct library_ring last_ring; /* of the last nodelist callback */
 static char device_name[VQ_NAME_MAX]; /* of the last qdevice_register */
-static uint32_t dispatched;           /* callbacks during the current dispatch */
+static uint32_t dispatched;           /* notifications during the current dispatch */
+static atomic_uint dispatches_running;
 
 static _Thread_local bool has_skipped; /* a notification that the scenario's version does not have */
 
-static bool is_next, is_manual;
+static _Thread_local handle dispatching_on;
+static _Thread_local bool got_other_handle; /* a callback of the current dispatch */
+
+static bool is_next, is_manual, uses_libquorum;
+static uint32_t quorum_model;
 static unsigned int wanted_callbacks = ~0u;
 static uint64_t slow_ns;
 static enum verb in_callback = VERB_NONE;
@@ -164,15 +173,65 @@ static struct real_message begin_call(enum call_origin origin, uint32_t step, en
 	return message;
 }
 
+static bool has_null_callback(void)
+{
+	const unsigned int all = CLIENT_ALL_CALLBACKS | (is_next ? 1u << VQ_EXTRA_INFO : 0);
+
+	return (wanted_callbacks & all) != all;
+}
+
+/* Interposes libqb's function, since nothing else shows the notifications that a library drops for a NULL callback. */
+__attribute__((visibility("default"))) ssize_t qb_ipcc_event_recv(void *ipc, void *event, size_t capacity,
+								  int32_t timeout_ms)
+{
+	static ssize_t (*receive)(void *, void *, size_t, int32_t);
+	ssize_t size;
+
+	if (!receive)
+		receive = load_function("libcmap.so.4",
+					__func__); /* among its dependencies, whatever libqb is called */
+	;
+	size = receive(ipc, event, capacity, timeout_ms);
+	dispatched += size > 0 && has_null_callback();
+	return size;
+}
+
 /* A skipped notification does not count as the one that was asked for. */
 static int dispatch_callbacks(int type)
 {
 	int error;
 
+	dispatching_on = connection;
+	got_other_handle = false;
+	dispatches_running++;
 	do {
 		has_skipped = false;
 		error = library.dispatch(connection, type);
 	} while (error == VQ_OK && has_skipped && (type == DISPATCH_ONE || type == DISPATCH_ONE_NONBLOCKING));
+	dispatches_running--;
+	return error;
+}
+
+/* A dispatch keeps the connection until it returns. */
+static int finalize_connection(struct real_message *reply)
+{
+	const bool must_close = !dispatches_running && phase != FINALIZED;
+	const int error = library.finalize(connection);
+
+	if (error != VQ_OK)
+		return error;
+	phase = FINALIZED;
+	if (must_close)
+		reply->context = fcntl(fd, F_GETFD) < 0 ? HANDLE_WAS_CLOSED : HANDLE_STAYS_CONNECTED;
+	return error;
+}
+
+static int get_quorate(struct real_message *reply)
+{
+	int quorate = 0;
+	const int error = libquorum.getquorate(connection, &quorate);
+
+	reply->info.flags = quorate ? VQ_INFO_QUORATE : 0;
 	return error;
 }
 
@@ -194,13 +253,12 @@ static int invoke(const struct real_call *call, struct real_message *reply)
 
 	switch (call->verb) {
 	case VERB_FINALIZE:
-		error = library.finalize(connection);
-		phase = error == VQ_OK ? FINALIZED : phase;
-		return error;
+		return finalize_connection(reply);
 	case VERB_DISPATCH:
 		dispatched = 0;
 		error = dispatch_callbacks((int)call->dispatch_type);
 		reply->dispatched = dispatched;
+		reply->context = got_other_handle ? HANDLE_DIFFERS_IN_CALLBACK : 0;
 		return error;
 	case VERB_FD_GET:
 		return library.fd_get(connection, &(int){0});
@@ -217,7 +275,10 @@ static int invoke(const struct real_call *call, struct real_message *reply)
 	case VERB_SETVOTES:
 		return library.setvotes(connection, request->nodeid, request->votes);
 	case VERB_TRACKSTART:
-		return library.trackstart(connection, request->context, request->flags);
+		return uses_libquorum ? libquorum.trackstart(connection, request->flags)
+				      : library.trackstart(connection, request->context, request->flags);
+	case VERB_GETQUORATE:
+		return get_quorate(reply);
 	case VERB_TRACKSTOP:
 		return library.trackstop(connection);
 	case VERB_QDEVICE_REGISTER:
@@ -229,7 +290,7 @@ static int invoke(const struct real_call *call, struct real_message *reply)
 		return library.qdevice_update(connection, request->name, request->new_name);
 	case VERB_QDEVICE_POLL:
 		return library.qdevice_poll(connection, request->name, request->cast_vote,
-					    (struct ring_id){request->ring.nodeid, request->ring.seq});
+					    (struct library_ring){request->ring.nodeid, request->ring.seq});
 	case VERB_QDEVICE_MASTER_WINS:
 		return library.qdevice_master_wins(connection, request->name, request->allow);
 	case VERB_SET_EXTRA_INFO:
@@ -267,50 +328,50 @@ static void call_from_callback(void)
 	call_library(CALL_IN_CALLBACK, &call);
 }
 
-static void on_nodelist(handle from, uint64_t context, struct ring_id ring, uint32_t count, uint32_t *nodes)
+static void report_callback(handle from, const struct real_message *message)
+{
+	got_other_handle |= from != dispatching_on;
+	dispatched += !has_null_callback();
+	send_message(message);
+	if (message->kind != REAL_MSG_EXPECTED_VOTES && message->kind != REAL_MSG_EXTRA_INFO)
+		call_from_callback();
+}
+
+static void on_nodelist(handle from, uint64_t context, struct library_ring ring, uint32_t count, uint32_t *nodes)
 {
 	struct real_message message = {
 		.kind = REAL_MSG_NODELIST, .context = context, .ring = {.nodeid = ring.nodeid, .seq = ring.seq}};
 
-	(void)from;
-	dispatched++;
 	last_ring = ring;
 	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
 		message.entries[message.count].nodeid = nodes[message.count];
-	send_message(&message);
-	call_from_callback();
+	report_callback(from, &message);
 }
 
 static void on_quorum(handle from, uint64_t context, uint32_t quorate, uint32_t count, struct vq_entry *nodes)
 {
 	struct real_message message = {.kind = REAL_MSG_QUORUM, .context = context, .quorate = quorate};
 
-	(void)from;
-	dispatched++;
 	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
 		message.entries[message.count] = nodes[message.count];
-	send_message(&message);
-	call_from_callback();
+	report_callback(from, &message);
 }
 
 static void on_expected_votes(handle from, uint64_t context, uint32_t expected_votes)
 {
-	(void)from;
-	dispatched++;
-	send_message(&(struct real_message){
-		.kind = REAL_MSG_EXPECTED_VOTES, .context = context, .expected_votes = expected_votes});
+	report_callback(from, &(struct real_message){.kind = REAL_MSG_EXPECTED_VOTES,
+						     .context = context,
+						     .expected_votes = expected_votes});
 }
 
 static void on_extra_info(handle from, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes)
 {
 	struct real_message message = {.kind = REAL_MSG_EXTRA_INFO, .context = context, .nodeid = nodeid};
 
-	(void)from;
-	dispatched++;
 	message.count = size < sizeof message.extra ? size : sizeof message.extra;
 	if (size)
 		memcpy(message.extra, bytes, message.count);
-	send_message(&message);
+	report_callback(from, &message);
 }
 
 /* The next corosync sends this whenever a device unregisters. A scenario for 3.1.7 does not expect it. */
@@ -318,6 +379,7 @@ static void skip_extra_info(handle from, uint64_t context, uint32_t nodeid, uint
 {
 	(void)from, (void)context, (void)nodeid, (void)size, (void)bytes;
 	has_skipped = true;
+	dispatched -= has_null_callback();
 }
 
 static void on_group(handle from, const struct group_name *name, const struct group_member *members, size_t count,
@@ -355,6 +417,11 @@ static int initialize_connection(void)
 		.callbacks.nodelist = wanted_callbacks & 1u << VQ_NODELIST ? on_nodelist : NULL,
 	};
 
+	if (uses_libquorum)
+		return quorum_callbacks_connect(&libquorum, &connection, quorum_model, wanted_callbacks,
+						report_callback);
+	if (!wanted_callbacks)
+		return library.initialize(&connection, NULL);
 	if (is_next && wanted_callbacks & 1u << VQ_EXTRA_INFO)
 		model.extra_info = on_extra_info;
 	else if (!is_next && !is_monitor && library.model_initialize)
@@ -592,7 +659,13 @@ int main(int count, char **arguments)
 	if (count == 3 && strcmp(arguments[1], "shutdown") == 0)
 		return request_shutdown(arguments[2][0] == '1') ? 0 : 1;
 	is_next = count > 1 && strcmp(arguments[1], "next") == 0;
-	load_votequorum(is_next);
+	quorum_model = count > 1 && strcmp(arguments[1], "quorum1") == 0;
+	uses_libquorum = quorum_model || (count > 1 && strcmp(arguments[1], "quorum0") == 0);
+	if (uses_libquorum)
+		load_quorum();
+	else
+		load_votequorum(is_next);
+	lazy_zero_install();
 	is_monitor = count > 1 && strcmp(arguments[1], "monitor") == 0;
 	if (is_monitor) {
 		nodeids = arguments + 2;

@@ -40,6 +40,9 @@ static const struct {
 	[REAL_MSG_EXPECTED_VOTES] = {"expected_votes", {U64(context), U32(expected_votes)}},
 	[REAL_MSG_NO_LIBRARY] = {"without", {FIELD(TEXT)}},
 	[REAL_MSG_EXTRA_INFO] = {"extra_info", {U64(context), U32(nodeid), FIELD(EXTRA)}},
+	[REAL_MSG_LIBQUORUM_NODELIST] = {"libquorum nodelist", {U32(ring.nodeid), U64(ring.seq), FIELD(STATES)}},
+	[REAL_MSG_LIBQUORUM_QUORUM] = {"libquorum quorum",
+				       {U32(quorate), U32(ring.nodeid), U64(ring.seq), FIELD(STATES)}},
 	[REAL_MSG_CALL] = {"call", {FIELD(CALL)}},
 	[REAL_MSG_REPLY] = {"reply",
 			    {FIELD(CALL), FIELD(ERROR), U64(context), U32(dispatched), FIELD(INFO), FIELD(EXTRA)}},
@@ -102,7 +105,8 @@ static const char *const function_names[] = {
 
 static bool has_info(const struct real_message *message)
 {
-	return message->error == VQ_OK && (message->kind == REAL_MSG_NODE_INFO || message->verb == VERB_GETINFO);
+	return message->error == VQ_OK && (message->kind == REAL_MSG_NODE_INFO || message->verb == VERB_GETINFO ||
+					   message->verb == VERB_GETQUORATE);
 }
 
 static bool has_extra(const struct real_message *message)

@@ -1,7 +1,7 @@
 /*
  * The protocol between the world and the processes that it drives on the nodes of a real cluster:
  *
- *   client    one process for each client of the scenario; it calls libvotequorum
+ *   client    one process for each client of the scenario; it calls libvotequorum or libquorum
  *   monitor   one process beside each daemon; it reports rings and quorum, answers queries and acts as the administrator
  *   device    corosync-qdevice; sim/programs/corosync/devices.c controls it and translates its log
  *
@@ -81,8 +81,10 @@ enum real_message_kind {
 	REAL_MSG_EXPECTED_VOTES, /* context, expected_votes */
 	REAL_MSG_NO_LIBRARY,     /* text: the error of dlopen() or dlsym() */
 	/* from clients */
-	REAL_MSG_EXTRA_INFO, /* context, nodeid, extra */
-	REAL_MSG_CALL,       /* origin, step, verb */
+	REAL_MSG_EXTRA_INFO,         /* context, nodeid, extra */
+	REAL_MSG_LIBQUORUM_NODELIST, /* ring, entries: their states are enum entry_news */
+	REAL_MSG_LIBQUORUM_QUORUM,   /* quorate, ring, entries */
+	REAL_MSG_CALL,               /* origin, step, verb */
 	REAL_MSG_REPLY,  /* origin, step, verb, error, context, dispatched; on success info or extra, by the verb */
 	REAL_MSG_EXITED, /* value: its status; from the backend */
 	/* from monitors */
@@ -127,6 +129,9 @@ enum real_message_kind {
 
 /* What made a client call the library. The values are the letters of the text form. */
 enum call_origin { CALL_BY_STEP = 's', CALL_AUTOMATIC = 'a', CALL_IN_CALLBACK = 'i' };
+
+/* What a client has seen of its handle: the `context` in the reply of a finalize or a dispatch. 0: nothing. */
+enum handle_report { HANDLE_WAS_CLOSED = 1, HANDLE_STAYS_CONNECTED, HANDLE_DIFFERS_IN_CALLBACK };
 
 struct real_message {
 	enum real_message_kind kind;

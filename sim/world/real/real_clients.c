@@ -107,7 +107,7 @@ static void observe_reply(struct world *world, struct observation observation, c
 	observation.number = (uint64_t)message->error;
 	observation.context = message->context;
 	observation.count = message->dispatched;
-	observation.reply = message->verb == VERB_GETINFO ? &reply : NULL;
+	observation.reply = message->verb == VERB_GETINFO || message->verb == VERB_GETQUORATE ? &reply : NULL;
 	if (message->verb == VERB_GET_EXTRA_INFO) {
 		observation.data = message->extra;
 		observation.size = message->count;
@@ -190,9 +190,9 @@ void real_client_receive(struct world *world, uint32_t node, uint32_t client, co
 
 	if (message->step >= world->scenario->step_count)
 		return;
-	if (message->kind == REAL_MSG_NODELIST)
+	if (message->kind == REAL_MSG_NODELIST || message->kind == REAL_MSG_LIBQUORUM_NODELIST)
 		observe_callback(world, observation, VQ_NODELIST, message);
-	else if (message->kind == REAL_MSG_QUORUM)
+	else if (message->kind == REAL_MSG_QUORUM || message->kind == REAL_MSG_LIBQUORUM_QUORUM)
 		observe_callback(world, observation, VQ_QUORUM, message);
 	else if (message->kind == REAL_MSG_EXPECTED_VOTES)
 		observe_callback(world, observation, VQ_EXPECTED_VOTES, message);
