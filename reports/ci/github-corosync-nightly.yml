@@ -54,6 +54,10 @@ jobs:
         id: library
         run: |
           votesim run -j auto -q --real=. --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
+      - name: run big clusters on votequorum alone
+        if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
+        run: |
+          votesim run -q --real-core=. --tag big "$SCENARIOS"
       # The search is guided by the code that it reaches if the build is one for coverage.
       - name: search with random clusters, workloads and faults
         if: ${{ !cancelled() && steps.library.outcome != 'skipped' }}

@@ -8,7 +8,8 @@
 name: votesim
 on: [push, pull_request]
 env:
-  RUNS: "20000" # of the search
+  RUNS: "20000" # of the search in votequorum
+  DAEMON_RUNS: "8" # of the search with whole daemons
 jobs:
   compare:
     runs-on: ubuntu-latest
@@ -44,18 +45,24 @@ jobs:
       - name: compare votequorum in the scenario library
         run: |
           # shellcheck disable=SC2086 # KNOWN is a list of options
-          votesim run -j auto --real-core=../previous --against=. $KNOWN "$SCENARIOS"
+          votesim run -j auto --real-core=../previous --against=. $KNOWN --skip-tag big "$SCENARIOS"
       - name: compare votequorum in random runs
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           # shellcheck disable=SC2086
           votesim swarm -j auto --real-core=../previous --against=. $KNOWN --runs "$RUNS" --seed "$GITHUB_SHA" -o votesim-out
-      # This adds totem, the client library and timing. The nightly job runs the rest of the library on whole daemons.
-      - name: compare whole daemons
+      # This adds totem, libvotequorum, libquorum and timing. The nightly job runs big clusters and the rest of the library.
+      - name: compare whole daemons and their client libraries
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           # shellcheck disable=SC2086
-          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes" "$SCENARIOS/regressions"
+          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/flags" "$SCENARIOS/errors" "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes" "$SCENARIOS/regressions"
+      # The workload adds libcpg, libcmap and libcfg.
+      - name: compare whole daemons in random runs
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: |
+          # shellcheck disable=SC2086
+          votesim swarm -j auto --real=../previous --against=. $KNOWN --runs "$DAEMON_RUNS" --seed "$GITHUB_SHA" -o votesim-out/daemons
       - uses: actions/upload-artifact@v6
         if: failure()
         with:

@@ -33,3 +33,15 @@ steps:
   - name: the handle's context (context_get) is separate
     context_get: {node: 1, client: a}
     expect: {reply: {error: OK, context: 0}}
+---
+scenario: handle-contexts-are-pointers
+description: context_get returns all 64 bits of what context_set was given, in both libraries.
+tags: [flags, context]
+matrix:
+  library: [votequorum, quorum]
+cluster: {nodes: 1}
+steps:
+  - start: all
+  - context_set: {node: 1, client: a, library: "${library}", context: 18446744073709551614}
+  - context_get: {node: 1, client: a}
+    expect: {reply: {context: 18446744073709551614}}

@@ -136,19 +136,35 @@ const char *elf_find_text(const struct elf_file *elf, const char *section_name, 
 	return found && memchr(found, '\0', section->sh_size - (size_t)(found - bytes)) ? found : NULL;
 }
 
+/* The name of the next function that this table of symbols defines, or NULL. */
+static const char *next_function(const struct elf_file *elf, const Elf64_Shdr *table, const Elf64_Shdr *names,
+				 size_t *cursor, Elf64_Sym *symbol)
+{
+	const char *symbols = elf_section_bytes(elf, table), *text = elf_section_bytes(elf, names);
+
+	while (symbols && text && *cursor < table->sh_size / sizeof *symbol) {
+		memcpy(symbol, symbols + (*cursor)++ * sizeof *symbol, sizeof *symbol);
+		if (ELF64_ST_TYPE(symbol->st_info) == STT_FUNC && symbol->st_shndx != SHN_UNDEF &&
+		    symbol->st_name < names->sh_size &&
+		    memchr(text + symbol->st_name, '\0', (size_t)(names->sh_size - symbol->st_name)))
+			return text + symbol->st_name;
+	}
+	return NULL;
+}
+
+const char *elf_next_export(const struct elf_file *elf, size_t *cursor)
+{
+	return next_function(elf, elf_section(elf, ".dynsym"), elf_section(elf, ".dynstr"), cursor, &(Elf64_Sym){0});
+}
+
 const char *elf_function_at(const struct elf_file *elf, uint64_t address)
 {
 	const Elf64_Shdr *table = elf_section(elf, ".symtab"), *names = elf_section(elf, ".strtab");
-	const char *symbols = elf_section_bytes(elf, table), *text = elf_section_bytes(elf, names);
+	Elf64_Sym symbol;
+	size_t cursor = 0;
 
-	for (size_t i = 0; symbols && text && i < table->sh_size / sizeof(Elf64_Sym); i++) {
-		Elf64_Sym symbol;
-
-		memcpy(&symbol, symbols + i * sizeof symbol, sizeof symbol);
-		if (ELF64_ST_TYPE(symbol.st_info) == STT_FUNC && address - symbol.st_value < symbol.st_size &&
-		    symbol.st_name < names->sh_size &&
-		    memchr(text + symbol.st_name, '\0', (size_t)(names->sh_size - symbol.st_name)))
-			return text + symbol.st_name;
-	}
+	for (const char *name; (name = next_function(elf, table, names, &cursor, &symbol));)
+		if (address - symbol.st_value < symbol.st_size)
+			return name;
 	return NULL;
 }

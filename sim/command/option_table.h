@@ -144,7 +144,7 @@ OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
 	"use the real corosync: 300 runs on random clusters or yours, or 100 with faults between a scenario's steps")
 OPTION(AGAINST, "against", 0, TEXT("PROGRAM"), 3, RUN | EXPLORE | SWARM,
-	"with --real-core, or run --real: also run this changed build of corosync, and report what has changed")
+	"with --real-core, or --real of run and swarm: also run this changed build of corosync, and report what has changed")
 OPTION(SWARM_VERBOSE, "verbose", 'v', NOTHING, 6, SWARM, "with --against: also list what is unchanged")
 OPTION(MARGIN, "margin", 0, TEXT("DURATION"), 4, RUN,
 	"with --against: fail a run if the time of an event differs by more than this (default 1s)")

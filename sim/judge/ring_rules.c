@@ -254,6 +254,26 @@ static void check_id_is_unique(const struct judge *judge)
 	checks->rings[checks->ring_count++ % RINGS_KEPT].members = members;
 }
 
+/* The other rules take the members from the monitor, and would blame totem for a wrong list. */
+static void check_nodelist_matches_packets(const struct judge *judge)
+{
+	const struct totem_state *totem = &real_check_node(judge, judge->seen->node)->totem;
+	const uint64_t members = observed_members(judge);
+	struct verdict verdict;
+
+	if (!totem->members || !ring_equal(totem->ring, judge->seen->ring))
+		return;
+	judge_exercise(judge, RULE_NODELIST);
+	if (members == totem->members || !judge_breach(judge, &verdict, RULE_NODELIST, NOBODY, NOBODY))
+		return;
+	verdict.node = judge->seen->node;
+	say(verdict.expected, "the nodelist callback of votequorum_dispatch has the members of totem's ring: ");
+	say_set(verdict.expected, judge, &totem->members);
+	say(verdict.came, "members ");
+	say_set(verdict.came, judge, &members);
+	judge_tell(judge, &verdict);
+}
+
 /* The log also has the rings that no client sees: the first after a start, and those whose sync is interrupted. */
 static void check_logged_ring(const struct judge *judge)
 {
@@ -320,6 +340,7 @@ void ring_rules_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_RING) {
 		check_ring_is_not_early(judge);
 		check_id_is_unique(judge);
+		check_nodelist_matches_packets(judge);
 		real_check_node(judge, seen->node)->previous_members = ring_members(judge, seen->node);
 	} else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_GATHER) {
 		check_gather_has_cause(judge);

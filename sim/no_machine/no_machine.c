@@ -73,6 +73,18 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	build->plan = plan;
 }
 
+bool daemon_build_has_client_libraries(const struct daemon_build *build)
+{
+	(void)build;
+	return false;
+}
+
+bool daemon_build_open_library(const struct daemon_build *build, const char *name, struct elf_file *library)
+{
+	(void)build, (void)name, (void)library;
+	return false;
+}
+
 bool daemon_build_has_extra_info(const struct daemon_build *build)
 {
 	(void)build;

@@ -82,8 +82,12 @@ def fixed(directory, executable):
 def test_a_sound_build_passes_the_search_which_reaches_all_of_votequorum(run):
     done = run("swarm", "--real-core", "--runs=3000")
     assert done.returncode == 0 and "not counted: atb-two-tie-breakers, which every corosync has" in done.stdout
-    unexercised = re.search(r"Rules that no run exercised: (.*)\.", done.stdout)[1].split(", ")
-    assert not {"libquorum-lists", "libquorum-reply", "master-wins", "no-leak", "settings-in-force"} & set(unexercised)
+    assert "Rules that no run exercised" not in done.stdout
+
+
+def test_only_rules_that_the_backend_checks_count_as_unexercised(run):
+    unexercised = set(re.search(r"Rules that no run exercised: (.*)\.", run("swarm", "--real-core", "--runs=1").stdout)[1].split(", "))
+    assert "master-wins" in unexercised and not {"one-ring", "cpg-fifo", "deaf", "asan", "extra-info"} & unexercised
 
 
 @pytest.mark.parametrize("command", ["run known.yaml", "explore known.yaml", "swarm --runs=500 --no-administrator four.conf",

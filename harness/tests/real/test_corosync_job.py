@@ -5,12 +5,15 @@ import re
 import shutil
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 
-from harness.mutation.faulty_builds import Executable, broken, real_core
+from harness.mutation.faulty_builds import Executable, broken, libraries, real_core
 from harness.mutation.faulty_builds.harmless import HARMLESS
 from harness.support import ROOT, votesim
+from harness.tests.search.test_real_search import STRICT_BUILD
+from harness.tests.search.test_search_evidence import script
 from harness.tests.sizes import small_and_large
 from harness.tools.systems import jobs
 
@@ -24,7 +27,7 @@ FEW = ["reload/device-checks-combined.yaml", "reload/device-comes-too-late.yaml"
        "errors/finalize-while-dispatching.yaml", "hazards/defect-two-reloads-abort.yaml"]
 ON_DAEMONS = "scenario: s\ncluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}\nsteps:\n  - start: all\n  - crash: 2\n    expect: {quorate: {1: true}}\n"
 LINES_MAX = 15
-# The whole job takes three CPU minutes, so it gets one build of each kind: a log line, the order of trackers, a fixed defect.
+# The whole job takes several CPU minutes, so it gets one build of each kind: a log line, the order of trackers, a fixed defect.
 KINDS = "reworded-warning", "oldest-tracker-first", "without-abort"
 
 
@@ -33,7 +36,7 @@ def steps_after_build():
     return [step["run"] for step in steps[1 + [step.get("id") for step in steps].index("build"):] if "run" in step]
 
 
-READ_INTENT, LIBRARY_STEP, SEARCH_STEP, DAEMON_STEP = steps_after_build()
+READ_INTENT, LIBRARY_STEP, SEARCH_STEP, DAEMON_STEP, WORKLOAD_STEP = steps_after_build()
 
 
 @pytest.fixture(scope="module")
@@ -83,7 +86,7 @@ class Job:
                                             *(pytest.param(name, True, id=f"{name}-large", marks=pytest.mark.full("the whole job")) for name in KINDS)])
 def test_what_the_parent_does_too_passes_in_a_few_lines(program, tmp_path, executable, few, name, is_whole):
     job = Job(program, tmp_path, executable, HARMLESS[name], HARMLESS[name])
-    for step in (LIBRARY_STEP, SEARCH_STEP, DAEMON_STEP):
+    for step in (LIBRARY_STEP, SEARCH_STEP, DAEMON_STEP, WORKLOAD_STEP)[:4 if is_whole else 3]:
         done = job.step(step, SCENARIOS=LIBRARY) if is_whole else job.step(step, SCENARIOS=few, RUNS=100)
         assert done.returncode == 0 and ": no change.\n" in done.stdout and done.stdout.count("\n") <= LINES_MAX, done.stdout
 
@@ -109,6 +112,50 @@ def test_a_change_of_behaviour_fails_unless_it_is_intended(program, tmp_path, ex
 def test_a_build_that_does_not_work_is_never_intended(program, tmp_path, executable, few, name):
     job = Job(program, tmp_path, executable, unchanged, broken.BROKEN[name], "change\n\nVotesim-Known: reference-model")
     assert [job.step(step, SCENARIOS=few, RUNS=10).returncode for step in (LIBRARY_STEP, SEARCH_STEP)] == [1, 1]
+
+
+# To save time, the job gets one run of its directories for each defect.
+SHOWN_BY = {
+    "tracker-context-32": "flags-contexts-are-64-bits*=4294967296]",
+    "handle-context-32": "handle-contexts-are-pointers*votequorum]",
+    "changes-only-is-changes": "flags-changes-only",
+    "current-is-dropped": "quorum-track-flags*=0]",
+    "trackstop-hides-error": "finalize-after-refusals",
+    "unknown-node-is-invalid": "finalize-after-refusals",
+    "nodelist-lacks-last": "flags-contexts-are-64-bits*=4294967296]",
+    "joined-and-left-swapped": "quorum-who-joined-and-left",
+    "one-takes-all": "flags-queued-before-trackstop",
+    "nonblocking-is-always-ok": "quorum-calls-and-their-answers*=0]",
+    "refusal-keeps-reference": "finalize-after-refusals",
+    "null-callbacks-crash": "client-with-null-callbacks",
+}
+
+
+@pytest.mark.parametrize("name", libraries.DEFECTS)
+def test_a_faulty_client_library_fails_and_its_call_is_named(program, tmp_path, executable, name):
+    job = Job(program, tmp_path, executable, unchanged, libraries.DEFECTS[name].write)
+    done = job.step(DAEMON_STEP.rstrip() + ' --only "$ONLY"', SCENARIOS=LIBRARY, ONLY=SHOWN_BY[name])
+    assert done.returncode == 1 and re.search(rf"^new \w+: .*\b{libraries.DEFECTS[name].named}", done.stdout, re.M), done.stdout
+
+
+@pytest.mark.parametrize("parent, status, words", [
+    pytest.param(unchanged, 1, "\nnew finding: call-result: expected cpg_local_get", marks=pytest.mark.full("time")),
+    (libraries.WRONG_LOCAL_NODE.write, 0, "no change.\n1 unchanged"),
+], ids=["new", "inherited"])
+def test_the_workload_compares_the_other_libraries(program, tmp_path, executable, parent, status, words):
+    done = Job(program, tmp_path, executable, parent, libraries.WRONG_LOCAL_NODE.write).step(WORKLOAD_STEP, DAEMON_RUNS=1)
+    assert done.returncode == status and words in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize("commit, words", [
+    (libraries.Defect("quorum", "", "void quorum_new_call(void) {}").write, "quorum_new_call(), which only the changed build has."),
+    (lambda executable, path: script(Path(path), STRICT_BUILD), "udpu, unencrypted traffic"),
+    (unchanged, "the changed build's client libraries"),
+], ids=["new call", "no udpu", "no libraries"])
+def test_one_line_says_what_was_not_compared(program, tmp_path, executable, few, commit, words):
+    done = Job(program, tmp_path, executable, unchanged, commit).step(DAEMON_STEP, SCENARIOS=few)
+    line, = re.findall("^Not compared: .*", done.stdout, re.M)
+    assert done.returncode == 0 and words in line, done.stdout
 
 
 def test_only_ids_of_the_new_commits_become_options(program, tmp_path, executable):

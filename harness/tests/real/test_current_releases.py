@@ -135,14 +135,14 @@ def test_its_packets_show_the_rings_of_its_log(run, tree, tmp_path):
 
 
 def test_a_workload_that_cannot_start_is_an_error(program, tmp_path):
-    """The build's loader starts only the daemon."""
+    """The build's loader starts only the daemon and its monitor."""
     need("/usr/sbin/corosync", "corosync")
     (tmp_path / "sbin").mkdir()
     (tmp_path / "lib").mkdir()
     shutil.copy("/usr/sbin/corosync", tmp_path / "sbin")
     (tmp_path / "lib/libcorosync_common.so.4").touch()
     loader = tmp_path / "lib/ld-linux-x86-64.so.2"
-    loader.write_text('#!/bin/sh\nshift 2\ncase $1 in */corosync) exec "$@";; esac\necho cannot load it >&2\n')
+    loader.write_text('#!/bin/sh\nshift 2\ncase $1 in */corosync|*/client) exec "$@";; esac\necho cannot load it >&2\n')
     loader.chmod(0o755)
     (tmp_path / "s.yaml").write_text(TWO_NODES)
     done = votesim(program, "run", "--real=.", "s.yaml", cwd=tmp_path)

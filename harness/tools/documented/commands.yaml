@@ -231,7 +231,11 @@ entries:
     setup: rm -f scenarios core && cp "$ROOT/scenarios/partitions/minority-loses-quorum.yaml" first.yaml
 
   # ---- the sample jobs ----
-  - commands: ['^votesim run ']
+  - commands: ['^votesim run .* --tag big ']
+    page: github-corosync-nightly.yml
+    variables: {SCENARIOS: scenarios}
+    tier: gate
+  - commands: ['^votesim run .* --real=']
     page: github-corosync-nightly.yml
     setup: mkdir -p few/partitions && cp scenarios/partitions/{minority-loses-quorum,pause-and-crash-of-another}.yaml few/partitions
     variables: {SCENARIOS: few}

@@ -6,6 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* The features that take something away. */
+#define DAEMON_RESTRICTIONS ((uint32_t)(DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION))
+
 /*
  * Returns a mask of enum daemon_feature. The program runs once, on a virtual node. Call this
  * before any other thread starts.

@@ -22,6 +22,7 @@
 /* A command line names at most two: --real and --against. */
 static char programs[2][PATH_MAX];
 static uint32_t program_count;
+static const char *changed_program; /* of --against; NULL: there is none */
 
 static void print_problem(const char *program, const char *problem)
 {
@@ -52,6 +53,12 @@ const char *real_corosync_find(const char *given)
 	if (given)
 		conf_expect_build_settings();
 	return program;
+}
+
+const char *real_corosync_find_changed(const char *given)
+{
+	changed_program = real_corosync_find(given);
+	return changed_program;
 }
 
 /* ---- scenarios that real daemons cannot run ---- */
@@ -121,11 +128,11 @@ static const struct backend_limits limits = {"--real", "real daemons cannot perf
 
 static void use_daemons(struct scenario *scenario, const char *program)
 {
+	const uint32_t own = corosync_features(program),
+		       other = changed_program ? corosync_features(changed_program) : own;
+
 	scenario->daemons = program;
-	scenario->daemon_features = corosync_features(program);
-	for (uint32_t i = 0; i < program_count && i < 2; i++) /* with --against, both builds need the calls */
-		if (!(corosync_features(programs[i]) & DAEMON_HAS_EXTRA_INFO))
-			scenario->daemon_features &= ~(uint32_t)DAEMON_HAS_EXTRA_INFO;
+	scenario->daemon_features = (own & other) | ((own | other) & DAEMON_RESTRICTIONS);
 }
 
 /* What is left out only with this build is named, also in a directory. */
@@ -137,7 +144,7 @@ static void name_files_that_need_udpu(const struct collection *collection)
 		const struct scenario *scenario = collection->runs[i];
 
 		if (scenario->totem.transport != TRANSPORT_UDPU || scenario->simulated_only ||
-		    !(scenario->daemon_features & (DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION)) ||
+		    !(scenario->daemon_features & DAEMON_RESTRICTIONS) ||
 		    (last_path && strcmp(last_path, scenario->path) == 0))
 			continue;
 		if (!last_path)
@@ -152,7 +159,8 @@ int real_corosync_use_for_all(struct collection *collection, const char *program
 	for (uint32_t i = 0; i < collection->set_count; i++)
 		for (uint32_t k = 0; k < collection->sets[i].count; k++)
 			use_daemons(&collection->sets[i].scenarios[k], program);
-	if (path_count != 1 || !collection->run_count || strcmp(paths[0], collection->runs[0]->path) != 0)
+	if (!changed_program &&
+	    (path_count != 1 || !collection->run_count || strcmp(paths[0], collection->runs[0]->path) != 0))
 		name_files_that_need_udpu(collection);
 	return left_out_select(&limits, collection, paths, path_count);
 }

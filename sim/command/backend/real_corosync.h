@@ -9,6 +9,8 @@
  * there is none, or its version is not supported.
  */
 const char *real_corosync_find(const char *given);
+/* The same for --against. From then on, scenarios use only what both builds can do. */
+const char *real_corosync_find_changed(const char *given);
 /*
  * Makes all runs of the collection use this corosync, and skips those that real daemons cannot perform. For a file
  * that `paths` names, prints why. Returns EXIT_USAGE if such a file has no run left, else 0.

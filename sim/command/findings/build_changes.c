@@ -5,7 +5,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/command/backend/corosync_features.h"
+#include "sim/command/backend/uncompared.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
 
@@ -188,6 +190,23 @@ bool build_changes_fail(const struct build_changes *changes)
 
 /* ---- text ---- */
 
+char *change_headline(const struct scenario *scenario, const struct search_finding *found)
+{
+	const struct verdict *verdict = &found->verdict;
+	char *headline = finding_headline(scenario, found), *with_call;
+	const struct step *step;
+
+	if (!scenario->daemons || verdict->client >= scenario->client_count || verdict->step >= scenario->step_count)
+		return headline;
+	step = &scenario->steps[verdict->step];
+	with_call = text_format(
+		"%s (at %s_%s)", headline,
+		client_links_libquorum(scenario, verdict->client) ? "quorum" : "votequorum",
+		verb_name(verb_is_call(step->verb) && step->client == verdict->client ? step->verb : VERB_DISPATCH));
+	free(headline);
+	return with_call;
+}
+
 static void print_text(const void *text, FILE *to)
 {
 	fputs(text, to);
@@ -268,6 +287,19 @@ static bool are_builds_identical(const struct build_changes *changes)
 	return is_equal;
 }
 
+static const char *build_version(const struct build_changes *changes, enum compared_build which)
+{
+	return changes->daemons[which] ? corosync_version(changes->daemons[which])
+				       : real_core_version(real_core_option_build(which));
+}
+
+static char *uncompared_text(const struct build_changes *changes)
+{
+	return changes->daemons[BASE_BUILD]
+		       ? uncompared_features(changes->daemons[BASE_BUILD], changes->daemons[CHANGED_BUILD])
+		       : text_copy("");
+}
+
 static void print_build(const struct build_changes *changes, const char *role, enum compared_build which)
 {
 	const char *program = changes->daemons[which];
@@ -275,13 +307,14 @@ static void print_build(const struct build_changes *changes, const char *role, e
 	fputs(role, stdout);
 	put_printable(stdout, build_path(changes, which));
 	fputs(program ? " (corosync " : " (votequorum of corosync ", stdout);
-	put_printable(stdout, program ? corosync_version(program) : real_core_version(real_core_option_build(which)));
+	put_printable(stdout, build_version(changes, which));
 	putchar(')');
 }
 
 static void print_summary(const struct build_changes *changes, const char *extent)
 {
 	uint32_t counts[STATE_COUNT][2] = {{0}}, parts = 0;
+	char *uncompared = uncompared_text(changes);
 
 	print_build(changes, "Base build: ", BASE_BUILD);
 	print_build(changes, "; changed build: ", CHANGED_BUILD);
@@ -298,6 +331,9 @@ static void print_summary(const struct build_changes *changes, const char *exten
 				printf("%s%u %s %s%s", parts++ ? ", " : "", counts[state][kind], states[state].name,
 				       kind_names[kind], counts[state][kind] == 1 ? "" : "s");
 	puts(parts ? "." : "no change.");
+	if (*uncompared)
+		print_escaped_line(stdout, "Not compared: %s.", uncompared);
+	free(uncompared);
 }
 
 /* Within a state, findings come before behaviours, and what fails comes first. */
@@ -330,20 +366,26 @@ int build_changes_print(const struct build_changes *changes, const char *extent)
 
 /* ---- JSON ---- */
 
-static void write_build(struct json *json, const char *key, enum compared_build which)
+static void write_build(const struct build_changes *changes, struct json *json, const char *key,
+			enum compared_build which)
 {
 	json_open(json, key, '{');
-	json_text(json, "path", real_core_path(real_core_option_build(which)));
-	json_text(json, "version", real_core_version(real_core_option_build(which)));
+	json_text(json, "path", build_path(changes, which));
+	json_text(json, "version", build_version(changes, which));
 	json_close(json, '}');
 }
 
 void build_changes_write_json(const struct build_changes *changes, struct json *json)
 {
+	char *uncompared = uncompared_text(changes);
+
 	ALWAYS(changes->lists_all);
+	if (*uncompared)
+		json_text(json, "not_compared", uncompared);
+	free(uncompared);
 	json_open(json, "builds", '{');
-	write_build(json, "base", BASE_BUILD);
-	write_build(json, "changed", CHANGED_BUILD);
+	write_build(changes, json, "base", BASE_BUILD);
+	write_build(changes, json, "changed", CHANGED_BUILD);
 	json_close(json, '}');
 	json_open(json, "changes", '[');
 	for (const struct build_change *change = changes->list; change < changes->list + changes->count; change++) {

@@ -59,6 +59,8 @@ struct change_cases *build_changes_add(struct build_changes *changes, struct cha
 void build_changes_add_nothing_checked(struct build_changes *changes);
 /* The group whose example the report shows. CASE_GROUPS: the entry is only counted. */
 enum case_group build_change_shown(const struct build_changes *changes, const struct build_change *change);
+/* With real daemons it names the library function that the step calls, which may be at fault. The caller frees it. */
+char *change_headline(const struct scenario *scenario, const struct search_finding *found);
 /* extent: what was compared, such as "300 runs". Returns 0, or EXIT_USAGE if a scenario was not saved. */
 int build_changes_print(const struct build_changes *changes, const char *extent);
 /* The keys "builds" and "changes". */

@@ -6,7 +6,6 @@
 
 #include "sim/command/findings/build_changes.h"
 #include "sim/command/commands.h"
-#include "sim/command/backend/corosync_features.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/run/run_timing.h"
 #include "sim/command/findings/sometimes_report.h"
@@ -95,7 +94,7 @@ static void add_change(struct compared_run *run, struct search_finding found, bo
 	if (!cases)
 		return;
 	real_core_option_compare(run->build);
-	cases->headline = finding_headline(run->result->scenario, &found);
+	cases->headline = change_headline(run->result->scenario, &found);
 	cases->command = run_command_text(run->result);
 }
 
@@ -287,9 +286,6 @@ static void run_side(struct build_comparison *comparison, uint32_t which, const 
 	for (uint32_t i = 0; i < count; i++) {
 		side->scenarios[i] = *scenarios[i];
 		side->scenarios[i].daemons = which == BUILT_IN ? NULL : comparison->changes.daemons[which];
-		if (side->scenarios[i].daemons) /* both builds get the same corosync.conf */
-			side->scenarios[i].daemon_features =
-				corosync_features(against->base) | corosync_features(against->changed);
 		runs[i] = &side->scenarios[i];
 	}
 	if (which == BUILT_IN)

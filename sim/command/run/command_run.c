@@ -226,7 +226,7 @@ static int find_changed_build(struct run_command *command)
 {
 	if (core_default())
 		return real_core_option_against(command->against);
-	command->against = real_corosync_find(command->against);
+	command->against = real_corosync_find_changed(command->against);
 	if (!command->against)
 		return EXIT_USAGE;
 	return command->programs.corosync

@@ -140,9 +140,10 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	}
 }
 
-static int check_against(const struct swarm_command *command)
+static int check_against(struct swarm_command *command)
 {
-	const char *other = command->programs.corosync             ? "--real"
+	const char *other = command->programs.corosync && command->path && is_scenario_path(command->path)
+				    ? "--real and a scenario"
 			    : command->cib                         ? "--cib"
 			    : command->findings_out                ? "--findings"
 			    : command->load_count                  ? "--tell (--load)"
@@ -150,9 +151,13 @@ static int check_against(const struct swarm_command *command)
 			    : command->programs.coverage.directory ? "--coverage"
 								   : NULL;
 
-	return other ? usage_error("swarm --against compares two builds on --real-core: it does not work with %s",
-				   other)
-		     : real_core_option_against(command->against);
+	if (other)
+		return usage_error("swarm --against compares two builds in random runs: it does not work with %s",
+				   other);
+	if (!command->programs.corosync)
+		return real_core_option_against(command->against);
+	command->against = real_corosync_find_changed(command->against);
+	return command->against ? 0 : EXIT_USAGE;
 }
 
 static int parse_swarm(struct swarm_command *command, int argc, char **argv)

@@ -8,9 +8,13 @@
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/command/findings/sometimes_report.h"
+#include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/search/explore/start_defects.h"
+#include "sim/search/explore/startup.h"
+
+#define REAL_SHRINK_RUNS 8u /* for each new finding */
 
 static const enum compared_build order[] = {CHANGED_BUILD, BASE_BUILD};
 #define BUILDS (sizeof order / sizeof *order)
@@ -49,6 +53,48 @@ static struct change_cases *add_found(struct build_changes *changes, enum compar
 
 /* ---- swarm ---- */
 
+/* The search on one build. With real daemons, its options point to the two copies. */
+struct build_search {
+	struct swarm_options options;
+	struct inject_target target;
+	struct scenario scenario;
+	struct swarm swarm;
+};
+
+/* Daemons that cannot start would have no finding. Returns 0, or EXIT_USAGE after a message. */
+static int use_daemons(struct build_search *search, const char *daemons)
+{
+	struct run_result result;
+	char *error;
+	int status;
+
+	search->target = *search->options.target;
+	search->scenario = *search->target.scenario;
+	search->scenario.daemons = daemons;
+	search->options.draw.real = search->target.scenario = &search->scenario;
+	search->options.target = &search->target;
+	inject_run_baseline(&search->target, &result);
+	error = startup_error(&result);
+	status = error ? input_error("%s: %s", daemons, error) : 0;
+	free(error);
+	run_result_free(&result);
+	return status;
+}
+
+/* The timing of real daemons differs between builds, so the other build may show a finding in any of its runs. */
+static void mark_new_findings(struct swarm *swarm, const struct swarm *other)
+{
+	for (struct swarm_finding *each = swarm->findings; each < swarm->findings + swarm->finding_count; each++) {
+		uint32_t i = 0;
+
+		while (i < other->finding_count &&
+		       !findings_match(&each->found, &other->findings[i].found, BY_RULE | BY_DEFECT))
+			i++;
+		if (i == other->finding_count && !verdict_is_in_every_corosync(&each->found.verdict))
+			each->found.verdict.comparison |= VERDICT_IS_NEW;
+	}
+}
+
 /* A random cluster may well have a file that no daemon accepts. */
 static void add_findings(struct build_changes *changes, enum compared_build build, const struct swarm *swarm)
 {
@@ -59,35 +105,49 @@ static void add_findings(struct build_changes *changes, enum compared_build buil
 					(uint64_t)__builtin_popcount(each->features));
 }
 
-static void shrink_change(const struct swarm_options *options, struct build_change *change, enum case_group group)
+static void shrink_change(const struct swarm_command *command, const struct build_search searches[BUILDS],
+			  struct build_change *change, enum case_group group)
 {
+	const enum compared_build build = group == ONLY_IN_BASE ? BASE_BUILD : CHANGED_BUILD;
+	const struct swarm_options *options = &searches[build].options;
 	struct change_cases *cases = &change->cases[group];
-	struct swarm_result result;
+	const struct swarm_finding *finding = cases->example;
+	struct swarm_result result = {
+		.finding = *finding, .shrink_runs = cases->fails ? REAL_SHRINK_RUNS : 0, .name = "finding"};
 	struct text_stream text;
 
-	real_core_option_compare(group == ONLY_IN_BASE ? BASE_BUILD : CHANGED_BUILD);
-	swarm_result_of(options, cases->example, &result);
-	cases->headline = result.has_scenario ? finding_headline(result.shrunk.set.scenarios, &result.shrunk.found)
-					      : finding_headline(NULL, &cases->found);
+	real_core_option_compare(build);
+	if (options->target)
+		options->workload->shrink(options, &result);
+	else
+		swarm_result_of(options, finding, &result);
+	cases->headline = !result.has_scenario ? finding_headline(NULL, &cases->found)
+			  : options->target    ? change_headline(&result.shrunk_real.scenario, &result.finding.found)
+					       : finding_headline(result.shrunk.set.scenarios, &result.shrunk.found);
 	if (result.has_scenario) {
+		struct swarm_command of_build = *command;
+
 		options->workload->write(options, &result, text_open(&text));
 		cases->scenario = text_close(&text);
-		cases->command = run_command();
+		of_build.options = *options;
+		swarm_print_run_command(&of_build, text_open(&text));
+		cases->command = text_close(&text);
 	}
 	swarm_result_free(&result);
 }
 
-static int report_swarm(const struct swarm_command *command, const struct swarm *changed,
+static int report_swarm(const struct swarm_command *command, const struct build_search searches[BUILDS],
 			struct build_changes *changes)
 {
 	struct json json = {.to = stdout};
+	const struct swarm *changed = &searches[CHANGED_BUILD].swarm;
 	char extent[64];
 	int status;
 
 	for (struct build_change *each = changes->list; each < changes->list + changes->count; each++)
 		if (build_change_shown(changes, each) != CASE_GROUPS)
-			shrink_change(&command->options, each, build_change_shown(changes, each));
-	if (!changed->totals.exercised[RULE_I8])
+			shrink_change(command, searches, each, build_change_shown(changes, each));
+	if (!command->options.target && !changed->totals.exercised[RULE_I8])
 		build_changes_add_nothing_checked(changes);
 	if (command->json) {
 		json_open(&json, NULL, '{');
@@ -100,35 +160,48 @@ static int report_swarm(const struct swarm_command *command, const struct swarm 
 		       changed->runs == 1 ? "" : "s");
 	status = build_changes_print(changes, extent);
 	sometimes_print(stdout, command->sometimes, &changed->totals.sometimes, changed->runs);
-	swarm_print_unexercised_rules(changed);
+	if (!command->options.target)
+		swarm_print_unexercised_rules(&command->options, changed);
 	return status;
 }
 
 int swarm_against(const struct swarm_command *command)
 {
 	const struct swarm_options *options = &command->options;
-	struct build_changes changes = {.unit = "run",
-					.known = &options->known,
-					.directory = command->directory,
-					.lists_all = command->verbose || command->json};
-	struct swarm swarms[BUILDS] = {0};
+	struct build_changes changes = {
+		.unit = "run",
+		.daemons = {command->programs.corosync, options->target ? command->against : NULL},
+		.known = &options->known,
+		.directory = command->directory,
+		.lists_all = command->verbose || command->json};
+	struct build_search searches[BUILDS] = {{.options = *options}, {.options = *options}}; /* by build */
 	int status = 0;
 
+	for (size_t i = 0; i < BUILDS && !status && options->target; i++)
+		status = use_daemons(&searches[i], changes.daemons[i]);
 	for (size_t i = 0; i < BUILDS && !status; i++) {
+		struct build_search *search = &searches[order[i]];
+
 		real_core_option_compare(order[i]);
-		swarm_run(options, &swarms[i]);
+		swarm_run(&search->options, &search->swarm);
 		if (options->progress)
 			fputs("\r\033[K", stderr);
-		status = swarm_status(&swarms[i], 0, options->stop);
-		add_findings(&changes, order[i], &swarms[i]);
+		status = swarm_status(&search->swarm, 0, options->stop);
+	}
+	for (size_t i = 0; i < BUILDS && !status; i++) {
+		if (options->target)
+			mark_new_findings(&searches[order[i]].swarm, &searches[order[1 - i]].swarm);
+		add_findings(&changes, order[i], &searches[order[i]].swarm);
 	}
 	if (!status)
-		status = status_of(&changes, report_swarm(command, &swarms[0], &changes));
-	if (!status && swarm_misses_sometimes(command, &swarms[0]))
+		status = status_of(&changes, report_swarm(command, searches, &changes));
+	if (!status && swarm_misses_sometimes(command, &searches[CHANGED_BUILD].swarm))
 		status = EXIT_FAILED;
 	build_changes_free(&changes);
-	for (size_t i = 0; i < BUILDS; i++)
-		swarm_free(&swarms[i]);
+	for (size_t i = 0; i < BUILDS; i++) {
+		swarm_free(&searches[i].swarm);
+		inject_baseline_free(&searches[i].target.baseline);
+	}
 	return status;
 }
 

@@ -235,7 +235,7 @@ static void print_command(const void *ctx, FILE *to)
 }
 
 /* The start of the command that runs its saved scenario. */
-static void print_run_command(const void *ctx, FILE *to)
+void swarm_print_run_command(const void *ctx, FILE *to)
 {
 	const struct swarm_command *command = ctx;
 
@@ -428,12 +428,23 @@ static void print_summary(const struct swarm_options *options, const struct swar
 	       count - defects - hazards, plural(count - defects - hazards));
 }
 
-void swarm_print_unexercised_rules(const struct swarm *swarm)
+/* On a simulated cluster. no-abort counts only when it is violated. */
+static bool can_exercise(const struct swarm_options *options, enum rule_number rule)
+{
+	if (rule == RULE_EXTRA_INFO)
+		return options->draw.base ? options->draw.base->version == VQ_VERSION_NEXT
+					  : options->draw.has_extra_info;
+	if (rule < RULE_PROCESS_GROUP)
+		return rule != RULE_NO_ABORT;
+	return core_default() && rule_is_listed(RULE_LIST(RULE_SETTINGS, RULE_NO_LOGGED_ERROR, RULE_NO_LEAK), rule);
+}
+
+void swarm_print_unexercised_rules(const struct swarm_options *options, const struct swarm *swarm)
 {
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < check_rule_count; i++)
-		if (!swarm->totals.exercised[i])
+		if (!swarm->totals.exercised[i] && can_exercise(options, (enum rule_number)i))
 			printf("%s%s", count++ ? ", " : "Rules that no run exercised: ", check_rules[i].id);
 	if (count)
 		puts(".");
@@ -500,7 +511,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 {
 	const struct swarm_options *options = &command->options;
 	bool is_simulated_range = !options->target && !options->only;
-	char *run_command = print_to_string(print_run_command, command);
+	char *run_command = print_to_string(swarm_print_run_command, command);
 	int status = 0;
 
 	print_summary(options, swarm, results, count);
@@ -510,7 +521,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	tried_faults_print(stdout, options, swarm);
 	print_warnings(warnings);
 	if (is_simulated_range)
-		swarm_print_unexercised_rules(swarm);
+		swarm_print_unexercised_rules(options, swarm);
 	if (options->target && !options->target->is_deterministic)
 		puts("The clock advances while the programs compute, so a run may not be reproducible.");
 	for (uint32_t i = 0; i < count; i++) {

@@ -33,8 +33,10 @@ int swarm_load_findings(const struct swarm_command *command, const struct search
 int swarm_write_findings(const struct swarm_command *command, const struct swarm *swarm);
 int swarm_merge_findings(const struct swarm_command *command);
 
+/* What comes between "votesim" and the path of a saved finding. ctx: a struct swarm_command. */
+void swarm_print_run_command(const void *ctx, FILE *to);
 void swarm_write_totals(struct json *json, const struct swarm *swarm);
-void swarm_print_unexercised_rules(const struct swarm *swarm);
+void swarm_print_unexercised_rules(const struct swarm_options *options, const struct swarm *swarm);
 /* Does the search fail because no run has reached a condition of `sometimes`? */
 bool swarm_misses_sometimes(const struct swarm_command *command, const struct swarm *swarm);
 /* Groups, shrinks and prints the findings. Each of the warnings ends with a newline. Returns the exit status. */

@@ -7,8 +7,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/elf_file.h"
-
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
 #define ARGUMENTS_MAX (2 + REAL_NODES_MAX) /* of a monitor */
@@ -87,29 +85,40 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 }
 
 /* Opens the first that these directories, separated by colons, have. */
-static bool open_libvotequorum(struct elf_file *library, const char *directories)
+static bool open_library(struct elf_file *library, const char *name, const char *directories)
 {
 	for (size_t length; *directories; directories += length + (directories[length] == ':')) {
 		char path[PATH_MAX + 32];
 
 		length = strcspn(directories, ":");
-		snprintf(path, sizeof path, "%.*s/libvotequorum.so.8", (int)length, directories);
+		snprintf(path, sizeof path, "%.*s/%s", (int)length, directories, name);
 		if (elf_open(library, path))
 			return true;
 	}
 	return false;
 }
 
-/* Does the libvotequorum that the build's clients load define or import this symbol? */
-static bool library_has_symbol(const struct daemon_build *build, const char *symbol)
+bool daemon_build_has_client_libraries(const struct daemon_build *build)
+{
+	return *build->libraries && !build->has_older_libc;
+}
+
+bool daemon_build_open_library(const struct daemon_build *build, const char *name, struct elf_file *library)
 {
 	static const char installed[] =
 		"/usr/local/lib:/usr/local/lib64:/usr/lib/x86_64-linux-gnu:/usr/lib64:/usr/lib";
-	const char *own = *build->libraries && !build->has_older_libc ? strchr(build->libraries, '=') + 1 : "";
+	const char *own = daemon_build_has_client_libraries(build) ? strchr(build->libraries, '=') + 1 : "";
+
+	return open_library(library, name, own) || open_library(library, name, installed);
+}
+
+/* Does the libvotequorum that the build's clients load define or import this symbol? */
+static bool library_has_symbol(const struct daemon_build *build, const char *symbol)
+{
 	struct elf_file library = {0};
 	bool has_symbol;
 
-	if (!open_libvotequorum(&library, own) && !open_libvotequorum(&library, installed))
+	if (!daemon_build_open_library(build, "libvotequorum.so.8", &library))
 		return false;
 	has_symbol = elf_find_text(&library, ".dynstr", symbol) != NULL;
 	elf_close(&library);

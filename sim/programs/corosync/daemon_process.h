@@ -4,6 +4,7 @@
 
 #include <limits.h>
 
+#include "sim/base/elf_file.h"
 #include "sim/machine/process.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/world/real/client_protocol.h"
@@ -16,6 +17,10 @@ struct daemon_build {
 };
 
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan);
+/* False: its clients load the installed libraries. */
+bool daemon_build_has_client_libraries(const struct daemon_build *build);
+/* Opens the library of this file name that its clients load. False: there is none. */
+bool daemon_build_open_library(const struct daemon_build *build, const char *name, struct elf_file *library);
 /* Has the libvotequorum that the build's clients load the calls for extra information? */
 bool daemon_build_has_extra_info(const struct daemon_build *build);
 
