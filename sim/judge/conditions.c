@@ -10,6 +10,7 @@
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/judge/current_state.h"
 
 #define RINGS_COMPARED 16u
 
@@ -284,6 +285,13 @@ static bool are_split(const struct judge *judge, uint32_t a, uint32_t b, bool un
 	return !unsettled || (!set_has(judge_ring(judge, a), b) && !set_has(judge_ring(judge, b), a));
 }
 
+static bool may_act(const struct judge *judge, uint32_t number, bool unsettled)
+{
+	const struct seen_node *node = judge_node(judge, number);
+
+	return node->up && !node->paused && !(unsettled && node->in_sync);
+}
+
 /* Finds two quorate nodes on different rings. If there are none, pair[0] is a quorate node, or NOBODY. */
 static bool find_split(const struct judge *judge, uint32_t pair[2])
 {
@@ -292,10 +300,9 @@ static bool find_split(const struct judge *judge, uint32_t pair[2])
 
 	pair[0] = NOBODY;
 	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
-		const struct seen_node *node = judge_node(judge, i);
 		uint32_t k = 0;
 
-		if (!node->up || node->paused || (unsettled && node->in_sync) || !is_quorate(judge, i))
+		if (!may_act(judge, i, unsettled) || !is_quorate(judge, i))
 			continue;
 		for (; k < count && !judge_same_ring(judge, representatives[k], i); k++)
 			if (are_split(judge, representatives[k], i, unsettled)) {
@@ -308,6 +315,35 @@ static bool find_split(const struct judge *judge, uint32_t pair[2])
 		pair[0] = i;
 	}
 	return false;
+}
+
+/* Far cheaper than asking each node for its quorum. */
+static bool has_several_rings(const struct judge *judge, bool unsettled)
+{
+	uint32_t first = NOBODY;
+
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
+		if (!may_act(judge, i, unsettled))
+			continue;
+		if (first == NOBODY)
+			first = i;
+		else if (!judge_same_ring(judge, first, i))
+			return true;
+	}
+	return false;
+}
+
+void find_split_nodes(const struct judge *judge, bool *is_split)
+{
+	const bool unsettled = is_unsettled(judge);
+	uint32_t pair[2];
+
+	memset(is_split, 0, judge->scenario->node_count * sizeof *is_split);
+	if (!has_several_rings(judge, unsettled) || !find_split(judge, pair))
+		return;
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++)
+		for (uint32_t k = 0; k < 2 && may_act(judge, i, unsettled) && is_quorate(judge, i); k++)
+			is_split[i] |= judge_same_ring(judge, pair[k], i) || are_split(judge, pair[k], i, unsettled);
 }
 
 static enum truth split_brain_truth(const struct judge *judge, const struct expectation *expect)

@@ -3,6 +3,7 @@
 
 #include "sim/judge/judge.h"
 #include "sim/judge/operation_failures.h"
+#include "sim/judge/current_state.h"
 
 #define RESOURCES_MAX 128u /* tracked resources */
 #define NAME_MAX_BYTES 64u
@@ -99,6 +100,11 @@ static void watch_twice(const struct judge *judge, struct seen_resource *resourc
 	bool is_twice = count_nodes(set, judge->check->words, nodes) > (limit ? limit : 1);
 
 	lapse_see(&resource->twice, is_twice, judge->seen->time_ns, nodes);
+}
+
+bool resource_is_twice(const struct judge *judge, uint32_t number)
+{
+	return resource_of(judge, number)->twice.lasts;
 }
 
 /* During a step, keeps the maximum. When a step begins, drops to the current count. */

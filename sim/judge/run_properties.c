@@ -16,6 +16,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/xxhash.h"
+#include "sim/judge/current_state.h"
 #include "sim/judge/judge.h"
 
 #define KEYED_HOLDERS_MAX 4096u
@@ -154,6 +155,11 @@ static bool is_active(const struct role_holder *holder)
 	return holder->holds && !holder->is_suspended;
 }
 
+static bool are_rivals(const struct role_holder *one, const struct role_holder *other)
+{
+	return one->key == other->key && one->program != other->program;
+}
+
 static void append_holder(char text[512], const struct judge *judge, const struct role_holder *holder)
 {
 	say(text, "\n");
@@ -228,7 +234,7 @@ static void find_violation(const struct judge *judge, uint32_t role)
 		if (!claimant->has_claimed && (claimant->was_active || !is_active(claimant)))
 			continue;
 		for (const struct role_holder *rival = holders; rival < end; rival++)
-			if (rival->key == claimant->key && rival->program != claimant->program && is_active(rival) &&
+			if (are_rivals(claimant, rival) && is_active(rival) &&
 			    (is_active(claimant) || rival->was_active)) {
 				begin_violation(judge, role, (uint32_t)(rival - holders),
 						(uint32_t)(claimant - holders));
@@ -263,6 +269,34 @@ static void end_instant(const struct judge *judge, uint32_t role)
 		holders[i].was_active = is_active(&holders[i]);
 		holders[i].has_claimed = 0;
 	}
+}
+
+static bool has_rival(const struct judge *judge, const struct role_holder *holder, const struct role_holder *rival,
+		      const struct role_holder *end)
+{
+	for (; rival < end && !program_is_suspended(judge, holder->program); rival++)
+		if (rival->holds && are_rivals(holder, rival) && !program_is_suspended(judge, rival->program))
+			return true;
+	return false;
+}
+
+enum role_state exclusive_role_state(const struct judge *judge, uint32_t program)
+{
+	enum role_state state = ROLE_STATE_NONE;
+
+	for (uint32_t role = 0; role < judge->scenario->role_count; role++) {
+		const struct role_watch *watch = &properties_of(judge)->roles[role];
+		const struct role_holder *holders = holders_of(judge, role), *end = holders + watch->holder_count;
+
+		for (const struct role_holder *holder = holders; holder < end; holder++) {
+			if (holder->program != program || !holder->holds)
+				continue;
+			if (has_rival(judge, holder, holders, end))
+				return ROLE_STATE_OVERLAP;
+			state = ROLE_STATE_HELD;
+		}
+	}
+	return state;
 }
 
 /* Of the observed program; the empty key stands for all. */
