@@ -179,6 +179,11 @@ uint64_t check_expectations(const struct check *check)
 
 /* ---- evidence ---- */
 
+struct client_evidence check_client_evidence(const struct check *check)
+{
+	return check->evidence;
+}
+
 static void report_if_untested(const struct judge *judge, const struct checker *checker, uint32_t number)
 {
 	struct untested_claim claim = {0};

@@ -85,6 +85,7 @@ enum expectation_kind {
 	EXPECTED_SOMETIMES,
 	EXPECTED_NEEDS_QUORUM,
 	EXPECTED_PROGRESS,
+	EXPECTED_DELAYED,
 };
 
 /* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */
@@ -204,6 +205,12 @@ uint32_t check_waived(const struct check *check, uint32_t waiver);
 /* Callbacks delivered so far, except to corosync-qdevice, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
+struct client_evidence {             /* what a run has shown of its client programs */
+	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
+	uint32_t losses;             /* of quorum or corosync, that met a holder and lasted for `within` */
+	uint32_t exits;              /* of programs with `client_rules`, before the last step had ended */
+};
+struct client_evidence check_client_evidence(const struct check *check);
 /* The conditions of `sometimes` that have been true so far, as a bit mask. */
 uint64_t check_sometimes(const struct check *check);
 /* Substring search in which any run of blanks matches any other: how a scenario matches a program's lines. */

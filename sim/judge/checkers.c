@@ -6,7 +6,10 @@
 
 #include "sim/judge/client_rules.h"
 #include "sim/judge/cluster_state.h"
+#include "sim/judge/early_exit.h"
 #include "sim/judge/flag_rules.h"
+#include "sim/judge/injected_faults.h"
+#include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/needs_quorum.h"
@@ -29,6 +32,9 @@ const struct checker checkers[] = {
 	 .count_claims = client_rules_count, .was_tested = client_rules_were_tested},
 	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
 	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested},
+	{ON_VISIBLE, early_exit_observe, STATE(early_exit), .size = early_exit_size},
+	{ON_VISIBLE, instance_history_observe, STATE(instances), .size = instance_history_size},
+	{ON(REQUEST), injected_faults_use, STATE(instances)},
 	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
 	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},
 	{ON(CORE_ANSWER), .observe = replies_answer},

@@ -3,10 +3,11 @@
  * sim/programs/client_monitor.c measures. And while it lives, it must keep up with the cluster:
  *
  * 1. A change of membership or quorum leaves it behind in each library in which it has no tracking connection.
- * 2. It catches up by a successful query or trackstart.
- * 3. It is deaf if it stays behind for its grace period, in both libraries or in one that it has asked to track.
+ * 2. It catches up by a successful query, or by reading an event. A trackstart alone delivers nothing.
+ * 3. It is deaf if it stays behind for its grace period: in both libraries, or in one in which it has lost its tracking.
  *
- * The grace period begins anew at each failed call, and after each time in which it could not have reached corosync.
+ * The grace period begins anew after each injected fault, and after each time in which it could not have reached corosync.
+ * An error that the program has brought about itself is no excuse.
  */
 #include "sim/judge/client_rules.h"
 
@@ -14,13 +15,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
-#define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
-#define LEAK_GROWTHS 3u                     /* in a row; fewer may be one-time allocations */
+#define LEAK_GROWTHS 3u /* in a row; fewer may be one-time allocations */
 
 enum client_event_kind {
 	CLIENT_EVENT_NONE,
@@ -37,7 +38,8 @@ enum client_event_kind {
 struct client_event {
 	uint64_t time_ns;
 	uint32_t kind;
-	uint32_t library, verb, error; /* of a call */
+	uint32_t verb, error, is_injected; /* of a call */
+	char function[FUNCTION_NAME_BYTES];
 };
 
 struct library_use {
@@ -56,15 +58,17 @@ struct watched_instance {
 	uint32_t growths;
 	uint32_t is_reconnecting; /* it has had a setback since its descriptors were counted */
 	uint32_t reported;        /* a bit for each rule, from RULE_CLIENT_CRASH on */
-	uint16_t lives, has_lost_corosync;
-	uint32_t has_called; /* this or an earlier start of it */
+	uint16_t has_lost_corosync;
+	uint16_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
+	uint16_t has_called, was_due; /* in this or an earlier start of it */
 };
 
 struct watched_connection {
 	uint64_t progress_ns;      /* when it last read an event, or had none to read */
 	uint32_t program_plus_one; /* 0: it is closed */
 	uint32_t asked_flags;
-	uint32_t is_tracking;
+	uint16_t is_tracking;
+	uint16_t has_asked; /* for the state, since its last event */
 	uint32_t queued, read;
 	uint32_t needed;   /* how many events it must read to get the latest of quorum or membership */
 	uint32_t nodelist; /* likewise for the latest of membership; 0: it has had none */
@@ -107,8 +111,8 @@ static void say_event(char text[512], const struct client_event *event)
 	};
 
 	if (event->kind == CLIENT_EVENT_FAILURE || event->kind == CLIENT_EVENT_SUCCESS)
-		say(text, "%s_%s() returned CS_%s%s", client_library_name(event->library), verb_name(event->verb),
-		    event->error == VQ_OK ? "" : "ERR_", say_error((int)event->error));
+		say(text, "%s() returned CS_%s%s", event->function, event->error == VQ_OK ? "" : "ERR_",
+		    say_error((int)event->error));
 	else
 		say(text, "%s", words[event->kind]);
 	say(text, " at ");
@@ -158,9 +162,8 @@ static const struct {
 	{"pauses before it repeats a call that has failed",
 	 "a correct client sleeps between attempts, for 100 ms or so, or it exits"},
 	{"learns of each change of membership and quorum, or exits",
-	 "a correct client tracks with CS_TRACK_CHANGES, or asks regularly. After any error it finalizes, and "
-	 "repeats "
-	 "initialize and trackstart until both succeed; or it exits"},
+	 "a correct client tracks with CS_TRACK_CHANGES, or asks after each trackstart, or asks regularly. After an "
+	 "error it finalizes, and repeats initialize and trackstart until both succeed; or it exits"},
 	{"reads the events that it tracks",
 	 "a correct client dispatches with CS_DISPATCH_ALL whenever the descriptor of a handle is readable: one "
 	 "change can queue several events"},
@@ -172,17 +175,6 @@ static const struct {
 	 "when a signal arrives"},
 };
 
-void client_violation_report(const struct judge *judge, struct verdict *verdict)
-{
-	if (scenario_has_tag(judge->scenario, UNLIKELY_ERROR_TAG)) {
-		if (!judge->warns || warning_is_accepted(judge->scenario, WARNING_CLIENT_RULE))
-			return;
-		verdict->kind = VERDICT_WARNING;
-		verdict->warning = WARNING_CLIENT_RULE;
-	}
-	judge_tell(judge, verdict);
-}
-
 /* Each start of a program violates a rule at most once. */
 static void violate(const struct judge *judge, enum rule_number rule, uint32_t program, uint32_t variant,
 		    const char *what)
@@ -190,6 +182,8 @@ static void violate(const struct judge *judge, enum rule_number rule, uint32_t p
 	const uint32_t number = (uint32_t)rule - RULE_CLIENT_CRASH;
 	struct watched_instance *instance = instance_of(judge, program);
 	const uint32_t node = home_of(judge, program);
+	const bool is_refused = rule == RULE_CLIENT_DEAF && instance->setback.verb == VERB_INITIALIZE &&
+				instance->setback.error == VQ_ERR_ACCESS && !instance->setback.is_injected;
 	struct verdict verdict;
 
 	if (instance->reported >> number & 1)
@@ -201,8 +195,11 @@ static void violate(const struct judge *judge, enum rule_number rule, uint32_t p
 	say(verdict.expected, "%s %s", judge->scenario->programs[program].name, rule_words[number].expected);
 	say_text(verdict.came, what);
 	say_history(verdict.came, instance);
-	(void)snprintf(verdict.why, sizeof verdict.why, "%s", rule_words[number].advice);
-	client_violation_report(judge, &verdict);
+	(void)snprintf(verdict.why, sizeof verdict.why, "%s",
+		       is_refused ? "corosync admits only root, and the users and groups of its uidgid: a client "
+				    "that drops root must be listed there to reconnect"
+				  : rule_words[number].advice);
+	client_violation_report(judge, program, &verdict);
 }
 
 /* ---- deaf, unread ---- */
@@ -212,7 +209,7 @@ static bool can_reach_corosync(const struct judge *judge, uint32_t program)
 	const uint32_t node = home_of(judge, program);
 
 	return node < judge->check->node_count && judge_node(judge, node)->up && !judge_node(judge, node)->paused &&
-	       !program_is_suspended(judge, program);
+	       !instance_is_held(judge, program);
 }
 
 static bool is_overdue(const struct judge *judge, uint32_t program, uint64_t since_ns)
@@ -223,29 +220,49 @@ static bool is_overdue(const struct judge *judge, uint32_t program, uint64_t sin
 	       (since_ns > excused_ns ? since_ns : excused_ns) + judge->scenario->programs[program].grace_ns;
 }
 
+static bool is_tracker_of(const struct watched_connection *connection, uint32_t program)
+{
+	return connection->program_plus_one == program + 1 && connection->is_tracking;
+}
+
+/* NULL: it has none. */
+static const struct watched_connection *find_tracker(const struct judge *judge, uint32_t program, uint32_t library)
+{
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (is_tracker_of(watched_connection_of(judge, i), program) &&
+		    judge->scenario->clients[i].library == library)
+			return watched_connection_of(judge, i);
+	return NULL;
+}
+
 static void check_deaf(const struct judge *judge, uint32_t program)
 {
 	const struct watched_instance *instance = instance_of(judge, program);
 	const struct library_use *libraries = instance->libraries;
 	const char *library = "";
-	bool overdue[CLIENT_LIBRARY_COUNT];
+	uint32_t overdue = 0, trackers = 0;
 	char what[512] = "";
 
 	for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++) {
-		overdue[i] = libraries[i].is_behind && is_overdue(judge, program, libraries[i].behind_since_ns);
-		if (overdue[i] && libraries[i].wants_tracking)
+		const struct watched_connection *tracker;
+
+		if (!libraries[i].is_behind || !is_overdue(judge, program, libraries[i].behind_since_ns))
+			continue;
+		tracker = find_tracker(judge, program, i);
+		overdue += !tracker || tracker->read >= tracker->needed; /* else that is `unread` */
+		trackers += tracker != NULL;
+		if (!tracker && libraries[i].wants_tracking)
 			library = i == LIBRARY_QUORUM ? " through libquorum" : " through libvotequorum";
 	}
-	if (!*library && !(overdue[0] && overdue[1]))
+	if (!*library && overdue < CLIENT_LIBRARY_COUNT)
 		return;
-	say(what, "it runs on, but has neither tracked nor asked for changes%s for ", library);
+	if (!*library && trackers)
+		say(what,
+		    "it has missed a change: CS_TRACK_CHANGES_ONLY delivers no state, and it has not asked for ");
+	else
+		say(what, "it runs on, but has neither tracked nor asked for changes%s for ", library);
 	say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
 	violate(judge, RULE_CLIENT_DEAF, program, variant_of_setback(&instance->setback), what);
-}
-
-static bool is_tracker_of(const struct watched_connection *connection, uint32_t program)
-{
-	return connection->program_plus_one == program + 1 && connection->is_tracking;
 }
 
 /*
@@ -284,21 +301,12 @@ static void check_unread(const struct judge *judge, uint32_t program)
 	}
 }
 
-static bool has_tracker(const struct judge *judge, uint32_t program, uint32_t library)
-{
-	for (uint32_t i = 0; i < judge->check->client_count; i++)
-		if (is_tracker_of(watched_connection_of(judge, i), program) &&
-		    judge->scenario->clients[i].library == library)
-			return true;
-	return false;
-}
-
 static void fall_behind(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++) {
 		struct library_use *library = &instance_of(judge, program)->libraries[i];
 
-		if (library->is_behind || has_tracker(judge, program, i))
+		if (library->is_behind || find_tracker(judge, program, i))
 			continue;
 		library->is_behind = 1;
 		library->behind_since_ns = judge->seen->time_ns;
@@ -310,38 +318,70 @@ static void fall_behind(const struct judge *judge, uint32_t program)
 static void note_setback(struct watched_instance *instance, struct client_event setback)
 {
 	instance->setback = setback;
-	instance->excused_ns = setback.time_ns;
+	if (setback.kind != CLIENT_EVENT_FAILURE || setback.is_injected)
+		instance->excused_ns = setback.time_ns;
 	instance->is_reconnecting = 1;
+}
+
+static void note_injected_error(const struct judge *judge, uint32_t program, const struct request_event *request)
+{
+	struct client_event call = {judge->seen->time_ns, CLIENT_EVENT_FAILURE, request->call,
+				    (uint32_t)judge_step(judge, request->step)->fault_error, .is_injected = 1};
+
+	memcpy(call.function, request->function, sizeof call.function);
+	note_setback(instance_of(judge, program), call);
+	instance_of(judge, program)->last_call.kind = CLIENT_EVENT_NONE;
+}
+
+/* Events that it has not read are lost with the connection. */
+static void end_tracking(const struct judge *judge, struct watched_connection *connection)
+{
+	const bool loses_events =
+		connection->is_tracking && connection->read < connection->needed && !connection->has_asked;
+
+	connection->is_tracking = 0;
+	if (loses_events)
+		fall_behind(judge, connection->program_plus_one - 1);
 }
 
 static void note_reply(const struct judge *judge, struct watched_connection *connection)
 {
 	const struct observation *seen = judge->seen;
+	const enum client_library linked = judge->scenario->clients[seen->client].library;
 	struct watched_instance *instance = instance_of(judge, seen->program_plus_one - 1);
-	struct client_event call = {seen->time_ns, CLIENT_EVENT_SUCCESS,
-				    judge->scenario->clients[seen->client].library, seen->verb,
-				    (uint32_t)seen->number};
-	struct library_use *library = &instance->libraries[call.library];
+	struct client_event call = {seen->time_ns, CLIENT_EVENT_SUCCESS, seen->verb, .error = (uint32_t)seen->number};
+	struct library_use *library = &instance->libraries[linked];
 
+	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(linked),
+		       verb_name(seen->verb));
 	instance->has_called = 1;
-	if (is_call_failure((int)seen->number)) {
+	if (is_call_failure((int)seen->number) || judge_client(judge, seen->client)->fault) {
 		call.kind = CLIENT_EVENT_FAILURE;
+		/* corosync refuses connections until its first sync has ended, which is part of an outage. */
+		call.is_injected = judge_client(judge, seen->client)->fault || seen->verb == VERB_DISPATCH ||
+				   (seen->verb == VERB_INITIALIZE && seen->number == VQ_ERR_TRY_AGAIN);
 		note_setback(instance, call);
 		instance->last_call.kind = CLIENT_EVENT_NONE;
-		connection->is_tracking &= seen->number != VQ_ERR_LIBRARY;
+		if (seen->number == VQ_ERR_LIBRARY)
+			end_tracking(judge, connection);
 		return;
 	}
 	if (seen->verb == VERB_FINALIZE || seen->verb == VERB_TRACKSTOP) {
 		library->wants_tracking &= !connection->is_tracking;
-		connection->is_tracking = 0;
+		end_tracking(judge, connection);
 		return;
 	}
 	instance->last_call = call;
-	if (seen->verb == VERB_TRACKSTART && connection->asked_flags & TRACKS_CHANGES)
-		connection->is_tracking = 1;
-	if (seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE ||
-	    (seen->verb == VERB_TRACKSTART && connection->is_tracking))
+	if (seen->verb == VERB_TRACKSTART) {
+		connection->is_tracking |= (connection->asked_flags & TRACKS_CHANGES) != 0;
+		/* One that wants nothing but changes has missed none before it first listens. */
+		library->is_behind &= instance->has_listened || connection->asked_flags != VQ_TRACK_CHANGES_ONLY;
+		instance->has_listened = 1;
+	}
+	if ((seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE) && seen->number == VQ_OK) {
 		library->is_behind = 0;
+		instance->has_listened = connection->has_asked = 1;
+	}
 }
 
 static void note_queued(struct watched_connection *connection, uint32_t kind, uint64_t now_ns)
@@ -349,6 +389,7 @@ static void note_queued(struct watched_connection *connection, uint32_t kind, ui
 	if (connection->read >= connection->needed)
 		connection->progress_ns = now_ns;
 	connection->queued++;
+	connection->has_asked = 0;
 	if (kind == VQ_QUORUM || kind == VQ_NODELIST)
 		connection->needed = connection->queued;
 	if (kind == VQ_NODELIST)
@@ -374,7 +415,7 @@ static void follow_connection(const struct judge *judge)
 	} else if (seen->kind == OBSERVE_READ) {
 		connection->read += seen->count;
 		connection->progress_ns = seen->time_ns;
-		library->is_behind = 0; /* it may poll with CS_TRACK_CURRENT */
+		library->is_behind &= !connection->needed; /* expected votes are not the state */
 	}
 }
 
@@ -438,11 +479,8 @@ static void count_descriptors(const struct judge *judge, uint32_t program, uint3
 
 static const char *crash_signal_name(uint32_t signal)
 {
-	static const char *const names[] = {[SIGILL] = "SIGILL",
-					    [SIGABRT] = "SIGABRT",
-					    [SIGBUS] = "SIGBUS",
-					    [SIGFPE] = "SIGFPE",
-					    [SIGSEGV] = "SIGSEGV"};
+	static const char *const names[] = {[SIGILL] = "SIGILL", [SIGABRT] = "SIGABRT", [SIGBUS] = "SIGBUS",
+					    [SIGFPE] = "SIGFPE", [SIGSEGV] = "SIGSEGV", [SIGTRAP] = "SIGTRAP"};
 
 	return signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal";
 }
@@ -451,8 +489,10 @@ static void report_crash(const struct judge *judge, uint32_t program, uint32_t s
 {
 	char what[512];
 
-	(void)snprintf(what, sizeof what, "its %s%s was killed by %s", process ? "process " : "first process",
-		       process ? process : "", crash_signal_name(signal));
+	(void)snprintf(what, sizeof what, "its %s%s %s %s", process ? "process " : "first process",
+		       process ? process : "",
+		       process && judge->seen->number & LOG_HANDLED ? "exited in its handler of" : "was killed by",
+		       crash_signal_name(signal));
 	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
 }
 
@@ -488,13 +528,14 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 	if (seen->number & LOG_CRASH)
 		report_crash(judge, program, number, strchr(seen->text, '\''));
 	if (seen->number & LOG_SPIN)
-		violate(judge, RULE_CLIENT_SPIN, program, CLIENT_VARIANT_GENERAL, seen->text);
+		violate(judge, RULE_CLIENT_SPIN, program,
+			seen->number & LOG_RUNAWAY ? CLIENT_VARIANT_RUNAWAY : CLIENT_VARIANT_GENERAL, seen->text);
 	if (seen->number & LOG_HOT_RETRY)
 		violate(judge, RULE_CLIENT_HOT_RETRY, program,
 			instance->setback.kind == CLIENT_EVENT_DISCONNECTED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE
 									    : variant_of_setback(&instance->setback),
 			seen->text);
-	if (seen->number & LOG_STUCK && !program_is_suspended(judge, program) &&
+	if (seen->number & LOG_STUCK && !instance_is_held(judge, program) &&
 	    !(node < judge->check->node_count && judge_node(judge, node)->paused))
 		violate(judge, RULE_CLIENT_STUCK, program, CLIENT_VARIANT_GENERAL, seen->text);
 }
@@ -521,16 +562,40 @@ uint32_t client_rules_count(const struct scenario *scenario)
 	return scenario->daemons ? 0 : scenario->program_count;
 }
 
+/* One instance of a program is enough: a scenario may well stop the others. */
+static bool was_due(const struct judge *judge, uint32_t program)
+{
+	const struct scenario_program *programs = judge->scenario->programs;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if ((i == program ||
+		     (programs[i].instance_of && programs[i].instance_of == programs[program].instance_of)) &&
+		    (instance_of(judge, i)->was_due || instance_history(judge, i)->has_violation))
+			return true;
+	return false;
+}
+
 bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[number];
 
-	if (!declared->grace_ns || instance_of(judge, number)->has_called)
+	if (!declared->grace_ns)
 		return true;
 	claim->at = declared->at;
-	say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum", declared->name);
-	claim->fix = "see what it prints with -v";
-	return false;
+	if (!instance_of(judge, number)->has_called) {
+		say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum",
+		    declared->name);
+		claim->fix = "see what it prints with -v";
+		return false;
+	}
+	say(claim->reason,
+	    "client_rules could not check whether %s is deaf or leaves events unread: its grace period of ",
+	    declared->name);
+	say_seconds(claim->reason, declared->grace_ns / SCENARIO_MS);
+	say(claim->reason, " never ran out");
+	claim->fix = "end the scenario with a longer wait while corosync runs, or shorten the period, as in "
+		     "'client_rules: 10s'";
+	return was_due(judge, number);
 }
 
 static void follow_instance(const struct judge *judge, uint32_t program)
@@ -539,8 +604,9 @@ static void follow_instance(const struct judge *judge, uint32_t program)
 	struct watched_instance *instance = instance_of(judge, program);
 
 	if (seen->kind == OBSERVE_PROGRAM_STARTED) {
-		*instance = (struct watched_instance){
-			.excused_ns = seen->time_ns, .lives = 1, .has_called = instance->has_called};
+		*instance = (struct watched_instance){.excused_ns = seen->time_ns,
+						      .has_called = instance->has_called,
+						      .was_due = instance->was_due};
 		fall_behind(judge, program);
 		for (uint32_t rule = RULE_CLIENT_CRASH; rule <= RULE_CLIENT_STUCK; rule++)
 			judge_exercise(judge, rule);
@@ -550,21 +616,30 @@ static void follow_instance(const struct judge *judge, uint32_t program)
 	if (seen->kind == OBSERVE_PROGRAM_ENDED &&
 	    seen->number == 128 + SIGSEGV) /* no handler runs on a full stack */
 		report_crash(judge, program, SIGSEGV, NULL);
-	if (is_end_of_instance(judge))
-		instance->lives = 0;
 }
 
 static void follow_program(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
 	struct watched_instance *instance = instance_of(judge, program);
+	const struct instance_history *history = instance_history(judge, program);
+	const struct request_event *request =
+		seen->kind == OBSERVE_REQUEST && seen->context == program ? seen->data : NULL;
 
 	if (!can_reach_corosync(judge, program)) {
 		instance->excused_ns = seen->time_ns;
-	} else if (instance->lives && judge->check->sees_messages && !programs_are_ending(judge)) {
-		check_deaf(judge, program);
-		check_unread(judge, program);
+	} else if (judge->check->sees_messages && !programs_are_ending(judge)) {
+		instance->was_due |= instance->has_called && !history->is_terminated && is_overdue(judge, program, 0);
+		if (history->is_gone && !history->connections) { /* a process that connects later starts afresh */
+			for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++)
+				instance->libraries[i].behind_since_ns = seen->time_ns;
+		} else if (history->lives) {
+			check_deaf(judge, program);
+			check_unread(judge, program);
+		}
 	}
+	if (request && request->phase == REQUEST_FAILED)
+		note_injected_error(judge, program, request);
 	if (seen->kind == OBSERVE_RUN_END)
 		warn_of_real_daemons(judge, program);
 	else if (seen->program_plus_one == program + 1)

@@ -4,14 +4,14 @@
 
 #include "sim/judge/checkers.h"
 
-/* With this tag, a scenario reports the violations of these rules and of `needs_quorum` as warnings. */
-#define UNLIKELY_ERROR_TAG "unlikely-error"
+#define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
 
 /*
  * The `variant` of a violation names the failure that has caused it, and `values` an earlier one that may have done so too.
  * This one stands for none.
  */
 #define CLIENT_VARIANT_GENERAL 0u
+#define CLIENT_VARIANT_RUNAWAY UINT32_MAX /* of `spin`: without any system call, which takes seconds to detect */
 
 /* 0: no program has `client_rules`. */
 size_t client_rules_size(const struct scenario *scenario);
@@ -21,7 +21,5 @@ uint32_t client_rules_count(const struct scenario *scenario);
 bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 /* For OBSERVE_CLIENT_DIED: a client of the scenario has ended in this call. */
 void client_exit_report(const struct judge *judge, enum verb verb);
-/* judge_tell() for both kinds of violation. */
-void client_violation_report(const struct judge *judge, struct verdict *verdict);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "sim/judge/warnings.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/world/request_event.h"
 
 static void warn_of_unused(const struct judge *judge, struct queued_fault fault, const char *reason, const char *fix)
 {
@@ -29,13 +30,23 @@ void injected_faults_add(const struct judge *judge, const struct step *fault)
 			       "combine equal faults with 'times'");
 }
 
-void injected_faults_use(const struct judge *judge)
+static void use_fault(const struct judge *judge, uint32_t step)
 {
-	const uint32_t step = (uint32_t)judge->seen->context;
 	const struct step *fault = judge_step(judge, step);
 
 	if (fault && fault->verb == VERB_FAULT)
 		fault_queue_use(&judge_client(judge, fault->client)->faults, judge->scenario, step);
+}
+
+void injected_faults_use(const struct judge *judge)
+{
+	const struct request_event *request = judge->seen->data;
+
+	if (judge->seen->kind == OBSERVE_FAULT && !judge->seen->program_plus_one)
+		use_fault(judge, (uint32_t)judge->seen->context);
+	if (judge->seen->kind == OBSERVE_REQUEST &&
+	    (request->phase == REQUEST_DELAYED || request->phase == REQUEST_FAILED))
+		use_fault(judge, request->step);
 }
 
 void injected_faults_client_died(const struct judge *judge)

@@ -197,6 +197,7 @@ struct check {
 	uint64_t warned[WARNINGS_KEPT]; /* digests of the latest warnings' kinds and places */
 	uint64_t warning_count;
 	uint64_t misaligned_places; /* that UBSan has reported in corosync */
+	struct client_evidence evidence;
 	uint64_t rested_ns;
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;
@@ -210,8 +211,8 @@ struct check {
 	uint32_t properties_at; /* what run_properties.c keeps; 0: the scenario has no property */
 	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
-	/* Likewise for client_rules.c, needs_quorum.c and progress.c. */
-	uint32_t client_rules_at, needs_quorum_at, progress_at;
+	/* Likewise for instance_history.c, client_rules.c, early_exit.c, needs_quorum.c and progress.c. */
+	uint32_t instances_at, client_rules_at, early_exit_at, needs_quorum_at, progress_at;
 	uint32_t told_at, streams_at, timed_bytes, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
@@ -458,6 +459,10 @@ void programs_step_end(const struct judge *judge, const struct step *step);
 bool programs_hold(const struct judge *judge, uint32_t step);
 void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
+/* Does a step expect its exit status, before one starts it again? */
+bool program_status_is_checked(const struct judge *judge, uint32_t program);
+/* Appends "; its last lines: ...", if it has printed any. */
+void program_say_last_lines(char text[512], const struct judge *judge, uint32_t program);
 /* By `signal: STOP`, or with its machine. */
 bool program_is_suspended(const struct judge *judge, uint32_t program);
 /* Is the observation about the program in its `context`? */

@@ -1,83 +1,300 @@
+/*
+ * A role has two directions:
+ *
+ * 1. No instance takes it before its node has had quorum, or holds it for longer than `within` after a loss. Until then it
+ *    may even take the role, because the answer on which it acts may just have become stale.
+ * 2. With `resumes`, some instance holds it when the cluster has been complete and undisturbed for `within`. From then on,
+ *    it is never vacant for that long.
+ */
 #include "sim/judge/needs_quorum.h"
 
-#include "sim/judge/client_rules.h"
+#include "sim/base/ensure.h"
+#include "sim/judge/fault_steps.h"
+#include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/run_properties.h"
 
-enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_QUORUM };
+#define REAL_LAG_NS (1000 * SCENARIO_MS) /* a program may hear from a real daemon before the checker does */
 
-struct need_holder { /* one for each entry of `needs_quorum` and each program */
+enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_QUORUM, TAKES_BEFORE_QUORUM };
+
+struct need_holder {
 	uint64_t claimed_ns;
-	uint64_t quorate_ns; /* the last moment at which its node had quorum, or it was suspended */
+	uint64_t quorate_ns; /* the last moment at which its node had quorum, or a fault held it */
 	uint8_t holds, has_held, is_reported;
-	uint8_t reserved[5];
+	uint8_t node_had_quorum;
+	uint8_t has_early_quorum; /* getinfo has reported quorum in the current sync, as it does with a device */
+	uint8_t is_exposed;       /* it has held the role in the step that took quorum away, or since */
+	uint8_t reserved[2];
 	char line[ROLE_QUOTE_BYTES]; /* with which it has taken the role */
 };
 
-size_t needs_quorum_size(const struct scenario *scenario)
+struct need_watch {            /* of one entry of `needs_quorum` */
+	uint64_t disturbed_ns; /* the last moment at which the cluster was incomplete, or there was a fault */
+	uint64_t held_ns;      /* likewise at which the role was held, after `within` had passed since then */
+	uint64_t seen_ns;      /* of the previous observation */
+	uint8_t loss_was_due, resume_was_due, is_reported;
+	uint8_t reserved[5];
+	struct need_holder holders[]; /* by program */
+};
+
+static size_t watch_size(const struct scenario *scenario)
 {
-	return (size_t)scenario->quorum_need_count * scenario->program_count * sizeof(struct need_holder);
+	return sizeof(struct need_watch) + scenario->program_count * sizeof(struct need_holder);
 }
 
-static struct need_holder *need_holders(const struct judge *judge, uint32_t number)
+size_t needs_quorum_size(const struct scenario *scenario)
 {
-	return (struct need_holder *)(void *)((char *)judge->check + judge->check->needs_quorum_at) +
-	       (size_t)number * judge->scenario->program_count;
+	return scenario->quorum_need_count * watch_size(scenario);
+}
+
+static struct need_watch *need_watch(const struct judge *judge, const struct quorum_need *need)
+{
+	const size_t number = (size_t)(need - judge->scenario->quorum_needs);
+
+	ALWAYS(number < judge->scenario->quorum_need_count);
+	return (void *)((char *)judge->check + judge->check->needs_quorum_at + number * watch_size(judge->scenario));
+}
+
+/* ---- giving the role up ---- */
+
+static void describe_late_role(struct verdict *verdict, const struct quorum_need *need,
+			       const struct need_holder *holder, enum need_failure failure, bool has_corosync)
+{
+	say(verdict->expected, "%s", need->role.until.count ? "prints " : "exits");
+	append_texts(verdict->expected, need->role.until);
+	say(verdict->expected, "%s within ", need->role.until.count ? ", or exits," : "");
+	say_seconds(verdict->expected, need->within_ns / SCENARIO_MS);
+	say(verdict->expected, " after losing quorum or corosync");
+	say(verdict->came, "it %s the role, although its node has had no %s since ",
+	    failure == TAKES_WITHOUT_QUORUM ? "takes" : "keeps", has_corosync ? "quorum" : "corosync");
+	say_seconds(verdict->came, holder->quorate_ns / SCENARIO_MS);
 }
 
 static void report_need(const struct judge *judge, const struct quorum_need *need, uint32_t program,
-			struct need_holder *holder)
+			enum need_failure failure)
 {
+	struct need_holder *holder = &need_watch(judge, need)->holders[program];
 	const uint32_t node = judge->scenario->programs[program].node;
-	const enum need_failure failure = holder->claimed_ns > holder->quorate_ns + need->within_ns
-						  ? TAKES_WITHOUT_QUORUM
-					  : judge_node(judge, node)->up ? KEEPS_WITHOUT_QUORUM
-									: KEEPS_WITHOUT_COROSYNC;
 	struct verdict verdict;
 
+	ALWAYS(holder->has_held);
+	if (holder->is_reported)
+		return;
 	holder->is_reported = 1;
 	judge_expectation(judge, &verdict, EXPECTED_NEEDS_QUORUM, need->role.at, node, NOBODY);
 	verdict_add_mode(&verdict, failure);
-	say(verdict.expected, "needs_quorum: %s %s", judge->scenario->programs[program].name,
-	    need->role.until.count ? "prints " : "exits");
-	append_texts(verdict.expected, need->role.until);
-	say(verdict.expected, "%s within ", need->role.until.count ? ", or exits," : "");
-	say_seconds(verdict.expected, need->within_ns / SCENARIO_MS);
-	say(verdict.expected, " after losing quorum or corosync");
-	say(verdict.came, "it %s the role, although its node has had no %s since ",
-	    failure == TAKES_WITHOUT_QUORUM ? "takes" : "keeps", judge_node(judge, node)->up ? "quorum" : "corosync");
-	say_seconds(verdict.came, holder->quorate_ns / SCENARIO_MS);
+	say(verdict.expected, "needs_quorum: %s ", judge->scenario->programs[program].name);
+	if (failure == TAKES_BEFORE_QUORUM) {
+		say(verdict.expected, "waits for quorum before it prints ");
+		append_texts(verdict.expected, need->role.from);
+		say(verdict.came, "it takes the role, although its node has never had quorum");
+	} else {
+		describe_late_role(&verdict, need, holder, failure, judge_node(judge, node)->up);
+	}
 	say(verdict.came, ":\n");
 	append_quote(verdict.came, judge, program, holder->claimed_ns, holder->line);
 	(void)snprintf(verdict.why, sizeof verdict.why, "a correct client %s",
 		       failure == KEEPS_WITHOUT_COROSYNC
-			       ? "treats any error of dispatch or of a query as the loss of quorum"
+			       ? "treats a failed query, and any error of dispatch but CS_ERR_TRY_AGAIN, as the loss "
+				 "of quorum"
 			       : "acts only while the latest quorum callback or query says that its node is quorate");
-	client_violation_report(judge, &verdict);
+	client_violation_report(judge, program, &verdict);
 }
 
-static void follow_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program,
-			  struct need_holder *holder)
+static void give_up(const struct judge *judge, struct need_holder *holder, uint64_t time_ns)
+{
+	uint64_t *slowest_ns = &judge->check->evidence.slowest_release_ns;
+
+	if (holder->holds && holder->node_had_quorum && time_ns > holder->quorate_ns + *slowest_ns)
+		*slowest_ns = time_ns - holder->quorate_ns;
+	holder->holds = 0;
+}
+
+static void follow_quorum(const struct judge *judge, uint32_t program, struct need_holder *holder)
 {
 	const struct observation *seen = judge->seen;
+	const uint32_t home = judge->scenario->programs[program].node;
+	const struct seen_node *node = judge_node(judge, home);
+	bool has_quorum;
+
+	holder->has_early_quorum &= node->in_sync;
+	if (seen->kind == OBSERVE_REPLY && seen->verb == VERB_GETINFO && seen->node == home &&
+	    seen->number == VQ_OK && seen->reply)
+		holder->has_early_quorum = (seen->reply->info.flags & VQ_INFO_QUORATE) != 0;
+	has_quorum = node->up && (node->quorate || holder->has_early_quorum);
+	holder->node_had_quorum |= has_quorum;
+	if (has_quorum || instance_is_held(judge, program))
+		holder->quorate_ns = seen->time_ns;
+	if ((has_quorum && seen->kind == OBSERVE_STEP_BEGIN) || instance_history(judge, program)->is_terminated)
+		holder->is_exposed = holder->holds;
+}
+
+static void check_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program,
+			 struct need_holder *holder)
+{
 	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
+	const uint64_t now_ns = judge->seen->time_ns, deadline_ns = holder->quorate_ns + need->within_ns;
+
+	if (!holder->node_had_quorum) {
+		if (holder->has_held &&
+		    (judge->check->sees_messages || (!node->in_sync && now_ns > holder->claimed_ns + REAL_LAG_NS)))
+			report_need(judge, need, program, TAKES_BEFORE_QUORUM);
+		return;
+	}
+	if (now_ns <= deadline_ns)
+		return;
+	judge->check->evidence.losses += holder->is_exposed;
+	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
+	holder->is_exposed = 0;
+	if (holder->holds)
+		report_need(judge, need, program,
+			    holder->claimed_ns > deadline_ns ? TAKES_WITHOUT_QUORUM
+			    : node->up                       ? KEEPS_WITHOUT_QUORUM
+							     : KEEPS_WITHOUT_COROSYNC);
+}
+
+static void follow_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	const struct instance_history *history = instance_history(judge, program);
+	struct need_holder *holder = &need_watch(judge, need)->holders[program];
 	const bool is_own = is_about_instance(seen) && seen->context == program;
 	const char *text = NULL;
 	const enum role_change change = is_own && seen->kind == OBSERVE_PROGRAM_LINE
 						? role_change_of_line(judge, &need->role, &text)
 						: ROLE_STAYS;
 
-	if ((node->up && node->quorate) || program_is_suspended(judge, program))
-		holder->quorate_ns = seen->time_ns;
+	follow_quorum(judge, program, holder);
+	/* The role ends with the client that took it, but not with a tool whose answer a script has used. */
+	if (instance_has_lost_clients(judge, program) && holder->claimed_ns >= history->gone_from_ns &&
+	    holder->claimed_ns < history->gone_ns)
+		give_up(judge, holder, history->gone_ns);
+	if (programs_are_ending(judge) && holder->node_had_quorum)
+		return;
 	if (change == ROLE_BEGINS && !holder->holds) {
 		holder->claimed_ns = seen->time_ns;
 		copy_quote(holder->line, sizeof holder->line, seen->text, text);
-		holder->holds = holder->has_held = 1;
+		holder->holds = holder->has_held = holder->is_exposed = 1;
 	}
-	if (holder->holds && !holder->is_reported && seen->time_ns > holder->quorate_ns + need->within_ns)
-		report_need(judge, need, program, holder);
+	check_holder(judge, need, program, holder);
 	if (change == ROLE_ENDS || (is_own && is_end_of_instance(judge)))
-		holder->holds = 0;
+		give_up(judge, holder, seen->time_ns);
+}
+
+/* ---- resuming ---- */
+
+static bool is_cluster_complete(const struct judge *judge)
+{
+	uint32_t first = NOBODY;
+
+	for (uint32_t i = 0; i < judge->check->node_count; i++) {
+		const struct seen_node *node = judge_node(judge, i);
+
+		if (judge->scenario->nodes[i].later.line && !node->boot)
+			continue;
+		first = first == NOBODY ? i : first;
+		if (!node->up || node->paused || !node->quorate || node->in_sync || !judge_same_ring(judge, first, i))
+			return false;
+	}
+	return true;
+}
+
+/* A fault of any program counts, because the holders may depend on it. So does a start of a holder by the scenario. */
+static uint64_t last_disturbance_ns(const struct judge *judge, const struct quorum_need *need)
+{
+	uint64_t last_ns = need_watch(judge, need)->disturbed_ns;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		const struct instance_history *history = instance_history(judge, i);
+
+		if (instance_is_held(judge, i) || history->has_slow_disk || history->has_full_disk ||
+		    history->has_disk_error)
+			return judge->seen->time_ns;
+		if (history->injected_ns > last_ns)
+			last_ns = history->injected_ns;
+		if (history->started_ns > last_ns && role_has_program(&need->role, i))
+			last_ns = history->started_ns;
+	}
+	return is_cluster_complete(judge) ? last_ns : judge->seen->time_ns;
+}
+
+static void report_vacancy(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	struct need_watch *watch = need_watch(judge, need);
+	const struct need_holder *holder = &watch->holders[program];
+	struct verdict verdict;
+
+	ALWAYS(!holder->holds);
+	watch->is_reported = 1;
+	judge_begin_breach(judge, &verdict, RULE_NO_RESUME, judge->scenario->programs[program].node);
+	verdict.at = need->role.at;
+	say(verdict.expected, "%s prints ", range_name(judge->scenario->programs, need->role.ranges[0]));
+	append_texts(verdict.expected, need->role.from);
+	say(verdict.expected, " within ");
+	say_seconds(verdict.expected, need->within_ns / SCENARIO_MS);
+	say(verdict.expected, " when the cluster is complete, and keeps the role");
+	say(verdict.came, "%s %s, although all nodes have been members with quorum, without a fault, since ",
+	    judge->scenario->programs[program].name,
+	    holder->has_held ? "has given up the role" : "has never taken the role");
+	say_seconds(verdict.came, watch->disturbed_ns / SCENARIO_MS);
+	(void)snprintf(verdict.why, sizeof verdict.why,
+		       "a correct client learns the state after each connection, and repeats a failed call: no "
+		       "further change may come");
+	client_violation_report(judge, program, &verdict);
+}
+
+/* Checks the time since the previous observation, during which no holder has changed. */
+static void follow_vacancy(const struct judge *judge, const struct quorum_need *need)
+{
+	struct need_watch *watch = need_watch(judge, need);
+	const uint64_t now_ns = judge->seen->time_ns;
+	uint32_t candidate = NOBODY;
+
+	watch->disturbed_ns = last_disturbance_ns(judge, need);
+	ALWAYS(watch->disturbed_ns <= now_ns);
+	if (now_ns - watch->disturbed_ns <= need->within_ns)
+		return;
+	for (uint32_t i = judge->scenario->program_count; i-- > 0;) {
+		const struct instance_history *history = instance_history(judge, i);
+
+		if (!role_has_program(&need->role, i) || !history->lives ||
+		    (history->is_gone && !history->connections && now_ns - history->gone_ns > need->within_ns))
+			continue;
+		candidate = i;
+		if (watch->holders[i].holds)
+			watch->held_ns = now_ns;
+	}
+	if (candidate == NOBODY)
+		return;
+	if (!watch->resume_was_due)
+		judge_exercise(judge, RULE_NO_RESUME);
+	watch->resume_was_due = 1;
+	if (now_ns - watch->held_ns > need->within_ns && !watch->is_reported)
+		report_vacancy(judge, need, candidate);
+}
+
+/* ---- entry points ---- */
+
+void needs_quorum_observe(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	const struct observation *seen = judge->seen;
+	const struct step *step = seen->kind == OBSERVE_STEP_BEGIN ? judge_step(judge, seen->step) : NULL;
+
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
+		const struct quorum_need *need = &scenario->quorum_needs[i];
+		struct need_watch *watch = need_watch(judge, need);
+
+		if (need->resumes && seen->time_ns > watch->seen_ns && !programs_are_ending(judge))
+			follow_vacancy(judge, need);
+		watch->seen_ns = seen->time_ns;
+		if (seen->kind == OBSERVE_RING || (step && step_is_fault(step)))
+			watch->disturbed_ns = seen->time_ns;
+		for (uint32_t k = 0; k < scenario->program_count; k++)
+			if (role_has_program(&need->role, k))
+				follow_holder(judge, need, k);
+	}
 }
 
 uint32_t needs_quorum_count(const struct scenario *scenario)
@@ -87,25 +304,28 @@ uint32_t needs_quorum_count(const struct scenario *scenario)
 
 bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
-	const struct exclusive_role *role = &judge->scenario->quorum_needs[number].role;
+	const struct quorum_need *need = &judge->scenario->quorum_needs[number];
+	const struct need_watch *watch = need_watch(judge, need);
+	bool has_held = false;
 
+	if (need->resumes ? watch->resume_was_due : watch->loss_was_due)
+		return true;
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		if (need_holders(judge, number)[i].has_held)
-			return true;
-	claim->at = role->at;
-	say(claim->reason, "needs_quorum checked nothing: no instance printed a line with ");
-	append_texts(claim->reason, role->from);
-	claim->fix = "compare 'from' with the output that -v shows";
-	return false;
-}
-
-void needs_quorum_observe(const struct judge *judge)
-{
-	const struct scenario *scenario = judge->scenario;
-
-	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
-		for (uint32_t k = 0; k < scenario->program_count && !programs_are_ending(judge); k++)
-			if (role_has_program(&scenario->quorum_needs[i].role, k))
-				follow_holder(judge, &scenario->quorum_needs[i], k, &need_holders(judge, i)[k]);
+		has_held |= watch->holders[i].has_held;
+	claim->at = need->role.at;
+	if (!has_held) {
+		say(claim->reason, "needs_quorum checked nothing: no instance printed a line with ");
+		append_texts(claim->reason, need->role.from);
+		claim->fix = "compare 'from' with the output that -v shows, and let the program flush each line";
+		return false;
 	}
+	say(claim->reason, "%s",
+	    need->resumes ? "'resumes' was never due: no instance ran in a complete cluster with quorum, and without "
+			    "a fault, for more than "
+			  : "needs_quorum was never due: no holder of the role was without quorum or corosync for "
+			    "more than ");
+	say_seconds(claim->reason, need->within_ns / SCENARIO_MS);
+	claim->fix = need->resumes ? "bring all nodes back, and then wait for longer than 'within'"
+				   : "take quorum from the node of a holder, and then wait for longer than 'within'";
+	return false;
 }

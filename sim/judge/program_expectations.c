@@ -5,6 +5,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/judge/expect_period.h"
+#include "sim/judge/instance_history.h"
 #include "sim/judge/run_properties.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
@@ -208,6 +209,19 @@ static void append_last_lines(struct verdict *verdict, const struct judge *judge
 	}
 	if (!seen->lines)
 		say(verdict->came, seen->phase == NOT_STARTED ? "it was not started" : "no line");
+}
+
+void program_say_last_lines(char text[512], const struct judge *judge, uint32_t program)
+{
+	const struct seen_program *seen = program_of(judge, program);
+
+	say(text, "%s", seen->lines ? "; its last lines:" : "");
+	for (uint32_t i = seen->lines > 3 ? seen->lines - 3 : 0; i < seen->lines; i++) {
+		char quote[ROLE_QUOTE_BYTES];
+
+		copy_quote(quote, sizeof quote, seen->last[i % LINES_KEPT], "");
+		say(text, "\n\"%s\"", quote);
+	}
 }
 
 static void append_waits(struct verdict *verdict, const struct seen_program *program)
@@ -438,7 +452,7 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 }
 
 /* Like is_exit_expected(), but only up to the step that restarts the program. */
-static bool is_status_checked(const struct judge *judge, uint32_t program)
+bool program_status_is_checked(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
 		const struct step *step = &judge->scenario->steps[i];
@@ -486,7 +500,7 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 	struct verdict verdict;
 
 	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_exec_program(judge, program) ||
-	    is_status_checked(judge, program) || judge->scenario->programs[program].grace_ns)
+	    program_status_is_checked(judge, program) || judge->scenario->programs[program].grace_ns)
 		return;
 	if (is_killed &&
 	    (seen->status == 128 + seen->signal ||
@@ -572,6 +586,9 @@ bool programs_hold(const struct judge *judge, uint32_t step)
 			return false;
 	for (uint32_t i = 0; i < expect->exit_count; i++)
 		if (!exit_holds(judge, &expect->exits[i]))
+			return false;
+	for (uint32_t i = 0; i < expect->delayed_count; i++)
+		if (!instance_history(judge, expect->delayed[i].program)->delays)
 			return false;
 	return true;
 }
@@ -698,4 +715,6 @@ void programs_end(const struct judge *judge, const struct expectation *expect)
 		check_output(judge, i, &expect->outputs[i]);
 	for (uint32_t i = 0; i < expect->exit_count; i++)
 		check_exit(judge, &expect->exits[i]);
+	for (uint32_t i = 0; i < expect->delayed_count; i++)
+		delayed_check(judge, &expect->delayed[i]);
 }

@@ -13,6 +13,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/fault_steps.h"
+#include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/run_properties.h"
 
@@ -311,7 +312,7 @@ static void follow_lasting_faults(const struct judge *judge, uint32_t program)
 	const bool is_quorate =
 		instance->machine < judge->scenario->node_count && has_quorum(judge_node(judge, instance->machine));
 	const bool is_disturbed =
-		program_is_suspended(judge, program) || is_faulty(machine) || (machine->had_quorum && !is_quorate);
+		instance_is_held(judge, program) || is_faulty(machine) || (machine->had_quorum && !is_quorate);
 
 	machine->had_quorum |= is_quorate;
 	if (is_disturbed || instance->is_disturbed)
@@ -537,6 +538,10 @@ static bool note_cluster(const struct judge *judge)
 		touch_machine(judge, judge->scenario->clients[seen->client].node);
 	if (seen->kind == OBSERVE_REACH || seen->kind == OBSERVE_RING)
 		reset_clock(judge, 0);
+	if (seen->kind == OBSERVE_REQUEST && ((const struct request_event *)seen->data)->phase != REQUEST_SENT) {
+		touch_machine(judge, seen->node);
+		return true;
+	}
 	if (seen->kind == OBSERVE_LOG)
 		return !seen->number && (seen->context == LOG_FROZEN || seen->context == LOG_THAWED);
 	return seen->kind <= OBSERVE_PRIMARY || seen->kind == OBSERVE_FAULT || seen->kind == OBSERVE_POWER_LOST;

@@ -332,7 +332,8 @@ const struct rule check_rules[] = {
 				 "expect to receive at least one confchg callback"},
 
 	[RULE_CLIENT_CRASH] = {"crash", RULE_ALWAYS,
-			       "No process of a client is killed by SIGSEGV, SIGABRT, SIGBUS, SIGFPE or SIGILL.",
+			       "No process of a client is killed by SIGSEGV, SIGABRT, SIGBUS, SIGFPE, SIGILL or "
+			       "SIGTRAP, or exits in its handler of one.",
 			       "signal(7): the signals of a program error"},
 	[RULE_CLIENT_SPIN] = {"spin", RULE_ALWAYS, "No thread of a client loops without ever sleeping.",
 			      "votequorum_fd_get(3): the descriptor is there to be used with poll(2)"},
@@ -354,6 +355,10 @@ const struct rule check_rules[] = {
 			      "votequorum_finalize(3): closes the connection"},
 	[RULE_CLIENT_STUCK] = {"stuck", RULE_EVENTUALLY, "All processes of a client exit within 90 s after SIGTERM.",
 			       "systemd-system.conf(5): DefaultTimeoutStopSec= is 90 s"},
+	[RULE_NO_RESUME] = {"no-resume", RULE_EVENTUALLY,
+			    "With `resumes`, some living instance holds the role once the cluster has been complete "
+			    "and quorate for `within`.",
+			    "votesim-scenario(5): needs_quorum"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

@@ -37,6 +37,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
 		[WARNING_CANNOT_FAIL] = "cannot-fail",
 		[WARNING_CLIENT_RULE] = "client-rule",
+		[WARNING_EARLY_EXIT] = "early-exit",
 		[WARNING_UNDECIDED] = "undecided",
 		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",
 	};

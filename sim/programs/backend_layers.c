@@ -125,15 +125,16 @@ static bool deliver_to_one_node(struct backend *backend)
 static void identify_program(struct backend *backend, struct incoming *connect)
 {
 	const struct outgoing accept = {.kind = OUT_ACCEPT, .connection = connect->connection};
-	uint32_t program;
+	const pid_t pid = ipc_client_pid(backend->ipc, &accept);
+	const uint32_t program = backend_program_of(backend, pid);
 
-	if (connect->service != SERVICE_VOTEQUORUM && connect->service != SERVICE_QUORUM)
-		return;
-	program = backend_program_of(backend, ipc_client_pid(backend->ipc, &accept));
 	if (program == BACKEND_NO_PROGRAM)
 		return;
 	connect->is_of_program = 1;
 	connect->program = program;
+	if (connect->service != SERVICE_VOTEQUORUM && connect->service != SERVICE_QUORUM)
+		return;
+	client_monitor_add_process(backend->clients, program, pid);
 	ipc_report_reads(backend->ipc, connect->connection);
 }
 

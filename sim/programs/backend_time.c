@@ -214,6 +214,8 @@ static void warn_of_runaway(struct backend *backend)
 	pid_t runaway = backend->plan.time == TIME_MODE_STILL ? backend->engine->runaway : 0;
 
 	backend->engine->runaway = 0;
+	if (runaway && client_monitor_kill_runaway(backend->clients, runaway))
+		return;
 	if (runaway)
 		backend_warn_of_preemption(backend, runaway);
 	for (uint32_t i = 0; runaway && i < backend->scenario->program_count; i++)

@@ -39,7 +39,7 @@ enum expect_key expect_key_named(const char *name)
 
 bool expect_key_is_updated(enum expect_key key)
 {
-	return key < EXPECT_KEY_COUNT && expect_key_is(key, WITHIN_WAITS);
+	return key < EXPECT_KEY_COUNT && key != EXPECT_DELAYED && expect_key_is(key, WITHIN_WAITS);
 }
 
 bool expect_key_is(enum expect_key key, uint32_t traits)

@@ -257,6 +257,8 @@ static struct value_tree *item_value(struct value_maker maker, const struct expe
 		return lines_value(maker, output->lines, output->count);
 	case EXPECT_EXIT:
 		return status_value(maker, ((const struct exit_pattern *)item)->status);
+	case EXPECT_DELAYED:
+		return value_truth(maker.arena, true);
 	case EXPECT_RESOURCES:
 		return hosts_value(maker, resource->nodes);
 	case EXPECT_NEVER_TWICE:

@@ -296,7 +296,8 @@ VOCABULARY(words_fault, "fault",
 	{"times", WORD_OTHER, OPTIONAL},
 	{"for", WORD_DURATION, OPTIONAL},
 	{"nth", WORD_OTHER, OPTIONAL},
-	{"error", WORD_OTHER, REQUIRED});
+	{"delay", WORD_DURATION, OPTIONAL},
+	{"error", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_outcome, "a heuristics result",
 	{"says", WORD_OTHER, REQUIRED},
 	{"takes", WORD_DURATION, OPTIONAL});
@@ -360,6 +361,7 @@ VOCABULARY(words_expect, "expect",
 	{"log", WORD_OTHER, OPTIONAL},
 	{"output", WORD_OTHER, OPTIONAL},
 	{"exit", WORD_OTHER, OPTIONAL},
+	{"delayed", WORD_OTHER, OPTIONAL},
 	{"resources", WORD_OTHER, OPTIONAL},
 	{"never_twice", WORD_OTHER, OPTIONAL},
 	{"never_stale", WORD_OTHER, OPTIONAL},
@@ -382,7 +384,8 @@ VOCABULARY(words_needs_quorum, "needs_quorum",
 	{"program", WORD_OTHER, REQUIRED},
 	{"from", WORD_OTHER, REQUIRED},
 	{"until", WORD_OTHER, OPTIONAL},
-	{"within", WORD_DURATION, REQUIRED});
+	{"within", WORD_DURATION, REQUIRED},
+	{"resumes", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},
 	{"every", WORD_DURATION, REQUIRED});

@@ -2004,9 +2004,9 @@ mappings:
 
   fault:
     title: fault
-    description: Makes the next matching library call fail with a transport error.
+    description: Makes the next matching library call fail with a transport error, or delays it.
     extends: call_keys
-    rules: {not: {anyOf: [{required: [times, for]}, {required: [node, program]}, {required: [client, program]}, {required: [client, for]}, {required: [client, nth]}]}}
+    rules: {oneOf: [{required: [error]}, {required: [delay]}], dependencies: {delay: [program]}, not: {anyOf: [{required: [times, for]}, {required: [node, program]}, {required: [client, program]}, {required: [client, for]}, {required: [client, nth]}]}}
     keys:
       node:
         value: nodes
@@ -2026,9 +2026,9 @@ mappings:
           Each instance gets the fault, also if it starts later;
           .Ar name Ns @ Ns Ar node
           names one.
-          The fault applies to libvotequorum and libquorum, unless
+          An error applies to libvotequorum and libquorum, and a delay to every library, unless
           .Cm library
-          names one of them.
+          names one.
           .Pp
           LIBRARY also closes the connection.
           dispatch can only get LIBRARY, at the next event.
@@ -2055,10 +2055,18 @@ mappings:
         description: "Real programs only: the first matching call that fails. 2 skips one."
         examples: [2]
         default: 1
+      library:
+        value: "'votequorum' | 'quorum' | 'cmap' | 'cfg' | 'cpg'"
+        read: text
+        description: "The library whose calls match. Only a `program` has the last three. For these, `call` is `initialize` or `dispatch`, and `nth` chooses any other request."
+        examples: [quorum]
+      delay:
+        value: duration
+        description: "With `program`, in place of `error`: the request or connection waits this long before corosync sees it. `nth` counts connections and requests, but no multicasts."
+        examples: [2s]
       error:
         value: faultError
-        required: true
-        description: The error.
+        description: The error. A fault needs either this or `delay`.
         examples: [TRY_AGAIN]
         manual: |
           One of these:
@@ -2428,6 +2436,12 @@ mappings:
         description: "By program: its exit status (128 plus the signal number if a signal killed it), `any` for any status, or `running` if it must not have exited. A bare status refers to the step's own command."
         examples: [{agent: 0}, 0, {agent: running}]
         group: Real programs
+      delayed:
+        value: "text | [text] 1.."
+        label: name or list of names
+        description: "Programs that have a request waiting in the `delay` of a `fault`. With `within`, the next step begins during that delay."
+        examples: [agent]
+        group: Real programs
       resources:
         value: "{name: nodes}"
         label: mapping of resources to nodes
@@ -2543,7 +2557,7 @@ mappings:
 
   needs_quorum:
     title: needs_quorum
-    description: A role that only an instance on a quorate node may hold. A paused corosync has lost nothing, and the time does not run while an instance is suspended or frozen.
+    description: A role that only an instance on a quorate node may hold. No instance may take it before its node has had quorum. Pausing corosync is no loss of quorum. The time does not run while an instance is suspended, frozen or delayed.
     keys:
       program:
         value: "text | [text] 1.."
@@ -2568,6 +2582,11 @@ mappings:
         required: true
         description: How long after the loss of quorum or of corosync an instance may still hold or take the role.
         examples: [5s]
+      resumes:
+        value: boolean
+        description: Some living instance must hold the role once all nodes have been members with quorum for `within`, without an injected fault.
+        examples: [true]
+        default: "false"
 
   progress:
     title: progress

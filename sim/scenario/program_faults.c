@@ -20,7 +20,7 @@ const char *program_fault_obstacle(enum verb call, int error)
 		       "as trackstart";
 	if (call == VERB_DISPATCH && error != VQ_ERR_LIBRARY)
 		return "corosync can make it fail only by closing the connection: use LIBRARY";
-	if (error == VQ_ERR_NO_RESOURCES && !sends_message(call))
+	if (error == VQ_ERR_NO_RESOURCES && call != VERB_INITIALIZE && !sends_message(call))
 		return "a full totem queue affects only setexpected, setvotes and the calls of a quorum device: "
 		       "name one of these";
 	return NULL;
@@ -33,10 +33,18 @@ static const struct {
 } causes[] = {
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN, "corosync is still starting"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_ACCESS, "corosync does not admit the program's user"},
-	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NOT_SUPPORTED, "corosync has unloaded the service"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NO_SPACE, "/dev/shm is full"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NO_RESOURCES, "no descriptor is left"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NOT_EXIST,
+	 "corosync is not running, and libqb has its sockets in the file system"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_LIBRARY, "corosync is not running"},
 	{VERB_DISPATCH, VERB_GETQUORATE, VQ_ERR_LIBRARY, "corosync has exited, or has dropped the connection"},
 	{VERB_SETEXPECTED, VERB_SETVOTES, VQ_ERR_INVALID_PARAM, "the value does not fit the cluster's current votes"},
+	{VERB_SETEXPECTED, VERB_SETVOTES, VQ_ERR_NO_RESOURCES, "totem's queue is full"},
+	{VERB_QDEVICE_UNREGISTER, VERB_QDEVICE_MASTER_WINS, VQ_ERR_INVALID_PARAM,
+	 "another node has renamed the device"},
+	{VERB_QDEVICE_UNREGISTER, VERB_QDEVICE_MASTER_WINS, VQ_ERR_NOT_EXIST,
+	 "another client has unregistered the device"},
 	{VERB_QDEVICE_REGISTER, VERB_QDEVICE_REGISTER, VQ_ERR_TRY_AGAIN, "another registration is in progress"},
 	{VERB_QDEVICE_REGISTER, VERB_QDEVICE_REGISTER, VQ_ERR_ACCESS, "the configuration allows no quorum device"},
 	{VERB_QDEVICE_POLL, VERB_QDEVICE_MASTER_WINS, VQ_ERR_ACCESS, "the configuration allows no quorum device"},

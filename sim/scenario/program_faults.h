@@ -18,7 +18,7 @@ static inline bool program_fault_is_possible(enum verb call, int error)
 	return !program_fault_obstacle(call, error);
 }
 
-/* When corosync 3.1 returns a documented error from this call; NULL if it never does. */
+/* When corosync 3.1 returns this error from this call; NULL if it never does. */
 const char *program_fault_cause(enum verb call, int error);
 
 /* Whether this result of a call is an error, and not an answer such as "there is no such node". */

@@ -31,6 +31,7 @@ static inline bool role_has_program(const struct exclusive_role *role, uint32_t 
 struct quorum_need { /* an entry of `needs_quorum` */
 	struct exclusive_role role;
 	uint64_t within_ns;
+	bool resumes;
 };
 
 struct line_pattern { /* matches a line of any of the programs */

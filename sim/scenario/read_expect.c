@@ -7,6 +7,7 @@
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/node_names.h"
+#include "sim/scenario/read_fault.h"
 #include "sim/scenario/read_programs.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_repeat.h"
@@ -709,6 +710,7 @@ static void (*const key_readers[EXPECT_KEY_COUNT])(struct reader *, const struct
 	[EXPECT_LOG] = read_logs,
 	[EXPECT_OUTPUT] = read_outputs,
 	[EXPECT_EXIT] = read_exits,
+	[EXPECT_DELAYED] = read_delayed,
 	[EXPECT_RESOURCES] = read_resources,
 	[EXPECT_NEVER_TWICE] = read_never_twice,
 	[EXPECT_NEVER_STALE] = read_never_stale,

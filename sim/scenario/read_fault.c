@@ -58,6 +58,51 @@ static void read_fault_extent(struct reader *reader, const struct fields *fields
 	step->fault_for_ns = lasts != NULL ? lasts->number : 0;
 }
 
+static enum client_library read_program_library(struct reader *reader, const struct tree *tree, enum verb call)
+{
+	const char *names[PROGRAM_LIBRARY_COUNT];
+	enum client_library library;
+
+	for (library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
+		names[library] = client_library_name(library);
+	library = (enum client_library)read_word(reader, tree, "library", names, PROGRAM_LIBRARY_COUNT);
+	if (call == VERB_NONE || library_has(library, call))
+		return library;
+	if (library >= CLIENT_LIBRARY_COUNT)
+		mistake(&reader->reading, tree->at,
+			"library: for lib%s, 'call' is initialize or dispatch: choose any other request with 'nth'",
+			names[library]);
+	mistake(&reader->reading, tree->at, "library: lib%s has no function %s: remove 'library'", names[library],
+		verb_name(call));
+}
+
+static void read_fault_effect(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	const struct field *error = field(fields, "error"), *delay = field(fields, "delay");
+
+	if (error == NULL && delay == NULL)
+		mistake(&reader->reading, fields->map->at, "fault: missing key 'error': add 'error: TRY_AGAIN'%s",
+			step->fault_programs.count ? ", or 'delay: 2s'" : "");
+	if (delay == NULL) {
+		step->fault_error = read_fault_error(reader, error->tree);
+		return;
+	}
+	if (error != NULL)
+		mistake(&reader->reading, delay->tree->at, "'error' and 'delay' in one fault: write a step for each");
+	if (!step->fault_programs.count)
+		mistake(&reader->reading, delay->tree->at,
+			"delay: only a real program's request can be delayed: write 'program: NAME' in place of "
+			"'node'");
+	if (delay->number == 0)
+		expected(reader, delay->tree, "delay", "a duration above 0");
+	if (!program_fault_is_possible(step->fault_call, VQ_ERR_TRY_AGAIN))
+		mistake(&reader->reading, field(fields, "call")->tree->at,
+			"call: %s sends no request that could be delayed: use initialize, or a request such as "
+			"trackstart",
+			verb_name(step->fault_call));
+	step->fault_delay_ns = delay->number;
+}
+
 static void read_fault_programs(struct reader *reader, const struct fields *fields, struct step *step)
 {
 	static const char *const client_keys[] = {"client", "dispatch", "callbacks", "slow", "in_callback", "model"};
@@ -76,16 +121,9 @@ static void read_fault_programs(struct reader *reader, const struct fields *fiel
 		mistake(&reader->reading, name->at,
 			"program: %s runs on qnetd, which has no corosync: name a program on a node",
 			quoted(&reader->reading, name->text, name->size));
-	if (library != NULL) {
-		const enum client_library linked = read_library(reader, library);
-
-		if (step->fault_call != VERB_NONE && !library_has(linked, step->fault_call))
-			mistake(&reader->reading, library->tree->at,
-				"library: lib%s has no function %s: remove 'library'", client_library_name(linked),
-				verb_name(step->fault_call));
-		step->fault_has_library = true;
-		step->fault_library = linked;
-	}
+	step->fault_has_library = library != NULL;
+	if (library != NULL)
+		step->fault_library = read_program_library(reader, library->tree, step->fault_call);
 	step->fault_programs = programs;
 }
 
@@ -104,7 +142,7 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 		step->client = client_use(reader, &fields, step->fault_call);
 	else
 		mistake(&reader->reading, fields.map->at, "fault: missing key 'node' or 'program'");
-	step->fault_error = read_fault_error(reader, field(&fields, "error")->tree);
+	read_fault_effect(reader, &fields, step);
 	step->fault_is_shared = field(&fields, "client") == NULL && !step->fault_programs.count;
 	read_fault_extent(reader, &fields, step);
 	obstacle = program_fault_obstacle(step->fault_call, step->fault_error);
@@ -112,6 +150,29 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 		mistake(&reader->reading, fields.map->at, "fault: cannot inject %s into %s of a real program: %s",
 			vq_error_name(step->fault_error),
 			step->fault_call == VERB_NONE ? "any call" : verb_name(step->fault_call), obstacle);
+}
+
+void read_delayed(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	const uint32_t count = tree->kind == TREE_LIST ? tree->count : 1;
+	struct program_range *ranges = take(&reader->reading, count + 1, sizeof *ranges);
+	struct delayed_pattern *patterns;
+	size_t total = 0;
+
+	if (count == 0)
+		mistake(&reader->reading, tree->at, "delayed: the list is empty: name a program");
+	for (uint32_t i = 0; i < count; i++) {
+		const struct tree *name = tree->kind == TREE_LIST ? tree->items[i] : tree;
+
+		(void)read_text(reader, name, "delayed");
+		ranges[i] = find_programs(reader, name);
+		total += ranges[i].count;
+	}
+	step->expect.delayed = patterns = take(&reader->reading, total, sizeof *patterns);
+	for (uint32_t i = 0; i < count; i++)
+		for (uint32_t k = 0; k < ranges[i].count; k++)
+			patterns[step->expect.delayed_count++] =
+				(struct delayed_pattern){tree->at, ranges[i].first + k};
 }
 
 /* The next client of real programs on the node, wrapping around; `after` itself if there is none. */

@@ -5,6 +5,8 @@
 #include "sim/scenario/reader.h"
 
 void read_fault(struct reader *reader, const struct tree *value, struct step *step);
+/* The expectation that goes with its `delay`. */
+void read_delayed(struct reader *reader, const struct tree *tree, struct step *step);
 /*
  * Call once the clients of real programs exist. Each fault for a program gets one of them, in whose queue the checker
  * counts its uses. They take turns, so that no queue fills up.

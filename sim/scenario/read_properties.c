@@ -118,6 +118,7 @@ static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 		fields_read(reader, &words_needs_quorum, item_at(tree, i), &fields);
 		read_role(reader, item_at(tree, i), &fields, &needs[i].role);
 		needs[i].within_ns = field(&fields, "within")->number;
+		needs[i].resumes = field(&fields, "resumes") && field(&fields, "resumes")->number;
 		for (uint32_t k = 0; k < reader->scenario->program_count; k++)
 			if (role_has_program(&needs[i].role, k) && reader->scenario->programs[k].node == SERVER_INDEX)
 				mistake(&reader->reading, field(&fields, "program")->tree->at,

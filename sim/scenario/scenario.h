@@ -128,8 +128,15 @@ static inline bool verb_is_of_extra_info(enum verb verb)
 	return verb == VERB_SET_EXTRA_INFO || verb == VERB_GET_EXTRA_INFO;
 }
 
-/* What a client links, and asks. */
-enum client_library { LIBRARY_VOTEQUORUM, LIBRARY_QUORUM };
+/* What a client links, and asks. Only real programs link the last three. */
+enum client_library {
+	LIBRARY_VOTEQUORUM,
+	LIBRARY_QUORUM,
+	LIBRARY_CMAP,
+	LIBRARY_CFG,
+	LIBRARY_CPG,
+	PROGRAM_LIBRARY_COUNT
+};
 const char *client_library_name(enum client_library library);
 /* Has it this function? */
 bool library_has(enum client_library library, enum verb call);
@@ -172,6 +179,7 @@ struct scenario_client {
 	KEY(LOG, log, LIST(log_count, logs), EVENTS, DAEMON, OTHER, WAITS, DURING) \
 	KEY(OUTPUT, output, LIST(output_count, outputs), EVENTS, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
 	KEY(EXIT, exit, LIST(exit_count, exits), END, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
+	KEY(DELAYED, delayed, LIST(delayed_count, delayed), END, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
 	KEY(RESOURCES, resources, LIST(resource_count, resources), MOMENT, RESOURCE, OTHER, WAITS, AT_END) \
 	KEY(NEVER_TWICE, never_twice, LIST(never_twice_count, never_twice), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(NEVER_STALE, never_stale, LIST(never_stale_count, never_stale), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
@@ -315,6 +323,11 @@ struct output_pattern { /* lines of a program since the step began, others may s
 #define STATUS_ANY 256u     /* `exit: any`: it has ended */
 #define STATUS_RUNNING 257u /* `exit: running`: it has not */
 
+struct delayed_pattern {
+	struct position at;
+	uint32_t program;
+};
+
 struct exit_pattern {
 	struct position at;
 	uint32_t program;
@@ -352,6 +365,8 @@ struct expectation {
 	const struct output_pattern *outputs;
 	uint32_t exit_count;
 	const struct exit_pattern *exits;
+	uint32_t delayed_count;
+	const struct delayed_pattern *delayed;
 	uint32_t resource_count;
 	const struct resource_pattern *resources;
 	uint32_t never_twice_count;
@@ -497,10 +512,11 @@ struct step {
 	bool fault_is_shared;   /* it names no client, so it also applies to client2, client3 and so on */
 	/* fault, for real programs (program_faults.h) */
 	struct program_range fault_programs; /* count 0: it names a node */
-	bool fault_has_library;              /* false: calls of either library */
+	bool fault_has_library;              /* false: libvotequorum and libquorum; for a delay, any */
 	enum client_library fault_library;
-	uint32_t fault_nth;    /* the first matching call that fails, from 1; 0: not given */
-	uint64_t fault_for_ns; /* instead of `times`; 0: not given */
+	uint32_t fault_nth;      /* the first matching call that fails, from 1; 0: not given */
+	uint64_t fault_for_ns;   /* instead of `times`; 0: not given */
+	uint64_t fault_delay_ns; /* instead of an error; 0: not given */
 
 	const struct ipc_step *ipc; /* on the node that nodes names */
 

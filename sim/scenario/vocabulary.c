@@ -21,13 +21,17 @@ const char *verb_name(enum verb verb)
 
 const char *client_library_name(enum client_library library)
 {
-	return library == LIBRARY_QUORUM ? "quorum" : "votequorum";
+	static const char *const names[PROGRAM_LIBRARY_COUNT] = {"votequorum", "quorum", "cmap", "cfg", "cpg"};
+
+	return names[library];
 }
 
 bool library_has(enum client_library library, enum verb call)
 {
 	if (call >= VERB_INITIALIZE && call <= VERB_CONTEXT_SET)
 		return true;
+	if (library > LIBRARY_QUORUM)
+		return false;
 	if (call == VERB_TRACKSTART || call == VERB_TRACKSTOP)
 		return true;
 	return (call == VERB_GETQUORATE) == (library == LIBRARY_QUORUM);

@@ -35,7 +35,8 @@ static struct value_tree *key_value(struct value_maker maker, const struct expec
 			if (!list || strcmp(list->key, value->key) != 0)
 				list = value_put(whole, value->key, value_new(maker.arena, VALUE_LIST));
 			(void)value_put(list, NULL, value);
-		} else if ((key == EXPECT_NEVER_TWICE || key == EXPECT_NEVER_STALE) && !value->number) {
+		} else if (key == EXPECT_DELAYED ||
+			   ((key == EXPECT_NEVER_TWICE || key == EXPECT_NEVER_STALE) && !value->number)) {
 			whole->is_mapping = false;
 			(void)value_put(whole, NULL, value_word(maker.arena, VALUE_TEXT, value->key));
 		} else {
@@ -178,7 +179,8 @@ static void dump_key(struct dump *dump, struct value_maker maker, const struct e
 {
 	if (expect_key_is(key, ABOUT_CLIENT)) {
 		dump_callbacks(dump, maker, expect, key);
-	} else if (key == EXPECT_INFO || key == EXPECT_AWAY || expect_key_is(key, ABOUT_PROGRAM)) {
+	} else if (key == EXPECT_INFO || key == EXPECT_AWAY ||
+		   (expect_key_is(key, ABOUT_PROGRAM) && key != EXPECT_DELAYED)) {
 		dump_items(dump, maker, expect, key);
 	} else if (key == EXPECT_REPLY) {
 		json_open(&dump->json, "reply", '{');
@@ -214,7 +216,7 @@ void dump_expected(struct dump *dump, const struct expectation *expect)
 		EXPECT_QUORATE,        EXPECT_MEMBERS,   EXPECT_INFO,    EXPECT_CALLBACKS,   EXPECT_CALLBACKS_EXCLUDE,
 		EXPECT_CALLBACKS_LAST, EXPECT_REPLY,     EXPECT_REFUSED, EXPECT_LOG,         EXPECT_OUTPUT,
 		EXPECT_EXIT,           EXPECT_RESOURCES, EXPECT_AWAY,    EXPECT_NEVER_TWICE, EXPECT_NEVER_STALE,
-		EXPECT_SPLIT_BRAIN};
+		EXPECT_SPLIT_BRAIN,    EXPECT_DELAYED};
 	struct arena arena = {0};
 	const struct value_maker maker = {.arena = &arena, .scenario = dump->scenario};
 

@@ -67,6 +67,8 @@ static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenari
 			yaml_open(yaml, NULL, '{');
 		write_role(yaml, scenario, &scenario->quorum_needs[i].role);
 		yaml_duration(yaml, "within", scenario->quorum_needs[i].within_ns);
+		if (scenario->quorum_needs[i].resumes)
+			yaml_bool(yaml, "resumes", true);
 		if (is_list)
 			yaml_close(yaml, '}');
 	}
@@ -181,8 +183,8 @@ static void dump_texts(struct json *json, const char *key, struct text_list list
 	json_close(json, ']');
 }
 
-/* `within_ns` may be NULL. */
-static void dump_role(struct json *json, const struct exclusive_role *role, const uint64_t *within_ns)
+/* `need` may be NULL. */
+static void dump_role(struct json *json, const struct exclusive_role *role, const struct quorum_need *need)
 {
 	json_open(json, NULL, '{');
 	json_open(json, "programs", '[');
@@ -193,8 +195,10 @@ static void dump_role(struct json *json, const struct exclusive_role *role, cons
 	dump_texts(json, "until", role->until);
 	if (role->is_keyed)
 		json_bool(json, "keyed", true);
-	if (within_ns)
-		json_number(json, "within_ns", *within_ns);
+	if (need)
+		json_number(json, "within_ns", need->within_ns);
+	if (need && need->resumes)
+		json_bool(json, "resumes", true);
 	json_close(json, '}');
 }
 
@@ -209,7 +213,7 @@ void dump_program_properties(struct json *json, const struct scenario *scenario)
 	if (scenario->quorum_need_count) {
 		json_open(json, "needs_quorum", '[');
 		for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
-			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i].within_ns);
+			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i]);
 		json_close(json, ']');
 	}
 	if (scenario->progress) {

@@ -287,7 +287,10 @@ static void write_fault(struct scenario_writer *writer, const struct step *step)
 			yaml_word(&writer->yaml, "library", client_library_name(step->fault_library));
 		if (step->fault_call != VERB_NONE)
 			yaml_word(&writer->yaml, "call", verb_name(step->fault_call));
-		yaml_word(&writer->yaml, "error", vq_error_name(step->fault_error));
+		if (step->fault_delay_ns)
+			yaml_duration(&writer->yaml, "delay", step->fault_delay_ns);
+		else
+			yaml_word(&writer->yaml, "error", vq_error_name(step->fault_error));
 		if (step->fault_repeats)
 			yaml_number(&writer->yaml, "times", step->fault_repeats + 1);
 		if (step->fault_for_ns)

@@ -79,7 +79,7 @@ static uint32_t hashed_verb(enum verb verb)
 
 void event_hash_add(struct event_hash *hash, const struct observation *observation)
 {
-	if (observation->kind == OBSERVE_READ) /* released hashes do not have it */
+	if (trace_omits(observation))
 		return;
 	hash_word(hash, observation->time_ns);
 	hash_pair(hash, hashed_kind(observation->kind) << 16 | hashed_verb(observation->verb), observation->step);

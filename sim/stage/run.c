@@ -241,6 +241,7 @@ void run_complete(struct run *run)
 		findings_missing(run, result->virtual_ns);
 	result->callbacks = check_callbacks(run->stage.check);
 	result->expectations = check_expectations(run->stage.check);
+	result->clients = check_client_evidence(run->stage.check);
 	result->sometimes = check_sometimes(run->stage.check);
 	result->exercised = allocate(check_rule_count, sizeof *result->exercised);
 	for (uint32_t i = 0; i < check_rule_count; i++)

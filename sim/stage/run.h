@@ -87,6 +87,7 @@ struct run_result {
 	uint64_t callbacks;
 	uint64_t expectations; /* things compared with what the scenario expects */
 	uint64_t sometimes;    /* bit mask: the conditions of `sometimes` that were true at some moment */
+	struct client_evidence clients;
 	uint64_t events;
 	uint64_t virtual_ns;
 	char hash[33];        /* of what clients and programs saw */

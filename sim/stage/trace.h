@@ -31,8 +31,9 @@ struct trace {
 /* Released hashes do not have reads, and a stack depends on the host's tools and on where a loop was interrupted. */
 static inline bool trace_omits(const struct observation *observation)
 {
-	return observation->kind == OBSERVE_READ ||
-	       (observation->kind == OBSERVE_LOG && observation->number & LOG_STACK);
+	return observation->kind == OBSERVE_READ || observation->kind == OBSERVE_REQUEST ||
+	       (observation->kind == OBSERVE_LOG &&
+		observation->number & (LOG_STACK | LOG_CLIENTS_BEGIN | LOG_CLIENTS_GONE));
 }
 
 void trace_init(struct trace *trace, const struct scenario *scenario, bool keep, bool all, bool label);

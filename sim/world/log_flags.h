@@ -25,6 +25,10 @@ enum log_flag {
 	LOG_SPIN = 8192,
 	LOG_HOT_RETRY = 16384,
 	LOG_STUCK = 32768,
+	LOG_HANDLED = 1 << 16,       /* with LOG_CRASH: the process has exited in its own handler of the signal */
+	LOG_RUNAWAY = 1 << 17,       /* with LOG_SPIN: it makes no system call */
+	LOG_CLIENTS_BEGIN = 1 << 18, /* a process connects or tries to, and no other that has done so is alive */
+	LOG_CLIENTS_GONE = 1 << 19,  /* the last such process has exited, but the program has others */
 	/* Where a thread crashes, spins or hangs, in parts: what it does, then its frames ("#0 ...") and any advice. */
 	LOG_STACK = 1 << 24,
 };

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 CHANGE = [{"stop": 3}, {"wait": "60s"}]
 RESTART = [{"stop": 1}, {"wait": "1s"}, {"start": 1}, {"wait": "9s"}]
 ALONE = [{"crash": [2, 3]}, {"wait": "30s"}]
+NEVER_DUE = "needs_quorum was never due"
 NEEDS = {"program": "app", "from": "serving", "until": "suspended", "within": "5s"}
 
 
@@ -42,6 +43,7 @@ def violated(done):
     ("daemon", "IGNORES_TERM", [], "stuck", "still running"),
 ])
 def test_each_rule_tells_a_defect_from_its_fix_behind_a_shell(program, tmp_path, client, defect, steps, rule, words):
+    steps = [*steps, {"wait": "62s"}]
     sound = check(program, tmp_path, f"{build_client(tmp_path, client)}; exit", steps, "--strict")
     assert sound.returncode == 0, sound.stderr
     done = check(program, tmp_path, f"{build_client(tmp_path, client, defect)}; exit", steps, "--record", "r")
@@ -102,14 +104,15 @@ def test_a_tag_makes_a_violation_a_warning(program, tmp_path):
     ("echo serving; sleep 5; echo suspended", [{"stop": 1}, {"wait": "30s"}], None),
     ("echo serving; sleep 7; echo suspended", [{"stop": 1}, {"wait": "30s"}], "keeps the role"),
     ("echo serving; sleep 5; exit", [{"stop": 1}, {"wait": "30s"}], None),
-    ("echo serving", [{"stop": 1}, {"start": 1, "after": "2s"}, {"wait": "30s"}], None),
-    ("echo serving", [{"pause": 1}, {"wait": "30s"}], None),
-    ("echo serving", [{"crash": 1}, {"wait": "30s"}], None),
+    ("echo serving", [{"stop": 1}, {"start": 1, "after": "2s"}, {"wait": "30s"}], NEVER_DUE),
+    ("echo serving", [{"pause": 1}, {"wait": "30s"}], NEVER_DUE),
+    ("echo serving", [{"crash": 1}, {"wait": "30s"}], NEVER_DUE),
     ("echo Serving", ALONE, "needs_quorum checked nothing"),
 ])
 def test_needs_quorum(program, tmp_path, script, steps, failure):
     done = check(program, tmp_path, script + "; sleep 999", steps, "--strict", rules=False, needs_quorum=NEEDS)
     assert done.returncode == (failure is not None) and (failure or "") in done.stderr, done.stderr
+    assert done.stderr.count("FAILED") == done.returncode
 
 
 def test_a_shrunk_scenario_keeps_both_keys(program, tmp_path):

@@ -6,10 +6,18 @@
 
 #include <sys/prctl.h>
 
+#include "sim/machine/syscalls/user_memory.h"
+
 #define REFUSALS_PER_TURN 128u
 
-static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL};
+static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
 #define CRASH_SIGNAL_COUNT (sizeof crash_signals / sizeof *crash_signals)
+
+#define FRAME_MARK UINT64_C(0x63726173682d0000) /* plus the signal's number */
+#define HANDLER_STACK_MAX 0x40000u
+
+static void *own_handlers[32],
+	*replaced_handler; /* of the program, by signal; what its latest sigaction() found there */
 
 /* NULL: the program is not watched. */
 static struct shared_client *my_client(void)
@@ -68,17 +76,55 @@ bool client_watch_take_crash(int number, const struct kernel_sigaction *action)
 	return true;
 }
 
+void client_watch_call_handler(void *handler, int number, siginfo_t *info, void *context)
+{
+	const volatile uint64_t mark = FRAME_MARK + (uint64_t)number;
+
+	thread_data()->crash_frame = &mark;
+	((void (*)(int, siginfo_t *, void *))handler)(number, info, context);
+	thread_data()->crash_frame = NULL;
+}
+
+/* A handler that has recovered by longjmp() has left its frame: the stack is above it now, or has overwritten it. */
+void client_watch_note_exit(const ucontext_t *context)
+{
+	const volatile uint64_t *frame = thread_data()->crash_frame;
+	struct shared_client *client = my_client();
+
+	if (!frame || !client || client->crash_signal ||
+	    (uintptr_t)frame - (uintptr_t)context->uc_mcontext.gregs[REG_RSP] > HANDLER_STACK_MAX ||
+	    !can_read((const void *)frame, sizeof *frame) || *frame - FRAME_MARK >= 32)
+		return;
+	client_watch_note_crash((int)(*frame - FRAME_MARK));
+	client->was_handled = 1;
+}
+
+static void on_handled_crash(int number, siginfo_t *info, void *context)
+{
+	client_watch_call_handler(own_handlers[number], number, info, context);
+}
+
 void client_watch_wrap_action(int number, struct kernel_sigaction *action)
 {
-	for (size_t i = 0; i < CRASH_SIGNAL_COUNT; i++)
-		if (number == crash_signals[i] && action->handler == (void *)SIG_DFL && is_scenario_program())
+	for (size_t i = 0; i < CRASH_SIGNAL_COUNT; i++) {
+		if (number != crash_signals[i] || !is_scenario_program())
+			continue;
+		replaced_handler = own_handlers[number];
+		if (action->handler == (void *)SIG_DFL) {
 			action->handler = (void *)on_crash;
+		} else if (action->handler != (void *)SIG_IGN && my_client() && !thread_data()->spawned) {
+			own_handlers[number] = action->handler;
+			action->handler = (void *)on_handled_crash;
+		}
+	}
 }
 
 void client_watch_unwrap_action(struct kernel_sigaction *action)
 {
 	if (action->handler == (void *)on_crash)
 		action->handler = (void *)SIG_DFL;
+	else if (action->handler == (void *)on_handled_crash)
+		action->handler = replaced_handler;
 }
 
 void client_watch_start(void)
@@ -98,7 +144,10 @@ void client_watch_note_refusal(void)
 {
 	struct shared_client *client = my_client();
 
-	if (!client || ++client->refusals % REFUSALS_PER_TURN != 0)
+	if (!client)
+		return;
+	client->refused_pid = my_slot()->host_pid;
+	if (++client->refusals % REFUSALS_PER_TURN != 0)
 		return;
 	if (client->refused_ns != now_ns()) { /* time passes anyway, and a delay would look like the end of a spin */
 		client->refused_ns = now_ns();

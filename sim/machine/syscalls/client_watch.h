@@ -10,6 +10,9 @@ void client_watch_start(void);
 void client_watch_note_crash(int number);
 /* True: the action stood in for the default one, which is restored, and the caller lets the signal kill the process. */
 bool client_watch_take_crash(int number, const struct kernel_sigaction *action);
+/* Runs the program's own handler of such a signal. If that exits, the program has crashed all the same. */
+void client_watch_call_handler(void *handler, int number, siginfo_t *info, void *context);
+void client_watch_note_exit(const ucontext_t *context);
 /* Changes an action that the program sets into the one for the kernel; and back. */
 void client_watch_wrap_action(int number, struct kernel_sigaction *action);
 void client_watch_unwrap_action(struct kernel_sigaction *action);

@@ -1,6 +1,7 @@
 /*
  * clone, fork and exit. Every new thread gets a slot and waits for its turn before it runs program code.
  */
+#include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/handlers.h"
 
 #include <errno.h>
@@ -266,12 +267,12 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 {
 	const long status = args[0];
 
-	(void)context;
 	if (thread_data()->spawned) { /* it exits before exec(); is_woken reports that to clone_spawn() */
 		thread_data()->spawned->is_woken = 1;
 		for (;;)
 			kernel_call(number, status, 0, 0, 0, 0, 0);
 	}
+	client_watch_note_exit(context);
 	warn_of_vfork();
 	wake_node();
 	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);

@@ -192,8 +192,8 @@ struct shared_refusal { /* see refusals.h */
 struct shared_client { /* see client_watch.h */
 	uint64_t refused_ns;
 	uint32_t is_watched;
-	uint32_t refusals;
-	uint32_t crash_signal; /* votesim resets it */
+	uint32_t refusals, refused_pid;     /* the latest, as the host sees it */
+	uint32_t crash_signal, was_handled; /* votesim resets them */
 	char crashed_name[16];
 };
 

@@ -72,7 +72,7 @@ static void call_handler(siginfo_t *info, void *context)
 	}
 	if (!(action.flags & SA_NODEFER) || action.blocked & segv)
 		thread_data()->blocked |= segv;
-	((void (*)(int, siginfo_t *, void *))action.handler)(SIGSEGV, info, context);
+	client_watch_call_handler(action.handler, SIGSEGV, info, context);
 	thread_data()->blocked = (thread_data()->blocked & ~segv) | before;
 }
 

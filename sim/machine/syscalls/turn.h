@@ -53,10 +53,11 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint64_t cpu_read_ns, cpu_read_system_ns;
 	struct loop_samples samples;
 	struct lock_samples lock_samples;
-	uint32_t points_left; /* in this turn; 0: not drawn yet. See preemption.h. */
-	ucontext_t *context;  /* of the program, during a call or a sample; else NULL */
-	uint64_t page_faults; /* that memory_count_faults() has counted */
-	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
+	uint32_t points_left;                 /* in this turn; 0: not drawn yet. See preemption.h. */
+	ucontext_t *context;                  /* of the program, during a call or a sample; else NULL */
+	uint64_t page_faults;                 /* that memory_count_faults() has counted */
+	const volatile uint64_t *crash_frame; /* see client_watch_call_handler() */
+	uint32_t rounds_down;                 /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
 
 static inline struct thread_data *thread_data(void)

@@ -129,7 +129,7 @@ static void put_call(const struct scenario *scenario, const struct step *step, F
 		fprintf(to, " cast_vote %u", step->request.cast_vote);
 	if (step->verb == VERB_FAULT)
 		fprintf(to, " %s: %s", step->fault_call == VERB_NONE ? "next call" : verb_name(step->fault_call),
-			vq_error_name(step->fault_error));
+			step->fault_delay_ns ? "delayed" : vq_error_name(step->fault_error));
 }
 
 void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)

@@ -6,7 +6,13 @@
 
 enum client_library connection_library(const struct connection *connection)
 {
-	return connection->service == SERVICE_QUORUM ? LIBRARY_QUORUM : LIBRARY_VOTEQUORUM;
+	static const enum client_library libraries[SERVICE_COUNT] = {[SERVICE_CMAP] = LIBRARY_CMAP,
+								     [SERVICE_CFG] = LIBRARY_CFG,
+								     [SERVICE_CPG] = LIBRARY_CPG,
+								     [SERVICE_QUORUM] = LIBRARY_QUORUM,
+								     [SERVICE_VOTEQUORUM] = LIBRARY_VOTEQUORUM};
+
+	return libraries[connection->service];
 }
 
 bool connection_take_client(struct world *world, uint32_t number)
@@ -50,4 +56,15 @@ void connection_observe_result(struct world *world, uint32_t connection, enum ve
 {
 	connection_observe(world, connection,
 			   (struct observation){.kind = OBSERVE_REPLY, .verb = verb, .number = (uint64_t)error});
+}
+
+void connection_observe_request(struct world *world, uint32_t number, const struct request_event *request)
+{
+	const struct connection *connection = connection_of(world, number);
+
+	observe(world, &(struct observation){.kind = OBSERVE_REQUEST,
+					     .node = connection->node,
+					     .client = NONE,
+					     .context = connection->program_plus_one - 1,
+					     .data = request});
 }

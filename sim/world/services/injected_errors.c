@@ -1,4 +1,4 @@
-/* The `fault` steps that apply to real programs: which call gets which error. */
+/* The `fault` steps that apply to real programs: which call gets which error or delay. */
 #include "sim/scenario/program_faults.h"
 #include "sim/world/services/services.h"
 
@@ -62,24 +62,30 @@ static bool is_in_force(const struct world *world, const struct armed_fault *fau
 	return fault->calls < step->fault_nth || state_of(world)->now_ns - fault->since_ns < step->fault_for_ns;
 }
 
-static bool matches_call(const struct step *step, const struct connection *connection, enum verb call)
+static bool matches_request(const struct step *step, const struct request_event *request)
 {
-	if (step->fault_has_library && step->fault_library != connection_library(connection))
+	const bool delays = step->fault_delay_ns != 0;
+
+	if (delays != (request->phase == REQUEST_DELAYED) ||
+	    (step->fault_has_library ? step->fault_library != request->library
+				     : !delays && request->library >= CLIENT_LIBRARY_COUNT))
 		return false;
-	return step->fault_call == call || (step->fault_call == VERB_NONE && call != VERB_DISPATCH);
+	return step->fault_call == request->call || (step->fault_call == VERB_NONE && request->call != VERB_DISPATCH);
 }
 
-const struct step *injected_error_take(struct world *world, uint32_t number, enum verb call)
+static const struct step *take_fault(struct world *world, uint32_t number, struct request_event request,
+				     enum request_phase effect)
 {
 	struct armed_faults *faults = injected_errors_state(world);
 	const struct connection *connection = connection_of(world, number);
 	const struct step *oldest = NULL;
 
-	for (uint32_t i = 0; i < faults->count && connection->client != NONE && !connection->is_dropped; i++) {
+	request.phase = effect;
+	for (uint32_t i = 0; i < faults->count && *request.function && !connection->is_dropped; i++) {
 		struct armed_fault *fault = &faults->list[i];
 		const struct step *step = &world->scenario->steps[fault->step];
 
-		if (!is_in_force(world, fault, connection) || !matches_call(step, connection, call))
+		if (!is_in_force(world, fault, connection) || !matches_request(step, &request))
 			continue;
 		if (++fault->calls == step->fault_nth)
 			fault->since_ns = state_of(world)->now_ns;
@@ -88,8 +94,34 @@ const struct step *injected_error_take(struct world *world, uint32_t number, enu
 		fault->failures++;
 		fault->failed_ns = state_of(world)->now_ns;
 		oldest = step;
+		request.step = fault->step;
 	}
+	if (oldest)
+		connection_observe_request(world, number, &request);
 	return oldest;
+}
+
+const struct step *injected_error_take(struct world *world, uint32_t number, enum verb call)
+{
+	const struct armed_faults *faults = injected_errors_state(world);
+	const struct connection *connection = connection_of(world, number);
+
+	if (!faults->count || (connection_library(connection) < CLIENT_LIBRARY_COUNT && connection->client == NONE))
+		return NULL;
+	return take_fault(world, number, request_of_call(connection, call), REQUEST_FAILED);
+}
+
+uint64_t injected_delay_ns(struct world *world, uint32_t connection, struct request_event request)
+{
+	const struct step *fault;
+
+	if (!*request.function)
+		return 0;
+	connection_observe_request(world, connection, &request);
+	if (connection_of(world, connection)->release_ns) /* it waits behind that of another thread */
+		return 0;
+	fault = take_fault(world, connection, request, REQUEST_DELAYED);
+	return fault ? fault->fault_delay_ns : 0;
 }
 
 void injected_error_observe(struct world *world, uint32_t connection, enum verb call, const struct step *fault)
@@ -101,16 +133,30 @@ void injected_error_observe(struct world *world, uint32_t connection, enum verb 
 						.context = (uint64_t)(fault - world->scenario->steps)});
 }
 
-int injected_error_of_request(struct world *world, uint32_t connection, enum verb call)
+static int fail_request(struct world *world, uint32_t connection, enum verb call, const struct step *fault)
 {
-	const struct step *fault = injected_error_take(world, connection, call);
-
 	if (!fault)
 		return 0;
 	injected_error_observe(world, connection, call, fault);
 	if (fault->fault_error == VQ_ERR_LIBRARY)
 		connection_drop(world, connection);
 	return fault->fault_error;
+}
+
+int injected_error_of_request(struct world *world, uint32_t connection, enum verb call)
+{
+	return fail_request(world, connection, call, injected_error_take(world, connection, call));
+}
+
+int injected_error_of_id(struct world *world, uint32_t number, uint32_t id)
+{
+	const struct armed_faults *faults = injected_errors_state(world);
+	const struct connection *connection = connection_of(world, number);
+
+	if (!faults->count || connection_library(connection) < CLIENT_LIBRARY_COUNT)
+		return 0;
+	return fail_request(world, number, VERB_NONE,
+			    take_fault(world, number, request_of_id(connection, id), REQUEST_FAILED));
 }
 
 bool injected_error_is_retried_hot(const struct world *world, uint32_t connection)

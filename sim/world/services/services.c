@@ -28,8 +28,9 @@ struct services_layout { /* offsets in the world's block */
 	size_t state_at[SERVICE_COUNT], state_bytes[SERVICE_COUNT]; /* per node */
 };
 
-#define DETAIL_RESUME 0u  /* event detail: serve the connections that are waiting */
-#define DETAIL_SERVICE 1u /* plus the service number: service_event() */
+#define DETAIL_RESUME 0u     /* event detail: serve the connections that are waiting */
+#define DETAIL_RELEASE 0xffu /* the delay of connection `c` ends */
+#define DETAIL_SERVICE 1u    /* plus the service number: service_event() */
 
 #define HOT_RETRY_DELAY_NS (100 * SCENARIO_MS)
 
@@ -128,6 +129,33 @@ static bool delay_hot_retry(struct world *world, uint32_t number)
 	participant_event(world, &corosync_services, state_of(world)->now_ns + HOT_RETRY_DELAY_NS, true,
 			  (struct event){.a = node, .b = node_of(world, node)->boots});
 	return true;
+}
+
+/* Steps do not wait for the end of a delay: they are meant to fall into it. */
+static void begin_delay(struct world *world, uint32_t number, struct request_event request)
+{
+	const uint64_t delay_ns = injected_delay_ns(world, number, request),
+		       release_ns = state_of(world)->now_ns + delay_ns;
+	const uint32_t node = connection_of(world, number)->node;
+
+	if (!delay_ns)
+		return;
+	connection_of(world, number)->release_ns = release_ns;
+	world_reserve(world, 1, 0);
+	participant_event(
+		world, &corosync_services, release_ns, true,
+		(struct event){.a = node, .b = node_of(world, node)->boots, .c = number, .detail = DETAIL_RELEASE});
+}
+
+static void end_delay(struct world *world, uint32_t number)
+{
+	struct connection *connection = connection_of(world, number);
+
+	if (!connection->release_ns)
+		return;
+	connection->release_ns = 0;
+	connection_observe_request(
+		world, number, &(struct request_event){REQUEST_RELEASED, .library = connection_library(connection)});
 }
 
 /* ---- state and events of services ---- */
@@ -304,11 +332,13 @@ static void serve_request(struct world *world, uint32_t number, const struct que
 	const struct service_kind *kind = kinds[connection_of(world, number)->service];
 	const unsigned char *bytes = (const unsigned char *)(request + 1);
 	uint32_t node = connection_of(world, number)->node, last = last_pending(world, node), id = wire_u32(bytes, 0);
+	int error;
 
 	connection_counts(world, number)->requests++;
 	world_reserve_call(world);
-	if (id >= kind->request_count)
-		connection_respond_status(world, number, 0, VQ_ERR_INVALID_PARAM);
+	error = id >= kind->request_count ? VQ_ERR_INVALID_PARAM : injected_error_of_id(world, number, id);
+	if (error)
+		connection_respond_status(world, number, 0, error);
 	else
 		kind->request(world, number, bytes, request->size);
 	if (last_pending(world, node) != last && !(kind->invisible_requests >> id & 1u))
@@ -324,7 +354,7 @@ static bool is_responsive(const struct world *world, uint32_t node)
 static bool may_serve(const struct world *world, const struct connection *connection)
 {
 	return connection->phase == CONNECTION_OPEN && !connection->response_pending && !connection->held &&
-	       is_responsive(world, connection->node);
+	       !connection->release_ns && is_responsive(world, connection->node);
 }
 
 static void serve_waiting(struct world *world, uint32_t number)
@@ -345,6 +375,10 @@ static void receive_request(struct world *world, const struct incoming *input)
 	if (connection->phase == CONNECTION_FREE)
 		return;
 	request = copy_request(input->data, input->size);
+	if (connection->program_plus_one)
+		begin_delay(world, input->connection,
+			    request_of_id(connection, wire_u32((const unsigned char *)(request + 1), 0)));
+	connection = connection_of(world, input->connection); /* the block may have moved */
 	if (!connection->queue_first && may_serve(world, connection) && !delay_hot_retry(world, input->connection))
 		serve_request(world, input->connection, request);
 	else
@@ -358,6 +392,7 @@ static void free_connection(struct world *world, uint32_t number, enum client_ph
 {
 	struct connection *connection = connection_of(world, number);
 
+	end_delay(world, number);
 	counts_end(world, number);
 	connection->phase = CONNECTION_FREE;
 	if (connection->client != NONE)
@@ -451,6 +486,8 @@ static void accept_when_ready(struct world *world, uint32_t number)
 {
 	uint32_t node = connection_of(world, number)->node;
 
+	if (connection_of(world, number)->release_ns)
+		return;
 	if (has_undelivered_requests(world, node))
 		schedule_resume(world, node, world->scenario->network.latency_ns + 1);
 	else
@@ -470,6 +507,8 @@ static void connect_program(struct world *world, const struct incoming *input)
 				    .phase = CONNECTION_PENDING,
 				    .service = (uint8_t)input->service};
 	counts_begin(world, number, ++last_sent(world, input->node)->connections, input->data, input->size);
+	if (input->is_of_program && kinds[input->service] && node_of(world, input->node)->up)
+		begin_delay(world, number, request_of_call(connection_of(world, number), VERB_INITIALIZE));
 	world_reserve_call(world);
 	if (is_responsive(world, input->node) && !delay_hot_retry(world, number))
 		accept_when_ready(world, number);
@@ -604,7 +643,9 @@ static void services_event(struct world *world, struct event event)
 	if (is_stale(world, event))
 		return;
 	world_reserve_call(world);
-	if (detail == DETAIL_RESUME)
+	if (detail == DETAIL_RELEASE && connection_of(world, event.c)->release_ns <= state_of(world)->now_ns)
+		end_delay(world, event.c);
+	if (detail == DETAIL_RESUME || detail == DETAIL_RELEASE)
 		resume(world, event.a);
 	else
 		kinds[detail - DETAIL_SERVICE]->event(world, event.a, event.c);

@@ -8,6 +8,7 @@
 #define SIM_WORLD_SERVICES_SERVICES_H
 
 #include "sim/world/participant.h"
+#include "sim/world/request_event.h"
 
 enum connection_phase {
 	CONNECTION_FREE,
@@ -21,6 +22,7 @@ enum hold {
 };
 
 struct connection {                       /* in the world's block, indexed by connection number */
+	uint64_t release_ns;              /* when the `delay` of a fault ends; 0: it has none */
 	uint32_t node;                    /* index */
 	uint32_t boots;                   /* identifies the daemon instance that accepted it */
 	uint32_t client;                  /* the scenario client that represents it, or NONE */
@@ -34,7 +36,7 @@ struct connection {                       /* in the world's block, indexed by co
 	uint8_t held;                     /* enum hold: why its requests are not served */
 	uint8_t response_pending;         /* see connection_defer_response() */
 	uint8_t is_dropped;               /* see connection_drop() */
-	uint8_t reserved[3];
+	uint8_t reserved[7];
 };
 
 struct connection_counts { /* in the pool */
@@ -96,6 +98,13 @@ void connection_observe(struct world *world, uint32_t connection, struct observa
 void connection_observe_call(struct world *world, uint32_t connection, enum verb verb,
 			     const struct vq_request *request);
 void connection_observe_result(struct world *world, uint32_t connection, enum verb verb, int error);
+/* Of a program's connection to any service. */
+void connection_observe_request(struct world *world, uint32_t connection, const struct request_event *request);
+
+/* ---- request_names.c ---- */
+struct request_event request_of_call(const struct connection *connection, enum verb call);
+/* Its function is empty if no fault can apply to it. */
+struct request_event request_of_id(const struct connection *connection, uint32_t id);
 
 /* ---- injected_errors.c ---- */
 size_t injected_errors_size(const struct scenario *scenario);
@@ -106,6 +115,10 @@ const struct step *injected_error_take(struct world *world, uint32_t connection,
 void injected_error_observe(struct world *world, uint32_t connection, enum verb call, const struct step *fault);
 /* Both for a request. Returns the error to respond with, or 0. LIBRARY also drops the connection. */
 int injected_error_of_request(struct world *world, uint32_t connection, enum verb call);
+/* The same for a request to cmap, cfg or cpg. For those of the other services, it returns 0. */
+int injected_error_of_id(struct world *world, uint32_t connection, uint32_t id);
+/* Observes and counts a request that has just arrived. Returns how long it must wait. */
+uint64_t injected_delay_ns(struct world *world, uint32_t connection, struct request_event request);
 /* Whether the connection's program keeps retrying an injected error without a pause. */
 bool injected_error_is_retried_hot(const struct world *world, uint32_t connection);
 
