@@ -13,7 +13,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 5, or 6 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 6, or 7 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -57,7 +57,7 @@ COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario wit
 	"run a scenario with your own program on one node")
 GROUP(PROBE, "Search for failures, without writing scenarios:")
 COMMAND(PROBE, probe, "[CONF] -- PROGRAM [ARG...]", "test your client program: does it cope with every event and error?",
-	"test a client of libvotequorum or libquorum: observe one run, then put it through every situation, error and "
+	"test a client of libvotequorum or libquorum: observe its calls, then put it through every situation, race, error and "
 	"outage of corosync that it can meet; CONF is a corosync.conf or a scenario (default: three nodes)")
 COMMAND(EXPLORE, explore, "CONF", "systematic: which failures does your corosync.conf survive?",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
@@ -87,10 +87,12 @@ OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program at step K (defaul
 OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the program exits, and return its status")
 OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of the node (default: root)")
 OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
-	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync")
+	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync, and resume afterwards")
 OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
 OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every scenario, for votesim run --programs DIR")
+OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenarios that probe wrote there before")
+OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")
 OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
 	"also fail on warnings, such as a finding that needs an error which corosync 3.1 does not send there")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
@@ -106,7 +108,7 @@ OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line,
 OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
 OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")
 OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
-OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | PROBE | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
+OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | PROBE | LINT, "run N scenarios in parallel (default 1, for probe auto: one per core)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN | PROBE, "print only failures and the summary")
 OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | PROBE | EXEC, "print each run as a table: rings, quorum, callbacks")
 OPTION(UPDATE, "update", 0, NOTHING, 6, RUN,

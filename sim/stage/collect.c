@@ -13,6 +13,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/stage/findings.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/stage/selection.h"
@@ -59,6 +60,16 @@ void collection_error(struct collection *collection, const char *path, const cha
 	va_end(arguments);
 	mistake(collection, path, (struct position){0, 0}, message);
 	free(message);
+}
+
+void collection_error_details(struct collection *collection, const char *lines)
+{
+	struct mistaken *last = &collection->mistaken[collection->mistakes - 1];
+	char *what = text_format("%s\n%s", last->what, lines);
+
+	fputs(lines, stderr);
+	free(last->what);
+	last->what = what;
 }
 
 bool is_scenario_name(const char *name)

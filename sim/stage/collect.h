@@ -58,6 +58,8 @@ const char *message_without_position(const char *message, const char *path);
 /* Prints an error and records it. */
 void collection_error(struct collection *collection, const char *path, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Adds whole lines, which must be printable, to the latest error. */
+void collection_error_details(struct collection *collection, const char *lines);
 void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason);
 /* Is a file of this name, found in a directory, read as a scenario? */
 bool is_scenario_name(const char *name);

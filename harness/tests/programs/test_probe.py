@@ -56,7 +56,7 @@ def test_an_example_passes_and_meets_all_that_it_can(program, tmp_path):
     client = build_client(tmp_path, "poll", sources=EXAMPLES)
     done = probe(program, tmp_path, [client], "--strict", "--active", "quorate: working", "--inactive", "stopped", "--coverage", "c")
     assert done.returncode == 0 and "0 findings, 0 warnings" in done.stdout, done.stderr
-    assert re.search(r"app.* 100(\.0)? %", done.stdout), done.stdout
+    assert re.search(r"poll.* 100(\.0)? %", done.stdout), done.stdout
 
 
 def test_a_program_that_is_broken_from_the_start_gets_one_scenario(program, tmp_path):
@@ -74,17 +74,17 @@ def test_an_argument_elsewhere_does_not_change_the_directory(program, tmp_path):
     (tmp_path / "here/script").write_text("pwd")
     (tmp_path / "data").touch()
     done = probe(program, tmp_path / "here", ["sh", "script", tmp_path / "data"])
-    assert done.returncode == 2 and f'"{tmp_path}/here"' in done.stderr, done.stderr
+    assert done.returncode == 2 and f"| {tmp_path}/here\n" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("command, options, words", [
     (["./missing"], [], "could not be started"),
-    (["sh", "-c", "echo 'no licence'\nexit 3"], [], r'exited with status 3 before it connected.*"no licence"'),
+    (["sh", "-c", "echo 'no licence'\nexit 3"], [], r'exited with status 3 before it connected.*\n.*\| no licence'),
     (["sleep", "999"], [], "did not connect to corosync within"),
     (["sh", "-c", "corosync-cmapctl >/dev/null; sleep 999"], [], "uses other services"),
-    (["corosync-quorumtool", "-s"], [], "needs a program that keeps running"),
+    (["sh", "-c", "corosync-quorumtool -s; exit 4"], [], "exited with status 4 before anything happened"),
     (["./daemon"], ROLE, "closed its output"),
-    (["./poller"], ROLE, 'printed a line with "serving".*"3 votes"'),
+    (["./poller"], ROLE, r'printed a line with "serving".*\n.*\| 3 votes'),
     (["./poller"], ["--active", "votes", "--inactive", " votes"], 'printed a line with "votes"'),
 ])
 def test_no_pass_without_evidence(program, tmp_path, command, options, words):

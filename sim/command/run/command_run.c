@@ -12,6 +12,7 @@
 #include "sim/command/run/against.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/cores.h"
 #include "sim/command/backend/corosync_features.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
@@ -306,15 +307,22 @@ static void skip_run(struct run_command *command, struct skipped_run skipped)
 	results_skip(&command->results, skipped);
 }
 
+static bool has_failed(const struct run_result *result)
+{
+	return result->failures > 0;
+}
+
 static void skip_remaining(void *ctx, const struct scenario *scenario)
 {
 	struct run_command *command = ctx;
 	const bool interrupted = atomic_load(command->stop) != 0;
 
-	command->cut_short += !interrupted;
+	command->cut_short += !interrupted && command->fail_fast;
 	seed_tally_skip(&command->tally);
-	skip_run(command, (struct skipped_run){scenario, interrupted ? "votesim was interrupted"
-								     : "--fail-fast stopped at the first failure"});
+	skip_run(command,
+		 (struct skipped_run){scenario, interrupted          ? "votesim was interrupted"
+						: command->fail_fast ? "--fail-fast stopped at the first failure"
+								     : "probe stopped at an earlier finding"});
 }
 
 static void progress(void *ctx, uint32_t ended, uint32_t count)
@@ -516,6 +524,7 @@ static void fail_job(struct run_command *command, struct job_failure failure, co
 /* Everything but the runs' own failures that decides the status, so that each report can show it. */
 static int check_job(struct run_command *command, const char *path)
 {
+	const char *missing = command->source ? command->source->missing_evidence(command->source->ctx) : NULL;
 	int status = command->not_executed ? EXIT_USAGE : EXIT_HELD;
 
 	if (atomic_load(command->stop) && !command->verdicts.failed)
@@ -527,6 +536,12 @@ static int check_job(struct run_command *command, const char *path)
 		fail_job(command,
 			 (struct job_failure){JOB_NOTHING_RUN, "a scenario runs", path, text_copy("nothing was run")},
 			 NULL);
+		status = EXIT_USAGE;
+	}
+	if (missing && !command->verdicts.failed && !command->results.failure_count) {
+		fail_job(command,
+			 (struct job_failure){JOB_NOTHING_RUN, "each check comes due", path, text_copy(missing)},
+			 missing);
 		status = EXIT_USAGE;
 	}
 	if (check_kept_files(&command->programs) != 0 || command->unwritten) {
@@ -557,7 +572,9 @@ static int run_all(struct run_command *command, const struct collection *collect
 		.jobs = command->jobs,
 		.options = command->options,
 		.done = scenario_run_done,
-		.fail_fast = command->fail_fast,
+		.ends_batch = command->source      ? command->source->ends_batch
+			      : command->fail_fast ? has_failed
+						   : NULL,
 		.skipped = skip_remaining,
 		.progress = command->progress ? progress : NULL,
 		.ctx = command,
@@ -793,7 +810,7 @@ static _Noreturn void run_and_watch(struct run_command *command, char **paths, i
 
 int run_from_source(const struct scenario_source *source, int argc, char **argv)
 {
-	struct run_command command = {.source = source, .jobs = 1, .programs = PROGRAM_OPTIONS_NONE};
+	struct run_command command = {.source = source, .jobs = usable_cores(), .programs = PROGRAM_OPTIONS_NONE};
 	struct collection collection = {0};
 	int status = parse_run(&command, argc, argv);
 

@@ -18,6 +18,9 @@ struct scenario_source {
 	/* Instead of printing the verdicts of each run, and of all before the summary. */
 	void (*add_result)(void *ctx, const struct run_result *result);
 	void (*print_verdicts)(void *ctx, struct verdicts *verdicts);
+	bool (*ends_batch)(const struct run_result *result);
+	/* After the runs, if none has failed. It completes "3 passed, but"; NULL: they are evidence. */
+	const char *(*missing_evidence)(void *ctx);
 };
 
 /* Returns the exit status. */

@@ -14,12 +14,13 @@ struct probe_finding {
 	struct verdict verdict;   /* the best example */
 	struct run_result result; /* of its run: only what is needed to print the verdict */
 	uint32_t runs;
+	bool explains_gaps;                   /* it occurs with nothing but nodes that stop and start, or a delay */
 	const struct scenario *last_scenario; /* of those */
 };
 
 static bool is_client_rule(const struct verdict *verdict)
 {
-	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_STUCK;
+	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_NO_RESUME;
 }
 
 /* What a program does wrong when nothing has failed, it also does wrong after each failure. */
@@ -35,30 +36,65 @@ static bool explains(const struct verdict *known, const struct verdict *added)
 	return known->variant == added->variant && known->warning == added->warning;
 }
 
-/* An error that corosync really sends makes the better example; then the scenario with fewer steps. */
-static bool is_better_example(const struct verdict *added, const struct verdict *known)
+/* Has a step before the verdict delayed a request; or has one injected an error, or changed the votes? */
+static bool follows_step(const struct scenario *scenario, const struct verdict *verdict, bool is_delay)
 {
+	for (uint32_t i = 0; i < scenario->step_count && i <= verdict->step; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if ((step->verb == VERB_FAULT || step->verb == VERB_SETEXPECTED || step->verb == VERB_RELOAD) &&
+		    (step->fault_delay_ns != 0) == is_delay)
+			return true;
+	}
+	return false;
+}
+
+/* An error that corosync really sends makes the better example; then, of two of a kind, the shorter scenario. */
+static bool is_better_example(const struct scenario *scenario, const struct verdict *added,
+			      const struct probe_finding *finding)
+{
+	const struct verdict *known = &finding->verdict;
+
 	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
 		return added->warning == WARNING_NONE;
-	return added->variant == known->variant && added->step < known->step;
+	return added->variant == known->variant && added->step < known->step &&
+	       follows_step(scenario, added, true) == follows_step(finding->result.scenario, known, true);
+}
+
+/* A program that has crashed uses no fault, and one that is deaf does not resume. */
+static bool is_consequence(const struct run_result *result, const struct verdict *verdict)
+{
+	if (verdict->rule != RULE_NO_RESUME && verdict->warning != WARNING_CANNOT_FAIL &&
+	    verdict->warning != WARNING_UNUSED_FAULT && verdict->expectation != EXPECTED_OUTPUT &&
+	    verdict->expectation != EXPECTED_DELAYED)
+		return false;
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+		if (((each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_UNREAD) ||
+		     each->warning == WARNING_EARLY_EXIT) &&
+		    verdict_fails(each) >= verdict_fails(verdict))
+			return true;
+	return false;
 }
 
 static void add_verdict(struct probe_findings *findings, const struct run_result *result,
 			const struct verdict *verdict)
 {
+	const bool is_in_gap = follows_step(result->scenario, verdict, true);
 	struct probe_finding *finding = findings->list;
 
-	while (finding < findings->list + findings->count && !explains(&finding->verdict, verdict))
+	while (finding < findings->list + findings->count &&
+	       !(explains(&finding->verdict, verdict) && (finding->explains_gaps || !is_in_gap)))
 		finding++;
 	if (finding == findings->list + findings->count) {
 		findings->list = doubled(findings->list, findings->count, sizeof *findings->list);
 		finding = &findings->list[findings->count++];
 		*finding = (struct probe_finding){0};
 	}
+	finding->explains_gaps |= !follows_step(result->scenario, verdict, false);
 	finding->runs += finding->last_scenario != result->scenario;
 	finding->last_scenario = result->scenario;
-	if (finding->result.scenario &&
-	    (finding->result.scenario == findings->plainest || !is_better_example(verdict, &finding->verdict)))
+	if (finding->result.scenario && (finding->result.scenario == findings->plainest ||
+					 !is_better_example(result->scenario, verdict, finding)))
 		return;
 	finding->verdict = *verdict;
 	finding->result = (struct run_result){.scenario = result->scenario,
@@ -75,8 +111,9 @@ void probe_findings_add(struct probe_findings *findings, const struct run_result
 		findings->plainest = result->scenario;
 	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
 	     verdict++)
-		if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING ||
-		    verdict->kind == VERDICT_REMARK)
+		if ((verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING ||
+		     verdict->kind == VERDICT_REMARK) &&
+		    !is_consequence(result, verdict))
 			add_verdict(findings, result, verdict);
 	if (!result->stuck || result->interrupted)
 		return;
@@ -95,7 +132,8 @@ static void print_scenario(FILE *to, const struct scenario *scenario, uint32_t s
 	for (uint32_t number = 1; *line && number < end; number++) {
 		char *text = text_format("%.*s", (int)strcspn(line, "\n"), line);
 
-		print_escaped_line(to, "  %-10s%s", number == 1 ? "scenario" : "", text);
+		if (number >= scenario->at.line)
+			print_escaped_line(to, "  %-10s%s", number == scenario->at.line ? "scenario" : "", text);
 		line += strlen(text) + 1;
 		free(text);
 	}

@@ -22,6 +22,7 @@
 #include "sim/report/formats/notes.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/stage/core_choice.h"
 #include "sim/search/swarm/findings_file.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/judge/sanitizer_rules.h"

@@ -1,274 +1,375 @@
 /*
- * Each scenario ends with a change of membership or quorum, and then the grace period: a program that has survived must
- * notice that change. Nodes crash instead of being cut off, which looks the same to a client, and causes neither a race nor
- * a split brain in any cluster.
+ * A fault is followed by silence, in which a program must recover by itself, and then by a change, which it must notice.
+ * Nodes crash or stop instead of being cut off, which looks the same to a client, and causes neither a race nor a split
+ * brain in any cluster.
  */
 #include "sim/writing/probe/client_scenarios.h"
 
-#include <ctype.h>
-
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/judge/client_rules.h"
-#include "sim/scenario/program_faults.h"
-#include "sim/scenario/write_scenario.h"
+#include "sim/writing/probe/scenario_template.h"
 
-#define SECOND_NS (1000 * SCENARIO_MS)
-
-/* ---- steps: a semicolon separates them, and write_variable() gives the values ---- */
+#define COUNT_OF(array) (sizeof(array) / sizeof *(array))
 
 /* The cluster is complete first, because a program may exit if it finds no quorum. */
-#define STARTUP "start: all; run: app; wait: $startup; "
+#define RUN "run: $app$role; wait: $startup; "
+#define STARTUP "start: all; " RUN
+#define STARTUP_ALONE "start: $own; run: $app; wait: $startup; "
 #define FINAL_CHANGE "stop: $peer; wait: 5s; start: $peer; wait: $grace"
 #define ALONE STARTUP "crash: $voters; wait: 5s; "
 #define FLAP "stop: $others; start: $others; "
 #define RESTART "stop: $own; wait: 1s; start: $own; wait: $grace"
+#define JOIN(nodes) "start: {nodes: " nodes ", together: true}"
+#define FOLLOW                                                                                                     \
+	STARTUP "stop: $peer; wait: $resume; start: $peer; wait: 5s; stop: $peer; wait: $resume; crash: $voters; " \
+		"wait: $grace"
+#define LARGE_IDS "{nodes: [167772161, 2886729729, 3232235777]}" /* as corosync derives them from IPv4 addresses */
 
-static const struct situation {
-	const char *name, *description, *steps;
-	const char *tag; /* may be NULL */
-} situations[] = {
-	{"leave-and-join", "Another node leaves, and joins again.", STARTUP FINAL_CHANGE, NULL},
+/* ---- situations ---- */
+
+static const struct situation situations[] = {
+	{"leave-and-join", "Another node leaves, and joins again.", STARTUP FINAL_CHANGE, .flags = IS_PLAIN},
 	{"quorum-lost", "All other nodes crash, and come back later.",
-	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", "long-cut"},
+	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = MAY_CUT_LONG},
 	{"first-node", "The program starts before the other nodes.",
-	 "start: $own; run: app; wait: $grace; start: $others; wait: $grace", NULL},
+	 "start: $own; run: $app; wait: $grace; start: $others; wait: $grace", .flags = 0},
 	{"flapping", "The other nodes leave and join in quick succession.", STARTUP FLAP FLAP FLAP "wait: $grace",
-	 NULL},
+	 .flags = 0},
 	/* Some configurations refuse setexpected. */
 	{"expected-votes", "An administrator raises the expected votes.",
-	 STARTUP "setexpected: {node: $own, votes: $raised}; wait: 5s; " FINAL_CHANGE, "refused-call"},
+	 STARTUP "setexpected: {node: $own, votes: $raised}; wait: 5s; " FINAL_CHANGE, .flags = MAY_REFUSE_CALL},
 	{"quorum-alone", "The node gains quorum without a change of membership.",
-	 ALONE "setexpected: {node: $own, votes: $lowered}; wait: $grace", "refused-call"},
+	 ALONE "setexpected: {node: $own, votes: $lowered}; wait: $grace", .flags = MAY_REFUSE_CALL},
 	{"quorum-alone-twice", "The node gains and loses quorum without a change of membership.",
-	 ALONE "setexpected: {node: $own, votes: $lowered}; wait: 5s; reload: {on: [$own]}; wait: $grace",
-	 "refused-call"},
-	{"corosync-stopped", "corosync stops for good.", STARTUP "stop: $own; wait: $grace", NULL},
+	 ALONE "setexpected: {node: $own, votes: $lowered}; wait: $resume; reload: {on: [$own]}; wait: $grace",
+	 .flags = MAY_REFUSE_CALL},
+	{"corosync-stopped", "corosync stops for good.", STARTUP "stop: $own; wait: $grace", .flags = 0},
 	{"corosync-killed", "corosync is killed, and starts again.",
-	 STARTUP "kill: $own; wait: 1s; start: $own; wait: 5s; " FINAL_CHANGE, "long-cut"},
+	 STARTUP "kill: $own; wait: 1s; start: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
 	{"corosync-away", "corosync stops, and starts much later.",
-	 STARTUP "stop: $own; wait: $long; start: $own; wait: 5s; " FINAL_CHANGE, "long-cut"},
+	 STARTUP "stop: $own; wait: $long; start: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
 	{"corosync-paused", "corosync does not answer for a while.",
-	 STARTUP "pause: $own; wait: $long; resume: $own; wait: 5s; " FINAL_CHANGE, "long-cut"},
+	 STARTUP "pause: $own; wait: $long; resume: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
 	/* One more than the rule `leak` needs. */
 	{"corosync-restarts", "corosync restarts again and again.",
-	 STARTUP RESTART "; " RESTART "; " RESTART "; " RESTART, "long-cut"},
+	 STARTUP RESTART "; " RESTART "; " RESTART "; " RESTART, .flags = MAY_CUT_LONG},
 	{"corosync-back-alone", "The other nodes crash while corosync is stopped, so it comes back without quorum.",
-	 STARTUP "stop: $own; crash: $voters; start: $own; wait: $grace", NULL},
+	 STARTUP "stop: $own; crash: $voters; start: $own; wait: $grace", .flags = 0},
 	{"corosync-late", "The program starts before corosync.",
-	 "run: app; wait: $startup; start: all; wait: 5s; " FINAL_CHANGE, NULL},
+	 "run: $app; wait: $startup; start: all; wait: $grace; " FINAL_CHANGE, .flags = 0},
+	{"never-quorate", "The other nodes never start.", "start: $own; run: $app; wait: $grace", .flags = 0},
+	{"reload-takes-quorum", "A reload adds so many nodes that quorum is lost without a change of membership.",
+	 STARTUP "reload: {nodes: 7}; wait: $grace", .flags = NEEDS_DEFAULT_CLUSTER},
+	{"last-node", "The program runs on the last node. The lowest leaves and returns, and then quorum is lost.",
+	 FOLLOW, .flags = ON_LAST_NODE | MAY_CUT_LONG},
+	{"last-node-first", "The program runs on the last node, which starts before the others.",
+	 STARTUP_ALONE "start: $others; wait: $grace", .flags = ON_LAST_NODE},
+	{"large-ids", "The nodes have large ids.", STARTUP FINAL_CHANGE, NEEDS_DEFAULT_CLUSTER, LARGE_IDS},
+	{"large-ids-last-node", "The nodes have large ids, and the program runs on the last.", FOLLOW,
+	 NEEDS_DEFAULT_CLUSTER | ON_LAST_NODE, LARGE_IDS},
+	{"64-nodes", "The cluster has 64 nodes.", JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace",
+	 NEEDS_DEFAULT_CLUSTER, "{nodes: 64}"},
 };
 
-/* A call that an event causes comes only with the final change. The others must have failed by then. */
-static const struct {
-	const char *suffix, *moment, *steps;
-} injections[SURVEY_PHASE_COUNT] = {
-	{"", "at start-up", "start: all; fault: $fault; run: app; wait: $calls; " FINAL_CHANGE},
-	{"-later", "after start-up", STARTUP "fault: $fault; wait: $calls; " FINAL_CHANGE},
-	{"-after-restart", "after a restart of corosync",
-	 STARTUP "kill: $own; fault: $fault; start: $own; wait: $calls; " FINAL_CHANGE},
+/* A scenario's other programs have their nodes, and the probed one may depend on them, or conflict with them. */
+static bool applies(const struct probed_client *client, const struct situation *situation)
+{
+	for (uint32_t i = 0; i < client->cluster->program_count && situation->flags & ON_LAST_NODE; i++)
+		if (client->cluster->programs[i].boots)
+			return false;
+	return client->has_default_cluster || !(situation->flags & NEEDS_DEFAULT_CLUSTER);
+}
+
+/* Frees the three texts. */
+static void add_derived(struct client_writer *writer, char *name, char *description, char *steps, uint32_t flags)
+{
+	situation_add(writer, &(struct situation){name, description, steps, flags, NULL});
+	free(name);
+	free(description);
+	free(steps);
+}
+
+/* ---- a change between two calls ---- */
+
+/* `stop` takes quorum away at once. A crash is noticed only after the token timeout, which outlasts the delay. */
+static const struct moment {
+	const char *name, *words;
+	const char *before, *step;
+	const char *quorum_change; /* the step that takes quorum away afterwards, or else gives it */
+	bool has_quorum, restarts;
+} moments[MOMENT_COUNT] = {
+	[MOMENT_START] = {"at-start", "at start-up", "start: all; ", "run: $app", "stop: $voters", true, true},
+	[MOMENT_START_ALONE] = {"at-start-alone", "at a start without quorum", "start: $own; ", "run: $app",
+				JOIN("$others"), false, false},
+	[MOMENT_LEAVE] = {"after-leave", "after a node has left", STARTUP, "stop: $peer", "stop: $voters", true,
+			  true},
+	[MOMENT_LOSS] = {"after-loss", "after a loss of quorum", STARTUP, "stop: $voters", JOIN("$voters"), false,
+			 true},
+	[MOMENT_GAIN] = {"after-gain", "after a gain of quorum", STARTUP_ALONE, JOIN("$others"), "stop: $voters",
+			 true, false},
+	[MOMENT_RECONNECT] = {"at-reconnect", "when it reconnects", STARTUP "stop: $own; ", "start: $own",
+			      "stop: $voters", true, true},
+	[MOMENT_RECONNECT_ALONE] = {"at-reconnect-alone", "when it reconnects without quorum",
+				    STARTUP "stop: $own; stop: $others; ", "start: $own", JOIN("$others"), false,
+				    false},
 };
 
-static const struct situation surveyed = {
-	"survey", "", "start: all; run: app; wait: $grace; " FINAL_CHANGE "; kill: $own; start: $own; wait: $grace",
-	NULL};
+/* "library: cmap, nth: 3", in the `round`th attempt of a program that starts over. A call's name survives more changes. */
+static char *request_keys(const struct surveyed_request *request, uint32_t round)
+{
+	const char *library = client_library_name(request->event.library);
 
-struct client_writer {
-	const struct probed_client *client;
-	const struct client_survey *survey;
-	struct client_scenarios scenarios;
-	uint32_t own, peer; /* indexes */
-	/* The error that is being injected. */
-	enum survey_phase phase;
-	enum client_library library;
-	enum verb call;
-	int error;
-	bool repeats;
+	if (request->event.call == VERB_NONE)
+		return text_format("library: %s, nth: %u", library, round * request->nth_of_library);
+	return text_format(round * request->nth_of_call > 1 ? "library: %s, call: %s, nth: %u"
+							    : "library: %s, call: %s",
+			   library, verb_name(request->event.call), round * request->nth_of_call);
+}
+
+static void add_gap(struct client_writer *writer, const struct moment *moment, const struct surveyed_request *request,
+		    bool restarts)
+{
+	const bool is_device = writer->survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] >> VERB_QDEVICE_REGISTER & 1;
+	const char *change = restarts ? "restart" : moment->has_quorum ? "loss" : "gain";
+	char *keys = request_keys(request, 1), number[16] = "";
+
+	if (request->nth_of_function > 1)
+		(void)snprintf(number, sizeof number, "-%u", request->nth_of_function);
+	/* A quorum device that is delayed keeps the cluster from settling. */
+	add_derived(writer, text_format("%s-before-%s%s-%s", change, request->event.function, number, moment->name),
+		    text_format("%s just before the program's %s() %s.",
+				restarts             ? "corosync restarts"
+				: moment->has_quorum ? "Quorum is lost"
+						     : "Quorum is gained",
+				request->event.function, moment->words),
+		    text_format("%sfault: {program: $app, %s, delay: $delay}; %s| expect: {within: $delayed, "
+				"delayed: $app}; %s%s; %swait: $delayed",
+				moment->before, keys, moment->step, restarts ? "stop: $own" : moment->quorum_change,
+				is_device ? "| settle: false" : "", restarts ? "start: $own; " : ""),
+		    0);
+	free(keys);
+}
+
+/* Before its very first request, a program has seen nothing that could change. */
+static void add_gaps(struct client_writer *writer, uint32_t nth)
+{
+	for (enum survey_moment i = 0; i < MOMENT_COUNT; i++)
+		for (uint32_t k = i <= MOMENT_START_ALONE; k < writer->survey->moments[i].count; k++) {
+			const struct surveyed_request *request = &writer->survey->moments[i].list[k];
+
+			if (request->nth_of_call != nth)
+				continue;
+			add_gap(writer, &moments[i], request, false);
+			if (moments[i].restarts)
+				add_gap(writer, &moments[i], request, true);
+		}
+}
+
+/* ---- errors ---- */
+
+/* "later": a call that an event causes fails when the node returns, and the others in the silence after that. */
+static const struct injection {
+	const char *suffix, *words;
+	const char *before, *extent, *after; /* the steps around the fault, and its further keys */
+	enum survey_phase phase;             /* whose calls it applies to */
+	bool is_about_role;                  /* then it has no silence and no final change */
+} injections[] = {
+	{"", "at start-up", "start: all; ", "", "run: $app", SURVEY_STARTUP, false},
+	{"-later", "after start-up", STARTUP "stop: $peer; ", "", "start: $peer", SURVEY_CHANGES, false},
+	{"-after-restart", "after a restart of corosync", STARTUP "kill: $own; ", "", "start: $own", SURVEY_RESTART,
+	 false},
+	{"-during-loss", "throughout a loss of quorum", STARTUP, ", for: $delayed", "stop: $voters; wait: $delayed",
+	 SURVEY_CHANGES, true},
+	{"-without-quorum", "at a start without quorum", "start: $own; ", "", "run: $app; wait: $grace",
+	 SURVEY_STARTUP, true},
+	{"-later-without-quorum", "later on, without quorum", STARTUP_ALONE, "",
+	 "setexpected: {node: $own, votes: $raised}; wait: $grace", SURVEY_CHANGES, true},
 };
 
-static bool is_initial(const struct scenario_node *node)
+static char *describe_error(const struct request_event *request, int error, bool repeats, const char *when,
+			    const char *cause)
 {
-	return !node->later.line;
+	return text_format("%s() %s CS_ERR_%s %s%s%s.", request->function, repeats ? "keeps returning" : "returns",
+			   vq_error_name(error), when, cause ? ", as when " : ". ",
+			   cause ? cause : "corosync 3.1 is not known to send this error here");
 }
 
-uint32_t probed_node_count(const struct scenario *cluster)
+/* Until the call has come and failed, and then the grace period. */
+static unsigned long long silence_s(const struct client_writer *writer, uint64_t call_ns, bool repeats)
 {
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < cluster->node_count; i++)
-		count += is_initial(&cluster->nodes[i]);
-	return count;
-}
-
-static void write_seconds(FILE *to, uint64_t duration_ns)
-{
-	fprintf(to, "%llus", (unsigned long long)(duration_ns / SECOND_NS));
-}
-
-static void write_other_nodes(FILE *to, const struct client_writer *writer, bool includes_server)
-{
-	const struct scenario *cluster = writer->client->cluster;
-
-	fputc('[', to);
-	for (uint32_t i = writer->own + 1; i <= writer->peer; i++)
-		if (is_initial(&cluster->nodes[i]))
-			fprintf(to, "%u%s", cluster->nodes[i].nodeid, i < writer->peer ? ", " : "");
-	fputs(includes_server && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
+	return (call_ns + writer->client->program.grace_ns) / (1000 * SCENARIO_MS) + (repeats ? 22u : 7u);
 }
 
 /* LIBRARY ends the connection, and a program may well reconnect at once, so it comes just often enough to show a leak. */
-static void write_fault(FILE *to, const struct client_writer *writer)
+static void add_injection(struct client_writer *writer, const struct injection *injection,
+			  const struct request_event *call, int error, bool repeats)
 {
-	fprintf(to, "{program: app, library: %s, call: %s, error: %s", client_library_name(writer->library),
-		verb_name(writer->call), vq_error_name(writer->error));
-	if (writer->repeats)
-		fputs(writer->error == VQ_ERR_LIBRARY ? ", times: 4" : ", nth: 1, for: 5s", to);
-	fputc('}', to);
+	const char *cause = program_fault_cause(call->call, error);
+	const char *extent = !repeats                  ? injection->extent
+			     : error == VQ_ERR_LIBRARY ? ", times: 4"
+						       : ", nth: 1, for: 5s";
+	/* Without quorum a program may exit before the call, and a small cluster loses quorum with one node. */
+	const bool may_miss = injection->is_about_role || (repeats && error == VQ_ERR_LIBRARY) ||
+			      (injection->phase == SURVEY_CHANGES && !writer->client->has_default_cluster);
+	char end[128] = "";
+
+	if (!injection->is_about_role)
+		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE,
+			       silence_s(writer, writer->survey->busy_ns[injection->phase], repeats));
+	add_derived(writer,
+		    text_format("%s-%s%s%s", call->function, vq_error_name(error), repeats ? "-repeatedly" : "",
+				injection->suffix),
+		    describe_error(call, error, repeats, injection->words, cause),
+		    text_format("%sfault: {program: $app, library: %s, call: %s, error: %s%s}; %s%s",
+				injection->before, client_library_name(call->library), verb_name(call->call),
+				vq_error_name(error), extent, injection->after, end),
+		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (may_miss ? MAY_LEAVE_FAULT : 0u) |
+			    (strstr(injection->after, "setexpected") ? MAY_REFUSE_CALL : 0u));
 }
 
-static void write_variable(FILE *to, const struct client_writer *writer, const char *name)
+/* Programs tell TRY_AGAIN and LIBRARY from the rest, so where the moment matters, NO_MEMORY stands for the rest. */
+static bool is_tried(const struct injection *injection, enum verb call, int error)
 {
-	const struct client_survey *survey = writer->survey;
-	const uint64_t grace_ns = writer->client->program.grace_ns;
+	bool is_documented = false;
 
-	if (strcmp(name, "own") == 0 || strcmp(name, "peer") == 0)
-		fprintf(to, "%u", writer->client->cluster->nodes[*name == 'o' ? writer->own : writer->peer].nodeid);
-	else if (strcmp(name, "others") == 0 || strcmp(name, "voters") == 0) /* a device would keep it quorate */
-		write_other_nodes(to, writer, *name == 'v');
-	else if (strcmp(name, "raised") == 0)
-		fprintf(to, "%u", survey->info.total_votes + 1);
-	else if (strcmp(name, "lowered") == 0)
-		fprintf(to, "%u", survey->info.node_votes);
-	else if (strcmp(name, "grace") == 0) /* long enough for each rule that has it as its deadline */
-		write_seconds(to, grace_ns + 3 * SECOND_NS - 1);
-	else if (strcmp(name, "long") == 0) /* a back-off that keeps doubling must end within the grace period */
-		write_seconds(to, grace_ns * 3 / 4 + SECOND_NS - 1);
-	else if (strcmp(name, "startup") == 0)
-		write_seconds(to, survey->busy_ns[SURVEY_STARTUP] + 5 * SECOND_NS);
-	else if (strcmp(name, "calls") == 0)
-		write_seconds(to, survey->busy_ns[writer->phase] + (writer->repeats ? 20u : 5u) * SECOND_NS);
-	else
-		write_fault(to, writer);
+	for (uint32_t i = 0; i < DOCUMENTED_ERROR_COUNT; i++)
+		is_documented |= documented_errors[i] == error;
+	if (!program_fault_is_possible(call, error))
+		return false;
+	if (injection->is_about_role)
+		return error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_NO_MEMORY;
+	return is_documented || program_fault_cause(call, error);
 }
 
-static void write_step_list(FILE *to, const struct client_writer *writer, const char *steps)
+static void add_errors_of_call(struct client_writer *writer, const struct injection *injection,
+			       enum client_library library, enum verb verb)
 {
-	char name[16];
+	struct request_event call = {.library = library, .call = verb};
 
-	fputs("  - ", to);
-	for (const char *at = steps; *at; at++)
-		if (sscanf(at, "$%15[a-z]", name) == 1) {
-			write_variable(to, writer, name);
-			at += strlen(name);
-		} else {
-			fputs(*at == ';' ? "\n  -" : (char[]){*at, '\0'}, to);
-		}
-	fputc('\n', to);
-}
-
-/* ---- scenarios ---- */
-
-static struct scenario cluster_alone(const struct scenario *from)
-{
-	struct scenario cluster = *from;
-
-	cluster.finding_count = cluster.step_count = cluster.package_count = 0;
-#define REMOVE_PROPERTY(name, count, scope, field, ...) cluster.field = 0;
-	SCENARIO_CHECKS(SKIP_ROW, REMOVE_PROPERTY)
-	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
-	cluster.simulated_only = NULL;
-	cluster.pacemaker = NULL;
-	cluster.workload = (struct scenario_workload){0};
-	return cluster;
-}
-
-static void add_scenario(struct client_writer *writer, const struct situation *situation)
-{
-	const struct probed_client *client = writer->client;
-	struct scenario_program program = client->program;
-	const struct quorum_need need = {{.range_count = 1,
-					  .ranges = &(struct program_range){0, 1},
-					  .from = {1, &client->active},
-					  .until = {client->inactive != NULL, &client->inactive}},
-					 program.grace_ns};
-	struct client_scenarios *scenarios = &writer->scenarios;
-	struct scenario head = cluster_alone(client->cluster);
-	char *name = text_format(PROBE_PREFIX "%s", situation->name);
-	const char *tags[3] = {"probe", situation->tag};
-	struct text_stream text;
-
-	program.node = writer->own;
-	head.name = name;
-	head.description = situation->description;
-	head.tags = tags;
-	head.tag_count = situation->tag ? 2 : 1;
-	if (client->active && writer->survey) /* the program may exit before it takes the role */
-		tags[head.tag_count++] = warning_id(WARNING_CANNOT_FAIL);
-	head.program_count = 1;
-	head.programs = &program;
-	head.quorum_need_count = client->active != NULL;
-	head.quorum_needs = &need;
-	scenarios->problem =
-		scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, text_open(&text));
-	write_step_list(text.file, writer, situation->steps);
-	scenarios->list = doubled(scenarios->list, scenarios->count, sizeof *scenarios->list);
-	scenarios->list[scenarios->count++] = (struct client_scenario){.name = name, .text = text_close(&text)};
-}
-
-static void add_injection(struct client_writer *writer, bool repeats)
-{
-	const char *library = client_library_name(writer->library), *call = verb_name(writer->call);
-	const char *error = vq_error_name(writer->error), *cause = program_fault_cause(writer->call, writer->error);
-	const char *tag = repeats && writer->error == VQ_ERR_LIBRARY ? warning_id(WARNING_UNUSED_FAULT) : NULL;
-	char name[128], description[256];
-
-	(void)snprintf(name, sizeof name, "%s-%s-%s%s%s", library, call, error, repeats ? "-repeatedly" : "",
-		       injections[writer->phase].suffix);
-	for (char *at = name; *at; at++)
-		*at = *at == '_' ? '-' : (char)tolower((unsigned char)*at);
-	(void)snprintf(description, sizeof description, "%s_%s() %s CS_ERR_%s %s%s%s.", library, call,
-		       repeats ? "keeps returning" : "returns", error, injections[writer->phase].moment,
-		       cause ? ", as when " : ". ",
-		       cause ? cause : "The manual lists this error, but corosync 3.1 does not send it here");
-	writer->repeats = repeats;
-	add_scenario(writer, &(struct situation){name, description, injections[writer->phase].steps,
-						 cause ? tag : UNLIKELY_ERROR_TAG});
+	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(library), verb_name(verb));
+	for (int error = VQ_ERR_LIBRARY; error <= VQ_ERR_MESSAGE_ERROR; error++) {
+		if (!is_tried(injection, verb, error))
+			continue;
+		add_injection(writer, injection, &call, error, false);
+		if (!injection->is_about_role && (error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_LIBRARY))
+			add_injection(writer, injection, &call, error, true);
+	}
 }
 
 /* After a restart, only the calls that reconnect are new. */
-static void add_injections(struct client_writer *writer)
+static void add_injections(struct client_writer *writer, const struct injection *injection)
 {
 	const struct client_survey *survey = writer->survey;
-	const uint64_t known = writer->phase == SURVEY_RESTART ? survey->calls[SURVEY_CHANGES][writer->library] : 0;
-	const uint64_t calls = survey->calls[writer->phase][writer->library] & ~known;
 
-	for (writer->call = VERB_INITIALIZE; writer->call <= VERB_GETQUORATE; writer->call++)
-		for (uint32_t i = 0; i < DOCUMENTED_ERROR_COUNT && calls >> writer->call & 1; i++) {
-			writer->error = documented_errors[i];
-			if (!program_fault_is_possible(writer->call, writer->error))
-				continue;
-			add_injection(writer, false);
-			if (writer->error == VQ_ERR_TRY_AGAIN || writer->error == VQ_ERR_LIBRARY)
-				add_injection(writer, true);
-		}
+	for (enum client_library library = 0; library < CLIENT_LIBRARY_COUNT; library++) {
+		const uint64_t known =
+			injection->phase == SURVEY_RESTART ? survey->calls[SURVEY_CHANGES][library] : 0;
+
+		for (enum verb call = VERB_INITIALIZE; call <= VERB_GETQUORATE; call++)
+			if ((survey->calls[injection->phase][library] & ~known) >> call & 1)
+				add_errors_of_call(writer, injection, library, call);
+	}
+}
+
+/* ---- errors of the other requests: to cmap, cfg and cpg, and those that only a change of quorum causes ---- */
+
+static void add_request_error(struct client_writer *writer, const struct moment *moment,
+			      const struct surveyed_request *request, int error, uint32_t times)
+{
+	const struct request_event *event = &request->event;
+	const char *cause = program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
+	struct text_stream steps;
+
+	fputs(moment->before, text_open(&steps));
+	for (uint32_t round = 1; round <= times; round++) {
+		char *keys = request_keys(request, round);
+
+		fprintf(steps.file, "fault: {program: $app, %s, error: %s}; ", keys, vq_error_name(error));
+		free(keys);
+	}
+	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
+		silence_s(writer, request->after_ns, times > 1), moment->quorum_change);
+	add_derived(writer,
+		    text_format("%s-%s%s-%s", event->function, vq_error_name(error), times > 1 ? "-repeatedly" : "",
+				moment->name),
+		    describe_error(event, error, times > 1, moment->words, cause), text_close(&steps),
+		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
+}
+
+/* Starting, a node's leaving and reconnecting each have their own error handling. The other moments share it. */
+static bool has_had_errors(const struct client_survey *survey, enum survey_moment moment,
+			   const struct request_event *event)
+{
+	if (event->library < CLIENT_LIBRARY_COUNT &&
+	    (event->call == VERB_NONE ||
+	     (survey->calls[SURVEY_STARTUP][event->library] | survey->calls[SURVEY_CHANGES][event->library] |
+	      survey->calls[SURVEY_RESTART][event->library]) >>
+			     event->call &
+		     1))
+		return true;
+	for (enum survey_moment i = 0; i < moment && moment != MOMENT_LEAVE && moment != MOMENT_RECONNECT; i++)
+		for (uint32_t k = 0; k < survey->moments[i].count; k++)
+			if (strcmp(survey->moments[i].list[k].event.function, event->function) == 0)
+				return true;
+	return false;
+}
+
+static void add_request_errors(struct client_writer *writer, enum survey_moment moment)
+{
+	const struct moment_requests *requests = &writer->survey->moments[moment];
+
+	for (const struct surveyed_request *each = requests->list; each < requests->list + requests->count; each++) {
+		const struct surveyed_request dispatch = {
+			{.library = LIBRARY_CPG, .call = VERB_DISPATCH, .function = "cpg_dispatch"},
+			1,
+			1,
+			1,
+			each->after_ns};
+
+		if (each->nth_of_function > 1 || has_had_errors(writer->survey, moment, &each->event))
+			continue;
+		add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, 1);
+		add_request_error(writer, &moments[moment], each, VQ_ERR_TRY_AGAIN, 1);
+		if (moment == MOMENT_START)
+			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, 5);
+		if (strcmp(each->event.function, "cpg_join") == 0) /* an event always follows */
+			add_request_error(writer, &moments[moment], &dispatch, VQ_ERR_LIBRARY, 1);
+	}
+}
+
+/* ---- entry points ---- */
+
+struct client_scenarios client_scenarios_survey(const struct probed_client *client,
+						const struct client_survey *survey, enum survey_moment moment)
+{
+	struct client_writer writer = {client, .survey = survey};
+
+	add_derived(&writer, text_copy("survey"), text_copy(""),
+		    text_format("%s%s; wait: $grace%s", moments[moment].before, moments[moment].step,
+				moment == MOMENT_START ? "; " FINAL_CHANGE "; kill: $own; start: $own; wait: $grace"
+						       : ""),
+		    IS_PLAIN);
+	return writer.scenarios;
 }
 
 struct client_scenarios client_scenarios_write(const struct probed_client *client, const struct client_survey *survey)
 {
-	struct client_writer writer = {client, survey, .peer = client->cluster->node_count - 1};
+	struct client_writer writer = {client, .survey = survey};
 
-	while (!is_initial(&client->cluster->nodes[writer.own]))
-		writer.own++;
-	while (!is_initial(&client->cluster->nodes[writer.peer]))
-		writer.peer--;
-	add_scenario(&writer, survey ? situations : &surveyed);
-	if (!survey || survey->is_broken)
+	situation_add(&writer, situations);
+	if (survey->is_broken)
 		return writer.scenarios;
-	for (size_t i = 1; i < sizeof situations / sizeof *situations; i++)
-		add_scenario(&writer, &situations[i]);
-	for (writer.phase = 0; writer.phase < SURVEY_PHASE_COUNT; writer.phase++)
-		for (writer.library = 0; writer.library < CLIENT_LIBRARY_COUNT; writer.library++)
-			add_injections(&writer);
+	for (size_t i = 1; i < COUNT_OF(situations); i++)
+		if (applies(client, &situations[i]))
+			situation_add(&writer, &situations[i]);
+	add_gaps(&writer, 1);
+	for (size_t i = 0; i < COUNT_OF(injections); i++)
+		if (client->active || !injections[i].is_about_role)
+			add_injections(&writer, &injections[i]);
+	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
+		add_request_errors(&writer, moment);
+	for (uint32_t nth = 2; nth <= REQUESTS_OF_A_KIND; nth++)
+		add_gaps(&writer, nth);
 	return writer.scenarios;
 }
 
@@ -277,6 +378,8 @@ void client_scenarios_free(struct client_scenarios *scenarios)
 	for (uint32_t i = 0; i < scenarios->count; i++) {
 		free(scenarios->list[i].name);
 		free(scenarios->list[i].text);
+		free(scenarios->list[i].command);
 	}
+	free(scenarios->first_left_out);
 	free(scenarios->list);
 }

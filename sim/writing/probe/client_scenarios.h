@@ -5,26 +5,36 @@
 #include "sim/writing/probe/client_survey.h"
 
 #define PROBE_PREFIX "probe-" /* of their names */
+#define PROBE_RUNS_MAX 500u
 
 struct probed_client {
-	const struct scenario *cluster; /* the program runs on its first node */
+	const struct scenario *cluster; /* its programs with `boot` run too */
 	char *conf_path; /* of its corosync.conf, of which a program may read any key; NULL: it has none */
 	struct scenario_program program;
 	const char *active, *inactive; /* for `needs_quorum`; NULL: not given */
+	bool has_default_cluster;
+	bool is_repeated; /* the command is a loop around a tool */
 };
 
 struct client_scenarios {
 	struct client_scenario {
-		char *name, *text; /* owned */
+		char *name, *text, *command; /* owned */
 		struct generated_scenario generated;
 	} * list; /* owned */
 	uint32_t count;
-	const char *problem; /* what of the cluster no scenario can express; NULL: nothing */
+	uint32_t left_out;    /* beyond PROBE_RUNS_MAX */
+	char *first_left_out; /* its name; owned */
+	const char *problem;  /* what of the cluster no scenario can express; NULL: nothing */
 };
 
+/* `cluster` is a valid value of that key. */
+void probed_cluster_parse(const char *cluster, struct scenario_set *set);
 /* How many nodes the cluster has at its start. Two are needed. */
 uint32_t probed_node_count(const struct scenario *cluster);
-/* All that apply to the program, the simplest first. Without a survey, the one for client_survey_run(). */
+/* The one that surveys this moment. For all but the first, `survey` must have the first. */
+struct client_scenarios client_scenarios_survey(const struct probed_client *client,
+						const struct client_survey *survey, enum survey_moment moment);
+/* All that apply to the program, the simplest and most telling first. */
 struct client_scenarios client_scenarios_write(const struct probed_client *client,
 					       const struct client_survey *survey);
 void client_scenarios_free(struct client_scenarios *scenarios);

@@ -1,77 +1,172 @@
 #include "sim/writing/probe/client_survey.h"
 
-#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/client_rules.h"
 #include "sim/judge/rules.h"
 #include "sim/world/log_flags.h"
 
-#define QUOTED_LINES 5u
+#define NO_TIME UINT64_MAX
 
 struct surveyor {
-	struct client_survey survey;
+	struct client_survey *survey;
 	const struct scenario *scenario;
+	enum survey_moment moment;
+	uint32_t moment_step;
+	uint32_t request_counts[PROGRAM_LIBRARY_COUNT];
+	uint64_t moment_ns, step_ns;
+	bool is_over; /* the last step has ended */
+	/* Only in the first survey. */
+	struct survey_symptoms symptoms;
 	enum survey_phase phase;
 	uint64_t phase_ns;
-	uint64_t log_flags; /* all that it has had */
-	bool has_ended;     /* during start-up */
-	bool is_over;       /* the last step has ended */
-	uint32_t status;    /* of its first process */
-	uint32_t line_count;
-	char lines[QUOTED_LINES][200]; /* the last, as a ring */
+	uint64_t claimed_ns; /* when it took the role with quorum; NO_TIME: it has not, or has exited at once */
 };
 
-static void *begin_survey(const struct scenario *scenario, const void *settings)
-{
-	struct surveyor *surveyor = allocate(1, sizeof *surveyor);
+/* ---- the requests of a moment ---- */
 
-	(void)settings;
-	surveyor->scenario = scenario;
-	return surveyor;
+static void note_request(struct surveyor *surveyor, const struct request_event *event, uint64_t now_ns)
+{
+	struct moment_requests *requests = &surveyor->survey->moments[surveyor->moment];
+	struct surveyed_request added = {*event, ++surveyor->request_counts[event->library], 1, 1,
+					 now_ns - surveyor->moment_ns};
+
+	for (uint32_t i = 0; i < requests->count; i++) {
+		const bool is_same = strcmp(requests->list[i].event.function, event->function) == 0;
+
+		added.nth_of_function += is_same;
+		added.nth_of_call += is_same && requests->list[i].event.call == event->call;
+	}
+	if (added.nth_of_call > REQUESTS_OF_A_KIND)
+		return;
+	ALWAYS(requests->count < MOMENT_REQUESTS_MAX);
+	requests->list[requests->count++] = added;
 }
+
+static void follow_moment(struct surveyor *surveyor, const struct observation *seen)
+{
+	const struct request_event *request = seen->data;
+	uint64_t *longest_ns = &surveyor->survey->longest_change_ns;
+
+	if (seen->kind == OBSERVE_STEP_BEGIN)
+		surveyor->step_ns = seen->time_ns;
+	if (seen->step == surveyor->moment_step)
+		surveyor->moment_ns = surveyor->step_ns;
+	if (seen->kind == OBSERVE_STEP_END && seen->step == surveyor->moment_step &&
+	    seen->time_ns - surveyor->step_ns > *longest_ns)
+		*longest_ns = seen->time_ns - surveyor->step_ns;
+	if (seen->kind == OBSERVE_REQUEST && seen->context == PROBED_PROGRAM && request->phase == REQUEST_SENT &&
+	    seen->step - surveyor->moment_step <= 1)
+		note_request(surveyor, request, seen->time_ns);
+}
+
+/* ---- the first survey ---- */
 
 static void note_call(struct surveyor *surveyor, const struct observation *seen, enum verb call)
 {
-	uint64_t *calls = &surveyor->survey.calls[surveyor->phase][surveyor->scenario->clients[seen->client].library];
+	uint64_t *calls =
+		&surveyor->survey->calls[surveyor->phase][surveyor->scenario->clients[seen->client].library];
 
 	if (!(*calls >> call & 1))
-		surveyor->survey.busy_ns[surveyor->phase] = seen->time_ns - surveyor->phase_ns;
+		surveyor->survey->busy_ns[surveyor->phase] = seen->time_ns - surveyor->phase_ns;
 	*calls |= UINT64_C(1) << call;
 }
+
+static bool takes_role(const struct scenario *scenario, const char *line)
+{
+	const char *from =
+		scenario->quorum_need_count ? line_longest_text(line, scenario->quorum_needs->role.from) : NULL;
+	const char *until = from ? line_longest_text(line, scenario->quorum_needs->role.until) : NULL;
+
+	return from && (!until || strlen(until) < strlen(from));
+}
+
+static void note_line(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
+{
+	struct survey_symptoms *symptoms = &surveyor->symptoms;
+	struct vq_info info;
+
+	symptoms->lines = doubled(symptoms->lines, symptoms->line_count, sizeof *symptoms->lines);
+	symptoms->lines[symptoms->line_count++] = text_copy(seen->text);
+	if (symptoms->has_acted || !takes_role(surveyor->scenario, seen->text))
+		return;
+	symptoms->has_printed_role = true;
+	if (surveyor->is_over || view->getinfo(view->world, seen->node, 0, &info) != VQ_OK ||
+	    !(info.flags & VQ_INFO_QUORATE))
+		return;
+	surveyor->claimed_ns = seen->time_ns;
+	surveyor->survey->takes_role_at_start = surveyor->phase == SURVEY_STARTUP;
+	surveyor->survey->role_ns = surveyor->phase == SURVEY_STARTUP ? seen->time_ns - surveyor->phase_ns : 0;
+}
+
+static void note_life(struct surveyor *surveyor, const struct observation *seen)
+{
+	struct survey_symptoms *symptoms = &surveyor->symptoms;
+	const uint64_t flags = seen->kind == OBSERVE_LOG ? seen->number : 0;
+	const char *status = flags & LOG_LAST_EXIT ? strstr(seen->text, "status ") : NULL;
+
+	if (flags & LOG_CLIENTS_BEGIN && !*surveyor->survey->name)
+		(void)sscanf(seen->text, "%*[^']'%39[^']", surveyor->survey->name);
+	if (seen->kind == OBSERVE_PROGRAM_ENDED || status)
+		symptoms->status = (uint32_t)(status ? strtoul(status + strlen("status "), NULL, 10) : seen->number);
+	if (flags & LOG_LAST_EXIT || (seen->kind == OBSERVE_PROGRAM_ENDED && !(symptoms->log_flags & LOG_LINGERS))) {
+		symptoms->has_ended = surveyor->phase == SURVEY_STARTUP;
+		surveyor->claimed_ns = NO_TIME;
+	}
+	symptoms->log_flags |= flags;
+}
+
+static void follow_phases(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
+{
+	const struct scenario *scenario = surveyor->scenario;
+	const enum verb verb = seen->kind == OBSERVE_STEP_BEGIN ? scenario->steps[seen->step].verb : VERB_NONE;
+	const bool is_own_call = seen->program_plus_one == PROBED_PROGRAM + 1;
+
+	if (verb == VERB_STOP)
+		(void)view->getinfo(view->world, scenario->programs[PROBED_PROGRAM].node, 0, &surveyor->survey->info);
+	surveyor->phase += verb == VERB_STOP || verb == VERB_CRASH;
+	if (verb == VERB_STOP || verb == VERB_CRASH || verb == VERB_RUN)
+		surveyor->phase_ns = seen->time_ns;
+	if (is_own_call && (seen->kind == OBSERVE_CALL || seen->kind == OBSERVE_QUEUED))
+		note_call(surveyor, seen, seen->kind == OBSERVE_CALL ? seen->verb : VERB_DISPATCH);
+	surveyor->symptoms.was_denied |= seen->kind == OBSERVE_LOG && strstr(seen->text, LOG_DENIED_TEXT);
+	if (seen->context == PROBED_PROGRAM &&
+	    (seen->kind == OBSERVE_PROGRAM_ENDED || (seen->kind == OBSERVE_LOG && seen->number & LOG_OF_INSTANCE)))
+		note_life(surveyor, seen);
+}
+
+/* ---- running ---- */
 
 static void observe_survey(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct surveyor *surveyor = ctx;
-	const struct scenario *scenario = surveyor->scenario;
-	const enum verb verb = seen->kind == OBSERVE_STEP_BEGIN ? scenario->steps[seen->step].verb : VERB_NONE;
-	const uint64_t flags = seen->kind == OBSERVE_LOG ? seen->number : 0;
 
+	surveyor->symptoms.has_acted |= surveyor->claimed_ns < seen->time_ns;
+	if (surveyor->moment == MOMENT_START && seen->kind == OBSERVE_PROGRAM_LINE && seen->context == PROBED_PROGRAM)
+		note_line(surveyor, view, seen);
 	if (surveyor->is_over)
 		return;
-	if (verb == VERB_STOP)
-		(void)view->getinfo(view->world, scenario->programs->node, 0, &surveyor->survey.info);
-	surveyor->phase += verb == VERB_STOP || verb == VERB_CRASH;
-	if (verb == VERB_STOP || verb == VERB_CRASH || seen->kind == OBSERVE_PROGRAM_STARTED)
-		surveyor->phase_ns = seen->time_ns;
-	if (seen->program_plus_one && (seen->kind == OBSERVE_CALL || seen->kind == OBSERVE_QUEUED))
-		note_call(surveyor, seen, seen->kind == OBSERVE_CALL ? seen->verb : VERB_DISPATCH);
-	if (seen->kind == OBSERVE_PROGRAM_LINE)
-		(void)snprintf(surveyor->lines[surveyor->line_count++ % QUOTED_LINES], sizeof *surveyor->lines, "%s",
-			       seen->text);
-	if (seen->kind == OBSERVE_PROGRAM_ENDED)
-		surveyor->status = (uint32_t)seen->number;
-	if (surveyor->phase == SURVEY_STARTUP && (seen->kind == OBSERVE_PROGRAM_ENDED || flags & LOG_LAST_EXIT))
-		surveyor->has_ended = !(surveyor->log_flags & LOG_LINGERS) || flags;
-	surveyor->log_flags |= flags;
-	surveyor->is_over = seen->kind == OBSERVE_STEP_END && seen->step + 1 == scenario->step_count;
+	if (surveyor->moment == MOMENT_START)
+		follow_phases(surveyor, view, seen);
+	follow_moment(surveyor, seen);
+	surveyor->is_over = seen->kind == OBSERVE_STEP_END && seen->step + 1 == surveyor->scenario->step_count;
 }
 
 static void note_verdict(void *ctx, const struct verdict *verdict)
 {
 	struct surveyor *surveyor = ctx;
 
-	surveyor->survey.is_broken |= surveyor->phase != SURVEY_RESTART && verdict->rule >= RULE_CLIENT_CRASH &&
-				      verdict->rule <= RULE_CLIENT_HOT_RETRY;
+	surveyor->survey->is_broken |= surveyor->moment == MOMENT_START && surveyor->phase != SURVEY_RESTART &&
+				       verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_HOT_RETRY;
+}
+
+static void *begin_survey(const struct scenario *scenario, const void *settings)
+{
+	struct surveyor *surveyor = memcpy(allocate(1, sizeof *surveyor), settings, sizeof *surveyor);
+
+	surveyor->scenario = scenario;
+	surveyor->claimed_ns = NO_TIME;
+	return surveyor;
 }
 
 static void *end_survey(void *ctx)
@@ -79,95 +174,74 @@ static void *end_survey(void *ctx)
 	return ctx;
 }
 
-static const struct watcher survey_watcher = {
-	.begin = begin_survey, .observe = observe_survey, .judged = note_verdict, .end = end_survey, .free = free};
-
-/* ---- programs that cannot be probed ---- */
-
-static char *explain_unconnected(const struct surveyor *surveyor, const struct run_result *result)
+static void free_survey(void *left)
 {
-	bool uses_other_services = false;
-	char grace[DURATION_TEXT];
+	struct surveyor *surveyor = left;
 
-	for (uint32_t i = 0; i < result->inputs.count; i++)
-		uses_other_services |= result->inputs.entries[i].incoming.kind == IN_CONNECT;
-	if (surveyor->status == 126 || surveyor->status == 127)
-		return text_copy("it could not be started. Check its path, and those of its interpreter and "
-				 "libraries; a virtual node has its own /run");
-	if (result->limits && !uses_other_services)
-		return text_format("it did not connect to corosync, and %s", result->limits);
-	if (surveyor->survey.is_broken)
-		return text_format("it failed before it connected to libvotequorum or libquorum: %.*s",
-				   (int)strcspn(result->verdicts->came, "\n"), result->verdicts->came);
-	if (surveyor->has_ended)
-		return text_format("it exited with status %u before it connected to libvotequorum or libquorum. It "
-				   "may lack an argument, a file or another daemon",
-				   surveyor->status);
-	if (uses_other_services)
-		return text_copy("it uses other services of corosync, but never connected to libvotequorum or "
-				 "libquorum");
-	duration_text(result->scenario->programs->grace_ns, grace);
-	return text_format("it did not connect to corosync within %s. It may wait for input or another daemon, or be "
-			   "linked with libvotesim instead of corosync's libraries; if it is slow, raise --grace",
-			   grace);
+	for (uint32_t i = 0; i < surveyor->symptoms.line_count; i++)
+		free(surveyor->symptoms.lines[i]);
+	free(surveyor->symptoms.lines);
+	free(surveyor);
 }
 
-/* NULL: there is none. */
-static char *find_obstacle(const struct surveyor *surveyor, const struct run_result *result)
-{
-	const uint64_t *calls = surveyor->survey.calls[SURVEY_STARTUP];
+static const struct watcher survey_watcher = {.begin = begin_survey,
+					      .observe = observe_survey,
+					      .judged = note_verdict,
+					      .end = end_survey,
+					      .free = free_survey};
 
-	if (!(calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]))
-		return explain_unconnected(surveyor, result);
-	if (surveyor->survey.is_broken || result->stuck)
-		return NULL; /* that is a finding */
-	if (surveyor->has_ended)
-		return text_format(
-			"it exited with status %u before anything happened. probe needs a program that "
-			"keeps running: it may have an option to monitor, or lack a file or another daemon",
-			surveyor->status);
-	if (result->scenario->quorum_need_count && surveyor->log_flags & LOG_MUTE)
-		return text_copy(
-			"it has closed its output, so --active cannot be checked. Keep it in the foreground");
+bool run_has_runaway(const struct run_result *result)
+{
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (result->verdicts[i].warning == WARNING_CANNOT_FAIL && result->verdicts[i].step == UINT32_MAX)
-			return text_format("%s. Compare --active with its output", result->verdicts[i].came);
-	return NULL;
+		if (result->verdicts[i].rule == RULE_CLIENT_SPIN &&
+		    result->verdicts[i].variant == CLIENT_VARIANT_RUNAWAY)
+			return true;
+	return false;
 }
 
-/* Frees `obstacle`. */
-static char *with_last_lines(char *obstacle, const struct surveyor *surveyor)
-{
-	const uint32_t first = surveyor->line_count > QUOTED_LINES ? surveyor->line_count - QUOTED_LINES : 0;
-	struct text_stream text;
-
-	fprintf(text_open(&text), "%s. %s", obstacle,
-		surveyor->line_count ? "Its last lines:" : "It printed nothing");
-	for (uint32_t i = first; i < surveyor->line_count; i++)
-		fprintf(text.file, "%s \"%s\"", i > first ? "," : "", surveyor->lines[i % QUOTED_LINES]);
-	free(obstacle);
-	return text_close(&text);
-}
-
-char *client_survey_run(const struct scenario *scenario, const struct run_options *options,
-			struct client_survey *survey)
+static void run_surveyed(const struct scenario *scenario, const struct run_options *options,
+			 const struct surveyor *start, struct run_result *result)
 {
 	struct run_options watched = {
 		.programs = options->programs, .program_settings = options->program_settings, .stop = options->stop};
-	const struct surveyor *surveyor;
-	struct run_result result;
-	char *obstacle;
 
-	run_watch(&watched, &survey_watcher, NULL);
-	run_scenario(scenario, &watched, &result);
-	surveyor = run_left(&result, &survey_watcher);
+	run_watch(&watched, &survey_watcher, start);
+	run_scenario(scenario, &watched, result);
+	start->survey->has_runaway |= run_has_runaway(result);
+}
+
+struct probe_obstacle client_survey_run(const struct scenario *scenario, const struct run_options *options,
+					bool is_verbose, struct client_survey *survey)
+{
+	struct probe_obstacle obstacle = {0};
+	struct run_result result;
+
+	ALWAYS(scenario->steps[1].verb == VERB_RUN);
+	memset(survey, 0, sizeof *survey);
+	run_surveyed(scenario, options, &(struct surveyor){survey, .moment = MOMENT_START, .moment_step = 1},
+		     &result);
 	if (result.not_executed || result.interrupted) {
-		obstacle = text_copy(result.stuck);
+		obstacle.reason = text_copy(result.stuck);
 	} else {
-		*survey = surveyor->survey;
-		obstacle = find_obstacle(surveyor, &result);
-		obstacle = obstacle ? with_last_lines(obstacle, surveyor) : NULL;
+		const struct surveyor *surveyor = run_left(&result, &survey_watcher);
+		const uint64_t *calls = survey->calls[SURVEY_STARTUP];
+
+		survey->is_tool = surveyor->symptoms.has_ended && !surveyor->symptoms.status && !survey->is_broken &&
+				  !surveyor->symptoms.was_denied &&
+				  (calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]);
+		obstacle = probe_obstacle_find(survey, &surveyor->symptoms, &result, is_verbose);
 	}
 	run_result_free(&result);
 	return obstacle;
+}
+
+void client_survey_moment(const struct scenario *scenario, const struct run_options *options,
+			  enum survey_moment moment, struct client_survey *survey)
+{
+	struct run_result result;
+
+	ALWAYS(moment != MOMENT_START);
+	run_surveyed(scenario, options,
+		     &(struct surveyor){survey, .moment = moment, .moment_step = scenario->step_count - 2}, &result);
+	run_result_free(&result);
 }

@@ -1,22 +1,81 @@
-/* What one run shows of a client program: which calls it makes, and when. */
+/* What the first runs show of a client program: which requests it makes, and when. */
 #ifndef SIM_WRITING_PROBE_CLIENT_SURVEY_H
 #define SIM_WRITING_PROBE_CLIENT_SURVEY_H
 
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/run.h"
+#include "sim/world/request_event.h"
+
+#define PROBED_PROGRAM 0u /* its index in each scenario */
+#define PROBED_NAME_BYTES 40u
+#define REQUESTS_OF_A_KIND 2u    /* further ones are taken for a loop */
+#define MOMENT_REQUESTS_MAX 128u /* enough for every function of every library */
 
 /* The second phase begins when a step stops another node, and the third when one kills the program's corosync. */
 enum survey_phase { SURVEY_STARTUP, SURVEY_CHANGES, SURVEY_RESTART, SURVEY_PHASE_COUNT };
 
+/* Events to which a program reacts with requests. The first survey has the first, and each other has a run of its own. */
+enum survey_moment {
+	MOMENT_START,
+	MOMENT_START_ALONE,
+	MOMENT_LEAVE,
+	MOMENT_LOSS,
+	MOMENT_GAIN,
+	MOMENT_RECONNECT,
+	MOMENT_RECONNECT_ALONE,
+	MOMENT_COUNT
+};
+
+struct surveyed_request {
+	struct request_event event;
+	uint32_t nth_of_library, nth_of_call, nth_of_function; /* from 1 */
+	uint64_t after_ns;                                     /* since the moment's step began */
+};
+
+struct moment_requests {
+	uint32_t count;
+	struct surveyed_request list[MOMENT_REQUESTS_MAX];
+};
+
 struct client_survey {
 	uint64_t calls[SURVEY_PHASE_COUNT][CLIENT_LIBRARY_COUNT]; /* a bit for each verb; an event is a dispatch */
 	uint64_t busy_ns[SURVEY_PHASE_COUNT]; /* from the phase's start to its last new kind of call */
-	struct vq_info info;                  /* of its node, when all nodes run */
-	bool is_broken;                       /* it has crashed or looped before anything failed */
+	uint64_t role_ns;                     /* from its start until it took the role */
+	uint64_t longest_change_ns;           /* that a start or stop of nodes took to settle */
+	struct moment_requests moments[MOMENT_COUNT];
+	struct vq_info info;          /* of its node, when all nodes run */
+	char name[PROBED_NAME_BYTES]; /* of the executable that connected */
+	bool takes_role_at_start;
+	bool is_broken;   /* it has crashed or looped before anything failed */
+	bool is_tool;     /* it has connected, and exited with 0 before anything happened */
+	bool has_runaway; /* a run took seconds, because it looped without system calls */
 };
 
-/* Runs a scenario with one program. NULL, or why the program cannot be probed, which the caller frees. */
-char *client_survey_run(const struct scenario *scenario, const struct run_options *options,
-			struct client_survey *survey);
+/* What explains why a program cannot be probed. */
+struct survey_symptoms {
+	uint64_t log_flags; /* all that it has had */
+	uint32_t status;    /* of its last process that is known to have failed */
+	bool has_ended;     /* during start-up */
+	bool was_denied;
+	bool has_printed_role, has_acted; /* at any time; while it ran on a node with quorum */
+	uint32_t line_count;
+	char **lines;
+};
+
+struct probe_obstacle { /* the caller frees both */
+	char *reason;   /* NULL: the program can be probed */
+	char *details;  /* lines to print below it */
+};
+
+struct probe_obstacle client_survey_run(const struct scenario *scenario, const struct run_options *options,
+					bool is_verbose, struct client_survey *survey);
+/* Adds the requests of the scenario's last two steps. */
+void client_survey_moment(const struct scenario *scenario, const struct run_options *options,
+			  enum survey_moment moment, struct client_survey *survey);
+bool run_has_runaway(const struct run_result *result);
+
+/* ---- probe_obstacles.c ---- */
+struct probe_obstacle probe_obstacle_find(const struct client_survey *survey, const struct survey_symptoms *symptoms,
+					  const struct run_result *result, bool is_verbose);
 
 #endif

@@ -68,6 +68,23 @@ bool portable_command_set(struct scenario_program *program, char *const *argumen
 	return exists;
 }
 
+void portable_command_repeat(struct scenario_program *program)
+{
+	static const char *const loop[] = {"/bin/sh", "-c",
+					   "while :; do \"$0\" \"$@\"; sleep " TOOL_PAUSE_S "; done"};
+	const size_t added = sizeof loop / sizeof *loop;
+	size_t count = 1;
+	char **arguments;
+
+	while (program->arguments[count - 1])
+		count++;
+	arguments = reallocate((void *)(uintptr_t)program->arguments, added + count, sizeof *arguments);
+	memmove(arguments + added, arguments, count * sizeof *arguments);
+	for (size_t i = 0; i < added; i++)
+		arguments[i] = text_copy(loop[i]);
+	program->arguments = (const char *const *)arguments;
+}
+
 void portable_command_free(struct scenario_program *program)
 {
 	for (const char *const *argument = program->arguments; argument && *argument; argument++)

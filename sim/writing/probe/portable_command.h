@@ -9,6 +9,9 @@
  * scenario's, does not exist; see errno.
  */
 bool portable_command_set(struct scenario_program *program, char *const *arguments, const char *scenario_directory);
+/* Makes it a loop that starts the command again, this long after each exit. */
+#define TOOL_PAUSE_S "10"
+void portable_command_repeat(struct scenario_program *program);
 void portable_command_free(struct scenario_program *program);
 
 #endif

@@ -1,0 +1,76 @@
+#include "sim/command/search/probe_evidence.h"
+
+#include "sim/writing/probe/portable_command.h"
+
+void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
+{
+	evidence->runs++;
+	evidence->runs_with_exit += result->clients.exits > 0;
+	evidence->losses += result->clients.losses;
+	if (result->clients.slowest_release_ns > evidence->slowest_release_ns)
+		evidence->slowest_release_ns = result->clients.slowest_release_ns;
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		evidence->has_kept_role |= result->verdicts[i].expectation == EXPECTED_NEEDS_QUORUM;
+	evidence->has_runaway |= run_has_runaway(result);
+}
+
+static void print_role(FILE *to, const struct probe_evidence *evidence)
+{
+	const unsigned long long ms = (evidence->slowest_release_ns + SCENARIO_MS - 1) / SCENARIO_MS;
+
+	if (!evidence->losses) {
+		fputs("  not checked: whether it gives up its role; it never held the role when quorum or corosync "
+		      "was lost\n",
+		      to);
+		return;
+	}
+	fprintf(to, "  it lost quorum or corosync %u time%s while it had the role, and ", evidence->losses,
+		evidence->losses == 1 ? "" : "s");
+	if (evidence->has_kept_role)
+		fputs("sometimes had the role without them\n", to);
+	else
+		fprintf(to, "gave the role up within %llu.%03llu s\n", ms / 1000, ms % 1000);
+}
+
+static void print_unstarted(FILE *to, const struct scenario *cluster)
+{
+	for (uint32_t i = 0; i < cluster->program_count; i++) {
+		const struct scenario_program *program = &cluster->programs[i];
+
+		if (program->name && !program->boots &&
+		    !(i && program->instance_of && program[-1].instance_of == program->instance_of))
+			fprintf(to, "  not started: %s, which has no 'boot: true'\n",
+				program->instance_of ? program->instance_of : program->name);
+	}
+	if (cluster->pacemaker)
+		fputs("  not started: the scenario's Pacemaker\n", to);
+}
+
+void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
+			  const struct client_survey *survey, const struct client_scenarios *scenarios)
+{
+	if (client->is_repeated)
+		fputs("  it exits with 0 by itself, or at the end of its standard input: as a tool, it was started "
+		      "again every " TOOL_PAUSE_S " s\n",
+		      to);
+	else
+		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
+			evidence->runs == 1 ? "" : "s");
+	if (client->active)
+		print_role(to, evidence);
+	else
+		fputs("  not checked: what it does with a callback; --active and --inactive name the lines that show "
+		      "it\n",
+		      to);
+	print_unstarted(to, client->cluster);
+	if (survey->is_broken)
+		fputs("  no other situation and no error was tried, because it crashes or loops when nothing has "
+		      "failed\n",
+		      to);
+	else if (evidence->has_runaway)
+		fputs("  no later scenario was run, because each loop without system calls takes seconds to detect\n",
+		      to);
+	if (scenarios->left_out)
+		fprintf(to, "  left out: %u scenarios above the limit of %u, from %s on\n", scenarios->left_out,
+			PROBE_RUNS_MAX, scenarios->first_left_out);
+}

@@ -1,0 +1,18 @@
+/* What the runs of probe have shown together, and what they have not. */
+#ifndef SIM_COMMAND_SEARCH_PROBE_EVIDENCE_H
+#define SIM_COMMAND_SEARCH_PROBE_EVIDENCE_H
+
+#include "sim/writing/probe/client_scenarios.h"
+
+struct probe_evidence {
+	uint32_t runs, runs_with_exit;
+	uint32_t losses;
+	uint64_t slowest_release_ns;
+	bool has_kept_role, has_runaway;
+};
+
+void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result);
+void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
+			  const struct client_survey *survey, const struct client_scenarios *scenarios);
+
+#endif

@@ -1,0 +1,260 @@
+#include "sim/writing/probe/scenario_template.h"
+
+#include <ctype.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/base/yaml_text.h"
+#include "sim/judge/instance_history.h"
+#include "sim/scenario/write_scenario.h"
+
+#define SECOND_NS (1000 * SCENARIO_MS)
+#define TAGS_MAX 10u
+
+struct template_values {
+	const struct probed_client *client;
+	const struct client_survey *survey;
+	const struct scenario *cluster;
+	uint32_t own, peer; /* indexes: the first node and the last, in either order */
+	bool awaits_role;
+};
+
+static bool is_initial(const struct scenario_node *node)
+{
+	return !node->later.line;
+}
+
+uint32_t probed_node_count(const struct scenario *cluster)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < cluster->node_count; i++)
+		count += is_initial(&cluster->nodes[i]);
+	return count;
+}
+
+/* ---- steps ---- */
+
+static void write_other_nodes(FILE *to, const struct template_values *values, bool includes_server)
+{
+	const struct scenario *cluster = values->cluster;
+	const char *before = "[";
+
+	for (uint32_t i = 0; i < cluster->node_count; i++) {
+		if (i == values->own || !is_initial(&cluster->nodes[i]))
+			continue;
+		fprintf(to, "%s%u", before, cluster->nodes[i].nodeid);
+		before = ", ";
+	}
+	fputs(includes_server && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
+}
+
+/* False: the variable is no number. */
+static bool write_number(FILE *to, const struct template_values *values, const char *name)
+{
+	const struct client_survey *survey = values->survey;
+	const uint64_t period = (values->client->program.grace_ns + SECOND_NS - 1) / SECOND_NS;
+	const uint64_t delay = 2 + 3 * survey->longest_change_ns / SECOND_NS;
+	const struct {
+		const char *name;
+		uint64_t value;
+		const char *unit;
+	} variables[] = {
+		{"own", values->cluster->nodes[values->own].nodeid, ""},
+		{"peer", values->cluster->nodes[values->peer].nodeid, ""},
+		{"raised", survey->info.total_votes + 1, ""},
+		{"lowered", survey->info.node_votes, ""},
+		{"grace", period + 2, "s"}, /* long enough for each rule that has it as its deadline */
+		{"long", (period * 3 + 3) / 4,
+		 "s"}, /* a back-off that keeps doubling must end within the grace period */
+		{"startup", survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5, "s"},
+		{"resume", survey->role_ns / SECOND_NS + 5, "s"},
+		{"delay", delay, "s"}, /* the step that causes a request, and the change, must both fit into it */
+		{"delayed", delay + period + 2, "s"},
+	};
+
+	for (size_t i = 0; i < sizeof variables / sizeof *variables; i++)
+		if (strcmp(name, variables[i].name) == 0)
+			return fprintf(to, "%llu%s", (unsigned long long)variables[i].value, variables[i].unit) > 0;
+	return false;
+}
+
+static void write_variable(FILE *to, const struct template_values *values, const char *name)
+{
+	if (strcmp(name, "others") == 0 || strcmp(name, "voters") == 0) /* a device would keep it quorate */
+		write_other_nodes(to, values, *name == 'v');
+	else if (strcmp(name, "app") == 0)
+		yaml_text(&(struct yaml){.to = to}, NULL, values->client->program.name);
+	else if (strcmp(name, "active") == 0)
+		yaml_text(&(struct yaml){.to = to}, NULL, values->client->active);
+	else
+		ALWAYS_GETS(write_number(to, values, name));
+}
+
+static void write_steps(FILE *to, const struct template_values *values, const char *steps)
+{
+	char name[16];
+
+	for (const char *at = steps; *at; at++) {
+		if (*at != '$') {
+			fputs(*at == ';' ? "\n  -" : *at == '|' ? "\n   " : (char[]){*at, '\0'}, to);
+			continue;
+		}
+		ALWAYS_GETS(sscanf(at, "$%15[a-z]", name) == 1);
+		at += strlen(name);
+		if (strcmp(name, "role") != 0)
+			write_variable(to, values, name);
+		else if (values->awaits_role)
+			write_steps(to, values, "| expect: {within: $delayed, output: {$app: [$active]}}");
+	}
+}
+
+/* ---- the keys before the steps ---- */
+
+static struct scenario cluster_alone(const struct scenario *from)
+{
+	struct scenario cluster = *from;
+
+	cluster.finding_count = cluster.step_count = 0;
+#define REMOVE_PROPERTY(name, count, scope, field, ...) cluster.field = 0;
+	SCENARIO_CHECKS(SKIP_ROW, REMOVE_PROPERTY)
+	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
+	cluster.simulated_only = NULL;
+	cluster.pacemaker = NULL;
+	cluster.workload = (struct scenario_workload){0};
+	return cluster;
+}
+
+/* The caller frees the list. */
+static struct scenario_program *list_programs(const struct template_values *values, uint32_t *count)
+{
+	const struct scenario *cluster = values->cluster;
+	struct scenario_program *programs = allocate(cluster->program_count + 1, sizeof *programs);
+
+	programs[PROBED_PROGRAM] = values->client->program;
+	programs[PROBED_PROGRAM].node = values->own;
+	*count = 1;
+	for (uint32_t i = 0; i < cluster->program_count; i++) {
+		programs[*count] = cluster->programs[i];
+		programs[*count].grace_ns = 0;
+		*count += cluster->programs[i].boots;
+	}
+	return programs;
+}
+
+/* A single run need not bring each check due, because the program may exit. probe demands that of all runs together. */
+static uint32_t list_tags(const struct probed_client *client, uint32_t flags, bool has_other_programs,
+			  const char *tags[TAGS_MAX])
+{
+	const struct {
+		bool applies;
+		const char *tag;
+	} all[] = {
+		{true, "probe"},
+		{flags & MAY_CUT_LONG, warning_id(WARNING_LONG_CUT)},
+		{flags & MAY_REFUSE_CALL, warning_id(WARNING_REFUSED_CALL)},
+		{flags & MAY_LEAVE_FAULT, warning_id(WARNING_UNUSED_FAULT)},
+		{flags & HAS_UNLIKELY_ERROR, UNLIKELY_ERROR_TAG},
+		{!(flags & IS_PLAIN), warning_id(WARNING_CANNOT_FAIL)},
+		{client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
+		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
+		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},
+	};
+	uint32_t count = 0;
+
+	_Static_assert(sizeof all / sizeof *all <= TAGS_MAX, "all may apply");
+	for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+		if (all[i].applies)
+			tags[count++] = all[i].tag;
+	return count;
+}
+
+/* Only on the lowest node must a program resume: it may well be one that follows a leader. */
+static const char *write_head(FILE *to, const struct template_values *values, const struct situation *situation,
+			      const char *name)
+{
+	const struct probed_client *client = values->client;
+	const struct quorum_need need = {{.range_count = 1,
+					  .ranges = &(struct program_range){PROBED_PROGRAM, 1},
+					  .from = {1, &client->active},
+					  .until = {client->inactive != NULL, &client->inactive}},
+					 client->program.grace_ns,
+					 !(situation->flags & ON_LAST_NODE)};
+	struct scenario head = cluster_alone(values->cluster);
+	struct scenario_program *programs = list_programs(values, &head.program_count);
+	const char *tags[TAGS_MAX], *problem;
+
+	head.name = name;
+	head.description = situation->description;
+	head.tags = tags;
+	head.tag_count = list_tags(client, situation->flags, head.program_count > 1, tags);
+	head.programs = programs;
+	head.quorum_need_count = client->active != NULL;
+	head.quorum_needs = &need;
+	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
+	free(programs);
+	return problem;
+}
+
+/* ---- the whole ---- */
+
+static void choose_nodes(struct template_values *values, bool is_on_last)
+{
+	const struct scenario_node *nodes = values->cluster->nodes;
+	uint32_t first = 0, last = values->cluster->node_count - 1;
+
+	while (!is_initial(&nodes[first]))
+		first++;
+	while (!is_initial(&nodes[last]))
+		last--;
+	values->own = is_on_last ? last : first;
+	values->peer = is_on_last ? first : last;
+}
+
+static char *scenario_text(struct client_writer *writer, const struct situation *situation, const char *name)
+{
+	struct template_values values = {writer->client, writer->survey, .cluster = writer->client->cluster};
+	struct scenario_set other = {0};
+	struct text_stream text;
+
+	if (situation->cluster) {
+		probed_cluster_parse(situation->cluster, &other);
+		values.cluster = other.scenarios;
+	}
+	choose_nodes(&values, situation->flags & ON_LAST_NODE);
+	values.awaits_role =
+		writer->survey->takes_role_at_start && !situation->cluster && !(situation->flags & ON_LAST_NODE);
+	writer->scenarios.problem = write_head(text_open(&text), &values, situation, name);
+	fputs("  - ", text.file);
+	write_steps(text.file, &values, situation->steps);
+	fputc('\n', text.file);
+	scenario_free(&other);
+	return text_close(&text);
+}
+
+void probed_cluster_parse(const char *cluster, struct scenario_set *set)
+{
+	char error[256], *text = text_format("{scenario: cluster, cluster: %s, steps: [start: all]}", cluster);
+
+	ALWAYS_GETS(scenario_parse(text, strlen(text), "", set, error, sizeof error) == 0);
+	free(text);
+}
+
+void situation_add(struct client_writer *writer, const struct situation *situation)
+{
+	struct client_scenarios *scenarios = &writer->scenarios;
+	char *name = text_format(PROBE_PREFIX "%s", situation->name);
+
+	for (char *at = name; *at; at++)
+		*at = *at == '_' ? '-' : (char)tolower((unsigned char)*at);
+	if (scenarios->count < PROBE_RUNS_MAX) {
+		char *text = scenario_text(writer, situation, name);
+
+		scenarios->list = doubled(scenarios->list, scenarios->count, sizeof *scenarios->list);
+		scenarios->list[scenarios->count++] = (struct client_scenario){.name = name, .text = text};
+	} else if (scenarios->left_out++ == 0) {
+		scenarios->first_left_out = name;
+	} else {
+		free(name);
+	}
+}
