@@ -110,7 +110,6 @@ static int fault_becomes(int fault)
 	case VQ_ERR_TIMEOUT:
 	case VQ_ERR_BUSY:
 	case VQ_ERR_NAME_TOO_LONG:
-	case VQ_ERR_NO_RESOURCES:
 	case VQ_ERR_NO_SPACE:
 	case VQ_ERR_FAILED_OPERATION:
 	case VQ_ERR_TOO_BIG:
@@ -144,11 +143,8 @@ static bool connection_decides(const struct judge *judge, struct seen_client *cl
 {
 	enum verb verb = judge->seen->verb;
 	int error = (int)judge->seen->number;
-	/* Totem's queue is the daemon's concern. A program's initialize gets that error for lack of descriptors. */
 	int fault =
-		client->fault == VQ_ERR_NO_RESOURCES && !(verb == VERB_INITIALIZE && judge->seen->program_plus_one)
-			? 0
-			: client->fault;
+		client->fault == VQ_ERR_NO_RESOURCES ? 0 : client->fault; /* totem's queue is the daemon's concern */
 
 	if (verb == VERB_INITIALIZE) {
 		if (fault)

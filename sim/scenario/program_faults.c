@@ -20,7 +20,7 @@ const char *program_fault_obstacle(enum verb call, int error)
 		       "as trackstart";
 	if (call == VERB_DISPATCH && error != VQ_ERR_LIBRARY)
 		return "corosync can make it fail only by closing the connection: use LIBRARY";
-	if (error == VQ_ERR_NO_RESOURCES && call != VERB_INITIALIZE && !sends_message(call))
+	if (error == VQ_ERR_NO_RESOURCES && !sends_message(call))
 		return "a full totem queue affects only setexpected, setvotes and the calls of a quorum device: "
 		       "name one of these";
 	return NULL;
@@ -34,7 +34,6 @@ static const struct {
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN, "corosync is still starting"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_ACCESS, "corosync does not admit the program's user"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NO_SPACE, "/dev/shm is full"},
-	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NO_RESOURCES, "no descriptor is left"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NOT_EXIST,
 	 "corosync is not running, and libqb has its sockets in the file system"},
 	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_LIBRARY, "corosync is not running"},

@@ -216,8 +216,6 @@ int fault_errno(int error)
 		return EBUSY;
 	case VQ_ERR_NAME_TOO_LONG:
 		return EOVERFLOW;
-	case VQ_ERR_NO_RESOURCES:
-		return EMFILE;
 	case VQ_ERR_NO_SPACE:
 		return ENOSPC;
 	case VQ_ERR_FAILED_OPERATION:
