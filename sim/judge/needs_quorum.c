@@ -9,6 +9,7 @@
 #include "sim/judge/needs_quorum.h"
 
 #include "sim/base/ensure.h"
+#include "sim/judge/current_state.h"
 #include "sim/judge/fault_steps.h"
 #include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
@@ -111,6 +112,11 @@ static void give_up(const struct judge *judge, struct need_holder *holder, uint6
 	holder->holds = 0;
 }
 
+static bool may_assume_quorum(const struct seen_node *node, const struct need_holder *holder)
+{
+	return node->up && (node->quorate || holder->has_early_quorum);
+}
+
 static void follow_quorum(const struct judge *judge, uint32_t program, struct need_holder *holder)
 {
 	const struct observation *seen = judge->seen;
@@ -122,7 +128,7 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	if (seen->kind == OBSERVE_REPLY && seen->verb == VERB_GETINFO && seen->node == home &&
 	    seen->number == VQ_OK && seen->reply)
 		holder->has_early_quorum = (seen->reply->info.flags & VQ_INFO_QUORATE) != 0;
-	has_quorum = node->up && (node->quorate || holder->has_early_quorum);
+	has_quorum = may_assume_quorum(node, holder);
 	holder->node_had_quorum |= has_quorum;
 	if (has_quorum || instance_is_held(judge, program))
 		holder->quorate_ns = seen->time_ns;
@@ -295,6 +301,21 @@ void needs_quorum_observe(const struct judge *judge)
 			if (role_has_program(&need->role, k))
 				follow_holder(judge, need, k);
 	}
+}
+
+enum role_state quorum_role_state(const struct judge *judge, uint32_t program)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
+		const struct need_holder *holder = &need_watch(judge, &scenario->quorum_needs[i])->holders[program];
+
+		if (holder->holds && !programs_are_ending(judge))
+			return may_assume_quorum(judge_node(judge, scenario->programs[program].node), holder)
+				       ? ROLE_STATE_HELD
+				       : ROLE_STATE_LOSING;
+	}
+	return ROLE_STATE_NONE;
 }
 
 uint32_t needs_quorum_count(const struct scenario *scenario)

@@ -65,10 +65,17 @@ static void *copy_payload(const struct observation *observation)
 	}
 }
 
-void accounts_add(struct program_accounts *accounts, const struct observation *observation)
+void accounts_add(struct program_accounts *accounts, const struct scenario *scenario,
+		  const struct observation *observation, uint32_t verdict_count)
 {
 	const uint32_t program = account_owner(observation);
 
+	if (!accounts->are_stopping) {
+		accounts->events_of_steps = accounts->count;
+		accounts->verdicts_of_steps = verdict_count;
+		accounts->are_stopping = accounts->have_steps_ended;
+		accounts->have_steps_ended = is_end_of_steps(scenario, observation);
+	}
 	if (program == NO_ACCOUNT)
 		return;
 	accounts->events = doubled(accounts->events, accounts->count, sizeof *accounts->events);
@@ -91,7 +98,8 @@ void accounts_free(struct program_accounts *accounts)
 	for (uint32_t i = 0; i < accounts->count; i++)
 		free(accounts->events[i].payload);
 	free(accounts->events);
-	*accounts = (struct program_accounts){0};
+	accounts->events = NULL;
+	accounts->count = accounts->events_of_steps = 0;
 }
 
 struct observation account_observation(const struct account_event *event)

@@ -12,6 +12,12 @@
 /* The program to whose account the observation belongs, or NO_ACCOUNT. */
 uint32_t account_owner(const struct observation *observation);
 
+static inline bool is_end_of_steps(const struct scenario *scenario, const struct observation *observation)
+{
+	return observation->kind == OBSERVE_STEP_END && observation->step + 1 == scenario->step_count &&
+	       !scenario->is_open;
+}
+
 /* What is needed of an observation to word it after the run. */
 struct account_event {
 	uint64_t time_ns, number;
@@ -24,10 +30,14 @@ struct account_event {
 struct program_accounts {
 	struct account_event *events; /* of all programs, in order; owned */
 	uint32_t count;
+	/* After the last step the programs are stopped, at the same virtual time. That explains no earlier verdict. */
+	bool have_steps_ended, are_stopping;
+	uint32_t events_of_steps, verdicts_of_steps; /* how many came before */
 };
 
-/* Ignores an observation that belongs to no account. */
-void accounts_add(struct program_accounts *accounts, const struct observation *observation);
+/* Takes every observation of a run. verdict_count: the run's so far. */
+void accounts_add(struct program_accounts *accounts, const struct scenario *scenario,
+		  const struct observation *observation, uint32_t verdict_count);
 void accounts_free(struct program_accounts *accounts);
 /* It points into the event. */
 struct observation account_observation(const struct account_event *event);

@@ -325,7 +325,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	trace_observe(&run->trace, view, observation);
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
-	accounts_add(&run->result->accounts, observation);
+	accounts_add(&run->result->accounts, run->scenario, observation, run->result->verdict_count);
 	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
 	if (run->result->failures)
 		why_late(run->scenario, observation, run->result->verdicts, run->result->verdict_count);

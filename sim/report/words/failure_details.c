@@ -94,13 +94,21 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 		}
 }
 
+static uint32_t count_candidates(const struct run_result *result, const struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < result->accounts.verdicts_of_steps && result->accounts.are_stopping; i++)
+		if (verdict == &result->verdicts[i])
+			return result->accounts.events_of_steps;
+	return result->accounts.count;
+}
+
 static struct quotation quotation_of(const struct run_result *result, const struct verdict *verdict)
 {
 	struct quotation quotation = {result, .end = result->accounts.events};
+	const uint32_t count = count_candidates(result, verdict);
 
-	for (uint32_t i = 0; i < result->accounts.count && quotation.end->time_ns <= verdict->time_ns &&
-			     quotation.end->step <= verdict->step;
-	     i++)
+	for (uint32_t i = 0;
+	     i < count && quotation.end->time_ns <= verdict->time_ns && quotation.end->step <= verdict->step; i++)
 		quotation.end++;
 	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
 		quote_program(&quotation, verdict->programs[i] - 1,
