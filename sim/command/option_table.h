@@ -137,7 +137,7 @@ OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN | PROBE,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
 	"scenarios; also the lines and branches of an instrumented corosync or program")
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN | PROBE,
-	"fail if coverage is lower; kinds: flags, CURRENT, CHANGES, CHANGES_ONLY, rules, errors, failures, ...")
+	"fail if coverage is lower; kinds: lines, branches, program, flags, CURRENT, CHANGES, CHANGES_ONLY, rules, ...")
 TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL_CORE, "real-core", 0, MAYBE_TEXT("PROGRAM"), 5, RUN | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN | BENCH,
 	"run corosync's own votequorum on every simulated node, under all rules: the installed one, or your own build")

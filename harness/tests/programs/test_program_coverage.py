@@ -1,6 +1,7 @@
 """The coverage of the user's programs: behaviours of the flags that they use, and errors of the calls that they make."""
 
 import json
+import re
 from pathlib import Path
 
 import jsonschema
@@ -73,9 +74,33 @@ def test_instances_count_together(cover):
     assert (len(report["programs"]), behaviours(report)["changes-snapshot"], behaviours(report)["changes-quorum-lost"]) == (1, 3, 1)
 
 
-def test_lines_and_branches_stand_beside_it(cover, tmp_path):
-    output, _ = cover("initialize trackstart listen", SPLIT, executable=quorum_caller.build(tmp_path, "--coverage"))
-    assert output.index("program coverage of app") < output.index("caller.c") < output.index("flag coverage")
+def test_lines_and_branches_come_first(cover, tmp_path):
+    output, report = cover("initialize trackstart listen", SPLIT, executable=quorum_caller.build(tmp_path, "--coverage"))
+    assert output.index("caller.c") < output.index("program coverage of app") < output.index("flag coverage")
+    file, = report["files"]
+    assert f"{file['lines_covered']} of {file['lines']}" in output and f"caller.c  missing: {file['missing']}\n" in output
+    first_missing = re.search(r"^DA:(\d+),0$", (tmp_path / "out/lcov.info").read_text(), re.M)[1]
+    assert re.match(r"\d+", file["missing"])[0] == first_missing and (tmp_path / "out/code" / file["page"]).exists()
+    assert "votesim probe" in output and "votesim new" not in output
+
+
+def test_a_minimum_needs_no_directory(program, tmp_path):
+    app = {"app": {"node": 1, "run": [quorum_caller.build(tmp_path, "--coverage"), "initialize", "trackstart", "listen"]}}
+    kinds = "program", "lines", "branches"
+    for percent, failed in ((5, ()), (99, kinds)):
+        done = run(program, tmp_path, app, SPLIT, *(f"--coverage-min={kind}={percent}" for kind in kinds))
+        assert (done.returncode, tuple(re.findall(r"coverage of (\w+) is .* below", done.stderr))) == (bool(failed), failed)
+
+
+@pytest.mark.parametrize("kind, words", [("lines", ["initialize"]), ("branches", ["initialize"]), ("program", [])])
+def test_a_minimum_that_no_run_can_give_is_an_error(program, caller, tmp_path, kind, words):
+    done = run(program, tmp_path, {"app": {"node": 1, "run": [caller, *words]}}, SPLIT, f"--coverage-min={kind}=0")
+    assert done.returncode == 2 and f"--coverage-min {kind} cannot be checked" in done.stderr and "all passed" not in done.stdout
+
+
+def test_a_client_of_libquorum_gets_no_flag_coverage(cover):
+    output, report = cover("quorum initialize trackstart listen", SPLIT)
+    assert "flag coverage: does not apply" in output and not report["flags"]["applies"]
 
 
 def test_the_summaries_begin_with_the_program(program, caller, tmp_path):

@@ -9,6 +9,7 @@
 #include "sim/command/output.h"
 #include "sim/counters/counter_layout.h"
 #include "sim/counters/program_modules.h"
+#include "sim/machine/syscalls/counter_files.h"
 #include "sim/report/code/compiler_tools.h"
 #include "sim/report/code/source_formats.h"
 #include "sim/stage/core_choice.h"
@@ -84,7 +85,7 @@ static int begin_counting(struct code_coverage *coverage)
 {
 	if (coverage->is_open)
 		return 0;
-	if (output_folder(coverage->directory) != 0)
+	if (coverage->directory && output_folder(coverage->directory) != 0)
 		return EXIT_USAGE;
 	coverage->counters = CODE_COUNTERS_EMPTY;
 	coverage->is_open = true;
@@ -145,9 +146,9 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 	const struct scenario *with_programs = NULL;
 	int status;
 
-	if (!coverage->directory)
+	if (!coverage->directory && !coverage->has_minimum)
 		return 0;
-	if (check_directory_name(coverage->directory) != 0)
+	if (coverage->directory && check_directory_name(coverage->directory) != 0)
 		return EXIT_USAGE;
 	for (uint32_t i = 0; i < count && !with_programs; i++)
 		if (scenario_has_programs(runs[i]))
@@ -275,21 +276,34 @@ int code_coverage_write(struct code_coverage *coverage)
 	if (!coverage->is_open || !coverage->counters.module_count)
 		return code_coverage_require(coverage);
 	status = read_modules(coverage);
-	return coverage->sources.file_count && write_reports(coverage) != 0 ? EXIT_USAGE : status;
+	return coverage->directory && coverage->sources.file_count && write_reports(coverage) != 0 ? EXIT_USAGE
+												   : status;
+}
+
+void code_coverage_print(const struct code_coverage *coverage, FILE *to)
+{
+	if (coverage->sources.file_count)
+		source_coverage_print(to, &coverage->sources);
+	if (coverage->sources.file_count && coverage->directory)
+		print_escaped_line(
+			to, "each line: %s/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info",
+			coverage->directory);
+	if (coverage->is_open && coverage->is_optional && !coverage->counters.module_count)
+		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
+}
+
+void code_coverage_discard_own_files(void)
+{
+	setenv("GCOV_PREFIX", GCOV_SINK, 0);
+	setenv("LLVM_PROFILE_FILE", "/dev/null", 0);
 }
 
 void code_coverage_close(struct code_coverage *coverage, FILE *to)
 {
 	if (!coverage->is_open)
 		return;
-	if (to && coverage->sources.file_count) {
-		source_coverage_print(to, &coverage->sources);
-		print_escaped_line(
-			to, "each line: %s/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info",
-			coverage->directory);
-	} else if (to && coverage->is_optional && !coverage->counters.module_count) {
-		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
-	}
+	if (to)
+		code_coverage_print(coverage, to);
 	source_coverage_free(&coverage->sources);
 	code_counters_free(&coverage->counters);
 	if (coverage->core)

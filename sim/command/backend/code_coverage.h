@@ -16,6 +16,7 @@
 struct code_coverage {
 	const char *directory; /* NULL: --coverage was not given */
 	bool is_optional;      /* the command has other coverage to report, so it does without instrumented code */
+	bool has_minimum;      /* --coverage-min needs the figures, even without a directory */
 	bool is_open;
 	struct code_counters counters;
 	struct module_counters *core; /* what the real core has counted since it was last collected; owned */
@@ -36,6 +37,10 @@ int code_coverage_refuse(const struct code_coverage *coverage);
 int code_coverage_require(const struct code_coverage *coverage);
 /* After the runs: writes the reports. */
 int code_coverage_write(struct code_coverage *coverage);
+/* Prints the summary. */
+void code_coverage_print(const struct code_coverage *coverage, FILE *to);
+/* Keeps the programs of later runs from writing their own .gcda or .profraw files, unless the user has chosen a place. */
+void code_coverage_discard_own_files(void);
 /* Prints the summary, unless `to` is NULL, and frees everything. */
 void code_coverage_close(struct code_coverage *coverage, FILE *to);
 /* Both of these, for a command that would end with `status`. Returns its final status. */

@@ -97,6 +97,9 @@ static int take_minimum(struct run_command *command, const char *text)
 
 	if (coverage_minimum_read(&command->coverage.minimum, text, message, sizeof message) != 0)
 		return usage_error("--coverage-min: %s", message);
+	command->programs.coverage.has_minimum =
+		command->coverage.minimum.asked[COVERAGE_LINES] || command->coverage.minimum.asked[COVERAGE_BRANCHES];
+	command->programs.coverage.is_optional = true;
 	run_watch(&command->options, &coverage_watcher, NULL);
 	return 0;
 }
@@ -415,8 +418,6 @@ static int close_coverage(struct run_command *command)
 
 	if (!files->folder)
 		return 0;
-	code_coverage_collect_core(&command->programs.coverage, &command->programs.coverage.counters);
-	status = code_coverage_write(&command->programs.coverage);
 	if (output_write(files->page, files->page_path, write_coverage_page, command) != 0)
 		status = EXIT_USAGE;
 	if (output_write(files->json, files->json_path, write_coverage_json, command) != 0)
@@ -480,17 +481,17 @@ static int close_outputs(struct run_command *command)
 static void end_coverage(struct run_command *command)
 {
 	struct coverage_files *files = &command->coverage;
+	const bool has_code = command->programs.coverage.sources.file_count;
 
 	if (!run_watches(&command->options, &coverage_watcher))
 		return;
-	program_coverage_print(command->verdicts.out, &files->total.programs, command->quiet);
-	if (files->total.programs.count) /* its lines and branches belong beside that figure */
-		code_coverage_close(&command->programs.coverage, command->verdicts.out);
+	if (has_code)
+		code_coverage_print(&command->programs.coverage, command->verdicts.out);
 	coverage_tell(command->verdicts.out, &files->total, files->folder ? files->page_path : NULL, files->scenarios,
 		      command->verbose ? COVERAGE_FULL
 		      : command->quiet ? COVERAGE_BRIEF
 				       : COVERAGE_NORMAL);
-	code_coverage_close(&command->programs.coverage, command->verdicts.out);
+	code_coverage_close(&command->programs.coverage, has_code ? NULL : command->verdicts.out);
 	fflush(command->verdicts.out);
 	for (uint32_t i = 0; i < command->results.failure_count; i++)
 		if (command->results.failures[i].kind == JOB_COVERAGE_TOO_LOW)
@@ -519,6 +520,35 @@ static void fail_job(struct run_command *command, struct job_failure failure, co
 	results_fail(&command->results, failure);
 	if (!command->verdicts.job_failure)
 		command->verdicts.job_failure = summary;
+}
+
+/* Returns EXIT_USAGE if a figure is missing; one that is too low is a failure of the job. */
+static int check_coverage(struct run_command *command, const char *path)
+{
+	struct code_coverage *code = &command->programs.coverage;
+	struct coverage_files *files = &command->coverage;
+	int status;
+
+	code_coverage_collect_core(code, &code->counters);
+	status = code_coverage_write(code);
+	if (status)
+		fail_job(command,
+			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "code coverage is written", path,
+					      text_copy("the code coverage could not be written")},
+			 "a file could not be written");
+	files->total.code = &code->sources;
+	for (uint32_t i = 0; i < COVERAGE_MEASURES; i++) {
+		const bool is_unmeasured = coverage_minimum_is_unmeasured(&files->minimum, &files->total, i);
+		struct job_failure failure = {JOB_COVERAGE_TOO_LOW, .path = path,
+					      .message = coverage_minimum_missed(&files->minimum, &files->total, i)};
+
+		(void)snprintf(failure.name, sizeof failure.name, "coverage of %s", coverage_measures[i]);
+		if (failure.message)
+			fail_job(command, failure,
+				 is_unmeasured ? "coverage was not measured" : "coverage is too low");
+		status = is_unmeasured ? EXIT_USAGE : status;
+	}
+	return status;
 }
 
 /* Everything but the runs' own failures that decides the status, so that each report can show it. */
@@ -551,15 +581,8 @@ static int check_job(struct run_command *command, const char *path)
 			 "a file could not be written");
 		status = EXIT_USAGE;
 	}
-	for (uint32_t i = 0; i < COVERAGE_MEASURES && run_watches(&command->options, &coverage_watcher); i++) {
-		struct job_failure failure = {
-			JOB_COVERAGE_TOO_LOW, .path = path,
-			.message = coverage_minimum_missed(&command->coverage.minimum, &command->coverage.total, i)};
-
-		(void)snprintf(failure.name, sizeof failure.name, "coverage of %s", coverage_measures[i]);
-		if (failure.message)
-			fail_job(command, failure, "coverage is too low");
-	}
+	if (run_watches(&command->options, &coverage_watcher) && check_coverage(command, path) != 0)
+		status = EXIT_USAGE;
 	return status == EXIT_HELD && (command->verdicts.failed || command->results.failure_count) ? EXIT_FAILED
 												   : status;
 }
@@ -820,6 +843,7 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	command.verdicts.are_deferred = command.programs.live.programs_allowed = true;
 	enable_programs(&command.programs, &command.options);
 	command.options.stop = interrupt_stops();
+	code_coverage_discard_own_files();
 	status = source->collect(source->ctx, argv + optind, argc - optind, &command.options, &collection);
 	if (collection.mistakes)
 		status = write_mistakes(&command, &collection);

@@ -17,6 +17,55 @@ void write_markup_text(FILE *to, const char *text)
 	free(shown);
 }
 
+#define MISSING_RANGES_MAX 6u
+
+/* "12, 20-24": the first lines that did not run. Only a line that ran ends a range. The caller frees it. */
+static char *missing_lines(const struct covered_file *file)
+{
+	struct text_stream text;
+	FILE *to = text_open(&text);
+	uint32_t count = 0;
+
+	for (uint32_t first = 0, last; first < file->line_end; first = last + 1) {
+		last = first;
+		if (!file->lines[first].is_code || file->lines[first].hits)
+			continue;
+		for (uint32_t i = first; i < file->line_end && !file->lines[i].hits; i++)
+			last = file->lines[i].is_code ? i : last;
+		if (count++ >= MISSING_RANGES_MAX)
+			continue;
+		fprintf(to, "%s%u", count > 1 ? ", " : "", first);
+		if (last > first)
+			fprintf(to, "-%u", last);
+	}
+	if (count > MISSING_RANGES_MAX)
+		fprintf(to, " and %u more", count - MISSING_RANGES_MAX);
+	return text_close(&text);
+}
+
+void source_coverage_write_json(struct json *json, const struct source_coverage *coverage)
+{
+	json_open(json, "files", '[');
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		char *page = source_page_name(coverage, i), *missing = missing_lines(&coverage->files[i]);
+		struct code_tally tally = {0};
+
+		covered_file_tally(&coverage->files[i], &tally);
+		json_open(json, NULL, '{');
+		json_text(json, "name", source_coverage_name(coverage, &coverage->files[i]));
+		json_text(json, "page", page);
+		json_number(json, "lines", tally.lines);
+		json_number(json, "lines_covered", tally.lines_hit);
+		json_number(json, "branches", tally.branches);
+		json_number(json, "branches_covered", tally.branches_hit);
+		json_text(json, "missing", missing);
+		json_close(json, '}');
+		free(missing);
+		free(page);
+	}
+	json_close(json, ']');
+}
+
 /* ---- the terminal ---- */
 
 static void print_share(FILE *to, uint64_t hit, uint64_t all)
@@ -27,26 +76,28 @@ static void print_share(FILE *to, uint64_t hit, uint64_t all)
 	fprintf(to, "  %7s  %-14s", format_percent(hit, all, percent), all ? fraction : "");
 }
 
-static void print_row(FILE *to, struct code_tally tally, const char *name)
+static void print_row(FILE *to, struct code_tally tally, const char *name, const char *missing)
 {
 	print_share(to, tally.lines_hit, tally.lines);
 	print_share(to, tally.branches_hit, tally.branches);
 	fputs("  ", to);
 	put_printable(to, name);
-	fputc('\n', to);
+	fprintf(to, "%s%s\n", *missing ? "  missing: " : "", missing);
 }
 
 void source_coverage_print(FILE *to, const struct source_coverage *coverage)
 {
 	fprintf(to, "code coverage\n  %7s  %-14s  %8s %-14s  file\n", "lines", "", "branches", "");
 	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		char *missing = missing_lines(&coverage->files[i]);
 		struct code_tally tally = {0};
 
 		covered_file_tally(&coverage->files[i], &tally);
-		print_row(to, tally, source_coverage_name(coverage, &coverage->files[i]));
+		print_row(to, tally, source_coverage_name(coverage, &coverage->files[i]), missing);
+		free(missing);
 	}
 	if (coverage->file_count > 1)
-		print_row(to, source_coverage_tally(coverage), "total");
+		print_row(to, source_coverage_tally(coverage), "total", "");
 }
 
 /* ---- Cobertura: each directory is a package, and each file a class ---- */

@@ -4,10 +4,13 @@
 
 #include <stdio.h>
 
+#include "sim/base/json_text.h"
 #include "sim/report/code/source_coverage.h"
 
 /* source_formats.c */
 void source_coverage_print(FILE *to, const struct source_coverage *coverage);
+/* The key `files` of coverage.json. */
+void source_coverage_write_json(struct json *json, const struct source_coverage *coverage);
 void source_coverage_write_cobertura(FILE *to, const struct source_coverage *coverage);
 void source_coverage_write_lcov(FILE *to, const struct source_coverage *coverage);
 /* A user's text, escaped for XML and HTML. */

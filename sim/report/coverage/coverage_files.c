@@ -14,6 +14,7 @@
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/code/source_formats.h"
 
 /* The page, from reports/coverage: its script reads the same JSON. */
 EMBED_FILE(coverage_template, "reports/coverage/coverage.html")
@@ -180,14 +181,17 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 	struct json json = {.to = to};
 
 	json_open(&json, NULL, '{');
-	json_number(&json, "format", 5); /* reports/coverage.schema.json */
+	json_number(&json, "format", 6); /* reports/coverage.schema.json */
 	json_number(&json, "runs", total->runs);
 	put_report(&json, places);
 	json_text(&json, "code", places->code);
+	if (places->code)
+		source_coverage_write_json(&json, total->code);
 	put_sources(&json, total, places);
 	program_coverage_json(&json, &total->programs);
 	json_open(&json, "flags", '{');
 	put_share(&json, coverage_share(total, COVERAGE_BEHAVIOURS));
+	json_bool(&json, "applies", coverage_flags_apply(total));
 	flag_report_json(&json, total);
 	json_close(&json, '}');
 	json_open(&json, "pairs", '{');
@@ -238,6 +242,8 @@ static const char *const meanings[COVERAGE_MEASURES] = {
 	[COVERAGE_HISTORY] = "regressions from corosync's history",
 	[COVERAGE_PAIRS] = "pairs of flags, event, feature and dispatch type",
 	[COVERAGE_TRACKING] = "every combination of those four",
+	[COVERAGE_LINES] = "lines of your code that ran",
+	[COVERAGE_BRANCHES] = "branches of your code that were taken",
 };
 
 static void add_figure(struct results *results, const char *name, const char *meaning, struct coverage_share share)
@@ -247,13 +253,22 @@ static void add_figure(struct results *results, const char *name, const char *me
 		text_copy(name), meaning, share.filled, share.all - share.never, coverage_permille(share)};
 }
 
+static void add_measure(struct results *results, const struct coverage_total *total, uint32_t measure)
+{
+	const struct coverage_share share = coverage_share(total, measure);
+
+	if (share.all)
+		add_figure(results, coverage_measures[measure], meanings[measure], share);
+}
+
 void coverage_add_to_results(struct results *results, const struct coverage_total *total,
 			     const struct coverage_places *places)
 {
-	static const uint32_t measures[] = {COVERAGE_BEHAVIOURS,      COVERAGE_OF_CURRENT, COVERAGE_OF_CHANGES,
-					    COVERAGE_OF_CHANGES_ONLY, COVERAGE_RULES,      COVERAGE_ERRORS,
-					    COVERAGE_FAILURES};
+	static const uint32_t of_flags[] = {COVERAGE_BEHAVIOURS, COVERAGE_OF_CURRENT, COVERAGE_OF_CHANGES,
+					    COVERAGE_OF_CHANGES_ONLY};
 
+	add_measure(results, total, COVERAGE_LINES);
+	add_measure(results, total, COVERAGE_BRANCHES);
 	for (uint32_t i = 0; i < total->programs.count; i++) {
 		char *name = text_format("program %s", total->programs.programs[i].name);
 
@@ -261,9 +276,11 @@ void coverage_add_to_results(struct results *results, const struct coverage_tota
 			   program_coverage_share(&total->programs.programs[i].cells));
 		free(name);
 	}
-	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)
-		add_figure(results, coverage_measures[measures[i]], meanings[measures[i]],
-			   coverage_share(total, measures[i]));
+	for (size_t i = 0; i < sizeof of_flags / sizeof *of_flags && coverage_flags_apply(total); i++)
+		add_measure(results, total, of_flags[i]);
+	add_measure(results, total, COVERAGE_RULES);
+	add_measure(results, total, COVERAGE_ERRORS);
+	add_measure(results, total, COVERAGE_FAILURES);
 	results->coverage_link = link_between(places->report, places->folder, "coverage.html");
 }
 
@@ -330,9 +347,22 @@ static void print_drill_down(FILE *to, const struct coverage_total *total)
 		print_measure(to, total, measures[i]);
 }
 
+static bool has_program_gaps(const struct coverage_total *total)
+{
+	for (uint32_t measure = COVERAGE_PROGRAM; measure <= COVERAGE_BRANCHES; measure++)
+		if (coverage_permille(coverage_share(total, measure)) < 1000)
+			return true;
+	return false;
+}
+
 void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
 		   enum coverage_detail detail)
 {
+	program_coverage_print(to, &total->programs, detail == COVERAGE_BRIEF);
+	if (total->programs.count && has_program_gaps(total))
+		fprintf(to, "  to cover more: %s\n", program_coverage_remedy(&total->programs));
+	if (total->programs.count && detail == COVERAGE_NORMAL) /* the rest is about the scenarios */
+		detail = COVERAGE_BRIEF;
 	flag_report_print(to, total, scenarios, detail == COVERAGE_BRIEF);
 	if (detail == COVERAGE_BRIEF) {
 		print_brief(to, total, page_path);

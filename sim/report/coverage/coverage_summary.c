@@ -140,5 +140,6 @@ void coverage_print_summary(FILE *to, const struct coverage_total *total)
 	if (!any)
 		fputs("  no failure: 'votesim new' writes a scenario with one\n", to);
 	print_clients(to, &clients);
-	print_suggestion(to, total, &clients, in_use);
+	if (!total->programs.count) /* that scenario would run no program */
+		print_suggestion(to, total, &clients, in_use);
 }

@@ -85,12 +85,16 @@ void flag_report_print(FILE *to, const struct coverage_total *total, const char 
 	struct coverage_share share = coverage_share(total, COVERAGE_BEHAVIOURS);
 	uint32_t permille = coverage_permille(share);
 
+	if (!coverage_flags_apply(total)) {
+		fputs("flag coverage: does not apply, because only clients of libquorum ran\n", to);
+		return;
+	}
 	fprintf(to, "flag coverage: %u.%u %% (%u of %u documented flag behaviours exercised)\n", permille / 10,
 		permille % 10, share.filled, share.all);
 	for (struct flag_group group = flag_group_at(0); group.count && !is_brief;
 	     group = flag_group_at(group.first + group.count))
 		print_group(to, total, group);
-	if (share.filled < share.all)
+	if (share.filled < share.all && !total->programs.count) /* those scenarios would run no program */
 		print_command(to, total, share.all - share.filled, scenarios);
 	if (total->has_next)
 		print_next(to, total, is_brief);

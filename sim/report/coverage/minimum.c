@@ -115,6 +115,25 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 	return status;
 }
 
+bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, const struct coverage_total *total,
+				    uint32_t measure)
+{
+	return minimum->asked[measure] && !coverage_share(total, measure).all;
+}
+
+static const char *why_unmeasured(const struct coverage_total *total, uint32_t measure)
+{
+	if (measure == COVERAGE_PROGRAM)
+		return total->programs.has_real_daemons
+			       ? "calls to real daemons are not observed: run without --real"
+			       : "no program connected to libvotequorum or libquorum: use votesim probe, or "
+				 "--programs and a scenario that runs yours";
+	if (coverage_share(total, COVERAGE_LINES).all)
+		return "the instrumented code has no branch";
+	return "no instrumented program ran: build yours with gcc --coverage, and use votesim probe, or --programs "
+	       "and a scenario that runs it";
+}
+
 char *coverage_minimum_missed(const struct coverage_minimum *minimum, const struct coverage_total *total,
 			      uint32_t measure)
 {
@@ -122,6 +141,9 @@ char *coverage_minimum_missed(const struct coverage_minimum *minimum, const stru
 	const uint32_t permille = coverage_permille(share), wanted = minimum->permille[measure];
 	const uint32_t can = share.all - share.never;
 
+	if (coverage_minimum_is_unmeasured(minimum, total, measure))
+		return text_format("--coverage-min %s cannot be checked, because %s", coverage_measures[measure],
+				   why_unmeasured(total, measure));
 	if (!minimum->asked[measure] || 1000ull * share.filled >= (uint64_t)wanted * can)
 		return NULL;
 	return text_format("coverage of %s is %u.%u %% (%u of %u), below the required %u.%u %%",

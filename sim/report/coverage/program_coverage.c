@@ -43,6 +43,25 @@ struct coverage_share program_coverage_share(const struct program_cells *cells)
 	return share_of_cells(cells, 0, PROGRAM_CELL_COUNT);
 }
 
+const struct covered_program *least_covered_program(const struct program_coverage *coverage)
+{
+	const struct covered_program *least = coverage->programs;
+
+	ALWAYS(coverage->count > 0);
+	for (const struct covered_program *other = least + 1; other < coverage->programs + coverage->count; other++)
+		if (coverage_permille(program_coverage_share(&other->cells)) <
+		    coverage_permille(program_coverage_share(&least->cells)))
+			least = other;
+	return least;
+}
+
+const char *program_coverage_remedy(const struct program_coverage *coverage)
+{
+	return coverage->is_probe
+		       ? "keep the scenarios with 'votesim probe -o DIR', and add your own that run the program"
+		       : "run 'votesim probe -- COMMAND', or add a scenario that runs the program";
+}
+
 /* ---- adding runs ---- */
 
 /* The file name of the first word of its command line. The caller frees it. */
@@ -91,6 +110,7 @@ static void add_program(struct program_coverage *coverage, const struct scenario
 void program_coverage_add(struct program_coverage *coverage, const struct scenario *scenario,
 			  const struct program_cells *cells)
 {
+	coverage->is_probe |= scenario->generated != NULL;
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		coverage->has_candidates |= scenario->programs[i].name && !scenario->daemons;
 		coverage->has_real_daemons |= scenario->programs[i].name && scenario->daemons;
@@ -203,6 +223,7 @@ void program_coverage_json(struct json *json, const struct program_coverage *cov
 {
 	if (!coverage->count)
 		return;
+	json_text(json, "remedy", program_coverage_remedy(coverage));
 	json_open(json, "programs", '[');
 	for (uint32_t i = 0; i < coverage->count; i++)
 		write_program(json, &coverage->programs[i]);

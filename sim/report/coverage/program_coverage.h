@@ -15,6 +15,7 @@ struct covered_program {         /* all instances, in all scenarios that run the
 struct program_coverage {
 	struct covered_program *programs; /* owned: those that have connected, in the order of their first run */
 	uint32_t count;
+	bool is_probe;         /* the scenarios are probe's own */
 	bool has_candidates;   /* some run on the simulated corosync had a named program */
 	bool has_real_daemons; /* some run on real daemons had one; its calls cannot be observed */
 };
@@ -24,6 +25,10 @@ void program_coverage_add(struct program_coverage *coverage, const struct scenar
 			  const struct program_cells *cells);
 void program_coverage_free(struct program_coverage *coverage);
 struct coverage_share program_coverage_share(const struct program_cells *cells);
+/* There must be one. */
+const struct covered_program *least_covered_program(const struct program_coverage *coverage);
+/* How to cover more of them, as a sentence. */
+const char *program_coverage_remedy(const struct program_coverage *coverage);
 /* Prints nothing if no scenario has a program. A brief report has one line for each. */
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief);
 /* The key `programs` of coverage.json, if any has connected. */

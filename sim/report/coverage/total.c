@@ -20,6 +20,9 @@ const char *const coverage_measures[COVERAGE_MEASURES] = {
 	[COVERAGE_OF_CURRENT] = "CURRENT",
 	[COVERAGE_OF_CHANGES] = "CHANGES",
 	[COVERAGE_OF_CHANGES_ONLY] = "CHANGES_ONLY",
+	[COVERAGE_PROGRAM] = "program",
+	[COVERAGE_LINES] = "lines",
+	[COVERAGE_BRANCHES] = "branches",
 };
 
 void coverage_total_init(struct coverage_total *total)
@@ -184,9 +187,23 @@ static struct coverage_share share_of_flag(const struct coverage_total *total, u
 	return share;
 }
 
+static struct coverage_share share_of_code(const struct coverage_total *total, bool of_lines)
+{
+	const struct code_tally tally = total->code ? source_coverage_tally(total->code) : (struct code_tally){0};
+
+	return (struct coverage_share){.filled = (uint32_t)(of_lines ? tally.lines_hit : tally.branches_hit),
+				       .all = (uint32_t)(of_lines ? tally.lines : tally.branches)};
+}
+
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure)
 {
 	switch (measure) {
+	case COVERAGE_PROGRAM:
+		return total->programs.count ? program_coverage_share(&least_covered_program(&total->programs)->cells)
+					     : (struct coverage_share){0};
+	case COVERAGE_LINES:
+	case COVERAGE_BRANCHES:
+		return share_of_code(total, measure == COVERAGE_LINES);
 	case COVERAGE_PAIRS:
 		return share_of_pairs(total);
 	case COVERAGE_OF_CURRENT:
@@ -205,4 +222,10 @@ uint32_t coverage_permille(struct coverage_share share)
 	uint32_t can = share.all - share.never;
 
 	return can ? (uint32_t)(1000ull * share.filled / can) : 1000;
+}
+
+bool coverage_flags_apply(const struct coverage_total *total)
+{
+	return coverage_share(total, COVERAGE_BEHAVIOURS).filled || coverage_share(total, COVERAGE_TRACKING).filled ||
+	       !coverage_share(total, COVERAGE_LIBQUORUM).filled;
 }

@@ -5,6 +5,7 @@
 #ifndef SIM_REPORT_COVERAGE_TOTAL_H
 #define SIM_REPORT_COVERAGE_TOTAL_H
 
+#include "sim/report/code/source_coverage.h"
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/flag_behaviours.h"
 #include "sim/report/coverage/program_coverage.h"
@@ -27,6 +28,7 @@ struct coverage_total {
 	bool has_next; /* some run had `corosync: next` */
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 	struct program_coverage programs;
+	const struct source_coverage *code; /* of instrumented programs; NULL until it has been read */
 };
 
 /* A rule that needs `corosync: next` lowers no figure of those who do not use that version. */
@@ -39,6 +41,9 @@ enum {
 	COVERAGE_OF_CURRENT,
 	COVERAGE_OF_CHANGES,
 	COVERAGE_OF_CHANGES_ONLY,
+	COVERAGE_PROGRAM, /* that of the least covered one. Runs may give no figure for these three. */
+	COVERAGE_LINES,
+	COVERAGE_BRANCHES,
 	COVERAGE_MEASURES
 };
 extern const char *const coverage_measures[COVERAGE_MEASURES]; /* their names */
@@ -54,5 +59,7 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure);
 /* Of what can be filled; tenths of a per cent, rounded down. */
 uint32_t coverage_permille(struct coverage_share share);
+/* False: all clients have used libquorum, whose flags behave differently. */
+bool coverage_flags_apply(const struct coverage_total *total);
 
 #endif
