@@ -1,4 +1,4 @@
-# GitHub Actions: run real programs and Pacemaker on virtual nodes. Copy to .github/workflows/votesim-programs.yml.
+# GitHub Actions: build your daemon, probe it, and run your scenarios with it. Copy to .github/workflows/votesim-programs.yml.
 # OWNER/votesim is the repository that you got votesim from, and COMMIT a commit or tag of it.
 name: votesim-programs
 on: [push, pull_request]
@@ -10,7 +10,15 @@ jobs:
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
       - uses: actions/checkout@v5
-      - uses: OWNER/votesim/reports/ci/action@COMMIT
+      - name: install # libdw1 gives a crash its stack; the last three are for scenarios with their tools
+        run: |
+          apt-get update -q
+          apt-get install -y -q --no-install-recommends gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
+      - name: build
+        run: gcc -g --coverage mydaemon.c -o mydaemon -lvotequorum
+      - name: probe, then run the scenarios
+        uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
           programs: true
-          packages: corosync pacemaker pacemaker-cli-utils gcc libc6-dev libvotequorum-dev # what your programs need
+          probe: --coverage-min lines=80 -- ./mydaemon
+          scenarios: scenarios

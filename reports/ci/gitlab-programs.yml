@@ -1,8 +1,15 @@
-# GitLab: run real programs and Pacemaker on virtual nodes. Copy to .gitlab-ci.yml. Virtual nodes need user namespaces, so the
-# runner's containers must be privileged. URL is where you got votesim from, and COMMIT a commit or tag of it.
+# GitLab: build your daemon, probe it, and run your scenarios with it. Copy to .gitlab-ci.yml. Virtual nodes need user namespaces,
+# so the runner's containers must be privileged. URL is where you got votesim from, and COMMIT a commit or tag of it.
 include: {project: OWNER/votesim, ref: COMMIT, file: reports/ci/gitlab.yml}
 variables:
   VOTESIM_REPOSITORY: URL
   VOTESIM_VERSION: COMMIT
   VOTESIM_CI_PROGRAMS: "true"
-  VOTESIM_CI_PACKAGES: corosync pacemaker pacemaker-cli-utils gcc libc6-dev libvotequorum-dev # what your programs need
+  # libdw1 gives a crash its stack; the last three are for scenarios with their tools
+  VOTESIM_CI_PACKAGES: gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
+  VOTESIM_CI_PROBE: --coverage-min lines=80 -- ./mydaemon
+  VOTESIM_CI_SCENARIOS: scenarios
+votesim:
+  script:
+    - gcc -g --coverage mydaemon.c -o mydaemon -lvotequorum
+    - bash .votesim/share/doc/votesim/ci/action/steps.sh run

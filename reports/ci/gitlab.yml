@@ -31,4 +31,4 @@ votesim:
     paths: [votesim-results]
     reports:
       junit: votesim-results/*/junit.xml
-      codequality: votesim-results/built-in/code-quality.json
+      codequality: votesim-results/code-quality.json

@@ -1,5 +1,6 @@
 """The action and the sample jobs in reports/ci, on this host. `make systems` runs whole jobs on a fresh Debian."""
 
+import json
 import os
 import re
 import shutil
@@ -169,3 +170,28 @@ def test_the_summaries_of_both_cores_leave_a_third_of_the_step_for_a_probe(progr
     assert ci_step("run", program, tmp_path).returncode == 1
     summary = (tmp_path / "summary").read_bytes()
     assert 600_000 < len(summary) < (1 << 20) * 2 // 3 and len(re.findall(rb"^and \d+ more$", summary, re.M)) == 2
+
+
+@pytest.mark.needs("a compiler, and corosync's client libraries")
+@pytest.mark.parametrize("service", ["github", "gitlab"])
+def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(program, tmp_path, service):
+    name = f"{service}-programs.yml"
+    if service == "github":
+        *_, build, action = jobs.job(name)["steps"]
+        build, probe = build["run"], action["with"]["probe"]
+    else:
+        build, probe = jobs.job(name)["script"][0], jobs.job_file(name)["variables"]["VOTESIM_CI_PROBE"]
+    write_scenarios(tmp_path / "scenarios", "a")
+    source = shutil.copy(f"{ROOT}/harness/tests/data/showing/mydaemon.c", tmp_path)
+    for status in (0, 1):
+        subprocess.run(build, shell=True, cwd=tmp_path, check=True)
+        done = ci_step("run", program, tmp_path, service=service, PROGRAMS="true", REAL_CORE="false", PROBE=probe)
+        assert done.returncode == status and not list(tmp_path.glob("*.gcda")), done.stdout + done.stderr
+        with open(source, "a", encoding="utf-8") as file:
+            file.write("void untested(void)\n{\n" + 'puts("x");\n' * 5 + "}\n")
+    assert "coverage of lines is" in done.stderr
+    if service == "github":
+        assert re.search(r"### Coverage\n\n.*\n.*\n\| lines \| 100.0 %", (tmp_path / "summary").read_text())
+    else:
+        issues = json.loads((tmp_path / jobs.job(name)["artifacts"]["reports"]["codequality"]).read_text())
+        assert [issue["check_name"] for issue in issues] == ["coverage-min"]

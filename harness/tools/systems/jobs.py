@@ -48,7 +48,8 @@ def job_file(name: str) -> dict[str, Any]:
     with open(f"{ROOT}/reports/ci/{name}", encoding="utf-8") as file:
         content: dict[str, Any] = yaml.load(file, yaml.BaseLoader)
     if "include" in content:
-        return job_file(content["include"]["file"].removeprefix("reports/ci/")) | content
+        template = job_file(content["include"]["file"].removeprefix("reports/ci/"))
+        return template | content | {"votesim": template["votesim"] | content.get("votesim", {})}
     return content
 
 

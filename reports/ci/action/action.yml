@@ -11,7 +11,7 @@ inputs:
     description: Whether a warning fails a run on the built-in core.
     default: "true"
   coverage-min:
-    description: The least coverage that passes, such as flags=100 or CHANGES=100. Separate several with spaces.
+    description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. Without scenarios, it applies to the probe.
     default: ""
   real-core:
     description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64.

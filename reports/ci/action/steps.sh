@@ -102,7 +102,7 @@ run_on() {
 }
 
 run_scenarios() {
-	local options minimums minimum patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
+	local options patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}")
 
 	split options "${VOTESIM_CI_OPTIONS:-}"
 	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
@@ -112,11 +112,6 @@ run_scenarios() {
 	done
 	[ "$programs" = false ] || options+=(--programs)
 	[ "$strict" = false ] || built_in+=(--strict)
-	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
-	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
-	for minimum in "${minimums[@]}"; do
-		built_in+=(--coverage-min "$minimum")
-	done
 	run_on built-in "the built-in core" run "${built_in[@]}" "${options[@]}" "${paths[@]}"
 	# Without --strict, which would fail each scenario that only the built-in core can perform.
 	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" run --real-core "${options[@]}" "${paths[@]}"
@@ -127,14 +122,38 @@ run_probe() {
 
 	split arguments "$VOTESIM_CI_PROBE"
 	[ "$strict" = false ] || options+=(--strict)
+	has_scenarios || options+=("${thresholds[@]}")
 	run_on probe "your program, with votesim probe" probe "${options[@]}" "${arguments[@]}"
 }
 
-run() {
-	local status=0 annotations=()
+has_scenarios() {
+	[ -z "${VOTESIM_CI_PROBE:-}" ] || [ -n "${VOTESIM_CI_SCENARIOS-scenarios}" ]
+}
 
+# GitLab reads one code quality report for each job. Each of ours is a JSON array.
+merge_code_quality() {
+	local file issues all=
+
+	for file in "$results"/{probe,built-in}/code-quality.json; do
+		[ -e "$file" ] || continue
+		issues=$(sed '1s/^\[//; $s/\]$//' "$file")
+		[[ $issues != *'{'* ]] || all+=${all:+,}$issues
+	done
+	mkdir -p "$results"
+	printf '[%s]\n' "$all" >"$results/code-quality.json"
+}
+
+run() {
+	local status=0 annotations=() thresholds=() minimums minimum
+
+	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
+	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
+	for minimum in "${minimums[@]}"; do
+		thresholds+=(--coverage-min "$minimum")
+	done
 	[ -z "${VOTESIM_CI_PROBE:-}" ] || run_probe
-	[ -n "${VOTESIM_CI_PROBE:-}" ] && [ -z "${VOTESIM_CI_SCENARIOS-scenarios}" ] || run_scenarios
+	! has_scenarios || run_scenarios
+	[ -n "${GITHUB_ACTIONS:-}" ] || merge_code_quality
 	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
 	exit $status
 }
