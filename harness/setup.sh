@@ -12,7 +12,7 @@ packages_of() {
 	case $1 in
 	build) echo make libc6-dev libyaml-dev libxxhash-dev
 		command -v gcc >/dev/null || echo gcc ;;
-	run) echo libxml2-dev libedit2 libqb-dev && packages_of build ;;
+	run) echo libxml2-dev libedit2 libdw1 libqb-dev && packages_of build ;;
 	wheel) echo python3-pip python3-setuptools python3-wheel ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
 	test-gate) echo python3-hypothesis libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go postgresql
