@@ -401,7 +401,11 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	verdicts->with_hazard += result->hazards > 0;
 	verdicts->with_warning += result->warnings > 0;
 	verdicts->with_remark += result->remarks > 0;
-	verdicts->inert += result->inert;
+	verdicts->with_known += result->findings || result->hazards || result->remarks;
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		verdicts->has_program_finding |=
+			result->verdicts[i].kind == VERDICT_FINDING && result->verdicts[i].programs[0];
+	verdicts->inert += scenario_has_tag(result->scenario, "inert-fault") ? 0 : result->inert; /* on purpose */
 	verdicts->vacuous += result->vacuous;
 	verdicts->callbacks += result->callbacks;
 	verdicts->expectations += result->expectations;
@@ -498,6 +502,23 @@ void verdicts_print_stuck(struct verdicts *verdicts, const struct run_result *re
 	put_stuck(verdicts, result);
 }
 
+/* Several kinds share one clause: each run's own line says which it has. */
+static void put_known(const struct verdicts *verdicts)
+{
+	const int kinds = (verdicts->with_finding > 0) + (verdicts->with_hazard > 0) + (verdicts->with_remark > 0);
+	FILE *out = verdicts->out;
+
+	if (kinds > 1 && !verdicts->has_program_finding) {
+		put_count_if_any(out, verdicts->with_known, "run shows known behaviour of corosync",
+				 "runs show known behaviour of corosync");
+		return;
+	}
+	put_count_if_any(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");
+	put_count_if_any(out, verdicts->with_hazard, "run shows a documented hazard",
+			 "runs show a documented hazard");
+	put_count_if_any(out, verdicts->with_remark, "run has a remark", "runs have a remark");
+}
+
 void verdicts_end(struct verdicts *verdicts)
 {
 	FILE *out = verdicts->out;
@@ -531,11 +552,8 @@ void verdicts_end(struct verdicts *verdicts)
 	for (uint32_t i = 0; i < check_waiver_count; i++)
 		waived += verdicts->waived[i];
 	put_count_if_any(out, waived, "check waived", "checks waived");
-	put_count_if_any(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");
-	put_count_if_any(out, verdicts->with_hazard, "run shows a documented hazard",
-			 "runs show a documented hazard");
+	put_known(verdicts);
 	put_count_if_any(out, verdicts->with_warning, "run has a warning", "runs have a warning");
-	put_count_if_any(out, verdicts->with_remark, "run has a remark", "runs have a remark");
 	put_count_if_any(out, verdicts->vacuous, "run expects nothing", "runs expect nothing");
 	put_count_if_any(out, verdicts->inert, "step changed nothing", "steps changed nothing");
 	if (verdicts->not_run)

@@ -21,9 +21,11 @@ struct verdicts {
 	const char *daemons; /* the version of the real daemons that ran; "": unknown; NULL: none ran */
 	const char *again;   /* the command that brings such a run; NULL: votesim run, with the scenario's name */
 	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
-	uint32_t not_run;        /* set by the caller */
-	uint32_t skipped_by_tag; /* likewise; not among those */
-	const char *job_failure; /* likewise: why the job fails even if all runs pass; NULL: it does not */
+	uint32_t with_known;      /* runs with a finding, a hazard or a remark */
+	bool has_program_finding; /* `--known` has accepted a defect of the user's program */
+	uint32_t not_run;         /* set by the caller */
+	uint32_t skipped_by_tag;  /* likewise; not among those */
+	const char *job_failure;  /* likewise: why the job fails even if all runs pass; NULL: it does not */
 	uint64_t callbacks, expectations;
 	uint64_t waived[WAIVERS_MAX];   /* checks, by row of check_waivers */
 	uint32_t unheard;               /* runs without a callback, though something was checked */
