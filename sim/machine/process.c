@@ -23,6 +23,7 @@
 #include "sim/machine/node/users.h"
 #include "sim/machine/unisolated_nodes.h"
 #include "sim/machine/preload/common/preloadable.h"
+#include "sim/machine/preload/log_address.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/syscalls/common/static_program.h"
@@ -122,6 +123,8 @@ static void set_environment(const struct process_plan *plan, const struct machin
 	prefix = machine_socket_prefix(machine, buffer, sizeof buffer);
 	if (*prefix)
 		setenv(ENV_SOCKET_PREFIX, prefix, 1);
+	if (plan->log_socket && !uses_interception)
+		setenv(ENV_LOG_SOCKET, plan->log_socket, 1);
 	if (!plan->inherits_stdio)
 		setenv("PYTHONUNBUFFERED", "1", 0);
 	if (pads_environment)
@@ -181,10 +184,14 @@ static void exec_or_explain(const struct process_plan *plan, struct start_error 
 
 static bool enter_directory(const char *directory)
 {
+	char path[PATH_MAX];
+
 	if (!directory)
 		return true;
 	if (chdir(directory) != 0)
 		return false;
+	if (!pads_environment && getenv("PWD") && getcwd(path, sizeof path)) /* as a shell would */
+		setenv("PWD", path, 1);
 	shared_tmp_enter();
 	return true;
 }
@@ -233,7 +240,7 @@ static void child_main(void *ctx)
 
 static int all_outputs = -1; /* an epoll of the output pipes of all processes */
 
-static void watch_output(int fd)
+void process_watch_output(int fd)
 {
 	struct epoll_event event = {.events = EPOLLIN, .data.fd = fd};
 
@@ -292,7 +299,7 @@ static void open_outputs(struct process *process, struct child_setup *setup)
 			ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 		if (ends[0] >= 0) {
 			fcntl(ends[0], F_SETFL, O_NONBLOCK);
-			watch_output(ends[0]);
+			process_watch_output(ends[0]);
 		}
 		process->outputs[i] = (struct process_output){
 			.fd = ends[0], .line_max = setup->plan->line_max ? setup->plan->line_max : PROCESS_LINE_MAX};

@@ -19,10 +19,11 @@ struct process_plan {
 	const char *const *arguments; /* argv */
 	const char *const *variables; /* NAME=VALUE, added to the caller's environment; NULL-terminated, or NULL */
 	const char *base_directory,
-		*directory; /* it starts in `directory`, relative to the base; either may be NULL */
-	const char *user;   /* NULL: root of the node */
-	const int *input;   /* its standard input; NULL: /dev/null */
-	size_t line_max;    /* of its output; 0: PROCESS_LINE_MAX */
+		*directory;     /* it starts in `directory`, relative to the base; either may be NULL */
+	const char *user;       /* NULL: root of the node */
+	const char *log_socket; /* its name, for a program of the scenario (preload/log_address.h); else NULL */
+	const int *input;       /* its standard input; NULL: /dev/null */
+	size_t line_max;        /* of its output; 0: PROCESS_LINE_MAX */
 	bool inherits_stdio;
 	bool disables_aslr;
 	enum process_origin origin;
@@ -55,6 +56,8 @@ void process_pad_environments(void);
 /* On failure, `why` and *status are what a shell would report. */
 bool process_start(struct process *process, const struct machine *machine, const struct process_plan *plan,
 		   int *status, char *why, size_t why_size);
+/* Input on this descriptor counts as unread output, until it is closed. */
+void process_watch_output(int fd);
 /* Does any process have unread output, or has any exited? */
 bool process_any_activity(void);
 /* False: at the last such call, this one certainly had no unread output, and had not exited. */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
@@ -11,9 +12,12 @@
 #include "sim/machine/program_processes.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/self_reset.h"
+#include "sim/machine/shell_signals.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/server_machine.h"
+#include "sim/programs/program_log.h"
+#include "sim/scenario/command_line.h"
 #include "sim/world/rng.h"
 
 #define KILL_DELAY_NS (10 * 1000000000ull) /* from SIGTERM to SIGKILL, after the last step */
@@ -34,6 +38,8 @@ static bool power_on(struct backend *backend, uint32_t node, char *why, size_t w
 		backend->engine->ops->set_helper(backend->engine, machine->init_pid, true);
 	if (backend->network)
 		network_node_on(backend->network, node);
+	if (backend->dev_logs && (backend->dev_logs[node] = dev_log_listen(node)) < 0)
+		return fail_with_errno(why, why_size, "cannot create a node's /dev/log");
 	return true;
 }
 
@@ -64,6 +70,8 @@ static void power_off(struct backend *backend, uint32_t node)
 			backend->layers[i]->node_killed(backend, node);
 	backend->engine->ops->set_helper(backend->engine, machine->init_pid, false);
 	machine_reap(machine);
+	if (backend->dev_logs)
+		close(backend->dev_logs[node]);
 	backend->engine->ops->forget_node(backend->engine, node);
 }
 
@@ -83,6 +91,7 @@ static void disconnect_clients(struct backend *backend, uint32_t node)
 static void signal_program(struct backend *backend, uint32_t index, int number)
 {
 	const pid_t pid = backend->programs[index].process.pid;
+	const char *line = command_line_for_shell(backend->scenario->programs[index].arguments);
 
 	if (backend->programs[index].lingers)
 		backend_signal_processes(&backend->programs[index], number);
@@ -90,6 +99,8 @@ static void signal_program(struct backend *backend, uint32_t index, int number)
 		return;
 	if (backend->engine->intercepts_calls && (number == SIGKILL || number == SIGSTOP || number == SIGCONT))
 		turns_signal_group(backend->engine, pid, number);
+	else if (line)
+		shell_signal(backend->engine, pid, line, number);
 	else
 		engine_signal(backend->engine, pid, number);
 }
@@ -187,13 +198,13 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 	bool is_running;
 
 	backend_prepare_start(program);
-	is_running = power_on(backend, node, why, sizeof why) &&
+	program->node = node;
+	is_running = power_on(backend, node, why, sizeof why) && backend_open_log(program, &plan, why, sizeof why) &&
 		     process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
 	program->first_pid = program->process.pid;
 	backend_reseed_preemption(backend, index);
 	if (!spec->name)
 		program->overdue_ns = engine_now_ns(backend->engine) + command_timeout_ns(spec);
-	program->node = node;
 	program->held_signals = 0;
 	for (uint32_t i = 0; i < 2 && is_running && !plan.inherits_stdio; i++)
 		engine_add_output_pipe(backend->engine, program->process.outputs[i].fd);
@@ -404,6 +415,8 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 		backend->streams[i] = rng_choices(plan->seed, (enum choice_kind)i);
 	backend->machines = allocate(scenario->node_count, sizeof *backend->machines);
 	backend->has_power = allocate(scenario->node_count, sizeof *backend->has_power);
+	if (!intercepts_calls && !nodes_isolation_warning() && scenario->program_count)
+		backend->dev_logs = allocate(scenario->node_count, sizeof *backend->dev_logs);
 	if (scenario_has_server_programs(original))
 		backend->has_power[original->node_count] = true;
 	backend->programs = allocate(scenario->program_count, sizeof *backend->programs);
@@ -462,6 +475,7 @@ void backend_close(struct backend *backend)
 	nodes_leave();
 	free(backend->machines);
 	free(backend->has_power);
+	free(backend->dev_logs);
 	free(backend->programs);
 	free(backend);
 }

@@ -8,10 +8,16 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/program_log.h"
+#include "sim/scenario/command_line.h"
 #include "sim/world/log_flags.h"
+
+#define LAST_EXIT_TEXT "votesim: the program's last process has exited"
+#define RUNNING_CLOCK_TOLERANCE_NS (100 * SCENARIO_MS) /* between the two copies of a line */
 
 static uint32_t index_of(const struct backend_program *program)
 {
@@ -45,8 +51,10 @@ void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size
 		return;
 	program->output_bytes += size + 1;
 	if (program->output_bytes > BACKEND_OUTPUT_MAX) {
-		(void)snprintf(why, sizeof why, "'%s' has printed more than %u MiB",
-			       declaration_of(program)->arguments[0], BACKEND_OUTPUT_MAX >> 20);
+		const char *const *argv = declaration_of(program)->arguments, *command = command_line_for_shell(argv);
+
+		(void)snprintf(why, sizeof why, "'%.200s' has printed more than %u MiB", command ? command : argv[0],
+			       BACKEND_OUTPUT_MAX >> 20);
 		backend_fail(backend, LOST_STUCK, why);
 		return;
 	}
@@ -76,11 +84,66 @@ void backend_emit_log(const struct backend_program *program, uint32_t flags, con
 							  .size = strlen(text)});
 }
 
+/* ---- syslog and the journal ---- */
+
+/* The other output of `votesim exec` goes straight to the terminal. */
+static void emit_message(void *ctx, uint32_t stream, const char *line, size_t size)
+{
+	const struct backend_program *program = ctx;
+
+	if (index_of(program) == program->backend->plan.foreground_program)
+		(void)dprintf(STDERR_FILENO, "%.*s\n", (int)size, line);
+	backend_emit_line(ctx, stream, line, size);
+}
+
+static void close_log(struct backend_program *program)
+{
+	program_log_close(program->log);
+	program->log = NULL;
+}
+
+bool backend_open_log(struct backend_program *program, struct process_plan *plan, char *why, size_t why_size)
+{
+	if (!program->log)
+		program->log = program_log_open(&program->backend->machines[program->node], index_of(program),
+						emit_message, program);
+	if (!program->log)
+		return fail_with_errno(why, why_size, "cannot create a socket for syslog");
+	plan->log_socket = program_log_name(program->log);
+	return true;
+}
+
+static struct program_log *log_of_sender(void *ctx, pid_t sender)
+{
+	const struct backend *backend = ctx;
+	const uint32_t program = backend_program_of(backend, sender);
+
+	return program == BACKEND_NO_PROGRAM ? NULL : backend->programs[program].log;
+}
+
+static bool receive_dev_logs(struct backend *backend)
+{
+	bool has_received = false;
+
+	for (uint32_t node = 0; backend->dev_logs && node < backend->scenario->node_count; node++)
+		if (backend->machines[node].is_on)
+			has_received |= dev_log_distribute(backend->dev_logs[node], log_of_sender, backend);
+	return has_received;
+}
+
 /* ---- output ---- */
+
+static void emit_unless_logged(void *ctx, uint32_t stream, const char *line, size_t size)
+{
+	const struct backend_program *program = ctx;
+
+	if (stream == 0 || !program->log || program_log_merge(program->log, line, size))
+		backend_emit_line(ctx, stream, line, size);
+}
 
 static bool read_pipes(struct backend_program *program, struct process *process)
 {
-	const bool has_read = process_read(process, backend_emit_line, program);
+	const bool has_read = process_read(process, emit_unless_logged, program);
 
 	if (!process->pid && !process_has_output(process))
 		process_close_output(process, backend_emit_line, program);
@@ -89,11 +152,16 @@ static bool read_pipes(struct backend_program *program, struct process *process)
 
 static bool read_output(struct backend_program *program)
 {
-	bool has_read = false;
+	const struct engine *engine = program->backend->engine;
+	bool has_read = program->log && program_log_receive(program->log, engine_now_ns(engine),
+							    engine->clock_runs ? RUNNING_CLOCK_TOLERANCE_NS : 0);
 
 	for (uint32_t i = 0; i < program->earlier_count; i++)
 		has_read |= read_pipes(program, &program->earlier[i]);
-	return read_pipes(program, &program->process) || has_read;
+	has_read |= read_pipes(program, &program->process);
+	if (program->log)
+		program_log_flush(program->log);
+	return has_read;
 }
 
 static bool has_output(const struct backend_program *program)
@@ -126,6 +194,20 @@ static bool has_processes(const struct backend_program *program)
 		       : has_output(program);
 }
 
+/* Of its process that has called exit() last, since the previous call; 0: none has, or the engine cannot tell. */
+static uint8_t pop_exit_status(const struct backend_program *program)
+{
+	const struct engine *engine = program->backend->engine;
+	uint8_t *shared_status, status;
+
+	if (!engine->intercepts_calls || index_of(program) >= SHARED_CLIENTS)
+		return 0;
+	shared_status = &turns_shared_state(engine)->exit_statuses[index_of(program)];
+	status = *shared_status;
+	*shared_status = 0;
+	return status;
+}
+
 /* If the first process has exited, emits the rest of its output and its exit, and returns true. */
 static bool reap_first(struct backend_program *program, bool is_node_killed)
 {
@@ -133,10 +215,14 @@ static bool reap_first(struct backend_program *program, bool is_node_killed)
 
 	if (!process_reap(&program->process, is_node_killed, &status))
 		return false;
+	(void)receive_dev_logs(program->backend);
 	(void)read_output(program);
 	process_flush_output(&program->process, backend_emit_line, program);
 	memory_limit_note_exit(program->backend->memory);
-	program->lingers = !is_node_killed && declaration_of(program)->name && has_processes(program);
+	program->lingers = !is_node_killed && declaration_of(program)->name &&
+			   (has_processes(program) || (!status && program->last_status));
+	if (!declaration_of(program)->name && !has_processes(program))
+		close_log(program);
 	if (program->lingers)
 		backend_emit_log(program, LOG_LINGERS,
 				 "votesim: the program's first process exits, and others remain");
@@ -146,11 +232,14 @@ static bool reap_first(struct backend_program *program, bool is_node_killed)
 
 void backend_end_lingering(struct backend_program *program)
 {
+	char text[96];
+
 	if (!program->lingers)
 		return;
 	(void)read_output(program);
 	program->lingers = false;
-	backend_emit_log(program, LOG_LAST_EXIT, "votesim: the program's last process has exited");
+	(void)snprintf(text, sizeof text, LAST_EXIT_TEXT " with status %u", program->last_status);
+	backend_emit_log(program, LOG_LAST_EXIT, program->last_status ? text : LAST_EXIT_TEXT);
 }
 
 /* With the preload engine, this cannot be told from an exit in progress. */
@@ -160,7 +249,7 @@ static void report_closed_output(struct backend_program *program)
 
 	if (program->is_mute || !backend_program_lives(program) || !scenario_has_properties(backend->scenario) ||
 	    !backend->engine->intercepts_calls || index_of(program) == backend->plan.foreground_program ||
-	    has_output(program) || !has_processes(program))
+	    has_output(program) || !has_processes(program) || program_log_is_used(program->log))
 		return;
 	program->is_mute = true;
 	backend_emit_log(program, LOG_MUTE, "votesim: the program has closed its output");
@@ -168,11 +257,12 @@ static void report_closed_output(struct backend_program *program)
 
 bool backend_collect_programs(struct backend *backend, bool has_activity)
 {
-	bool found = false;
+	bool found = has_activity && receive_dev_logs(backend);
 
 	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
 		struct backend_program *program = &backend->programs[i];
 
+		program->last_status = pop_exit_status(program);
 		if (has_activity && read_output(program)) {
 			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
 			found = true;
@@ -184,6 +274,7 @@ bool backend_collect_programs(struct backend *backend, bool has_activity)
 		}
 		if (program->lingers && !has_processes(program)) /* it is not our child, so that is no activity */
 			backend_end_lingering(program);
+		program->last_status = 0;
 	}
 	return found;
 }
@@ -197,6 +288,7 @@ void backend_reap_killed(struct backend_program *program)
 	process_close_output(&program->process, backend_emit_line, program);
 	for (uint32_t i = 0; i < program->earlier_count; i++)
 		process_close_output(&program->earlier[i], backend_emit_line, program);
+	close_log(program);
 	free(program->earlier);
 	program->earlier = NULL;
 	program->earlier_count = 0;

@@ -45,9 +45,11 @@ struct backend_program {
 	struct process process;  /* its first; the pipes stay open for as long as others write to them */
 	struct process *earlier; /* the pipes of earlier starts that were still open at the next */
 	uint32_t earlier_count;
-	pid_t first_pid; /* also after it has exited */
-	bool lingers;    /* its first process has exited, but not its last */
-	bool is_mute;    /* it has closed its output, and that was reported */
+	struct program_log *log; /* NULL: nothing of it runs */
+	pid_t first_pid;         /* also after it has exited */
+	bool lingers;            /* its first process has exited, but not its last */
+	uint8_t last_status;     /* of its process that exited last in this instant */
+	bool is_mute;            /* it has closed its output, and that was reported */
 	uint32_t node;
 	uint64_t output_bytes;
 	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */
@@ -69,6 +71,7 @@ struct backend {
 	struct world_view view;   /* zero until the first observation */
 	struct machine *machines; /* by node; booted only where something runs */
 	bool *has_power;          /* by node */
+	int *dev_logs;            /* by node that is on: dev_log_listen(); NULL: the engine needs none */
 	struct backend_program *programs;
 	struct sanitizer_logs *sanitizers;
 	struct counter_reader *counters;
@@ -124,6 +127,8 @@ bool backend_collect_programs(struct backend *backend, bool has_activity);
 void backend_reap_killed(struct backend_program *program);
 /* Before each start: the processes that an earlier one has left are still heard. */
 void backend_prepare_start(struct backend_program *program);
+/* Once its node is on: sets plan->log_socket. */
+bool backend_open_log(struct backend_program *program, struct process_plan *plan, char *why, size_t why_size);
 void backend_end_lingering(struct backend_program *program);
 /* Signals each of its processes. */
 void backend_signal_processes(const struct backend_program *program, int number);

@@ -23,13 +23,13 @@ def write_scenario(directory: Path, steps: list[Step], cluster: dict[str, Any] |
     (directory / "s.yaml").write_text(json.dumps(scenario, indent=1))
 
 
-def run(program: str, directory: Path, steps: list[Step], *options: str, **keys: Any) -> list[str]:
-    """Requires a strict pass. Returns the lines that the programs printed."""
+def run(program: str, directory: Path, steps: list[Step], *options: str, stream: str = "line", **keys: Any) -> list[str]:
+    """Requires a strict pass. Returns the lines that the programs printed; those of standard error with the stream "error_line"."""
     write_scenario(directory, steps, **keys)
     done = votesim(program, "run", "--programs", "--strict", "--trace", "trace", *options, "s.yaml", cwd=directory, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr
     events = map(json.loads, (directory / "trace").read_text().splitlines())
-    return [event["line"] for event in events if "line" in event and "program" in event]
+    return [event[stream] for event in events if stream in event and "program" in event]
 
 
 def compile_c(directory: Path, name: str, source: str, *flags: str) -> None:

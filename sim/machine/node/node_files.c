@@ -22,6 +22,7 @@
 #include "sim/scenario/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/shared_directories.h"
+#include "sim/machine/preload/log_address.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define SHM "/dev/shm"      /* the run's tmpfs; each node sees its own instead */
@@ -141,6 +142,26 @@ bool node_mount_is_disk(uint32_t node, const char *line)
 	return path_is_within(root, "/disk") || path_is_within(root, "/apart/var/lib");
 }
 
+/* Programs look for these files before they log. See log_address.h for where their messages go. */
+static bool create_log_sockets(uint32_t node)
+{
+	static const char *const directories[] = {JOURNAL_DIRECTORY, "/run/systemd"};
+	char path[NODE_PATH_MAX];
+
+	store_path(node, "memory", SYSLOG_PATH, path);
+	if (!tree_make_parents(path) || mknod(path, S_IFSOCK, 0) != 0 || chmod(path, 0666) != 0)
+		return false;
+	store_path(node, "memory", JOURNAL_DIRECTORY "socket", path);
+	if (!tree_make_parents(path) || symlink(SYSLOG_PATH, path) != 0)
+		return false;
+	keep_mark_generated(path);
+	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+		store_path(node, "memory", directories[i], path);
+		keep_mark_generated(path);
+	}
+	return true;
+}
+
 /* Creates the directories of a freshly booted system. */
 static bool create_memory_store(uint32_t node)
 {
@@ -150,6 +171,8 @@ static bool create_memory_store(uint32_t node)
 	} directories[] = {{SHM, 01777}, {RUN_DIRECTORY, 0755}, {"/run", 0755}, {"/run/lock", 01777}};
 	char path[NODE_PATH_MAX];
 
+	if (files.scenario->program_count && !create_log_sockets(node))
+		return false;
 	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
 		store_path(node, "memory", directories[i].path, path);
 		if (!tree_make_directories(path, 0755) || chmod(path, directories[i].mode) != 0)

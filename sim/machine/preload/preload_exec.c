@@ -14,13 +14,14 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/preload/preload_syslog.h"
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/preload/common/preloadable.h"
 
 #define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 
 /* Passed on even if the program supplies a different environment. */
-static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX};
+static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET};
 #define SAVED_COUNT (sizeof names / sizeof *names)
 static char *saved[SAVED_COUNT]; /* NAME=VALUE at program start; NULL: unset */
 
@@ -45,6 +46,11 @@ void save_environment(void)
 static const char *socket_prefix(void)
 {
 	return saved[1] ? saved[1] + sizeof ENV_SOCKET_PREFIX : NULL;
+}
+
+const char *saved_log_socket(void)
+{
+	return saved[2] ? saved[2] + sizeof ENV_LOG_SOCKET : NULL;
 }
 
 static bool is_refused(const char *name, const char *obstacle)
@@ -206,6 +212,8 @@ EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)
 	struct sockaddr_un prefixed = {0};
 	const char *prefix = socket_prefix();
 
+	if (redirect_log(address, &size, &prefixed))
+		return REAL(connect)(fd, (const struct sockaddr *)&prefixed, size);
 	if (!prefix || size > sizeof prefixed || size <= offsetof(struct sockaddr_un, sun_path) + 1 ||
 	    address->sa_family != AF_UNIX)
 		return REAL(connect)(fd, address, size);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/machine/syscalls/harmless_devices.h"
+#include "sim/machine/syscalls/log_calls.h"
 
 /* Also /dev/tty, /dev/ptmx and pseudo terminals. */
 static bool is_harmless_device(dev_t device)
@@ -65,7 +66,8 @@ static bool is_refused_socket(const struct sockaddr_un *address, size_t size)
 	const size_t path_at = offsetof(struct sockaddr_un, sun_path);
 	char path[sizeof address->sun_path + 1] = "";
 
-	if (!address || size <= path_at || size > sizeof *address || address->sun_family != AF_UNIX)
+	if (!address || size <= path_at || size > sizeof *address || address->sun_family != AF_UNIX ||
+	    names_log_socket(address, size))
 		return false;
 	memcpy(path, address->sun_path, size - path_at);
 	return path[0] && is_refused_file(AT_FDCWD, path, true);

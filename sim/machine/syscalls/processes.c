@@ -275,6 +275,8 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 	client_watch_note_exit(context);
 	warn_of_vfork();
 	wake_node();
+	if (number == SYS_exit_group && my_slot()->program_plus_one - 1 < SHARED_CLIENTS)
+		shared->exit_statuses[my_slot()->program_plus_one - 1] = (uint8_t)status;
 	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
 	for (;;)
 		kernel_call(number, status, 0, 0, 0, 0, 0);

@@ -15,6 +15,7 @@
 #include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/log_calls.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
@@ -211,8 +212,10 @@ static void after_route_request(const struct msghdr *message)
 
 static long try_send_native(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
 {
-	long result =
-		K(sendmsg, transfer->fd, message, transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0));
+	const long flags = transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0);
+	const long result = names_log_socket(message->msg_name, message->msg_namelen)
+				    ? log_send(transfer->fd, message, flags)
+				    : K(sendmsg, transfer->fd, message, flags);
 
 	if (result < 0)
 		return result;

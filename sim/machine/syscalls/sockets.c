@@ -17,6 +17,7 @@
 #include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/log_calls.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
@@ -264,6 +265,8 @@ static long connect_with_prefix(long fd, const struct sockaddr_un *address, uint
 	const char *end = local.sun_path + sizeof local.sun_path;
 	char *at = local.sun_path + 1;
 
+	if (names_log_socket(address, size))
+		return log_connect(fd, address, size);
 	if (!shared->prefix[0] || !is_corosync_socket(address, size))
 		return K(connect, fd, address, size);
 	at = text_append(text_append_number(text_append(at, end, shared->prefix), end, node), end, "-");

@@ -1,0 +1,139 @@
+/* glibc's syslog() connects by an internal call, so all of it is replaced. */
+#include "sim/machine/preload/preload_syslog.h"
+
+#include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <syslog.h>
+#include <unistd.h>
+
+#include "sim/machine/preload/preload_thread.h"
+
+bool redirect_log(const void *name, socklen_t *size, struct sockaddr_un *own)
+{
+	if (!saved_log_socket() || !is_log_address(name, *size))
+		return false;
+	*own = (struct sockaddr_un){.sun_family = AF_UNIX};
+	(void)snprintf(own->sun_path + 1, sizeof own->sun_path - 1, "%s", saved_log_socket());
+	*size = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 + strlen(own->sun_path + 1));
+	return true;
+}
+
+EXPORT ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
+{
+	struct msghdr redirected = message ? *message : (struct msghdr){0};
+	struct sockaddr_un own;
+	ssize_t result;
+
+	if (!redirect_log(redirected.msg_name, &redirected.msg_namelen, &own))
+		return REAL(sendmsg)(fd, message, flags);
+	redirected.msg_name = &own;
+	result = REAL(sendmsg)(fd, &redirected, flags);
+	reacquire_turn();
+	return result;
+}
+
+EXPORT ssize_t sendto(int fd, const void *bytes, size_t size, int flags, const struct sockaddr *name,
+		      socklen_t name_size)
+{
+	struct iovec part = {(void *)bytes, size};
+	const struct msghdr message = {
+		.msg_name = (void *)name, .msg_namelen = name_size, .msg_iov = &part, .msg_iovlen = 1};
+
+	return is_log_address(name, name_size) ? sendmsg(fd, &message, flags)
+					       : REAL(sendto)(fd, bytes, size, flags, name, name_size);
+}
+
+static const char *log_tag; /* NULL: the program's name */
+static int log_options;
+
+EXPORT void openlog(const char *tag, int options, int facility)
+{
+	log_tag = tag ? tag : log_tag;
+	log_options = options;
+	if (!saved_log_socket())
+		REAL(openlog)(tag, options, facility);
+}
+
+EXPORT void closelog(void)
+{
+	log_tag = NULL;
+	REAL(closelog)();
+}
+
+static void copy_to_stderr(const char *text)
+{
+	const char *tag = log_tag ? log_tag : program_invocation_short_name;
+	const char *newline = *text && text[strlen(text) - 1] == '\n' ? "" : "\n";
+
+	if (log_options & LOG_PID)
+		(void)dprintf(STDERR_FILENO, "%s[%d]: %s%s", tag, (int)getpid(), text, newline);
+	else
+		(void)dprintf(STDERR_FILENO, "%s: %s%s", tag, text, newline);
+}
+
+/* votesim drops the header, so an empty one of RFC 5424 will do. */
+static void send_to_log(char *text)
+{
+	static char header[] = "<14>1 - - - - - - ";
+	struct sockaddr_un name = {AF_UNIX, SYSLOG_PATH};
+	struct iovec parts[] = {{header, strlen(header)}, {text, strlen(text)}};
+	const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+
+	if (fd < 0)
+		return;
+	(void)sendmsg(
+		fd,
+		&(struct msghdr){.msg_name = &name, .msg_namelen = sizeof name, .msg_iov = parts, .msg_iovlen = 2},
+		0);
+	close(fd);
+}
+
+EXPORT void vsyslog(int priority, const char *format, va_list arguments)
+{
+	const int error = errno;
+	char *text;
+
+	if (!saved_log_socket()) {
+		REAL(vsyslog)(priority, format, arguments);
+		return;
+	}
+	if (!(setlogmask(0) & LOG_MASK(LOG_PRI(priority))) || vasprintf(&text, format, arguments) < 0)
+		return;
+	if (log_options & LOG_PERROR)
+		copy_to_stderr(text);
+	send_to_log(text);
+	free(text);
+	errno = error;
+}
+
+EXPORT void syslog(int priority, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsyslog(priority, format, arguments);
+	va_end(arguments);
+}
+
+/* What _FORTIFY_SOURCE makes of the two. */
+EXPORT void fortified_vsyslog(int priority, int level, const char *format,
+			      va_list arguments) __asm__("__vsyslog_chk");
+EXPORT void fortified_syslog(int priority, int level, const char *format, ...) __asm__("__syslog_chk");
+
+void fortified_vsyslog(int priority, int level, const char *format, va_list arguments)
+{
+	(void)level;
+	vsyslog(priority, format, arguments);
+}
+
+void fortified_syslog(int priority, int level, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	fortified_vsyslog(priority, level, format, arguments);
+	va_end(arguments);
+}

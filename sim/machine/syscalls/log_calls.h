@@ -1,0 +1,13 @@
+/* Redirects syslog and the journal to the program's own socket: see ../preload/log_address.h. */
+#ifndef SIM_MACHINE_SYSCALLS_LOG_CALLS_H
+#define SIM_MACHINE_SYSCALLS_LOG_CALLS_H
+
+#include "sim/machine/preload/log_address.h"
+
+/* `name` need not be valid. */
+bool names_log_socket(const void *name, size_t size);
+/* connect(2) and sendmsg(2) with such a name. */
+long log_connect(long fd, const void *name, size_t size);
+long log_send(long fd, const struct msghdr *message, long flags);
+
+#endif
