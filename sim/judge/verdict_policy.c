@@ -23,7 +23,8 @@ bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict
 		verdict->kind = VERDICT_FINDING;
 	} else if (policy->strict && verdict->kind == VERDICT_WARNING) {
 		verdict->kind = VERDICT_EXPECTATION;
-		(void)snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
+		if (verdict->warning != WARNING_CLIENT_RULE) /* that says which rule */
+			(void)snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
 	} else if (policy->strict && verdict->kind == VERDICT_HAZARD &&
 		   !hazard_is_expected(policy->scenario, verdict)) {
 		verdict->kind = VERDICT_EXPECTATION;

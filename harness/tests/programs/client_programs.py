@@ -12,5 +12,6 @@ def build_client(directory: Path, name: str, defect: str = "SOUND", sources: Pat
     """Returns its path, relative to the directory."""
     package = {"glib_loop": "glib-2.0", "qb_loop": "libqb"}.get(name)
     flags = subprocess.check_output(["pkg-config", "--cflags", "--libs", package], text=True).split() if package else []
-    subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", *flags, "-lquorum", "-lvotequorum", "-lcmap", "-o", directory / name], check=True)
+    flags += ["-lquorum", "-lvotequorum", "-lcmap", "-lcpg"]
+    subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", *flags, "-o", directory / name], check=True)
     return f"./{name}"

@@ -174,7 +174,9 @@ static int run_surveys(struct probe_command *command, const struct run_options *
 		status = run_survey(command, MOMENT_START, options, collection);
 	}
 	name_program(command, survey->name);
-	for (enum survey_moment moment = MOMENT_START + 1; moment < MOMENT_COUNT; moment++)
+	/* A tool knows no other moment than its start. */
+	for (enum survey_moment moment = MOMENT_START + 1;
+	     moment < (command->client.is_repeated ? MOMENT_LEAVE : MOMENT_COUNT); moment++)
 		if (status == 0 && !survey->is_broken && !survey->has_runaway)
 			status = run_survey(command, moment, options, collection);
 	return status;

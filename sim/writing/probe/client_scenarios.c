@@ -129,13 +129,11 @@ static char *request_keys(const struct surveyed_request *request, uint32_t round
 static void add_gap(struct client_writer *writer, const struct moment *moment, const struct surveyed_request *request,
 		    bool restarts)
 {
-	const bool is_device = writer->survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] >> VERB_QDEVICE_REGISTER & 1;
 	const char *change = restarts ? "restart" : moment->has_quorum ? "loss" : "gain";
 	char *keys = request_keys(request, 1), number[16] = "";
 
 	if (request->nth_of_function > 1)
 		(void)snprintf(number, sizeof number, "-%u", request->nth_of_function);
-	/* A quorum device that is delayed keeps the cluster from settling. */
 	add_derived(writer, text_format("%s-before-%s%s-%s", change, request->event.function, number, moment->name),
 		    text_format("%s just before the program's %s() %s.",
 				restarts             ? "corosync restarts"
@@ -143,9 +141,9 @@ static void add_gap(struct client_writer *writer, const struct moment *moment, c
 						     : "Quorum is gained",
 				request->event.function, moment->words),
 		    text_format("%sfault: {program: $app, %s, delay: $delay}; %s| expect: {within: $delayed, "
-				"delayed: $app}; %s%s; %swait: $delayed",
+				"delayed: $app}; %s; %swait: $delayed",
 				moment->before, keys, moment->step, restarts ? "stop: $own" : moment->quorum_change,
-				is_device ? "| settle: false" : "", restarts ? "start: $own; " : ""),
+				restarts ? "start: $own; " : ""),
 		    0);
 	free(keys);
 }
@@ -364,7 +362,8 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 			situation_add(&writer, &situations[i]);
 	add_gaps(&writer, 1);
 	for (size_t i = 0; i < COUNT_OF(injections); i++)
-		if (client->active || !injections[i].is_about_role)
+		if (injections[i].is_about_role ? client->active != NULL
+						: !client->is_repeated || injections[i].phase == SURVEY_STARTUP)
 			add_injections(&writer, &injections[i]);
 	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
 		add_request_errors(&writer, moment);

@@ -88,7 +88,8 @@ static char *find_reason(const struct client_survey *survey, const struct survey
 	if (symptoms->has_ended && symptoms->was_denied)
 		return text_copy("corosync refused it with CS_ERR_ACCESS, because it does not run as root. Name its "
 				 "user under 'uidgid', in a corosync.conf or scenario before --");
-	if (!(calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]))
+	if (!(calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]) &&
+	    !survey->has_runaway) /* that keeps its other threads from running */
 		return explain_unconnected(survey, symptoms, result);
 	if (survey->is_broken || survey->is_tool || result->stuck)
 		return NULL;

@@ -49,12 +49,23 @@ static void write_other_nodes(FILE *to, const struct template_values *values, bo
 	fputs(includes_server && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
 }
 
+/* The step that causes a request, and the change, must both fit into it. Each waits for a device that is delayed. */
+static uint64_t delay_s(const struct template_values *values)
+{
+	const bool is_device = values->survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] >> VERB_QDEVICE_REGISTER & 1;
+	const struct vq_config *config = scenario_conf(values->cluster, values->own, 0).config;
+	const uint64_t sync_ms = config->given & VQ_KEY_DEVICE_SYNC_TIMEOUT ? config->device_sync_timeout_ms
+									    : VQ_DEVICE_SYNC_TIMEOUT_MS;
+
+	return 2 + (3 * values->survey->longest_change_ns + (is_device ? 2 * sync_ms * SCENARIO_MS : 0)) / SECOND_NS;
+}
+
 /* False: the variable is no number. */
 static bool write_number(FILE *to, const struct template_values *values, const char *name)
 {
 	const struct client_survey *survey = values->survey;
 	const uint64_t period = (values->client->program.grace_ns + SECOND_NS - 1) / SECOND_NS;
-	const uint64_t delay = 2 + 3 * survey->longest_change_ns / SECOND_NS;
+	const uint64_t delay = delay_s(values);
 	const struct {
 		const char *name;
 		uint64_t value;
@@ -69,7 +80,7 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		 "s"}, /* a back-off that keeps doubling must end within the grace period */
 		{"startup", survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5, "s"},
 		{"resume", survey->role_ns / SECOND_NS + 5, "s"},
-		{"delay", delay, "s"}, /* the step that causes a request, and the change, must both fit into it */
+		{"delay", delay, "s"},
 		{"delayed", delay + period + 2, "s"},
 	};
 
