@@ -82,20 +82,21 @@ static bool map_one_id(uid_t uid, gid_t gid)
 	return write_text("/proc/self/setgroups", "deny") && write_text("/proc/self/gid_map", text);
 }
 
-/* Forks a helper that maps all ids for `pid` when it receives a byte on the pipe. */
-static pid_t start_id_mapper(pid_t pid, int go[2])
+static int run_id_mapper(void *ctx)
 {
-	pid_t helper = -1;
+	const int *go = ctx;
 	char byte;
 
-	if (pipe2(go, O_CLOEXEC) == 0)
-		helper = fork();
-	if (helper != 0)
-		return helper;
 	close(go[1]);
-	if (read(go[0], &byte, 1) == 1)
-		(void)map_ids(pid, ALL_IDS);
-	_exit(0);
+	return read(go[0], &byte, 1) == 1 && !map_ids(getppid(), ALL_IDS);
+}
+
+/* Starts a helper that maps all ids for the caller when it receives a byte on the pipe. It shares our memory. */
+static pid_t start_id_mapper(int go[2])
+{
+	static _Alignas(16) char stack[32768];
+
+	return pipe2(go, O_CLOEXEC) == 0 ? clone(run_id_mapper, stack + sizeof stack, CLONE_VM | SIGCHLD, go) : -1;
 }
 
 /*
@@ -106,7 +107,7 @@ static bool enter_namespaces(void)
 	uid_t uid = geteuid();
 	gid_t gid = getegid();
 	int go[2] = {-1, -1};
-	pid_t helper = uid == 0 ? start_id_mapper(getpid(), go) : -1;
+	pid_t helper = uid == 0 ? start_id_mapper(go) : -1;
 	bool has_entered = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC) == 0;
 	int error = errno;
 
@@ -425,7 +426,8 @@ struct spawn {
 	void *ctx;
 	const struct machine *machine;
 	char *stack; /* the program's, until exec() */
-	pid_t pid;   /* or -errno */
+	int flags;
+	pid_t pid; /* or -errno */
 };
 
 static int run_child(void *ctx)
@@ -456,16 +458,19 @@ static int clone_on_node(void *ctx)
 	pid_t pid = -1;
 
 	if (enter_machine(spawn->machine))
-		pid = clone(run_child, spawn->stack + STACK_BYTES, CLONE_PARENT | SIGCHLD, spawn);
+		pid = clone(run_child, spawn->stack + STACK_BYTES, spawn->flags | CLONE_PARENT | SIGCHLD, spawn);
 	spawn->pid = pid < 0 ? -errno : pid;
 	return 0;
 }
 
-pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void *ctx)
+/* The frames of a child that has called exec() never return, so AddressSanitizer would keep their red zones. */
+extern void unpoison_memory(void *start, size_t size) __asm__("__asan_unpoison_memory_region") __attribute__((weak));
+
+pid_t machine_fork(const struct machine *machine, bool may_share_memory, void (*start)(void *ctx), void *ctx)
 {
 	/* The helper shares our memory while we wait, which saves a second fork(). */
 	static _Alignas(16) char helper_stack[32768], stack[STACK_BYTES];
-	struct spawn spawn = {start, ctx, machine, stack, -EIO};
+	struct spawn spawn = {start, ctx, machine, stack, may_share_memory ? CLONE_VM | CLONE_VFORK : 0, -EIO};
 	pid_t helper;
 
 	tsc_stop_matching();
@@ -479,6 +484,8 @@ pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void
 	if (helper < 0)
 		return -1;
 	waitpid(helper, NULL, 0);
+	if (unpoison_memory)
+		unpoison_memory(stack, sizeof stack);
 	if (spawn.pid > 0)
 		return spawn.pid;
 	errno = -spawn.pid;

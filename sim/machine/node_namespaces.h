@@ -50,8 +50,8 @@ void machine_network_leave(void);
 
 /*
  * Creates a child of the caller on the node, which calls start(); that must not return. Returns the child's pid in
- * the caller's namespace, or -1 and errno.
+ * the caller's namespace, or -1 and errno. may_share_memory: as after vfork(), which is much faster.
  */
-pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void *ctx);
+pid_t machine_fork(const struct machine *machine, bool may_share_memory, void (*start)(void *ctx), void *ctx);
 
 #endif

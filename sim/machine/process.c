@@ -100,6 +100,7 @@ static void pad_environment(void)
 	for (char **variable = environ; *variable; variable++)
 		size += strlen(*variable) + 1 + sizeof *variable;
 	memset(padding, '.', -size % sizeof padding);
+	padding[-size % sizeof padding] = '\0';
 	setenv("VOTESIM_PADDING", padding, 1);
 }
 
@@ -314,6 +315,34 @@ static void close_output(struct process_output *output)
 	*output = (struct process_output){.fd = -1};
 }
 
+static char **copy_environ(void)
+{
+	size_t count = 0;
+	char **copy;
+
+	while (environ && environ[count])
+		count++;
+	copy = allocate(count + 1, sizeof *copy);
+	return count ? memcpy(copy, environ, count * sizeof *copy) : copy;
+}
+
+/*
+ * A child that shares our memory changes our `environ`, so that is restored. One that changes its user does not share it:
+ * the kernel would make us undumpable too.
+ */
+static pid_t spawn_child(struct child_setup *setup)
+{
+	static char **restored;
+	char **saved = copy_environ();
+	const pid_t pid = machine_fork(setup->machine, !setup->plan->user, child_main, setup);
+	const int error = errno;
+
+	free(restored);
+	environ = restored = saved;
+	errno = error;
+	return pid;
+}
+
 bool process_start(struct process *process, const struct machine *machine, const struct process_plan *plan,
 		   int *status, char *why, size_t why_size)
 {
@@ -325,7 +354,7 @@ bool process_start(struct process *process, const struct machine *machine, const
 	ALWAYS_GETS(pipe2(error_pipe, O_CLOEXEC) == 0);
 	setup.error_pipe = error_pipe[1];
 	open_outputs(process, &setup);
-	pid = machine_fork(machine, child_main, &setup);
+	pid = spawn_child(&setup);
 	if (pid < 0) {
 		error.status = PROCESS_CANNOT_EXECUTE;
 		snprintf(error.message, sizeof error.message, "%s: %s", plan->arguments[0], strerror(errno));

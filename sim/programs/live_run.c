@@ -2,7 +2,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <malloc.h>
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -19,11 +21,13 @@
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
+#include "sim/programs/corosync/ipc.h"
 #include "sim/programs/instrumented/sanitizer_report.h"
 #include "sim/programs/instrumented/stack_report.h"
 #include "sim/scenario/node_name.h"
 
 #define POLL_MS 50
+#define OWN_MAPPING_BYTES (128 << 10)
 /* After an interrupt, how long the child may take to respond, and to copy the nodes' files. */
 #define INTERRUPT_TIMEOUT_MS 3000
 #define KEEP_TIMEOUT_MS 20000
@@ -479,12 +483,23 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	return NULL;
 }
 
+/* Large blocks get mappings of their own. On the heap, each fork() would copy the freed ones, and calloc() clear them. */
+static void prepare_for_children(void)
+{
+	(void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING_BYTES);
+	ipc_preload();
+	node_files_scan_host();
+}
+
 static void *open_live(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
 		       struct outside *outside, char *why, size_t why_size)
 {
 	char *namespace_error = NULL;
-	struct live *live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	struct live *live;
 
+	pthread_once(&once, prepare_for_children);
+	live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
 	if (!live && namespace_error)
 		live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
 	if (live && !namespace_error)

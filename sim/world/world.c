@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/memory.h"
 #include "sim/world/conf_files.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
@@ -163,7 +164,10 @@ static void init_block(struct world *world, uint64_t seed)
 
 	world->block_size = rounded(size);
 	world->block = take_block(world->block_size);
-	memset(world->block, 0, world->fixed_size);
+	if (scenario_has_programs(world->scenario)) /* most of their connections and clients stay unused */
+		memory_clear_sparse(world->block, world->fixed_size);
+	else
+		memset(world->block, 0, world->fixed_size);
 	state = state_of(world);
 	state->size = size;
 	state->queue_at = world->fixed_size;

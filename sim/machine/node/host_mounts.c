@@ -216,6 +216,10 @@ static void read_socket_table(void)
 
 void host_mounts_load(void)
 {
+	while (host.mount_count)
+		free(host.mounts[--host.mount_count].path);
+	while (host.socket_count)
+		free(host.sockets[--host.socket_count]);
 	read_mount_table();
 	read_socket_table();
 }

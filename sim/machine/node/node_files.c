@@ -50,6 +50,14 @@ static struct {
 
 /* ---- the run ---- */
 
+void node_files_scan_host(void)
+{
+	if (geteuid() == 0)
+		return;
+	host_mounts_load();
+	tree_scan_host(false);
+}
+
 bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_size)
 {
 	files.scenario = plan->scenario;

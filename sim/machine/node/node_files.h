@@ -24,6 +24,8 @@ struct node_files_plan {
 	const char *namespace_error; /* why an earlier attempt to use namespaces failed; NULL: try them */
 };
 
+/* Optional, before the runs are forked: saves each of an ordinary user's runs a scan of /etc and /var. */
+void node_files_scan_host(void);
 /* Called in the host's namespaces. Like the others here, it returns false with the reason in `why`. */
 bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_size);
 /*

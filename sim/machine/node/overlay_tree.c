@@ -30,7 +30,7 @@
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
 
-/* Limits of shadow_directories(): the depth in /etc and /var; the depth and count elsewhere. */
+/* Limits of scan_shadows(): the depth in /etc and /var; the depth and count elsewhere. */
 #define SHADOW_SYSTEM_DEPTH 5u
 #define SHADOW_DEPTH 2u
 #define SHADOW_COUNT 64u
@@ -44,9 +44,17 @@
 #define PLAIN_MODE 0755 /* bits that mkdir() sets despite the umask */
 #define TREE_OPAQUE "user.overlay.opaque"
 
+struct shadow_directory {
+	char *path;
+	mode_t mode;
+	bool is_closed; /* the user cannot enter it */
+};
+
 static struct {
 	bool has_all_ids;
-	char shadow[TREE_PATH_MAX]; /* see shadow_directories() */
+	struct shadow_directory *shadows; /* parents first; NULL: not scanned yet */
+	size_t shadow_count;
+	char shadow[TREE_PATH_MAX]; /* see create_shadows() */
 	char home[PATH_MAX];        /* "": none */
 } host;
 
@@ -218,49 +226,35 @@ static bool is_plain_leaf(const struct stat *directory)
 	return directory->st_nlink == 2 && (directory->st_mode & 05) == 05;
 }
 
-/*
- * With a single mapped uid, overlayfs cannot copy up a directory that belongs to another user, so the node's root
- * could not write there. This builds a tree of empty directories that we own, which becomes the topmost lower layer.
- */
-static void shadow_directories(const char *path, const char *shadow, uint32_t depth, uint32_t *count)
+static void scan_shadows(const char *path, mode_t mode, uint32_t depth, uint32_t *count)
 {
+	const bool is_closed = access(path, X_OK) != 0;
+	DIR *dir = depth && !is_closed ? opendir(path) : NULL;
 	struct dirent *entry;
-	DIR *dir;
 
-	if (access(path, X_OK) != 0) {
-		/* The user cannot enter it, so it may as well look empty. */
-		if (setxattr(shadow, TREE_OPAQUE, "y", 1, 0) != 0)
-			rmdir(shadow);
-		return;
-	}
-	dir = depth ? opendir(path) : NULL;
+	host.shadows = doubled(host.shadows, host.shadow_count, sizeof *host.shadows);
+	host.shadows[host.shadow_count++] = (struct shadow_directory){text_copy(path), mode, is_closed};
 	while (dir && *count && (entry = readdir(dir))) {
-		char child[TREE_PATH_MAX], shadow_child[TREE_PATH_MAX];
+		char child[TREE_PATH_MAX];
 		struct stat status;
 
 		if (entry->d_type != DT_DIR || is_dots(entry->d_name) ||
-		    !join_tree_path(child, path, entry->d_name) ||
-		    !join_tree_path(shadow_child, shadow, entry->d_name) || !may_scan(child) ||
-		    stat(child, &status) != 0 || (!status.st_uid && !status.st_gid))
+		    !join_tree_path(child, path, entry->d_name) || !may_scan(child) || stat(child, &status) != 0 ||
+		    (status.st_uid == geteuid() && status.st_gid == getegid()))
 			continue;
 		--*count;
-		if (tree_make_like(shadow_child, &status) && !is_plain_leaf(&status))
-			shadow_directories(child, shadow_child, depth - 1, count);
+		scan_shadows(child, status.st_mode, is_plain_leaf(&status) ? 0 : depth - 1, count);
 	}
 	if (dir)
 		closedir(dir);
 }
 
-static void shadow_tree(const char *path, uint32_t depth, uint32_t count)
+static void scan_tree(const char *path, uint32_t depth, uint32_t count)
 {
-	char shadow[TREE_PATH_MAX];
-
-	if (snprintf(shadow, sizeof shadow, "%s%s", host.shadow, path) < (int)sizeof shadow &&
-	    tree_make_directories(shadow, 0755))
-		shadow_directories(path, shadow, depth, &count);
+	scan_shadows(path, 0755, depth, &count);
 }
 
-static void shadow_all_trees(void)
+static void scan_all_trees(void)
 {
 	DIR *dir = opendir("/");
 	struct dirent *entry;
@@ -272,14 +266,33 @@ static void shadow_all_trees(void)
 		    is_mounted_later(path) || !may_scan(path))
 			continue;
 		if (is_system_tree(path))
-			shadow_tree(path, SHADOW_SYSTEM_DEPTH, UINT32_MAX);
+			scan_tree(path, SHADOW_SYSTEM_DEPTH, UINT32_MAX);
 		else
-			shadow_tree(path, strcmp(path, "/usr") == 0 ? 1 : SHADOW_DEPTH, SHADOW_COUNT);
+			scan_tree(path, strcmp(path, "/usr") == 0 ? 1 : SHADOW_DEPTH, SHADOW_COUNT);
 	}
 	if (dir)
 		closedir(dir);
 	if (access("/usr/local", F_OK) == 0)
-		shadow_tree("/usr/local", 1, SHADOW_COUNT);
+		scan_tree("/usr/local", 1, SHADOW_COUNT);
+}
+
+/*
+ * With a single mapped uid, overlayfs cannot copy up a directory that belongs to another user, so the node's root
+ * could not write there. This builds a tree of empty directories that we own, which becomes the topmost lower layer.
+ */
+static void create_shadows(void)
+{
+	for (size_t i = 0; i < host.shadow_count; i++) {
+		const struct shadow_directory *directory = &host.shadows[i];
+		char path[TREE_PATH_MAX];
+
+		if (!join_tree_path(path, host.shadow, directory->path + 1) ||
+		    !tree_make_like(path, &(struct stat){.st_mode = directory->mode}))
+			continue;
+		if (directory->is_closed &&
+		    setxattr(path, TREE_OPAQUE, "y", 1, 0) != 0) /* it may as well look empty */
+			rmdir(path);
+	}
 	if (host.home[0])
 		(void)tree_mirror_parents(host.shadow, host.home);
 }
@@ -584,17 +597,24 @@ bool tree_mount_directory(const char *path, const char *store, const char *root,
 	       (access(path, R_OK) != 0 || add_entries(&builder, path, 1));
 }
 
-bool tree_prepare(bool has_all_ids, const char *shadow)
+void tree_scan_host(bool has_all_ids)
 {
 	const char *home = getenv("HOME");
 
 	host.has_all_ids = has_all_ids;
-	snprintf(host.shadow, sizeof host.shadow, "%s", shadow);
 	if (!home || *home != '/' || !realpath(home, host.home))
 		host.home[0] = '\0';
+	if (!has_all_ids && !host.shadows)
+		scan_all_trees();
+}
+
+bool tree_prepare(bool has_all_ids, const char *shadow)
+{
+	tree_scan_host(has_all_ids);
+	snprintf(host.shadow, sizeof host.shadow, "%s", shadow);
 	if (!tree_make_directories(shadow, 0755))
 		return false;
 	if (!has_all_ids)
-		shadow_all_trees();
+		create_shadows();
 	return true;
 }

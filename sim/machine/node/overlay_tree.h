@@ -23,6 +23,8 @@ void tree_layout_reset(struct tree_layout *layout);
  * False: errno.
  */
 bool tree_prepare(bool has_all_ids, const char *shadow);
+/* The part of that which only reads the host, and which a parent can do once for all runs. After host_mounts_load(). */
+void tree_scan_host(bool has_all_ids);
 
 /*
  * Mounts the host's tree at `root` in the caller's mount namespace; /dev, /proc, /run, /sys and /tmp stay empty. The

@@ -35,6 +35,11 @@
 #define DECLARE(name) static __typeof__(name) *call_##name;
 LIBQB_FUNCTIONS(DECLARE)
 
+void ipc_preload(void)
+{
+	(void)dlopen(LIBQB, RTLD_NOW | RTLD_LOCAL);
+}
+
 static bool load_libqb(char *error, size_t error_size)
 {
 	void *library = dlopen(LIBQB, RTLD_NOW | RTLD_LOCAL);
@@ -828,6 +833,10 @@ bool ipc_has_backlog(const struct ipc *ipc)
 }
 
 #else /* built where libqb-dev is not installed */
+
+void ipc_preload(void)
+{
+}
 
 struct ipc *ipc_create(char *error, size_t error_size)
 {

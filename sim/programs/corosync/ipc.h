@@ -17,6 +17,8 @@
 
 struct ipc;
 
+/* Maps libqb, so that the processes that the caller forks need not. */
+void ipc_preload(void);
 /* Loads libqb. Returns NULL if it is missing; `error` says what to install. */
 struct ipc *ipc_create(char *error, size_t error_size);
 /* Leaves no socket and no file in /dev/shm behind. */

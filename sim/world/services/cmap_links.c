@@ -113,17 +113,20 @@ void cmap_links_init(const struct world *world, uint32_t node)
 	}
 }
 
+/* Each start and stop calls this for every node. */
 void cmap_links_update(const struct world *world, uint32_t node)
 {
-	for (struct link_end end = {node, 0, NONE}; next_link(world, &end);) {
-		struct cmap_link *link = link_of(world, end);
-		const bool reaches = pings_pass(world, end);
+	const uint32_t link_count = cmap_node(world, node)->link_count;
+	struct cmap_link *link = links_of(world, node);
 
-		if (link->reaches == reaches)
-			continue;
-		(void)detect_change(world, end);
-		link->reaches = reaches;
-		link->since_ns = state_of(world)->now_ns;
+	for (struct link_end end = {node, 0, 0}; end.other < world->node_count; end.other++) {
+		for (end.number = 0; end.number < link_count; end.number++, link++) {
+			if (link->reaches == pings_pass(world, end))
+				continue;
+			(void)detect_change(world, end);
+			link->reaches = !link->reaches;
+			link->since_ns = state_of(world)->now_ns;
+		}
 	}
 }
 
