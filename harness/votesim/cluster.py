@@ -28,6 +28,7 @@ from .yaml_text import duration, flow
 
 __tracebackhide__ = is_ours
 SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
+PROGRAM_KEYS = ("programs", "pacemaker", "requires", "exclusive", "needs_quorum", "progress", "never")
 CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")
 CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get", "get_extra_info")
 # A test has assertions of its own, and a generated one often has steps without effect.
@@ -89,6 +90,8 @@ class Cluster(Verbs):
         self.seed = defaults.seed if seed is None else seed
         if real and real_core:
             raise InputError("real runs whole daemons, and real_core only their votequorum: use one of them")
+        if key := next((key for key in PROGRAM_KEYS if key in keys), None):
+            raise InputError(f"{key}: only a scenario file can start programs: write one with this key, and run it with pytest --votesim-programs")
         self.real = defaults.real if real is None and not real_core else real or False
         self.real_core = False if self.real else defaults.real_core if real_core is None else real_core
         self.strict = defaults.strict if strict is None else strict

@@ -39,8 +39,6 @@ static void write_message(const struct reading *reading, char *to, size_t room, 
 	size_t used = 0;
 	int n;
 
-	if (room == 0)
-		return;
 	if (at.line == 0)
 		n = snprintf(to, room, "%s: ", reading->path);
 	else if (at.column == 0)
@@ -58,45 +56,66 @@ static void write_message(const struct reading *reading, char *to, size_t room, 
 		(void)snprintf(to + used, room - used, " [%s]", reading->variant);
 }
 
-/* Where it belongs in their order; one that does not fit pushes out the last. NULL: there is no room, or it is known. */
-static struct scenario_error *find_room(struct scenario_errors *all, struct position at)
+/*
+ * Inserts it in their order; one that does not fit pushes out the last. A place may be parsed several times. It has one
+ * error that ends the parsing, after any number of different ones that do not.
+ */
+static void add_error(struct scenario_errors *all, const struct scenario_error *error)
 {
 	uint32_t place = 0;
 
-	while (place < all->count && is_before(all->list[place].at, at))
-		place++;
-	if (place < all->count && !is_before(at, all->list[place].at))
-		return NULL;
+	for (; place < all->count && !is_before(error->at, all->list[place].at); place++) {
+		const struct scenario_error *known = &all->list[place];
+
+		if (!is_before(known->at, error->at) &&
+		    ((!known->is_repaired && !error->is_repaired) ||
+		     strncmp(known->message, error->message, strlen(known->message)) == 0))
+			return;
+	}
 	if (all->count == SCENARIO_ERRORS_MAX)
 		all->omitted++;
 	if (place == SCENARIO_ERRORS_MAX)
-		return NULL;
+		return;
 	all->count += all->count < SCENARIO_ERRORS_MAX;
 	memmove(&all->list[place + 1], &all->list[place], (all->count - 1 - place) * sizeof(*all->list));
-	all->list[place].at = at;
-	return &all->list[place];
+	all->list[place] = *error;
+}
+
+static void report_error(struct reading *reading, struct position at, bool is_repaired, const char *format,
+			 va_list arguments)
+{
+	struct scenario_error error = {.at = reading->within.line != 0 ? reading->within : at,
+				       .is_repaired = is_repaired};
+
+	write_message(reading, error.message, sizeof error.message, at, format, arguments);
+	if (reading->all != NULL)
+		add_error(reading->all, &error);
+	if (reading->failed && !is_before(error.at, reading->first))
+		return;
+	(void)snprintf(reading->message, reading->message_size, "%s", error.message);
+	reading->failed = true;
+	reading->first = error.at;
 }
 
 void mistake(struct reading *reading, struct position at, const char *format, ...)
 {
-	struct position in_file = reading->within.line != 0 ? reading->within : at;
-	struct scenario_error *one = reading->all != NULL ? find_room(reading->all, in_file) : NULL;
 	va_list arguments;
 
-	if (one != NULL) {
-		va_start(arguments, format);
-		write_message(reading, one->message, sizeof(one->message), at, format, arguments);
-		va_end(arguments);
-	}
+	va_start(arguments, format);
+	report_error(reading, at, false, format, arguments);
+	va_end(arguments);
+	mistake_follows(reading);
+}
 
-	if (!reading->failed || is_before(in_file, reading->first)) {
-		va_start(arguments, format);
-		write_message(reading, reading->message, reading->message_size, at, format, arguments);
-		va_end(arguments);
-		reading->failed = true;
-		reading->first = in_file;
-	}
-	longjmp(reading->escape->jump, 1);
+void mistake_repaired(struct reading *reading, struct position at, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	report_error(reading, at, true, format, arguments);
+	va_end(arguments);
+	if (reading->all == NULL)
+		mistake_follows(reading);
 }
 
 void *take(struct reading *reading, size_t count, size_t size)

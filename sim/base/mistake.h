@@ -46,6 +46,9 @@ _Noreturn void
 mistake(struct reading *reading, struct position at, const char *format, ...);
 /* The same without a word: what is wrong follows from a mistake already told. */
 _Noreturn void mistake_follows(struct reading *reading);
+/* Like mistake(), but it returns if all errors are wanted: the caller then continues as if this one were corrected. */
+__attribute__((format(printf, 3, 4))) void mistake_repaired(struct reading *reading, struct position at,
+							    const char *format, ...);
 
 /* Memory of the reading; a mistake when there is no more. */
 void *take(struct reading *reading, size_t count, size_t size);

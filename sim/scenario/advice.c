@@ -12,7 +12,7 @@
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define RANGE_MOST 16
-#define WORDS_SHOWN 16u /* more are no help */
+#define WORDS_SHOWN 10u /* more are no help */
 #define SHORT 64u       /* bytes of a value that is shown whole */
 
 static bool is_filler(const char *text, size_t size)
@@ -137,6 +137,14 @@ static bool needs_no_quotes(const struct tree *tree)
 
 const char *advice_for(struct reading *reading, const struct tree *tree, const char *what)
 {
+	const char *variable =
+		tree->kind == TREE_SCALAR && strstr(tree->text, "{{") ? strstr(tree->text, "matrix.") : NULL;
+
+	if (variable != NULL) {
+		variable += strlen("matrix.");
+		return take_format(reading, ": write \"${%.*s}\"", (int)strspn(variable, LETTERS DIGITS "_-."),
+				   variable);
+	}
 	if (tree->kind == TREE_SCALAR && needs_no_quotes(tree))
 		return ": remove the quotes";
 	if (tree->kind == TREE_SCALAR && !tree->text_only && tree->size > 0 && tree->size < SHORT)
@@ -186,21 +194,35 @@ const char *advice_key(struct reading *reading, const char *key)
 	return NULL;
 }
 
-void mistake_word(struct reading *reading, struct position at, const char *what, const char *text,
-		  const char *const *words, uint32_t count)
+const char *advice_choices(struct reading *reading, const char *const *words, uint32_t count)
+{
+	const uint32_t shown = count <= WORDS_SHOWN ? count : WORDS_SHOWN / 2 + 1;
+	const char *list = take_owned(reading, joined_words(words, shown, ", ", ", "));
+
+	if (shown < count)
+		return take_format(reading, "expected one of %s and %u more: see man votesim-scenario", list,
+				   count - shown);
+	return take_format(reading, count == 1 ? "expected '%s'" : "expected one of %s", list);
+}
+
+uint32_t repair_word(struct reading *reading, struct position at, const char *what, const char *text,
+		     const char *const *words, uint32_t count)
 {
 	const char *near = nearest_typo(text, words, count);
 	const char *found = quoted(reading, text, strlen(text));
-	const char *list = "";
+	uint32_t index = 0;
 
-	if (near != NULL)
-		mistake(reading, at, "unknown %s %s: did you mean '%s'?", what, found, near);
-	for (uint32_t i = 0; i < count && i < WORDS_SHOWN; i++)
-		list = take_format(reading, "%s%s%s", list, i == 0 ? "" : ", ", words[i]);
-	if (count == 1)
-		mistake(reading, at, "unknown %s %s: expected '%s'", what, found, list);
-	if (count > WORDS_SHOWN)
-		mistake(reading, at, "unknown %s %s: expected one of %s and %u more: see man votesim-scenario", what,
-			found, list, count - WORDS_SHOWN);
-	mistake(reading, at, "unknown %s %s: expected one of %s", what, found, list);
+	if (near == NULL)
+		mistake(reading, at, "unknown %s %s: %s", what, found, advice_choices(reading, words, count));
+	mistake_repaired(reading, at, "unknown %s %s: did you mean '%s'?", what, found, near);
+	while (words[index] != near)
+		index++;
+	return index;
+}
+
+void mistake_word(struct reading *reading, struct position at, const char *what, const char *text,
+		  const char *const *words, uint32_t count)
+{
+	(void)repair_word(reading, at, what, text, words, count);
+	mistake_follows(reading);
 }

@@ -13,5 +13,10 @@ bool is_common_key(const char *key);
 /* "MESSAGE: did you mean 'x'?" or the list of valid words. */
 _Noreturn void mistake_word(struct reading *reading, struct position at, const char *what, const char *text,
 			    const char *const *words, uint32_t count);
+/* Like mistake_word(), but a misspelling is repaired: it returns the index of the word that was meant. */
+uint32_t repair_word(struct reading *reading, struct position at, const char *what, const char *text,
+		     const char *const *words, uint32_t count);
+/* "expected one of a, b"; of many, the first. */
+const char *advice_choices(struct reading *reading, const char *const *words, uint32_t count);
 
 #endif

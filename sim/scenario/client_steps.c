@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/key_repair.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_clients.h"
@@ -15,7 +16,7 @@ struct named_client {
 
 struct client_expansion {
 	struct reader *reader;
-	const struct flat_step *step; /* being expanded */
+	struct flat_step *step; /* being expanded */
 	struct flat_steps steps;
 	struct named_client *clients; /* created by these steps; reader->clients has those of earlier ones */
 	uint32_t client_count, client_capacity;
@@ -188,8 +189,7 @@ static bool expand_call(struct client_expansion *expansion, enum verb verb, cons
 		for (uint32_t i = 0; i < nodes.count; i++)
 			on[nodes.index[i]] = true;
 	} else if (mark_nodes_of(expansion, name, on) == 0) {
-		if (client != NULL && (call->count == 1 || verb == VERB_TRACKSTART) &&
-		    tree_get(call, "nodes") == NULL && tree_get(call, "on") == NULL)
+		if (client != NULL && (call->count == 1 || verb == VERB_TRACKSTART))
 			reject_new_client(expansion, verb, client);
 		return false;
 	}
@@ -197,19 +197,78 @@ static bool expand_call(struct client_expansion *expansion, enum verb verb, cons
 	return true;
 }
 
+/* The first key of the mapping that belongs to the call, and not to a step. */
+static const struct tree *key_of_call(const struct tree *map, const struct vocabulary *call)
+{
+	for (uint32_t i = 0; map->kind == TREE_MAP && i < map->count; i++)
+		if (!vocabulary_has(&words_step, map->items[2 * i]->text) &&
+		    vocabulary_has(call, map->items[2 * i]->text))
+			return map->items[2 * i];
+	return NULL;
+}
+
+/* A call that has nothing, and its keys beside it or in an item of their own: they are not indented enough. */
+static void refuse_scattered(struct reader *reader, const struct tree *tree, const struct tree *next)
+{
+	for (uint32_t i = 0; i < tree->count; i++) {
+		const struct tree *verb = tree->items[2 * i], *key = NULL;
+		const struct vocabulary *call = words_call(verb_by_name(verb->text));
+
+		if (call == NULL || !tree_is_null(tree->items[2 * i + 1]))
+			continue;
+		key = key_of_call(tree, call);
+		if (key != NULL)
+			mistake(&reader->reading, key->at, "'%s' is an argument of '%s': indent it further",
+				key->text, verb->text);
+		key = next != NULL ? key_of_call(next, call) : NULL;
+		if (key != NULL)
+			mistake(&reader->reading, key->at,
+				"'%s' is an argument of '%s' above: remove its dash and indent it further", key->text,
+				verb->text);
+	}
+}
+
+/* Wrong keys are reported before the expansion, so that a repaired step is expanded like any other. */
+static const struct tree *repair_step(struct reader *reader, struct flat_step *step)
+{
+	const struct tree *written = step->tree;
+	bool has_verb = false, has_lost_key = false;
+
+	if (written->kind != TREE_MAP || step->closes != NULL)
+		return written;
+	refuse_scattered(reader, written, step->next);
+	step->tree = repair_keys(reader, &words_step, written, &has_lost_key);
+	if (step->tree == written)
+		return written;
+	step->tree = resolve_step(reader, step->tree);
+	for (size_t i = 0; i < step->tree->count; i++) {
+		const enum verb verb = verb_by_name(step->tree->items[2 * i]->text);
+
+		has_verb = has_verb ||
+			   (verb != VERB_COUNT && (!has_lost_key || (verb != VERB_NONE && !uses_client(verb))));
+	}
+	if (!has_verb)
+		mistake_follows(&reader->reading);
+	return step->tree;
+}
+
 static void expand_step(void *context)
 {
 	struct client_expansion *expansion = context;
-	const struct tree *tree = expansion->step->tree;
+	const struct tree *tree = repair_step(expansion->reader, expansion->step);
 
 	for (size_t i = 0; tree->kind == TREE_MAP && expansion->step->closes == NULL && i < tree->count; i++) {
 		const enum verb verb = verb_by_name(tree->items[2 * i]->text);
 		const struct vocabulary *words = verb == VERB_KILL    ? &words_kill
 						 : verb == VERB_FAULT ? &words_fault
 								      : words_call(verb);
+		const struct tree *call = tree->items[2 * i + 1];
 
-		if (uses_client(verb) &&
-		    expand_call(expansion, verb, resolve_aliases(expansion->reader, words, tree->items[2 * i + 1])))
+		if (!uses_client(verb))
+			continue;
+		if (tree_get(call, "node") == NULL) /* it may have another name */
+			call = repair_keys(expansion->reader, words, call, &(bool){false});
+		if (expand_call(expansion, verb, resolve_aliases(expansion->reader, words, call)))
 			return;
 	}
 	append_flat_step(expansion->reader, &expansion->steps, *expansion->step);
@@ -220,15 +279,15 @@ void expand_client_steps(struct reader *reader)
 	struct client_expansion expansion = {.reader = reader};
 
 	for (uint32_t i = 0; i < reader->flat_count; i++) {
-		struct flat_step failed = reader->flat[i];
+		struct flat_step step = reader->flat[i];
 
-		expansion.step = &reader->flat[i];
+		expansion.step = &step;
 		if (attempt(&reader->reading, expand_step, &expansion))
 			continue;
 		if (expansion.steps.count == STEPS_MAX)
 			mistake_follows(&reader->reading);
-		reader->clients_incomplete = failed.failed = true;
-		append_flat_step(reader, &expansion.steps, failed);
+		reader->clients_incomplete = step.failed = true;
+		append_flat_step(reader, &expansion.steps, step);
 	}
 	reader->flat = expansion.steps.list;
 	reader->flat_count = expansion.steps.count;

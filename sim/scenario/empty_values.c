@@ -138,9 +138,13 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 			expect = with_pair(reader, expect, name->text, value);
 	}
 	if (found.has_any && !reader->allows_empty_values && !reader->scenario->is_open) {
+		const struct scenario_errors *errors = reader->reading.all;
+		const uint32_t error_count = errors ? errors->count : 0;
 		struct step trial = *step;
 
 		read_expect(reader, expect, flat, &trial); /* an error that the option would not fix comes first */
+		if (errors && errors->count > error_count)
+			mistake_follows(&reader->reading);
 		reader->reading.advice = "'votesim run --update' fills in empty values";
 	}
 	step->expect.has_empty_values = found.has_any && reader->allows_empty_values;

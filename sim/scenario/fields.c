@@ -10,7 +10,8 @@
 #include "sim/scenario/read_network.h"
 #include "sim/scenario/read_qnetd.h"
 #include "sim/scenario/reader.h"
-#include "sim/scenario/key_hints.h"
+#include "sim/scenario/key_repair.h"
+#include "sim/scenario/key_synonyms.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/short_forms.h"
 
@@ -98,22 +99,26 @@ static bool is_number(const struct tree *tree)
 	return plain(tree) && amount_integer(tree->text, &number) != AMOUNT_NONE;
 }
 
-/* What YAML 1.1 took for true and false. */
-static void refuse_yes(struct reader *reader, const struct tree *tree, const char *key)
+/* What YAML 1.1 took for true and false. Returns whether it has reported one. */
+static bool refuse_yes(struct reader *reader, const struct tree *tree, const char *key, bool *value)
 {
 	static const char *const words[][2] = {{"yes", "true"}, {"on", "true"}, {"no", "false"}, {"off", "false"}};
 
 	for (size_t i = 0; plain(tree) && i < sizeof words / sizeof words[0]; i++)
-		if (strcasecmp(tree->text, words[i][0]) == 0)
-			mistake(&reader->reading, tree->at, "%s: '%s' is a string in YAML 1.2: write %s", key,
-				tree->text, words[i][1]);
+		if (strcasecmp(tree->text, words[i][0]) == 0) {
+			mistake_repaired(&reader->reading, tree->at, "%s: '%s' is a string in YAML 1.2: write %s",
+					 key, tree->text, words[i][1]);
+			return amount_is_bool(words[i][1], value);
+		}
+	return false;
 }
 
 bool read_bool(struct reader *reader, const struct tree *tree, const char *key)
 {
 	bool value;
 
-	refuse_yes(reader, tree, key);
+	if (refuse_yes(reader, tree, key, &value))
+		return value;
 	if (!plain(tree) || !amount_is_bool(tree->text, &value))
 		expected(reader, tree, key, "true or false");
 	return value;
@@ -126,7 +131,8 @@ bool read_switch(struct reader *reader, const struct tree *tree, const char *key
 
 	if (plain(tree) && amount_is_bool(tree->text, &value))
 		return value;
-	refuse_yes(reader, tree, key);
+	if (refuse_yes(reader, tree, key, &value))
+		return value;
 	if (!plain(tree) || amount_integer(tree->text, &number) != AMOUNT_OK || number > 1)
 		expected(reader, tree, key, "0, 1, true or false");
 	return number == 1;
@@ -159,8 +165,9 @@ uint64_t read_duration(struct reader *reader, const struct tree *tree, const cha
 	case AMOUNT_OK:
 		return ns;
 	case AMOUNT_NO_UNIT:
-		mistake(reading, tree->at, "%s: %.40s needs a unit: write %.40sms, %.40ss or %.40sm", key, text, text,
-			text, text);
+		mistake_repaired(reading, tree->at, "%s: %.40s needs a unit: write %.40sms, %.40ss or %.40sm", key,
+				 text, text, text, text);
+		return amount_duration(take_format(reading, "%ss", text), &ns, &unit) == AMOUNT_OK ? ns : SCENARIO_MS;
 	case AMOUNT_BAD_UNIT:
 		if (duration_meant(text, meant))
 			mistake(reading, tree->at, "%s: '%.40s' has an unknown unit: write %s", key, text, meant);
@@ -272,7 +279,8 @@ struct index_list read_nodes(struct reader *reader, const struct tree *tree, con
 	count = tree->kind == TREE_LIST ? tree->count : 1;
 	if (tree->kind == TREE_SCALAR && strcmp(tree->text, "all") == 0)
 		return all_nodes(reader);
-	if (tree->kind != TREE_LIST && !names_server(reader, tree) && !find_nodeid(reader, tree, key, &nodeid))
+	if (tree->kind != TREE_LIST && !names_server(reader, tree) && !find_nodeid(reader, tree, key, &nodeid) &&
+	    !nodeid_meant(reader, tree, key))
 		reject_unknown_node(reader, tree, key, "all, a node, or a list of nodes");
 	list.index = take(&reader->reading, count + 1, sizeof(*list.index));
 	for (uint32_t i = 0; i < count; i++) {
@@ -297,11 +305,11 @@ uint32_t read_word(struct reader *reader, const struct tree *tree, const char *w
 	for (uint32_t i = 0; i < count; i++)
 		if (strcmp(tree->text, words[i]) == 0)
 			return i;
-	mistake_word(&reader->reading, tree->at, what, tree->text, words, count);
+	return repair_word(&reader->reading, tree->at, what, tree->text, words, count);
 }
 
-static _Noreturn void unknown_name(struct reader *reader, const struct tree *tree, const char *text,
-				   const struct names *names)
+static uint32_t unknown_name(struct reader *reader, const struct tree *tree, const char *text,
+			     const struct names *names)
 {
 	const char *words[WORDS_MAX];
 
@@ -310,7 +318,7 @@ static _Noreturn void unknown_name(struct reader *reader, const struct tree *tre
 	if (strcmp(names->what, "flag") == 0 && strpbrk(text, ",+ "))
 		mistake(&reader->reading, tree->at, "%s is not a %s: write several as a list, [%s, %s]",
 			quoted(&reader->reading, text, strlen(text)), names->what, words[0], words[1]);
-	mistake_word(&reader->reading, tree->at, names->what, text, words, names->count);
+	return names->list[repair_word(&reader->reading, tree->at, names->what, text, words, names->count)].value;
 }
 
 uint32_t read_name(struct reader *reader, const struct tree *tree, const char *key, const struct names *names)
@@ -323,7 +331,7 @@ uint32_t read_name(struct reader *reader, const struct tree *tree, const char *k
 		expected(reader, tree, key,
 			 take_format(&reader->reading, "the name of a %s, or a number", names->what));
 	if (!name_value(names, tree->text, &value))
-		unknown_name(reader, tree, tree->text, names);
+		return unknown_name(reader, tree, tree->text, names);
 	return value;
 }
 
@@ -384,7 +392,7 @@ int read_error(struct reader *reader, const struct tree *tree, const char *key)
 	for (error = VQ_OK; error <= VQ_ERR_LAST; error++)
 		if (vq_error_name(error) != NULL)
 			words[count++] = vq_error_name(error);
-	mistake_word(&reader->reading, tree->at, "error", tree->text, words, count);
+	return vq_error_by_name(words[repair_word(&reader->reading, tree->at, "error", tree->text, words, count)]);
 }
 
 uint32_t read_ring(struct reader *reader, const struct tree *tree, struct vq_ring_id *ring)
@@ -487,14 +495,12 @@ static const char *as_call(struct reader *reader, const struct vocabulary *words
 	const char *list = "", *node = example_node(reader);
 	const bool is_plain = value->kind == TREE_SCALAR && value->size > 0 && value->size < 64;
 	const bool is_all = is_plain && strcmp(value->text, "all") == 0;
-	bool is_call = false, has_value = false; /* beside nodes */
+	bool has_value = false; /* beside nodes */
 	uint32_t nodeid;
 
-	for (uint32_t verb = VERB_INITIALIZE; verb <= VERB_GETQUORATE; verb++)
-		is_call = is_call || words_call((enum verb)verb) == words;
 	for (uint32_t w = 0; w < words->count; w++)
 		has_value = has_value || (words->words[w].need == REQUIRED && !is_node_key(words->words[w].name));
-	if (!is_call || !is_plain || (is_all && has_value))
+	if (!is_call_vocabulary(words) || !is_plain || (is_all && has_value))
 		return "";
 	if (!has_value && !is_all && find_nodeid(reader, value, "node", &nodeid))
 		node = value->text;
@@ -508,67 +514,115 @@ static const char *as_call(struct reader *reader, const struct vocabulary *words
 	return take_format(&reader->reading, ", as in {%s}", list);
 }
 
-/* One key and its value. */
 struct field_given {
 	struct reader *reader;
-	const struct vocabulary *words;
-	const struct tree *key, *value;
-	uint32_t index; /* of the pair */
-	struct fields *fields;
+	const struct word *word;
+	struct field *field;
 };
 
 static void read_given(void *context)
 {
 	const struct field_given *given = context;
-	const struct vocabulary *words = given->words;
-	uint32_t w = 0;
 
-	while (w < words->count && !same_key(words->words[w].name, given->key->text))
-		w++;
-	if (w == words->count)
-		reject_unknown_key(given->reader, words, given->fields->map, given->index);
-	given->fields->field[w].tree = given->value;
-	read_value(given->reader, &words->words[w], &given->fields->field[w]);
+	read_value(given->reader, given->word, given->field);
 }
 
-static void forget_key(const struct vocabulary *words, const struct tree *key, struct fields *fields)
+/* Returns false if a key is unknown. */
+static bool assign_fields(struct fields *fields, const struct tree *map)
 {
-	for (uint32_t w = 0; w < words->count; w++)
-		if (same_key(words->words[w].name, key->text))
-			fields->field[w].tree = NULL;
+	const struct vocabulary *words = fields->words;
+
+	memset(fields->field, 0, words->count * sizeof(*fields->field));
+	fields->map = map;
+	for (size_t i = 0; i < map->count; i++) {
+		uint32_t w = 0;
+
+		while (w < words->count && !same_key(words->words[w].name, map->items[2 * i]->text))
+			w++;
+		if (w == words->count)
+			return false;
+		fields->field[w].tree = map->items[2 * i + 1];
+	}
+	return true;
 }
 
-/* Where the nodes are known all the same, the steps can still be read, and what is wrong in them told, too. */
-static bool goes_on(const struct reader *reader, const struct vocabulary *words, const struct tree *map)
+/* Can parsing continue without one of its optional keys, and report no error that only follows from that? */
+static bool goes_on(const struct reader *reader, const struct fields *fields)
 {
-	return reader->reading.all != NULL &&
-	       (words == &words_quorum || (words == &words_cluster && (tree_get(map, "nodes") != NULL ||
-								       tree_get(map, "corosync_conf") != NULL)));
+	const struct vocabulary *words = fields->words;
+
+	if (reader->reading.all == NULL)
+		return false;
+	if (words == &words_cluster)
+		return field(fields, "nodes") != NULL || field(fields, "corosync_conf") != NULL;
+	return words == &words_quorum || words == &words_program || words == &words_run || words == &words_step ||
+	       (words == &words_expect && fields->map->count > (field(fields, "within") != NULL)) ||
+	       is_call_vocabulary(words);
+}
+
+/* A list of mappings with different keys, as one mapping; otherwise NULL. */
+static const struct tree *merged_items(struct reader *reader, const struct tree *list)
+{
+	struct tree *map = new_collection(reader, TREE_MAP, list->at, WORDS_MAX);
+
+	for (uint32_t i = 0; i < list->count; i++) {
+		const struct tree *item = list->items[i];
+
+		if (item->kind != TREE_MAP || map->count + item->count > WORDS_MAX)
+			return NULL;
+		for (size_t k = 0; k < item->count; k++) {
+			if (tree_get(map, item->items[2 * k]->text) != NULL)
+				return NULL;
+			add_pair(map, item->items[2 * k], item->items[2 * k + 1]);
+		}
+	}
+	return map->count > 0 ? map : NULL;
+}
+
+static const struct tree *as_mapping(struct reader *reader, const struct vocabulary *words, const struct tree *value)
+{
+	const struct tree *merged;
+
+	if (value->kind == TREE_MAP || (value = repair_mapping(reader, words, value))->kind == TREE_MAP)
+		return value;
+	merged = merged_items(reader, value);
+	if (merged == NULL)
+		expected(reader, value, words->name,
+			 take_format(&reader->reading, "%s%s", some_keys(reader, words),
+				     as_call(reader, words, value)));
+	mistake_repaired(&reader->reading, value->at,
+			 "%s: expected %s, found a list: remove the dashes or the brackets", words->name,
+			 some_keys(reader, words));
+	return merged;
 }
 
 void fields_read(struct reader *reader, const struct vocabulary *words, const struct tree *map, struct fields *fields)
 {
-	ALWAYS(words->count <= WORDS_MAX);
-	memset(fields->field, 0, words->count * sizeof(*fields->field));
-	fields->words = words;
-	fields->map = map = resolve_aliases(reader, words, map);
-	if (map->kind != TREE_MAP)
-		reject_misplaced_value(reader, words, map);
-	if (map->kind != TREE_MAP)
-		expected(
-			reader, map, words->name,
-			take_format(&reader->reading, "%s%s", some_keys(reader, words), as_call(reader, words, map)));
-	for (uint32_t i = 0; i < map->count; i++) {
-		struct field_given given = {reader, words, map->items[2 * i], map->items[2 * i + 1], i, fields};
+	bool has_lost_key = false, lacks_required = false;
 
-		if (!goes_on(reader, words, map))
-			read_given(&given);
-		else if (!attempt(&reader->reading, read_given, &given))
-			forget_key(words, given.key, fields);
+	ALWAYS(words->count <= WORDS_MAX);
+	fields->words = words;
+	map = resolve_aliases(reader, words, as_mapping(reader, words, map));
+	while (!assign_fields(fields, map))
+		map = resolve_aliases(reader, words, repair_keys(reader, words, map, &has_lost_key));
+	for (uint32_t w = 0; w < words->count; w++) {
+		struct field_given given = {reader, &words->words[w], &fields->field[w]};
+
+		if (given.field->tree == NULL && given.word->need == REQUIRED &&
+		    (reader->reading.all != NULL || !has_lost_key))
+			given.field->tree = repair_missing(reader, words, map, given.word->name);
+		if (given.field->tree != NULL && given.word->type != WORD_OTHER &&
+		    !attempt(&reader->reading, read_given, &given)) {
+			/* A call continues with 0, so that its other arguments are checked. */
+			if (!is_call_vocabulary(words) || given.word->type == WORD_TEXT)
+				given.field->tree = NULL;
+			reader->clients_incomplete |= is_call_vocabulary(words);
+			has_lost_key = true;
+		}
+		lacks_required |= given.field->tree == NULL && given.word->need == REQUIRED;
 	}
-	for (uint32_t w = 0; w < words->count; w++)
-		if (words->words[w].need == REQUIRED && fields->field[w].tree == NULL)
-			mistake(&reader->reading, map->at, "%s: missing key '%s'", words->name, words->words[w].name);
+	if (lacks_required || (has_lost_key && !goes_on(reader, fields)))
+		mistake_follows(&reader->reading);
 }
 
 const struct field *field(const struct fields *fields, const char *name)

@@ -9,6 +9,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
+	static struct scenario_errors errors;
 	static FILE *nowhere;
 	struct scenario_set set;
 	char message[512] = "";
@@ -19,6 +20,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (scenario_parse((const char *)data, size, "fuzz.yaml", &set, message, sizeof(message)) != 0) {
 		ALWAYS(strncmp(message, "fuzz.yaml:", 10) == 0);
 		ALWAYS(set.memory == NULL);
+		ALWAYS(scenario_parse_all((const char *)data, size, "fuzz.yaml", &set, &errors) != 0 &&
+		       errors.count > 0);
 		return 0;
 	}
 	ALWAYS(set.count > 0);

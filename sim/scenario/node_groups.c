@@ -4,7 +4,7 @@
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/short_forms.h"
 
-#define GROUPS_SHOWN 16u
+#define GROUPS_SHOWN 10u
 #define EXPANDED_MAX (2 * NODES_MAX) /* more than this must contain duplicates */
 
 static const struct tree *members_of(const struct reader *reader, const struct tree *name)

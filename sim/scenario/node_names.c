@@ -16,7 +16,7 @@
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DEFAULT_NAME_PREFIX "node"
-#define NAMES_SHOWN 16u
+#define NAMES_SHOWN 10u
 
 /* A valid name cannot be mistaken for an id, an address or a reserved word. */
 static bool is_name(const char *name)
@@ -169,11 +169,28 @@ bool find_nodeid(struct reader *reader, const struct tree *tree, const char *key
 	return is_id || *nodeid != 0;
 }
 
+uint32_t nodeid_meant(struct reader *reader, const struct tree *tree, const char *key)
+{
+	const char *digits = tree->kind == TREE_SCALAR ? tree->text + strspn(tree->text, LETTERS "-_") : "";
+	const int node = digits != tree->text && reader->name_count == 0 && reader->groups == NULL
+				 ? scenario_find_node(reader->scenario, digits)
+				 : -1;
+
+	if (node < 0)
+		return 0;
+	reject_client_or_program(reader, tree, key);
+	mistake_repaired(
+		&reader->reading, tree->at,
+		"%s: there is no node %s: write %s; to name the nodes, write 'nodes: [alpha, beta]' under cluster",
+		key, quoted(&reader->reading, tree->text, tree->size), digits);
+	return reader->nodes[node].nodeid;
+}
+
 uint32_t read_nodeid(struct reader *reader, const struct tree *tree, const char *key)
 {
 	uint32_t nodeid;
 
-	if (!find_nodeid(reader, tree, key, &nodeid))
+	if (!find_nodeid(reader, tree, key, &nodeid) && (nodeid = nodeid_meant(reader, tree, key)) == 0)
 		reject_unknown_node(reader, tree, key, "a node's id or name");
 	return nodeid;
 }

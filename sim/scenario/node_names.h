@@ -23,5 +23,7 @@ const char *called(struct reader *reader, uint32_t node);
 
 /* A node to use in the examples of error messages: the first one, or "1" if there is none. */
 const char *example_node(struct reader *reader);
+/* Reports "n3" for node 3 of a cluster without names, and returns that id. 0: it is nothing of the kind. */
+uint32_t nodeid_meant(struct reader *reader, const struct tree *tree, const char *key);
 
 #endif

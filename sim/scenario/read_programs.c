@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/key_hints.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_fault.h"
@@ -42,10 +43,28 @@ static const char *const *read_arguments(struct reader *reader, const struct tre
 	return arguments;
 }
 
+/* [NAME=value, ...], as Docker Compose has it. */
+static const struct tree *repair_variables(struct reader *reader, const struct tree *list)
+{
+	struct tree *map = new_collection(reader, TREE_MAP, list->at, list->count);
+
+	for (uint32_t i = 0; i < list->count; i++) {
+		const char *text = read_text(reader, list->items[i], "env"), *end = text + strcspn(text, "=");
+
+		add_pair(map, new_scalar(reader, list->at, take_text(&reader->reading, text, (size_t)(end - text))),
+			 new_scalar(reader, list->at, end + (*end == '=')));
+	}
+	mistake_repaired(&reader->reading, list->at,
+			 "env: expected a mapping of names to values, found a list: write %s", flow(reader, map));
+	return map;
+}
+
 static const char *const *read_variables(struct reader *reader, const struct tree *tree)
 {
 	const char **variables;
 
+	if (tree->kind == TREE_LIST)
+		tree = repair_variables(reader, tree);
 	expect_map(reader, tree, "env", "names to values");
 	variables = take(&reader->reading, tree->count + 1, sizeof(*variables));
 	for (uint32_t i = 0; i < tree->count; i++) {
@@ -91,8 +110,8 @@ static void read_boot(struct reader *reader, const struct fields *fields, struct
 	if (ready_after == NULL)
 		return;
 	if (!program->boots)
-		mistake(&reader->reading, ready_after->tree->at,
-			"ready_after: applies only to a program that starts at boot: add 'boot: true'");
+		mistake_repaired(&reader->reading, ready_after->tree->at,
+				 "ready_after: applies only to a program that starts at boot: add 'boot: true'");
 	program->has_ready_after = true;
 	program->ready_after_ns = ready_after->number;
 }
@@ -143,21 +162,50 @@ static void add_instances(struct reader *reader, const struct scenario_program *
 	reader->server_named = false;
 }
 
-static void read_program(struct reader *reader, const struct tree *name, const struct tree *value)
+struct program_key {
+	struct reader *reader;
+	const struct fields *fields;
+	struct scenario_program *program;
+	const char *name;
+};
+
+static void read_program_key(void *context)
 {
+	const struct program_key *key = context;
+	const struct field *given = field(key->fields, key->name);
+
+	if (same_key(key->name, "run"))
+		key->program->arguments = read_arguments(key->reader, given->tree, "run");
+	else if (same_key(key->name, "env") && given != NULL)
+		key->program->variables = read_variables(key->reader, given->tree);
+	else if (same_key(key->name, "user"))
+		key->program->user = read_user(key->reader, given);
+	else if (same_key(key->name, "client_rules"))
+		key->program->grace_ns = read_grace(key->reader, given);
+}
+
+/* `entry` is a mapping with one pair. */
+static void read_program(struct reader *reader, const struct tree *entry)
+{
+	const struct tree *name = entry->items[0], *value = entry->items[1], *nodes;
 	struct scenario_program program = {.at = name->at}, *added;
-	const struct tree *nodes;
 	struct fields fields;
 
+	if (value->kind == TREE_SCALAR && !tree_is_null(value)) {
+		const struct tree *everywhere = with_pair(reader, new_collection(reader, TREE_MAP, value->at, 0),
+							  "node", new_scalar(reader, value->at, "all"));
+
+		value = with_pair(reader, everywhere, "run", value);
+		mistake_repaired(&reader->reading, value->at, "a program: expected a mapping: write %s",
+				 flow(reader, value));
+	}
 	fields_read(reader, &words_program, value, &fields);
 	program.name = read_one_line(reader, name, "programs");
-	program.arguments = read_arguments(reader, field(&fields, "run")->tree, "run");
-	if (field(&fields, "env") != NULL)
-		program.variables = read_variables(reader, field(&fields, "env")->tree);
+	for (uint32_t i = 0; i < words_program.count; i++)
+		(void)attempt(&reader->reading, read_program_key,
+			      &(struct program_key){reader, &fields, &program, words_program.words[i].name});
 	program.directory = field_text(&fields, "folder");
-	program.user = read_user(reader, field(&fields, "user"));
 	read_boot(reader, &fields, &program);
-	program.grace_ns = read_grace(reader, field(&fields, "client_rules"));
 	nodes = field(&fields, "node")->tree;
 	if (names_several_nodes(reader, nodes)) {
 		add_instances(reader, &program, nodes);
@@ -169,12 +217,39 @@ static void read_program(struct reader *reader, const struct tree *name, const s
 	reject_taken_name(reader, added);
 }
 
+/* [{name: app, run: ...}, ...] */
+static const struct tree *repair_program_list(struct reader *reader, const struct tree *list)
+{
+	struct tree *map = new_collection(reader, TREE_MAP, list->at, list->count);
+
+	for (uint32_t i = 0; i < list->count; i++) {
+		const struct tree *item = list->items[i], *name = tree_get(item, "name");
+		struct tree *rest = new_collection(reader, TREE_MAP, item->at, item->count);
+
+		if (name == NULL || name->kind != TREE_SCALAR)
+			return list;
+		for (size_t k = 0; k < item->count; k++)
+			if (item->items[2 * k + 1] != name)
+				add_pair(rest, item->items[2 * k], item->items[2 * k + 1]);
+		add_pair(map, name, rest);
+	}
+	mistake_repaired(&reader->reading, list->at,
+			 "programs: expected a mapping, found a list: make each name a key, as in '%s: {node: all, "
+			 "run: ./daemon}'",
+			 map->count ? flow(reader, map->items[0]) : "app");
+	return map;
+}
+
 void read_programs(struct reader *reader, const struct tree *tree)
 {
+	if (tree->kind == TREE_LIST)
+		tree = repair_program_list(reader, tree);
 	expect_map(reader, tree, "programs", "names to programs, as in agent: {node: 1, run: ./agent}");
 	reader->takes_server = reader->names_program_node = true;
 	for (uint32_t i = 0; i < tree->count; i++)
-		read_program(reader, tree->items[2 * i], tree->items[2 * i + 1]);
+		if (!attempt_part(reader, read_program,
+				  &(struct tree){.kind = TREE_MAP, .count = 1, .items = tree->items + 2 * (size_t)i}))
+			reader->programs_incomplete = true;
 	reader->takes_server = reader->names_program_node = false;
 }
 
@@ -249,10 +324,10 @@ static void reject_command_line(struct reader *reader, const struct tree *text)
 				"run: to set expected votes, write 'setexpected: {node: %s, votes: %s}' with a node "
 				"that is up",
 				node, text->text + strlen(expected[i]));
-	if (strchr(text->text, ' ') != NULL)
+	if (strpbrk(text->text, " /") != NULL)
 		mistake(&reader->reading, text->at,
 			"run: a command needs a node: write 'run: {node: %s, command: %s}'", node,
-			quoted(&reader->reading, text->text, text->size));
+			flow(reader, text));
 }
 
 /* Its count is 0 if no program has this name. */
@@ -307,6 +382,8 @@ struct program_range find_programs(struct reader *reader, const struct tree *nam
 			words[count++] = known;
 	}
 	reject_command_line(reader, name);
+	if (reader->programs_incomplete)
+		mistake_follows(&reader->reading);
 	if (count == 0)
 		mistake(&reader->reading, name->at,
 			"unknown program %s: define it under 'programs', as in 'programs: {%s: {node: 1, run: "

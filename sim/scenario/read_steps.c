@@ -11,14 +11,14 @@
 #include "sim/scenario/empty_values.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/read_repeat.h"
-#include "sim/scenario/key_hints.h"
+#include "sim/scenario/step_hints.h"
 #include "sim/scenario/short_forms.h"
 
 #define LONGEST_RUN_NS (100 * DURATION_MAX_NS)
 
 struct one {
 	struct reader *reader;
-	const struct tree *tree, *next; /* next: NULL behind the last */
+	const struct tree *tree;
 	const struct flat_step *flat;
 	struct step *step;
 };
@@ -48,7 +48,7 @@ static const struct tree *find_verb(struct reader *reader, const struct tree *tr
 
 static bool has_during(const struct fields *fields)
 {
-	return tree_get(fields->map, "during") != NULL && field(fields, "during")->number;
+	return tree_get(fields->map, "during") != NULL && field_number(fields, "during", false);
 }
 
 static void read_timing(struct reader *reader, const struct fields *fields, struct step *step)
@@ -109,8 +109,9 @@ static _Noreturn void refuse_text(struct reader *reader, const struct tree *tree
 
 	rest += strspn(rest, ": ");
 	if (!is_verb && meant != NULL)
-		mistake(&reader->reading, tree->at, "unknown step %s: did you mean '%s'?",
-			quoted(&reader->reading, word, size), meant);
+		mistake(&reader->reading, tree->at, "unknown step %s: write '%s: %.64s'",
+			quoted(&reader->reading, word, size), meant,
+			*rest || !example_value(meant) ? rest : example_value(meant));
 	if (*rest == '\0' && is_verb && example_value(word) != NULL)
 		mistake(&reader->reading, tree->at, "%s: missing value: write '%s: %s'", word, word,
 			example_value(word));
@@ -120,37 +121,6 @@ static _Noreturn void refuse_text(struct reader *reader, const struct tree *tree
 		quoted(&reader->reading, tree->text, size + colon),
 		quoted(&reader->reading, take_format(&reader->reading, "%s: %s", word, rest),
 		       size + 2 + strlen(rest)));
-}
-
-/* The first key of the mapping that belongs to the call, and not to a step. */
-static const struct tree *key_of_call(const struct tree *map, const struct vocabulary *call)
-{
-	for (uint32_t i = 0; map->kind == TREE_MAP && i < map->count; i++)
-		if (!vocabulary_has(&words_step, map->items[2 * i]->text) &&
-		    vocabulary_has(call, map->items[2 * i]->text))
-			return map->items[2 * i];
-	return NULL;
-}
-
-/* A call that has nothing, and its keys beside it or in an item of their own: they are not indented enough. */
-static void refuse_scattered(struct reader *reader, const struct tree *tree, const struct tree *next)
-{
-	for (uint32_t i = 0; i < tree->count; i++) {
-		const struct tree *verb = tree->items[2 * i], *key = NULL;
-		const struct vocabulary *call = words_call(verb_by_name(verb->text));
-
-		if (call == NULL || !tree_is_null(tree->items[2 * i + 1]))
-			continue;
-		key = key_of_call(tree, call);
-		if (key != NULL)
-			mistake(&reader->reading, key->at, "'%s' is an argument of '%s': indent it further",
-				key->text, verb->text);
-		key = next != NULL ? key_of_call(next, call) : NULL;
-		if (key != NULL)
-			mistake(&reader->reading, key->at,
-				"'%s' is an argument of '%s' above: remove its dash and indent it further", key->text,
-				verb->text);
-	}
 }
 
 static _Noreturn void refuse_idle(const struct one *one, const struct fields *fields)
@@ -254,7 +224,6 @@ static void read_step(void *context)
 		refuse_text(reader, one->tree);
 	if (one->tree->kind != TREE_MAP)
 		expected(reader, one->tree, "steps", "a step such as 'start: all'");
-	refuse_scattered(reader, one->tree, one->next);
 	fields_read(reader, &words_step, one->tree, &fields);
 	value = find_verb(reader, one->tree, step);
 	if (value == NULL && field(&fields, "expect") == NULL)
@@ -265,7 +234,7 @@ static void read_step(void *context)
 	read_moment(one, &fields);
 	if (value != NULL)
 		read_verb(reader, value, step);
-	if (tree_get(one->tree, "for") != NULL)
+	if (tree_get(one->tree, "for") != NULL && field(&fields, "for") != NULL)
 		read_for(reader, field(&fields, "for"), step);
 	if (has_during(&fields))
 		read_during(reader, &fields, step);
@@ -295,6 +264,31 @@ static void read_step_expect(void *context)
 		read_expect(one->reader, expect, one->flat, one->step);
 }
 
+/* Of a step whose verb has an error: the keys, and the values that do not depend on the verb. */
+static void check_expect_alone(void *context)
+{
+	const struct one *one = context;
+	const struct tree *expect = tree_get(one->tree, "expect");
+	struct step stand_in = {.verb = VERB_WAIT};
+	struct fields fields;
+	struct tree *rest;
+
+	if (expect == NULL || tree_is_null(expect))
+		return;
+	fields_read(one->reader, &words_expect, expect, &fields);
+	rest = new_collection(one->reader, TREE_MAP, expect->at, fields.map->count);
+	for (size_t i = 0; i < fields.map->count; i++) {
+		const struct tree *key = fields.map->items[2 * i], *value = fields.map->items[2 * i + 1];
+
+		if (!is_among(key->text,
+			      value->kind == TREE_MAP ? "reply" : "reply within exit output outputexclude") &&
+		    !tree_is_null(value))
+			add_pair(rest, key, value);
+	}
+	if (rest->count > 0 && !one->reader->allows_empty_values)
+		read_expect(one->reader, rest, &(struct flat_step){0}, &stand_in);
+}
+
 void read_steps(struct reader *reader, const struct tree *tree)
 {
 	struct step *steps;
@@ -317,18 +311,20 @@ void read_flat_steps(struct reader *reader, struct step *steps)
 
 	for (uint32_t i = 0; i < reader->flat_count; i++) {
 		const struct flat_step *flat = &reader->flat[i];
-		struct one one = {reader, flat->tree, flat->next, flat, &steps[i]};
+		struct one one = {reader, flat->tree, flat, &steps[i]};
 
 		failed[i] = flat->failed || !attempt(&reader->reading, read_step, &one);
 		client_counts[i] = reader->scenario->client_count;
 		reader->clients_incomplete = reader->clients_incomplete || failed[i];
 	}
 	for (uint32_t i = 0, last = 0; i < reader->flat_count; i++) {
-		struct one one = {reader, reader->flat[i].tree, NULL, &reader->flat[i], &steps[i]};
+		struct one one = {reader, reader->flat[i].tree, &reader->flat[i], &steps[i]};
 
-		if (failed[i])
-			continue;
 		reader->takes_server = false;
+		if (failed[i]) {
+			(void)attempt(&reader->reading, check_expect_alone, &one);
+			continue;
+		}
 		for (last = last > i ? last : i; reader->flat[last].is_continued;)
 			last++;
 		reader->clients_so_far = client_counts[last];

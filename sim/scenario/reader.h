@@ -43,6 +43,7 @@ struct reader {
 	struct client_use *client_uses;
 	uint32_t client_room;
 	bool clients_incomplete;       /* a step that may make a client could not be read */
+	bool programs_incomplete;      /* likewise, a program */
 	uint32_t clients_so_far;       /* created up to the step whose expectation is being read */
 	const struct tree *flat_trees; /* all steps, those of repeats once a round; else what stands there */
 	uint32_t flat_count;
@@ -78,6 +79,10 @@ const struct field *field(const struct fields *fields, const char *name);
 uint64_t field_number(const struct fields *fields, const char *name, uint64_t otherwise);
 /* NULL when it was not given. */
 const char *field_text(const struct fields *fields, const char *name);
+
+/* Calls read(reader, tree), and returns false after an error in it. */
+bool attempt_part(struct reader *reader, void (*read)(struct reader *reader, const struct tree *tree),
+		  const struct tree *tree);
 
 /* ---- single values: `key` is for the message ------------------------------- */
 

@@ -6,7 +6,7 @@ const struct tree *new_scalar(struct reader *reader, struct position at, const c
 {
 	struct tree *tree = take(&reader->reading, 1, sizeof(*tree));
 
-	*tree = (struct tree){.kind = TREE_SCALAR, .at = at, .size = strlen(text), .text = text};
+	*tree = (struct tree){.kind = TREE_SCALAR, .at = at, .weight = 1, .size = strlen(text), .text = text};
 	return tree;
 }
 
@@ -14,7 +14,7 @@ struct tree *new_collection(struct reader *reader, enum tree_kind kind, struct p
 {
 	struct tree *tree = take(&reader->reading, 1, sizeof(*tree));
 
-	*tree = (struct tree){.kind = kind, .at = at, .text = ""};
+	*tree = (struct tree){.kind = kind, .at = at, .weight = 1, .text = ""};
 	tree->items = take(&reader->reading, (kind == TREE_MAP ? 2 : 1) * (size_t)capacity + 1, sizeof(void *));
 	return tree;
 }
@@ -25,6 +25,8 @@ void add_pair(struct tree *map, const struct tree *key, const struct tree *value
 
 	map->items[end] = key;
 	map->items[end + 1] = value;
+	map->weight += key->weight + value->weight;
+	map->reference |= key->reference || value->reference;
 }
 
 const struct tree *with_pair(struct reader *reader, const struct tree *map, const char *key, const struct tree *value)

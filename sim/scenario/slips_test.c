@@ -183,7 +183,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\n" "cluster:\n" "  nodes: 3\n" "  steps:\n" "    - start: all\n"),
 	 "4:3: unknown key in cluster: 'steps': it is a top-level key, so do not indent it"},
 	{MISTAKE(HEAD START "  - crash: 3\n" "    quorate: {1: true}\n"),
-	 "6:5: unknown key in a step: 'quorate': it belongs under expect"},
+	 "6:5: unknown key in a step: 'quorate': it belongs under expect: write 'expect: {quorate: {1: true}}' in the step"},
 	{MISTAKE(HEAD START "  - crash: 3\n" "    expect: {quorate: {1: \"true\"}}\n"),
 	 "6:27: quorate: expected 0, 1, true or false, found the quoted string 'true': remove the quotes"},
 	{MISTAKE(HEAD "  - start: \"1\"\n"),

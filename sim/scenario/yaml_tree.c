@@ -350,6 +350,7 @@ static struct tree *build(struct tree_stream *stream)
 	tree = take(stream->reading, 1, sizeof(*tree));
 	tree->at = position_of(event->start_mark);
 	tree->weight = 1;
+	tree->text = "";
 	if (++stream->depth > TREE_DEPTH_MAX)
 		mistake(stream->reading, tree->at, "nested more than %u levels deep", TREE_DEPTH_MAX);
 	if (event->type == YAML_SCALAR_EVENT) {
@@ -411,7 +412,7 @@ void tree_refuse_duplicates(struct reading *reading, const struct tree *map)
 
 const struct tree *tree_get(const struct tree *map, const char *key)
 {
-	for (uint32_t i = 0; i < map->count; i++)
+	for (uint32_t i = 0; map->kind == TREE_MAP && i < map->count; i++)
 		if (strcmp(map->items[2 * i]->text, key) == 0)
 			return map->items[2 * i + 1];
 	return NULL;

@@ -22,10 +22,10 @@ struct tree {
 	bool text_only; /* scalar: in quotes or tagged !!str: text whatever it looks like */
 	bool reference; /* it or something in it holds ${name} */
 	struct position at;
-	uint32_t weight; /* values in it, itself included; a ${name} counts as one more */
-	uint32_t count;  /* of items, or of pairs */
-	size_t size;     /* scalar: bytes of text, which is NUL-terminated and holds no NUL */
-	const char *text;
+	uint32_t weight;           /* values in it, itself included; a ${name} counts as one more */
+	uint32_t count;            /* of items, or of pairs */
+	size_t size;               /* scalar: bytes of text, which is NUL-terminated and holds no NUL */
+	const char *text;          /* "" for a list or a mapping */
 	const struct tree **items; /* list: count; map: key, value, key, value... */
 };
 
@@ -52,7 +52,7 @@ void tree_close(struct tree_stream *stream);
 
 /* The same key twice in one mapping is a mistake. */
 void tree_refuse_duplicates(struct reading *reading, const struct tree *map);
-/* The value of a key, NULL when it is not there. */
+/* The value of a key, NULL when it is not there, or `map` is no mapping. */
 const struct tree *tree_get(const struct tree *map, const char *key);
 
 #endif

@@ -177,14 +177,14 @@ static void mistakes_are_told_and_counted(void **state)
 	(void)state;
 	assert_mistake(1, "/empty: no scenario files (*.yaml, *.yml) in this directory", NULL, 1, "empty");
 	assert_mistake(1, "/nowhere.yaml: ", NULL, 1, "nowhere.yaml");
-	assert_mistake(1, "/mixed/bad.yaml:1:1: ", NULL, 1, "mixed");
+	assert_mistake(2, "/mixed/bad.yaml:1:1: ", NULL, 1, "mixed");
 	assert_mistake(1, "/rule.yaml:2:12: unknown rule 'I22': did you mean 'I2'?", NULL, 1, "rule.yaml");
-	assert_mistake(2, "/nowhere.yaml: ", NULL, 3, "mixed", "nowhere.yaml", "good");
+	assert_mistake(3, "/nowhere.yaml: ", NULL, 3, "mixed", "nowhere.yaml", "good");
 	assert_mistake(1, "no scenario named 'x [n=4]' in the given files", "x [n=4]", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario named 'x [n=1' in", "x [n=1", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario named 'x n=1]' in", "x n=1]", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario named '' in", "", 1, "matrix.yaml");
-	assert_mistake(1, "/mixed/bad.yaml:1:1: ", "good", 1, "mixed"); /* and nothing about the name */
+	assert_mistake(2, "/mixed/bad.yaml:1:1: ", "good", 1, "mixed"); /* and nothing about the name */
 }
 
 /* A link that leads back up is followed only so far. */

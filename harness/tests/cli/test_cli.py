@@ -507,14 +507,14 @@ def test_a_mistake_is_told_with_its_place(program, command, name, tmp_path):
 
 
 def test_all_mistakes_of_a_file_are_told_at_once(program, tmp_path):
-    """In the order of their places, ten at most."""
+    """In the order of their places, 50 at most."""
     scenario = tmp_path / "many.yaml"
-    scenario.write_text("scenario: s\ncluster: {nodes: 3}\ntags: {}\nsteps:\n  - crsh: 1\n" + "".join(f"  - crash: {id}\n" for id in range(4, 16)))
+    scenario.write_text("scenario: s\ncluster: {nodes: 3}\ntags: {}\nsteps:\n  - crsh: 1\n" + "".join(f"  - crash: {id}\n" for id in range(4, 56)))
     for command in ("run", "check"):
         told = votesim(program, command, str(scenario))
         lines = told.stderr.strip().splitlines()
         assert told.returncode == 2
-        assert [int(line.split(":")[1]) for line in lines[:-1]] == [3, *range(5, 14)]
+        assert [int(line.split(":")[1]) for line in lines[:-1]] == [3, *range(5, 54)]
         assert lines[-1] == f"{scenario}: and 4 more errors"
 
 

@@ -30,6 +30,7 @@ def expect(keys, step="crash: 3"):
 
 # A guess, and the scenario that it is short for.
 ACCEPTED = {
+    "name with a matrix": (steps("crash: ${n}").replace("scenario", "matrix: {n: [3]}\nname"), steps("crash: 3")),
     "name": (THREE.replace("scenario", "name"), THREE),
     "verbs": (steps("leave: 3", "join: 3", "reboot: 2", "sleep: 1s"), steps("stop: 3", "start: 3", "restart: 2", "wait: 1s")),
     "verbs in a repeat": (steps("repeat: {count: 2, steps: [reboot: 2]}"), steps("repeat: {times: 2, steps: [restart: 2]}")),
@@ -213,3 +214,22 @@ def test_steps_that_arrive_one_at_a_time(program):
         session.step("{isolate: ams, expect: {callbacks_include: {app: [quorum: {quorate: false}]}}}")
         session.step("{trackstop: app, expect: {result: CS_OK}}")
         session.step("{heal: all, expect: {quorate: true, callbacks: {app: []}}}")
+
+
+def test_all_errors_come_at_once(call):
+    text = (NAME + "cluster: {nodes: 3}\nprograms:\n  a: {node: 7, run: [], boot: maybe, user: a b}\n  b: {run: ./b}\n" + START
+            + "  - {trackstart: {node: 8, flags: NONE}, after: 1, expect: {quorate: 5}}\n  - run: a\n---\n" + steps("crash: 9"))
+    errors = [line.split(": ")[1] for line in call(text, "check").stderr.splitlines() if line.startswith("s.yaml:")]
+    assert errors == ["node", "run", "boot", "user", "a program", "node", "unknown flag 'NONE'", "after", "quorate", "crash"]
+
+
+@pytest.mark.parametrize("text", [THREE + "xyzzy: 1\n", THREE + "totem: {xyzzy: 1}\n", steps("xyzzy: 1"), expect("{xyzzy: 1}"),
+                                  steps("fault: {node: 1, call: xyzzy, error: TRY_AGAIN}"), steps("fault: {node: 1, error: XYZZY}")])
+def test_no_message_lists_more_than_ten_words(call, text):
+    done = call(text, "check")
+    assert done.returncode == 2 and done.stderr.splitlines()[0].count(", ") < 10
+
+
+def test_a_session_says_where_programs_belong():
+    with pytest.raises(InputError, match="programs: only a scenario file can start programs"):
+        Cluster(nodes=3, programs={"app": {"node": "all", "run": "./app"}})
