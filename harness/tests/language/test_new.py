@@ -25,6 +25,28 @@ def test_options_are_what_is_written(program):
     assert "watcher" not in votesim(program, "new", "--no-client").stdout
 
 
+NODELIST = "nodelist {\n" + "".join(f"node {{\nnodeid: {n}\nring0_addr: 192.0.2.{n}\n}}\n" for n in (1, 2)) + "}\n"
+CONF = "totem {\nversion: 2\n%s}\n%squorum {\nprovider: corosync_votequorum\n%s\n}\n"
+
+
+@pytest.mark.parametrize("arguments, tag", [("corosync.conf", "H3"), ("--feature two_node --fault partition", "H3"),
+                                            ("--feature auto_tie_breaker --nodes 5", "setting")])
+def test_what_is_written_passes_strict(program, tmp_path, arguments, tag):
+    (tmp_path / "corosync.conf").write_text(CONF % ("", NODELIST, "two_node: 1"))
+    assert votesim(program, "new", *arguments.split(), "-o", "s.yaml", cwd=tmp_path).returncode == 0
+    assert (tmp_path / "s.yaml").read_text().count(f"tags: [{tag}]") == 1
+    assert votesim(program, "run", "--strict", "s.yaml", cwd=tmp_path).returncode == 0
+
+
+@pytest.mark.parametrize("conf, reason", [(CONF % ("transport: udpu\nsecauth: on\n", NODELIST, ""), "only valid for the Knet transport"),
+                                          (CONF % ("interface {\nbindnetaddr: 192.0.2.0\n}\n", "", "expected_votes: 3"), "No valid name found")])
+def test_a_file_of_corosync_2_is_refused_as_by_check(program, tmp_path, conf, reason):
+    (tmp_path / "corosync.conf").write_text(conf)
+    for command in "new", "check":
+        done = votesim(program, command, "corosync.conf", cwd=tmp_path)
+        assert (done.returncode, done.stdout) == (2, "") and done.stderr.startswith("corosync.conf:") and reason in done.stderr
+
+
 def test_the_same_again(program):
     assert votesim(program, "new", "--nodes", "4").stdout == votesim(program, "new", "--nodes", "4").stdout != ""
 

@@ -16,6 +16,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
+#include "sim/conf/conf.h"
 #include "sim/writing/new/ask.h"
 #include "sim/writing/new/starter.h"
 #include "sim/writing/new/sketch.h"
@@ -175,7 +176,7 @@ static int write_first(const struct new_command *command)
 	char message[2048], *conf, *text;
 	struct scenario_set set;
 	struct starter_request first = {.path = command->output ? command->output : "first.yaml"};
-	int status = cluster_file_read(command->conf, &set);
+	int status = cluster_file_read_for(command->conf, COROSYNC_SIMULATED, &set);
 
 	if (status)
 		return status;

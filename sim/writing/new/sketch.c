@@ -2,6 +2,7 @@
 #include "sim/writing/new/sketch.h"
 
 #include "sim/base/ensure.h"
+#include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 #include "sim/report/coverage/cells_watch.h"
@@ -29,19 +30,38 @@ static void put_findings(const struct run_result *result, FILE *to)
 	free(told);
 }
 
-static void put_hazards(const struct run_result *result, FILE *to)
+/* The hazards and idle settings of the cluster that was asked for: --strict accepts those that a tag declares. */
+static void put_tags(const struct run_result *result, FILE *to)
 {
-	uint32_t told = 0; /* bit 1u << number */
+	const char *between = "tags: [";
+	uint32_t hazards = 0; /* bit 1u << number */
+	bool has_idle_setting = false;
 
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		const struct verdict *verdict = &result->verdicts[i];
 
-		if (verdict->kind != VERDICT_HAZARD || told >> verdict->hazard & 1)
-			continue;
-		told |= 1u << verdict->hazard;
-		fprintf(to, "# This scenario shows hazard H%u, a documented limitation; votesim run explains it.\n",
-			verdict->hazard);
+		if (verdict->warning == WARNING_SETTING) {
+			fputs("# Warning: ", to);
+			put_printable(to, verdict->came);
+			fputc('\n', to);
+			has_idle_setting = true;
+		} else if (verdict->kind == VERDICT_HAZARD && !(hazards >> verdict->hazard & 1)) {
+			fprintf(to,
+				"# This scenario shows hazard H%u, a documented limitation; votesim run explains "
+				"it.\n",
+				verdict->hazard);
+			hazards |= 1u << verdict->hazard;
+		}
 	}
+	for (uint32_t number = 0; number < 32; number++)
+		if (hazards >> number & 1) {
+			fprintf(to, "%sH%u", between, number);
+			between = ", ";
+		}
+	if (has_idle_setting)
+		fprintf(to, "%s%s", between, warning_id(WARNING_SETTING));
+	if (hazards || has_idle_setting)
+		fputs("] # --strict accepts these\n", to);
 }
 
 char *sketch_fill_in(const char *text, const char *path, char *message, size_t message_size)
@@ -54,14 +74,22 @@ char *sketch_fill_in(const char *text, const char *path, char *message, size_t m
 	if (scenario_parse_with_empty(text, path, &set, message, message_size) != 0)
 		return NULL;
 	filled = update_example(&set, &result);
+	if (!result.stuck) { /* some warnings depend on the expectations */
+		run_result_free(&result);
+		scenario_free(&set);
+		if (scenario_parse_with_empty(filled, path, &set, message, message_size) != 0) {
+			free(filled);
+			return NULL;
+		}
+		run_scenario(set.scenarios, &(struct run_options){0}, &result);
+	}
 	if (result.stuck) {
 		(void)fail_with(message, message_size, "the run did not finish: %s", result.stuck);
 	} else {
-		const char *name = strstr(filled, "scenario: "), *cluster = strstr(name, "\ncluster:") + 1;
+		const char *cluster = strstr(strstr(filled, "scenario: "), "\ncluster:") + 1;
 
-		fprintf(text_open(&stream), "%.*s", (int)(name - filled), filled);
-		put_hazards(&result, stream.file);
-		fprintf(stream.file, "%.*s", (int)(cluster - name), name);
+		fprintf(text_open(&stream), "%.*s", (int)(cluster - filled), filled);
+		put_tags(&result, stream.file);
 		put_findings(&result, stream.file);
 		fputs(cluster, stream.file);
 		(void)text_close(&stream);

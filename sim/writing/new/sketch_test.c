@@ -99,7 +99,7 @@ static void what_was_seen_is_expected(void **state)
 			       "          - quorum: {quorate: true, nodes: {1: member, 2: member, 3: dead}}\n"));
 	free(text);
 	text = written((struct sketch){.feature = (uint32_t)sketch_word(sketch_features, "two_node")});
-	assert_non_null(strstr(text, "# This scenario shows hazard H3"));
+	assert_non_null(strstr(text, "tags: [H3]"));
 	free(text);
 }
 
