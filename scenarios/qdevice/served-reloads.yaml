@@ -89,3 +89,14 @@ steps:
   - reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3, 4]}
   - wait: 10s
     expect: {info: {1: {total_votes: 4, quorum: 4}}}
+---
+scenario: served-device-is-added-by-a-reload
+description: A running cluster replaces two_node by a quorum device, which votes once corosync-qdevice has started.
+tags: [qdevice, qnetd, reload]
+cluster: {nodes: 2, qnetd: true, quorum: {two_node: 1}}
+steps:
+  - start: all
+    expect: {info: {all: {total_votes: 2}}}
+  - reload: {quorum: {device: {model: net, votes: 1}}}
+  - qdevice_start: all
+    expect: {quorate: true, info: {all: {total_votes: 3}}}

@@ -37,15 +37,24 @@ static const struct conf_device *read_settings(struct reader *reader, const stru
 	return read_device(reader, &from);
 }
 
-static const struct conf_device *find_settings(struct reader *reader, const struct fields *cluster)
+/* That of a cluster or a reload, which may be NULL; NULL if it has none. */
+static const struct tree *device_section_of(const struct tree *settings)
 {
-	const struct field *quorum = field(cluster, "quorum");
-	const struct tree *device = NULL;
+	const struct tree *quorum = settings != NULL ? tree_get(settings, "quorum") : NULL;
+
+	return quorum != NULL ? tree_get(quorum, "device") : NULL;
+}
+
+/* Those of the first file that has a device. */
+static const struct conf_device *find_settings(struct reader *reader, const struct fields *cluster,
+					       const struct tree *steps)
+{
+	const struct tree *device = device_section_of(cluster->map);
 
 	if (reader->scenario->conf != NULL && names_a_server(reader->scenario->conf))
 		return &reader->scenario->conf->device;
-	if (quorum != NULL)
-		device = tree_get(quorum->tree, "device");
+	for (uint32_t i = 0; device == NULL && steps != NULL && steps->kind == TREE_LIST && i < steps->count; i++)
+		device = device_section_of(tree_get(steps->items[i], "reload"));
 	if (device == NULL)
 		mistake(&reader->reading, field(cluster, "qnetd")->tree->at,
 			"qnetd: no quorum device uses it: write quorum: {device: {model: net, votes: 1}}");
@@ -66,7 +75,7 @@ void read_qnetd(struct reader *reader, const struct fields *cluster, const struc
 	}
 	if (scenario->node_count > VQ_PROCESSORS_MAX)
 		mistake(&reader->reading, cluster->map->at, "qnetd: supports at most %u nodes", VQ_PROCESSORS_MAX);
-	scenario->device = find_settings(reader, cluster);
+	scenario->device = find_settings(reader, cluster, steps);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		client_add_device(reader, node, cluster->map->at);
 }

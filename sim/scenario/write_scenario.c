@@ -347,6 +347,17 @@ static void write_node_overrides(struct scenario_writer *writing)
 		end_line(writing);
 }
 
+static bool reload_adds_device(struct scenario_writer *writing)
+{
+	for (uint32_t i = 0; i < writing->scenario->step_count; i++) {
+		const struct step *step = &writing->scenario->steps[i];
+
+		if (step->verb == VERB_RELOAD && files_of(writing, step->configs, step).common & VQ_KEY_DEVICE_MODEL)
+			return true;
+	}
+	return false;
+}
+
 static void write_cluster(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
@@ -387,7 +398,7 @@ static void write_cluster(struct scenario_writer *writing)
 	}
 	if (scenario_is_served(scenario)) {
 		fputs("\n  qnetd: true", to);
-		if (!(files.common & VQ_KEY_DEVICE_MODEL) ||
+		if ((!(files.common & VQ_KEY_DEVICE_MODEL) && !reload_adds_device(writing)) ||
 		    (scenario->conf != NULL && scenario->device->refusal != NULL))
 			writing->problem = "its quorum device";
 	}
