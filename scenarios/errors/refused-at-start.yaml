@@ -86,3 +86,13 @@ cluster: {nodes: 3, nodelist: false}
 steps:
   - start: 1
     expect: {refused: {1: "nodelist or quorum.expected_votes must be configured"}}
+---
+scenario: refused-when-not-in-the-nodelist
+description: A node that a reload has removed does not find itself in the nodelist, and exits before votequorum starts.
+tags: [errors, refused]
+cluster: {nodes: 3}
+steps:
+  - start: [1, 2]
+  - reload: {nodes: 2}
+  - start: 3
+    expect: {refused: {3: No valid name found for local host}}

@@ -20,6 +20,7 @@ static const enum vq_key blamed_keys[VQ_REFUSAL_COUNT] = {
 static const struct {
 	const char *substring, *note;
 } start_notes[] = {
+	{"No valid name found", "the nodelist does not have this node"},
 	{"votes is too high", "expected_votes counts the votes of all nodes and of the device"},
 	{"ends: Can't read quorum.device.model",
 	 "corosync-qdevice is still running, but the file has no quorum device"},

@@ -142,6 +142,15 @@ static void tell_refused(struct world *world, uint32_t node, enum vq_refusal ref
 	observe(world, &observation);
 }
 
+/* Corosync looks for its own entry before votequorum reads anything. */
+static bool nodelist_lacks(const struct vq_config *config, uint32_t nodeid)
+{
+	for (uint32_t i = 0; i < config->node_count; i++)
+		if (config->nodes[i].nodeid == nodeid)
+			return false;
+	return config->node_count > 0;
+}
+
 /* Corosync does not take its file, and ends at once. */
 static bool is_file_refused(struct world *world, uint32_t node)
 {
@@ -149,6 +158,8 @@ static bool is_file_refused(struct world *world, uint32_t node)
 	char words[CONF_WORDS_MAX];
 	const char *refusal = daemon_refusal(&conf, words);
 
+	if (!refusal && nodelist_lacks(conf.config, world->scenario->nodes[node].nodeid))
+		refusal = "No valid name found for local host";
 	if (!refusal)
 		return false;
 	node_of(world, node)->running_config = node_of(world, node)->file_config;
