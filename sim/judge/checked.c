@@ -23,6 +23,8 @@ uint32_t check_compares(const struct expectation *expect)
 		count -= expect->callbacks[i].key != EXPECT_CALLBACKS && !expect->callbacks[i].count;
 	for (uint32_t i = 0; i < expect->output_count; i++)
 		count -= !expect->outputs[i].count;
+	for (uint32_t i = 0; i < expect->output_exclude_count; i++)
+		count -= !expect->output_excludes[i].count;
 	return count - (expect->reply.at.line && !check_compares_reply(&expect->reply));
 }
 

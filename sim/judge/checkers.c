@@ -7,12 +7,14 @@
 #include "sim/judge/client_rules.h"
 #include "sim/judge/cluster_state.h"
 #include "sim/judge/early_exit.h"
+#include "sim/judge/fenced_nodes.h"
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/needs_quorum.h"
+#include "sim/judge/output_exclusions.h"
 #include "sim/judge/progress.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/run_properties.h"
@@ -46,6 +48,8 @@ const struct checker checkers[] = {
 	{ON_PROGRAMS, properties_observe, STATE(properties), WITH_PROPERTIES, properties_size, properties_init,
 	 exclusive_count, exclusive_was_tested},
 	{ON_PROGRAMS, programs_observe, STATE(programs), .size = programs_size},
+	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
+	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},
 	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size},
 	{ON_DAEMONS, stale_observe, STATE(stale), .size = stale_size, .init = stale_init},
 	{ON_DAEMONS, libquorum_observe, STATE(libquorum), .size = libquorum_size},
@@ -67,6 +71,7 @@ const struct checker checkers[] = {
 	{ON(STEP_BEGIN), .observe = cluster_apply_step},
 
 	{ON(STEP_END), .observe = cluster_check_step},
+	{ON(STEP_END), output_exclusions_step_end, STATE(output_exclusions)},
 	{ON(STEP_END), always_end, STATE(timed)},
 	{ON(STEP_END), .observe = cluster_step_end},
 

@@ -9,6 +9,7 @@
 
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
+#include "sim/judge/fenced_nodes.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
@@ -963,7 +964,8 @@ bool expect_events_hold(const struct judge *judge, uint32_t step)
 	for (uint32_t i = 0; i < expect->log_count; i++)
 		if (!log_is_right(judge, &expect->logs[i]))
 			return false;
-	return reply_holds(judge, &expect->reply) && programs_hold(judge, step);
+	return reply_holds(judge, &expect->reply) && fenced_holds(judge, &expect->fenced) &&
+	       programs_hold(judge, step);
 }
 
 static void report_conditions(const struct judge *judge, const struct expectation *expect, uint32_t from, uint32_t to)
@@ -993,6 +995,7 @@ void expect_report(const struct judge *judge, const struct step *step)
 			latest_end(judge, expected, &expected->patterns[k]);
 	}
 	programs_end(judge, expect);
+	fenced_end(judge, &expect->fenced);
 	report_conditions(judge, expect, of_nodes, condition_count(expect));
 }
 
@@ -1023,7 +1026,7 @@ static void report_empty_values(const struct judge *judge, const struct step *st
 
 	judge_expectation(judge, &verdict, EXPECTED_OTHER, step->expect.at, NOBODY, NOBODY);
 	say(verdict.expected, "each key of expect has a value");
-	say(verdict.came, "--update has left one empty, so this step is not checked");
+	say(verdict.came, "--update has left one empty or outdated, so this step is not checked");
 	judge_tell(judge, &verdict);
 }
 

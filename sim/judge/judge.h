@@ -201,8 +201,9 @@ struct check {
 	uint64_t rested_ns;
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;
-	uint32_t words;         /* of a node set */
-	uint32_t programs_at;   /* what program_expectations.c keeps; 0: no real program takes part */
+	uint32_t words;       /* of a node set */
+	uint32_t programs_at; /* what program_expectations.c keeps; 0: no real program takes part */
+	uint32_t output_exclusions_at, fenced_at;
 	uint32_t resources_at;  /* what resources.c keeps; 0: no Pacemaker runs */
 	uint32_t stale_at;      /* what stale.c keeps */
 	uint32_t libquorum_at;  /* what libquorum.c keeps; 0: no client links it */

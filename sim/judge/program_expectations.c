@@ -439,6 +439,14 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 
 /* ---- unchecked results ---- */
 
+static bool excludes_output(const struct step *step, uint32_t program)
+{
+	for (uint32_t i = 0; i < step->expect.output_exclude_count; i++)
+		if (step->expect.output_excludes[i].program == program)
+			return true;
+	return false;
+}
+
 /* Does a property, or a step from the program's start on, check it? For a boot program, any step counts. */
 static bool is_checked(const struct judge *judge, uint32_t program)
 {
@@ -446,7 +454,8 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 
 	for (uint32_t i = scenario->programs[program].boots ? 0 : program_of(judge, program)->step - 1;
 	     i < scenario->step_count; i++)
-		if (expects_output(&scenario->steps[i], program) || exit_expected(&scenario->steps[i], program))
+		if (expects_output(&scenario->steps[i], program) || excludes_output(&scenario->steps[i], program) ||
+		    exit_expected(&scenario->steps[i], program))
 			return true;
 	return scenario->programs[program].grace_ns || properties_watch_program(scenario, program);
 }

@@ -217,13 +217,15 @@ static void warn_of_unchecked(const struct judge *judge, const struct callbacks_
 				 "'callbacks_include'");
 }
 
+/* `app@3: []` is the only way to leave a disconnected client out of `app`. */
 static void warn_of_no_connection(const struct judge *judge, const struct callbacks_expected *expected)
 {
 	const struct step *step = judge_step(judge, judge->check->step);
 	char why[WHY_MAX] = "";
 	struct verdict verdict;
 
-	if ((is_call_of(step, expected->client) && step->expect.reply.at.line) ||
+	if ((expected->is_exception && !expected->count) ||
+	    (is_call_of(step, expected->client) && step->expect.reply.at.line) ||
 	    !judge_warning(judge, &verdict, WARNING_NO_CONNECTION, expected->at))
 		return;
 	begin_client_warning(judge, &verdict, expected->client);

@@ -57,6 +57,11 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 			found(finder, WARNING_EMPTY_EXPECTATION, expect->outputs[i].at,
 			      "list the lines that must be printed, or remove it",
 			      "an empty output passes whatever is printed");
+	for (uint32_t i = 0; i < expect->output_exclude_count; i++)
+		if (!expect->output_excludes[i].count)
+			found(finder, WARNING_EMPTY_EXPECTATION, expect->output_excludes[i].at,
+			      "list the texts that must not be printed, or remove it",
+			      "an empty output_exclude passes whatever is printed");
 	if (expect->reply.at.line && !check_compares_reply(&expect->reply))
 		found(finder, WARNING_EMPTY_EXPECTATION, expect->reply.at, "specify the error, for example CS_OK",
 		      "reply specifies neither an error nor a field");

@@ -1,7 +1,6 @@
 /* What to write instead of a value that is none of those expected. */
 #include "sim/scenario/advice.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -11,7 +10,7 @@
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define RANGE_MOST 16
+#define NODES_SHOWN 16
 #define WORDS_SHOWN 10u /* more are no help */
 #define SHORT 64u       /* bytes of a value that is shown whole */
 
@@ -44,27 +43,21 @@ static const char *as_list(struct reading *reading, const char *text, bool names
 	return ids > 1 || (ids == 1 && begins_with_filler) ? list : NULL;
 }
 
-/* "1-3" or "1..3" as a list; NULL: it is none, or a long one. */
+/* "1-3" as a range; NULL: it is none. */
 static const char *as_range(struct reading *reading, const char *text)
 {
 	const size_t first = strspn(text, DIGITS), between = strspn(text + first, "-.");
-	const char *to = text + first + between, *list = "";
+	const char *to = text + first + between;
 	const size_t last = strspn(to, DIGITS);
 
 	if (first == 0 || first > 4 || between == 0 || between > 3 || last == 0 || last > 4 || to[last])
 		return NULL;
-	for (long id = strtol(text, NULL, 10), end = strtol(to, NULL, 10), begin = id; id <= end; id++) {
-		if (id - begin == RANGE_MOST)
-			return NULL;
-		list = take_format(reading, "%s%s%ld", list, id > begin ? ", " : "", id);
-	}
-	return *list ? list : NULL;
+	return take_format(reading, "%.*s..%s", (int)first, text, to);
 }
 
-/* ---- what is said of nodes: `quorate: true`, `quorate: [1, 2]`, `members: [1, 2]` -------------------- */
+/* ---- what is said of nodes: `quorate: true`, `quorate: [1, 2]` ---- */
 
 #define TRUTHS "a mapping of nodes to true or false"
-#define MEMBERS "a mapping of nodes to lists of nodes"
 
 static const char *of_all_nodes(const char *text)
 {
@@ -81,17 +74,16 @@ static const char *of_all_nodes(const char *text)
 	return "";
 }
 
-static const char *of_listed_nodes(struct reading *reading, const struct tree *tree, bool members)
+static const char *of_listed_nodes(struct reading *reading, const struct tree *tree)
 {
 	const char *list = "";
 
 	for (uint32_t i = 0; i < tree->count; i++) {
-		if (tree->items[i]->kind != TREE_SCALAR || tree->items[i]->size > SHORT || i == RANGE_MOST)
+		if (tree->items[i]->kind != TREE_SCALAR || tree->items[i]->size > SHORT || i == NODES_SHOWN)
 			return "";
-		list = take_format(reading, "%s%s%s%s", list, i ? ", " : "", tree->items[i]->text,
-				   members ? "" : ": true");
+		list = take_format(reading, "%s%s%s: true", list, i ? ", " : "", tree->items[i]->text);
 	}
-	return take_format(reading, members ? ": write {all: [%s]}" : ": write {%s}", list);
+	return take_format(reading, ": write {%s}", list);
 }
 
 /* ---- other values ----------------------------------------------------------------------------------- */
@@ -156,8 +148,8 @@ const char *advice_for(struct reading *reading, const struct tree *tree, const c
 	    strncmp(tree->items[0]->text, "node", 4) == 0)
 		return take_format(reading, ": write just %s", tree->items[1]->text);
 	if (tree->kind == TREE_LIST && tree->count > 0 && tree->items[0]->kind == TREE_SCALAR &&
-	    (strcmp(what, TRUTHS) == 0 || strcmp(what, MEMBERS) == 0))
-		return of_listed_nodes(reading, tree, strcmp(what, MEMBERS) == 0);
+	    strcmp(what, TRUTHS) == 0)
+		return of_listed_nodes(reading, tree);
 	if (tree->kind == TREE_LIST && tree->count > 0 && tree->items[0]->kind == TREE_MAP &&
 	    strncmp(what, "a mapping", 9) == 0)
 		return ": remove the dashes or the brackets";

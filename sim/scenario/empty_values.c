@@ -3,6 +3,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/short_forms.h"
+#include "sim/scenario/stale_names.h"
 
 struct placeholders {
 	struct reader *reader;
@@ -104,19 +105,55 @@ static const struct tree *with_placeholders(struct placeholders *found, const st
 	return copy ? copy : value;
 }
 
-/* What an empty `expect` stands for. */
+static void add_usual_key(struct reader *reader, struct tree *keys, enum expect_key key, const char *subject)
+{
+	const struct tree *value = new_scalar(reader, keys->at, "");
+
+	if (subject)
+		value = with_pair(reader, new_collection(reader, TREE_MAP, keys->at, 0), subject, value);
+	add_pair(keys, new_scalar(reader, keys->at, expect_key_name(key)), value);
+}
+
+/* What an empty `expect` stands for: quorum, callbacks, fencing, and the step's own result. */
 static const struct tree *usual_keys(struct reader *reader, const struct flat_step *flat, const struct step *step)
 {
-	struct tree *keys = new_collection(reader, TREE_MAP, flat->tree->at, 2);
-	const struct tree *nothing = new_scalar(reader, keys->at, "");
+	struct tree *keys = new_collection(reader, TREE_MAP, flat->tree->at, EXPECT_KEY_COUNT);
+	const bool has_events = !step->closes && !(flat->part_nodes && verb_affects_other_nodes(step->verb));
 
 	for (size_t i = 0; i < flat->tree->count; i++)
 		if (strcmp(flat->tree->items[2 * i]->text, "expect") == 0)
 			keys->at = flat->tree->items[2 * i]->at;
-	add_pair(keys, new_scalar(reader, keys->at, expect_key_name(EXPECT_QUORATE)), nothing);
-	if (!step->closes && !(flat->part_nodes && verb_affects_other_nodes(step->verb)))
-		add_pair(keys, new_scalar(reader, keys->at, expect_key_name(EXPECT_CALLBACKS)), nothing);
+	add_usual_key(reader, keys, EXPECT_QUORATE, NULL);
+	if (has_events)
+		add_usual_key(reader, keys, EXPECT_CALLBACKS, NULL);
+	if (has_events && reader->scenario->pacemaker)
+		add_usual_key(reader, keys, EXPECT_FENCED, NULL);
+	if (verb_is_call(step->verb))
+		add_usual_key(reader, keys, EXPECT_REPLY, NULL);
+	if (step->verb == VERB_RUN)
+		add_usual_key(reader, keys, EXPECT_EXIT, range_name(reader->scenario->programs, step_programs(step)));
+	if (step->verb == VERB_RUN && !reader->scenario->programs[step->program].name)
+		add_usual_key(reader, keys, EXPECT_OUTPUT, NULL);
 	return keys;
+}
+
+static bool is_empty_mapping(const struct tree *tree)
+{
+	return tree->kind == TREE_MAP && !tree->count;
+}
+
+static const struct tree *updatable_value(struct placeholders *found, const struct tree *name,
+					  const struct tree *written)
+{
+	struct reader *reader = found->reader;
+	const struct tree *value = written;
+
+	if (reader->allows_empty_values) {
+		value = without_stale_names(reader, found->step, found->key, written);
+		value = is_empty_mapping(value) ? new_scalar(reader, value->at, "") : value;
+		found->has_any |= value != written;
+	}
+	return with_placeholders(found, name, value, 0);
 }
 
 const struct tree *expect_of_step(struct reader *reader, const struct flat_step *flat, struct step *step)
@@ -127,13 +164,13 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 	if (!written)
 		return NULL;
 	written = resolve_aliases(reader, &words_expect, written);
-	expect = tree_is_null(written) ? usual_keys(reader, flat, step) : written;
+	expect = tree_is_null(written) || is_empty_mapping(written) ? usual_keys(reader, flat, step) : written;
 	for (size_t i = 0; expect->kind == TREE_MAP && i < expect->count; i++) {
 		const struct tree *name = expect->items[2 * i], *value = expect->items[2 * i + 1];
 
 		found.key = expect_key_named(name->text);
 		if (expect_key_is_updated(found.key))
-			value = with_placeholders(&found, name, value, 0);
+			value = updatable_value(&found, name, value);
 		if (value != expect->items[2 * i + 1])
 			expect = with_pair(reader, expect, name->text, value);
 	}

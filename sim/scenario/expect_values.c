@@ -9,8 +9,12 @@ struct value_tree *node_value(struct value_maker maker, uint32_t nodeid)
 {
 	char id[NODE_ROOM];
 	const char *name = maker.uses_names ? nodeid_called(maker.scenario, nodeid, id) : id;
+	struct value_tree *node =
+		name == id ? value_number(maker.arena, nodeid, NULL) : value_name(maker.arena, name);
 
-	return value_number(maker.arena, nodeid, name == id ? NULL : name);
+	node->has_number = true;
+	node->number = nodeid;
+	return node;
 }
 
 struct value_tree *nodes_value(struct value_maker maker, const uint32_t *nodeids, uint32_t count)
@@ -254,6 +258,7 @@ static struct value_tree *item_value(struct value_maker maker, const struct expe
 	case EXPECT_LOG:
 		return lines_value(maker, log->lines, log->count);
 	case EXPECT_OUTPUT:
+	case EXPECT_OUTPUT_EXCLUDE:
 		return lines_value(maker, output->lines, output->count);
 	case EXPECT_EXIT:
 		return status_value(maker, ((const struct exit_pattern *)item)->status);
@@ -261,6 +266,8 @@ static struct value_tree *item_value(struct value_maker maker, const struct expe
 		return value_truth(maker.arena, true);
 	case EXPECT_RESOURCES:
 		return hosts_value(maker, resource->nodes);
+	case EXPECT_FENCED:
+		return hosts_value(maker, expect->fenced.nodes);
 	case EXPECT_NEVER_TWICE:
 	case EXPECT_NEVER_STALE:
 		return value_number(maker.arena, resource->most, NULL);

@@ -77,13 +77,16 @@ types:
     label: node
     description: A node id (the node need not exist), or a node name.
     json: {type: [integer, string], minimum: 0, maximum: 4294967295, pattern: '^(?!(all|qnetd)$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
+  range:
+    description: All node ids from the first to the last, as in `1..8`. It stands for a list of nodes, or for some of its items.
+    json: {type: string, pattern: '${range}|${}'}
   idList:
     label: list of nodes
-    description: A list of nodes without duplicates, or the name of a group.
-    json: {type: [array, string], items: id, uniqueItems: true, pattern: '^(?!(all|qnetd)$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
+    description: A list of nodes without duplicates, a range, or the name of a group.
+    json: {type: [array, string], items: id | range, uniqueItems: true, pattern: '^(?!(all|qnetd)$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${range}|${}'}
   nodes:
-    description: "`all`, one node, a group, or a list of nodes and groups."
-    json: {type: [integer, array, string], minimum: 1, maximum: 4294967295, items: id, uniqueItems: true, pattern: '^(?!qnetd$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
+    description: "`all`, one node, a group, a range, or a list of nodes, groups and ranges."
+    json: {type: [integer, array, string], minimum: 1, maximum: 4294967295, items: id | range, uniqueItems: true, pattern: '^(?!qnetd$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${range}|${}'}
   machine:
     label: node
     description: A node, by id or name, or `qnetd` (the quorum server).
@@ -91,11 +94,11 @@ types:
   machines:
     label: nodes
     description: "`all` nodes, one node, `qnetd` (the quorum server), or a list of nodes and `qnetd`."
-    json: {type: [integer, array, string], minimum: 1, maximum: 4294967295, items: machine, uniqueItems: true, pattern: '^[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
+    json: {type: [integer, array, string], minimum: 1, maximum: 4294967295, items: machine | range, uniqueItems: true, pattern: '^[^ ,;#]*[A-Za-z][^ ,;#]*$|${range}|${}'}
   machineList:
     label: list of nodes
     description: A list of nodes and `qnetd`, without duplicates.
-    json: {type: [array, string], items: machine, uniqueItems: true, pattern: "${}"}
+    json: {type: [array, string], items: machine | range, uniqueItems: true, pattern: "${range}|${}"}
   groups:
     label: list of groups
     description: Groups of nodes that can reach each other; unlisted nodes form one more group. If `qnetd` is listed, only its groups reach it.
@@ -103,7 +106,7 @@ types:
   nodelist:
     label: number or list
     description: A node count (the ids are 1, 2 and so on), or a list of ids, names and mappings. A bare name gets the next id.
-    value: "1..4096 | [node] 1..4096"
+    value: "1..4096 | range | [node | range] 1..4096"
   picks:
     label: mapping
     description: Maps a choice number (counted from 0), or `all` for the rest, to the alternative to pick.
@@ -392,7 +395,7 @@ mappings:
       groups:
         value: "{name: machineList}"
         label: mapping of names to lists of nodes
-        description: "Names for lists of nodes, such as sites. They are accepted as lists, in lists and as keys, where a node's own entry takes precedence."
+        description: "Names for lists of nodes, such as sites. They are accepted as lists, in lists and as keys, where a node's own entry takes precedence. A range of ids such as `1..8` is accepted in the same places."
         examples: [{fra: [1, 2], ams: [3]}]
         default: none
       capacity:
@@ -619,7 +622,7 @@ mappings:
         examples: [1]
         default: 0
       auto_tie_breaker_node:
-        value: text | [id]
+        value: text | [id | range]
         label: lowest | highest | node | list of nodes
         description: "Which half stays quorate: the one with the lowest node id, the highest, or the first node of this list."
         examples: [lowest, [3, 1]]
@@ -1183,7 +1186,7 @@ mappings:
           .Ql partition: {groups: [[1], [2, 3]], for: 2s} .
       expect:
         aliases: [assert, check]
-        value: expect
+        value: expect | null
         description: What must be true when the step ends. It can also be a step by itself. `run --update` fills in empty values.
         examples: [{quorate: {all: true}}]
         manual: |
@@ -2347,10 +2350,10 @@ mappings:
   expect:
     title: expect
     description: What must be true when the step ends.
-    rules: {minProperties: 1, dependencies: {within: {minProperties: 2}}}
+    rules: {dependencies: {within: {minProperties: 2}}}
     keys:
       quorate:
-        value: "{nodes: switch} | boolean"
+        value: "{nodes: switch} | boolean | null"
         label: mapping of ids to switches
         description: "By node: whether it is quorate. A node that a step took down is not. `all` means every node that was started and not stopped. `others` means those of them that the mapping does not name, except the one that a `restart` is restarting. A bare `true` or `false` applies to `all`."
         examples: [{1: true, 3: false}, {3: false, others: true}, {all: true}, true]
@@ -2365,21 +2368,22 @@ mappings:
           .Cm restart
           is restarting.
       members:
-        value: "{nodes: idList}"
-        label: mapping of ids to lists of ids
-        description: "By node: the members of its ring. `all` and `others` are as in `quorate`."
-        examples: [{1: [1, 2]}]
+        value: "{nodes: idList} | idList | null"
+        label: mapping of ids to lists of ids, or one list
+        description: "By node: the members of its ring. `all` and `others` are as in `quorate`. A plain list applies to `all`."
+        examples: [{1: [1, 2]}, [1, 2, 3]]
         manual: |
           The members of the cluster, as this node sees them.
+          A plain list applies to every running node.
       info:
-        value: "{nodes: info | [info]}"
+        value: "{nodes: info | [info]} | null"
         label: mapping of ids to one mapping or a list of them
         description: "By node: what getinfo returns there. Use a list to ask about several nodes. `all` and `others` are as in `quorate`."
         examples: [{1: {quorum: 2, flags: [QUORATE]}}]
         manual: |
           What getinfo returns on this node: the fields below.
       callbacks:
-        value: "{name: [callback]}"
+        value: "{name: [callback]} | null"
         label: mapping of clients to lists
         description: "By client: exactly these callbacks, in this order, since the step started. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence. name@others is on the running nodes that are not named, and that the step does not restart."
         examples: [{a: [{quorum: {quorate: true}}]}]
@@ -2387,23 +2391,23 @@ mappings:
           Exactly these callbacks, in this order, since the step started.
           An empty list means no callbacks.
       callbacks_include:
-        value: "{name: [callback]}"
+        value: "{name: [callback]} | null"
         label: mapping of clients to lists
         description: Like `callbacks`, but other callbacks may occur in between.
         examples: [{a: [quorum]}]
       callbacks_exclude:
         value: "{name: [callback]}"
         label: mapping of clients to lists
-        description: "By client: no callback since the step started matches any of these."
+        description: "By client: no callback since the step started matches any of these. Here, `nodes` may list only some of the nodes."
         examples: [{a: [{quorum: {quorate: false}}]}]
       callbacks_last:
-        value: "{name: [callback]}"
+        value: "{name: [callback]} | null"
         label: mapping of clients to lists
         description: "By client: its latest callback of each listed kind, which may be from an earlier step."
         examples: [{a: [{quorum: {quorate: true}}]}]
       reply:
         aliases: [result, error]
-        value: reply
+        value: reply | null
         label: error or mapping
         description: The reply of this step's library call.
         examples: [OK, {error: NOT_EXIST}]
@@ -2411,12 +2415,12 @@ mappings:
           What this step's library call returned: an error name (OK, EXIST, ...), or the fields below.
           If the client could not connect, votesim does not make the call, and the reply is the connection error.
       refused:
-        value: "{node: text | null}"
+        value: "{node: text | null} | null"
         label: mapping of ids to text
         description: "By node: corosync refuses to start, with a message that contains this text."
         examples: [{1: two_node and quorum device}]
       log:
-        value: "{node: text | [text] 0..7}"
+        value: "{node: text | [text] 0..7} | null"
         label: mapping of ids to text or a list of texts
         description: "By node: one substring for each line logged since the step started. An empty list means no lines."
         examples: [{1: will continue with current runtime data}]
@@ -2425,13 +2429,19 @@ mappings:
           An empty list means no lines.
           votequorum logs such lines when it disables a setting, rejects a reload, or cannot store its expected votes.
       output:
-        value: "{name: [text]} | [text]"
+        value: "{name: [text]} | [text] | null"
         label: mapping of programs to lists of texts, or a list
         description: "By program: substrings of lines that it has printed since the step started, in this order. Other lines may occur in between, and runs of spaces count as one. A `wait` step also sees the lines of the previous step, if that step expects none. A bare list refers to the step's own command."
         examples: [{agent: [quorum lost]}, ["Quorate: Yes"]]
         group: Real programs
+      output_exclude:
+        value: "{name: [text]} | [text]"
+        label: mapping of programs to lists of texts, or a list
+        description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees. A bare list refers to the step's own command."
+        examples: [{agent: [panic]}]
+        group: Real programs
       exit:
-        value: "{name: exitStatus} | exitStatus"
+        value: "{name: exitStatus} | exitStatus | null"
         label: mapping of programs to statuses, or a status
         description: "By program: its exit status (128 plus the signal number if a signal killed it), `any` for any status, or `running` if it must not have exited. A bare status refers to the step's own command."
         examples: [{agent: 0}, 0, {agent: running}]
@@ -2443,10 +2453,17 @@ mappings:
         examples: [agent]
         group: Real programs
       resources:
-        value: "{name: nodes}"
+        value: "{name: nodes} | null"
         label: mapping of resources to nodes
         description: "By Pacemaker resource: the nodes that it runs on when the step ends. An empty list means none."
         examples: [{service: [3]}]
+        group: Real programs
+      fenced:
+        value: nodes | null
+        read: other
+        label: list of nodes
+        description: Exactly these nodes were fenced since the step started, by a fencing device or by their own watchdog. An empty list means none. It requires `pacemaker`.
+        examples: [[], [3]]
         group: Real programs
       never_twice:
         value: "[text] | {name: 1..4096}"
@@ -2471,7 +2488,8 @@ mappings:
         examples: [{max: 30s}, {database: {max: 30s}}]
         group: Real programs
       split_brain:
-        value: boolean
+        value: boolean | null
+        label: bool
         description: Whether two partitions are quorate at the same time.
         examples: [false]
       always:
@@ -2511,7 +2529,7 @@ mappings:
         description: "By node: whether it is quorate. A node that is down is not, even during its own `restart`. `all` means every node that was started and not stopped, as of each step. `others` leaves out a node during its own `restart`."
         examples: [{1: true, 2: true}, {others: true}]
       members:
-        value: "{nodes: idList}"
+        value: "{nodes: idList} | idList"
         description: "By node: the members of its ring. A node that is down has none."
         examples: [{1: [1, 2, 3]}]
       info:

@@ -1,5 +1,7 @@
 #include "sim/scenario/node_groups.h"
 
+#include <stdlib.h>
+
 #include "sim/conf/conf.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/short_forms.h"
@@ -7,22 +9,63 @@
 #define GROUPS_SHOWN 10u
 #define EXPANDED_MAX (2 * NODES_MAX) /* more than this must contain duplicates */
 
-static const struct tree *members_of(const struct reader *reader, const struct tree *name)
+bool parse_node_range(const char *text, uint32_t *first, uint32_t *last)
+{
+	uint32_t *const ends[] = {first, last};
+
+	for (size_t i = 0; i < 2; i++) {
+		char *end = NULL;
+		const uint64_t id = *text >= '0' && *text <= '9' ? strtoull(text, &end, 10) : UINT64_MAX;
+
+		if (id > UINT32_MAX || (i == 0 ? strncmp(end, "..", 2) != 0 : *end != '\0'))
+			return false;
+		*ends[i] = (uint32_t)id;
+		text = i == 0 ? end + 2 : end;
+	}
+	return true;
+}
+
+static const struct tree *named_group(const struct reader *reader, const struct tree *name)
 {
 	return reader->groups != NULL && name->kind == TREE_SCALAR ? tree_get(reader->groups, name->text) : NULL;
 }
 
+static const struct tree *members_of(struct reader *reader, const struct tree *name)
+{
+	uint32_t first, last;
+	struct tree *list;
+
+	if (name->kind != TREE_SCALAR || !parse_node_range(name->text, &first, &last))
+		return named_group(reader, name);
+	if (first > last)
+		mistake(&reader->reading, name->at, "the range %u..%u is empty: write %u..%u", first, last, last,
+			first);
+	if (last - first >= NODES_MAX)
+		mistake(&reader->reading, name->at, "the range %u..%u has more than %u nodes", first, last,
+			NODES_MAX);
+	list = new_collection(reader, TREE_LIST, name->at, last - first + 1);
+	for (; list->count <= last - first; list->count++)
+		list->items[list->count] =
+			new_scalar(reader, name->at, take_format(&reader->reading, "%u", first + list->count));
+	return list;
+}
+
 bool is_group(const struct reader *reader, const struct tree *name)
 {
-	return members_of(reader, name) != NULL;
+	uint32_t first, last;
+
+	return named_group(reader, name) != NULL ||
+	       (name->kind == TREE_SCALAR && parse_node_range(name->text, &first, &last));
 }
 
 void define_groups(struct reader *reader, const struct tree *groups)
 {
+	struct tree *expanded = new_collection(reader, TREE_MAP, groups->at, groups->count);
+
 	if (groups->kind != TREE_MAP)
 		expected(reader, groups, "groups", "names and their nodes, as in {fra: [1, 2], ams: [3, 4]}");
 	for (size_t i = 0; i < groups->count; i++) {
-		const struct tree *members = groups->items[2 * i + 1];
+		const struct tree *members = expand_groups(reader, groups->items[2 * i + 1]);
 		const char *name = read_new_name(reader, groups->items[2 * i]);
 
 		expect_list(reader, members, name, "nodes");
@@ -34,8 +77,9 @@ void define_groups(struct reader *reader, const struct tree *groups)
 					"groups: %s is the name of a group: a group lists nodes, and needs a name of "
 					"its own",
 					members->items[k]->text);
+		add_pair(expanded, groups->items[2 * i], members);
 	}
-	reader->groups = groups;
+	reader->groups = expanded;
 }
 
 void check_groups(struct reader *reader)
@@ -70,7 +114,7 @@ static uint32_t expanded_count(struct reader *reader, const struct tree *const *
 	uint32_t total = 0;
 	bool has_group = false;
 
-	for (size_t i = 0; reader->groups != NULL && i < count; i++) {
+	for (size_t i = 0; i < count; i++) {
 		const struct tree *members = members_of(reader, names[i * stride]);
 
 		has_group = has_group || members != NULL;
@@ -101,6 +145,16 @@ const struct tree *expand_groups(struct reader *reader, const struct tree *nodes
 			list->items[list->count++] = member_at(reader, members->items[k], names[i]->at);
 	}
 	return list;
+}
+
+const struct tree *expand_ranges(struct reader *reader, const struct tree *nodes)
+{
+	const struct tree *groups = reader->groups;
+
+	reader->groups = NULL;
+	nodes = expand_groups(reader, nodes);
+	reader->groups = groups;
+	return nodes;
 }
 
 /* The index of the node, or -1. The caller's caller reports an unknown one. */

@@ -38,7 +38,7 @@ const char *read_new_name(struct reader *reader, const struct tree *tree)
 		mistake(&reader->reading, tree->at, "name: '%s' is a reserved word", text);
 	if (strstr(text, "..") != NULL)
 		mistake(&reader->reading, tree->at,
-			"name: '%s': ranges are not supported: list each name, as in [db1, db2]", text);
+			"name: '%s': a range takes only ids: list each name, as in [db1, db2]", text);
 	if (!is_name(text))
 		expected(reader, tree, "name", "a name of letters, digits, '-', '_' and '.', as in db1");
 	return text;
@@ -129,7 +129,7 @@ void reject_unknown_node(struct reader *reader, const struct tree *tree, const c
 	static const char *const all[] = {"all"};
 	const char *shown, *suggestion;
 
-	if (cannot_be_name(tree))
+	if (cannot_be_name(tree) && !is_group(reader, tree))
 		expected(reader, tree, key, what);
 	shown = quoted(&reader->reading, tree->text, tree->size);
 	if (is_group(reader, tree) || strcmp(tree->text, "all") == 0)

@@ -156,8 +156,11 @@ static struct node_listing counted_list(struct reader *reader, const struct tree
 	return list;
 }
 
-static struct node_listing read_list(struct reader *reader, const struct tree *tree)
+static struct node_listing read_list(struct reader *reader, const struct tree *written)
 {
+	/* The first list defines the names of nodes, so none of them means a group. */
+	const struct tree *tree =
+		reader->nodes != NULL ? expand_groups(reader, written) : expand_ranges(reader, written);
 	uint32_t most = reader->scenario->capacity;
 	struct node_listing list = {tree->count, NULL};
 	uint32_t *slot, highest_id = 0;
@@ -237,7 +240,7 @@ static void add_machine(struct machines *machines, const struct listed_node *nod
 static void add_later(void *context)
 {
 	struct machines *machines = context;
-	struct node_listing list = read_list(machines->reader, expand_groups(machines->reader, machines->nodes));
+	struct node_listing list = read_list(machines->reader, machines->nodes);
 
 	for (uint32_t i = 0; i < list.count; i++)
 		add_machine(machines, &list.node[i], list.node[i].at);
@@ -267,8 +270,10 @@ static uint32_t room_for_machines(const struct reader *reader, const struct node
 	for (uint32_t i = 0; i < step_count(steps) && room < capacity; i++) {
 		const struct tree *nodes = reload_nodes(steps->items[i]);
 
-		if (nodes != NULL)
-			room += nodes->kind == TREE_LIST && reader->groups == NULL ? nodes->count : capacity;
+		if (nodes != NULL && nodes->kind != TREE_LIST)
+			return capacity;
+		for (uint32_t k = 0; nodes != NULL && k < nodes->count && room < capacity; k++)
+			room += is_group(reader, nodes->items[k]) ? capacity : 1;
 	}
 	return room < capacity ? room : capacity;
 }
@@ -733,7 +738,7 @@ static void read_new_file(void *context)
 		reader->totem = times;
 	}
 	if (nodes != NULL) {
-		file->list = read_list(reader, expand_groups(reader, nodes->tree));
+		file->list = read_list(reader, nodes->tree);
 		file->change.has_nodes = true;
 		file->change.node_count = file->list.count;
 		file->change.nodes = config_nodes(reader, &file->list);

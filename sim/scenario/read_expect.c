@@ -180,8 +180,11 @@ static void read_quorate(struct reader *reader, const struct tree *tree, struct 
 	step->expect.quorate_count = read_truths(reader, tree, "quorate", &step->expect.quorate);
 }
 
+/* Likewise, a plain list is that of `all`. */
 static void read_members(struct reader *reader, const struct tree *tree, struct step *step)
 {
+	if (names_several_nodes(reader, tree))
+		tree = with_pair(reader, new_collection(reader, TREE_MAP, tree->at, 0), "all", tree);
 	step->expect.members_count = read_truths(reader, tree, "members", &step->expect.members);
 }
 
@@ -418,7 +421,7 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 		struct tree as_text = *kind;
 
 		as_text.text_only = true;
-		(void)read_name(reader, &as_text, "callbacks", &names_callbacks);
+		pattern->kind = read_name(reader, &as_text, "callbacks", &names_callbacks);
 	}
 	if (client->library == LIBRARY_QUORUM &&
 	    (pattern->kind >= VQ_EXPECTED_VOTES || (pattern->kind == VQ_NODELIST && client->model == 0)))
@@ -569,13 +572,18 @@ static void read_callbacks(struct reader *reader, const struct tree *map, enum e
 	expect->callbacks = all;
 	for (uint32_t i = 0; i < map->count; i++) {
 		const struct tree *name = map->items[2 * i], *list = map->items[2 * i + 1];
+		const size_t size = strcspn(name->text, "@");
+		const bool is_exception =
+			name->text[size] && tree_get(map, take_text(&reader->reading, name->text, size));
 
 		reject_callback_form(reader, key, name, list);
 		for (uint32_t k = 0; k < clients[i].count; k++) {
 			if (key != EXPECT_CALLBACKS_LAST && !is_checked_in(reader, flat, step, clients[i].index[k]))
 				continue;
-			all[expect->callbacks_count] = (struct callbacks_expected){
-				.at = name->at, .client = clients[i].index[k], .key = key};
+			all[expect->callbacks_count] = (struct callbacks_expected){.at = name->at,
+										   .client = clients[i].index[k],
+										   .key = key,
+										   .is_exception = is_exception};
 			read_client_callbacks(reader, list, &all[expect->callbacks_count++]);
 		}
 	}
@@ -709,6 +717,8 @@ static void (*const key_readers[EXPECT_KEY_COUNT])(struct reader *, const struct
 	[EXPECT_REFUSED] = read_refused,
 	[EXPECT_LOG] = read_logs,
 	[EXPECT_OUTPUT] = read_outputs,
+	[EXPECT_OUTPUT_EXCLUDE] = read_output_excludes,
+	[EXPECT_FENCED] = read_fenced,
 	[EXPECT_EXIT] = read_exits,
 	[EXPECT_DELAYED] = read_delayed,
 	[EXPECT_RESOURCES] = read_resources,
@@ -718,22 +728,40 @@ static void (*const key_readers[EXPECT_KEY_COUNT])(struct reader *, const struct
 	[EXPECT_SPLIT_BRAIN] = read_split_brain,
 };
 
-/* Reads the keys that have these traits. `flat` is NULL for those of `always`. */
-static void read_keys(struct reader *reader, const struct fields *fields, uint32_t traits,
+struct expected_key {
+	struct reader *reader;
+	enum expect_key key;
+	const struct tree *value;
+	const struct flat_step *flat;
+	struct step *step;
+};
+
+static void read_expected_key(void *context)
+{
+	const struct expected_key *given = context;
+
+	if (expect_key_is(given->key, ABOUT_CLIENT))
+		read_callbacks(given->reader, given->value, given->key, given->flat, given->step);
+	else if (expect_key_is(given->key, ABOUT_NODE | ABOUT_DAEMON))
+		key_readers[given->key](given->reader, expand_group_keys(given->reader, given->value), given->step);
+	else
+		key_readers[given->key](given->reader, given->value, given->step);
+}
+
+/* Reads the keys that have these traits, and returns false if one has an error. `flat` is NULL for those of `always`. */
+static bool read_keys(struct reader *reader, const struct fields *fields, uint32_t traits,
 		      const struct flat_step *flat, struct step *step)
 {
+	bool is_valid = true;
+
 	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
 		const struct field *given = field(fields, expect_key_name(key));
 
-		if (given == NULL || !expect_key_is(key, traits))
-			continue;
-		if (expect_key_is(key, ABOUT_CLIENT))
-			read_callbacks(reader, given->tree, key, flat, step);
-		else if (expect_key_is(key, ABOUT_NODE | ABOUT_DAEMON))
-			key_readers[key](reader, expand_group_keys(reader, given->tree), step);
-		else
-			key_readers[key](reader, given->tree, step);
+		if (given != NULL && expect_key_is(key, traits))
+			is_valid &= attempt(&reader->reading, read_expected_key,
+					    &(struct expected_key){reader, key, given->tree, flat, step});
 	}
+	return is_valid;
 }
 
 /* ---- always, within ------------------------------------------------------------------------ */
@@ -749,7 +777,8 @@ const struct expectation *read_state(struct reader *reader, const struct tree *t
 	reader->in_state = true;
 	if (tree->count > 0) {
 		fields_read(reader, &words_always, tree, &fields);
-		read_keys(reader, &fields, SPAN_MOMENT, NULL, &holder);
+		if (!read_keys(reader, &fields, SPAN_MOMENT, NULL, &holder))
+			mistake_follows(&reader->reading);
 	}
 	*state = holder.expect;
 	if (!expect_total(state, WITHIN_WAITS))
@@ -804,7 +833,8 @@ static void reject_spread_effects(struct reader *reader, const struct fields *fi
 	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
 		const struct field *given = field(fields, expect_key_name(key));
 
-		if (given != NULL && expect_key_is(key, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_PROGRAM))
+		if (given != NULL &&
+		    expect_key_is(key, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_PROGRAM | ABOUT_CLUSTER))
 			mistake(&reader->reading, given->tree->at,
 				"%s: %s is called on several nodes here, and each call affects the others: write one "
 				"step for each node",
@@ -831,20 +861,24 @@ void read_expect(struct reader *reader, const struct tree *tree, const struct fl
 	struct expectation *expect = &step->expect;
 	const struct field *given;
 	struct fields fields;
+	bool is_valid;
 
 	if (step->closes != NULL)
 		refuse_since_begin(reader, tree);
 	fields_read(reader, &words_expect, tree, &fields);
-	if (tree->count == 0)
+	if (tree->kind == TREE_MAP && tree->count == 0)
 		mistake(&reader->reading, tree->at, "expect: empty: add at least one expectation");
 	expect->at = tree->at;
 	reader->in_state = false;
 	if (flat->part_nodes != NULL)
 		reject_spread_effects(reader, &fields, step->verb);
 	/* The other keys describe the end of the whole step, so only its last part has them. */
-	read_keys(reader, &fields, flat->is_continued ? SPAN_EVENTS | ABOUT_CLIENT | ABOUT_CALL : 0, flat, step);
+	is_valid = read_keys(reader, &fields, flat->is_continued ? SPAN_EVENTS | ABOUT_CLIENT | ABOUT_CALL : 0, flat,
+			     step);
 	if ((given = field(&fields, "always")) != NULL)
 		expect->always = read_always(reader, given->tree);
+	if (!is_valid)
+		mistake_follows(&reader->reading);
 	if ((given = field(&fields, "within")) != NULL && (!flat->is_continued || expect_total(expect, WITHIN_WAITS)))
 		read_within(reader, given, step);
 	if (flat->is_continued && expect->always == NULL && !expect_total(expect, 0))

@@ -16,6 +16,7 @@
 #include "sim/scenario/short_forms.h"
 
 #define PROGRAMS_MAX 1000u
+#define NODES_IN_HINT 8u
 #define USER_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 
 /* ---- programs ---- */
@@ -613,11 +614,42 @@ void add_real_clients(struct reader *reader)
 
 /* ---- expectations ---- */
 
+/* A bare value is about the step's own command. `value` is how it is written under a program's name. */
 static void require_command_step(struct reader *reader, const struct tree *tree, const struct step *step,
-				 const char *key, const char *example)
+				 const char *key, const char *value)
 {
-	if (step->verb != VERB_RUN || reader->scenario->programs[step->program].name != NULL)
-		mistake(&reader->reading, tree->at, "%s: missing program name: write %s", key, example);
+	const struct scenario_program *programs = reader->scenario->programs;
+	const char *name = "agent";
+
+	if (step->verb == VERB_RUN && programs[step->program].name == NULL)
+		return;
+	if (step_programs(step).count > 0)
+		name = range_name(programs, step_programs(step));
+	else if (reader->scenario->program_count > 0 && programs->name != NULL)
+		name = programs->instance_of != NULL ? programs->instance_of : programs->name;
+	mistake(&reader->reading, tree->at, "%s: missing program name: write {%s: %s}", key, name, value);
+}
+
+static const char *as_lines(struct reader *reader, const struct tree *value)
+{
+	return take_format(&reader->reading, value->kind == TREE_SCALAR ? "[%s]" : "%s", flow(reader, value));
+}
+
+/* `app: {1: ready}`, `app: {contains: ready}` */
+static _Noreturn void reject_lines_by_node(struct reader *reader, const struct tree *name, const struct tree *map,
+					   const char *key)
+{
+	const char *pairs = "";
+
+	for (size_t i = 0; i < map->count && i < NODES_IN_HINT; i++) {
+		const bool is_node = scenario_find_node(reader->scenario, map->items[2 * i]->text) >= 0;
+
+		pairs = take_format(&reader->reading, "%s%s%s%s%s: %s", pairs, i ? ", " : "", name->text,
+				    is_node ? "@" : "", is_node ? map->items[2 * i]->text : "",
+				    as_lines(reader, map->items[2 * i + 1]));
+	}
+	mistake(&reader->reading, name->at, "%s: expected a list for each program or instance: write '%s'", key,
+		pairs);
 }
 
 struct program_entry {
@@ -648,43 +680,60 @@ static struct program_entry *read_program_entries(struct reader *reader, const s
 	return entries;
 }
 
-static void read_lines(struct reader *reader, const struct tree *tree, struct output_pattern *output)
+static void read_lines(struct reader *reader, const struct tree *tree, const char *key, struct output_pattern *output)
 {
 	const char **lines;
 
-	expect_list(reader, tree, "output", "substrings of output lines");
+	if (tree->kind == TREE_SCALAR && !tree_is_null(tree))
+		mistake_repaired(&reader->reading, tree->at,
+				 "%s: expected a list of substrings of output lines: write %s", key,
+				 as_lines(reader, tree));
+	else
+		expect_list(reader, tree, key, "substrings of output lines");
 	lines = take(&reader->reading, tree->count + 1, sizeof(*lines));
 	for (uint32_t i = 0; i < tree->count; i++)
-		lines[i] = read_one_line(reader, tree->items[i], "output");
+		lines[i] = read_one_line(reader, tree->items[i], key);
 	output->at = tree->at;
 	output->count = tree->count;
 	output->lines = lines;
 }
 
+static const struct output_pattern *read_output_patterns(struct reader *reader, const struct tree *tree,
+							 const char *key, const struct step *step, uint32_t *count)
+{
+	const struct program_entry own = {.program = step->program, .value = tree}, *entries = &own;
+	struct output_pattern *outputs;
+
+	*count = 1;
+	if (tree->kind == TREE_MAP)
+		entries = read_program_entries(reader, tree, count);
+	else
+		require_command_step(reader, tree, step, key, as_lines(reader, tree));
+	outputs = take(&reader->reading, *count + 1, sizeof(*outputs));
+	for (uint32_t i = 0; i < *count; i++) {
+		outputs[i].program = entries[i].program;
+		if (entries[i].value->kind == TREE_MAP && entries[i].value->count > 0)
+			reject_lines_by_node(reader, entries[i].key, entries[i].value, key);
+		read_lines(reader, entries[i].value, key, &outputs[i]);
+	}
+	return outputs;
+}
+
 void read_outputs(struct reader *reader, const struct tree *tree, struct step *step)
 {
-	const struct program_entry *entries;
-	struct output_pattern *outputs;
-	uint32_t count;
+	step->expect.outputs = read_output_patterns(reader, tree, "output", step, &step->expect.output_count);
+}
 
-	if (tree->kind == TREE_LIST) {
-		require_command_step(reader, tree, step, "output", "{agent: [\"part of a line\"]}");
-		outputs = take(&reader->reading, 1, sizeof(*outputs));
-		outputs->program = step->program;
-		read_lines(reader, tree, outputs);
-		step->expect.output_count = 1;
-		step->expect.outputs = outputs;
-		return;
-	}
-	expect_map(reader, tree, "output", "programs to substrings of their output lines");
-	entries = read_program_entries(reader, tree, &count);
-	outputs = take(&reader->reading, count + 1, sizeof(*outputs));
-	for (uint32_t i = 0; i < count; i++) {
-		outputs[i].program = entries[i].program;
-		read_lines(reader, entries[i].value, &outputs[i]);
-	}
-	step->expect.output_count = count;
-	step->expect.outputs = outputs;
+void read_output_excludes(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	step->expect.output_excludes =
+		read_output_patterns(reader, tree, "output_exclude", step, &step->expect.output_exclude_count);
+}
+
+void read_fenced(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	require_pacemaker(reader, tree, "fenced");
+	step->expect.fenced = (struct fenced_pattern){tree->at, read_nodes(reader, tree, "fenced")};
 }
 
 static uint32_t read_status(struct reader *reader, const struct tree *tree)
@@ -706,7 +755,7 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 	struct exit_pattern *exits = take(&reader->reading, count + 1, sizeof(*exits));
 
 	if (tree->kind != TREE_MAP) {
-		require_command_step(reader, tree, step, "exit", "{agent: 0}");
+		require_command_step(reader, tree, step, "exit", flow(reader, tree));
 		exits[0] = (struct exit_pattern){tree->at, step->program, read_status(reader, tree)};
 	}
 	for (uint32_t i = 0; entries != NULL && i < count; i++)

@@ -23,6 +23,8 @@ void read_signal(struct reader *reader, const struct tree *value, struct step *s
 void add_real_clients(struct reader *reader);
 
 void read_outputs(struct reader *reader, const struct tree *tree, struct step *step);
+void read_output_excludes(struct reader *reader, const struct tree *tree, struct step *step);
+void read_fenced(struct reader *reader, const struct tree *tree, struct step *step);
 void read_exits(struct reader *reader, const struct tree *tree, struct step *step);
 void read_resources(struct reader *reader, const struct tree *tree, struct step *step);
 void read_away(struct reader *reader, const struct tree *tree, struct step *step);

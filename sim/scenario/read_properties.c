@@ -259,10 +259,10 @@ void read_properties(struct reader *reader, const struct tree *document)
 	const struct tree *value;
 
 	if ((value = tree_get(document, "always")) != NULL)
-		read_top_always(reader, value);
+		(void)attempt_part(reader, read_top_always, value);
 #define READ_PROPERTY(name, ...)                         \
 	if ((value = tree_get(document, #name)) != NULL) \
-		read_##name(reader, value);
+		(void)attempt_part(reader, read_##name, value);
 	SCENARIO_CHECKS(SKIP_ROW, READ_PROPERTY)
 #undef READ_PROPERTY
 }

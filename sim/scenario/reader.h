@@ -33,12 +33,14 @@ struct reader {
 	const struct tree *groups;      /* of nodes, by name; NULL: none */
 	const struct vq_config **files; /* by node: corosync.conf as of the step being read; NULL: none yet */
 	const struct conf_device *
-		*devices;          /* of these files, by node: what corosync-qdevice reads; NULL: no such file */
-	const struct totem *totem; /* of these files, when a reload has changed it; NULL: the scenario's */
-	bool *running;             /* by node, as far as the script tells */
-	bool allows_empty_values;  /* in `expect` */
-	bool spans_steps;          /* the top-level `always` or `sometimes` is being read */
-	bool in_state;             /* any `always`, or `sometimes` */
+		*devices;               /* of these files, by node: what corosync-qdevice reads; NULL: no such file */
+	const struct totem *totem;      /* of these files, when a reload has changed it; NULL: the scenario's */
+	bool *running;                  /* by node, as far as the script tells */
+	bool allows_empty_values;       /* in `expect` */
+	const struct stale_name *stale; /* what these values name in vain */
+	const char *renamed_client;     /* its new name; "": there is none; NULL: not known yet */
+	bool spans_steps;               /* the top-level `always` or `sometimes` is being read */
+	bool in_state;                  /* any `always`, or `sometimes` */
 	struct scenario_client *clients;
 	struct client_use *client_uses;
 	uint32_t client_room;

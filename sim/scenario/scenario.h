@@ -178,12 +178,14 @@ struct scenario_client {
 	KEY(REFUSED, refused, LIST(refused_count, refused), EVENTS, DAEMON, OTHER, WAITS, NEVER) \
 	KEY(LOG, log, LIST(log_count, logs), EVENTS, DAEMON, OTHER, WAITS, DURING) \
 	KEY(OUTPUT, output, LIST(output_count, outputs), EVENTS, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
+	KEY(OUTPUT_EXCLUDE, output_exclude, LIST(output_exclude_count, output_excludes), EVENTS, PROGRAM, OTHER, IGNORES, VIA_PROGRAM) \
 	KEY(EXIT, exit, LIST(exit_count, exits), END, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
 	KEY(DELAYED, delayed, LIST(delayed_count, delayed), END, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
 	KEY(RESOURCES, resources, LIST(resource_count, resources), MOMENT, RESOURCE, OTHER, WAITS, AT_END) \
 	KEY(NEVER_TWICE, never_twice, LIST(never_twice_count, never_twice), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(NEVER_STALE, never_stale, LIST(never_stale_count, never_stale), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(AWAY, away, LIST(away_count, away), EVENTS, RESOURCE, OTHER, IGNORES, AT_END) \
+	KEY(FENCED, fenced, ONE(fenced.at.line, fenced), EVENTS, CLUSTER, IDS, WAITS, DURING) \
 	KEY(SPLIT_BRAIN, split_brain, ONE(has_split_brain, split_brain_at), MOMENT, CLUSTER, QUORUM, WAITS, AT_END) \
 	PROPERTY(exclusive, scenario->role_count, EACH_RUN, role_count, role_has_program(&scenario->roles[i], program)) \
 	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN, quorum_need_count, \
@@ -238,6 +240,7 @@ struct callbacks_expected {
 	enum expect_key key;
 	uint32_t count;
 	const struct callback_pattern *patterns;
+	bool is_exception; /* written as `app@3` beside `app` */
 };
 
 /* bit numbers of info_pattern.given, in the order of struct vq_info */
@@ -347,6 +350,11 @@ struct away_pattern { /* how long nobody is served at a stretch, since the step 
 	uint64_t max_ns;
 };
 
+struct fenced_pattern {     /* exactly these nodes, since the step began */
+	struct position at; /* line 0: none */
+	struct index_list nodes;
+};
+
 struct expectation {
 	struct position at; /* line 0: the step has none */
 	uint32_t quorate_count;
@@ -363,6 +371,8 @@ struct expectation {
 	const struct log_pattern *logs;
 	uint32_t output_count;
 	const struct output_pattern *outputs;
+	uint32_t output_exclude_count;
+	const struct output_pattern *output_excludes; /* no line has any of these parts */
 	uint32_t exit_count;
 	const struct exit_pattern *exits;
 	uint32_t delayed_count;
@@ -375,6 +385,7 @@ struct expectation {
 	const struct resource_pattern *never_stale; /* promoted with the newest data alone, at every moment of it */
 	uint32_t away_count;
 	const struct away_pattern *away;
+	struct fenced_pattern fenced;
 	struct reply_pattern reply;
 	uint32_t has_split_brain;
 	bool split_brain;
@@ -815,10 +826,11 @@ bool scenario_has_timers(const struct scenario *scenario);
 
 struct scenario_set {
 	uint32_t count;
-	struct scenario *scenarios; /* one per document and matrix combination, in order */
-	void *memory;               /* of the reader */
-	const char *text;           /* of the file, if it was read with empty values allowed; else NULL */
-	struct position mistake;    /* where the mistake stands that was told; line 0: in the whole file */
+	struct scenario *scenarios;     /* one per document and matrix combination, in order */
+	void *memory;                   /* of the reader */
+	const char *text;               /* of the file, if it was read with empty values allowed; else NULL */
+	const struct stale_name *stale; /* likewise: what its expectations name in vain (stale_names.h) */
+	struct position mistake;        /* where the mistake stands that was told; line 0: in the whole file */
 };
 
 /* Read and check a file ("-": standard input). 0, or -1 with one message in

@@ -116,8 +116,21 @@ static void print_text(FILE *to, const char *text, bool is_plain, struct value_s
 		yaml_put_text(text, to);
 }
 
-/* A node, or "app@3". */
-static bool is_plain_key(const char *text)
+/* Would YAML read this name as a number or a boolean? */
+static bool looks_like_value(const char *name)
+{
+	char *end;
+
+	(void)strtod(name, &end);
+	return (!*end && !isalpha((unsigned char)*name)) || amount_is_bool(name, &(bool){false});
+}
+
+struct value_tree *value_name(struct arena *arena, const char *name)
+{
+	return value_word(arena, looks_like_value(name) ? VALUE_TEXT : VALUE_WORD, name);
+}
+
+bool is_plain_key(const char *text)
 {
 	const char *at = text;
 
@@ -128,7 +141,12 @@ static bool is_plain_key(const char *text)
 
 void value_print_key(FILE *to, const struct value_tree *item, struct value_style style)
 {
-	print_text(to, item->key, is_plain_key(item->key) && !(style.is_verbose && item->has_text_key), style);
+	const bool is_id = !item->has_text_key && !item->key[strspn(item->key, "0123456789")];
+
+	print_text(to, item->key,
+		   is_plain_key(item->key) && (is_id || !looks_like_value(item->key)) &&
+			   !(style.is_verbose && item->has_text_key),
+		   style);
 	(void)fputc(':', to);
 }
 

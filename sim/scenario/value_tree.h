@@ -19,7 +19,7 @@ enum value_kind {
 
 struct value_tree {
 	enum value_kind kind;
-	uint32_t nodeid;     /* another spelling of the key, in a set */
+	uint32_t nodeid;     /* of the node that the key is about; 0: none */
 	const char *key;     /* NULL: none */
 	const char *text;    /* of a word or text; otherwise "" */
 	uint64_t number;     /* another spelling of the value, if has_number */
@@ -42,6 +42,8 @@ struct value_tree *value_new(struct arena *arena, enum value_kind kind);
 /* `text` and `name` must outlive the value. Without a name, it is spelled in digits. */
 struct value_tree *value_word(struct arena *arena, enum value_kind kind, const char *text);
 struct value_tree *value_number(struct arena *arena, uint64_t number, const char *name);
+/* Of a node or a group. */
+struct value_tree *value_name(struct arena *arena, const char *name);
 struct value_tree *value_truth(struct arena *arena, bool truth);
 struct value_tree *value_copy(struct arena *arena, const struct value_tree *value);
 /* Appends `item`, gives it this key, and returns it. */
@@ -53,6 +55,8 @@ struct value_style {
 	bool has_numbers; /* instead of names */
 };
 
+/* Has it only the characters of a node, a range or "app@3"? */
+bool is_plain_key(const char *text);
 /* Would value_print() write anything that can be checked? */
 bool value_is_shown(const struct value_tree *value);
 /* In flow style, without its key. */

@@ -167,7 +167,7 @@ static void dump_items(struct dump *dump, struct value_maker maker, const struct
 			json_number(&dump->json, "max_ns", expect->away[i].max_ns);
 		} else {
 			json_number(&dump->json, "program", item->owner);
-			dump_value(dump, key == EXPECT_OUTPUT ? "lines" : "status", value);
+			dump_value(dump, key == EXPECT_EXIT ? "status" : "lines", value);
 		}
 		json_close(&dump->json, '}');
 	}
@@ -212,11 +212,25 @@ static void dump_scope(struct dump *dump, struct value_maker maker, const struct
 
 void dump_expected(struct dump *dump, const struct expectation *expect)
 {
-	static const enum expect_key order[] = {
-		EXPECT_QUORATE,        EXPECT_MEMBERS,   EXPECT_INFO,    EXPECT_CALLBACKS,   EXPECT_CALLBACKS_EXCLUDE,
-		EXPECT_CALLBACKS_LAST, EXPECT_REPLY,     EXPECT_REFUSED, EXPECT_LOG,         EXPECT_OUTPUT,
-		EXPECT_EXIT,           EXPECT_RESOURCES, EXPECT_AWAY,    EXPECT_NEVER_TWICE, EXPECT_NEVER_STALE,
-		EXPECT_SPLIT_BRAIN,    EXPECT_DELAYED};
+	static const enum expect_key order[] = {EXPECT_QUORATE,
+						EXPECT_MEMBERS,
+						EXPECT_INFO,
+						EXPECT_CALLBACKS,
+						EXPECT_CALLBACKS_EXCLUDE,
+						EXPECT_CALLBACKS_LAST,
+						EXPECT_REPLY,
+						EXPECT_REFUSED,
+						EXPECT_LOG,
+						EXPECT_OUTPUT,
+						EXPECT_EXIT,
+						EXPECT_RESOURCES,
+						EXPECT_AWAY,
+						EXPECT_NEVER_TWICE,
+						EXPECT_NEVER_STALE,
+						EXPECT_OUTPUT_EXCLUDE,
+						EXPECT_FENCED,
+						EXPECT_SPLIT_BRAIN,
+						EXPECT_DELAYED};
 	struct arena arena = {0};
 	const struct value_maker maker = {.arena = &arena, .scenario = dump->scenario};
 

@@ -50,6 +50,7 @@ keys:
     split_brain: {value: true}
     within: {value: 1s, steps: [{crash: 3, expect: {members: {1: [1, 2]}}}]}
     output: {value: [goodbye], needs: programs, steps: [run: {node: 1, command: echo hello}]}
+    output_exclude: {value: [hello], needs: programs, steps: [run: {node: 1, command: echo hello}]}
     exit: {value: 1, needs: programs, steps: [run: {node: 1, command: "true"}]}
     delayed: {value: p, needs: programs, with: {programs: {p: {node: 1, run: sleep 999}}}, steps: [{run: p, expect: {exit: {p: running}}}]}
     resources: &resources
@@ -57,6 +58,7 @@ keys:
       needs: pacemaker
       with: {cluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}, tags: [H3], pacemaker: {cib: cib.xml, agents: stand-ins}, steps: [start: all]}
       steps: [wait: 1s]
+    fenced: {<<: *resources, value: [2]}
     never_twice: {<<: *resources, value: [r], steps: [isolate: 1]}
     never_stale: {<<: *resources, value: [data], steps: [crash: 2, wait: 10s, crash: 1, start: 2]}
     away: {<<: *resources, value: {max: 1s}, steps: [crash: 1]}

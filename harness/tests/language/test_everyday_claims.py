@@ -49,6 +49,8 @@ CASES = {
     "an exclusion that the next step continues": (THREE, [START, TRACK, f"{{crash: 3, expect: {{callbacks_exclude: {LOST}}}}}", "wait: 30s\n    after: 1s"],
                                                   f"{{callbacks_exclude: {LOST}}}", None),
     "the latest of a new connection": (THREE, [START, TRACK, "restart: 1", TRACK, "wait: 1s"], f"{{callbacks_last: {HELD}}}", None),
+    "a disconnected client as an exception": (THREE, [START, "trackstart: {node: all, client: app}", "restart: 2", "crash: 3"],
+                                              "{callbacks: {app: [nodelist, quorum], app@2: []}}", None),
     "the latest is old": (THREE, [START, TRACK, "isolate: 1", "wait: 1s", "crash: 3"],
                           "{callbacks_last: {app: [quorum: {quorate: false}, nodelist: {members: [1]}]}}", None),
     "the latest differs": (THREE, [START, TRACK, "isolate: 1"], f"{{callbacks_last: {HELD}}}", "it is quorum: {quorate: false}"),

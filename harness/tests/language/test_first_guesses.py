@@ -99,7 +99,6 @@ CORRECTED = [
     (expect("{quorum: true}"), "write 'quorate: true'", "quorum", "quorate"),
     (expect("quorate"), "write 'expect: {quorate: true}'", "quorate", "{quorate: true}"),
     (expect("{quorate: {1: yes}}"), "write true", "yes", "true"),
-    (expect("{members: [1, 2]}"), "write {all: [1, 2]}", "[1, 2]", "{all: [1, 2]}"),
     (expect("{expected_votes: 3}"), "write 'info: {1: {highest_expected: 3}}'", "expected_votes: 3", "info: {1: {highest_expected: 3}}"),
     (expect("{flags: {2: [QUORATE]}}"), "write 'info: {2: {flags: [QUORATE]}}'", "flags: {2: [QUORATE]}", "info: {2: {flags: [QUORATE]}}"),
     (expect("{timeout: 30s, quorate: true}"), "did you mean 'within'?", "timeout", "within"),

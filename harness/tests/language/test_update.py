@@ -38,12 +38,12 @@ def steps(text: str) -> str:
 EDITS = {
     "keys without a value": steps(f"""\
         - isolate: 3
-          expect: {{quorate‹›: {{1: true, 2: true, 3: false}}», callbacks‹›: {{app: {LOST}}}»}}   # both
+          expect: {{quorate‹›: {{3: false, others: true}}», callbacks‹›: {{app: {LOST}}}»}}   # both
         - expect:  # a step of its own‹›
-            quorate: {{1: true, 2: true, 3: false}}
+            quorate: {{3: false, others: true}}
             callbacks: {{app: []}}»
         """),
-    "no client": "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n    expect:‹›\n      quorate: {1: true, 2: true}»",
+    "no client": "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n    expect:‹›\n      quorate: true»",
     "spellings of nothing": steps("""\
         - isolate: 3
           check:
@@ -99,7 +99,7 @@ EDITS = {
         - trackstart: {node: [1, 2], client: app}
         - isolate: 3
           expect:
-            quorate: ‹true›{1: true, 2: true, 3: false}»
+            quorate: ‹true›{3: false, others: true}»
             members: {all: [1, 2‹, 3]›], 3: [3]»}
             callbacks:
               app: [nodelist, quorum: {quorate: true}]‹›
@@ -113,7 +113,7 @@ steps:
   - isolate: db3
     expect: {quorate: {east: ‹false›true», db3: ‹true›false»}, members: {db1: east, db2: [1‹›, 2»], db3: [‹db1›db3»]}}
   - crash: db1
-    expect: {quorate‹›: {db2: false, db3: false}»}
+    expect: {quorate‹›: false»}
 """,
     "a group that is replaced by one node": """\
 scenario: s
@@ -143,6 +143,60 @@ steps:
             # a comment
             split_brain:‹› false»
         """),
+    "ranges, groups, and clients that agree": """\
+scenario: s
+cluster: {nodes: 9, groups: {east: 1..6, west: [7, 8, 9]}}
+steps:
+  - start: all
+    expect: {members‹›: [1..9]»}
+  - trackstart: {node: all, client: app}
+  - isolate: west
+    expect: {quorate‹›: {east: true, west: false}», members: ‹1..9›{east: [east], west: [west]}»}
+  - isolate: 2..5
+    expect: {quorate‹›: {2..5: false, others: true}», members: {2: [‹west›2..5»]}}
+  - isolate: 9
+    expect:
+      members:‹
+      - 1› {9: [9], others: [1..8]}»
+      callbacks_last: {app: [quorum: {quorate: false}]‹›, app@1..8: [quorum: {quorate: true}]»}
+""",
+    "a restarted client is not among the others": """\
+scenario: s
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - trackstart: {node: all, client: app}
+  - restart: 2
+    expect: {callbacks_last‹›: {app@others: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}»}
+""",
+    "empty braces, and the step's own result": steps("""\
+        - setexpected: {node: 1, votes: 1}
+          expect:‹ {}›» # refused‹›
+            quorate: true
+            callbacks: {app: []}
+            reply: INVALID_PARAM»
+        - {wait: 1s, expect: {members: ‹{}›[1, 2, 3]»}}
+        """),
+    "names that look like values": """\
+scenario: s
+cluster: {nodes: ["true", b, c]}
+steps:
+  - start: all
+  - trackstart: {node: b, client: "010"}
+  - isolate: "true"
+    expect: {members‹›: {"true": ["true"], others: [b, c]}», callbacks‹›: {"010": [nodelist: {members: [b, c]}, quorum: {quorate: true}]}»}
+""",
+    "nodes that are gone": steps("""\
+        - isolate: 3
+          expect:
+            quorate: {1: true, 2: true, ‹3..5›3»: false‹, others: true›»}
+            members: {1: [1, 2‹, 4›»]‹, 4: [1, 2, 4]›»}
+            info: {1: [{of: 2, node_state: member}‹, {of: 4, node_state: member}›»]}
+            callbacks: {app: [nodelist, quorum: {nodes: {1: dead, 2: dead, 3: member‹, 4: dead›»}}]‹, app@4: []›»}
+        - expect: {quorate: ‹{4: true}›{3: false, others: true}»}
+        """),
+    "a renamed client": steps("- isolate: 3\n  expect: {callbacks: {‹old›app»: [nodelist, quorum]}}\n"),
+    "a removed client": steps("- isolate: 3\n  expect: {callbacks: {‹old: [], ›»app: [nodelist, quorum]}}\n"),
     "a declared split brain": TWO + "    expect: {split_brain: true, quorate: {1: true, 2: ‹false›true»}}\n",
     "aliases that agree": steps("""\
         - isolate: 3
@@ -199,7 +253,7 @@ matrix: {n: [3, 5], how: [crash, stop]}
 cluster: {nodes: ${n}}
 steps:
   - start: all
-  - {${how}: 1, expect: {quorate‹›: {all: true}», info: {2: {highest_expected: ${n}, node_votes: ‹2›1»}}}}
+  - {${how}: 1, expect: {quorate‹›: true», info: {2: {highest_expected: ${n}, node_votes: ‹2›1»}}}}
 ...
 ---
 scenario: b
@@ -208,6 +262,10 @@ steps: [{start: all, expect: {quorate: ‹false›true»}}]
 """,
 }
 DROPPED = {
+    "nodes that are gone": ["quorate: 3..5", "quorate: others", "members: 1: 4", "members: 4", "info: 1: this item", "callbacks: app: quorum: nodes: 4",
+                            "callbacks: app@4", "quorate: 4"],
+    "a renamed client": ["callbacks: old"],
+    "a removed client": ["callbacks: old"],
     "fields stay": ["callbacks: app: quorum"],
     "comments stay": ["callbacks: app: expected_votes: {expected_votes: 3}", "callbacks: app: quorum"],
     "some callbacks": ["callbacks_include: app: expected_votes"],
@@ -238,7 +296,7 @@ def test_the_encoding_stays_and_a_second_update_changes_nothing(program, tmp_pat
 def test_json_stays_json(update):
     scenario = {"scenario": "s", "cluster": {"nodes": 2}, "steps": [{"start": "all"}, {"trackstart": {"node": 1}, "expect": None}]}
     expect = json.loads(update(json.dumps(scenario, indent=1)).text)["steps"][1]["expect"]
-    assert expect == {"quorate": {"1": True, "2": True}, "callbacks": {"client": [{"nodelist": {"members": [1, 2]}}, {"quorum": {"quorate": True}}]}}
+    assert expect == {"quorate": True, "reply": "OK", "callbacks": {"client": [{"nodelist": {"members": [1, 2]}}, {"quorum": {"quorate": True}}]}}
 
 
 def test_json_gets_the_escapes_of_json(update):
@@ -260,7 +318,7 @@ def test_it_prints_a_diff_and_keeps_links_and_the_mode(program, tmp_path):
 
 
 @pytest.mark.parametrize("command", ["run", "check", "lint", "fmt"])
-@pytest.mark.parametrize("expect", ["", "{quorate}", "{members: {1: }}", "{callbacks: {app: [quorum: {quorate}]}}"])
+@pytest.mark.parametrize("expect", ["", "{}", "{quorate}", "{members: {1: }}", "{callbacks: {app: [quorum: {quorate}]}}"])
 def test_without_the_option_an_empty_value_is_an_error_that_names_it(program, tmp_path, command, expect):
     (tmp_path / "s.yaml").write_text(steps(f"- crash: 1\n  expect: {expect}\n"))
     done = votesim(program, command, "s.yaml", cwd=tmp_path)
@@ -273,6 +331,13 @@ def test_an_error_that_the_option_would_not_fix_does_not_name_it(program, tmp_pa
     (tmp_path / "s.yaml").write_text(steps(f"- crash: 1\n  expect: {expect}\n"))
     done = votesim(program, "check", "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and error in done.stderr and "--update" not in done.stderr
+
+
+@pytest.mark.parametrize("expect", ["{always: {quorate: {4: true}}}", "{callbacks_exclude: {old: [quorum]}}", "{info: {quorum: 2}}", "{quorate: {al: true}}"])
+def test_a_prohibition_or_a_misspelling_is_not_dropped(update, expect):
+    text = steps(f"- crash: 1\n  expect: {expect}\n")
+    done = update(text)
+    assert (done.text, done.returncode) == (text, 2)
 
 
 @pytest.mark.parametrize("arguments", [["-"], ["--list", "."], ["/dev/null"], ["--keep=kept", "."], ["--record=recording", "."]])
@@ -289,7 +354,7 @@ PARTLY = {
     "variants": (MATRIX + "    expect: {quorate‹›: {3: true}», callbacks‹›: {app: [nodelist, quorum: {quorate: true}]}»}\n", [],
                  "left out: quorate: 1: it differs between variants"),
     "variants that are not selected": (MATRIX + "    expect: {quorate‹›: {3: true}»}\n", ["--only", "s [gone=2]"], "between variants"),
-    "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: {all: [1, 2, 3]}»‹, callbacks›»}\n", ["--seeds", "1..40"],
+    "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: [1, 2, 3]»‹, callbacks›»}\n", ["--seeds", "1..40"],
               "left out: callbacks: client@1: it differs between seeds"),
     "races": (CUT + "    expect:‹›\n      quorate: {2: true}»\n", ["--strict"], "left out: quorate: 3: it depends on a race"),
     "what a bare expect then covers": (CUT + "    expect: {quorate: {2: true}‹, callbacks›»}\n  - expect: {quorate: {2‹›: true»}‹, callbacks›»}\n", [],
@@ -394,6 +459,8 @@ steps:
   - run: app@1
   - wait: 6s
     expect: {output: {app@1: ‹›[up, "costs "]»}}
+  - {run: {node: 1, command: echo beat; echo beat; exit 2}, expect‹›: {quorate: true, output: [beat], exit: 2}»}
+  - {run: app@2, expect‹›: {quorate: true, exit: {app@2: running}}»}
 """
 
 

@@ -115,7 +115,7 @@ def damage_files(directory: pathlib.Path, names: list[str], seed: int) -> dict[s
     """The pattern for each file that has changed. Files with anchors are few, so they get more damage."""
     patterns = {}
     for name in names:
-        text = (directory / name).read_text()
+        text = (directory / name).read_text() + "\n\n"  # not formatted, so that long lines keep their layout
         damaged, pattern = damage(text, random.Random(f"{seed} {name}"), 0.5 if ANCHOR.search(text) else 0.15)
         if damaged != text:
             (directory / name).write_text(damaged)

@@ -108,7 +108,8 @@ def parser_tables(spec: Json) -> str:
 # ---- the schema ----
 
 PLACEHOLDER = r"\$\{[A-Za-z_][A-Za-z0-9_.-]*\}"
-NODE = rf"[0-9]+|0x[0-9a-fA-F]+|0o[0-7]+|[^ ,;#]*[A-Za-z][^ ,;#]*|.*{PLACEHOLDER}.*"
+RANGE = r"[0-9]+\.\.[0-9]+"
+NODE = rf"[0-9]+|{RANGE}|0x[0-9a-fA-F]+|0o[0-7]+|[^ ,;#]*[A-Za-z][^ ,;#]*|.*{PLACEHOLDER}.*"
 NUMBER_MAX = 2**32 - 1
 
 
@@ -211,9 +212,10 @@ class Schema:
             return {"$comment": entry["description"], **self.value(entry["value"])}
         if "names" in entry:
             return {"$comment": entry["description"], "anyOf": [*self.spellings(entry), reference("placeholder")]}
-        fragment = {key: value.replace("${}", PLACEHOLDER) if key == "pattern" else value for key, value in entry["json"].items()}
+        fragment = {key: value.replace("${range}", f"^{RANGE}$").replace("${}", PLACEHOLDER) if key == "pattern" else value
+                    for key, value in entry["json"].items()}
         if "items" in fragment:
-            fragment["items"] = reference(fragment["items"])
+            fragment["items"] = self.value(fragment["items"])
         return {"$comment": entry["description"], **fragment}
 
     def spellings(self, entry: Json) -> list[Json]:

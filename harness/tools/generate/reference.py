@@ -61,7 +61,7 @@ CALLBACKS = {"nodelist": "nodelistCallback", "quorum": "quorumCallback", "expect
 
 # Types whose name says enough, and those that "Values" explains.
 PLAIN_TYPES = ("text", "boolean", "number", "number64", "userName")
-TYPES = ("switch", "duration", "millis", "ratio", "id", "nodeid", "idList", "nodes", "machine", "machines", "machineList", "error", "trackFlags",
+TYPES = ("switch", "duration", "millis", "ratio", "id", "nodeid", "range", "idList", "nodes", "machine", "machines", "machineList", "error", "trackFlags",
          "infoFlags", "nodeState", "dispatchType", "clientName", "deviceName", "nodeName")
 TYPE_NAMES = {"number64": "64-bit number", "id": "node", "nodeid": "node or id", "idList": "list of nodes", "nodeName": "node name", "userName": "user name", "trackFlags": "track flags", "infoFlags": "info flags",
               "nodeState": "node state", "dispatchType": "dispatch type", "clientName": "client", "deviceName": "device name",

@@ -44,7 +44,8 @@ static bool one_in(struct timed_draw *draw, uint64_t n)
 /* These keys count from the start of the step, so a fault would change their meaning. */
 static bool expects_cluster_events(const struct expectation *expect)
 {
-	return expect_total(expect, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_RESOURCE);
+	return expect_total(expect, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_RESOURCE | ABOUT_CLUSTER) ||
+	       expect->output_exclude_count;
 }
 
 static bool takes_faults(const struct scenario *scenario, uint32_t index)

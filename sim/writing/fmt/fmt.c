@@ -13,6 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/writing/fmt/layout.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/writing/fmt/scalar.h"
 #include "sim/stage/findings.h"
 
@@ -140,4 +141,18 @@ enum fmt_result fmt_text(const char *text, size_t size, const char *path, char *
 	}
 	arena_free(job.reading.arena.blocks);
 	return result;
+}
+
+char *fmt_layout(const char *text)
+{
+	const size_t mark = utf8_mark(text, strlen(text));
+	struct fmt_job job = {
+		.reading = {.path = "", .variant = ""}, .text = text + mark, .size = strlen(text) - mark};
+	char *formatted = NULL;
+
+	if (attempt(&job.reading, read_and_lay_out, &job) && attempt(&job.reading, read_again, &job) &&
+	    same_source(job.source, job.again))
+		formatted = text_format("%.*s", (int)job.formatted.size, job.formatted.bytes);
+	arena_free(job.reading.arena.blocks);
+	return formatted;
 }

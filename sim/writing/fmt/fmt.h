@@ -18,5 +18,7 @@ enum fmt_result {
  */
 enum fmt_result fmt_text(const char *text, size_t size, const char *path, char **formatted, size_t *formatted_size,
 			 char *message, size_t message_size);
+/* The same layout of any YAML, also of a scenario with empty values. The caller frees it. NULL: there is none. */
+char *fmt_layout(const char *text);
 
 #endif

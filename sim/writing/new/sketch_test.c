@@ -91,8 +91,8 @@ static void what_was_seen_is_expected(void **state)
 	assert_non_null(strstr(text, "scenario: mine\n"));
 	assert_non_null(strstr(text, "  - partition: [[1, 2], [3]]"));
 	assert_non_null(strstr(text,
-			       "      quorate: {1: true, 2: true, 3: false}\n"
-			       "      members: {1: [1, 2], 3: [3]}\n"
+			       "      quorate: {3: false, others: true}\n"
+			       "      members: {3: [3], others: [1, 2]}\n"
 			       "      callbacks:\n"
 			       "        watcher:\n"
 			       "          - nodelist: {members: [1, 2]}\n"

@@ -88,6 +88,7 @@ static bool is_of_property(const struct scenario *scenario, const struct verdict
 	case EXPECTED_OUTPUT:
 	case EXPECTED_EXIT:
 	case EXPECTED_DOWNTIME:
+	case EXPECTED_FENCED:
 		return false;
 	default:
 		return true;

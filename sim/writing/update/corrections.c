@@ -11,6 +11,8 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/node_groups.h"
+#include "sim/scenario/stale_names.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/yaml_tree.h"
 #include "sim/writing/update/source_edits.h"
@@ -22,13 +24,14 @@ struct file_rewrite {
 	const char *text, *result;
 	const struct scenario *const *runs; /* in the order of the file */
 	uint32_t run_count;
-	struct observed *observed;
+	struct observed *observed; /* NULL: only stale names are dropped */
+	const struct stale_name *stale;
 	struct source_edits edits;
 	struct texts noted;
 	FILE *notes;
-	bool is_json;        /* the current document */
-	bool allows_others;  /* no node or group of that document has this name */
-	enum expect_key key; /* the current one */
+	bool is_json;            /* the current document */
+	struct node_words words; /* of that document */
+	enum expect_key key;     /* the current one */
 };
 
 struct value_slot {                             /* a value in the file */
@@ -56,6 +59,12 @@ static bool is_empty(const struct node *node)
 {
 	return node->kind == NODE_SCALAR && node->style == SCALAR_PLAIN && amount_is_null(node->text) &&
 	       (!node->tag || strcmp(node->tag, "!!null") == 0);
+}
+
+/* `expect` and its keys are also filled in if they have only braces. */
+static bool is_blank(const struct node *node)
+{
+	return is_empty(node) || (node->kind == NODE_MAP && !node->count);
 }
 
 static bool has_reference(const struct node *node)
@@ -106,7 +115,7 @@ static const struct node *value_named(const struct node *map, const char *key)
 {
 	for (size_t i = 0; i < map->count; i++)
 		if (strcmp(resolved(map->items[2 * i])->text, key) == 0)
-			return map->items[2 * i + 1];
+			return resolved(map->items[2 * i + 1]);
 	return NULL;
 }
 
@@ -165,13 +174,13 @@ static bool fill(struct file_rewrite *rewrite, struct value_slot slot, const str
 {
 	note_left_out(rewrite, slot.key, slot.label, value);
 	if (!value_is_shown(value))
-		return slot.node->anchor || !is_empty(slot.node);
-	edit_value(&rewrite->edits, slot.node, value, style_of(rewrite, slot.node),
+		return slot.node->anchor || !is_blank(slot.node);
+	edit_value(&rewrite->edits, slot.node, shortened(&rewrite->words, value), style_of(rewrite, slot.node),
 		   slot.parent->kind == NODE_MAP && !slot.parent->flow ? slot.key : NULL);
 	return true;
 }
 
-static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, const struct item_edit *items)
+static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, struct item_edit *items)
 {
 	for (uint32_t i = 0; i < slot.node->count * node_width(slot.node); i++)
 		if (items[i / node_width(slot.node)].is_removed && contains(slot.node->items[i], is_needed_elsewhere))
@@ -180,6 +189,7 @@ static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, c
 		note_left_out(rewrite, slot.key, slot.label, items[i].before);
 		if (items[i].is_removed && slot.node->kind == NODE_LIST && slot.seen->kind != VALUE_SET)
 			note_dropped(rewrite, slot, slot.node->items[i], i);
+		items[i].before = shortened(&rewrite->words, items[i].before);
 	}
 	edit_items(&rewrite->edits, slot.node, items, style_of(rewrite, slot.node));
 	return true;
@@ -297,10 +307,13 @@ static bool correct_items(struct file_rewrite *rewrite, struct value_slot slot)
 			(void)correct_to(rewrite, inner_slot(rewrite, item, 0), slot.written->items[i],
 					 seen->items[pairs[i]]);
 	}
-	for (uint32_t i = 0, next = 0; i <= count; i++)
+	for (uint32_t i = 0, next = 0; i <= count; i++) {
+		*items[i].before = *seen; /* a part of it, of the same kind */
+		items[i].before->count = 0;
 		for (; !items[i].is_removed && next < (i < count ? pairs[i] : seen->count); next++)
 			if (!is_paired[next])
 				(void)value_put(items[i].before, seen->items[next]->key, seen->items[next]);
+	}
 	free(pairs);
 	return change_items(rewrite, slot, items);
 }
@@ -339,6 +352,11 @@ static const struct subject_fact *place_of(const struct file_rewrite *rewrite, s
 	return place ? place : observed_at(rewrite->observed, rewrite->key, start_of(slot.node));
 }
 
+static bool is_for_the_rest(const struct node *key, const struct subject_fact *place)
+{
+	return is_others(key) || (place->group && strcmp(key->text, place->group) == 0);
+}
+
 /* `exceptions` gets the subjects that need a key of their own. NULL: there is no place for one. */
 static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *exceptions)
 {
@@ -354,6 +372,8 @@ static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, 
 		       (rewrite->edits.proposed != proposed || !is_of_matrix ||
 			leave_alone(rewrite, slot, "it has a value of the matrix"));
 	kept = split_subjects(place, has_empty, exceptions);
+	for (uint32_t i = 0; !is_for_the_rest(slot.key, place) && i < exceptions->count; i++)
+		exceptions->items[i]->nodeid = 0; /* only a single node takes precedence over a group */
 	if (kept)
 		return (!has_empty && !kept->is_wrong) || correct_to(rewrite, slot, kept->written, kept->seen);
 	return !is_empty(slot.node);
@@ -391,12 +411,12 @@ static bool correct_entry(struct file_rewrite *rewrite, struct value_slot slot)
 
 static bool fill_key(struct file_rewrite *rewrite, struct value_slot slot, const struct subject_fact *place)
 {
-	const struct value_tree *value = place ? whole_value(place, rewrite->key, rewrite->allows_others) : NULL;
+	const struct value_tree *value = place ? whole_value(place, rewrite->key, &rewrite->words) : NULL;
 
 	if (value && (value->kind != VALUE_FIELDS || value->count || value->unknown))
 		return fill(rewrite, slot, value);
 	note(rewrite, slot.key, "left out:", slot.label, "there is nothing to check in this step");
-	return slot.node->anchor || !is_empty(slot.node);
+	return slot.node->anchor || !is_blank(slot.node);
 }
 
 static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
@@ -406,15 +426,16 @@ static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
 	if (!expect_key_is_updated(rewrite->key))
 		return true;
-	if (slot.node->kind == NODE_MAP && rewrite->key != EXPECT_REPLY)
+	if (slot.node->kind == NODE_MAP && slot.node->count && rewrite->key != EXPECT_REPLY)
 		return correct_pairs(rewrite, slot, correct_entry, 1);
 	place = place_of(rewrite, slot);
-	if (is_empty(slot.node))
+	if (is_blank(slot.node))
 		return fill_key(rewrite, slot, place);
 	if (rewrite->key == EXPECT_SPLIT_BRAIN && is_wrong_anywhere(place) && !place->written->number)
 		return leave_alone(rewrite, slot,
 				   "'false' forbids a split brain: write 'true' yourself if you accept it");
-	if (is_wrong_anywhere(place) && !has_reference(slot.node) && subjects_differ(place)) /* quorate: true */
+	if (is_wrong_anywhere(place) && !contains(slot.node, has_reference) &&
+	    subjects_differ(place)) /* quorate: true */
 		return fill_key(rewrite, slot, place);
 	return correct_place(rewrite, slot, NULL);
 }
@@ -423,16 +444,63 @@ static bool correct_expect(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	struct value_tree *keys = value_new(&rewrite->reading.arena, VALUE_FIELDS);
 
-	slot.label = "";
-	if (slot.node->kind == NODE_MAP)
-		return correct_pairs(rewrite, slot, correct_key, value_named(slot.node, "within") ? 2 : 1);
+	if (!is_blank(slot.node))
+		return slot.node->kind != NODE_MAP ||
+		       correct_pairs(rewrite, slot, correct_key, value_named(slot.node, "within") ? 2 : 1);
 	keys->prefers_block = true;
-	for (rewrite->key = 0; is_empty(slot.node) && rewrite->key < EXPECT_KEY_COUNT; rewrite->key++)
-		if (place_of(rewrite, slot))
+	for (rewrite->key = 0; rewrite->key < EXPECT_KEY_COUNT; rewrite->key++) {
+		const struct subject_fact *place = place_of(rewrite, slot);
+
+		if (place && (place->next || !place->is_idle))
 			(void)value_put(keys, expect_key_name(rewrite->key),
-					whole_value(place_of(rewrite, slot), rewrite->key, rewrite->allows_others));
+					whole_value(place, rewrite->key, &rewrite->words));
+	}
 	return !keys->count || fill(rewrite, slot, keys);
 }
+
+/* ---- stale names ---- */
+
+/* Returns false if the node is to be removed. */
+static bool replace_if_stale(struct file_rewrite *rewrite, const char *label, const struct node *node)
+{
+	const struct stale_name *stale = stale_name_at(rewrite->stale, start_of(node));
+	struct arena *arena = &rewrite->reading.arena;
+	const struct value_tree *replacement;
+
+	if (!stale || has_reference(node))
+		return true;
+	label = take_format(&rewrite->reading, "%s: %s", label, node->kind == NODE_SCALAR ? node->text : "this item");
+	if (!stale->replacement) {
+		note(rewrite, node, "dropped:", label, stale->why);
+		return false;
+	}
+	note(rewrite, node, "dropped:", label,
+	     take_format(&rewrite->reading, "%s; %s takes its place", stale->why, stale->replacement));
+	replacement = strcmp(stale->replacement, "[]") == 0
+			      ? value_new(arena, VALUE_SET)
+			      : value_word(arena, is_plain_key(stale->replacement) ? VALUE_WORD : VALUE_TEXT,
+					   stale->replacement);
+	edit_value(&rewrite->edits, node, replacement, (struct value_style){.is_json = rewrite->is_json}, NULL);
+	return true;
+}
+
+static bool drop_stale(struct file_rewrite *rewrite, struct value_slot slot)
+{
+	struct item_edit *items;
+
+	if (slot.node->kind == NODE_SCALAR)
+		return slot.node == slot.key || !slot.node->raw || replace_if_stale(rewrite, slot.label, slot.node);
+	items = new_item_edits(&rewrite->edits, slot.node);
+	for (uint32_t i = 0; i < slot.node->count; i++) {
+		const struct value_slot item = inner_slot(rewrite, slot, i);
+
+		items[i].is_removed = !replace_if_stale(rewrite, slot.label, item.key) || !drop_stale(rewrite, item);
+	}
+	edit_items(&rewrite->edits, slot.node, items, style_of(rewrite, slot.node));
+	return true;
+}
+
+/* ---- documents ---- */
 
 static bool has_verb(const struct node *step)
 {
@@ -450,14 +518,51 @@ static bool correct_steps(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const char *name = slot.siblings ? canonical_key(&words_step, slot.key->text) : "";
 
-	if (strcmp(name, "expect") == 0)
-		return correct_expect(rewrite, slot) || !has_verb(slot.parent);
 	slot.label = "";
+	if (strcmp(name, "expect") == 0)
+		return (rewrite->observed ? correct_expect : drop_stale)(rewrite, slot) || !has_verb(slot.parent);
 	if (slot.node->kind == NODE_MAP && strcmp(name, "matrix") != 0)
 		return correct_pairs(rewrite, slot, correct_steps, 0);
 	for (uint32_t i = 0; slot.node->kind == NODE_LIST && strcmp(name, "matrix") != 0 && i < slot.node->count; i++)
 		(void)correct_steps(rewrite, inner_slot(rewrite, slot, i));
 	return true;
+}
+
+/* Returns false if one of them is not a node, or depends on the variant. */
+static bool add_group_members(struct value_tree *group, const struct scenario *scenario, const struct node *members)
+{
+	const int node = members->kind == NODE_SCALAR ? scenario_find_node(scenario, members->text) : -1;
+	uint32_t first = 0, last = 0;
+
+	for (uint32_t i = 0; i < members->count; i++)
+		if (!add_group_members(group, scenario, resolved(members->items[i])))
+			return false;
+	if (node >= 0)
+		first = last = scenario->nodes[node].nodeid;
+	else if (members->kind != NODE_SCALAR || !parse_node_range(members->text, &first, &last))
+		return members->kind == NODE_LIST;
+	for (uint64_t id = first; id <= last; id++)
+		(void)value_put(group, NULL, value_number(group->arena, id, NULL));
+	return true;
+}
+
+static struct node_words words_of_cluster(struct arena *arena, const struct scenario *scenario,
+					  const struct node *cluster)
+{
+	const struct node *groups = cluster ? value_named(cluster, "groups") : NULL;
+	const struct node_words words = {value_new(arena, VALUE_FIELDS),
+					 cluster && !contains(cluster, is_others) &&
+						 scenario_find_node(scenario, "others") < 0};
+
+	for (size_t i = 0; groups && i < groups->count; i++) {
+		const struct node *name = resolved(groups->items[2 * i]);
+		struct value_tree *group = value_new(arena, VALUE_SET);
+
+		if (is_plain_key(name->text) &&
+		    add_group_members(group, scenario, resolved(groups->items[2 * i + 1])))
+			(void)value_put(words.groups, name->text, group);
+	}
+	return words;
 }
 
 static void rewrite_documents(void *ctx)
@@ -467,16 +572,15 @@ static void rewrite_documents(void *ctx)
 
 	rewrite->edits = (struct source_edits){.reading = &rewrite->reading, .source = source};
 	for (uint32_t i = 0, run = 0; i < source->document_count; i++) {
-		const struct node *root = source->documents[i].root, *cluster;
+		const struct node *root = source->documents[i].root;
 		const uint32_t first = run;
 
 		while (run < rewrite->run_count && rewrite->runs[run]->at.line == start_of(root).line)
 			run++;
 		if (run == first)
 			continue;
-		cluster = value_named(root, "cluster");
-		rewrite->allows_others = cluster && !contains(cluster, is_others) &&
-					 scenario_find_node(rewrite->runs[first], "others") < 0;
+		rewrite->words =
+			words_of_cluster(&rewrite->reading.arena, rewrite->runs[first], value_named(root, "cluster"));
 		rewrite->is_json = root->flow && root->items[0]->style == SCALAR_DOUBLE;
 		(void)correct_steps(rewrite, (struct value_slot){.key = root, .node = root});
 	}
@@ -499,6 +603,7 @@ char *rewrite_expectations(const struct scenario_set *set, const struct scenario
 		.runs = runs,
 		.run_count = run_count,
 		.observed = observed,
+		.stale = set->stale,
 		.notes = notes,
 	};
 
@@ -513,4 +618,10 @@ char *rewrite_expectations(const struct scenario_set *set, const struct scenario
 	texts_free(&rewrite.noted);
 	arena_free(rewrite.reading.arena.blocks);
 	return result;
+}
+
+char *drop_stale_names(const struct scenario_set *set, const struct scenario *const *runs, uint32_t run_count,
+		       FILE *notes)
+{
+	return rewrite_expectations(set, runs, run_count, NULL, notes);
 }

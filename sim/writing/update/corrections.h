@@ -10,5 +10,8 @@
  */
 char *rewrite_expectations(const struct scenario_set *set, const struct scenario *const *runs, uint32_t run_count,
 			   struct observed *observed, FILE *notes);
+/* Likewise removes or replaces what set->stale lists, and prints a line for each. */
+char *drop_stale_names(const struct scenario_set *set, const struct scenario *const *runs, uint32_t run_count,
+		       FILE *notes);
 
 #endif

@@ -64,6 +64,7 @@ void observed_add(struct observed *observed, uint32_t step, enum expect_key key,
 		return;
 	fact->is_wrong |= shown.is_wrong;
 	fact->is_idle &= shown.is_idle;
+	fact->is_restarted |= shown.is_restarted;
 	fact->count++;
 	observed->uses = doubled(observed->uses, observed->use_count, sizeof *observed->uses);
 	observed->uses[observed->use_count++] = (struct fact_use){fact, step, key};

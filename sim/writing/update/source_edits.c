@@ -160,12 +160,20 @@ void edit_value(struct source_edits *edits, const struct node *node, const struc
 {
 	const struct fmt_source *source = edits->source;
 	const char *text = flow_text(edits, value, style);
+	const bool is_block = key && needs_block(edits, value, node->end.column + 1);
 	uint32_t end = content_end(source, node);
 	struct text_stream stream;
 
-	if (node->raw) {
+	if (node->count && !node->flow) {
+		propose(edits, node, token_end_before(source, node->items[0]->begin.offset), end,
+			take_format(edits->reading, " %s", text), 0);
+	} else if (node->raw) {
 		propose(edits, node, content_start(source, node), end, text, (uint32_t)node->block_column + 2);
-	} else if (key && needs_block(edits, value, node->end.column + 1)) {
+	} else if (node->flow && (node->count || !is_block)) {
+		propose(edits, node, content_start(source, node), end, text, node->start.column);
+	} else if (is_block) {
+		if (node->flow)
+			propose(edits, node, token_end_before(source, content_start(source, node)), end, "", 0);
 		end = line_end(source, end);
 		print_block(edits, text_open(&stream), value, line_break(edits, end), (int)key->start.column + 2);
 		propose(edits, node, end, end, kept_text(edits, &stream), 0);

@@ -24,7 +24,7 @@ struct source_edits { /* the reading has the texts; the caller frees `known` and
 	struct source_edit *list; /* by number in `known` */
 };
 
-/* Replaces a scalar or fills in an empty one. Below `key`, which may be NULL, a long value becomes a block. */
+/* Replaces a value or fills in an empty one. Below `key`, which may be NULL, a long value becomes a block. */
 void edit_value(struct source_edits *edits, const struct node *node, const struct value_tree *value,
 		struct value_style style, const struct node *key);
 

@@ -4,6 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
+#include "sim/judge/fenced_nodes.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/scenario/expect_values.h"
 #include "sim/writing/update/value_match.h"
@@ -79,6 +80,17 @@ static struct value_tree *seen_nodes(const struct step_recorder *recorder, uint3
 	return nodes;
 }
 
+static struct value_tree *seen_fenced(const struct step_recorder *recorder)
+{
+	struct value_tree *nodes = value_new(recorder->maker.arena, VALUE_SET);
+
+	for (uint32_t i = 0; i < recorder->scenario->node_count; i++)
+		if (node_was_fenced(recorder->judge, i))
+			(void)value_put(nodes, NULL,
+					node_value(recorder->maker, recorder->scenario->nodes[i].nodeid));
+	return nodes;
+}
+
 static uint32_t usual_info_fields(const struct info_pattern *pattern)
 {
 	return pattern->of ? 1u << INFO_NODE_STATE | 1u << INFO_NODE_VOTES
@@ -103,8 +115,6 @@ static void see_node(const struct step_recorder *recorder, enum expect_key key, 
 					     : seen_info(recorder, *(const struct info_pattern *)(const void *)item);
 	fact->group = node->up ? "all" : NULL;
 	fact->is_idle = recorder->is_example && (node->paused || !node->up);
-	if (recorder->is_example && key == EXPECT_MEMBERS && fact->seen->count)
-		fact->is_idle |= fact->seen->items[0]->number != recorder->scenario->nodes[item->owner].nodeid;
 }
 
 /* ---- events ---- */
@@ -192,7 +202,8 @@ static bool see_callbacks(const struct step_recorder *recorder, const struct cal
 			  struct subject_fact *fact)
 {
 	const struct scenario_client *client = &recorder->scenario->clients[expected->client];
-	const enum verb verb = recorder->scenario->steps[recorder->step].verb;
+	const struct step *step = &recorder->scenario->steps[recorder->step];
+	const enum verb verb = step->verb;
 	bool is_all_from_wait = verb == VERB_NONE;
 
 	fact->group = client->name;
@@ -206,6 +217,7 @@ static bool see_callbacks(const struct step_recorder *recorder, const struct cal
 	}
 	if (expected->key != EXPECT_CALLBACKS)
 		fact->seen = some_events(fact->written, fact->seen);
+	fact->is_restarted = verb == VERB_RESTART && index_list_has(&step->nodes, client->node);
 	fact->is_idle = !fact->seen->count && (expected->key != EXPECT_CALLBACKS ||
 					       !client_could_listen(recorder->judge, expected->client) ||
 					       (client->manual && verb != VERB_DISPATCH && !recorder->is_example));
@@ -262,11 +274,25 @@ static void see_log(const struct step_recorder *recorder, uint32_t node, struct 
 		fact->seen->unknown = "there are too many lines";
 }
 
+/* Of a heartbeat, one line is enough. */
+static void drop_repeated_lines(struct value_tree *lines)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < lines->count; i++)
+		if (!kept || strcmp(lines->items[kept - 1]->text, lines->items[i]->text) != 0)
+			lines->items[kept++] = lines->items[i];
+	lines->count = kept;
+}
+
 static bool see_output(const struct step_recorder *recorder, uint32_t program, struct subject_fact *fact)
 {
 	const bool passes = see_lines(recorder, EXPECT_OUTPUT, program, fact);
+	struct value_tree *all = fact->seen;
 
 	fact->seen = passes && fact->written->count ? fact->written : some_events(fact->written, fact->seen);
+	if (fact->seen == all)
+		drop_repeated_lines(all);
 	if (fact->seen->count > OUTPUT_LINES_MAX + fact->written->count)
 		fact->seen->unknown = "there are too many lines";
 	return passes;
@@ -328,6 +354,28 @@ static struct value_tree *seen_reply(const struct step_recorder *recorder, const
 
 /* ---- steps ---- */
 
+/* The id of the subject's node, if a group or a range may stand for that in its key; otherwise 0. */
+static uint32_t joinable_node(const struct scenario *scenario, enum expect_key key, uint32_t owner)
+{
+	if (expect_key_is(key, ABOUT_CLIENT) && !scenario->clients[owner].real)
+		return scenario->nodes[scenario->clients[owner].node].nodeid;
+	return expect_key_is(key, ABOUT_NODE | ABOUT_DAEMON) ? scenario->nodes[owner].nodeid : 0;
+}
+
+/* `app` can stand for a program only in an expectation that is about all its instances. */
+static const char *program_group(const struct scenario *scenario, const struct expectation *expect,
+				 enum expect_key key, uint32_t program)
+{
+	const char *name = scenario->programs[program].instance_of;
+	uint32_t missing = 0;
+
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		missing += scenario->programs[i].instance_of == name;
+	for (uint32_t i = 0; i < expect_count(expect, key); i++)
+		missing -= scenario->programs[expect_item_at(expect, key, i)->owner].instance_of == name;
+	return missing ? NULL : name;
+}
+
 static void record_item(const struct step_recorder *recorder, const struct expectation *expect, enum expect_key key,
 			const void *pattern)
 {
@@ -350,6 +398,8 @@ static void record_item(const struct step_recorder *recorder, const struct expec
 		passes = see_output(recorder, item->owner, &fact);
 	else if (key == EXPECT_EXIT)
 		see_exit(recorder, pattern, &fact);
+	else if (key == EXPECT_FENCED)
+		fact.seen = seen_fenced(recorder);
 	else if (key == EXPECT_RESOURCES)
 		fact.seen = seen_nodes(recorder, 0, fact.written->key);
 	else
@@ -357,8 +407,10 @@ static void record_item(const struct step_recorder *recorder, const struct expec
 			recorder->maker.arena,
 			is_true_now(recorder, (struct expectation){.has_split_brain = 1, .split_brain = true}));
 	if (expect_key_is(key, ABOUT_PROGRAM))
-		fact.group = recorder->scenario->programs[item->owner].instance_of;
+		fact.group = program_group(recorder->scenario, expect, key, item->owner);
 	fact.seen->key = fact.written->key;
+	fact.seen->has_text_key = fact.written->has_text_key;
+	fact.seen->nodeid = joinable_node(recorder->scenario, key, item->owner);
 	fact.is_wrong = !passes && !value_matches(fact.written, fact.seen);
 	observed_add(recorder->observed, recorder->step, key, item->at, fact);
 }

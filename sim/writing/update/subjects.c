@@ -5,11 +5,9 @@
 #include "sim/scenario/expect_keys.h"
 #include "sim/writing/update/value_match.h"
 
-#define NODES_LISTED_MAX 9u /* with more, one key stands for the usual value of `quorate` */
-
 static bool are_alike(const struct subject_fact *one, const struct subject_fact *other)
 {
-	return value_matches(one->seen, other->seen) && value_matches(other->seen, one->seen);
+	return values_are_equal(one->seen, other->seen);
 }
 
 /* Without `member`, all are. */
@@ -33,7 +31,7 @@ static const struct subject_fact *usual_fact(const struct subject_fact *place, c
 	uint32_t lead = 0;
 
 	for (; place; place = place->next) {
-		if (!is_in_group_of(place, member))
+		if (!is_in_group_of(place, member) || (member && place->is_idle))
 			continue;
 		if (!value_is_shown(place->seen))
 			return NULL;
@@ -66,8 +64,11 @@ const struct value_tree *common_value(const struct subject_fact *place)
 
 static struct value_tree *put_fact(struct value_tree *map, const char *key, const struct subject_fact *fact)
 {
+	struct value_tree *entry = value_put(map, key, value_copy(fact->seen->arena, fact->seen));
+
 	map->prefers_block |= fact->seen->prefers_block;
-	return value_put(map, key, value_copy(fact->seen->arena, fact->seen));
+	entry->nodeid = key == fact->seen->key ? entry->nodeid : 0;
+	return entry;
 }
 
 static void put_subject(struct value_tree *map, const struct subject_fact *place, const struct subject_fact *fact)
@@ -93,47 +94,85 @@ const struct subject_fact *split_subjects(const struct subject_fact *place, bool
 	return kept;
 }
 
-/* The value for the key of the whole group. NULL: each of its subjects is named. */
+/* Do the nodes differ, and is each in a group of nodes that agree? Then the names of the groups say it best. */
+static bool differ_by_group(const struct subject_fact *place, const struct node_words *words)
+{
+	struct value_tree *map = value_new(place->seen->arena, VALUE_FIELDS);
+	uint32_t groups = 0;
+
+	if (!words->groups->count || !subjects_differ(place))
+		return false;
+	for (const struct subject_fact *fact = place; fact; fact = fact->next)
+		put_subject(map, place, fact);
+	map = shortened(words, map);
+	for (uint32_t i = 0; i < map->count; i++)
+		for (uint32_t k = 0; k < words->groups->count; k++)
+			groups += strcmp(map->items[i]->key, words->groups->items[k]->key) == 0;
+	return groups == map->count;
+}
+
+/* How the key of a whole group leaves out its subjects that have nothing to check. */
+enum idle_subjects { NONE_IDLE, IDLE_RESTARTED, IDLE_AS_EXCEPTIONS, IDLE_NEED_NAMES };
+
+static enum idle_subjects idle_subjects_of(const struct subject_fact *first, const struct subject_fact *usual,
+					   enum expect_key key, bool allows_others)
+{
+	enum idle_subjects idle = NONE_IDLE;
+
+	for (const struct subject_fact *fact = first; fact; fact = fact->next) {
+		if (!is_in_group_of(fact, first) || !fact->is_idle)
+			continue;
+		if (!fact->is_restarted || usual->is_restarted || !allows_others)
+			return key == EXPECT_CALLBACKS && usual->seen->count ? IDLE_AS_EXCEPTIONS : IDLE_NEED_NAMES;
+		idle = IDLE_RESTARTED;
+	}
+	return idle;
+}
+
+/* The value for the key of the whole group, which also covers nodes that are added later. NULL: each subject is named. */
 static const struct subject_fact *fact_for_group(const struct subject_fact *place, const struct subject_fact *first,
-						 enum expect_key key)
+						 bool is_of_nodes, const struct node_words *words)
 {
 	const struct subject_fact *usual = first->group ? usual_fact(place, first) : NULL;
-	const bool is_of_nodes = expect_key_is(key, ABOUT_NODE);
-	uint32_t alike = 0, count = 0;
-	bool has_partial = false;
+	const bool is_pair = place->next && !place->next->next;
 
-	for (const struct subject_fact *fact = place; usual && fact; fact = fact->next) {
-		if (!is_in_group_of(fact, first) && !is_of_nodes)
-			continue;
-		if (!fact->group || fact->is_idle || (is_partial(place, fact) && !are_alike(usual, fact)))
-			return NULL;
-		has_partial |= is_partial(place, fact);
-		alike += are_alike(usual, fact);
-		count++;
-	}
-	if (key == EXPECT_QUORATE && count <= NODES_LISTED_MAX && !has_partial)
+	if (usual && is_of_nodes && (is_pair ? subjects_differ(place) : differ_by_group(place, words)))
 		return NULL;
-	return alike > 1 || (count == 1 && !is_of_nodes) ? usual : NULL;
+	for (const struct subject_fact *fact = place; usual && fact; fact = fact->next)
+		if ((is_of_nodes || is_in_group_of(fact, first)) &&
+		    (!fact->group || (is_partial(place, fact) && !are_alike(usual, fact))))
+			return NULL;
+	return usual;
 }
 
 /* `app` comes before its exceptions, and `others` after them. */
 static void put_group(struct value_tree *map, const struct subject_fact *place, const struct subject_fact *first,
-		      enum expect_key key, bool allows_others)
+		      enum expect_key key, const struct node_words *words)
 {
-	const struct subject_fact *usual = fact_for_group(place, first, key);
-	const bool is_last = usual && allows_others && expect_key_is(key, ABOUT_NODE);
+	const bool is_of_nodes = expect_key_is(key, ABOUT_NODE);
+	const struct subject_fact *usual = fact_for_group(place, first, is_of_nodes, words);
+	const enum idle_subjects idle =
+		usual ? idle_subjects_of(first, usual, key, words->allows_others) : IDLE_NEED_NAMES;
+	const bool is_last = idle == IDLE_RESTARTED || (is_of_nodes && words->allows_others);
 	const uint32_t count = map->count;
 
+	usual = idle == IDLE_NEED_NAMES ? NULL : usual;
 	if (usual && !is_last)
 		(void)put_fact(map, first->group, usual);
-	for (const struct subject_fact *fact = first; fact; fact = fact->next)
-		if (is_in_group_of(fact, first) && !fact->is_idle && (!usual || !are_alike(usual, fact)))
+	for (const struct subject_fact *fact = first; fact; fact = fact->next) {
+		const bool is_covered =
+			usual && are_alike(usual, fact) && !(idle == IDLE_RESTARTED && fact->is_restarted);
+
+		if (is_in_group_of(fact, first) && (fact->is_idle ? idle == IDLE_AS_EXCEPTIONS : !is_covered))
 			put_subject(map, place, fact);
-	if (is_last)
+	}
+	if (usual && idle == IDLE_RESTARTED)
+		(void)put_fact(map, value_format(map->arena, "%s@others", first->group), usual);
+	else if (usual && is_last)
 		(void)put_fact(map, map->count > count ? "others" : "all", usual);
 }
 
-struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, bool allows_others)
+struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, const struct node_words *words)
 {
 	struct value_tree *seen = place->seen, *map = value_new(seen->arena, VALUE_FIELDS);
 
@@ -146,7 +185,10 @@ struct value_tree *whole_value(const struct subject_fact *place, enum expect_key
 		while (!is_in_group_of(first, fact))
 			first = first->next;
 		if (first == fact)
-			put_group(map, place, fact, key, allows_others);
+			put_group(map, place, fact, key, words);
 	}
+	if ((key == EXPECT_QUORATE || key == EXPECT_MEMBERS) && map->count == 1 &&
+	    strcmp(map->items[0]->key, "all") == 0)
+		return map->items[0];
 	return map;
 }

@@ -3,6 +3,7 @@
 #define SIM_WRITING_UPDATE_SUBJECTS_H
 
 #include "sim/writing/update/observed.h"
+#include "sim/writing/update/short_values.h"
 
 /* `place` may be NULL. */
 bool is_wrong_anywhere(const struct subject_fact *place);
@@ -16,7 +17,7 @@ const struct value_tree *common_value(const struct subject_fact *place);
  */
 const struct subject_fact *split_subjects(const struct subject_fact *place, bool is_empty,
 					  struct value_tree *exceptions);
-/* For a key of `expect` without a value: a mapping by subject, if it has any. */
-struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, bool allows_others);
+/* For a key of `expect` without a value: a mapping by subject, unless one value can stand for all. */
+struct value_tree *whole_value(const struct subject_fact *place, enum expect_key key, const struct node_words *words);
 
 #endif

@@ -6,6 +6,7 @@
 #include "sim/scenario/expect_keys.h"
 #include "sim/stage/race_warnings.h"
 #include "sim/stage/selection.h"
+#include "sim/writing/fmt/fmt.h"
 #include "sim/writing/update/bad_run.h"
 #include "sim/writing/update/corrections.h"
 #include "sim/writing/update/step_recorder.h"
@@ -17,7 +18,9 @@ struct update {
 	const struct update_request *request;
 	const struct scenario **runs; /* those of the scenarios that have all their variants */
 	uint32_t run_count;
-	struct scenario_set candidate; /* the text of the last pass; count 0: there was none */
+	struct scenario_set pruned;      /* the file without its stale names; count 0: it has none */
+	const struct scenario_set *base; /* that, or the file itself: the text that each pass edits */
+	struct scenario_set candidate;   /* the text of the last pass; count 0: there was none */
 	struct observed observed;
 	struct race_log races; /* of the current variant */
 	uint64_t events;       /* of its longest run */
@@ -68,7 +71,7 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 		world_watch_races(run_stage(run)->world,
 				  (struct race_watcher){.ctx = &update->races, .step_ended = add_step_doubts});
 	ended_count = record_run(run, is_trial ? TRIAL_EVENTS_FACTOR * (update->events + 1) : UINT64_MAX,
-				 update->request->set, &update->observed, false);
+				 update->base, &update->observed, false);
 	if (!is_trial && result.events > update->events)
 		update->events = result.events;
 	if (!is_simulation && !is_trial && (result.stuck || ended_count < scenario->step_count))
@@ -153,8 +156,9 @@ static struct scenario scenario_to_run(const struct update *update, const struct
 	struct scenario scenario = *run;
 
 	scenario.strict = false;
-	if (update->candidate.count)
-		scenario.steps = update->candidate.scenarios[update->observed.variant].steps;
+	scenario.steps = (update->candidate.count ? &update->candidate : update->base)
+				 ->scenarios[update->observed.variant]
+				 .steps;
 	return scenario;
 }
 
@@ -259,27 +263,49 @@ static bool needs_another_pass(const struct update *update)
 }
 
 /* The edits are not trusted: the result must be a file with the same runs and steps. */
-static void read_candidate(struct update *update, const char *text)
+static void read_edited(struct update *update, const char *text, struct scenario_set *edited)
 {
 	const struct scenario_set *set = update->request->set;
 	char message[2048] = "its steps would change";
 	bool is_same;
 
-	scenario_free(&update->candidate);
-	is_same = scenario_parse_with_empty(text, set->scenarios->path, &update->candidate, message,
-					    sizeof message) == 0 &&
-		  update->candidate.count == set->count;
+	scenario_free(edited);
+	is_same = scenario_parse_with_empty(text, set->scenarios->path, edited, message, sizeof message) == 0 &&
+		  edited->count == set->count;
 	for (uint32_t i = 0; is_same && i < set->count; i++)
-		is_same = update->candidate.scenarios[i].step_count == set->scenarios[i].step_count;
+		is_same = edited->scenarios[i].step_count == set->scenarios[i].step_count;
 	if (!is_same)
 		update->refusal = text_format("the result would not be valid (%s): edit it by hand", message);
 }
 
-/* Each pass runs the result of the last, until that stays the same. It always edits the original text. */
+static void prune_file(struct update *update, FILE *notes)
+{
+	char *text = drop_stale_names(update->base, update->runs, update->run_count, notes);
+
+	if (text)
+		read_edited(update, text, &update->pruned);
+	if (text && !update->refusal)
+		update->base = &update->pruned;
+	free(text);
+}
+
+static char *rewrite_base(struct update *update, FILE *notes)
+{
+	const struct scenario **runs =
+		(const struct scenario **)allocate(update->run_count, sizeof(const struct scenario *));
+	char *text;
+
+	for (uint32_t i = 0; i < update->run_count; i++)
+		runs[i] = &update->base->scenarios[variant_of(update->request->set, update->runs[i])];
+	text = rewrite_expectations(update->base, runs, update->run_count, &update->observed, notes);
+	free((void *)runs);
+	return text;
+}
+
+/* Each pass runs the result of the last, until that stays the same. */
 static char *run_passes(struct update *update, char **notes)
 {
-	const struct scenario_set *set = update->request->set;
-	char *text = text_copy(set->text);
+	char *text = text_copy(update->base->text);
 
 	for (uint32_t pass = 0;; pass++) {
 		struct text_stream stream;
@@ -287,14 +313,13 @@ static char *run_passes(struct update *update, char **notes)
 		bool is_stable;
 
 		observe_all_runs(update);
-		text = rewrite_expectations(set, update->runs, update->run_count, &update->observed,
-					    text_open(&stream));
+		text = rewrite_base(update, text_open(&stream));
 		free(*notes);
 		*notes = text_close(&stream);
 		is_stable = !text || strcmp(text, before) == 0;
 		free(before);
 		if (!is_stable && !update->refusal)
-			read_candidate(update, text);
+			read_edited(update, text, &update->candidate);
 		if (is_stable || update->refusal || !needs_another_pass(update))
 			return text;
 		if (pass == PASSES_MAX)
@@ -302,34 +327,54 @@ static char *run_passes(struct update *update, char **notes)
 	}
 }
 
+/* A file that `fmt` would not change stays so. Frees `text`. */
+static char *in_layout_of(const char *original, char *text)
+{
+	char *before = fmt_layout(original),
+	     *after = before && strcmp(before, original) == 0 ? fmt_layout(text) : NULL;
+
+	free(before);
+	if (!after)
+		return text;
+	free(text);
+	return after;
+}
+
 char *update_text(const struct update_request *request, FILE *notes)
 {
-	struct update update = {.request = request};
+	struct update update = {.request = request, .base = request->set};
+	struct text_stream dropped;
 	char *text = NULL, *own_notes = NULL;
 	bool has_changed;
 
 	choose_runs(&update, notes);
+	(void)text_open(&dropped);
+	if (request->set->stale)
+		prune_file(&update, dropped.file);
+	(void)text_close(&dropped);
 	if (update.run_count)
 		text = run_passes(&update, &own_notes);
 	has_changed = text && strcmp(text, request->set->text) != 0;
-	if (update.refusal && (has_changed || *own_notes)) {
+	if (update.refusal && (has_changed || *dropped.text || (own_notes && *own_notes))) {
 		put_printable_first(notes, request->set->scenarios->path);
 		(void)fputs(": not updated: ", notes);
 		put_printable(notes, update.refusal);
 		(void)fputc('\n', notes);
 	} else if (own_notes) {
-		(void)fputs(own_notes, notes);
+		(void)fprintf(notes, "%s%s", dropped.text, own_notes);
 	}
 	if (update.refusal || !has_changed) {
 		free(text);
 		text = NULL;
 	}
 	free(own_notes);
+	free(dropped.text);
 	free(update.refusal);
 	free((void *)update.runs);
 	observed_free(&update.observed);
 	scenario_free(&update.candidate);
-	return text;
+	scenario_free(&update.pruned);
+	return text ? in_layout_of(request->set->text, text) : NULL;
 }
 
 char *update_example(const struct scenario_set *set, struct run_result *result)
