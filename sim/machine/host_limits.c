@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <sys/mount.h>
+#include <sys/personality.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/wait.h>
@@ -57,6 +59,30 @@ static bool is_chroot(void)
 		      (before.st_ino != after.st_ino || before.st_dev != after.st_dev));
 	}
 	return child > 0 && waitpid(child, &status, 0) == child && WIFEXITED(status) && WEXITSTATUS(status) == 1;
+}
+
+/* Ubuntu lets a user create them, but grants no capabilities there, so the child also changes its mounts. */
+bool host_allows_namespaces(void)
+{
+	const int kinds = CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWNET;
+	const pid_t child = fork();
+	int status = 1;
+
+	if (child == 0)
+		_exit(unshare(kinds) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0);
+	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
+}
+
+const char *host_randomizes_addresses(void)
+{
+	const int before = personality(ADDR_NO_RANDOMIZE);
+
+	if (before != -1)
+		(void)personality((unsigned long)before);
+	if (before != -1 || read_sysctl("/proc/sys/kernel/randomize_va_space") == 0)
+		return NULL;
+	return "this host refuses personality(2), so address randomization stays on, and a program that depends on "
+	       "addresses differs between runs; allow it with --security-opt seccomp=unconfined in Docker or Podman";
 }
 
 const char *host_namespaces_advice(void)

@@ -29,6 +29,7 @@
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
+#include "sim/machine/preload/host_name.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/tsc_matching.h"
 #include "sim/machine/unisolated_nodes.h"
@@ -292,6 +293,14 @@ struct boot {
 	int report[2]; /* a pipe for the error message, which is "" on success */
 };
 
+/* Podman's seccomp profile refuses sethostname(2). Both engines answer uname(2) from this file. */
+static bool set_host_name(const char *name)
+{
+	return sethostname(name, strlen(name)) == 0 ||
+	       ((errno == EPERM || errno == ENOSYS) &&
+		mount("/etc/hostname", HOST_NAME_FILE, NULL, MS_BIND, NULL) == 0);
+}
+
 static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 {
 	if (!node_files_mount(boot->node, why, why_size))
@@ -302,7 +311,7 @@ static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 	shared_tmp_hold();
 	if (setns(nodes_userns, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
 		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", boot->name);
-	if (sethostname(boot->name, strlen(boot->name)) != 0)
+	if (!set_host_name(boot->name))
 		return fail_with_errno(why, why_size, "node %s: cannot set its host name", boot->name);
 	return interfaces_create(scenario, boot->node, intercepts_calls) ||
 	       fail_with_errno(why, why_size, "node %s: cannot set up its network", boot->name);

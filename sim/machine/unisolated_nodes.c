@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -18,6 +20,7 @@
 #include "sim/base/new_file.h"
 #include "sim/base/proc_stat.h"
 #include "sim/base/text.h"
+#include "sim/machine/host_limits.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
 
@@ -142,6 +145,28 @@ void unisolated_kill(const char *prefix)
 	}
 }
 
+/* ---- one run at a time ---- */
+
+static int lock_file = -1;
+
+void unisolated_create_lock(void)
+{
+	lock_file = memfd_create("votesim-runs", MFD_CLOEXEC);
+}
+
+/* Runs share the host's lock files and socket names. flock() needs an open file of the run's own. -1: there is no lock. */
+static int await_other_runs(void)
+{
+	char path[64];
+	int fd;
+
+	(void)snprintf(path, sizeof path, "/proc/self/fd/%d", lock_file);
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	while (fd >= 0 && flock(fd, LOCK_EX) != 0 && errno == EINTR)
+		;
+	return fd;
+}
+
 /* ---- the cleanup process ---- */
 
 static void remove_directory(const char *path)
@@ -175,14 +200,16 @@ static void remove_libqb_rings(void)
 		closedir(dir);
 }
 
-static _Noreturn void run_cleanup(int alive)
+/* It holds the lock until the last process of the run is gone. */
+static _Noreturn void run_cleanup(int alive, int lock)
 {
 	char byte;
 
 	setsid(); /* out of reach of the terminal's signals */
-	syscall(SYS_close_range, 0u, (unsigned)alive - 1, 0u);
-	syscall(SYS_close_range, (unsigned)alive + 1, ~0u, 0u);
-	while (read(alive, &byte, 1) < 0 && errno == EINTR)
+	dup2(lock, STDIN_FILENO);
+	dup2(alive, STDOUT_FILENO);
+	syscall(SYS_close_range, 2u, ~0u, 0u);
+	while (read(STDOUT_FILENO, &byte, 1) < 0 && errno == EINTR)
 		;
 	unisolated_kill(unisolated_run_prefix());
 	remove_libqb_rings();
@@ -195,8 +222,15 @@ static int lifeline = -1; /* a pipe: the cleanup process acts when this end is c
 bool unisolated_enter(char *why, size_t why_size)
 {
 	const char *base = getenv("TMPDIR");
+	const int lock = await_other_runs();
 	int ends[2];
 
+	if (access(LIBQB_FILE_SOCKETS, F_OK) == 0)
+		return fail_with(why, why_size,
+				 "with " LIBQB_FILE_SOCKETS
+				 " and without namespaces, programs would connect to the host's corosync: remove "
+				 "that file, or allow namespaces with %s",
+				 host_namespaces_advice());
 	run_pid = getpid();
 	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
 	if (!mkdtemp(directory))
@@ -205,7 +239,7 @@ bool unisolated_enter(char *why, size_t why_size)
 	cleanup_pid = fork();
 	ALWAYS_GETS(cleanup_pid >= 0);
 	if (cleanup_pid == 0)
-		run_cleanup(ends[0]);
+		run_cleanup(ends[0], lock);
 	close(ends[0]);
 	lifeline = ends[1];
 	prctl(PR_SET_PDEATHSIG, SIGKILL);

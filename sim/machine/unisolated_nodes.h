@@ -27,4 +27,7 @@ bool unisolated_guard_covers_files(void);
  */
 bool unisolated_guard_enter(void);
 
+/* Before runs are forked. Those without namespaces then wait for each other. */
+void unisolated_create_lock(void);
+
 #endif

@@ -18,9 +18,11 @@
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
+#include "sim/machine/host_limits.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
+#include "sim/machine/unisolated_nodes.h"
 #include "sim/programs/corosync/ipc.h"
 #include "sim/programs/instrumented/sanitizer_report.h"
 #include "sim/programs/instrumented/stack_report.h"
@@ -488,6 +490,7 @@ static void prepare_for_children(void)
 {
 	(void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING_BYTES);
 	ipc_preload();
+	unisolated_create_lock();
 	node_files_scan_host();
 }
 
@@ -515,7 +518,11 @@ static bool is_deterministic(const struct scenario *scenario, const struct run_o
 	return live_time_mode(scenario, options->program_settings) == TIME_MODE_STILL;
 }
 
-const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = is_deterministic};
+const struct run_programs live_programs = {.open = open_live,
+					   .close = close_live,
+					   .repeats = is_deterministic,
+					   .are_isolated = host_allows_namespaces,
+					   .why_runs_differ = host_randomizes_addresses};
 
 const char *live_programs_left_out(void)
 {

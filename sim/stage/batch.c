@@ -86,15 +86,29 @@ static void report_progress(void *ctx, uint64_t finished)
 		batch->progress(batch->ctx, (uint32_t)finished, batch->count);
 }
 
+/* Runs that share the host's files must keep their order. */
+static uint32_t jobs_of(const struct batch *batch)
+{
+	const struct run_programs *programs = batch->options.programs;
+
+	if (batch->jobs < 2 || batch->count < 2 || !programs || !programs->are_isolated)
+		return batch->jobs;
+	for (uint32_t i = 0; i < batch->count; i++)
+		if (batch->scenarios[i]->program_count)
+			return programs->are_isolated() ? batch->jobs : 1;
+	return batch->jobs;
+}
+
 void batch_run(const struct batch *batch)
 {
+	const uint32_t jobs = jobs_of(batch);
 	struct batch_work work = {.batch = batch,
-				  .slots = batch->jobs > 1 ? batch->count : 1,
+				  .slots = jobs > 1 ? batch->count : 1,
 				  .first_failure = UINT64_MAX,
 				  .lock = PTHREAD_MUTEX_INITIALIZER,
 				  .changed = PTHREAD_COND_INITIALIZER};
 
 	work.results = allocate(work.slots, sizeof *work.results);
-	parallel_for(&(struct parallel_loop){batch->count, batch->jobs, run_index, deliver, report_progress, &work});
+	parallel_for(&(struct parallel_loop){batch->count, jobs, run_index, deliver, report_progress, &work});
 	free(work.results);
 }

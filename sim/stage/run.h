@@ -25,6 +25,10 @@ struct run_programs {
 	struct code_edges (*close)(void *ctx);
 	/* Does the same run come out the same again? */
 	bool (*repeats)(const struct scenario *scenario, const struct run_options *options);
+	/* These two may be NULL. False: each run finds the files that the one before it has left. */
+	bool (*are_isolated)(void);
+	/* What on this host can make two runs of a scenario differ; NULL: nothing is known. */
+	const char *(*why_runs_differ)(void);
 };
 
 struct run_options {

@@ -176,6 +176,16 @@ static void inherit_error(struct run_result *result, const struct run_result *se
 	result->interrupted = second->interrupted;
 }
 
+static void blame_host(const struct scenario *scenario, const struct run_programs *programs, struct verdict *verdict)
+{
+	const char *cause = scenario_has_programs(scenario) && programs && programs->why_runs_differ
+				    ? programs->why_runs_differ()
+				    : NULL;
+
+	if (cause)
+		(void)snprintf(verdict->why, sizeof verdict->why, "%s", cause);
+}
+
 static void run_again(const struct run_options *first_options, struct run_result *result)
 {
 	struct run_options options = *first_options;
@@ -191,6 +201,7 @@ static void run_again(const struct run_options *first_options, struct run_result
 	if (!is_complete(&second)) {
 		inherit_error(result, &second);
 	} else if (find_difference(result, &second, &verdict)) {
+		blame_host(result->scenario, options.programs, &verdict);
 		result->failures++;
 		result->verdicts = doubled(result->verdicts, result->verdict_count, sizeof verdict);
 		result->verdicts[result->verdict_count++] = verdict;

@@ -133,6 +133,7 @@ int command_doctor(int argc, char **argv)
 	print_status("scenarios, explore, swarm and everything else without real programs", true, NULL);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		all_work &= run_check(&checks[i]);
-	all_work &= print_status("deterministic runs with real programs (system call interception)", !why, why);
+	all_work &= print_status("deterministic runs with real programs (system call interception)", !why,
+				 why ? why : live_programs.why_runs_differ());
 	return all_work ? EXIT_HELD : EXIT_FAILED;
 }

@@ -15,6 +15,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
@@ -339,6 +340,7 @@ bool node_files_mount(uint32_t node, char *why, size_t why_size)
 {
 	if (!mount_disk(node))
 		return fail_with_errno(why, why_size, "cannot mount a node's file system");
+	(void)unlink(ROOT LIBQB_FILE_SOCKETS); /* in the node's own layer: no shared directory is mounted yet */
 	if (!mount_tmp(node) || !bind_from_store(node, "memory", "/run") || !bind_from_store(node, "memory", "/dev"))
 		return fail_with_errno(why, why_size, "cannot mount a node's /tmp, /run and /dev");
 	if (!kernel_files_mount(ROOT))

@@ -1,10 +1,12 @@
 #include "sim/machine/syscalls/hardware.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/rseq.h>
 #include <sys/statfs.h>
 #include <sys/sysinfo.h>
 
+#include "sim/machine/preload/host_name.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/memory_calls.h"
 
@@ -136,4 +138,20 @@ long sys_statfs(ucontext_t *context, long number, const long args[6])
 	status->f_ffree = status->f_files / 4 * 3;
 	status->f_fsid = (fsid_t){0};
 	return 0;
+}
+
+/* ---- the host name ---- */
+
+SYSCALL_HANDLER(sys_uname)
+{
+	struct utsname *names = (struct utsname *)args[0];
+	const long result = pass_to_kernel(context, number, args);
+	const long fd = result == 0 ? K(openat, AT_FDCWD, HOST_NAME_FILE, O_RDONLY | O_CLOEXEC) : -1;
+	char line[sizeof names->nodename] = "";
+
+	if (fd >= 0) {
+		replace_node_name(names, line, K(read, fd, line, sizeof line));
+		K(close, fd);
+	}
+	return result;
 }

@@ -706,7 +706,9 @@ static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 	call_qb_ipcs_poll_handlers_set(service->qb, &poll_handlers);
 	ipc->new_watch_kind = WATCH_LISTENER;
 	ipc->service = service;
+	node_memory_enter(node); /* libqb must not find LIBQB_FILE_SOCKETS */
 	status = -call_qb_ipcs_run(service->qb);
+	node_memory_leave();
 	if (status) {
 		snprintf(error, error_size, "cannot create socket '%s': %s", name, strerror(status));
 		free(service);
