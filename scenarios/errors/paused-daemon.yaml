@@ -19,7 +19,7 @@ steps:
   - resume: 3
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks_include:
         c:
           - nodelist: {context: 3, members: [1, 2, 3]}

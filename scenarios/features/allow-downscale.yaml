@@ -19,7 +19,7 @@ steps:
       info: {1: {highest_expected: 3, total_votes: 3, quorum: 2, flags: [ALLOW_DOWNSCALE, QUORATE]}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - name: 4) ten more; 5) expected_votes is set to 13 automatically
-    start: [4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
+    start: [4..13]
     expect:
       quorate: {all: true}
       info: {1: {highest_expected: 13, total_votes: 13, quorum: 7}, 13: {highest_expected: 13, quorum: 7}}

@@ -19,7 +19,7 @@ steps:
     expect:
       quorate: {all: true}
       info: {1: {total_votes: 8, quorum: 5, flags: [WAIT_FOR_ALL, QUORATE]}}
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5, 6, 7, 8]}, quorum: {quorate: true}]}
+      callbacks: {one: [nodelist: {members: [1..8]}, quorum: {quorate: true}]}
   - crash: [6, 7, 8]
     expect:
       quorate: {1: true, 5: true}

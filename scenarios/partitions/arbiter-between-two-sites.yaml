@@ -17,4 +17,4 @@ steps:
   - crash: db4
     expect:
       quorate: {all: true}
-      members: {all: [db1, db2, db3, arbiter]}
+      members: [db1, db2, db3, arbiter]

@@ -27,7 +27,7 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3, 4, 5]}
+      members: [1, 2, 3, 4, 5]
       callbacks:
         one: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3, 4, 5]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: member, 5: member}}]
         three:

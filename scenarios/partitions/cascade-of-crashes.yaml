@@ -52,7 +52,7 @@ steps:
   - start: {nodes: [3, 4, 5], together: true}
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3, 4, 5]}
+      members: [1, 2, 3, 4, 5]
       callbacks_include:
         one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]
   - stop: 5

@@ -39,4 +39,4 @@ steps:
         three: [nodelist: {members: [1, 3]}, quorum: {quorate: false}]
         five: [nodelist: {members: [2, 4, 5]}, quorum: {quorate: true}]
   - heal: all
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3, 4, 5]}}
+    expect: {quorate: {all: true}, members: [1, 2, 3, 4, 5]}

@@ -17,5 +17,5 @@ steps:
   - wait: 20s
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks: {one: [], three: []}

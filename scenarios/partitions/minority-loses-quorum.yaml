@@ -7,7 +7,7 @@ steps:
   - start: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
   - name: the highest node is isolated
@@ -29,7 +29,7 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks:
         one:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}
@@ -52,4 +52,4 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]

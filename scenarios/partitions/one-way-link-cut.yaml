@@ -28,7 +28,7 @@ steps:
   - link: {from: 3, to: 1, up: true}
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks: {one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
       callbacks_include: {three: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
 ---
@@ -43,7 +43,7 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
   - link: {from: 1, to: 3, up: false}
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3]}, callbacks: {one: [], three: []}}
+    expect: {quorate: {all: true}, members: [1, 2, 3], callbacks: {one: [], three: []}}
   - link: {from: 2, to: 1, up: false}
     expect: {quorate: {all: true}, callbacks: {one: [], three: []}}
   - link: {from: 3, to: 2, up: false}
@@ -84,7 +84,7 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3, 4]}
+      members: [1, 2, 3, 4]
       callbacks: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
       callbacks_include: {three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
 ---
@@ -108,7 +108,7 @@ steps:
   - wait: 30s
     expect: {callbacks: {two: []}}
   - heal: all
-    expect: {quorate: {all: true}, members: {all: [1, 2]}, callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
+    expect: {quorate: {all: true}, members: [1, 2], callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: partition-one-way-link-loses-everything
 description: A link with 100% packet loss behaves like a cut link. When the loss ends, the cluster merges again.
@@ -131,7 +131,7 @@ steps:
   - link: {from: 2, to: 3, loss: 0%}
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3, 4]}
+      members: [1, 2, 3, 4]
       callbacks: {three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
       callbacks_include: {two: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
 ---
@@ -154,7 +154,7 @@ steps:
     expect:
       callbacks_include: {two: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}]}
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
   - getinfo: {node: 1, client: b, of: 1}
     expect:
       reply: {error: OK, total_votes: 3, quorum: 2}

@@ -21,7 +21,7 @@ steps:
   - resume: 3
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks_include:
         one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}]
         three: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}]
@@ -36,7 +36,7 @@ steps:
   - resume: [2, 3]
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       split_brain: false
       callbacks_include:
         one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]

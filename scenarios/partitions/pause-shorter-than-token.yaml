@@ -16,7 +16,7 @@ steps:
   - wait: 20s
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks: {one: [], three: []}
   - name: the resumed node works normally
     setexpected: {node: 3, client: admin, votes: 4}

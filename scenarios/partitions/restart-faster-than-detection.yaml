@@ -15,7 +15,7 @@ steps:
     after: "${after}"
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks:
         two:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}

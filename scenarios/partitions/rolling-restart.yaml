@@ -19,7 +19,7 @@ steps:
                 - quorum: {quorate: true, nodes: {db1: member, db2: member, db3: dead}}
                 - nodelist: {members: [db1, db2, db3]}
         - restart: db1
-    expect: {quorate: {all: true}, members: {all: [db1, db2, db3]}}
+    expect: {quorate: {all: true}, members: [db1, db2, db3]}
 ---
 scenario: rolling-restart-of-five
 description: All five nodes restart in turn. The others stay quorate, and a client is never notified otherwise, even when its own node stops last.

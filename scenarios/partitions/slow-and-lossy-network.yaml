@@ -13,7 +13,7 @@ cluster:
 totem: {transport: udpu} # with knet, lost pings also take links down
 steps:
   - start: all
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3, 4, 5]}}
+    expect: {quorate: {all: true}, members: [1, 2, 3, 4, 5]}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5]]
@@ -32,7 +32,7 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3, 4, 5]}
+      members: [1, 2, 3, 4, 5]
       info: {1: {total_votes: 5, quorum: 3}, 5: {total_votes: 5, quorum: 3}}
   - crash: [1, 2, 3]
     expect:

@@ -27,4 +27,4 @@ steps:
         three: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: dead, 5: dead}}]
         five: [nodelist: {ring: {nodeid: 4}, members: [4, 5]}, quorum: {quorate: false, nodes: {1: dead, 2: dead, 3: dead, 4: member, 5: member}}]
   - heal: all
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3, 4, 5]}}
+    expect: {quorate: {all: true}, members: [1, 2, 3, 4, 5]}

@@ -40,5 +40,5 @@ steps:
     expect:
       quorate: {all: true}
       callbacks:
-        one: [nodelist: {members: [1, 2, 3, 4, 5, 6, 7]}, quorum: {quorate: true}]
-        seven: [nodelist: {members: [1, 2, 3, 4, 5, 6, 7]}, quorum: {quorate: true}]
+        one: [nodelist: {members: [1..7]}, quorum: {quorate: true}]
+        seven: [nodelist: {members: [1..7]}, quorum: {quorate: true}]

@@ -12,5 +12,5 @@ steps:
     after: 500ms
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks: {a: [{nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}}, {quorum: {quorate: true, nodes: [[2, member], [3, member], [1, member]]}}]}

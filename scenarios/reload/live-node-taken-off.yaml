@@ -27,4 +27,4 @@ steps:
       callbacks: {three: []}
   - crash: 3
   - start: 3
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3]}}
+    expect: {quorate: {all: true}, members: [1, 2, 3]}

@@ -17,7 +17,7 @@ steps:
     reload: {on: [1, 2]}
     expect:
       quorate: {all: true}
-      members: {all: [1, 2, 3]}
+      members: [1, 2, 3]
       callbacks_include: {one: [expected_votes: {expected_votes: 3}, nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
 ---
 # Recording node-taken-off-while-apart.
@@ -37,4 +37,4 @@ steps:
       members: {1: [1, 2], 3: [3]}
       callbacks: {three: []}
   - reload: {nodes: 3, on: [1, 2]}
-    expect: {quorate: {all: true}, members: {all: [1, 2, 3]}}
+    expect: {quorate: {all: true}, members: [1, 2, 3]}
