@@ -472,6 +472,8 @@ bool is_about_instance(const struct observation *seen);
 bool is_end_of_instance(const struct judge *judge);
 /* Has the last step ended, so that the programs are being stopped? */
 bool programs_are_ending(const struct judge *judge);
+/* The run has failed because a program could not be executed, which also explains why it does nothing. */
+bool programs_failed_to_execute(const struct judge *judge);
 
 /* ---- what must not be so between two nodes at any moment ---- */
 

@@ -2,11 +2,14 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/amount.h"
+#include "sim/base/text.h"
 #include "sim/judge/expect_period.h"
 #include "sim/judge/instance_history.h"
 #include "sim/judge/run_properties.h"
+#include "sim/scenario/command_line.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
 
@@ -29,6 +32,10 @@ struct seen_program {
 	uint32_t lines;                    /* since it started */
 	uint32_t lines_before;             /* of these, before the step started */
 	uint32_t lingers;                  /* its first process has exited, but not its last */
+	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
+	uint32_t was_explained;            /* the same, of any of its starts */
+	uint32_t is_mute;                  /* it has closed its output, and logged nothing since */
+	char denied[24];                   /* UID:GID of a connection that its node's corosync denied while it ran */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
 };
@@ -232,12 +239,44 @@ static void append_waits(struct verdict *verdict, const struct seen_program *pro
 	say(verdict->came, ": %s", program->waits);
 }
 
+static bool mentions(const struct scenario_program *program, const char *word)
+{
+	for (const char *const *argument = program->arguments; *argument; argument++)
+		if (strstr(*argument, word))
+			return true;
+	return false;
+}
+
+/* Sets `why` if the cluster is a likely cause of the program's failure. */
+static bool explain_by_cluster(const struct judge *judge, uint32_t program, struct verdict *verdict)
+{
+	const struct scenario *scenario = judge->scenario;
+	const struct seen_program *seen = program_of(judge, program);
+	const bool asks_device = mentions(&scenario->programs[program], "corosync-qdevice-tool") ||
+				 mentions(&scenario->programs[program], "corosync-qnetd-tool") ||
+				 (seen->lines && strstr(last_line(seen), "is QDevice running?"));
+
+	if (*seen->denied)
+		(void)snprintf(verdict->why, sizeof verdict->why,
+			       "corosync denied a connection from uid:gid %s on this node, with CS_ERR_ACCESS: only "
+			       "root, and "
+			       "the users and groups of the cluster's 'uidgid', may connect",
+			       seen->denied);
+	else if (asks_device && scenario_is_served(scenario) && !scenario->daemons)
+		(void)snprintf(verdict->why, sizeof verdict->why,
+			       "the simulated corosync-qdevice and corosync-qnetd have no sockets for their tools: "
+			       "run the scenario with --real");
+	else
+		return false;
+	return true;
+}
+
 static void check_output(const struct judge *judge, uint32_t number, const struct output_pattern *output)
 {
 	uint32_t matched = *matched_of(judge, judge->check->step, number);
 	struct verdict verdict;
 
-	if (matched == output->count)
+	if (matched == output->count || program_of(judge, output->program)->cannot_execute)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_OUTPUT, output->at, node_of(judge, output->program), NOBODY);
 	verdict.programs[0] = output->program + 1;
@@ -248,6 +287,7 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 	if (matched)
 		say(verdict.expected, " after one with \"%s\"", output->lines[matched - 1]);
 	append_last_lines(&verdict, judge, output->program);
+	(void)explain_by_cluster(judge, output->program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -265,7 +305,7 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 	const struct seen_program *program = program_of(judge, pattern->program);
 	struct verdict verdict;
 
-	if (exit_holds(judge, pattern))
+	if (exit_holds(judge, pattern) || program->cannot_execute)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_EXIT, pattern->at, node_of(judge, pattern->program), NOBODY);
 	verdict.programs[0] = pattern->program + 1;
@@ -285,6 +325,7 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 		say(verdict.came, "; ");
 		append_last_lines(&verdict, judge, pattern->program);
 	}
+	(void)explain_by_cluster(judge, pattern->program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -311,27 +352,77 @@ static bool is_exec_program(const struct judge *judge, uint32_t program)
 	return judge->scenario->programs[program].trigger != PROGRAM_BY_STEP;
 }
 
-/* Does this or a later step expect an exit status? The step that `exec --wait` adds does not count. */
+/* Does this or a later step expect the status that it has? The step that `exec --wait` adds does not count. */
 static bool is_exit_expected(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = judge->check->step; i < judge->scenario->step_count && !is_exec_program(judge, program);
-	     i++)
-		if (exit_expected(&judge->scenario->steps[i], program))
+	     i++) {
+		const struct exit_pattern *pattern = exit_expected(&judge->scenario->steps[i], program);
+
+		if (pattern && exit_holds(judge, pattern))
+			return true;
+	}
+	return false;
+}
+
+static const char *command_of(const struct scenario_program *program)
+{
+	const char *line = command_line_for_shell(program->arguments);
+
+	return line ? line : program->arguments[0];
+}
+
+static bool is_exec_failure_known(const struct judge *judge, uint32_t program)
+{
+	const struct scenario_program *programs = judge->scenario->programs;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (program_of(judge, i)->was_explained &&
+		    strcmp(command_of(&programs[i]), command_of(&programs[program])) == 0)
 			return true;
 	return false;
 }
 
+/* The program's own line has no absolute path, because it is a part of the trace. */
+static void explain_relative_path(const struct judge *judge, uint32_t number, struct verdict *verdict)
+{
+	const struct scenario_program *program = &judge->scenario->programs[number];
+	const char *file = judge->scenario->path, *slash = strrchr(file, '/'), *command = command_of(program);
+	const size_t length = strcspn(command, command == program->arguments[0] ? "" : " \t\n");
+	const size_t dot = strncmp(command, "./", 2) == 0 ? 2 : 0;
+	char tried[512] = "", cwd[256];
+
+	if (*command == '/' || !memchr(command, '/', length) || !program_of(judge, number)->lines ||
+	    !memmem(last_line(program_of(judge, number)), LINE_BYTES, command, length))
+		return;
+	if (!program->directory || *program->directory != '/') {
+		if (*file != '/' && getcwd(cwd, sizeof cwd))
+			say(tried, "%s/", cwd);
+		say(tried, "%.*s", slash ? (int)(slash + 1 - file) : 0, file);
+	}
+	if (program->directory)
+		say(tried, "%s/", program->directory);
+	say(tried, "%.*s", (int)(length - dot), command + dot);
+	(void)fail_with(verdict->why, sizeof verdict->why, "a relative path starts at %s, so votesim tried %s",
+			program->directory ? "the program's directory" : "the directory of the scenario file", tried);
+}
+
 static void report_exec_failure(const struct judge *judge, uint32_t program)
 {
+	const bool is_known = is_exec_failure_known(judge, program);
 	uint32_t status = program_of(judge, program)->status;
 	struct verdict verdict;
 
+	program_of(judge, program)->cannot_execute = program_of(judge, program)->was_explained = 1;
+	if (is_known)
+		return;
 	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, judge->scenario->programs[program].at,
 			  judge->seen->node, NOBODY);
 	say(verdict.expected, "%s does not exit with %u, which means that %s", name_of(judge, program), status,
 	    exec_failure_reason(status));
 	say(verdict.came, "exit status %u; ", status);
 	append_last_lines(&verdict, judge, program);
+	explain_relative_path(judge, program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -400,7 +491,7 @@ static void append_program_name(char text[512], const struct judge *judge, uint3
 		say(text, "%s", program->name);
 		return;
 	}
-	if (strcmp(argv[0], "/bin/sh") == 0 && argv[1] && strcmp(argv[1], "-c") == 0 && argv[2])
+	if (command_line_for_shell(argv))
 		argv += 2;
 	for (; *argv; argv++)
 		say(line, "%s%s", *line ? " " : "", *argv);
@@ -532,7 +623,10 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 	say(why, " if it must succeed, or ");
 	append_exit_key(why, judge, program, status);
 	say(why, " if this is intended; 'any' accepts every status");
-	warning_report(judge, &verdict, why);
+	if (explain_by_cluster(judge, program, &verdict))
+		judge_tell(judge, &verdict);
+	else
+		warning_report(judge, &verdict, why);
 }
 
 /* A program that starts at boot is a daemon, and meant to. */
@@ -562,11 +656,11 @@ static void warn_of_closed_output(const struct judge *judge, uint32_t program)
 {
 	struct verdict verdict;
 
-	if (!properties_name_program(judge->scenario, program) || programs_are_ending(judge) ||
+	if (!program_of(judge, program)->is_mute || !properties_name_program(judge->scenario, program) ||
 	    !begin_warning(judge, &verdict, WARNING_CANNOT_FAIL, program))
 		return;
 	say(verdict.came, " has closed its output and runs on, so the properties that name it see no more lines");
-	warning_report(judge, &verdict, "keep it in the foreground, or let it log to standard error");
+	warning_report(judge, &verdict, "keep it in the foreground, or let it log to standard error or syslog");
 }
 
 /* ---- entry points ---- */
@@ -582,8 +676,10 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		has_timed_out = check_timeout(judge, i) || has_timed_out;
 	programs_of(judge)->is_over = is_last || has_timed_out;
-	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++)
+	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++) {
 		warn_still_running(judge, i);
+		warn_of_closed_output(judge, i);
+	}
 }
 
 bool programs_hold(const struct judge *judge, uint32_t step)
@@ -619,6 +715,18 @@ static void lose_power(const struct judge *judge, uint32_t node)
 			program_of(judge, i)->lost_power = 1;
 }
 
+static void note_denial(const struct judge *judge)
+{
+	const char *text = strstr(judge->seen->text, LOG_DENIED_TEXT);
+
+	for (uint32_t i = 0; text && i < judge->scenario->program_count; i++) {
+		struct seen_program *seen = program_of(judge, i);
+
+		if (seen->node == judge->seen->node && (seen->phase == RUNNING || seen->lingers))
+			(void)snprintf(seen->denied, sizeof seen->denied, "%s", text + strlen(LOG_DENIED_TEXT));
+	}
+}
+
 static void note_signal(struct seen_program *program, int signal)
 {
 	program->signal = (uint32_t)signal;
@@ -643,6 +751,14 @@ bool is_end_of_instance(const struct judge *judge)
 		return (judge->seen->number & LOG_LAST_EXIT) != 0;
 	return judge->seen->kind == OBSERVE_PROGRAM_ENDED &&
 	       !program_of(judge, (uint32_t)judge->seen->context)->lingers;
+}
+
+bool programs_failed_to_execute(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (program_of(judge, i)->cannot_execute)
+			return true;
+	return false;
 }
 
 bool programs_are_ending(const struct judge *judge)
@@ -682,19 +798,24 @@ void programs_observe(const struct judge *judge)
 		return;
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
-		*program_of(judge, program) = (struct seen_program){.phase = RUNNING,
-								    .step = 1 + check->step,
-								    .node = judge->seen->node,
-								    .started_ns = judge->seen->time_ns};
+		warn_of_closed_output(judge, program);
+		*program_of(judge, program) =
+			(struct seen_program){.phase = RUNNING,
+					      .was_explained = program_of(judge, program)->was_explained,
+					      .step = 1 + check->step,
+					      .node = judge->seen->node,
+					      .started_ns = judge->seen->time_ns};
 		break;
 	case OBSERVE_PROGRAM_LINE:
+		program_of(judge, program)->is_mute = 0;
 		record_line(judge);
 		break;
 	case OBSERVE_LOG:
 		if (judge->seen->number & (LOG_LINGERS | LOG_LAST_EXIT))
 			program_of(judge, program)->lingers = (judge->seen->number & LOG_LINGERS) != 0;
 		if (judge->seen->number & LOG_MUTE)
-			warn_of_closed_output(judge, program);
+			program_of(judge, program)->is_mute = 1;
+		note_denial(judge);
 		if (judge->seen->number == LOG_WAITS && program < judge->scenario->program_count)
 			(void)snprintf(program_of(judge, program)->waits, WAITS_BYTES, "%s", judge->seen->text);
 		if (judge->seen->number || (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED))

@@ -139,7 +139,8 @@ static void end_silence(const struct judge *judge)
 		if (watch->instances[i].is_counted && is_watched(judge, i))
 			say(verdict.came, " %s%s", scenario->programs[i].name,
 			    watch->instances[i].life == LIFE_FAILED ? " (exited)" : "");
-	judge_tell(judge, &verdict);
+	if (!programs_failed_to_execute(judge))
+		judge_tell(judge, &verdict);
 }
 
 static void set_clock(const struct judge *judge, uint64_t clock_ns)

@@ -72,6 +72,9 @@ static bool is_new(struct check *check, enum warning_kind kind, struct position 
 
 bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind, struct position at)
 {
+	if (judge->warns && (kind == WARNING_CANNOT_FAIL || kind == WARNING_UNUSED_FAULT) &&
+	    programs_failed_to_execute(judge))
+		return false;
 	if (!judge->warns || warning_is_accepted(judge->scenario, kind) || !is_new(judge->check, kind, at))
 		return false;
 	judge_expectation(judge, verdict, EXPECTED_OTHER, at, NOBODY, NOBODY);

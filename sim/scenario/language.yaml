@@ -113,7 +113,7 @@ types:
     value: "{choice: number}"
   command:
     label: text or list of texts
-    description: A program and its arguments, or a shell command line.
+    description: A program and its arguments, or a command line. One with shell syntax runs in /bin/sh.
     value: "[text] 1.. | text"
   exitStatus:
     label: number, any or running
@@ -2113,7 +2113,7 @@ mappings:
       run:
         value: command
         required: true
-        description: The program and its arguments as a list, or a shell command line.
+        description: The program and its arguments as a list, or a command line. One with shell syntax runs in /bin/sh.
         examples: [["./agent", "--verbose"], "./agent --verbose"]
       env:
         value: "{name: text | null}"
@@ -2163,7 +2163,7 @@ mappings:
       command:
         value: command
         required: true
-        description: The command and its arguments as a list, or a shell command line.
+        description: The command and its arguments as a list, or a command line. One with shell syntax runs in /bin/sh.
         examples: [corosync-quorumtool -s]
       folder:
         value: text

@@ -13,6 +13,7 @@
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_fault.h"
+#include "sim/scenario/command_line.h"
 #include "sim/scenario/short_forms.h"
 
 #define PROGRAMS_MAX 1000u
@@ -21,19 +22,17 @@
 
 /* ---- programs ---- */
 
-/* A list is an argv; a string is a shell command line. */
+/* A list is an argv; a string is a command line. */
 static const char *const *read_arguments(struct reader *reader, const struct tree *tree, const char *key)
 {
 	const char **arguments;
 
 	if (tree->kind == TREE_SCALAR) {
-		arguments = take(&reader->reading, 4, sizeof(*arguments));
-		arguments[0] = "/bin/sh";
-		arguments[1] = "-c";
-		arguments[2] = read_text(reader, tree, key);
-		if (*arguments[2] == '\0')
+		const char *line = read_text(reader, tree, key);
+
+		if (*line == '\0')
 			expected(reader, tree, key, "a command");
-		return arguments;
+		return command_line_arguments(&reader->reading, line);
 	}
 	expect_list(reader, tree, key, "a program and its arguments");
 	if (tree->count == 0)

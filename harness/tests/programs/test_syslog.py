@@ -46,7 +46,7 @@ def test_each_client_is_heard_once_and_the_host_hears_nothing(program, tmp_path,
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as host_log:
         host_log.bind(str(tmp_path / "log"))
         lines = run([*wrapper, program], tmp_path, steps, "--time", "running" if engine == "running" else "still", stream="error_line",
-                    programs={"app": {"node": 1, "run": [logs, "forks"]}})
+                    programs={"app": {"node": 1, "run": [logs, "forks"]}}, never={"output": {"app": ["masked"]}})
         if not has_namespaces:
             assert host_log.recv(999).endswith(b"control")
             pytest.raises(BlockingIOError, host_log.recv, 999)

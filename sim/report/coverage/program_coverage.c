@@ -4,6 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/report/coverage/total.h"
+#include "sim/scenario/command_line.h"
 
 /* A longer list would wrap; the HTML report has them all. */
 #define PROGRAM_GAPS_LISTED_MAX 3u
@@ -68,7 +69,7 @@ const char *program_coverage_remedy(const struct program_coverage *coverage)
 static char *executable_of(const struct scenario_program *program)
 {
 	const char *const *argv = program->arguments;
-	const bool is_shell = strcmp(argv[0], "/bin/sh") == 0 && argv[1] && strcmp(argv[1], "-c") == 0 && argv[2];
+	const bool is_shell = command_line_for_shell(argv) != NULL;
 	const char *word = is_shell ? argv[2] : argv[0], *end = word + strcspn(word, is_shell ? " \t\n" : "");
 	const char *slash = memrchr(word, '/', (size_t)(end - word));
 
