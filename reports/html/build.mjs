@@ -34,4 +34,7 @@ await mkdir("dist", { recursive: true });
 const licenses = await Promise.all([...packages].sort().map(async (name) => [name, await readFile(`node_modules/${name}/LICENSE`, "utf8")]));
 const credits = licenses.map(([name, text]) => `/*! ${name}: ${text.match(/MIT Licen[sc]e/i)[0]}, ${text.match(/^Copyright.*/m)[0].trim()} */\n`);
 await writeFile("dist/licenses.txt", licenses.map(([name, text]) => `==== ${name}\n\n${text.trim()}\n`).join("\n"));
-await writeFile("dist/report.html", template.replace("/*style*/", () => style).replace("/*script*/", () => credits.join("") + script));
+await writeFile(
+  "dist/report.html",
+  template.replace("/*style*/", () => style).replace("/*script*/", () => credits.join("") + script),
+);

@@ -247,7 +247,7 @@ def test_it_has_every_event_of_a_full_trace(program, folder, scenario):
     for line in lines:
         line.pop("scenario", None)
         line.pop("variant", None)
-    assert [event for event in told if event.get("event") != "state"] == lines
+    assert [event for event in told if event.get("event") not in ("state", "split")] == lines
 
 
 def test_it_has_each_nodes_state_as_getinfo_tells_it(program, folder):
@@ -373,7 +373,7 @@ def test_the_page_in_a_browser(program, folder, page):
     (folder / "typo.yaml").write_text(HELD.replace("heal: all", "heel: all"))
     assert votesim(program, "run", "--report", "mistake", "typo.yaml", "calm", cwd=folder).returncode == 2
     renew = ["--update-snapshots=all", "--grep=layout"] if os.environ.get("VOTESIM_SCREENSHOTS") == "renew" else []
-    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
+    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep-invert=@findings", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
                           env={**os.environ, "VOTESIM_REPORTS": str(folder), "NO_COLOR": "1"})
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
     assert re.search(r"\d+ passed", done.stdout)

@@ -2,8 +2,10 @@
  * The horizontal position of events. Virtual time has long idle periods between dense bursts, so each moment with a
  * visible event gets a column, and an idle period gets a width that grows with its logarithm.
  */
-import { lastAtMost, type Lane, type Run } from "./run";
+import type { Lane, Run } from "./run";
+import { lastAtMost } from "./search";
 import { EVENT_KINDS, stepLabel, type EventKind } from "./format";
+import { texts } from "./data";
 import { textWidth } from "./labels";
 
 export const MARK = 14;
@@ -26,10 +28,9 @@ const LABEL_ROOM = 104;
 /** Idle periods shrink or stretch by these factors to fit the window. */
 const [SCALE_MIN, SCALE_MAX] = [0.1, 8];
 /** These kinds always get a column, because they change the picture. */
-const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource"]);
+const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource", "checker"]);
 const DEVICE = EVENT_KINDS.indexOf("device");
 const RESOURCE = EVENT_KINDS.indexOf("resource");
-const PROGRAM = EVENT_KINDS.indexOf("program");
 
 /** Selects the events that are drawn as marks. `holds` is called only for events of the listed kinds. */
 export type Wanted = { kinds: Set<EventKind>; holds(event: number): boolean };
@@ -51,7 +52,13 @@ export class Marks {
   private readonly rowOfResource: Int32Array;
   private readonly rowOfProgram: Int32Array;
 
-  constructor(readonly run: Run, lanes: Lane[], wanted: Wanted) {
+  /** folded: the events before this one share the first column, and get no marks. */
+  constructor(
+    readonly run: Run,
+    lanes: Lane[],
+    wanted: Wanted,
+    readonly folded: number,
+  ) {
     this.rowOfNode = new Int32Array(run.nodes.length).fill(-1);
     this.rowOfClient = new Int32Array(run.clients.length).fill(-1);
     this.rowOfResource = new Int32Array(run.activity.resources.length).fill(-1);
@@ -70,11 +77,11 @@ export class Marks {
     const mark = Uint8Array.from(EVENT_KINDS, (kind) => Number(wanted.kinds.has(kind)));
     const shown: number[] = [];
     const place: number[] = [];
-    const first: number[] = [];
-    const stacked: number[] = [];
+    const first = folded ? [0] : [];
+    const stacked = folded ? [0] : [];
     const column = new Int32Array(lanes.length).fill(-1);
     const count = new Uint32Array(lanes.length);
-    for (let i = 0; i < events.count; i++) {
+    for (let i = folded; i < events.count; i++) {
       const kind = run.kind[i];
       if (!structure[kind] && !mark[kind]) continue;
       const row = this.row(i);
@@ -110,8 +117,8 @@ export class Marks {
   row(event: number): number {
     const { events, kind, activity } = this.run;
     if (kind[event] === DEVICE) return this.rowOfServer;
-    if (kind[event] === RESOURCE || kind[event] === PROGRAM) {
-      const rows = kind[event] === RESOURCE ? this.rowOfResource : this.rowOfProgram;
+    if (activity.owner[event] >= 0 || kind[event] === RESOURCE) {
+      const rows = texts[events.text[event]].owner ? this.rowOfProgram : this.rowOfResource;
       return rows[activity.owner[event]] ?? -1;
     }
     if (events.client[event]) return this.rowOfClient[events.client[event] - 1];
@@ -134,7 +141,12 @@ export class Axis {
   private found: { left: number; right: number; ns: number }[] | undefined;
 
   /** availableWidth: the width to fill; flags: events that a failure flag follows, the leading one first. */
-  constructor(private readonly marks: Marks, zoom: number, availableWidth: number, flags: number[]) {
+  constructor(
+    private readonly marks: Marks,
+    zoom: number,
+    availableWidth: number,
+    flags: number[],
+  ) {
     const { run, first } = marks;
     this.run = run;
     this.shown = marks.shown;
@@ -143,7 +155,8 @@ export class Axis {
     this.rowOfNode = marks.rowOfNode;
     this.rowOfClient = marks.rowOfClient;
     this.widths = Float32Array.from(marks.stacked, (count) => count * MARK + 2);
-    [...new Set(flags.map((flag) => this.column(flag)))].forEach((column, i) => (this.widths[column] += FLAG + (i ? 0 : LABEL_ROOM)));
+    for (const column of new Set(flags.map((flag) => this.column(flag)))) this.widths[column] += FLAG;
+    if (flags.length) this.widths[this.column(flags[0])] += LABEL_ROOM;
     this.x = new Float64Array(first.length);
     const labels = run.steps.map((_, step) => Math.min(STEP_WIDTH, textWidth(stepLabel(run, step)) + 12) * Math.min(1, zoom));
     let [scale, high] = [SCALE_MIN, SCALE_MAX];
@@ -160,13 +173,19 @@ export class Axis {
     }
   }
 
+  /** In nanoseconds. */
+  private idleBefore(column: number): number {
+    const { t } = this.run.events;
+    return column ? t[this.first[column]] - t[Math.max(this.first[column - 1], this.marks.folded - 1)] : 0;
+  }
+
   /** labels: by step, the width that its label needs. */
   private layOut(scale: number, labels: number[], zoom = 1): number {
-    const { t, step } = this.run.events;
+    const { step } = this.run.events;
     let [at, labelEnd] = [8, 0];
     for (let i = 0; i < this.first.length; i++) {
       const [event, before] = [this.first[i], this.first[i - 1]];
-      const idleNs = t[event] - t[before];
+      const idleNs = this.idleBefore(i);
       if (i) at += Math.max((4 + 6 * Math.log10(1 + idleNs / 1e4)) * scale, idleNs >= GAP ? GAP_WIDTH * Math.min(1, zoom) : 0);
       if (step[event] !== step[before]) {
         at = Math.max(at, labelEnd);
@@ -180,10 +199,11 @@ export class Axis {
 
   /** Idle periods of a second or more. */
   get gaps(): { left: number; right: number; ns: number }[] {
-    return (this.found ??= [...this.first].flatMap((event, i) => {
-      const ns = i ? this.run.events.t[event] - this.run.events.t[this.first[i - 1]] : 0;
+    this.found ??= [...this.first].flatMap((_, i) => {
+      const ns = this.idleBefore(i);
       return ns >= GAP ? [{ left: this.after(this.first[i - 1]), right: this.x[i], ns }] : [];
-    }));
+    });
+    return this.found;
   }
 
   /** -1: its lane is not shown */

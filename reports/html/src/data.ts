@@ -17,6 +17,12 @@ export interface Verdict {
   expected: string;
   came: string;
   why?: string;
+  /** of a verdict about programs: their names, a stack, and the command that stops there in gdb */
+  programs?: string[];
+  stack?: string;
+  debug?: string;
+  /** the other runs of a probe that have the same finding */
+  runs?: string;
   /** the same text with node names instead of ids; absent if no node has a name */
   named?: { expected: string; came: string; why?: string };
 }
@@ -67,8 +73,10 @@ interface History {
   names: (string | null)[];
   /** real: a connection slot for real programs */
   clients: { name: string; node: number; real?: boolean }[];
-  steps: { verb: string; name: string | null; line: number; /** absent: its index */ number?: string }[];
+  steps: { verb: string; name: string | null; line: number /** absent: its index */; number?: string }[];
   count: number;
+  /** the later verdicts came while the programs were being stopped, which counts as one more step */
+  verdicts_of_steps?: number;
   /** describes the events that were omitted */
   left_out?: string;
   t: string;
@@ -77,6 +85,9 @@ interface History {
   client: string;
   text: string;
 }
+
+/** What the checker says of a program's role. */
+export type Role = "none" | "held" | "losing" | "overlap" | "no quorum";
 
 /** The other fields of a trace line: those of THE TRACE in votesim(1), and those of the history's own events. */
 export interface TraceEntry {
@@ -107,11 +118,22 @@ export interface TraceEntry {
   size?: number;
   groups?: number[][];
   whole?: number;
+  /** the program to whose account the event belongs, and its text there */
+  owner?: string;
+  account?: string;
+  stack?: string;
+  role?: Role;
   [field: string]: unknown;
 }
 
 interface Data {
-  results: { core?: { kind: string; version: string }; summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[]; failures?: { id: string; message: string }[] };
+  results: {
+    core?: { kind: string; version: string };
+    summary: Summary;
+    runs: Result[];
+    not_run?: { scenario: string; variant: string; reason: string }[];
+    failures?: { id: string; message: string }[];
+  };
   expectations: number;
   coverage: { name: string; meaning: string; covered: number; all: number; permille: number }[];
   coverage_link: string | null;
@@ -140,7 +162,16 @@ export const texts = data.texts;
 
 // A run that did not finish is shown like any other failure.
 results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts }, i) => {
-  if (stuck) verdicts.push({ kind: "expectation", line: data.histories[i].steps[step ?? -1]?.line ?? 0, column: 0, step, time_ns, expected: "the run finishes", came: stuck });
+  if (stuck)
+    verdicts.push({
+      kind: "expectation",
+      line: data.histories[i].steps[step ?? -1]?.line ?? 0,
+      column: 0,
+      step,
+      time_ns,
+      expected: "the run finishes",
+      came: stuck,
+    });
 });
 
 /** "name" or "name [variant]", as --only takes it. */
@@ -172,7 +203,10 @@ export function readColumn<T extends Float64Array | Uint32Array>(base64: string,
     const zigzag = Math.floor(token / 2);
     const difference = zigzag % 2 ? -(zigzag + 1) / 2 : zigzag / 2;
     const end = row + (token % 2 ? varint() + 2 : 1);
-    while (row < end) to[row++] = last += difference;
+    while (row < end) {
+      last += difference;
+      to[row++] = last;
+    }
   }
   return to;
 }

@@ -3,7 +3,9 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Axis, FLAG, HIDDEN, MARK, Marks as MarkLayout, STACK_MAX, type Wanted } from "./axis";
 import { texts } from "./data";
 import { placeLabel, textWidth, truncate, type Interval } from "./labels";
-import { lowerBound, stateOf, STATES, type Lane, type Run } from "./run";
+import type { ProgramSpan } from "./programs";
+import { lowerBound } from "./search";
+import { stateOf, STATES, type Lane, type Run } from "./run";
 import { ranges, ringName, seconds, kindOfText, stepLabel, eventText, type EventKind } from "./format";
 import { Flag, Legend, symbolOf } from "./symbols";
 import { hideTip, showTip } from "./tip";
@@ -22,11 +24,13 @@ export interface DiagramProps {
   /** bars name their rings */
   rings: boolean;
   zoom: number;
+  /** the events before this one are folded */
+  folded: number;
   /** the selected moment: after this event */
   at: number;
   node: number;
   event: number;
-  failures: { at: number; node: number; client: number; fails: boolean }[];
+  failures: { at: number; node: number; client: number; program: number; fails: boolean }[];
   onMoment(at: number, node: number, event: number): void;
 }
 
@@ -36,7 +40,11 @@ function wantedEvents(run: Run, kinds: Set<EventKind>, messages: string, node: n
   if (messages !== "none") all.add("message");
   return {
     kinds: all,
-    holds: (event) => messages !== "node" || kindOfText(events.text[event]) !== "message" || events.node[event] - 1 === node || texts[events.text[event]].sender === run.nodes[node],
+    holds: (event) =>
+      messages !== "node" ||
+      kindOfText(events.text[event]) !== "message" ||
+      events.node[event] - 1 === node ||
+      texts[events.text[event]].sender === run.nodes[node],
   };
 }
 
@@ -75,7 +83,10 @@ export function Diagram(props: DiagramProps) {
   const labels = view.width < 500 ? 96 : 140;
   const availableWidth = view.width - labels - 1;
   const flags = props.failures.map((failure) => failure.at);
-  const marks = useMemo(() => new MarkLayout(run, lanes, wantedEvents(run, kinds, messages, messageNode)), [run, lanes, kinds, messages, messageNode]);
+  const marks = useMemo(
+    () => new MarkLayout(run, lanes, wantedEvents(run, kinds, messages, messageNode), props.folded),
+    [run, lanes, kinds, messages, messageNode, props.folded],
+  );
   const axis = useMemo(() => new Axis(marks, zoom, availableWidth, flags), [marks, zoom, availableWidth]);
   const height = lanes.length * ROW;
   const [focusWanted, setFocusWanted] = useState(false);
@@ -87,7 +98,7 @@ export function Diagram(props: DiagramProps) {
     const x = axis.at(at);
     const visibleWidth = box.clientWidth - labels;
     if (x < box.scrollLeft + 30 || x > box.scrollLeft + visibleWidth - 160) box.scrollLeft = Math.max(0, x - visibleWidth * 0.6);
-    const row = event >= 0 ? axis.row(event) : axis.rowOfNode[props.node] ?? -1;
+    const row = event >= 0 ? axis.row(event) : (axis.rowOfNode[props.node] ?? -1);
     const y = row * ROW;
     const lanesHeight = box.clientHeight - HEAD - ROW;
     if (row >= 0 && (y < box.scrollTop || y > box.scrollTop + lanesHeight - ROW)) box.scrollTop = Math.max(0, y - lanesHeight * 0.4);
@@ -135,7 +146,13 @@ export function Diagram(props: DiagramProps) {
     e.preventDefault();
     if (mark) return move(Number(mark.dataset.index), e.key);
     if (!axis.shown.length) return;
-    choose(Math.min(axis.shown.length - 1, lowerBound(axis.shown, (shown) => shown >= at)), true);
+    choose(
+      Math.min(
+        axis.shown.length - 1,
+        lowerBound(axis.shown, (shown) => shown >= at),
+      ),
+      true,
+    );
   };
 
   return (
@@ -178,8 +195,12 @@ function Picture(props: PictureProps) {
   return (
     <svg width={view.width} height={Math.min(view.height, lanes.length * ROW + HEAD + 6)} onClick={pick}>
       <defs>
-        <clipPath id="lanes"><rect x={labels} y={HEAD} width={Math.max(0, view.width - labels)} height={view.height} /></clipPath>
-        <clipPath id="times"><rect x={labels} y={0} width={Math.max(0, view.width - labels)} height={view.height} /></clipPath>
+        <clipPath id="lanes">
+          <rect x={labels} y={HEAD} width={Math.max(0, view.width - labels)} height={view.height} />
+        </clipPath>
+        <clipPath id="times">
+          <rect x={labels} y={0} width={Math.max(0, view.width - labels)} height={view.height} />
+        </clipPath>
       </defs>
       <g clip-path="url(#times)" aria-hidden="true">
         <Steps {...all} />
@@ -218,6 +239,21 @@ type Look = [kind: string, ...labels: string[]];
 type LaneBars = [Period[], (index: number) => Look];
 const barsFrom = <T extends Period>(periods: T[], look: (period: T) => Look): LaneBars => [periods, (index) => look(periods[index])];
 
+function programLook({ role, line, exit }: ProgramSpan): Look {
+  switch (role) {
+    case "held":
+      return ["role", line, "has the role", "role"];
+    case "losing":
+      return ["role losing", `${line}, just after a loss of quorum`, line, "role"];
+    case "overlap":
+      return ["violated", `OVERLAP: ${line}`, "OVERLAP"];
+    case "no quorum":
+      return ["violated", `NO QUORUM: ${line}`, "NO QUORUM"];
+    default:
+      return exit === undefined ? ["plain", "runs"] : ["down", `exited with ${exit}`, `exit ${exit}`];
+  }
+}
+
 function barsOf(run: Run, { node, client, resource, program }: Lane, rings: boolean): LaneBars {
   const names = (ids: number[]) => ranges(ids, run.nodeName);
   if (resource !== undefined)
@@ -225,7 +261,7 @@ function barsOf(run: Run, { node, client, resource, program }: Lane, rings: bool
       const where = names(on) + (promoted.length ? `, promoted ${names(promoted)}` : "");
       return !on.length ? ["down"] : twice ? ["split", `TWICE: ${where}`, "TWICE", "2×"] : ["plain", `on ${where}`, names(on)];
     });
-  if (program !== undefined) return barsFrom(run.activity.programs[program].lives, ({ exit }) => (exit === undefined ? ["plain", "runs"] : ["plain", `runs, then exits with ${exit}`, `exit ${exit}`]));
+  if (program !== undefined) return barsFrom(run.activity.programs[program].spans, programLook);
   if (node < 0)
     return barsFrom(run.server, ({ state, votes }) => {
       if (state !== "up") return state === "gone" ? ["down", "down"] : ["paused", "paused"];
@@ -235,7 +271,12 @@ function barsOf(run: Run, { node, client, resource, program }: Lane, rings: bool
     const state = stateOf(span);
     if (!span.ring) return [state, span.totem ?? state];
     const [ring, members] = [`ring ${ringName(span.ring)}`, span.members.length > 1 ? `{${names(span.members)}}` : "(alone)"];
-    const word = state === "changing" ? `${span.totem ?? "syncing"}, ${STATES[span.quorate ? "quorate" : "inquorate"]}` : state === "split" ? "SPLIT BRAIN: quorate" : STATES[state];
+    const word =
+      state === "changing"
+        ? `${span.totem ?? "syncing"}, ${STATES[span.quorate ? "quorate" : "inquorate"]}`
+        : state === "split"
+          ? "SPLIT BRAIN: quorate"
+          : STATES[state];
     if (rings) return [state, `${word}, ${ring} ${members}`, `${ring} ${members}`, ringName(span.ring)];
     return [state, span.members.length < run.nodes.length ? `${word} ${members}` : word, word, STATES[state]];
   });
@@ -268,7 +309,11 @@ function Bars(props: PictureProps & Viewport) {
         <g class={`span ${kind}`}>
           <title>{labels[0]}</title>
           <rect x={X(left)} y={y + 4} width={right - left} height={ROW - 8} />
-          {label && <text x={X(label[1])} y={y + MARK_Y + 4}>{label[0]}</text>}
+          {label && (
+            <text x={X(label[1])} y={y + MARK_Y + 4}>
+              {label[0]}
+            </text>
+          )}
         </g>,
       );
     }
@@ -364,7 +409,15 @@ function Marks(props: PictureProps & Viewport) {
   const { events } = run;
   const drawn = [];
   const begin = axis.firstShownAt(from - 180);
-  const chosen = event >= 0 ? event : axis.shown[Math.min(axis.shown.length - 1, lowerBound(axis.shown, (e) => e >= at))];
+  const chosen =
+    event >= 0
+      ? event
+      : axis.shown[
+          Math.min(
+            axis.shown.length - 1,
+            lowerBound(axis.shown, (e) => e >= at),
+          )
+        ];
   for (let i = begin; i < axis.shown.length && drawn.length < MARKS_MAX; i++) {
     const e = axis.shown[i];
     const left = axis.at(e);
@@ -377,15 +430,43 @@ function Marks(props: PictureProps & Viewport) {
     const x = X(left) + Math.min(axis.place[i], STACK_MAX) * MARK + MARK / 2;
     const label = describe(run, e);
     drawn.push(
-      <g key={e} class={`mark ${symbol.kind}${e === event ? " chosen" : ""}`} data-event={e} data-index={i} role="button" tabIndex={e === chosen ? 0 : -1}
-        aria-label={label} transform={`translate(${x},${Y(row) + MARK_Y})`}
-        onFocus={(f) => showTip(f.currentTarget, run, e)} onBlur={hideTip}
-        onMouseEnter={(f) => showTip(f.currentTarget, run, e)} onMouseLeave={hideTip}
-        onClick={(f) => { f.stopPropagation(); props.onChoose(i, false); }}
-        onKeyDown={(f) => { if (f.key === "Enter" || f.key === " ") { f.preventDefault(); props.onChoose(i, true); } }}>
+      <g
+        key={e}
+        class={`mark ${symbol.kind}${e === event ? " chosen" : ""}`}
+        data-event={e}
+        data-index={i}
+        role="button"
+        tabIndex={e === chosen ? 0 : -1}
+        aria-label={label}
+        transform={`translate(${x},${Y(row) + MARK_Y})`}
+        onFocus={(f) => showTip(f.currentTarget, run, e)}
+        onBlur={hideTip}
+        onMouseEnter={(f) => showTip(f.currentTarget, run, e)}
+        onMouseLeave={hideTip}
+        onClick={(f) => {
+          f.stopPropagation();
+          props.onChoose(i, false);
+        }}
+        onKeyDown={(f) => {
+          if (f.key === "Enter" || f.key === " ") {
+            f.preventDefault();
+            props.onChoose(i, true);
+          }
+        }}
+      >
         <rect class="hit" x={-MARK / 2} y={-MARK_Y + 2} width={MARK} height={2 * MARK_Y - 4} />
-        {axis.place[i] < STACK_MAX ? <path class="shape" d={symbol.path} /> : <text y={4} text-anchor="middle">…</text>}
-        {kind === "timer" && axis.place[i] < STACK_MAX && <text x={9} y={4} class="name">{texts[events.text[e]].value ? "device" : "LMS"}</text>}
+        {axis.place[i] < STACK_MAX ? (
+          <path class="shape" d={symbol.path} />
+        ) : (
+          <text y={4} text-anchor="middle">
+            …
+          </text>
+        )}
+        {kind === "timer" && axis.place[i] < STACK_MAX && (
+          <text x={9} y={4} class="name">
+            {texts[events.text[e]].value ? "device" : "LMS"}
+          </text>
+        )}
       </g>,
     );
   }
@@ -400,14 +481,22 @@ export function describe(run: Run, event: number): string {
 }
 
 /** One flag for each lane and moment with a failure. A failure of the whole cluster has it above the lanes. */
-function Flags({ failures, axis, X, Y }: PictureProps & Viewport) {
+function Flags({ failures, lanes, axis, X, Y }: PictureProps & Viewport) {
   const flags = new Map<string, boolean>();
-  for (const { at, node, client, fails } of failures) {
-    const row = [axis.rowOfClient[client], axis.rowOfNode[node]].find((one) => one >= 0);
+  for (const { at, node, client, program, fails } of failures) {
+    const row = [lanes.findIndex((lane) => lane.program === program), axis.rowOfClient[client], axis.rowOfNode[node]].find((one) => one >= 0);
     const place = `${X(axis.after(at)) - FLAG / 2},${row === undefined ? HEAD - 9 : Y(row) + MARK_Y}`;
     if (!flags.has(place) && (row === undefined || Y(row) + 6 > HEAD)) flags.set(place, fails);
   }
-  return <g aria-hidden="true">{[...flags].map(([place, fails]) => <g key={place} transform={`translate(${place})`}><Flag fails={fails} /></g>)}</g>;
+  return (
+    <g aria-hidden="true">
+      {[...flags].map(([place, fails]) => (
+        <g key={place} transform={`translate(${place})`}>
+          <Flag fails={fails} />
+        </g>
+      ))}
+    </g>
+  );
 }
 
 const formatGap = (ns: number) => (ns >= 60e9 ? `${Math.round(ns / 6e9) / 10} min` : `${Math.round(ns / 1e8) / 10} s`);
@@ -416,15 +505,19 @@ const formatGap = (ns: number) => (ns >= 60e9 ? `${Math.round(ns / 6e9) / 10} mi
 function Gaps({ axis, from, to, X }: PictureProps & Viewport) {
   return (
     <g class="gap">
-      {axis.gaps.filter(({ left, right }) => left >= from && right <= to).map(({ left, right, ns }) => (
-        <text key={left} x={X((left + right) / 2)} y={HEAD - 4} text-anchor="middle">{[`‹ ${formatGap(ns)} ›`, formatGap(ns)].find((label) => textWidth(label) < right - left)}</text>
-      ))}
+      {axis.gaps
+        .filter(({ left, right }) => left >= from && right <= to)
+        .map(({ left, right, ns }) => (
+          <text key={left} x={X((left + right) / 2)} y={HEAD - 4} text-anchor="middle">
+            {[`‹ ${formatGap(ns)} ›`, formatGap(ns)].find((label) => textWidth(label) < right - left)}
+          </text>
+        ))}
     </g>
   );
 }
 
 /** A line where each step begins, with its name and time. */
-function Steps({ run, axis, view, from, to, X, at }: PictureProps & Viewport) {
+function Steps({ run, axis, view, from, to, X, at, folded }: PictureProps & Viewport) {
   const now = run.stepAt(at);
   const start = (i: number) => ((run.steps[i]?.from ?? Infinity) === Infinity ? Infinity : axis.at(run.steps[i].from));
   return (
@@ -432,14 +525,20 @@ function Steps({ run, axis, view, from, to, X, at }: PictureProps & Viewport) {
       {run.steps.map((step, i) => {
         const [left, right] = [Math.max(from, start(i)), Math.min(to, start(i + 1))];
         if (right <= left) return null;
-        const time = seconds(run.events.t[step.from]);
+        const time = folded && !i ? "▸ folded" : seconds(run.events.t[step.from]);
         return (
           <g key={i} class={i === now ? "now" : ""}>
             <title>{stepLabel(run, i)}</title>
             <rect x={X(left)} width={right - left} height={view.height} />
             <line x1={X(start(i))} x2={X(start(i))} y2={view.height} />
-            <text x={X(left) + 5} y={14}>{truncate(stepLabel(run, i), right - left - 8)}</text>
-            {textWidth(time) < right - left - 8 && <text class="time" x={X(left) + 5} y={27}>{time}</text>}
+            <text x={X(left) + 5} y={14}>
+              {truncate(stepLabel(run, i), right - left - 8)}
+            </text>
+            {textWidth(time) < right - left - 8 && (
+              <text class="time" x={X(left) + 5} y={27}>
+                {time}
+              </text>
+            )}
           </g>
         );
       })}
@@ -452,7 +551,10 @@ function laneName(run: Run, { node, client, resource, program, alike }: Lane): s
   if (program !== undefined) return run.activity.programs[program].name;
   if (node < 0) return "qnetd";
   if (client >= 0) return run.clients[client].real ? run.clients[client].name.replace("program", "connection") : run.clients[client].name;
-  const names = ranges((alike.length ? alike : [node]).map((one) => run.nodes[one]), run.nodeName);
+  const names = ranges(
+    (alike.length ? alike : [node]).map((one) => run.nodes[one]),
+    run.nodeName,
+  );
   return /^\d/.test(names) ? `node${alike.length ? "s" : ""} ${names}` : names;
 }
 
@@ -465,17 +567,31 @@ function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: Pi
         const inner = lane.client >= 0 || lane.program !== undefined;
         const name = laneName(run, lane);
         return (
-          <g key={firstRow + i} class={`label${inner ? " client" : ""}${node >= 0 && (lane.node === node || lane.alike.includes(node)) ? " chosen" : ""}`} transform={`translate(0,${Y(firstRow + i)})`}>
+          <g
+            key={firstRow + i}
+            class={`label${inner ? " client" : ""}${node >= 0 && (lane.node === node || lane.alike.includes(node)) ? " chosen" : ""}`}
+            transform={`translate(0,${Y(firstRow + i)})`}
+          >
             <title>{lane.alike.length ? `${name}: ${lane.alike.length} with the same history` : name}</title>
             <rect width={labels} height={ROW} />
-            {!inner && lane.node >= 0 && <g class={`span ${stateOf(run.spanAt(lane.node, at))}`}><rect x={7} y={MARK_Y - 6} width={12} height={12} /></g>}
-            <text x={inner ? 34 : 25} y={MARK_Y + 4}>{truncate(name, labels - (inner ? 36 : 27))}</text>
+            {!inner && lane.node >= 0 && (
+              <g class={`span ${stateOf(run.spanAt(lane.node, at))}`}>
+                <rect x={7} y={MARK_Y - 6} width={12} height={12} />
+              </g>
+            )}
+            <text x={inner ? 34 : 25} y={MARK_Y + 4}>
+              {truncate(name, labels - (inner ? 36 : 27))}
+            </text>
           </g>
         );
       })}
       <rect class="corner" width={labels} height={HEAD} />
-      <text x={8} y={14}>step</text>
-      <text x={8} y={27}>starts at</text>
+      <text x={8} y={14}>
+        step
+      </text>
+      <text x={8} y={27}>
+        starts at
+      </text>
       <path class="edge" d={`M${labels},0V${view.height}M0,${HEAD}H${view.width}`} />
     </g>
   );

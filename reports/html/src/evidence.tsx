@@ -6,18 +6,37 @@ import { groupBy } from "./verdicts";
 const { core, summary, not_run: skipped = [] } = data.results;
 export const percent = (permille: number) => `${(permille / 10).toFixed(1)} %`;
 export const coverageUrl = data.coverage_link?.split("/").map(encodeURIComponent).join("/");
-export const backend = core ? `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}` : results[0]?.waived ? "on real daemons" : "";
+export const backend = core
+  ? `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`
+  : results[0]?.waived
+    ? "on real daemons"
+    : "";
 
 /** Each line has a text, and what it counts. */
 function leftOut(): [string, string[]][] {
-  const named = (text: string, list: { scenario: string; variant: string }[]): [string, string[]] => [`${plural(list.length, "run")} ${text}`, list.map((run) => `${run.scenario} ${run.variant}`)];
+  const named = (text: string, list: { scenario: string; variant: string }[]): [string, string[]] => [
+    `${plural(list.length, "run")} ${text}`,
+    list.map((run) => `${run.scenario} ${run.variant}`),
+  ];
   const waivers = [...new Set(results.flatMap((result) => Object.keys(result.waived ?? {})))];
   const lines: [string, string[]][] = [
     ...groupBy(skipped, (run) => run.reason).map((runs) => named(`not run: ${runs[0].reason}`, runs)),
-    named("without expectations", results.filter((result) => result.vacuous)),
-    named("with a step that changed nothing", results.filter((result) => result.verdicts.some((verdict) => verdict.kind === "inert"))),
-    named("with a warning", results.filter((result) => result.verdicts.some((verdict) => verdict.kind === "warning"))),
-    ...groupBy(results.filter((result) => result.limits), (result) => result.limits).map((runs) => named(`with limits: ${runs[0].limits}`, runs)),
+    named(
+      "without expectations",
+      results.filter((result) => result.vacuous),
+    ),
+    named(
+      "with a step that changed nothing",
+      results.filter((result) => result.verdicts.some((verdict) => verdict.kind === "inert")),
+    ),
+    named(
+      "with a warning",
+      results.filter((result) => result.verdicts.some((verdict) => verdict.kind === "warning")),
+    ),
+    ...groupBy(
+      results.filter((result) => result.limits),
+      (result) => result.limits,
+    ).map((runs) => named(`with limits: ${runs[0].limits}`, runs)),
     [`checks under ${plural(waivers.length, "waiver")}`, waivers],
   ];
   return lines.filter(([, items]) => items.length);
@@ -31,18 +50,62 @@ export function Evidence() {
     <div class="evidence">
       <section>
         <h2>Checked</h2>
-        <ul class="counts">{([[summary.runs, "run"], [data.expectations, "expectation"], [summary.callbacks, "callback"], [rules.size, "rule"]] as const).map(([count, word]) => <li key={word}>{plural(count, word).split(" ").map((part, i) => (i ? ` ${part}` : <b>{part}</b>))}</li>)}</ul>
-        <p class="where">{plural(summary.files, "file")} {backend}</p>
+        <ul class="counts">
+          {(
+            [
+              [summary.runs, "run"],
+              [data.expectations, "expectation"],
+              [summary.callbacks, "callback"],
+              [rules.size, "rule"],
+            ] as const
+          ).map(([count, word]) => (
+            <li key={word}>
+              {plural(count, word)
+                .split(" ")
+                .map((part, i) => (i ? ` ${part}` : <b>{part}</b>))}
+            </li>
+          ))}
+        </ul>
+        <p class="where">
+          {plural(summary.files, "file")} {backend}
+        </p>
       </section>
       <section>
         <h2>Left out</h2>
-        {omitted.map(([text, items]) => <details key={text}><summary>{text}</summary><p class="where">{items.join(", ")}</p></details>)}
+        {omitted.map(([text, items]) => (
+          <details key={text}>
+            <summary>{text}</summary>
+            <p class="where">{items.join(", ")}</p>
+          </details>
+        ))}
         {!omitted.length && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
       </section>
       <section>
-        <h2>Coverage {coverageUrl && <small><a href={coverageUrl}>the gaps, and how to close them</a></small>}</h2>
-        {!data.coverage.length && <p>Not measured. Add <code>--coverage DIR</code> to see what is untested.</p>}
-        <ul class="figures">{data.coverage.map(({ name, meaning, covered, all, permille }, i) => <li key={i} title={meaning}>{name}<progress aria-label={name} max={all} value={covered} /><b>{percent(permille)}</b><small>{covered} of {all}</small></li>)}</ul>
+        <h2>
+          Coverage{" "}
+          {coverageUrl && (
+            <small>
+              <a href={coverageUrl}>the gaps, and how to close them</a>
+            </small>
+          )}
+        </h2>
+        {!data.coverage.length && (
+          <p>
+            Not measured. Add <code>--coverage DIR</code> to see what is untested.
+          </p>
+        )}
+        <ul class="figures">
+          {data.coverage.map(({ name, meaning, covered, all, permille }, i) => (
+            <li key={i} title={meaning}>
+              {name}
+              <progress aria-label={name} max={all} value={covered} />
+              <b>{percent(permille)}</b>
+              <small>
+                {covered} of {all}
+              </small>
+            </li>
+          ))}
+        </ul>
       </section>
     </div>
   );

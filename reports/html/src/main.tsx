@@ -5,16 +5,26 @@ import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
 import { backend, coverageUrl, Evidence, percent } from "./evidence";
 import { openRun } from "./run";
-import { filtered, RunList, outcomes, type Filter } from "./runs";
+import { filtered, knownCount, RunList, outcomes, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
 import { fileErrorOf } from "./verdicts";
 
 type ColorScheme = "" | "light" | "dark";
 
 const KEYS: [string, string][] = [
-  ["/", "search for a run"], ["j k", "next, previous run"], ["n p", "next, previous step with a failure or a note"], ["] [", "next, previous step"],
-  [". ,", "next, previous moment"], ["+ -", "zoom"], ["m", "messages: hidden, of the selected node, all"], ["o", "overview"], ["d", "dark or light"],
-  ["← → ↑ ↓", "in the diagram: from mark to mark"], ["Enter", "select the mark and show its contents below the diagram"], ["Esc", "close the dialog or tooltip"], ["?", "this list"],
+  ["/", "search for a run"],
+  ["j k", "next, previous run"],
+  ["n p", "next, previous step with a failure or a note"],
+  ["] [", "next, previous step"],
+  [". ,", "next, previous moment"],
+  ["+ -", "zoom"],
+  ["m", "messages: hidden, of the selected node, all"],
+  ["o", "overview"],
+  ["d", "dark or light"],
+  ["← → ↑ ↓", "in the diagram: from mark to mark"],
+  ["Enter", "select the mark and show its contents below the diagram"],
+  ["Esc", "close the dialog or tooltip"],
+  ["?", "this list"],
 ];
 
 function start(): { run: number; chosen: Chosen | null } {
@@ -26,7 +36,7 @@ function start(): { run: number; chosen: Chosen | null } {
 
 function App() {
   const [at, setAt] = useState(start);
-  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", directory: "" });
+  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", directory: "", known: false });
   const [shade, setShade] = useState<ColorScheme>("");
   const [listOpen, setListOpen] = useState(() => !matchMedia("(max-width: 60rem)").matches);
   const help = useRef<HTMLDialogElement>(null);
@@ -81,20 +91,60 @@ function App() {
   const fileErrors = results.filter(fileErrorOf).length;
   const jobFailures = (data.results.failures ?? []).map((failure) => failure.message).join("; ");
   const hasFailed = summary.failed || !summary.runs || jobFailures;
-  const outcome = fileErrors ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run passed" : `all ${summary.runs} runs passed`;
+  const outcome = fileErrors
+    ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}`
+    : summary.failed
+      ? summary.runs === 1
+        ? "the run failed"
+        : `${summary.failed} of ${summary.runs} runs failed`
+      : !summary.runs
+        ? "nothing was run"
+        : summary.runs === 1
+          ? "the run passed"
+          : `all ${summary.runs} runs passed`;
   const headline = jobFailures && summary.runs ? `${outcome}, ${summary.failed ? "and" : "but"} ${jobFailures}` : outcome;
   return (
     <>
-      <a class="skip" href="#main" onClick={(e) => { e.preventDefault(); document.getElementById("main")!.focus(); }}>Skip to the run</a>
+      <a
+        class="skip"
+        href="#main"
+        onClick={(e) => {
+          e.preventDefault();
+          document.getElementById("main")!.focus();
+        }}
+      >
+        Skip to the run
+      </a>
       <header class="top">
         <b>votesim</b>
-        <p class={`headline ${hasFailed ? "failed" : "held"}`}><span aria-hidden="true">{hasFailed ? "✗" : "✓"} </span>{headline}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run`, summary.vacuous && `${summary.vacuous} without expectations`, backend].filter(Boolean).join(" · ")}</p>
+        <p class={`headline ${hasFailed ? "failed" : "held"}`}>
+          <span aria-hidden="true">{hasFailed ? "✗" : "✓"} </span>
+          {headline}
+        </p>
+        <p class="more">
+          {[
+            knownCount && `${knownCount} with known behaviour of corosync`,
+            summary.with_warning && `${summary.with_warning} with a warning`,
+            !fileErrors && skipped.length && `${skipped.length} not run`,
+            summary.vacuous && `${summary.vacuous} without expectations`,
+            backend,
+          ]
+            .filter(Boolean)
+            .join(" · ")}
+        </p>
         <span class="buttons">
           <a href="#overview">overview</a>
-          {figure && coverageUrl && <a href={coverageUrl}>coverage: {figure.name} {percent(figure.permille)}</a>}
-          <button onClick={toggleScheme} aria-label="dark or light">◐</button>
-          <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>
+          {figure && coverageUrl && (
+            <a href={coverageUrl}>
+              coverage: {figure.name} {percent(figure.permille)}
+            </a>
+          )}
+          <button onClick={toggleScheme} aria-label="dark or light">
+            ◐
+          </button>
+          <button onClick={() => help.current?.showModal()} aria-label="keys">
+            ?
+          </button>
         </span>
       </header>
       <div class={`page${many ? "" : " single"}`}>
@@ -108,15 +158,34 @@ function App() {
         )}
         <main id="main" tabIndex={-1}>
           {results.length === 1 && at.run >= 0 && !results[0].failed && <Evidence />}
-          {at.chosen
-            ? <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
-            : <div class="first"><h1 class="unseen">Overview</h1><Evidence /><RunList chosen={-1} filter={filter} onFilter={setFilter} /></div>}
+          {at.chosen ? (
+            <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
+          ) : (
+            <div class="first">
+              <h1 class="unseen">Overview</h1>
+              <Evidence />
+              <RunList chosen={-1} filter={filter} onFilter={setFilter} />
+            </div>
+          )}
         </main>
       </div>
       <dialog ref={help} aria-labelledby="keys">
         <h2 id="keys">Keys</h2>
-        <dl>{KEYS.map(([key, what]) => <div key={key}><dt>{key.split(" ").map((k) => <kbd key={k}>{k}</kbd>)}</dt><dd>{what}</dd></div>)}</dl>
-        <form method="dialog"><button autofocus>close</button></form>
+        <dl>
+          {KEYS.map(([key, what]) => (
+            <div key={key}>
+              <dt>
+                {key.split(" ").map((k) => (
+                  <kbd key={k}>{k}</kbd>
+                ))}
+              </dt>
+              <dd>{what}</dd>
+            </div>
+          ))}
+        </dl>
+        <form method="dialog">
+          <button autofocus>close</button>
+        </form>
       </dialog>
     </>
   );

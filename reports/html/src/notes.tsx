@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { callbackPairs } from "./callbacks";
+import { Command } from "./command";
 import { textOf, type Verdict } from "./data";
 import { plural, ranges } from "./format";
 import type { Run } from "./run";
@@ -20,19 +21,58 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
   const text = textOf(verdict);
   const pairs = useMemo(() => callbackPairs(run, verdict), [run, verdict]);
   const others = [...new Set(same.map((one) => one.node!))].slice(1);
-  const row = (label: string, content: ComponentChildren, kind = "") => content ? <><dt>{label}</dt><dd class={kind}>{content}</dd></> : null;
+  const row = (label: string, content: ComponentChildren, kind = "") =>
+    content ? (
+      <>
+        <dt>{label}</dt>
+        <dd class={kind}>{content}</dd>
+      </>
+    ) : null;
   return (
     <dl>
-      {row("expected", pairs?.length ? (
-        <table class="compared">
-          <thead><tr><th scope="col">{text.expected.split("\n")[0]}</th><th scope="col" class="got">got</th></tr></thead>
-          <tbody>{pairs.map(({ expected, came, remark }) => <tr class={remark ? "came" : "fits"}><td>{expected || "–"}</td><td>{came || "–"}{remark && <mark>{remark}</mark>}</td></tr>)}</tbody>
-        </table>
-      ) : text.expected, "pre")}
+      {row(
+        "expected",
+        pairs?.length ? (
+          <table class="compared">
+            <thead>
+              <tr>
+                <th scope="col">{text.expected.split("\n")[0]}</th>
+                <th scope="col" class="got">
+                  got
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {pairs.map(({ expected, came, remark }) => (
+                <tr class={remark ? "came" : "fits"}>
+                  <td>{expected || "–"}</td>
+                  <td>
+                    {came || "–"}
+                    {remark && <mark>{remark}</mark>}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        ) : (
+          text.expected
+        ),
+        "pre",
+      )}
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}
       {row(verdict.warning ? "fix" : "why", text.why)}
-      {!brief && row("rule", verdict.says && <>{verdict.rule}: {verdict.says} <small>{verdict.source}</small></>)}
+      {row("runs", verdict.runs)}
+      {row("debug", verdict.debug && <Command text={verdict.debug} />)}
+      {!brief &&
+        row(
+          "rule",
+          verdict.says && (
+            <>
+              {verdict.rule}: {verdict.says} <small>{verdict.source}</small>
+            </>
+          ),
+        )}
       {!brief && row(text.why ? "hint" : "why", why(run, verdict).join(" "))}
     </dl>
   );
@@ -42,16 +82,27 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
 export function Notes({ run, verdicts, entry, onVerdict }: { run: Run; verdicts: Verdict[]; entry: Verdict[]; onVerdict(verdict: Verdict): void }) {
   const open = verdicts.filter((verdict) => entry.includes(verdict));
   const folded = verdicts.filter((verdict) => !entry.includes(verdict));
-  const results = groupBy(open, (v) => `${v.rule} ${v.client} ${v.came} ${v.expected.replace(/\bnode \d+\b/, "")}`).map((same, i) => <Result key={i} run={run} same={same} brief={i > 0} />);
+  const results = groupBy(open, (v) => `${v.rule} ${v.client} ${v.came} ${v.expected.replace(/\bnode \d+\b/, "")}`).map((same, i) => (
+    <Result key={i} run={run} same={same} brief={i > 0} />
+  ));
   return (
     <>
       {open.length > 0 && (
         <div class={`note ${classOf(open[0])}`}>
           {results.slice(0, RESULTS_SHOWN)}
-          {results.length > RESULTS_SHOWN && <details><summary>{plural(results.length - RESULTS_SHOWN, "other result")}</summary>{results.slice(RESULTS_SHOWN)}</details>}
+          {results.length > RESULTS_SHOWN && (
+            <details>
+              <summary>{plural(results.length - RESULTS_SHOWN, "other result")}</summary>
+              {results.slice(RESULTS_SHOWN)}
+            </details>
+          )}
         </div>
       )}
-      {folded.length > 0 && <button class={`folded ${classOf(folded[0])}`} onClick={() => onVerdict(folded[0])}><b>{headOf(folded[0])}</b> {oneLine(folded[0])}</button>}
+      {folded.length > 0 && (
+        <button class={`folded ${classOf(folded[0])}`} onClick={() => onVerdict(folded[0])}>
+          <b>{headOf(folded[0])}</b> {oneLine(folded[0])}
+        </button>
+      )}
     </>
   );
 }

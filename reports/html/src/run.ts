@@ -1,7 +1,8 @@
 /** One run, prepared for drawing: spans by node, lanes, and the state at any moment. */
-import { data, readEvents, results, texts, type Events, type Result, type TraceEntry } from "./data";
+import { data, readEvents, results, texts, type Events, type Result, type TraceEntry, type Verdict } from "./data";
 import { ProgramActivity } from "./programs";
 import { DEVICE_EVENT, stepSummary, isEvent, EVENT_KINDS, kinds, type NodeNamer } from "./format";
+import { lastAtMost, lowerBound, maxOf } from "./search";
 import { groupBy, leadingVerdict } from "./verdicts";
 
 const MESSAGE = EVENT_KINDS.indexOf("message");
@@ -40,7 +41,7 @@ export interface Span {
   active: boolean;
   quorate: boolean;
   paused: boolean;
-  /** quorate, and so is another ring */
+  /** the checker finds it in a split brain */
   split: boolean;
   /** on the way to its next ring; only real daemons report the last two */
   totem: "starting" | "gathering" | "recovering" | null;
@@ -70,21 +71,6 @@ export interface NodeState {
   pending: number;
 }
 
-/** The first index for which `holds` is true; it must be true for all later ones. */
-export function lowerBound<T>(list: ArrayLike<T>, holds: (value: T) => boolean): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(list[middle])) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
-/** The last index in the ascending `list` whose value is at most `value`; -1 if there is none. */
-export const lastAtMost = (list: ArrayLike<number>, value: number) => lowerBound(list, (one) => one > value) - 1;
-
 const DOWN: Span = { from: 0, to: Infinity, ring: null, members: [], active: false, quorate: false, paused: false, split: false, totem: null };
 
 /** What a node's colour means, in the order of the legend. */
@@ -92,10 +78,11 @@ export const STATES = { quorate: "quorate", inquorate: "not quorate", changing: 
 export type State = keyof typeof STATES;
 
 export function stateOf(span: Span): State {
+  if (span.split) return "split";
   if (!span.ring && !span.totem) return "down";
   if (span.paused) return "paused";
   if (!span.active || span.totem) return "changing";
-  return !span.quorate ? "inquorate" : span.split ? "split" : "quorate";
+  return span.quorate ? "quorate" : "inquorate";
 }
 
 export class Run {
@@ -117,10 +104,6 @@ export class Run {
   readonly kind: Uint8Array;
   /** for each (time, step) with an event other than a message: its last event; ascending */
   readonly moments: Uint32Array;
-  /** a span has changed since the last look for a split brain */
-  private changed = false;
-  /** the members of rings that were still quorate when a later ring had settled */
-  private readonly stale = new Set<number[]>();
   /** clients with a notification or an error; a real program's other connections get no lane */
   private readonly notable = new Set<number>();
   private readonly infos: { at: number[]; text: number[] }[];
@@ -137,7 +120,12 @@ export class Run {
     this.clients = history.clients;
     this.activity = new ProgramActivity(this.nodes, this.events);
     const lines = data.sources[this.result.path]?.split("\n") ?? [];
-    this.steps = history.steps.map((step, i) => ({ ...step, number: step.number ?? String(i), summary: stepSummary(step.verb, lines[step.line - 1] ?? ""), from: Infinity }));
+    this.steps = history.steps.map((step, i) => ({
+      ...step,
+      number: step.number ?? String(i),
+      summary: stepSummary(step.verb, lines[step.line - 1] ?? ""),
+      from: Infinity,
+    }));
     this.last = Math.max(0, this.events.count - 1);
     this.spans = this.nodes.map(() => [{ ...DOWN }]);
     this.infos = this.nodes.map(() => ({ at: [], text: [] }));
@@ -158,39 +146,19 @@ export class Run {
         if (moments.length && events.t[i] === t && events.step[i] === step) moments[moments.length - 1] = i;
         continue;
       }
-      if (events.t[i] !== t || events.step[i] !== step) {
-        this.findSplitBrain(moments[moments.length - 1]);
-        moments.push(i);
-      } else moments[moments.length - 1] = i;
+      if (events.t[i] !== t || events.step[i] !== step) moments.push(i);
+      else moments[moments.length - 1] = i;
       t = events.t[i];
       step = events.step[i];
-      if (this.kind[i] >= RESOURCE) this.activity.read(i, events.node[i] - 1);
+      if (this.kind[i] >= RESOURCE || texts[text].owner) this.activity.read(i, events.node[i] - 1);
       if (this.kind[i] === DEVICE) this.readServer(events.node[i] - 1, i, texts[text]);
       else if (events.client[i]) this.readClient(events.client[i] - 1, i, texts[text]);
       else if (this.kind[i] === STATE) this.readState(events.node[i] - 1, i, text);
       else if (events.node[i]) this.readNode(events.node[i] - 1, i, texts[text]);
       else if (this.kind[i] === REACH) this.readReach(i, texts[text]);
-      else if (isEvent(text, "step_end") && texts[text].settled) this.findSplitBrain(i, true);
       else if (isEvent(text, "step_begin") && events.step[i] < this.steps.length) this.steps[events.step[i]].from = i;
     }
-    this.findSplitBrain(this.last);
     return Uint32Array.from(moments);
-  }
-
-  /**
-   * Looks for two quorate rings. A node that has not noticed a cut yet is still in the old ring, which overlaps the new
-   * one: that counts only once the cluster has settled so, as for the rule I1.
-   */
-  private findSplitBrain(at: number, settled = false) {
-    if (!this.changed && !settled) return;
-    const now = this.spans.map((spans) => spans[spans.length - 1]);
-    const serves = (span: Span) => span.quorate && span.active && !span.paused;
-    const rings = [...new Map(now.filter(serves).map((span) => [span.members, span.ring!]))];
-    if (settled) for (const [members, ring] of rings) if (rings.some(([, other]) => other[1] > ring[1])) this.stale.add(members);
-    const apart = (a: number[], b: number[]) => a !== b && (this.stale.has(a) || this.stale.has(b) || !a.some((id) => b.includes(id)));
-    const split = new Set(rings.filter(([a]) => rings.some(([b]) => apart(a, b))).map(([members]) => members));
-    now.forEach((span, node) => span.split !== (serves(span) && split.has(span.members)) && this.change(node, at, { split: !span.split }));
-    this.changed = false;
   }
 
   private change(node: number, at: number, what: Partial<Span>) {
@@ -198,19 +166,28 @@ export class Run {
     const last = spans[spans.length - 1];
     spans.push({ ...last, ...what, from: at, to: Infinity });
     last.to = at;
-    this.changed = true;
   }
 
   private readNode(node: number, at: number, entry: TraceEntry) {
     switch (entry.refused === undefined ? entry.event : "node_down") {
-      case "node_up": return this.change(node, at, { totem: "starting" });
-      case "node_down": return this.change(node, at, DOWN);
-      case "node_paused": return this.change(node, at, { paused: true });
-      case "node_resumed": return this.change(node, at, { paused: false });
-      case "ring": return this.enterRing(node, at, entry);
-      case "primary": return this.setQuorate(node, at, entry.value === 1);
-      case "activated": return this.change(node, at, { active: true });
-      case "totem": return this.readTotem(node, at, entry);
+      case "node_up":
+        return this.change(node, at, { totem: "starting" });
+      case "node_down":
+        return this.change(node, at, DOWN);
+      case "node_paused":
+        return this.change(node, at, { paused: true });
+      case "node_resumed":
+        return this.change(node, at, { paused: false });
+      case "ring":
+        return this.enterRing(node, at, entry);
+      case "primary":
+        return this.setQuorate(node, at, entry.value === 1);
+      case "activated":
+        return this.change(node, at, { active: true });
+      case "split":
+        return this.change(node, at, { split: entry.value === 1 });
+      case "totem":
+        return this.readTotem(node, at, entry);
     }
   }
 
@@ -243,8 +220,14 @@ export class Run {
     if (entry.event === "queued" || entry.event === "fault" || (entry.reply && entry.error !== 1)) this.notable.add(client);
     const queue = this.queues[client];
     const pending = queue.pending[queue.pending.length - 1] ?? 0;
-    const next = entry.event === "queued" ? pending + 1 : entry.callback || entry.event === "consumed" ? Math.max(0, pending - 1)
-      : entry.event === "client_died" ? 0 : pending;
+    const next =
+      entry.event === "queued"
+        ? pending + 1
+        : entry.callback || entry.event === "consumed"
+          ? Math.max(0, pending - 1)
+          : entry.event === "client_died"
+            ? 0
+            : pending;
     if (next === pending) return;
     queue.at.push(at);
     queue.pending.push(next);
@@ -257,11 +240,26 @@ export class Run {
     const others = last.votes.filter((one) => one !== id);
     const next = { ...last, from: at, to: Infinity };
     switch (entry.value) {
-      case DEVICE_EVENT.given: next.votes = [...others, id].sort((a, b) => a - b); break;
-      case DEVICE_EVENT.refused: case DEVICE_EVENT.ends: case DEVICE_EVENT.loses: case DEVICE_EVENT.dropped: next.votes = others; break;
-      case DEVICE_EVENT.serverStarts: case DEVICE_EVENT.serverResumes: next.state = "up"; break;
-      case DEVICE_EVENT.serverPauses: next.state = "paused"; break;
-      case DEVICE_EVENT.serverEnds: next.state = "gone"; next.votes = []; break;
+      case DEVICE_EVENT.given:
+        next.votes = [...others, id].sort((a, b) => a - b);
+        break;
+      case DEVICE_EVENT.refused:
+      case DEVICE_EVENT.ends:
+      case DEVICE_EVENT.loses:
+      case DEVICE_EVENT.dropped:
+        next.votes = others;
+        break;
+      case DEVICE_EVENT.serverStarts:
+      case DEVICE_EVENT.serverResumes:
+        next.state = "up";
+        break;
+      case DEVICE_EVENT.serverPauses:
+        next.state = "paused";
+        break;
+      case DEVICE_EVENT.serverEnds:
+        next.state = "gone";
+        next.votes = [];
+        break;
     }
     if (this.server.length && next.state === last.state && next.votes.join() === last.votes.join()) return;
     if (this.server.length) last.to = at;
@@ -271,7 +269,7 @@ export class Run {
   private readReach(at: number, entry: TraceEntry) {
     const group = new Int32Array(this.nodes.length).fill(-1);
     const place = new Map(this.nodes.map((id, i) => [id, i]));
-    entry.groups!.forEach((ids, number) => ids.forEach((id) => (group[place.get(id)!] = number)));
+    for (const [number, ids] of entry.groups!.entries()) for (const id of ids) group[place.get(id)!] = number;
     if (this.reach.length) this.reach[this.reach.length - 1].to = at;
     this.reach.push({ from: at, to: Infinity, group, groups: entry.groups!, whole: entry.whole === 1 });
   }
@@ -301,7 +299,13 @@ export class Run {
   /** The length of the longest text that `format` returns for any state of any node. */
   longest(format: (info: TraceEntry) => string): number {
     const seen = new Set(this.infos.flatMap((infos) => infos.text));
-    return Math.max(0, ...[...seen].map((text) => format(texts[text]).length));
+    return maxOf(seen, (text) => format(texts[text]).length);
+  }
+
+  /** The first event after booting; 0: the run does not begin by booting, or that has a split brain. */
+  bootEnd(): number {
+    const end = this.steps[0]?.verb === "start" ? (this.steps[1]?.from ?? Infinity) : Infinity;
+    return end === Infinity || this.spans.some((spans) => spans.some((span) => span.split && span.from < end)) ? 0 : end;
   }
 
   stepAt(at: number): number {
@@ -313,6 +317,11 @@ export class Run {
     let at = Math.max(0, lastAtMost(this.events.t, t));
     while (at > 0 && this.events.step[at] > step) at--;
     return at;
+  }
+
+  eventOf(verdict: Verdict): number {
+    const isLate = this.result.verdicts.indexOf(verdict) >= (data.histories[this.index].verdicts_of_steps ?? Infinity);
+    return this.eventAt(verdict.time_ns, isLate && verdict.step === this.steps.length - 1 ? Infinity : verdict.step);
   }
 
   /** The number of the moment that an event belongs to. */
@@ -330,7 +339,10 @@ export class Run {
     });
     const found = new Map<string, Lane>();
     const lanes: Lane[] = served ? [{ node: -1, client: -1, alike: [] }] : [];
-    this.activity.resources.forEach((_, resource) => lanes.push({ node: -1, client: -1, resource, alike: [] }));
+    this.activity.programs.forEach(({ node }, program) => {
+      if (node < 0) lanes.push({ node, client: -1, program, alike: [] });
+    });
+    for (const resource of this.activity.resources.keys()) lanes.push({ node: -1, client: -1, resource, alike: [] });
     this.byPartition().forEach((node) => {
       if (!wanted(node)) return;
       const lane = { node, client: -1, alike: [] as number[] };
@@ -352,7 +364,7 @@ export class Run {
   /** The nodes, with those of each partition at the leading verdict next to each other. */
   private byPartition(): number[] {
     const verdict = leadingVerdict(this.result);
-    const at = verdict ? this.eventAt(verdict.time_ns, verdict.step) : -1;
+    const at = verdict ? this.eventOf(verdict) : -1;
     const order = this.nodes.map((_, node) => node);
     const groups = groupBy(order, (node) => this.spanAt(node, at).members[0]);
     return groups.filter(([node]) => this.spanAt(node, at).ring).length > 1 ? groups.flat() : order;
@@ -367,8 +379,8 @@ export class Run {
     const boot = this.steps[0]?.verb === "start" ? this.spans[node].findLastIndex((span) => events.step[span.from] === 0) : -1;
     const spans = this.spans[node].map((span, i) => {
       if (i < boot) return "";
-      const ring = span.members.length === 1 ? "alone" : span.ring?.join(".") ?? "";
-      return `${i === boot ? "" : `${events.t[span.from]} ${events.step[span.from]}`} ${ring} ${Number(span.active)}${Number(span.quorate)}${Number(span.paused)}${span.totem ?? ""}`;
+      const ring = span.members.length === 1 ? "alone" : (span.ring?.join(".") ?? "");
+      return `${i === boot ? "" : `${events.t[span.from]} ${events.step[span.from]}`} ${ring} ${Number(span.active)}${Number(span.quorate)}${Number(span.paused)}${Number(span.split)}${span.totem ?? ""}`;
     });
     const ownVerdict = result.verdicts.some((verdict) => verdict.node === nodes[node]) ? "verdict" : "";
     return `${ownVerdict};${spans.filter(Boolean).join(";")};`;

@@ -8,15 +8,22 @@ import { Run, stateOf } from "./run";
 import { StateKeys } from "./symbols";
 import { groupBy, headOf, LABELS, leadingVerdict, oneLine, SIGNS, outcomeOf, type Outcome } from "./verdicts";
 
-const ORDER: Outcome[] = ["failed", "finding", "hazard", "warning", "vacuous", "held"];
+const ORDER: Outcome[] = ["failed", "warning", "vacuous", "finding", "hazard", "held"];
 export const outcomes = results.map(outcomeOf);
+/** The run has passed, and shows a documented hazard or a known defect of corosync. */
+const isKnown = (outcome: Outcome) => outcome === "finding" || outcome === "hazard";
+export const knownCount = outcomes.filter(isKnown).length;
 const directories = groupBy(results, (result) => result.theme).sort(([a], [b]) => (a.theme < b.theme ? -1 : 1));
 
 export interface Filter {
   text: string;
   outcome: Outcome | "";
   directory: string;
+  /** the runs with known behaviour of corosync are unfolded */
+  known: boolean;
 }
+
+const canFold = (filter: Filter) => knownCount > 0 && knownCount < results.length && !(filter.text || filter.outcome || filter.directory);
 
 export function filtered(filter: Filter): number[] {
   const parts = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
@@ -25,8 +32,9 @@ export function filtered(filter: Filter): number[] {
     .filter((i) => {
       const result = results[i];
       if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.directory && (result.theme || ".") !== filter.directory)) return false;
-      if (!parts.length) return true;
-      const all = `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
+      if (!parts.length) return filter.known || !canFold(filter) || !isKnown(outcomes[i]);
+      const all =
+        `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
     })
     .sort((a, b) => ORDER.indexOf(outcomes[a]) - ORDER.indexOf(outcomes[b]) || a - b);
@@ -62,7 +70,13 @@ function Thumbnail({ index }: { index: number }) {
     const timer = paths ? 0 : setTimeout(() => setPaths(thumbnails.set(index, outlines(new Run(index))).get(index)));
     return () => clearTimeout(timer);
   }, []);
-  return <svg class="thumbnail" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">{[...(paths ?? [])].map(([state, d]) => <path key={state} class={state} d={d} />)}</svg>;
+  return (
+    <svg class="thumbnail" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+      {[...(paths ?? [])].map(([state, d]) => (
+        <path key={state} class={state} d={d} />
+      ))}
+    </svg>
+  );
 }
 
 function Row({ index, wide, chosen }: { index: number; wide: boolean; chosen: boolean }) {
@@ -70,10 +84,29 @@ function Row({ index, wide, chosen }: { index: number; wide: boolean; chosen: bo
   const verdict = leadingVerdict(result);
   return (
     <a href={hashOf({ run: index })} title={`${titleOf(result)}\n${result.path}`} class={`run ${outcomes[index]}`} aria-current={chosen || undefined}>
-      <span class="sign">{SIGNS[outcomes[index]]}<span class="unseen">{LABELS[outcomes[index]]}</span></span>
-      <span class="name">{wide ? titleOf(result) : result.scenario}<small>{wide ? result.path : result.variant || result.path.slice(result.path.lastIndexOf("/") + 1)}</small></span>
+      <span class="sign">
+        {SIGNS[outcomes[index]]}
+        <span class="unseen">{LABELS[outcomes[index]]}</span>
+      </span>
+      <span class="name">
+        {wide ? titleOf(result) : result.scenario}
+        <small>{wide ? result.path : result.variant || result.path.slice(result.path.lastIndexOf("/") + 1)}</small>
+      </span>
       {wide && <Thumbnail index={index} />}
-      {wide && <span class="about">{verdict ? <><b>{headOf(verdict)}:</b> {oneLine(verdict)}</> : result.description}<small>{plural(result.callbacks, "callback")} and {plural(Object.keys(result.exercised).length, "rule")} checked{result.vacuous && "; expects nothing"}</small></span>}
+      {wide && (
+        <span class="about">
+          {verdict ? (
+            <>
+              <b>{headOf(verdict)}:</b> {oneLine(verdict)}
+            </>
+          ) : (
+            result.description
+          )}
+          <small>
+            {plural(result.callbacks, "callback")} and {plural(Object.keys(result.exercised).length, "rule")} checked{result.vacuous && "; expects nothing"}
+          </small>
+        </span>
+      )}
     </a>
   );
 }
@@ -85,22 +118,58 @@ export function RunList({ chosen, filter, onFilter }: { chosen: number; filter: 
   const select = (label: string, key: "outcome" | "directory", options: string[][]) => (
     <select aria-label={label} value={filter[key]} onChange={(e) => onFilter({ ...filter, [key]: e.currentTarget.value })}>
       <option value="">any {label}</option>
-      {options.map(([value, text]) => <option key={value} value={value}>{text}</option>)}
+      {options.map(([value, text]) => (
+        <option key={value} value={value}>
+          {text}
+        </option>
+      ))}
     </select>
   );
   return (
     <div class={chosen < 0 ? "runs wide" : "runs"}>
       <div class="filters" role="search">
-        <input id="search" type="search" aria-label="search" value={filter.text} placeholder="search: name, file, rule" onInput={(e) => onFilter({ ...filter, text: e.currentTarget.value })} />
-        {select("verdict", "outcome", ORDER.filter((outcome) => outcomes.includes(outcome)).map((outcome) => [outcome, `${LABELS[outcome]} (${outcomes.filter((one) => one === outcome).length})`]))}
-        {select("directory", "directory", directories.map((runs) => [runs[0].theme || ".", `${runs[0].theme || "."} (${runs.some((run) => run.failed) ? `${runs.filter((run) => run.failed).length} failed of ` : ""}${runs.length})`]))}
+        <input
+          id="search"
+          type="search"
+          aria-label="search"
+          value={filter.text}
+          placeholder="search: name, file, rule"
+          onInput={(e) => onFilter({ ...filter, text: e.currentTarget.value })}
+        />
+        {select(
+          "verdict",
+          "outcome",
+          ORDER.filter((outcome) => outcomes.includes(outcome)).map((outcome) => [
+            outcome,
+            `${LABELS[outcome]} (${outcomes.filter((one) => one === outcome).length})`,
+          ]),
+        )}
+        {select(
+          "directory",
+          "directory",
+          directories.map((runs) => [
+            runs[0].theme || ".",
+            `${runs[0].theme || "."} (${runs.some((run) => run.failed) ? `${runs.filter((run) => run.failed).length} failed of ` : ""}${runs.length})`,
+          ]),
+        )}
         <p class="count" role="status">{`${list.length} of ${results.length} runs`}</p>
-        {chosen < 0 && <ul class="legend" aria-label="Legend"><StateKeys /></ul>}
+        {chosen < 0 && (
+          <ul class="legend" aria-label="Legend">
+            <StateKeys />
+          </ul>
+        )}
       </div>
+      {canFold(filter) && (
+        <button class="folded known" aria-expanded={filter.known} onClick={() => onFilter({ ...filter, known: !filter.known })}>
+          {plural(knownCount, "run")} with known behaviour of corosync
+        </button>
+      )}
       <div class="run-list" ref={box} tabIndex={list.length ? -1 : 0}>
         <ul style={{ height: rows.getTotalSize() }}>
           {rows.getVirtualItems().map(({ index, start }) => (
-            <li key={list[index]} data-index={index} ref={rows.measureElement} style={{ transform: `translateY(${start}px)` }}><Row index={list[index]} wide={chosen < 0} chosen={list[index] === chosen} /></li>
+            <li key={list[index]} data-index={index} ref={rows.measureElement} style={{ transform: `translateY(${start}px)` }}>
+              <Row index={list[index]} wide={chosen < 0} chosen={list[index] === chosen} />
+            </li>
           ))}
         </ul>
       </div>

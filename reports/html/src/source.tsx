@@ -29,7 +29,16 @@ function highlighted(text: string): Piece[][] {
   return lines;
 }
 
-const spans = (pieces: Piece[]) => pieces.map(([content, type], i) => (type ? <span key={i} class={`y-${type}`}>{content}</span> : content));
+const spans = (pieces: Piece[]) =>
+  pieces.map(([content, type], i) =>
+    type ? (
+      <span key={i} class={`y-${type}`}>
+        {content}
+      </span>
+    ) : (
+      content
+    ),
+  );
 
 /** The pieces from one column to another, both from 0. */
 function cut(pieces: Piece[], from: number, to: number): Piece[] {
@@ -50,10 +59,20 @@ const Line = memo(({ pieces, plain, columns }: { pieces: Piece[]; plain: string;
   for (const column of [...new Set(columns)].sort((a, b) => a - b)) {
     const end = column - 1 + (/^["'\w.-]+/.exec(plain.slice(column - 1))?.[0].length ?? 1);
     parts.push(...spans(cut(pieces, at, column - 1)));
-    parts.push(<span key={`u${column}`} class="under">{spans(cut(pieces, column - 1, end))}</span>);
+    parts.push(
+      <span key={`u${column}`} class="under">
+        {spans(cut(pieces, column - 1, end))}
+      </span>,
+    );
     at = end;
   }
-  return <code style={style}>{parts}{spans(cut(pieces, at, Infinity))}{plain ? "" : " "}</code>;
+  return (
+    <code style={style}>
+      {parts}
+      {spans(cut(pieces, at, Infinity))}
+      {plain ? "" : " "}
+    </code>
+  );
 });
 
 const NONE: number[] = [];
@@ -74,8 +93,12 @@ function Heading({ run, entry }: SourceProps) {
   const step = run.steps[first?.step ?? -1];
   return (
     <h2 id="source-head" class={first && classOf(first)}>
-      {first ? headOf(first) : "Scenario"}{step && ` in step ${step.number}: ${step.name ?? step.summary}`}{" "}
-      <small>{entry.length > 1 && failsRun(first) && `${plural(entry.length, "failure")} · `}{run.result.path}:{first?.line || run.result.line}</small>
+      {first ? headOf(first) : "Scenario"}
+      {step && ` in step ${step.number}: ${step.name ?? step.summary}`}{" "}
+      <small>
+        {entry.length > 1 && failsRun(first) && `${plural(entry.length, "failure")} · `}
+        {run.result.path}:{first?.line || run.result.line}
+      </small>
     </h2>
   );
 }
@@ -90,7 +113,7 @@ export function Source(props: SourceProps) {
   const begins = run.steps[step]?.line ?? 0;
   // A repeated step maps to its first round, and the next step's line may be an earlier one.
   const stepOfLine = useMemo(() => new Map(run.steps.map((s, i): [number, number] => [s.line, i]).reverse()), [run]);
-  const ends = Math.min(...[...stepOfLine.keys()].filter((line) => line > begins));
+  const ends = run.steps.reduce((next, { line }) => (line > begins && line < next ? line : next), Infinity);
   // Line 0 has the verdicts that no line shows.
   const lineOf = (verdict: Verdict) => (verdict.line <= lines.length ? verdict.line : 0);
   const notes = useMemo(() => new Map(groupBy(run.result.verdicts, lineOf).map((group) => [lineOf(group[0]), group])), [run]);
@@ -112,7 +135,9 @@ export function Source(props: SourceProps) {
   const wanted = props.atEntry ? lineOf(entry[0]) : begins || run.result.line;
   useLayoutEffect(() => {
     const parent = box.current!;
-    const [line, end, start] = [wanted, props.atEntry ? Math.max(...columns.keys()) : wanted, begins].map((number) => parent.querySelector<HTMLElement>(`[data-line="${number}"]`));
+    const [line, end, start] = [wanted, props.atEntry ? Math.max(...columns.keys()) : wanted, begins].map((number) =>
+      parent.querySelector<HTMLElement>(`[data-line="${number}"]`),
+    );
     if (!line) return;
     const [top, bottom] = [line.offsetTop, (end ?? line).offsetTop + (end ?? line).offsetHeight + 4];
     if (top >= parent.scrollTop && bottom <= parent.scrollTop + parent.clientHeight) return;
@@ -131,10 +156,20 @@ export function Source(props: SourceProps) {
             const isStep = stepOfLine.get(number);
             const inStep = number >= begins && number < Math.min(ends, last + 1) && begins > 0;
             return (
-              <li key={number} data-line={number} class={`${inStep ? "now" : ""}${number >= first && number <= last ? " mine" : ""}${Math.abs(number - wanted) > 40 ? " far" : ""}`}>
-                {isStep === undefined
-                  ? <span class="number" aria-hidden="true">{number}</span>
-                  : <button class="number" aria-label={`line ${number}: go to step ${run.steps[isStep].number}`} onClick={() => onStep(isStep)}>{number}</button>}
+              <li
+                key={number}
+                data-line={number}
+                class={`${inStep ? "now" : ""}${number >= first && number <= last ? " mine" : ""}${Math.abs(number - wanted) > 40 ? " far" : ""}`}
+              >
+                {isStep === undefined ? (
+                  <span class="number" aria-hidden="true">
+                    {number}
+                  </span>
+                ) : (
+                  <button class="number" aria-label={`line ${number}: go to step ${run.steps[isStep].number}`} onClick={() => onStep(isStep)}>
+                    {number}
+                  </button>
+                )}
                 <Line pieces={line} plain={plain[i]} columns={columns.get(number) ?? NONE} />
                 {notesOf(number)}
               </li>

@@ -22,6 +22,7 @@ const SYMBOLS: Record<string, [name: string, path: string]> = {
   ring: ["ring", "M-1,-6V6H1V-6Z"],
   quorum: ["quorum reported", SQUARE],
   notice: ["log line", "M-2,-6H2V2H-2ZM-2,4H2V6H-2Z"],
+  read: ["callbacks read", "M0,-3.5A3.5,3.5 0 1 0 0.01,-3.5Z"],
   queue: ["queued", "M-4,-3H4M-4,0H4M-4,3H4"],
   message: ["message", "M-1.5,-1.5H1.5V1.5H-1.5Z"],
   timer: ["timer", "M-5,-6H5L-5,6H5Z"],
@@ -53,25 +54,57 @@ export function symbolOf(text: number) {
 }
 
 export const Flag = ({ fails }: { fails: boolean }) => (
-  <g class={fails ? "flag" : "flag warning"}><circle r={8} /><path d={fails ? "M-3,-3L3,3M-3,3L3,-3" : "M0,-4V1M0,3V5"} /></g>
+  <g class={fails ? "flag" : "flag warning"}>
+    <circle r={8} />
+    <path d={fails ? "M-3,-3L3,3M-3,3L3,-3" : "M0,-4V1M0,3V5"} />
+  </g>
 );
 
-const item = (name: string, shape: preact.JSX.Element) => <li key={name}><svg width="20" height="18" viewBox="-10 -9 20 18" aria-hidden="true">{shape}</svg>{name}</li>;
+const item = (name: string, shape: preact.JSX.Element) => (
+  <li key={name}>
+    <svg width="20" height="18" viewBox="-10 -9 20 18" aria-hidden="true">
+      {shape}
+    </svg>
+    {name}
+  </li>
+);
+
+const swatch = (kind: string) => (
+  <g class={`span ${kind}`}>
+    <rect x={-9} y={-6} width={18} height={12} />
+  </g>
+);
 
 export const StateKeys = () => (
-  <>{Object.entries(STATES).filter(([state]) => state !== "paused").map(([state, name]) => item(name.toLowerCase(), <g class={`span ${state}`}><rect x={-9} y={-6} width={18} height={12} /></g>))}</>
+  <>
+    {Object.entries(STATES)
+      .filter(([state]) => state !== "paused")
+      .map(([state, name]) => item(name.toLowerCase(), swatch(state)))}
+  </>
 );
 
 /** The colours, and only those symbols that this diagram has. */
 export const Legend = memo(({ marks: { run, shown } }: { marks: Marks }) => {
+  const roles = new Set(run.activity.programs.flatMap(({ spans }) => spans.map((span) => span.role)));
   const used = new Set([...new Set(shown.map((event) => run.events.text[event]))].map((text) => symbolOf(text)?.kind));
   return (
     <ul class="legend" aria-label="Legend">
       <StateKeys />
+      {roles.size > 1 && item("role", swatch("role"))}
+      {(roles.has("overlap") || roles.has("no quorum")) && item("role violated", swatch("violated"))}
       {run.reach.some((reach) => reach.groups.length > 1) && item("network cut", <line class="cut" x1={-10} x2={10} />)}
       {run.result.failed && item("failure", <Flag fails />)}
       {run.result.verdicts.some((verdict) => classOf(verdict) === "warning") && item("hazard, warning", <Flag fails={false} />)}
-      {Object.entries(SYMBOLS).filter(([kind]) => used.has(kind)).map(([kind, [name, path]]) => item(name, <g class={`mark ${kind}`}><path class="shape" d={path} /></g>))}
+      {Object.entries(SYMBOLS)
+        .filter(([kind]) => used.has(kind))
+        .map(([kind, [name, path]]) =>
+          item(
+            name,
+            <g class={`mark ${kind}`}>
+              <path class="shape" d={path} />
+            </g>,
+          ),
+        )}
     </ul>
   );
 });

@@ -31,10 +31,12 @@ export function showTip(anchor: Element, run: Run, event: number) {
   }
   box.replaceChildren(head, list);
   box.classList.add("open");
-  void computePosition(anchor, box, { placement: "bottom-start", strategy: "fixed", middleware: [offset(6), flip(), shift({ padding: 8 })] }).then(({ x, y }) => {
-    box.style.left = `${x}px`;
-    box.style.top = `${y}px`;
-  });
+  void computePosition(anchor, box, { placement: "bottom-start", strategy: "fixed", middleware: [offset(6), flip(), shift({ padding: 8 })] }).then(
+    ({ x, y }) => {
+      box.style.left = `${x}px`;
+      box.style.top = `${y}px`;
+    },
+  );
 }
 
 export function hideTip() {

@@ -20,7 +20,14 @@ export function outcomeOf(result: Result): Outcome {
 
 export const SIGNS: Record<Outcome, string> = { failed: "✗", finding: "◆", hazard: "▲", warning: "△", vacuous: "○", held: "✓" };
 /** Display labels. */
-export const LABELS: Record<Outcome, string> = { failed: "failed", finding: "finding", hazard: "hazard", warning: "warning", vacuous: "expects nothing", held: "passed" };
+export const LABELS: Record<Outcome, string> = {
+  failed: "failed",
+  finding: "finding",
+  hazard: "hazard",
+  warning: "warning",
+  vacuous: "expects nothing",
+  held: "passed",
+};
 
 export function groupBy<T>(list: T[], keyOf: (item: T) => unknown): T[][] {
   const groups = new Map<unknown, T[]>();
@@ -45,7 +52,8 @@ export function headOf(verdict: Verdict): string {
   const strict = failsRun(verdict) ? ", with --strict" : "";
   if (verdict.warning) return `Warning ${verdict.warning}${strict}`;
   if (verdict.hazard) return `Hazard H${verdict.hazard}${strict}`;
-  if (verdict.rule) return failsRun(verdict) ? `Rule ${verdict.rule} was violated` : `${verdict.kind === "finding" ? "Known finding" : "Hazard"} ${verdict.rule}`;
+  if (verdict.rule)
+    return failsRun(verdict) ? `Rule ${verdict.rule} was violated` : `${verdict.kind === "finding" ? "Known finding" : "Hazard"} ${verdict.rule}`;
   return verdict.kind === "mistake" ? "Error in the file" : failsRun(verdict) ? "Expectation failed" : "Remark";
 }
 

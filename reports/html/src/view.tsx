@@ -1,6 +1,8 @@
 /** One run. Its first screen has the first failure in the scenario, who was quorate then, and the diagram. Tables follow. */
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Place } from "./address";
+import { Command } from "./command";
+import { Console } from "./console";
 import { data, titleOf, type Verdict } from "./data";
 import { describe, Diagram } from "./diagram";
 import { fields, plural, seconds, eventText, type EventKind } from "./format";
@@ -12,7 +14,7 @@ import { classOf, entriesOf, failsRun, fileErrorOf, groupBy, isNote, LABELS, lea
 
 /** The kinds of marks that are drawn at first, and the others. */
 const SHOWN: EventKind[] = ["callback", "call", "error", "refused", "node", "timer", "device", "resource", "program"];
-const OPTIONAL: EventKind[] = ["reply", "notice", "quorum", "ring", "queue"];
+const OPTIONAL: EventKind[] = ["reply", "read", "notice", "quorum", "ring", "queue"];
 
 /** With more nodes than this, nodes with identical histories share a lane by default. */
 const MANY_NODES = 12;
@@ -35,7 +37,13 @@ export function opening(run: Run, place: Place): Chosen {
   return verdict ? atVerdict(run, verdict) : { at: run.last, node: -1, event: -1 };
 }
 
-const atVerdict = (run: Run, verdict: Verdict): Chosen => ({ at: run.eventAt(verdict.time_ns, verdict.step), node: run.nodes.indexOf(verdict.node ?? -1), event: -1, verdict });
+const atVerdict = (run: Run, verdict: Verdict): Chosen => ({ at: run.eventOf(verdict), node: run.nodes.indexOf(verdict.node ?? -1), event: -1, verdict });
+
+/** As indexes into the run's programs. The commands of all steps share a name. */
+const programsOf = (run: Run, { programs = [], node }: Verdict) =>
+  programs
+    .map((name) => run.activity.programs.findIndex((one) => one.name === name && (name !== "command" || run.nodes[one.node] === node)))
+    .filter((index) => index >= 0);
 
 /** The selection as URL fields. */
 export function placeOf(index: number, chosen: Chosen): Place {
@@ -63,36 +71,29 @@ function readNodes(run: Run, text: string): Set<number> | null | undefined {
   return ids;
 }
 
-/** A command with a copy button. */
-function Command({ text }: { text: string }) {
-  const [label, setLabel] = useState("copy");
-  const code = useRef<HTMLElement>(null);
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setLabel("copied");
-    } catch {
-      getSelection()!.selectAllChildren(code.current!);
-      setLabel("selected: press Ctrl+C");
-    }
-  };
-  return <p class="command"><code ref={code} title={text}>{text}</code><button onClick={copy} aria-label={`copy: ${text}`}>{label}</button></p>;
-}
-
 /** All entries, one for each step, folded. */
 function Entries({ run, entries, open, onVerdict }: { run: Run; entries: Verdict[][]; open: Verdict[]; onVerdict(verdict: Verdict): void }) {
   const kindOf = (verdict: Verdict) => (isNote(verdict) ? "remark" : verdict.kind);
   const later = entries.filter(([first]) => failsRun(first)).slice(1);
-  const notes = groupBy(entries.flat().filter((verdict) => !failsRun(verdict)), kindOf).map((same) => plural(same.length, kindOf(same[0])));
+  const notes = groupBy(
+    entries.flat().filter((verdict) => !failsRun(verdict)),
+    kindOf,
+  ).map((same) => plural(same.length, kindOf(same[0])));
   const summary = [...(later.length ? [`${plural(later.flat().length, "more failure")} in ${plural(later.length, "later step")}`] : []), ...notes].join(", ");
   return !summary || (entries.length === 1 && entries[0] === open) ? null : (
     <details class="entries">
       <summary class={later.length ? "failed" : ""}>{summary}</summary>
       <ol>
         {entries.map((entry, i) => (
-          <li key={i}><button class={`folded ${classOf(entry[0])}`} aria-current={entry === open} onClick={() => onVerdict(entry[0])}>
-            <b>{entry[0].step === undefined ? "scenario" : `step ${run.steps[entry[0].step].number}`}{entry.length > 1 && ` (${entry.length})`}</b> {oneLine(entry[0])}
-          </button></li>
+          <li key={i}>
+            <button class={`folded ${classOf(entry[0])}`} aria-current={entry === open} onClick={() => onVerdict(entry[0])}>
+              <b>
+                {entry[0].step === undefined ? "scenario" : `step ${run.steps[entry[0].step].number}`}
+                {entry.length > 1 && ` (${entry.length})`}
+              </b>{" "}
+              {oneLine(entry[0])}
+            </button>
+          </li>
         ))}
       </ol>
     </details>
@@ -104,7 +105,14 @@ function Contents({ run, event }: { run: Run; event: number }) {
   return (
     <section class="contents" aria-label="The selected event">
       <h3>{describe(run, event)}</h3>
-      <dl>{fields(run.events.text[event]).map(([key, value]) => <div key={key}><dt>{key}</dt><dd>{value}</dd></div>)}</dl>
+      <dl>
+        {fields(run.events.text[event]).map(([key, value]) => (
+          <div key={key}>
+            <dt>{key}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
     </section>
   );
 }
@@ -140,23 +148,53 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
   const lastVerdict = useRef(leadingVerdict(result));
   lastVerdict.current = chosen.verdict ?? lastVerdict.current;
   const entry = useMemo(() => entries.find((one) => one.includes(lastVerdict.current!)) ?? [], [lastVerdict.current]);
-  const failures = useMemo(() => entries.flat().filter((verdict) => !isNote(verdict)).map((verdict) => {
-    const there = atVerdict(run, verdict);
-    return { ...there, fails: failsRun(verdict), client: run.clients.findIndex((client) => client.name === verdict.client && (there.node < 0 || client.node === there.node)) };
-  }), [run]);
+  const failures = useMemo(
+    () =>
+      entries
+        .flat()
+        .filter((verdict) => !isNote(verdict))
+        .map((verdict) => {
+          const there = atVerdict(run, verdict);
+          return {
+            ...there,
+            fails: failsRun(verdict),
+            program: programsOf(run, verdict).at(-1) ?? -1,
+            client: run.clients.findIndex((client) => client.name === verdict.client && (there.node < 0 || client.node === there.node)),
+          };
+        }),
+    [run],
+  );
+  const suspects = useMemo(() => [...new Set(entry.flatMap((verdict) => programsOf(run, verdict)))], [entry]);
+  const bootEnd = useMemo(() => run.bootEnd(), [run]);
+  const [showsBoot, setShowsBoot] = useState(at < bootEnd || failures.some((failure) => failure.at < bootEnd));
+  useLayoutEffect(() => {
+    if (at < bootEnd) setShowsBoot(true);
+  }, [at]);
+  const hasConsole = run.activity.account.length > 0;
 
   useLayoutEffect(() => {
     const onKey = (e: KeyboardEvent) => {
       if ((e.target as Element).closest?.("input, select, textarea, dialog") || e.ctrlKey || e.metaKey || e.altKey) return;
       switch (e.key) {
-        case ",": return goToMoment(moment - 1);
-        case ".": return goToMoment(moment + 1);
-        case "[": return stepBefore();
-        case "]": return goToStep(step + 1);
-        case "+": case "=": return zoomBy(1.5);
-        case "-": return zoomBy(1 / 1.5);
-        case "m": return setMessages((m) => (m === "none" ? "node" : m === "node" ? "all" : "none"));
-        case "n": case "p": if (entries.length) onVerdict(entries.at((entries.indexOf(entry) + (!chosen.verdict && entry.length ? 0 : e.key === "n" ? 1 : -1)) % entries.length)![0]);
+        case ",":
+          return goToMoment(moment - 1);
+        case ".":
+          return goToMoment(moment + 1);
+        case "[":
+          return stepBefore();
+        case "]":
+          return goToStep(step + 1);
+        case "+":
+        case "=":
+          return zoomBy(1.5);
+        case "-":
+          return zoomBy(1 / 1.5);
+        case "m":
+          return setMessages((m) => (m === "none" ? "node" : m === "node" ? "all" : "none"));
+        case "n":
+        case "p":
+          if (entries.length)
+            onVerdict(entries.at((entries.indexOf(entry) + (!chosen.verdict && entry.length ? 0 : e.key === "n" ? 1 : -1)) % entries.length)![0]);
       }
     };
     addEventListener("keydown", onKey);
@@ -164,68 +202,164 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
   });
 
   const stepText = step >= 0 ? `step ${run.steps[step].number}: ${run.steps[step].name ?? run.steps[step].summary}` : "before the first step";
-  const tick = (label: string, on: boolean, set: (on: boolean) => void) => <label key={label} class="tick"><input type="checkbox" checked={on} onChange={(e) => set(e.currentTarget.checked)} /> {label}</label>;
+  const tick = (label: string, on: boolean, set: (on: boolean) => void) => (
+    <label key={label} class="tick">
+      <input type="checkbox" checked={on} onChange={(e) => set(e.currentTarget.checked)} /> {label}
+    </label>
+  );
   const head = (
     <header class="run-head">
-      <h1 id="run-title" tabIndex={-1}><span class={`badge ${outcome}`}><span aria-hidden="true">{SIGNS[outcome]} </span>{LABELS[outcome]}</span> {titleOf(result)}</h1>
+      <h1 id="run-title" tabIndex={-1}>
+        <span class={`badge ${outcome}`}>
+          <span aria-hidden="true">{SIGNS[outcome]} </span>
+          {LABELS[outcome]}
+        </span>{" "}
+        {titleOf(result)}
+      </h1>
       <p title={result.description}>{result.description}</p>
       {!fileErrorOf(result) && <Command text={data.commands[index]} />}
     </header>
   );
   const source = <Source run={run} at={at} entry={entry} atEntry={Boolean(chosen.verdict)} onStep={goToStep} onVerdict={onVerdict} />;
-  if (fileErrorOf(result)) return <article class="first" aria-labelledby="run-title">{head}<div class="beside alone">{source}</div></article>;
+  if (fileErrorOf(result))
+    return (
+      <article class="first" aria-labelledby="run-title">
+        {head}
+        <div class="beside alone">{source}</div>
+      </article>
+    );
 
   return (
     <article class="run-view" aria-labelledby="run-title">
-      <div class="first">
+      <div class={hasConsole ? "first with-console" : "first"}>
         {head}
         <div class="beside">
           {source}
           <div>
             <Partitions run={run} at={at} when={chosen.verdict && failsRun(chosen.verdict) ? "at the failure" : at === run.last ? "at the end" : "at"} />
             <Entries run={run} entries={entries} open={entry} onVerdict={onVerdict} />
+            {hasConsole && <Console key={suspects.join()} run={run} at={at} event={chosen.event} suspects={suspects} onMoment={onMoment} />}
           </div>
         </div>
         <section class="timeline" aria-labelledby="diagram-head">
           <div class="tools">
             <h2 id="diagram-head">Timeline</h2>
             <span class="steppers">
-              <button onClick={stepBefore} aria-label="previous step" title="previous step ([)">«</button>
-              <button onClick={() => goToMoment(moment - 1)} aria-label="previous moment" title="previous moment (,)">‹</button>
-              <button onClick={() => goToMoment(moment + 1)} aria-label="next moment" title="next moment (.)">›</button>
-              <button onClick={() => goToStep(step + 1)} aria-label="next step" title="next step (])">»</button>
+              <button onClick={stepBefore} aria-label="previous step" title="previous step ([)">
+                «
+              </button>
+              <button onClick={() => goToMoment(moment - 1)} aria-label="previous moment" title="previous moment (,)">
+                ‹
+              </button>
+              <button onClick={() => goToMoment(moment + 1)} aria-label="next moment" title="next moment (.)">
+                ›
+              </button>
+              <button onClick={() => goToStep(step + 1)} aria-label="next step" title="next step (])">
+                »
+              </button>
             </span>
-            <input class="slider" type="range" min={0} max={Math.max(0, run.moments.length - 1)} value={moment} aria-label="moment" aria-valuetext={`${seconds(t)}, ${stepText}`}
-              onInput={(e) => goToMoment(Number(e.currentTarget.value))} />
-            <output><a href={link} title="a link to this moment">{seconds(t)}</a> {stepText}</output>
+            <input
+              class="slider"
+              type="range"
+              min={0}
+              max={Math.max(0, run.moments.length - 1)}
+              value={moment}
+              aria-label="moment"
+              aria-valuetext={`${seconds(t)}, ${stepText}`}
+              onInput={(e) => goToMoment(Number(e.currentTarget.value))}
+            />
+            <output>
+              <a href={link} title="a link to this moment">
+                {seconds(t)}
+              </a>{" "}
+              {stepText}
+            </output>
             {tick("rings", rings, setRings)}
-            <details class="menu"><summary>show</summary><div>
-              <label>messages <select value={messages} onChange={(e) => setMessages(e.currentTarget.value as "none")}>
-                <option value="none">hidden</option><option value="node">of the selected node</option><option value="all">all</option>
-              </select></label>
-              <label>nodes <input class="short" value={nodeText} placeholder="all, or 1-3,7" aria-invalid={nodes === undefined} onInput={(e) => setNodeText(e.currentTarget.value)} /></label>
-              {tick("merge identical nodes", together, setTogether)}
-              <p>{[...SHOWN, ...OPTIONAL].map((kind) => tick(KIND_LABELS[kind]!, kinds.has(kind), (on) => setKinds(new Set(on ? [...kinds, kind] : [...kinds].filter((one) => one !== kind)))))}</p>
-            </div></details>
-            <span class="steppers"><button aria-label="zoom out" title="zoom out (-)" onClick={() => zoomBy(1 / 1.5)}>−</button><button aria-label="zoom in" title="zoom in (+)" onClick={() => zoomBy(1.5)}>+</button></span>
+            <details class="menu">
+              <summary>show</summary>
+              <div>
+                <label>
+                  messages{" "}
+                  <select value={messages} onChange={(e) => setMessages(e.currentTarget.value as "none")}>
+                    <option value="none">hidden</option>
+                    <option value="node">of the selected node</option>
+                    <option value="all">all</option>
+                  </select>
+                </label>
+                <label>
+                  nodes{" "}
+                  <input
+                    class="short"
+                    value={nodeText}
+                    placeholder="all, or 1-3,7"
+                    aria-invalid={nodes === undefined}
+                    onInput={(e) => setNodeText(e.currentTarget.value)}
+                  />
+                </label>
+                {bootEnd > 0 && tick("booting", showsBoot, setShowsBoot)}
+                {tick("merge identical nodes", together, setTogether)}
+                <p>
+                  {[...SHOWN, ...OPTIONAL].map((kind) =>
+                    tick(KIND_LABELS[kind]!, kinds.has(kind), (on) => setKinds(new Set(on ? [...kinds, kind] : [...kinds].filter((one) => one !== kind)))),
+                  )}
+                </p>
+              </div>
+            </details>
+            <span class="steppers">
+              <button aria-label="zoom out" title="zoom out (-)" onClick={() => zoomBy(1 / 1.5)}>
+                −
+              </button>
+              <button aria-label="zoom in" title="zoom in (+)" onClick={() => zoomBy(1.5)}>
+                +
+              </button>
+            </span>
           </div>
           {run.leftOut && <p class="where">This run is incomplete: {run.leftOut}.</p>}
-          <p id="diagram-help" class="unseen">Arrow keys move from mark to mark: left and right in a lane, up and down between lanes. The table of events below has the same information as text.</p>
-          <Diagram run={run} lanes={lanes} kinds={kinds} messages={messages} rings={rings} zoom={zoom} at={at} node={chosen.node} event={chosen.event} failures={failures} onMoment={onMoment} />
+          <p id="diagram-help" class="unseen">
+            Arrow keys move from mark to mark: left and right in a lane, up and down between lanes. The table of events below has the same information as text.
+          </p>
+          <Diagram
+            run={run}
+            lanes={lanes}
+            kinds={kinds}
+            messages={messages}
+            rings={rings}
+            zoom={zoom}
+            folded={showsBoot ? 0 : bootEnd}
+            at={at}
+            node={chosen.node}
+            event={chosen.event}
+            failures={failures}
+            onMoment={onMoment}
+          />
         </section>
       </div>
       <Contents run={run} event={chosen.event} />
       <section aria-labelledby="state-head">
-        <h2 id="state-head">{`Every node at ${seconds(t)}`} <small>changes at this moment are highlighted</small></h2>
+        <h2 id="state-head">
+          {`Every node at ${seconds(t)}`} <small>changes at this moment are highlighted</small>
+        </h2>
         <StateTable run={run} at={at} node={chosen.node} onNode={(node) => onChosen({ ...chosen, node, event: -1 })} />
       </section>
       <section aria-labelledby="events-head">
         <h2 id="events-head">Events</h2>
         <EventTable run={run} at={at} onMoment={onMoment} />
       </section>
-      <p class="where facts">{[plural(run.nodes.length, "node"), plural(run.events.count, "event"), `${plural(result.callbacks, "callback")} checked`, `${seconds(result.virtual_ns)} of virtual time`,
-        result.plain ? "the default order of events" : `seed ${result.seed}`, `trace ${result.trace}`].join(" · ")}</p>
-      <p class="unseen" role="status" aria-live="polite">{`${seconds(t)}, ${stepText}${chosen.event >= 0 ? `: ${eventText(run.events.text[chosen.event], run.nodeName)}` : ""}`}</p>
+      <p class="where facts">
+        {[
+          plural(run.nodes.length, "node"),
+          plural(run.events.count, "event"),
+          `${plural(result.callbacks, "callback")} checked`,
+          `${seconds(result.virtual_ns)} of virtual time`,
+          result.plain ? "the default order of events" : `seed ${result.seed}`,
+          `trace ${result.trace}`,
+        ].join(" · ")}
+      </p>
+      <p
+        class="unseen"
+        role="status"
+        aria-live="polite"
+      >{`${seconds(t)}, ${stepText}${chosen.event >= 0 ? `: ${eventText(run.events.text[chosen.event], run.nodeName)}` : ""}`}</p>
     </article>
   );
 }

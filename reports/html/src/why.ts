@@ -1,7 +1,8 @@
 /** Context that the checker's own text does not have: missing votes, and which callbacks count. */
 import { CALLBACKS_HEAD, callbacksIn } from "./callbacks";
 import type { Verdict } from "./data";
-import { lastAtMost, type Run, type Span } from "./run";
+import type { Run, Span } from "./run";
+import { lastAtMost } from "./search";
 import { plural, ranges, ringName } from "./format";
 
 /** A node's rings since it last started, in order. */
@@ -21,9 +22,16 @@ function joined(run: Run, node: number, step: number): string[] {
   const began = run.steps[step].from;
   const end = lastAtMost(run.events.step, step);
   const rings = ringsUntil(run, node, end);
-  const growing = rings.map((ring, i) => (i && ring.from > began ? ring.members.filter((id) => !rings[i - 1].members.includes(id)) : [])).filter((ids) => ids.length);
+  const growing = rings
+    .map((ring, i) => (i && ring.from > began ? ring.members.filter((id) => !rings[i - 1].members.includes(id)) : []))
+    .filter((ids) => ids.length);
   if (growing.length < 2) return [];
-  return [`Nodes ${ranges(growing.flat().sort((a, b) => a - b), run.nodeName)} joined one after the other, so ${growing.length} rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.`];
+  return [
+    `Nodes ${ranges(
+      growing.flat().sort((a, b) => a - b),
+      run.nodeName,
+    )} joined one after the other, so ${growing.length} rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.`,
+  ];
 }
 
 /** Where a node's quorum comes from, and which nodes it lacks. */

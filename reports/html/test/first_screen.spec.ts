@@ -10,17 +10,27 @@ async function open(page: Page, report: string, hash = "") {
 }
 
 /** Pairs of the diagram's labels, marks and flags that overlap, and labels that leave their bar. */
-const collisions = (page: Page) => page.evaluate(() => {
-  const corner = document.querySelector(".diagram .corner:last-of-type")!.getBoundingClientRect();
-  const boxes = [...document.querySelectorAll(".diagram text, .diagram .shape, .diagram .flag")]
-    .map((element) => ({ element, name: element.textContent || element.parentElement!.getAttribute("class"), box: element.getBoundingClientRect() }))
-    .filter(({ element, box }) => box.width && (element.closest(".labels") || box.left >= corner.right) && (element.closest(".steps, .gap, .labels > text, .flag") || box.top >= corner.bottom));
-  const overlap = (a: DOMRect, b: DOMRect) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
-  return boxes.flatMap(({ element, name, box }, i) => [
-    ...boxes.slice(0, i).filter((other) => overlap(box, other.box)).map((other) => `${name} covers ${other.name}`),
-    ...(element.matches(".span text") && box.right > element.previousElementSibling!.getBoundingClientRect().right ? [`${name} leaves its bar`] : []),
-  ]);
-});
+const collisions = (page: Page) =>
+  page.evaluate(() => {
+    const corner = document.querySelector(".diagram .corner:last-of-type")!.getBoundingClientRect();
+    const boxes = [...document.querySelectorAll(".diagram text, .diagram .shape, .diagram .flag")]
+      .map((element) => ({ element, name: element.textContent || element.parentElement!.getAttribute("class"), box: element.getBoundingClientRect() }))
+      .filter(
+        ({ element, box }) =>
+          box.width &&
+          (element.closest(".labels") || box.left >= corner.right) &&
+          (element.closest(".steps, .gap, .labels > text, .flag") || box.top >= corner.bottom),
+      );
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
+    return boxes.flatMap(({ element, name, box }, i) => [
+      ...boxes
+        .slice(0, i)
+        .filter((other) => overlap(box, other.box))
+        .map((other) => `${name} covers ${other.name}`),
+      ...(element.matches(".span text") && box.right > element.previousElementSibling!.getBoundingClientRect().right ? [`${name} leaves its bar`] : []),
+    ]);
+  });
 
 const FAILED: [report: string, line: string, why: string, partitions: RegExp[]][] = [
   ["split-brain", "split_brain: false", "expected votes were set to 2", [/^SPLIT BRAIN: 2 partitions/, /^quoratenodes 1, 3, 5/, /^quoratenodes 2, 4/]],
@@ -37,7 +47,15 @@ for (const [report, line, why, partitions] of FAILED)
     await expect(failing.locator("> code")).toContainText(line);
     await expect(failing.locator(".note")).toContainText(why);
     await expect(page.locator(".partitions li")).toHaveText(partitions);
-    const parts = [failing, page.locator(".partitions li").last(), page.locator(".diagram"), page.locator(".label").last(), page.locator(".diagram .flag").first(), page.locator(".steps .now text").first(), page.locator(".timeline .legend")];
+    const parts = [
+      failing,
+      page.locator(".partitions li").last(),
+      page.locator(".diagram"),
+      page.locator(".label").last(),
+      page.locator(".diagram .flag").first(),
+      page.locator(".steps .now text").first(),
+      page.locator(".timeline .legend"),
+    ];
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
     expect(await page.evaluate(() => scrollY)).toBe(0);
   });
@@ -84,7 +102,11 @@ test("a split brain is marked while it lasts, and the lanes of a partition are a
 
 test("a green report lists what was checked, what was left out, the coverage, and each timeline", async ({ page }) => {
   await open(page, "green");
-  await expect(page.locator(".evidence section")).toHaveText([/^Checked\d+ runs[\d,]+ expectations/, /^Left out\d+ runs not run: it starts real programs/, /^Coverage.*flags100\.0 %43 of 43/]);
+  await expect(page.locator(".evidence section")).toHaveText([
+    /^Checked\d+ runs[\d,]+ expectations/,
+    /^Left out\d+ runs not run: it starts real programs/,
+    /^Coverage.*flags100\.0 %43 of 43/,
+  ]);
   await expect(page.locator(".run").nth(8).locator(".thumbnail")).toBeInViewport();
   await page.locator("#search").fill("hazard-h03-two-node");
   await expect(page.locator(".run").first().locator(".thumbnail :is(.inquorate, .quorate, .split)")).toHaveCount(3);

@@ -50,7 +50,10 @@ test("layout: printed", async ({ page }) => {
   await expect(page).toHaveScreenshot("print.png", tolerance);
 });
 
-for (const [what, style] of [["lanes that are pushed off the screen", ".beside { flex: none; height: 50rem }"], ["lanes that lost their bars", ".span { display: none }"]])
+for (const [what, style] of [
+  ["lanes that are pushed off the screen", ".beside { flex: none; height: 50rem }"],
+  ["lanes that lost their bars", ".span { display: none }"],
+])
   test(`layout: ${what} are noticed`, async ({ page }) => {
     await open(page, "rolling-restart", 1440, 900);
     await page.addStyleTag({ content: style });

@@ -214,7 +214,11 @@ test("on a phone there is one column, and nothing overflows", async ({ page }) =
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "library");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-  const tops = await page.evaluate(() => [".source", ".partitions", ".diagram", ".state"].map((name) => document.querySelector(name)!.getBoundingClientRect()).map((box) => [box.left, box.right, box.top]));
+  const tops = await page.evaluate(() =>
+    [".source", ".partitions", ".diagram", ".state"]
+      .map((name) => document.querySelector(name)!.getBoundingClientRect())
+      .map((box) => [box.left, box.right, box.top]),
+  );
   for (const [left, right] of tops) {
     expect(left).toBeGreaterThanOrEqual(0);
     expect(right).toBeLessThanOrEqual(390);
@@ -246,7 +250,9 @@ test("nodes with the same history share a lane", async ({ page }) => {
 test("a partition shows its votes and features", async ({ page }) => {
   await open(page, "library", "#run=rolling-update");
   await expect(page.locator(".note")).toContainText("last_man_standing lowers expected votes to 1 only with auto_tie_breaker");
-  await expect(page.locator(".partitions p")).toHaveText("1 of 2 expected votes, quorum is 2 alone · wait_for_all, last_man_standing · expected votes went 4 → 3 → 2");
+  await expect(page.locator(".partitions p")).toHaveText(
+    "1 of 2 expected votes, quorum is 2 alone · wait_for_all, last_man_standing · expected votes went 4 → 3 → 2",
+  );
   await expect(page.locator(".mark.timer .name").last()).toHaveText("LMS");
 });
 
@@ -289,13 +295,17 @@ test("all received callbacks are aligned with the expected ones", async ({ page 
 test("at 1,300 pixels no column is cut off", async ({ page }) => {
   await page.setViewportSize({ width: 1300, height: 900 });
   await open(page, "wide");
-  const cut = await page.locator(".table-box, .state .row > span").evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
+  const cut = await page
+    .locator(".table-box, .state .row > span")
+    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
   expect(cut).toEqual([]);
 });
 
 test("a note explains the extra rings of nodes that start one by one", async ({ page }) => {
   await open(page, "joining");
-  await expect(page.locator(".note").first().locator("dd").last()).toContainText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
+  await expect(page.locator(".note").first().locator("dd").last()).toContainText(
+    "Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.",
+  );
   await page.goto("about:blank");
   await open(page, "joining", "#run=two-at-once");
   await expect(page.locator(".note")).toContainText("last_man_standing lowers expected votes only in a partition that stayed quorate");
@@ -305,7 +315,14 @@ test("starts, stops, crashes and pauses have distinct symbols, which the legend 
   await open(page, "joining");
   const zoomed = page.locator(".diagram");
   for (let i = 0; i < 4; i++) await page.keyboard.press("-");
-  const shapes = await zoomed.evaluate((box) => Object.fromEntries(["starts", "stopped", "crashed", "paused", "resumed"].map((word) => [word, box.querySelector(`.mark.node[aria-label*='${word}'] .shape`)?.getAttribute("d")])));
+  const shapes = await zoomed.evaluate((box) =>
+    Object.fromEntries(
+      ["starts", "stopped", "crashed", "paused", "resumed"].map((word) => [
+        word,
+        box.querySelector(`.mark.node[aria-label*='${word}'] .shape`)?.getAttribute("d"),
+      ]),
+    ),
+  );
   expect(Object.values(shapes)).not.toContain(undefined);
   expect(new Set(Object.values(shapes)).size).toBe(5);
   const legend = await page.locator(".legend path").evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
@@ -321,7 +338,12 @@ test("neither the last step's label nor the last column leaves the window", asyn
   await open(page, "joining");
   await page.locator(".diagram").evaluate((box) => (box.scrollLeft = box.scrollWidth));
   await expect(page.locator(".steps text:not(.time)").last()).toHaveText(/^7 the last of/);
-  const past = (inner: string, outer: string) => page.evaluate(([inner, outer]) => [...document.querySelectorAll(inner)].pop()!.getBoundingClientRect().right - document.querySelector(outer)!.getBoundingClientRect().right, [inner, outer]);
+  const past = (inner: string, outer: string) =>
+    page.evaluate(
+      ([inner, outer]) =>
+        [...document.querySelectorAll(inner)].pop()!.getBoundingClientRect().right - document.querySelector(outer)!.getBoundingClientRect().right,
+      [inner, outer],
+    );
   expect(await past(".steps text:not(.time)", ".diagram")).toBeLessThanOrEqual(0);
   await page.goto("about:blank");
   await open(page, "joining", "#run=two-at-once");
@@ -360,7 +382,10 @@ test("384 nodes: only the visible part is drawn", async ({ page }) => {
 test("a node that is quorate in a sync that does not end is quorate everywhere", async ({ page }) => {
   await open(page, "held");
   await expect(page.locator(".note").first()).toContainText("it is quorate: 3 votes present, quorum is 3");
-  const row = page.getByRole("table", { name: /^State of every node/ }).getByRole("row").nth(3);
+  const row = page
+    .getByRole("table", { name: /^State of every node/ })
+    .getByRole("row")
+    .nth(3);
   await expect(row).toContainText("syncing");
   await expect(row.locator("span").nth(2)).toHaveText("quorate");
   await expect(page.locator(".partitions li.changing", { hasText: "node 3" })).toContainText("changing, quorate");

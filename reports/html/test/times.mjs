@@ -10,7 +10,14 @@ const median = (list) => list.sort((a, b) => a - b)[Math.floor(list.length / 2)]
 
 /** In the page: how long each kind of interaction takes, the slowest of a few. */
 async function interact() {
-  const frame = () => new Promise((done) => requestAnimationFrame(() => { const channel = new MessageChannel(); channel.port1.onmessage = done; channel.port2.postMessage(0); }));
+  const frame = () =>
+    new Promise((done) =>
+      requestAnimationFrame(() => {
+        const channel = new MessageChannel();
+        channel.port1.onmessage = done;
+        channel.port2.postMessage(0);
+      }),
+    );
   const worst = async (acts) => {
     let most = 0;
     for (const act of acts) {

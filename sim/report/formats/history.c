@@ -10,17 +10,57 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/base/printable.h"
+#include "sim/report/formats/checker_events.h"
+#include "sim/report/words/program_events.h"
+#include "sim/stage/program_account.h"
+
+static void append_event(struct history *history, struct history_event event)
+{
+	if (history->have_steps_ended) /* stopping the programs is a moment of its own */
+		event.step = history->scenario->step_count;
+	history->events = doubled(history->events, history->count, sizeof *history->events);
+	history->events[history->count++] = event;
+}
 
 static void append_history(struct history *history, const struct observation *at, const char *text, size_t size)
 {
-	history->events = doubled(history->events, history->count, sizeof *history->events);
-	history->events[history->count++] = (struct history_event){
-		.time_ns = at->time_ns,
-		.step = at->step,
-		.node = at->node,
-		.client = at->client,
-		.text = texts_number(&history->texts, text, size),
-	};
+	append_event(history, (struct history_event){at->time_ns, at->step, at->node, at->client,
+						     texts_number(&history->texts, text, size)});
+}
+
+uint32_t history_text(struct history *history, char *text)
+{
+	const uint32_t number = texts_number(&history->texts, text, strlen(text));
+
+	free(text);
+	return number;
+}
+
+void history_add(struct history *history, uint32_t node, uint32_t text)
+{
+	append_event(history,
+		     (struct history_event){history->touched_ns, history->touched_step, node, UINT32_MAX, text});
+}
+
+/* Frees the text, which is printable but for its newlines. NULL: there is no such member. */
+static void print_member(FILE *to, const char *key, char *text)
+{
+	if (!text)
+		return;
+	fprintf(to, ",\"%s\":\"", key);
+	for (const char *at = text; *at; at++) {
+		if (strchr("\"\\\n", *at))
+			fputc('\\', to);
+		fputc(*at == '\n' ? 'n' : *at, to);
+	}
+	fputc('"', to);
+	free(text);
+}
+
+void history_print_name(FILE *to, const char *key, const char *name)
+{
+	print_member(to, key, printable_copy(name));
 }
 
 /* The words of the trace: what follows a line's head, up to its brace. NULL: the trace says nothing of it. */
@@ -152,6 +192,27 @@ static void tell_reach(struct history *history, const struct world_view *view, c
 	free(groups.text);
 }
 
+/* ---- programs ---- */
+
+static void add_account_event(struct history *history, const struct world_view *view, const struct observation *event)
+{
+	struct text_stream text;
+	FILE *to = text_open(&text);
+	size_t size;
+	const char *words = words_of(history, view, event, &size);
+
+	ALWAYS(words || trace_omits(event));
+	if (words)
+		fwrite(words, 1, size, to);
+	else
+		fprintf(to, "\"event\":\"%s\"", event->kind == OBSERVE_READ ? "read" : "stack");
+	history_print_name(to, "owner", trace_program_name(history->scenario, account_owner(event)));
+	if (event->kind != OBSERVE_PROGRAM_LINE)
+		print_member(to, "account", program_event_text(history->scenario, event));
+	print_member(to, "stack", program_event_stack(event));
+	history_add(history, event->node, history_text(history, text_close(&text)));
+}
+
 /* ---- all ---- */
 
 static bool is_message(const struct observation *observation)
@@ -182,6 +243,14 @@ static void history_observe(void *ctx, const struct world_view *view, const stru
 	if (is_left_out(history, observation))
 		return;
 	ask_states(history, view, observation);
+	if (!is_message(observation))
+		checker_events_observe(history->checker, view, observation);
+	if (account_owner(observation) != NO_ACCOUNT) {
+		add_account_event(history, view, observation);
+		return;
+	}
+	if (observation->program_plus_one) /* its account has the same in another event */
+		return;
 	if (observation->kind == OBSERVE_REACH) {
 		tell_reach(history, view, observation);
 		return;
@@ -189,6 +258,21 @@ static void history_observe(void *ctx, const struct world_view *view, const stru
 	words = words_of(history, view, observation, &size);
 	if (words)
 		append_history(history, observation, words, size);
+	history->have_steps_ended |=
+		history->scenario->program_count && is_end_of_steps(history->scenario, observation);
+}
+
+static void history_verdict(void *ctx, const struct verdict *verdict)
+{
+	checker_events_verdict(((struct history *)ctx)->checker, verdict);
+}
+
+static void history_sample(void *ctx, const struct judge *judge)
+{
+	const struct history *history = ctx;
+
+	if (history->end_ns == UINT64_MAX)
+		checker_events_sample(history->checker, judge);
 }
 
 static void *begin_history(const struct scenario *scenario, const void *settings)
@@ -200,6 +284,7 @@ static void *begin_history(const struct scenario *scenario, const void *settings
 	history->touched = UINT32_MAX;
 	history->messages_end_ns = history->end_ns = UINT64_MAX;
 	history->last = allocate(scenario->node_count + 1, sizeof *history->last);
+	history->checker = checker_events_new(history);
 	trace_init(&history->trace, scenario, true, true, false);
 	return history;
 }
@@ -226,6 +311,7 @@ static void free_history(void *left)
 {
 	struct history *history = left;
 
+	checker_events_free(history->checker);
 	free(history->events);
 	free(history->last);
 	texts_free(&history->texts);
@@ -236,5 +322,7 @@ static void free_history(void *left)
 const struct watcher history_watcher = {.sees = SEES_MESSAGES,
 					.begin = begin_history,
 					.observe = history_observe,
+					.judged = history_verdict,
+					.sample = history_sample,
 					.end = end_history,
 					.free = free_history};

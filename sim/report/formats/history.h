@@ -4,10 +4,13 @@
  * Each event is what a full trace says of it (votesim(1), THE TRACE), split into
  * when and where, and the rest as a numbered text: a million messages have few
  * different ones. Two kinds of event are the history's own: "state", a node's
- * getinfo whenever it has changed, and "reach" with who reaches whom.
+ * getinfo whenever it has changed, and "reach" with who reaches whom. checker_events.h
+ * adds more. An event of a program's account has its "owner" instead of a client.
  */
 #ifndef SIM_REPORT_FORMATS_HISTORY_H
 #define SIM_REPORT_FORMATS_HISTORY_H
+
+#include <stdio.h>
 
 #include "sim/base/text_set.h"
 #include "sim/stage/trace.h"
@@ -29,12 +32,14 @@ struct history {
 	struct history_event *events; /* owned */
 	uint64_t count;
 	struct texts texts;
-	struct trace trace;   /* gives the words */
-	struct vq_info *last; /* by node, as last told; node_id 0: not told since it came up; owned */
-	uint32_t touched;     /* the node of the last observation, whose state may have changed since */
+	struct trace trace;             /* gives the words */
+	struct vq_info *last;           /* by node, as last told; node_id 0: not told since it came up; owned */
+	uint32_t touched;               /* the node of the last observation, whose state may have changed since */
+	struct checker_events *checker; /* owned */
 	uint32_t touched_step;
 	uint64_t touched_ns;
 	uint64_t messages_end_ns, end_ns; /* when they ended to be kept; UINT64_MAX: they did not */
+	bool have_steps_ended;            /* only with programs */
 };
 
 /* Leaves the history. */
@@ -42,5 +47,12 @@ extern const struct watcher history_watcher;
 #define HISTORY_WORDS 128
 /* False: what is left out of it, and from when on, in words. */
 bool history_is_whole(const struct history *history, char *what, size_t size);
+
+/* For checker_events.c. The number of a text, which this frees. */
+uint32_t history_text(struct history *history, char *text);
+/* Adds an event at the time of the last observation. */
+void history_add(struct history *history, uint32_t node, uint32_t text);
+/* Appends a member with a user's name to such a text. */
+void history_print_name(FILE *to, const char *key, const char *name);
 
 #endif

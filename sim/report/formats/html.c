@@ -21,13 +21,15 @@
 #include "sim/base/printable.h"
 #include "sim/stage/recorded_run.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/base/xml_text.h"
 
 #define SOURCE_MAX (64u << 20)
+#define FAILURES_AS_TEXT 100u
 
 /* The template, from reports/html/src, as built by `make report-template`. */
 EMBED_FILE(report_template, "reports/html/dist/report.html")
 
-static const char hole[] = "<!--votesim-data-->";
+static const char hole[] = "<!--votesim-data-->", text_hole[] = "<!--votesim-text-->";
 
 /* ---- columns ---- */
 
@@ -162,6 +164,8 @@ static void put_histories(struct json *json, const struct results *results, stru
 		json_open(json, NULL, '{');
 		put_scenario(json, results->runs[i].scenario);
 		put_events(json, history, texts);
+		if (history->have_steps_ended)
+			json_number(json, "verdicts_of_steps", results->runs[i].accounts.verdicts_of_steps);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -351,12 +355,54 @@ void page_fill(FILE *file, const char *template, const char *end, const char *da
 	fwrite(at, 1, (size_t)(end - at), file);
 }
 
+static void print_failures(FILE *to, const struct results *results)
+{
+	const struct tally_of_runs tally = results_count_all(results);
+	uint32_t count = 0;
+
+	fprintf(to, "%u failed, %u passed, %u not run\n", tally.failed, tally.runs - tally.failed,
+		results->unrun_count);
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		put_printable(to, results->failures[i].message);
+		fputc('\n', to);
+	}
+	for (uint32_t number = 0; number < results->count; number++) {
+		const struct run_result *run = &results->runs[number];
+		struct verdicts verdicts = {.out = to, .err = to};
+
+		for (uint32_t i = 0; i < run->verdict_count; i++)
+			if (verdict_fails(&run->verdicts[i]) && count++ < FAILURES_AS_TEXT)
+				verdicts_print_one(&verdicts, run, &run->verdicts[i]);
+		if (run->stuck && count++ < FAILURES_AS_TEXT)
+			verdicts_print_stuck(&verdicts, run);
+	}
+	if (count > FAILURES_AS_TEXT)
+		fprintf(to, "and %u more\n", count - FAILURES_AS_TEXT);
+}
+
+/* The page shows the failures as text if its script does not run, or fails. Returns the rest of the template. */
+static const char *write_page_text(FILE *file, const struct results *results)
+{
+	const char *at = memmem(report_template, (size_t)(report_template_end - report_template), text_hole,
+				strlen(text_hole));
+	struct text_stream text;
+
+	ALWAYS(at != NULL);
+	fwrite(report_template, 1, (size_t)(at - report_template), file);
+	print_failures(text_open(&text), results);
+	for (const char *c = text_close(&text); *c; c++)
+		xml_write_char(file, *c);
+	free(text.text);
+	return at + strlen(text_hole);
+}
+
 void page_write(FILE *file, const struct results *results)
 {
+	const char *rest = write_page_text(file, results);
 	struct text_stream data;
 
 	put_data(text_open(&data), results);
 	(void)text_close(&data);
-	page_fill(file, report_template, report_template_end, data.text, data.size);
+	page_fill(file, rest, report_template_end, data.text, data.size);
 	free(data.text);
 }
