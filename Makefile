@@ -336,9 +336,11 @@ systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian
 	@harness/setup.sh systems
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
-lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
-	@harness/setup.sh lint
+lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML report: Biome, tsc
+	@harness/setup.sh lint npm
 	@$(PYTHON) -m harness.lint
+	@harness/make/npm.sh $(REPORT)
+	@cd $(REPORT) && npm run --silent lint
 
 check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
