@@ -116,6 +116,9 @@ struct verdict {
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
+	/* Set by probe, which reports each finding once, by its best example. */
+	uint32_t is_duplicate; /* another verdict is that example, or the cause of this one */
+	uint32_t other_runs;   /* of an example: how many more runs have the finding */
 	/* A digest of a failed expectation's variant, and of the expected and observed values. It omits what any
 	 * earlier step changes: ring ids, times, and contexts that were not asked for. */
 	uint64_t values;

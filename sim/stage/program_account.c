@@ -5,12 +5,19 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/request_event.h"
 
 /* The other calls are represented by their results. */
 static bool has_arguments(const struct observation *call)
 {
 	return call->request && (call->verb == VERB_TRACKSTART || call->verb == VERB_SETEXPECTED ||
 				 call->verb == VERB_SETVOTES || call->verb == VERB_QDEVICE_POLL);
+}
+
+/* The calls to libvotequorum and libquorum have observations of their own. */
+static bool is_request_shown(const struct request_event *request)
+{
+	return request->phase != REQUEST_SENT || request->library > LIBRARY_QUORUM;
 }
 
 uint32_t account_owner(const struct observation *observation)
@@ -26,7 +33,8 @@ uint32_t account_owner(const struct observation *observation)
 		return observation->number & (LOG_STACK | LOG_REFUSED) ? (uint32_t)observation->context : NO_ACCOUNT;
 	case OBSERVE_CALL:
 		return has_arguments(observation) ? caller : NO_ACCOUNT;
-	case OBSERVE_FAULT:
+	case OBSERVE_REQUEST:
+		return is_request_shown(observation->data) ? (uint32_t)observation->context : NO_ACCOUNT;
 	case OBSERVE_REPLY:
 	case OBSERVE_CALLBACK:
 	case OBSERVE_READ:
@@ -58,6 +66,8 @@ static void *copy_payload(const struct observation *observation)
 		return copy_of(observation->request, sizeof *observation->request);
 	case OBSERVE_REPLY:
 		return copy_of(observation->reply, sizeof *observation->reply);
+	case OBSERVE_REQUEST:
+		return copy_of(observation->data, sizeof(struct request_event));
 	case OBSERVE_CALLBACK:
 		return copy_notification(observation->notification);
 	default:
@@ -116,6 +126,8 @@ struct observation account_observation(const struct account_event *event)
 		observation.reply = event->payload;
 	else if (event->kind == OBSERVE_CALLBACK)
 		observation.notification = event->payload;
+	else if (event->kind == OBSERVE_REQUEST)
+		observation.data = event->payload;
 	else
 		observation.text = event->payload;
 	return observation;

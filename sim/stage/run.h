@@ -103,6 +103,8 @@ struct run_result {
 	struct inputs inputs;         /* of the programs that were started; owned */
 	struct code_edges edges;      /* empty unless the programs are instrumented, and their counters were read */
 	struct program_accounts accounts; /* empty unless a verdict is about a program */
+	const struct scenario
+		*same_as; /* each of its failures, or else warnings, is a duplicate, such as of this run's */
 	struct run_left {
 		const struct watcher *watcher;
 		void *what; /* owned */

@@ -21,8 +21,9 @@ export interface Verdict {
   programs?: string[];
   stack?: string;
   debug?: string;
-  /** the other runs of a probe that have the same finding */
-  runs?: string;
+  /** of probe: another verdict stands for this finding; how many more runs have it */
+  duplicate?: true;
+  other_runs?: number;
   /** the same text with node names instead of ids; absent if no node has a name */
   named?: { expected: string; came: string; why?: string };
 }
@@ -39,6 +40,8 @@ export interface Result {
   variant: string;
   description: string;
   failed: boolean;
+  /** of probe: it adds no finding to those of this scenario and others */
+  same_as?: string;
   vacuous: boolean;
   plain: boolean;
   seed: number;

@@ -5,9 +5,10 @@ import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
 import { backend, coverageUrl, Evidence, percent } from "./evidence";
 import { openRun } from "./run";
-import { filtered, knownCount, RunList, outcomes, type Filter } from "./runs";
+import { filtered, folds, KNOWN, RunList, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
-import { fileErrorOf } from "./verdicts";
+import { plural } from "./format";
+import { failsRun, fileErrorOf } from "./verdicts";
 
 type ColorScheme = "" | "light" | "dark";
 
@@ -29,14 +30,24 @@ const KEYS: [string, string][] = [
 
 function start(): { run: number; chosen: Chosen | null } {
   const place = readHash(location.hash);
-  const failed = outcomes.indexOf("failed");
+  const failed = results.findIndex((result) => result.failed && !result.same_as);
   const run = place.run >= 0 ? place.run : location.hash === "#overview" ? -1 : failed >= 0 ? failed : results.length === 1 ? 0 : -1;
   return { run, chosen: run >= 0 ? opening(openRun(run), place) : null };
 }
 
+function outcomeText(fileErrors: number): string {
+  const { files, runs, failed } = data.results.summary;
+  if (fileErrors) return `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${plural(files, "file")}`;
+  if (runs <= 1) return runs ? `the run ${failed ? "failed" : "passed"}` : "nothing was run";
+  if (!failed) return `all ${runs} runs passed`;
+  if (!results.some((result) => result.same_as)) return `${failed} of ${runs} runs failed`;
+  const findings = results.flatMap((result) => (result.same_as ? [] : result.verdicts.filter((verdict) => failsRun(verdict) && !verdict.duplicate)));
+  return `${plural(findings.length, "finding")}, in ${failed} of ${runs} runs`;
+}
+
 function App() {
   const [at, setAt] = useState(start);
-  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", directory: "", known: false });
+  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", directory: "", unfolded: [] });
   const [shade, setShade] = useState<ColorScheme>("");
   const [listOpen, setListOpen] = useState(() => !matchMedia("(max-width: 60rem)").matches);
   const help = useRef<HTMLDialogElement>(null);
@@ -86,22 +97,13 @@ function App() {
 
   const { summary } = data.results;
   const skipped = data.results.not_run ?? [];
+  const knownCount = folds.filter((fold) => fold === KNOWN).length;
   const many = results.length > 1 && at.run >= 0;
   const [figure] = data.coverage;
   const fileErrors = results.filter(fileErrorOf).length;
   const jobFailures = (data.results.failures ?? []).map((failure) => failure.message).join("; ");
   const hasFailed = summary.failed || !summary.runs || jobFailures;
-  const outcome = fileErrors
-    ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}`
-    : summary.failed
-      ? summary.runs === 1
-        ? "the run failed"
-        : `${summary.failed} of ${summary.runs} runs failed`
-      : !summary.runs
-        ? "nothing was run"
-        : summary.runs === 1
-          ? "the run passed"
-          : `all ${summary.runs} runs passed`;
+  const outcome = outcomeText(fileErrors);
   const headline = jobFailures && summary.runs ? `${outcome}, ${summary.failed ? "and" : "but"} ${jobFailures}` : outcome;
   return (
     <>
@@ -123,7 +125,7 @@ function App() {
         </p>
         <p class="more">
           {[
-            knownCount && `${knownCount} with known behaviour of corosync`,
+            knownCount && `${knownCount} ${KNOWN}`,
             summary.with_warning && `${summary.with_warning} with a warning`,
             !fileErrors && skipped.length && `${skipped.length} not run`,
             summary.vacuous && `${summary.vacuous} without expectations`,

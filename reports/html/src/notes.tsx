@@ -62,7 +62,7 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}
       {row(verdict.warning ? "fix" : "why", text.why)}
-      {row("runs", verdict.runs)}
+      {row("also", verdict.other_runs && `in ${plural(verdict.other_runs, "more scenario")}`)}
       {row("debug", verdict.debug && <Command text={verdict.debug} />)}
       {!brief &&
         row(

@@ -10,20 +10,22 @@ import { groupBy, headOf, LABELS, leadingVerdict, oneLine, SIGNS, outcomeOf, typ
 
 const ORDER: Outcome[] = ["failed", "warning", "vacuous", "finding", "hazard", "held"];
 export const outcomes = results.map(outcomeOf);
-/** The run has passed, and shows a documented hazard or a known defect of corosync. */
-const isKnown = (outcome: Outcome) => outcome === "finding" || outcome === "hazard";
-export const knownCount = outcomes.filter(isKnown).length;
+export const KNOWN = "with known behaviour of corosync";
+/** By run: the folded row that it is in; "" if it has its own. */
+export const folds = results.map(({ same_as, verdicts }, i) => {
+  if (same_as) return "with the same findings";
+  return (outcomes[i] === "finding" || outcomes[i] === "hazard") && !verdicts.some((verdict) => verdict.programs) ? KNOWN : "";
+});
 const directories = groupBy(results, (result) => result.theme).sort(([a], [b]) => (a.theme < b.theme ? -1 : 1));
 
 export interface Filter {
   text: string;
   outcome: Outcome | "";
   directory: string;
-  /** the runs with known behaviour of corosync are unfolded */
-  known: boolean;
+  unfolded: string[];
 }
 
-const canFold = (filter: Filter) => knownCount > 0 && knownCount < results.length && !(filter.text || filter.outcome || filter.directory);
+const canFold = (filter: Filter) => folds.includes("") && !(filter.text || filter.outcome || filter.directory);
 
 export function filtered(filter: Filter): number[] {
   const parts = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
@@ -32,7 +34,7 @@ export function filtered(filter: Filter): number[] {
     .filter((i) => {
       const result = results[i];
       if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.directory && (result.theme || ".") !== filter.directory)) return false;
-      if (!parts.length) return filter.known || !canFold(filter) || !isKnown(outcomes[i]);
+      if (!parts.length) return !folds[i] || filter.unfolded.includes(folds[i]) || !canFold(filter);
       const all =
         `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
@@ -159,11 +161,16 @@ export function RunList({ chosen, filter, onFilter }: { chosen: number; filter: 
           </ul>
         )}
       </div>
-      {canFold(filter) && (
-        <button class="folded known" aria-expanded={filter.known} onClick={() => onFilter({ ...filter, known: !filter.known })}>
-          {plural(knownCount, "run")} with known behaviour of corosync
-        </button>
-      )}
+      {canFold(filter) &&
+        groupBy(folds.filter(Boolean), String).map(([fold, ...others]) => {
+          const isOpen = filter.unfolded.includes(fold);
+          const unfolded = isOpen ? filter.unfolded.filter((other) => other !== fold) : [...filter.unfolded, fold];
+          return (
+            <button key={fold} class="folded fold" aria-expanded={isOpen} onClick={() => onFilter({ ...filter, unfolded })}>
+              {plural(others.length + 1, "run")} {fold}
+            </button>
+          );
+        })}
       <div class="run-list" ref={box} tabIndex={list.length ? -1 : 0}>
         <ul style={{ height: rows.getTotalSize() }}>
           {rows.getVirtualItems().map(({ index, start }) => (

@@ -44,7 +44,8 @@ const rank = (verdict: Verdict) => (failsRun(verdict) ? 0 : isNote(verdict) ? 2 
 export const entriesOf = (result: Result) => groupBy(result.verdicts, (v) => `${rank(v)} ${v.step}`).sort((a, b) => rank(a[0]) - rank(b[0]));
 
 /** The first failure, else the first hazard, finding or warning. */
-export const leadingVerdict = (result: Result) => result.verdicts.find(failsRun) ?? result.verdicts.find((v) => !isNote(v));
+export const leadingVerdict = (result: Result) =>
+  result.verdicts.find((v) => failsRun(v) && !v.duplicate) ?? result.verdicts.find(failsRun) ?? result.verdicts.find((v) => !isNote(v));
 
 export const classOf = (verdict: Verdict) => ["failed", "warning", "remark"][rank(verdict)];
 

@@ -290,8 +290,6 @@ static void scenario_run_done(void *ctx, struct run_result *result)
 		fputs(run_left(result, &table_watcher), command->verdicts.out);
 	seed_tally_add(&command->tally, result);
 	verdicts_add(&command->verdicts, result);
-	if (command->source)
-		command->source->add_result(command->source->ctx, result);
 	if (!command->quiet)
 		seed_tally_print(&command->tally, command->verdicts.out);
 	command->not_executed = command->not_executed || result->not_executed;
@@ -299,7 +297,7 @@ static void scenario_run_done(void *ctx, struct run_result *result)
 		command->unwritten = true;
 	if (run_watches(&command->options, &coverage_watcher))
 		coverage_total_add(&command->coverage.total, result);
-	if (command->reporting)
+	if (command->reporting || command->source)
 		results_keep(&command->results, result);
 }
 
@@ -614,6 +612,9 @@ static int run_all(struct run_command *command, const struct collection *collect
 	command->tally = (struct seed_tally){.collection = collection};
 	command->stop = batch.options.stop = interrupt_stops();
 	batch_run(&batch);
+	verdicts_end_progress(&command->verdicts);
+	if (command->source)
+		command->source->merge_results(command->source->ctx, &command->results);
 	for (uint32_t i = 0; i < collection->skipped_count; i++)
 		if (collection->run_count && skip_fails(command, &collection->skipped[i]))
 			fail_skipped(command, collection->skipped[i]);
@@ -658,7 +659,9 @@ static int play_scenarios(struct run_command *command, const struct collection *
 
 	command->options.tries_choices = true;
 	command->options.label = collection->run_count > 1;
-	command->progress = takes_escapes(2) && collection->run_count > 1;
+	if (command->source && !command->quiet && !command->verbose)
+		command->verdicts.progress_runs = collection->run_count;
+	command->progress = !command->verdicts.progress_runs && takes_escapes(2) && collection->run_count > 1;
 	if (status == 0 && !command->options.inputs)
 		status = code_coverage_open(&command->programs.coverage, &command->programs.live, collection->runs,
 					    collection->run_count);

@@ -3,6 +3,7 @@
 #define SIM_COMMAND_RUN_SCENARIO_SOURCE_H
 
 #include "sim/command/options.h"
+#include "sim/report/formats/results.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/stage/collect.h"
 
@@ -15,8 +16,8 @@ struct scenario_source {
 	/* `options` can start programs. 0, or EXIT_USAGE after a message; the collection's errors reach the reports. */
 	int (*collect)(void *ctx, char **operands, int count, const struct run_options *options,
 		       struct collection *collection);
-	/* Instead of printing the verdicts of each run, and of all before the summary. */
-	void (*add_result)(void *ctx, const struct run_result *result);
+	/* After the runs, whose verdicts are not printed: before the reports are written; and before the summary. */
+	void (*merge_results)(void *ctx, struct results *results);
 	void (*print_verdicts)(void *ctx, struct verdicts *verdicts);
 	bool (*ends_batch)(const struct run_result *result);
 	/* After the runs, if none has failed. It completes "3 passed, but"; NULL: they are evidence. */

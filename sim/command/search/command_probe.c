@@ -308,12 +308,13 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 
 /* ---- results ---- */
 
-static void add_result(void *ctx, const struct run_result *result)
+static void merge_results(void *ctx, struct results *results)
 {
 	struct probe_command *command = ctx;
 
-	probe_findings_add(&command->findings, result);
-	probe_evidence_add(&command->evidence, result);
+	for (uint32_t i = 0; i < results->count; i++)
+		probe_evidence_add(&command->evidence, &results->runs[i]);
+	probe_findings_merge(&command->findings, results);
 }
 
 static const char *missing_evidence(void *ctx)
@@ -328,8 +329,10 @@ static const char *missing_evidence(void *ctx)
 static void print_verdicts(void *ctx, struct verdicts *verdicts)
 {
 	struct probe_command *command = ctx;
+	const char *connected = command->survey.name;
+	const bool is_wrapped = strncmp(basename(command->arguments[0]), connected, strlen(connected)) != 0;
 
-	probe_findings_print(&command->findings, verdicts, command->arguments[0]);
+	probe_findings_print(&command->findings, verdicts, is_wrapped ? command->name : command->arguments[0]);
 	probe_evidence_print(verdicts->out, &command->evidence, &command->client, &command->survey,
 			     &command->scenarios);
 }
@@ -354,7 +357,7 @@ int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.client.program = {.grace_ns = CLIENT_GRACE_NS}};
 	const struct scenario_source source = {COMMAND_PROBE, &command,       parse_probe_option, collect_runs,
-					       add_result,    print_verdicts, run_has_runaway,    missing_evidence};
+					       merge_results, print_verdicts, run_has_runaway,    missing_evidence};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)

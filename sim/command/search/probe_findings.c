@@ -9,10 +9,14 @@
 #include "sim/command/commands.h"
 #include "sim/judge/client_rules.h"
 #include "sim/judge/rules.h"
+#include "sim/report/formats/notes.h"
+
+#define NO_FINDING UINT32_MAX
 
 struct probe_finding {
 	struct verdict verdict;   /* the best example */
-	struct run_result result; /* of its run: only what is needed to print the verdict */
+	struct verdict *original; /* in its run; NULL: that run did not end */
+	struct run_result *result;
 	uint32_t runs;
 	bool explains_gaps;                   /* it occurs with nothing but nodes that stop and start, or a delay */
 	const struct scenario *last_scenario; /* of those */
@@ -58,7 +62,7 @@ static bool is_better_example(const struct scenario *scenario, const struct verd
 	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
 		return added->warning == WARNING_NONE;
 	return added->variant == known->variant && added->step < known->step &&
-	       follows_step(scenario, added, true) == follows_step(finding->result.scenario, known, true);
+	       follows_step(scenario, added, true) == follows_step(finding->result->scenario, known, true);
 }
 
 /* A program that has crashed uses no fault, and one that is deaf does not resume. */
@@ -76,8 +80,18 @@ static bool is_consequence(const struct run_result *result, const struct verdict
 	return false;
 }
 
-static void add_verdict(struct probe_findings *findings, const struct run_result *result,
-			const struct verdict *verdict)
+/* A failure is never the duplicate of a verdict that passes: reports would show no failure. */
+static bool replaces_example(const struct probe_findings *findings, const struct probe_finding *finding,
+			     const struct scenario *scenario, const struct verdict *added)
+{
+	if (verdict_fails(added) != verdict_fails(&finding->verdict))
+		return verdict_fails(added);
+	return finding->result->scenario != findings->plainest && is_better_example(scenario, added, finding);
+}
+
+/* Returns the number of its finding. */
+static uint32_t add_verdict(struct probe_findings *findings, struct run_result *result, const struct verdict *verdict,
+			    struct verdict *original)
 {
 	const bool is_in_gap = follows_step(result->scenario, verdict, true);
 	struct probe_finding *finding = findings->list;
@@ -93,34 +107,71 @@ static void add_verdict(struct probe_findings *findings, const struct run_result
 	finding->explains_gaps |= !follows_step(result->scenario, verdict, false);
 	finding->runs += finding->last_scenario != result->scenario;
 	finding->last_scenario = result->scenario;
-	if (finding->result.scenario && (finding->result.scenario == findings->plainest ||
-					 !is_better_example(result->scenario, verdict, finding)))
-		return;
-	finding->verdict = *verdict;
-	finding->result = (struct run_result){.scenario = result->scenario,
-					      .plain = result->plain,
-					      .strict = result->strict,
-					      .known = result->known};
+	if (!finding->result || replaces_example(findings, finding, result->scenario, verdict)) {
+		finding->verdict = *verdict;
+		finding->original = original;
+		finding->result = result;
+	}
+	return (uint32_t)(finding - findings->list);
 }
 
-void probe_findings_add(struct probe_findings *findings, const struct run_result *result)
+/* Is it why the run has failed; or, if it has not, a warning? */
+static bool decides_outcome(const struct run_result *result, const struct verdict *verdict)
 {
-	struct verdict unfinished = verdict_of_scenario(result->scenario->at, result->virtual_ns);
+	return result->failures ? verdict_fails(verdict) : verdict->kind == VERDICT_WARNING;
+}
 
-	if (!findings->plainest)
-		findings->plainest = result->scenario;
-	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
-	     verdict++)
-		if ((verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING ||
-		     verdict->kind == VERDICT_REMARK) &&
-		    !is_consequence(result, verdict))
-			add_verdict(findings, result, verdict);
+/* Marks all its verdicts as duplicates. Returns the first finding that decides its outcome, or NO_FINDING. */
+static uint32_t add_run_verdicts(struct probe_findings *findings, struct run_result *result)
+{
+	uint32_t deciding = NO_FINDING;
+	struct verdict unfinished;
+
+	result->warnings = 0;
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+		uint32_t number;
+
+		verdict->is_duplicate = verdict_fails(verdict) || verdict->kind == VERDICT_WARNING ||
+					verdict->kind == VERDICT_FINDING || verdict->kind == VERDICT_REMARK;
+		if (!verdict->is_duplicate || is_consequence(result, verdict))
+			continue;
+		number = add_verdict(findings, result, verdict, verdict);
+		result->warnings += verdict->kind == VERDICT_WARNING;
+		if (deciding == NO_FINDING && decides_outcome(result, verdict))
+			deciding = number;
+	}
 	if (!result->stuck || result->interrupted)
-		return;
+		return result->stuck ? NO_FINDING : deciding;
+	unfinished = verdict_of_unfinished_run(result);
 	unfinished.step = result->stuck_step;
-	(void)snprintf(unfinished.expected, sizeof unfinished.expected, "%s", run_end_expected(result));
-	(void)snprintf(unfinished.came, sizeof unfinished.came, "%s", result->stuck);
-	add_verdict(findings, result, &unfinished);
+	return add_verdict(findings, result, &unfinished, NULL);
+}
+
+void probe_findings_merge(struct probe_findings *findings, struct results *results)
+{
+	uint32_t *deciding = allocate(results->count + 1, sizeof *deciding);
+
+	findings->plainest = results->count ? results->runs->scenario : NULL;
+	for (uint32_t i = 0; i < results->count; i++)
+		deciding[i] = add_run_verdicts(findings, &results->runs[i]);
+	for (uint32_t i = 0; i < results->count; i++) {
+		const struct probe_finding *finding = deciding[i] == NO_FINDING ? NULL : &findings->list[deciding[i]];
+
+		ALWAYS(!finding || !results->runs[i].failures || verdict_fails(&finding->verdict));
+		results->runs[i].same_as = finding ? finding->result->scenario : NULL;
+	}
+	for (uint32_t i = 0; i < findings->count; i++) {
+		const struct probe_finding *finding = &findings->list[i];
+
+		if (decides_outcome(finding->result, &finding->verdict))
+			finding->result->same_as = NULL;
+		if (!finding->original)
+			continue;
+		finding->original->is_duplicate = false;
+		finding->original->other_runs = finding->runs - 1;
+	}
+	free(deciding);
 }
 
 /* Up to the step of the verdict: the later ones do not matter. */
@@ -143,16 +194,14 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 {
 	FILE *to = verdict_fails(&finding->verdict) ? verdicts->err : verdicts->out;
 
-	finding->result.verdicts = &finding->verdict;
-	finding->result.verdict_count = 1;
 	verdicts->first_printed = NULL;
-	verdicts_print_one(verdicts, &finding->result, &finding->verdict);
+	if (finding->original)
+		verdicts_print_one(verdicts, finding->result, finding->original);
+	else
+		verdicts_print_stuck(verdicts, finding->result);
 	if (finding->verdict.kind == VERDICT_REMARK || (verdicts->quiet && finding->verdict.kind == VERDICT_FINDING))
 		return;
-	if (finding->runs > 1)
-		fprintf(to, "  %-10sin %u more scenario%s\n", "also", finding->runs - 1,
-			finding->runs == 2 ? "" : "s");
-	print_scenario(to, finding->result.scenario, finding->verdict.step);
+	print_scenario(to, finding->result->scenario, finding->verdict.step);
 	fputc('\n', to);
 	(void)fflush(to);
 }
@@ -161,6 +210,7 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 {
 	uint32_t failures = 0, warnings = 0, known = 0;
 
+	verdicts->with_warning = verdicts->with_finding = verdicts->with_remark = 0; /* this counts them by cause */
 	for (uint32_t i = 0; i < findings->count; i++) {
 		failures += verdict_fails(&findings->list[i].verdict);
 		warnings += findings->list[i].verdict.kind == VERDICT_WARNING;

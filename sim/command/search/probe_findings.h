@@ -2,6 +2,7 @@
 #ifndef SIM_COMMAND_SEARCH_PROBE_FINDINGS_H
 #define SIM_COMMAND_SEARCH_PROBE_FINDINGS_H
 
+#include "sim/report/formats/results.h"
 #include "sim/report/words/verdicts.h"
 
 struct probe_findings {
@@ -10,8 +11,8 @@ struct probe_findings {
 	const struct scenario *plainest; /* the first: nothing fails in it, so no other is a better example */
 };
 
-/* The result's scenario must be generated, and outlive the findings. */
-void probe_findings_add(struct probe_findings *findings, const struct run_result *result);
+/* Marks the duplicates in the results, whose scenarios must be generated. The findings point into them. */
+void probe_findings_merge(struct probe_findings *findings, struct results *results);
 void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program);
 
 #endif

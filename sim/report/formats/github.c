@@ -158,7 +158,16 @@ static uint32_t count_distinct_failures(const struct run_result *run)
 	uint32_t count = run->failures;
 
 	for (uint32_t i = 0; i < run->verdict_count; i++)
-		count -= failure_is_repeat(run, run->verdicts, &run->verdicts[i]);
+		count -= verdict_fails(&run->verdicts[i]) && failure_is_repeat(run, run->verdicts, &run->verdicts[i]);
+	return run->same_as ? 0 : count;
+}
+
+static uint32_t count_distinct_remarks(const struct run_result *run)
+{
+	uint32_t count = run->remarks;
+
+	for (uint32_t i = 0; i < run->verdict_count; i++)
+		count -= run->verdicts[i].kind == VERDICT_REMARK && run->verdicts[i].is_duplicate;
 	return count;
 }
 
@@ -192,7 +201,7 @@ void report_github(FILE *file, const struct results *results)
 	for (uint32_t i = 0; i < results->count; i++) {
 		counts[0].notes += count_distinct_failures(&results->runs[i]);
 		counts[1].notes += results->runs[i].inert;
-		counts[2].notes += results->runs[i].remarks;
+		counts[2].notes += count_distinct_remarks(&results->runs[i]);
 	}
 	write_job_failures(file, results);
 	notes_collect(&notes, results);

@@ -14,6 +14,7 @@
 #include "sim/report/formats/checker_events.h"
 #include "sim/report/words/program_events.h"
 #include "sim/stage/program_account.h"
+#include "sim/world/request_event.h"
 
 static void append_event(struct history *history, struct history_event event)
 {
@@ -194,6 +195,13 @@ static void tell_reach(struct history *history, const struct world_view *view, c
 
 /* ---- programs ---- */
 
+static const char *untraced_name(const struct observation *event)
+{
+	if (event->kind != OBSERVE_REQUEST)
+		return event->kind == OBSERVE_READ ? "read" : "stack";
+	return ((const struct request_event *)event->data)->phase == REQUEST_FAILED ? "fault" : "call";
+}
+
 static void add_account_event(struct history *history, const struct world_view *view, const struct observation *event)
 {
 	struct text_stream text;
@@ -205,7 +213,7 @@ static void add_account_event(struct history *history, const struct world_view *
 	if (words)
 		fwrite(words, 1, size, to);
 	else
-		fprintf(to, "\"event\":\"%s\"", event->kind == OBSERVE_READ ? "read" : "stack");
+		fprintf(to, "\"event\":\"%s\"", untraced_name(event));
 	history_print_name(to, "owner", trace_program_name(history->scenario, account_owner(event)));
 	if (event->kind != OBSERVE_PROGRAM_LINE)
 		print_member(to, "account", program_event_text(history->scenario, event));

@@ -371,9 +371,10 @@ static void print_failures(FILE *to, const struct results *results)
 		struct verdicts verdicts = {.out = to, .err = to};
 
 		for (uint32_t i = 0; i < run->verdict_count; i++)
-			if (verdict_fails(&run->verdicts[i]) && count++ < FAILURES_AS_TEXT)
+			if (verdict_fails(&run->verdicts[i]) && !run->verdicts[i].is_duplicate &&
+			    count++ < FAILURES_AS_TEXT)
 				verdicts_print_one(&verdicts, run, &run->verdicts[i]);
-		if (run->stuck && count++ < FAILURES_AS_TEXT)
+		if (run->stuck && !run->same_as && count++ < FAILURES_AS_TEXT)
 			verdicts_print_stuck(&verdicts, run);
 	}
 	if (count > FAILURES_AS_TEXT)

@@ -132,7 +132,7 @@ static void put_failures(FILE *file, const struct run_result *result)
 	if (!result->failures)
 		return;
 	for (uint32_t i = 0; !first && i < result->verdict_count; i++)
-		if (verdict_fails(&result->verdicts[i]))
+		if (verdict_fails(&result->verdicts[i]) && !result->verdicts[i].is_duplicate)
 			first = &result->verdicts[i];
 	put_failures_head(file, first ? verdict_id(result, first) : run_end_id(result), result, first ? first : &end,
 			  !first && (result->interrupted || result->not_executed));
@@ -228,10 +228,17 @@ static void put_case_head(FILE *file, const struct scenario *scenario, uint64_t 
 static void put_case(FILE *file, const struct run_result *result)
 {
 	put_case_head(file, result->scenario, virtual_ms(result, 1));
-	put_failures(file, result);
+	if (run_is_duplicate(result)) {
+		fputs("      <skipped message=\"it fails by the same finding as ", file);
+		put_text(file, result->same_as->name);
+		fputs("\"/>\n", file);
+	} else {
+		put_failures(file, result);
+	}
 	fprintf(file, "      <system-out>trace %s", result->hash);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		put_note(file, result, &result->verdicts[i]);
+		if (!result->verdicts[i].is_duplicate)
+			put_note(file, result, &result->verdicts[i]);
 	if (result->limits) {
 		fputs("&#10;note: ", file);
 		put_text(file, result->limits);
@@ -260,7 +267,8 @@ static uint32_t put_suite(FILE *file, const struct results *results, uint32_t fi
 
 	while (end < results->count && strcmp(results->runs[end].scenario->path, path) == 0)
 		results_count(&tally, &results->runs[end++]);
-	put_suite_head(file, path, tally.runs, tally.failed, 0, virtual_ms(&results->runs[first], end - first));
+	put_suite_head(file, path, tally.runs, tally.failed - tally.duplicates, tally.duplicates,
+		       virtual_ms(&results->runs[first], end - first));
 	if (results_have_core(results))
 		fprintf(file, "    <properties><property name=\"core\" value=\"%s\"/></properties>\n",
 			core_description());
@@ -312,7 +320,8 @@ void report_junit(FILE *file, const struct results *results)
 	fprintf(file,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"votesim\" tests=\"%u\" "
 		"failures=\"%u\"",
-		tally.runs + results->unrun_count + results->failure_count, tally.failed + results->failure_count);
+		tally.runs + results->unrun_count + results->failure_count,
+		tally.failed - tally.duplicates + results->failure_count);
 	put_time(file, virtual_ms(results->runs, results->count));
 	fputs(">\n", file);
 	for (uint32_t i = 0; i < results->count;)

@@ -197,7 +197,7 @@ static void put_run(FILE *file, const struct run_result *result)
 	fputc('\n', file);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		if (failure_is_repeat(result, result->verdicts, &result->verdicts[i]))
-			repeats++;
+			repeats += verdict_fails(&result->verdicts[i]);
 		else if (verdict_fails(&result->verdicts[i]) && ++told <= FAILURES_SHOWN)
 			put_failure(file, result, &result->verdicts[i]);
 	if (told > FAILURES_SHOWN)
@@ -264,7 +264,8 @@ static void put_failed_runs(FILE *file, size_t *room, const struct results *resu
 		for (uint32_t i = 0; i < results->count; i++) {
 			const struct run_result *run = &results->runs[i];
 
-			if (run->failures && worst_note(run) == kind && failed++ == shown && shown < RUNS_SHOWN)
+			if (run->failures && !run->same_as && worst_note(run) == kind && failed++ == shown &&
+			    shown < RUNS_SHOWN)
 				shown += put_part(file, room, run, NULL);
 		}
 	if (failed > shown)

@@ -11,6 +11,8 @@
 
 enum note_kind note_kind_of(const struct verdict *verdict)
 {
+	if (verdict->is_duplicate)
+		return NOTE_KINDS;
 	switch (verdict->kind) {
 	case VERDICT_BREACH:
 		return NOTE_VIOLATION;
@@ -52,7 +54,7 @@ bool needs_reproducing(const struct run_result *run)
 struct verdict first_failure(const struct run_result *run)
 {
 	for (uint32_t i = 0; i < run->verdict_count; i++)
-		if (verdict_fails(&run->verdicts[i]))
+		if (verdict_fails(&run->verdicts[i]) && !run->verdicts[i].is_duplicate)
 			return run->verdicts[i];
 	return verdict_of_unfinished_run(run);
 }
@@ -89,7 +91,7 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 {
 	uint32_t rank[NOTE_KINDS] = {0};
 
-	for (uint32_t i = 0; i < run->verdict_count + (run->stuck != NULL); i++) {
+	for (uint32_t i = 0; i < run->verdict_count + (run->stuck && !run->same_as); i++) {
 		const struct verdict *verdict = &run->verdicts[i];
 		enum note_kind kind = NOTE_UNFINISHED;
 

@@ -124,6 +124,7 @@ void results_count(struct tally_of_runs *tally, const struct run_result *result)
 {
 	tally->runs++;
 	tally->failed += result->failures > 0;
+	tally->duplicates += run_is_duplicate(result);
 	tally->with_finding += result->findings > 0;
 	tally->with_hazard += result->hazards > 0;
 	tally->with_warning += result->warnings > 0;

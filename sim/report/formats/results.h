@@ -41,8 +41,15 @@ struct results {
 
 struct tally_of_runs {
 	uint32_t runs, failed, with_finding, with_hazard, with_warning, vacuous, inert;
+	uint32_t duplicates; /* of the failed ones */
 	uint64_t callbacks;
 };
+
+/* Has it failed only by findings that other runs show? Reports then leave it out, or call it skipped. */
+static inline bool run_is_duplicate(const struct run_result *result)
+{
+	return result->failures && result->same_as;
+}
 
 /* Takes what the result owns; it is empty afterwards. */
 void results_keep(struct results *results, struct run_result *result);

@@ -98,6 +98,10 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 	put(json, "came", verdict->came);
 	if (verdict->why[0])
 		put(json, "why", verdict->why);
+	if (verdict->is_duplicate)
+		json_bool(json, "duplicate", true);
+	if (verdict->other_runs)
+		json_number(json, "other_runs", verdict->other_runs);
 	if (verdict->programs[0])
 		put_programs(json, result, verdict, put);
 	put_named(json, scenario, verdict, put);
@@ -153,6 +157,8 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 	put(json, "variant", scenario->variant ? scenario->variant : "");
 	put(json, "description", scenario->description ? scenario->description : "");
 	json_bool(json, "failed", result->failures > 0);
+	if (result->same_as)
+		put(json, "same_as", result->same_as->name);
 	json_bool(json, "vacuous", result->vacuous);
 	json_bool(json, "plain", result->plain);
 	json_number(json, "seed", result->seed);

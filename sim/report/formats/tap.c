@@ -98,6 +98,8 @@ static void put_comments(FILE *file, const struct run_result *result)
 		const struct verdict *verdict = &result->verdicts[i];
 		char label[NOTE_LABEL_MAX];
 
+		if (verdict->is_duplicate)
+			continue;
 		if (verdict->kind == VERDICT_HAZARD || verdict->kind == VERDICT_WARNING)
 			put_note(file, note_label(verdict, label), result->scenario, verdict);
 		else if (verdict->kind == VERDICT_FINDING)
@@ -136,8 +138,12 @@ static void put_summary(FILE *file, const struct run_result *result)
 static void put_run(FILE *file, const struct run_result *result, uint32_t number)
 {
 	put_comments(file, result);
-	fprintf(file, "%s %u - ", result->failures ? "not ok" : "ok", number);
+	fprintf(file, "%s %u - ", result->failures && !result->same_as ? "not ok" : "ok", number);
 	put_description(file, result->scenario);
+	if (run_is_duplicate(result)) {
+		fprintf(file, " # SKIP it fails by the same finding as %s\n", result->same_as->name);
+		return;
+	}
 	fprintf(file, "\n  ---\n  trace: %s\n", result->hash);
 	put_summary(file, result);
 	if (result->failures)

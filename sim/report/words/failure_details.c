@@ -197,7 +197,10 @@ struct failure_details failure_details(const struct run_result *result, const st
 {
 	struct failure_details details = {0};
 
-	add_detail(&details, "also", failure_repeats_text(result, verdict));
+	add_detail(&details, "also",
+		   verdict->other_runs ? text_format("in %u more scenario%s", verdict->other_runs,
+						     verdict->other_runs == 1 ? "" : "s")
+				       : failure_repeats_text(result, verdict));
 	if (verdict->programs[0]) {
 		const struct quotation quotation = quotation_of(result, verdict);
 

@@ -111,6 +111,19 @@ static void put_program(const struct scenario *scenario, const struct step *step
 		fprintf(to, " %s", signal_name(step->signal));
 }
 
+static void put_fault(const struct step *step, FILE *to)
+{
+	char delay[FACT_SECONDS_MAX];
+
+	fprintf(to, " %s", step->fault_call == VERB_NONE ? "next call" : verb_name(step->fault_call));
+	if (step->fault_programs.count && step->fault_has_library)
+		fprintf(to, " of lib%s", client_library_name(step->fault_library));
+	if (step->fault_delay_ns)
+		fprintf(to, ": delay %s s", fact_seconds(step->fault_delay_ns, delay));
+	else
+		fprintf(to, ": %s", vq_error_name(step->fault_error));
+}
+
 static void put_call(const struct scenario *scenario, const struct step *step, FILE *to)
 {
 	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
@@ -128,8 +141,7 @@ static void put_call(const struct scenario *scenario, const struct step *step, F
 	if (step->verb == VERB_QDEVICE_POLL)
 		fprintf(to, " cast_vote %u", step->request.cast_vote);
 	if (step->verb == VERB_FAULT)
-		fprintf(to, " %s: %s", step->fault_call == VERB_NONE ? "next call" : verb_name(step->fault_call),
-			step->fault_delay_ns ? "delayed" : vq_error_name(step->fault_error));
+		put_fault(step, to);
 }
 
 void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
@@ -506,7 +518,8 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 		print_program_event(scenario, observation, to);
 		return true;
 	}
-	if (observation->program_plus_one) /* its account has the same in another event */
+	if (observation->program_plus_one ||
+	    observation->kind == OBSERVE_REQUEST) /* its account has the same in another event */
 		return false;
 	switch (observation->kind) {
 	case OBSERVE_STEP_BEGIN:

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
@@ -10,6 +11,7 @@
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/program_account.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/request_event.h"
 
 static const char *library_of(const struct scenario *scenario, const struct observation *event)
 {
@@ -72,6 +74,28 @@ static void print_result(const struct scenario *scenario, const struct observati
 			      wording_node_state(reply->reply->info.node_state));
 }
 
+static void print_request(const struct scenario *scenario, const struct request_event *request, FILE *to)
+{
+	char delay[DURATION_TEXT];
+
+	switch (request->phase) {
+	case REQUEST_SENT:
+		(void)fprintf(to, "calls %s()", request->function);
+		break;
+	case REQUEST_DELAYED:
+		duration_text(scenario->steps[request->step].fault_delay_ns, delay);
+		(void)fprintf(to, "meets an injected delay of %s in %s()", delay, request->function);
+		break;
+	case REQUEST_RELEASED:
+		(void)fprintf(to, "is no longer delayed in lib%s", client_library_name(request->library));
+		break;
+	case REQUEST_FAILED:
+		(void)fprintf(to, "meets an injected %s in %s()",
+			      vq_error_name(scenario->steps[request->step].fault_error), request->function);
+		break;
+	}
+}
+
 /* Returns the next part; NULL: there is none. */
 static const char *print_part(const char *text, FILE *to)
 {
@@ -111,8 +135,8 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 	case OBSERVE_CALL:
 		print_call(scenario, event, to);
 		break;
-	case OBSERVE_FAULT:
-		(void)fputs("meets an injected fault", to);
+	case OBSERVE_REQUEST:
+		print_request(scenario, event->data, to);
 		break;
 	case OBSERVE_REPLY:
 		print_result(scenario, event, to);

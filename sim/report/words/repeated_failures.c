@@ -65,8 +65,10 @@ static bool is_same_result(const struct scenario *scenario, const struct verdict
 
 bool failure_is_repeat(const struct run_result *result, const struct verdict *first, const struct verdict *verdict)
 {
+	if (verdict->is_duplicate)
+		return true;
 	for (const struct verdict *earlier = first; earlier < verdict; earlier++)
-		if (is_same_expectation(result->scenario, earlier, verdict))
+		if (!earlier->is_duplicate && is_same_expectation(result->scenario, earlier, verdict))
 			return true;
 	return false;
 }

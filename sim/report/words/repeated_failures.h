@@ -4,7 +4,7 @@
 
 #include "sim/stage/run.h"
 
-/* Has the same expectation failed in a verdict from `first` on, before this one? Both are in one result. */
+/* Is it a duplicate, or has the same expectation failed in an earlier verdict of the result, from `first` on? */
 bool failure_is_repeat(const struct run_result *result, const struct verdict *first, const struct verdict *verdict);
 /* Where else it failed, as lines such as "the same at nodes 2 and 3"; "" if nowhere. The caller frees it. */
 char *failure_repeats_text(const struct run_result *result, const struct verdict *verdict);

@@ -31,6 +31,7 @@
 #define BOLD "\033[1m"
 #define PLAIN "\033[0m"
 #define WIDTH 100
+#define PROGRESS_WIDTH 72u
 #define LABEL 12u /* columns before what a label is about */
 
 bool takes_escapes(int fd)
@@ -372,6 +373,33 @@ static void put_run(struct verdicts *verdicts, const struct run_result *result)
 	fputc('\n', verdicts->out);
 }
 
+void verdicts_end_progress(const struct verdicts *verdicts)
+{
+	if (verdicts->progress_runs && verdicts->runs)
+		fprintf(verdicts->out, " [%3u%%]\n", 100 * verdicts->runs / verdicts->progress_runs);
+	fflush(verdicts->out);
+}
+
+/* Before the run is counted. */
+static void put_progress(const struct verdicts *verdicts, const struct run_result *result)
+{
+	if (verdicts->runs % PROGRESS_WIDTH == 0)
+		verdicts_end_progress(verdicts);
+	if (result->failures)
+		paint_text(verdicts->out, verdicts->colour_out, RED, "F");
+	else
+		paint_text(verdicts->out, verdicts->colour_out, result->warnings ? YELLOW : GREEN,
+			   result->warnings ? "w" : ".");
+}
+
+static void put_limits(struct verdicts *verdicts, const struct run_result *result)
+{
+	if (result->limits && !verdicts->limits_told) {
+		fprintf(verdicts->err, "votesim: %s\n", result->limits);
+		verdicts->limits_told = true;
+	}
+}
+
 static void put_stuck(const struct verdicts *verdicts, const struct run_result *result)
 {
 	FILE *file = verdicts->err;
@@ -394,6 +422,10 @@ static void put_stuck(const struct verdicts *verdicts, const struct run_result *
 
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 {
+	if (verdicts->progress_runs) {
+		put_limits(verdicts, result);
+		put_progress(verdicts, result);
+	}
 	verdicts->runs++;
 	verdicts->failed += result->failures > 0;
 	verdicts->held += result->failures == 0;
@@ -415,7 +447,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 		remember_failed(verdicts, result);
 	else if (result->unheard)
 		remember_unheard(verdicts, result);
-	if (!verdicts->quiet)
+	if (!verdicts->quiet && !verdicts->progress_runs)
 		put_run(verdicts, result);
 	fflush(verdicts->out);
 	if (repeated_causes_add(&verdicts->repeats, result))
@@ -423,10 +455,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	verdicts->first_printed = NULL;
 	for (uint32_t i = 0; i < result->verdict_count && !verdicts->are_deferred; i++)
 		verdicts_print_one(verdicts, result, &result->verdicts[i]);
-	if (result->limits && !verdicts->limits_told) {
-		fprintf(verdicts->err, "votesim: %s\n", result->limits);
-		verdicts->limits_told = true;
-	}
+	put_limits(verdicts, result);
 	if (result->stuck && !verdicts->are_deferred)
 		put_stuck(verdicts, result);
 }

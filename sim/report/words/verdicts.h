@@ -23,6 +23,7 @@ struct verdicts {
 	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
 	uint32_t with_known;      /* runs with a finding, a hazard or a remark */
 	bool has_program_finding; /* `--known` has accepted a defect of the user's program */
+	uint32_t progress_runs;   /* so many get one character each instead of a line; 0: none do */
 	uint32_t not_run;         /* set by the caller */
 	uint32_t skipped_by_tag;  /* likewise; not among those */
 	const char *job_failure;  /* likewise: why the job fails even if all runs pass; NULL: it does not */
@@ -38,6 +39,8 @@ struct verdicts {
 
 void verdicts_init(struct verdicts *verdicts, bool quiet);
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result);
+/* Ends the line of those characters. */
+void verdicts_end_progress(const struct verdicts *verdicts);
 void verdicts_end(struct verdicts *verdicts);
 /* Parts of verdicts_add(), for a run that is still in progress. */
 void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict);

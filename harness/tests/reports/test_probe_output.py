@@ -1,0 +1,32 @@
+"""probe prints a progress line, and then each finding once, in every format."""
+
+import json
+import re
+
+import pytest
+from lxml import etree
+
+from harness.support import ROOT, votesim
+from harness.tests.reports.planted_bugs import build, place_of
+
+pytestmark = pytest.mark.needs("a compiler, and corosync's client libraries")
+
+FORMATS = "junit", "tap", "markdown", "github", "gitlab", "json"
+
+
+def test_one_finding_is_one_entry(program, tmp_path):
+    done = votesim(program, "probe", *(f"--{name}={name}" for name in FORMATS), "--", "./elect", "crashes", cwd=build(tmp_path, "-g"))
+    texts = {name: (tmp_path / name).read_text() for name in FORMATS}
+    runs = json.loads(texts.pop("json"))["runs"]
+    failed = [run for run in runs if run["failed"]]
+    example, = (run for run in failed if "same_as" not in run)
+    assert done.returncode == 1 and len(failed) > 1 and {run.get("same_as") for run in failed} == {None, example["scenario"]}
+    marks = "".join(re.findall(r"^([.Fw]+) \[ *\d+%\]$", done.stdout, re.M))
+    assert [mark == "F" for mark in marks] == [run["failed"] for run in runs] and "probe-" not in done.stdout
+    assert "1 finding, 0 warnings" in done.stdout and "a warning" not in done.stdout
+    for text in (done.stderr, *texts.values()):
+        assert text.count(f"#0 greet_peer at {place_of('crashes')}") == 1 and " more scenario" in text, text
+    junit = etree.parse(tmp_path / "junit")
+    etree.XMLSchema(file=f"{ROOT}/reports/junit.xsd").assertValid(junit)
+    assert (junit.getroot().get("failures"), len(junit.findall(".//failure")), len(junit.findall(".//skipped"))) == ("1", 1, len(failed) - 1)
+    assert texts["github"].count("::error") == texts["tap"].count("\nnot ok") == len(json.loads(texts["gitlab"])) == 1
