@@ -75,7 +75,7 @@ test.describe("@findings", () => {
     test(`${bug}: the first screen has the callback, and the line or frame`, async ({ page }) => {
       await open(page, "planted", `elect [bug=${bug}]`);
       const rows = page.locator(".console .past");
-      for (const part of [page.locator(".note.failed").first(), rows.filter({ hasText: callback }).first(), rows.filter({ hasText: explanation }).last()])
+      for (const part of [page.locator(".note.failed").last(), rows.filter({ hasText: callback }).first(), rows.filter({ hasText: explanation }).last()])
         await expect(part).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator(".label.client > text")).toHaveText(["elect@1", "elect@2", "elect@3"]);
       expect((await page.locator(".diagram .violated").count()) > 0).toBe(redRoles);
