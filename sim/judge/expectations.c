@@ -16,6 +16,7 @@
 #include "sim/conf/conf.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/extra_info_key.h"
+#include "sim/scenario/program_clients.h"
 
 #define FULL_CALLBACKS_MAX 6u     /* of more, those before the first wrong one are only named, to leave room for it */
 #define RESERVED_LATEST_NODES 32u /* a larger session is replayed for its first callbacks_last */
@@ -306,7 +307,7 @@ static void feed_exclusions(const struct judge *judge)
 }
 
 /* "Wait, then expect no callback" may mean "no more from here on": what came during the wait is only a warning. */
-void expect_callback(const struct judge *judge)
+static void match_callback(const struct judge *judge)
 {
 	const struct step *now = step_now(judge), *step = now;
 	uint32_t first = judge->check->first_stream;
@@ -322,6 +323,16 @@ void expect_callback(const struct judge *judge)
 		first += step++->expect.callbacks_count;
 	if (!feed_streams(judge, &step->expect, first, step != now && now->verb == VERB_WAIT) && judge->warns)
 		listeners_unchecked(judge);
+}
+
+void expect_callback(const struct judge *judge)
+{
+	struct observation callback = *judge->seen;
+	struct judge named = *judge;
+
+	callback.client = expected_client(judge->scenario, callback.client, callback.program_plus_one);
+	named.seen = &callback;
+	match_callback(&named);
 }
 
 static bool stream_holds(const struct callbacks_expected *expected, const struct callback_stream *stream)

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/scenario/program_clients.h"
+
 /* One more than a pattern can list, so that a callback that was cut matches none. */
 static uint32_t entry_capacity(const struct scenario *scenario, uint32_t kind)
 {
@@ -20,7 +22,7 @@ static size_t records_size(const struct scenario *scenario, uint32_t kind)
 	return size;
 }
 
-/* No expectation can name the clients of real programs, which come last. */
+/* No expectation can name the single connections of real programs, which come last. */
 size_t latest_size(const struct scenario *scenario)
 {
 	uint32_t count = scenario->client_count;
@@ -40,12 +42,12 @@ static struct seen_callback *record_of(const struct judge *judge, uint32_t clien
 void latest_record(const struct judge *judge)
 {
 	const struct vq_notification *came = judge->seen->notification;
+	const uint32_t client = expected_client(judge->scenario, judge->seen->client, judge->seen->program_plus_one);
 	struct seen_callback *record;
 
-	if (judge->scenario->clients[judge->seen->client].real || came->kind < VQ_NODELIST ||
-	    came->kind > VQ_EXTRA_INFO)
+	if (judge->scenario->clients[client].real || came->kind < VQ_NODELIST || came->kind > VQ_EXTRA_INFO)
 		return;
-	record = record_of(judge, judge->seen->client, came->kind);
+	record = record_of(judge, client, came->kind);
 	memset(record + 1, 0, entry_capacity(judge->scenario, came->kind) * sizeof(struct vq_entry));
 	callback_store(record, came, entry_capacity(judge->scenario, came->kind));
 }

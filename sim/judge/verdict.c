@@ -3,6 +3,7 @@
 #include "sim/conf/conf.h"
 #include "sim/judge/exemptions.h"
 #include "sim/scenario/extra_info_key.h"
+#include "sim/scenario/program_clients.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -226,6 +227,8 @@ void judge_expectation(const struct judge *judge, struct verdict *verdict, enum 
 	verdict->variant = (uint32_t)verdict->values;
 	verdict->node = node;
 	verdict->client = client;
+	if (client != NOBODY)
+		verdict->programs[0] = client_program_plus_one(judge->scenario, client);
 	if (at.line)
 		verdict->at = at;
 }

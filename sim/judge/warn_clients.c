@@ -9,6 +9,7 @@
 #include "sim/judge/warn_expectations.h"
 #include "sim/judge/why_clients.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/program_clients.h"
 
 #define CALLBACKS_NAMED 4u
 
@@ -19,7 +20,8 @@ struct unchecked_callback {
 
 struct listener {
 	struct unchecked_callback first[CALLBACKS_NAMED];
-	uint32_t unchecked;         /* callbacks that no expectation has covered */
+	uint32_t unchecked;      /* callbacks that no expectation has covered */
+	uint32_t owner_plus_one; /* of a program's tracking connection: 1 + the client that stands for the program */
 	uint8_t is_checked_exactly; /* its latest expectation was an exact `callbacks` */
 	uint8_t has_tracked;        /* it has called trackstart on its current connection */
 	uint8_t could_listen;       /* it was tracking during the period that its next expectation covers */
@@ -56,6 +58,7 @@ static bool starts_tracking(const struct step *step, uint32_t client)
 static void begin_client_warning(const struct judge *judge, struct verdict *verdict, uint32_t client)
 {
 	verdict->client = client;
+	verdict->programs[0] = client_program_plus_one(judge->scenario, client);
 	verdict->node = judge->scenario->clients[client].node;
 }
 
@@ -84,6 +87,21 @@ static void describe_refusal(const struct judge *judge, const struct step *step,
 		say(came, ": %s", why);
 }
 
+static void note_success(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	uint32_t owner;
+
+	if (seen->verb == VERB_INITIALIZE)
+		listener_of(judge, seen->client)->owner_plus_one = 0;
+	if (seen->verb != VERB_TRACKSTART)
+		return;
+	owner = expected_client(judge->scenario, seen->client, seen->program_plus_one);
+	listener_of(judge, owner)->has_tracked = listener_of(judge, owner)->could_listen = 1;
+	if (owner != seen->client)
+		listener_of(judge, seen->client)->owner_plus_one = owner + 1;
+}
+
 void warn_of_reply(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -93,8 +111,8 @@ void warn_of_reply(const struct judge *judge)
 	char fix[512] = "";
 	struct verdict verdict;
 
-	if (judge->check->listeners_at && seen->verb == VERB_TRACKSTART && seen->number == VQ_OK)
-		listener_of(judge, seen->client)->has_tracked = listener_of(judge, seen->client)->could_listen = 1;
+	if (judge->check->listeners_at && seen->number == VQ_OK)
+		note_success(judge);
 	if (seen->number == VQ_OK || seen->automatic || seen->inside || !is_call_of(step, seen->client) ||
 	    (seen->verb != step->verb && seen->verb != VERB_INITIALIZE) ||
 	    check_compares_reply(&step->expect.reply) || is_error_intended(judge, step) ||
@@ -110,12 +128,20 @@ void warn_of_reply(const struct judge *judge)
 
 /* ---- callbacks ---- */
 
-static bool is_connected(const struct judge *judge, uint32_t number)
+static bool is_open(const struct judge *judge, uint32_t number)
 {
 	const struct seen_client *client = judge_client(judge, number);
 	const struct seen_node *node = judge_node(judge, judge->scenario->clients[number].node);
 
 	return (client->handle == HANDLE_OPEN || client->lingers) && node->up && client->boot == node->boot;
+}
+
+static bool is_connected(const struct judge *judge, uint32_t client)
+{
+	for (uint32_t i = 0; judge->scenario->clients[client].is_program && i < judge->check->client_count; i++)
+		if (listener_of(judge, i)->owner_plus_one == client + 1 && is_open(judge, i))
+			return true;
+	return is_open(judge, client);
 }
 
 void listeners_begin(const struct judge *judge)
@@ -229,7 +255,10 @@ static void warn_of_no_connection(const struct judge *judge, const struct callba
 	    !judge_warning(judge, &verdict, WARNING_NO_CONNECTION, expected->at))
 		return;
 	begin_client_warning(judge, &verdict, expected->client);
-	why_no_connection(judge, expected->client, why);
+	if (judge->scenario->clients[expected->client].is_program)
+		why_append(why, "%s has no tracking connection", judge->scenario->clients[expected->client].name);
+	else
+		why_no_connection(judge, expected->client, why);
 	say(verdict.came, "%s cannot fail: %s", silence_name(expected), why);
 	warning_report(judge, &verdict,
 		       "call trackstart for this client before this step, or remove the expectation");

@@ -411,6 +411,8 @@ void why_callbacks(const struct judge *judge, const struct callbacks_expected *e
 		.rings = rings >= stream->rings ? rings - stream->rings : rings, /* a restart counts from 0 */
 	};
 
+	if (named->is_program) /* no step makes its calls: the failure quotes them */
+		return;
 	while (is_bare_expect(judge->scenario, failure.first_step))
 		failure.first_step--;
 	if (last_of_client(judge, expected->client, DID_TRACKSTART) == failure.first_step)
@@ -450,7 +452,7 @@ void why_latest(const struct judge *judge, uint32_t client, const struct callbac
 
 	if (!(named->callbacks & 1u << pattern->kind))
 		why_append(why, "%s has no %s callback", named->name, callback_name(pattern->kind));
-	else if (!explain_blocked(judge, client, why) && differs != DIFFERENT_KIND)
+	else if (!named->is_program && !explain_blocked(judge, client, why) && differs != DIFFERENT_KIND)
 		(void)explain_state(&failure, differs, why);
 }
 

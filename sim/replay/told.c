@@ -158,7 +158,8 @@ bool told_is_shown(const struct told *told, const struct scenario *scenario, uin
 	const struct told_client *seen = told_client(told, client);
 	bool is_unseen = scenario->daemons && scenario->clients[client].qdevice; /* what a real device is told */
 
-	return !is_unseen && (!scenario->clients[client].real || seen->callbacks || seen->has_reply);
+	return !is_unseen && !scenario->clients[client].is_program &&
+	       (!scenario->clients[client].real || seen->callbacks || seen->has_reply);
 }
 
 const char *told_vote(const struct told *told, uint32_t node)

@@ -6,6 +6,7 @@
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/short_forms.h"
+#include "sim/scenario/program_clients.h"
 
 #define DEVICE_NAME "corosync-qdevice"
 #define SPARE_NAME "" /* no step can give it */
@@ -309,6 +310,9 @@ static _Noreturn void unknown_client(struct reader *reader, struct position at, 
 		mistake(&reader->reading, at,
 			"unknown client %s: callbacks are listed by client, not by node: write '%s'",
 			quoted(&reader->reading, name, strlen(name)), client_of_node(reader, name));
+	for (uint32_t i = 0; i < reader->scenario->program_count && count < 256; i++)
+		if (reader->scenario->programs[i].name)
+			words[count++] = reader->scenario->programs[i].name;
 	if (count == 0)
 		mistake(&reader->reading, at,
 			"unknown client %s: no step creates a client; add one with '- trackstart: {node: %s, client: "
@@ -346,10 +350,36 @@ static struct index_list find_namesakes(struct reader *reader, const char *name,
 	return list;
 }
 
+/* A client of the scenario's steps keeps its name. True: the name is a program's. */
+static bool add_program_clients(struct reader *reader, struct position at, const char *name)
+{
+	struct scenario *scenario = reader->scenario;
+	const uint32_t count = scenario->client_count;
+
+	for (uint32_t i = 0; i < count; i++)
+		if (strcmp(reader->clients[i].name, name) == 0)
+			return reader->clients[i].is_program;
+	for (uint32_t i = 0; i < scenario->program_count && !scenario->is_open; i++) {
+		if (!program_is_named(&scenario->programs[i], name) ||
+		    scenario->programs[i].node >= scenario->node_count)
+			continue;
+		make_room(reader, at);
+		reader->client_uses[scenario->client_count] = (struct client_use){.line = at.line};
+		reader->clients[scenario->client_count++] =
+			(struct scenario_client){.name = take_text(&reader->reading, name, strlen(name)),
+						 .node = scenario->programs[i].node,
+						 .is_program = true,
+						 .callbacks = scenario_callbacks(scenario)};
+	}
+	return scenario->client_count > count;
+}
+
 /* Like `all`, a name that several nodes share stands for those that are running. */
 static struct index_list clients_by_name(struct reader *reader, const struct tree *key)
 {
-	struct index_list list = find_namesakes(reader, key->text, reader->clients_so_far, true);
+	const bool is_program = add_program_clients(reader, key->at, key->text);
+	struct index_list list = find_namesakes(
+		reader, key->text, is_program ? reader->scenario->client_count : reader->clients_so_far, true);
 
 	if (list.count == 0)
 		list = find_namesakes(reader, key->text, reader->clients_so_far, false);
@@ -364,10 +394,12 @@ struct index_list clients_named(struct reader *reader, const struct tree *key)
 {
 	const char *mark = strchr(key->text, '@'), *name;
 	struct index_list list;
+	bool is_program;
 
 	if (mark == NULL)
 		return clients_by_name(reader, key);
 	name = take_text(&reader->reading, key->text, (size_t)(mark - key->text));
+	is_program = add_program_clients(reader, key->at, name);
 	list = read_nodes(reader, new_scalar(reader, key->at, mark + 1), "callbacks");
 	for (uint32_t i = 0; i < list.count; i++) {
 		const uint32_t node = list.index[i];
@@ -377,8 +409,9 @@ struct index_list clients_named(struct reader *reader, const struct tree *key)
 			continue;
 		if (reader->clients_incomplete)
 			mistake_follows(&reader->reading);
-		mistake(&reader->reading, key->at, "unknown client %s: no step uses that name on node %s",
-			quoted(&reader->reading, key->text, key->size), called(reader, node));
+		mistake(&reader->reading, key->at, "unknown client %s: %s on node %s",
+			quoted(&reader->reading, key->text, key->size),
+			is_program ? "that program has no instance" : "no step uses that name", called(reader, node));
 	}
 	return list;
 }

@@ -434,7 +434,8 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 	if (value == NULL || tree_is_null(value))
 		return;
 	fields_read(reader, words[pattern->kind], value, &fields);
-	check_library(reader, &fields, client, pattern->kind);
+	if (!client->is_program) /* it may use both */
+		check_library(reader, &fields, client, pattern->kind);
 	read_callback_fields(reader, &fields, pattern);
 }
 

@@ -150,6 +150,7 @@ struct scenario_client {
 	uint32_t model;         /* of libquorum: 0 or 1 */
 	bool qdevice;           /* corosync-qdevice: it calls by itself, and no step does */
 	bool real;              /* stands for a connection of a real program */
+	bool is_program;        /* stands for all connections of a program: see program_clients.h */
 	bool manual;            /* dispatches only when a step says so */
 	bool awaits_first_call; /* only `fault` steps have named it, so its first call may still set its options */
 	uint32_t callbacks;     /* bit 1u << enum vq_notification_kind; default: scenario_callbacks() */

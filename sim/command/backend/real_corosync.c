@@ -80,6 +80,10 @@ static const char *transport_obstacle(const struct scenario *scenario)
 
 static const char *step_obstacle(const struct scenario *scenario, const struct step *step)
 {
+	for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
+		if (scenario->clients[step->expect.callbacks[i].client].is_program)
+			return "a program's callbacks from real daemons are not observed: expect its output, or run "
+			       "without --real";
 	if (step->verb == VERB_INJECT)
 		return "real daemons cannot send injected messages: remove this step, or run without --real";
 	if (step->verb == VERB_IPC)

@@ -134,7 +134,7 @@ static void put_scenario(struct json *json, const struct scenario *scenario)
 		json_open(json, NULL, '{');
 		json_shown_text(json, "name", scenario->clients[i].name);
 		json_number(json, "node", scenario->clients[i].node);
-		if (scenario->clients[i].real)
+		if (scenario->clients[i].real || scenario->clients[i].is_program)
 			json_bool(json, "real", true);
 		json_close(json, '}');
 	}

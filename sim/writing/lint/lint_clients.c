@@ -80,7 +80,7 @@ void lint_clients(struct lint *lint, const struct scenario *scenario)
 
 	unread(lint, scenario, is_read);
 	for (uint32_t i = 0; i < scenario->client_count; i++)
-		if (!scenario->clients[i].real && !is_read[i])
+		if (!scenario->clients[i].real && !scenario->clients[i].is_program && !is_read[i])
 			unused(lint, scenario, i);
 	free(is_read);
 }

@@ -8,6 +8,7 @@
 #include "sim/judge/latest_callbacks.h"
 #include "sim/scenario/expect_values.h"
 #include "sim/writing/update/value_match.h"
+#include "sim/scenario/program_clients.h"
 
 #define OUTPUT_LINES_MAX 100u /* that are written for one program and step */
 
@@ -486,7 +487,8 @@ static void record_observation(void *ctx, const struct world_view *view, const s
 	else if (seen->kind == OBSERVE_STEP_END)
 		record_step(recorder);
 	else if (seen->kind == OBSERVE_CALLBACK)
-		keep_event(recorder, seen, EXPECT_CALLBACKS, seen->client);
+		keep_event(recorder, seen, EXPECT_CALLBACKS,
+			   expected_client(recorder->scenario, seen->client, seen->program_plus_one));
 	else if (seen->kind == OBSERVE_REPLY && step->expect.reply.at.line && !recorder->reply &&
 		 reply_answers_step(seen, step))
 		recorder->reply = seen_reply(recorder, step, seen);

@@ -1,0 +1,29 @@
+#include "sim/scenario/program_clients.h"
+
+#include <string.h>
+
+bool program_is_named(const struct scenario_program *program, const char *name)
+{
+	return program->name && strcmp(program->instance_of ? program->instance_of : program->name, name) == 0;
+}
+
+static bool stands_for(const struct scenario_client *client, const struct scenario_program *program)
+{
+	return client->is_program && client->node == program->node && program_is_named(program, client->name);
+}
+
+uint32_t client_program_plus_one(const struct scenario *scenario, uint32_t client)
+{
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (stands_for(&scenario->clients[client], &scenario->programs[i]))
+			return i + 1;
+	return 0;
+}
+
+uint32_t expected_client(const struct scenario *scenario, uint32_t connection, uint32_t program_plus_one)
+{
+	for (uint32_t i = 0; program_plus_one && i < scenario->client_count; i++)
+		if (stands_for(&scenario->clients[i], &scenario->programs[program_plus_one - 1]))
+			return i;
+	return connection;
+}

@@ -1,0 +1,17 @@
+/*
+ * An expectation on callbacks can name a program. It then gets a client with `is_program`, of the same name and node,
+ * which stands for all its connections and makes no call.
+ */
+#ifndef SIM_SCENARIO_PROGRAM_CLIENTS_H
+#define SIM_SCENARIO_PROGRAM_CLIENTS_H
+
+#include "sim/scenario/scenario.h"
+
+/* Is this its name, or that of all its instances? */
+bool program_is_named(const struct scenario_program *program, const char *name);
+/* 1 + the program that the client stands for; 0: none. */
+uint32_t client_program_plus_one(const struct scenario *scenario, uint32_t client);
+/* The client by which expectations name this connection: that of its program if there is one, or else itself. */
+uint32_t expected_client(const struct scenario *scenario, uint32_t connection, uint32_t program_plus_one);
+
+#endif
