@@ -297,6 +297,20 @@ BY_WORDS bool leaves_out(const struct world *world, uint32_t words, const uint64
 	return false;
 }
 
+/* Each ring that would merge theirs breaks before votequorum's turn in the sync (seed 179 of harness.conform.links). */
+static void keep_rings_apart(struct world *world, uint32_t words, const uint64_t *clique)
+{
+	EACH_IN(words, clique, node)
+	{
+		uint32_t lowest = set_next(words, clique, 0);
+
+		while (node_of(world, lowest)->ring != node_of(world, node)->ring)
+			lowest = set_next(words, clique, lowest + 1);
+		world->component[node] = lowest;
+		world->pace[lowest] = PACE_NONE;
+	}
+}
+
 /*
  * The caller takes all that reach each other, then the next that is left. A node that is left out hears the first message of
  * the caller's new ring, and its join can break that ring before the sync has ended, at each consensus timeout. If the timer of
@@ -315,7 +329,9 @@ BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *
 	while (set_next(words, left, 0) != NONE) {
 		const uint64_t *clique = take_clique(world, words, left, caller);
 
-		if (sync != SYNC_AS_MODELLED && leaves_out(world, words, clique))
+		if (sync == SYNC_NEVER_BEGINS && leaves_out(world, words, clique))
+			keep_rings_apart(world, words, clique);
+		else if (sync != SYNC_AS_MODELLED && leaves_out(world, words, clique))
 			put_together(world, words, clique,
 				     (contested++ != 0) == (sync == SYNC_OF_OTHERS_SLIPS) ? late : PACE_CONSENSUS);
 		else
@@ -400,6 +416,17 @@ static bool has_one_way_path(const struct world *world, uint32_t words, const ui
 	return false;
 }
 
+/* Do packets get from one node to another only through a third? Then a token may go round where messages do not. */
+static bool has_detour(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (set_has(heard_by(world, words, node), other) &&
+		    set_lacks_any(words, heard_by(world, words, node), heard_by(world, words, other)))
+			return true;
+	return false;
+}
+
 static bool share_ring(const struct world *world, uint32_t words, const uint64_t *part)
 {
 	EACH_IN(words, part, node)
@@ -422,7 +449,9 @@ static enum cut_kind kind_of_cut(const struct world *world, uint32_t words, cons
 	if (unheard == NONE)
 		return CUT_NONE;
 	if (!is_intransitive(world, words, part))
-		return has_one_way_path(world, words, part) ? CUT_RESTLESS : CUT_NONE;
+		return has_detour(world, words, part)         ? CUT_TANGLED
+		       : has_one_way_path(world, words, part) ? CUT_RESTLESS
+							      : CUT_NONE;
 	if (!has_one_way_path(world, words, part))
 		return world->lossy ? CUT_TANGLED : CUT_PARTIAL;
 	if (unheard == SEVERAL || world->lossy || !stops_token(world, words, part))
@@ -444,7 +473,7 @@ static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *p
 			  uint32_t unheard)
 {
 	static const uint8_t syncs[2][2] = {{SYNC_AS_MODELLED, SYNC_STALLS}, {SYNC_SLIPS, SYNC_OF_OTHERS_SLIPS}};
-	uint32_t callers[DIVISIONS_MAX], count, answer, caller;
+	uint32_t callers[DIVISIONS_MAX], count, divided, answer, caller;
 
 	if (kind == CUT_ONE_WAY)
 		node_of(world, unheard)->cut.sync = (uint8_t)race_ask(world, DOUBT_ONE_WAY_CUT, CHOOSE_ONE_WAY, 3);
@@ -455,11 +484,13 @@ static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *p
 	if (count > DIVISIONS_MAX || (world->server_links_at && !share_ring(world, words, part)))
 		node_of(world, callers[0])->cut.kind = CUT_TANGLED;
 	count = count < DIVISIONS_MAX ? count : DIVISIONS_MAX;
+	divided = (slip_loses_device(world, callers[0], slipped_pace(world, words, part)) ? 4 : 2) * count;
 	answer = race_ask(world, DOUBT_PARTIAL_CUT, CHOOSE_CALLER,
-			  (slip_loses_device(world, callers[0], slipped_pace(world, words, part)) ? 4 : 2) * count);
+			  divided + (!world->server_links_at && !share_ring(world, words, part)));
 	caller = callers[answer / 2 % count];
 	node_of(world, caller)->cut.calls = answer != 0;
-	node_of(world, caller)->cut.sync = syncs[answer / 2 / count][answer % 2];
+	node_of(world, caller)->cut.sync =
+		answer == divided ? SYNC_NEVER_BEGINS : syncs[answer / 2 / count][answer % 2];
 }
 
 /* In a lossy world, chance takes paths down for a moment. Only those that a step has cut count. */

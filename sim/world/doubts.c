@@ -52,6 +52,8 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_LMS_ORDER] = {"lms-order",
 			     "lms compares a new ring with the old rings of devices that have not reported yet",
 			     "any node can be refused the vote for a moment"},
+	[DOUBT_QUICK_RESTART] = {"quick-restart", "a daemon dies just after it has joined, and starts again at once",
+				 "its peers can ignore it for several rounds of timeouts"},
 };
 
 static bool node_info(const struct world *world, uint32_t node, struct vq_info *info)
@@ -233,6 +235,8 @@ static uint32_t standing_doubts(const struct world *world)
 		doubts |= BIT(DOUBT_ONE_WAY_CUT);
 	if (cuts & BIT(CUT_TANGLED))
 		doubts |= BIT(DOUBT_TANGLED_CUT);
+	if (state_of(world)->now_ns < races->ignored_until_ns)
+		doubts |= BIT(DOUBT_QUICK_RESTART);
 	if (cuts && !world->knet && devices(world))
 		doubts |= BIT(DOUBT_VOTE_IN_SYNC);
 	if (races->lasting & BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&

@@ -558,7 +558,10 @@ static uint64_t backoff_ends_ns(const struct world *world, uint32_t node)
 	return state_of(world)->now_ns + BACKOFF_NS - skipped_ns;
 }
 
-/* A daemon exits before its links' next heartbeat, and starts again before its peers have taken them down. */
+/*
+ * A daemon dies before its links' next heartbeat, and starts again before its peers have taken them down. A clean stop
+ * takes long enough for them to get an ICMP error. Real daemons then needed about three rounds of timeouts to meet.
+ */
 static void watch_quick_restart(struct world *world, uint32_t index, bool has_exited)
 {
 	struct knet_node *node = &knet_state(world)->nodes[index];
@@ -568,9 +571,14 @@ static void watch_quick_restart(struct world *world, uint32_t index, bool has_ex
 		const struct knet_times times = knet_times_of(world, index, 0);
 		const bool was_short = node->joined_ns && now_ns <= node->joined_ns + 2 * times.period_ns;
 
-		node->unnoticed_ns = was_short ? now_ns + times.detect_ns : 0;
+		node->unnoticed_ns =
+			was_short && node_of(world, index)->leaving == STAYS ? now_ns + times.detect_ns : 0;
 		node->joined_ns = 0;
 	} else if (now_ns < node->unnoticed_ns) {
+		const struct totem_times times = daemon_times(world, index);
+
+		state_of(world)->races.ignored_until_ns =
+			now_ns + 4 * (times.token_ms + times.consensus_ms) * SCENARIO_MS;
 		link_notes_on_quick_restart(world);
 	}
 }

@@ -80,7 +80,7 @@ enum cut_kind {
 	CUT_TANGLED,  /* the same, with more outcomes than are simulated */
 };
 
-enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES, SYNC_SLIPS, SYNC_OF_OTHERS_SLIPS };
+enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES, SYNC_SLIPS, SYNC_OF_OTHERS_SLIPS, SYNC_NEVER_BEGINS };
 
 struct node_cut {       /* the cut in a node's partition, and the answer to its race */
 	uint16_t shape; /* a digest of who hears whom */
@@ -285,9 +285,10 @@ struct open_drop { /* a question of CHOOSE_OUTAGE that is about to be asked */
 };
 
 struct races {
-	uint64_t fault_ns;      /* when the script last paused a node or cut a path */
-	uint64_t timeout_ns;    /* when a ring last formed without members that had fallen silent; 0: never */
-	uint64_t late_until_ns; /* race_may_drop_until() */
+	uint64_t fault_ns;         /* when the script last paused a node or cut a path */
+	uint64_t timeout_ns;       /* when a ring last formed without members that had fallen silent; 0: never */
+	uint64_t late_until_ns;    /* race_may_drop_until() */
+	uint64_t ignored_until_ns; /* so long, real peers may ignore a daemon that has restarted too quickly */
 	struct open_drop open;
 	uint32_t dropped;          /* 1 + the node that reaches nobody for a moment; 0: none */
 	uint32_t late_doubt;       /* enum doubt */

@@ -102,7 +102,8 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     assert rings[-1] == [1, 3]
 
 
-@pytest.mark.parametrize("steps, has_note", [("{restart: 1}", True), ("{wait: 5s}, {restart: 1}", False), ("{stop: 1}, {wait: 10s}, {start: 1}", False)])
+@pytest.mark.parametrize("steps, has_note", [("{kill: 1}, {start: 1, after: 0s}", True), ("{wait: 5s}, {kill: 1}, {start: 1, after: 0s}", False),
+                                             ("{kill: 1}, {wait: 10s}, {start: 1}", False), ("{restart: 1}", False)])
 def test_a_quick_restart_names_its_known_defect(program, tmp_path, steps, has_note):
     assert ("knet-quick-restart" in notes(run(program, tmp_path, "{nodes: 3}", "transport: knet", steps)[0])) == has_note
 

@@ -166,6 +166,26 @@ def test_a_trial_that_exhausts_its_events_counts_as_untried(run):
     assert "too many outcomes" in warning["came"]
 
 
+def test_rings_that_meet_across_a_cut_may_stay_apart(run):
+    steps = "{wait: 20s}, {link: {between: [2, 3], up: false}}, {wait: 20s}, %s{heal: all, " + KEEPS % 1 + "}"
+    done = run(steps % "{restart: 1}, ", head=KNET)
+    assert ids(done) == {"partial-cut"} and run(steps % "{restart: 1}, ", head=f"{KNET}\n{choices(done)}").failures
+    assert not run(steps % "", head=KNET).undecided
+
+
+@pytest.mark.parametrize("cuts, expected", [([(3, 2), (1, 3)], {"tangled-cut"}), ([(3, 2), (1, 3), (2, 1)], {"tangled-cut"}), ([(3, 2), (3, 1)], set())],
+                         ids=["detour", "circle", "mute node"])
+def test_one_way_cuts_that_leave_a_detour_are_undecided(run, cuts, expected):
+    steps = "{stop: 1}, " + "".join(f"{{link: {{from: {one}, to: {other}, up: false}}}}, " for one, other in cuts)
+    assert ids(run(steps + "{start: 1, expect: {quorate: {3: false}}}")) == expected
+
+
+@pytest.mark.parametrize("life, wait, expected", [("0s", "1s", {"quick-restart"}), ("0s", "1m", set()), ("5s", "1s", set())])
+def test_a_quick_restart_is_undecided_for_a_while(run, life, wait, expected):
+    steps = f"{{wait: {life}}}, {{kill: 3}}, {{start: 3, after: 0s}}, {{wait: {wait}, expect: {{quorate: true}}}}"
+    assert ids(run(steps, head=KNET)) == expected
+
+
 def test_a_passing_doubt_covers_only_the_events_of_its_step(run):
     steps = "{isolate: 2}, {stop: 1, expect: {%s}}"
     assert ids(run(steps % "always: {quorate: {3: true}}", cluster=devices(4, "lms"))) == {"lms-order"}
