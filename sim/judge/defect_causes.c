@@ -320,9 +320,7 @@ static bool restart_is_unheard(const struct judge *judge, struct verdict *verdic
 {
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->unaware_peers & real_check_node(judge, node)->reach)
-			return blame(
-				verdict,
-				"a daemon has restarted just after it joined, and before knet took its links down");
+			return blame(verdict, "a daemon has restarted before knet took its links down");
 	return false;
 }
 
@@ -459,7 +457,8 @@ const struct corosync_defect corosync_defects[] = {
 	 "the next change; for a storm, 2 s"},
 	{"knet-quick-restart", "With knet, a daemon that restarts just after it has joined is not heard.",
 	 RULE_LIST(LATE_RING, RULE_RING_HAS_CAUSE), restart_is_unheard,
-	 .condition = "It exited within two ping intervals of its first link.", "its peers take its links down"},
+	 .condition = "A peer has not taken its links down since it exited.",
+	 "they go down; if it had lived for two ping intervals, their first common ring"},
 	{"knet-slower-pings", "A reload that slows knet's pings takes working links down.",
 	 RULE_LIST(LATE_RING, RULE_RING_HAS_CAUSE), pings_were_slowed,
 	 .condition = "A link went down just after the ping interval rose.", "the links are up, and a round"},

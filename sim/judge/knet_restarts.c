@@ -4,6 +4,8 @@
  *   1. A daemon's links come up, and it exits before its next heartbeat.
  *   2. It starts again before a peer has taken its links down.
  *   3. That peer ignores the new daemon for a while, although their link is up.
+ *
+ * After a longer life that is rare, so such a daemon counts only until it has been on a ring with that peer.
  */
 
 #include "sim/judge/real_checks.h"
@@ -17,8 +19,10 @@ static void note_exit(const struct judge *judge, uint32_t node)
 	const uint64_t short_ns =
 		2 * (uint64_t)(state->settings.in_force[SETTING_PING_INTERVAL] + HEARTBEAT_TICK_MS) * SCENARIO_MS;
 
-	if (state->link_up_ns)
-		state->unaware_peers = judge->seen->time_ns <= state->link_up_ns + short_ns ? ~node_bit(node) : 0;
+	if (state->link_up_ns) {
+		state->had_long_life = judge->seen->time_ns > state->link_up_ns + short_ns;
+		state->unaware_peers = ~node_bit(node);
+	}
 	state->link_up_ns = 0;
 }
 
@@ -47,4 +51,7 @@ void knet_restarts_observe(const struct judge *judge)
 		note_exit(judge, seen->node);
 	else if (seen->kind == OBSERVE_LOG)
 		note_log(judge, seen->node);
+	else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_OPERATIONAL &&
+		 real_check_node(judge, seen->node)->had_long_life)
+		real_check_node(judge, seen->node)->unaware_peers &= ~observed_members(judge);
 }

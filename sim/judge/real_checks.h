@@ -103,7 +103,8 @@ struct real_check_node {
 	uint8_t exit_verb;      /* enum verb of the request at exit_due_ns */
 	uint8_t has_joined;     /* its daemon has settled on a ring with others */
 	uint8_t blames_file;    /* its daemon has logged that it exits because of its config_version */
-	uint8_t reserved[4];
+	uint8_t had_long_life;  /* its previous daemon, for unaware_peers */
+	uint8_t reserved[3];
 };
 
 #define TRACKER_CONTEXTS 8u

@@ -182,6 +182,7 @@ struct node_network *network_open(const struct network_plan *plan)
 	network->host_count = count;
 	network->hosts = allocate(count, sizeof *network->hosts);
 	network->last_ns = allocate(2 * (size_t)count * count, sizeof *network->last_ns);
+	network->icmp_full_ns = allocate((size_t)count * count, sizeof *network->icmp_full_ns);
 	network->carrier_events = epoll_create1(EPOLL_CLOEXEC);
 	ALWAYS_GETS(network->carrier_events >= 0);
 	share_addresses(network);
@@ -210,6 +211,7 @@ void network_close(struct node_network *network)
 	link_faults_close(network->link_faults);
 	free(network->hosts);
 	free(network->last_ns);
+	free(network->icmp_full_ns);
 	free(network->slots);
 	free(network->timers);
 	free(network->listing);

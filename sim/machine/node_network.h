@@ -63,6 +63,8 @@ void network_step_begins(struct node_network *network, const struct step *step);
 
 /* After the node has sent `packets` more datagrams, kill() is called at once, and any further ones are dropped. 0: never. */
 void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets, bool from_new_ring);
+/* The node has crashed, but its machine stays for the scenario's clients. It sends nothing until network_kill_after(). */
+void network_silence(struct node_network *network, uint32_t node);
 /* Starts the count of a network_kill_after() with `from_new_ring`. */
 void network_note_new_ring(struct node_network *network, uint32_t node);
 

@@ -224,6 +224,8 @@ static void real_node_event(struct backend *backend, enum node_news event, uint3
 		daemons_node_event(backend->daemons, event, node);
 	if (event == NODE_LOSES_POWER && (runs_programs(backend, node) || scenario_is_served(backend->scenario)))
 		backend_lose_power(backend, node);
+	else if (event == NODE_LOSES_POWER)
+		network_silence(backend->network, node);
 }
 
 static void real_node_killed(struct backend *backend, uint32_t node)

@@ -296,6 +296,25 @@ def test_only_a_restart_just_after_a_join_is_the_known_defect_of_knet(program, t
     assert (done.returncode, "before knet took its links down" in " ".join(done.stderr.split())) == (status, bool(status)), done.stderr
 
 
+@pytest.mark.parametrize("gap, is_known", [("0s", True), ("5s", False)])
+def test_after_a_long_life_only_links_that_stayed_up_explain_a_late_ring(program, tmp_path, corosync, shim, gap, is_known):
+    """The second daemon of node 2 sends only knet's pings, which looks as if its peers ignored it."""
+    build = wrapped_build(tmp_path, corosync, f"! ls /var/lib/corosync/ringid_* >/dev/null 2>&1 || export FAULT=never-sends LD_PRELOAD={shim}")
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet}\nsteps:\n"
+            f"  - start: {{nodes: all, together: true}}\n  - wait: 3s\n  - crash: 2\n  - {{start: 2, after: {gap}}}\n")
+    done = run(program, tmp_path, text, f"--real={build}")
+    assert done.returncode == 1 and ("before knet took its links down" in " ".join(done.stderr.split())) == is_known, done.stderr
+
+
+@pytest.mark.parametrize("fault, status", [("kill", 0), ("crash", 1)])
+def test_only_a_host_that_is_up_answers_with_icmp(program, tmp_path, fault, status):
+    """In real time, the peers of a killed daemon took its link down after 0.2 to 1.1 s."""
+    text = (f"scenario: s\ncluster: {{nodes: 3}}\ntotem: {{transport: knet}}\nsteps:\n  - start: {{nodes: all, together: true}}\n  - wait: 3s\n  - {fault}: 2\n"
+            "    expect: {log: {1: &down 'host: 2 link: 0 is down', 3: *down}}\n  - {start: 2, after: 1200ms}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert (done.returncode, broken_rules(done)) == (status, set()), done.stderr
+
+
 def test_a_callback_may_arrive_in_the_instant_of_a_crash(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 600ms}\nmatrix: {packet: [20, 21, 22]}\nsteps:\n  - start: all\n"
             "  - trackstart: {node: 1, client: a, flags: [CHANGES]}\n  - partition: [[1], [2]]\n  - heal: all\n"

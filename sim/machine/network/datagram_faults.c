@@ -25,6 +25,11 @@ void network_kill_after(struct node_network *network, uint32_t node, uint32_t pa
 	network->hosts[node].sender.is_killed = false;
 }
 
+void network_silence(struct node_network *network, uint32_t node)
+{
+	network->hosts[node].sender.is_killed = true;
+}
+
 void network_note_new_ring(struct node_network *network, uint32_t node)
 {
 	network->hosts[node].sender.awaits_ring = false;

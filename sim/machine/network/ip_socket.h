@@ -114,6 +114,8 @@ bool socket_deliver_message(struct node_network *network, struct ip_socket *sock
 			    const struct received_header *header, const void *bytes, size_t size);
 void socket_flush_messages(struct node_network *network, struct ip_socket *socket);
 void socket_raise_error(struct node_network *network, struct ip_socket *socket, int error);
+/* Returns the pending error, and clears it. POLLERR is raised again if the error queue is not empty. */
+int socket_take_error(struct node_network *network, struct ip_socket *socket);
 
 /* ---- socket_ports.c ---- */
 

@@ -169,7 +169,6 @@ static long unsent_bytes(const struct ip_socket *socket, bool includes_in_flight
 static long answer_for_socket(struct node_network *network, struct ip_socket *socket, struct network_call *call)
 {
 	bool is_tcp = socket->kind == SOCKET_TCP, is_udp = socket->kind == SOCKET_UDP;
-	int error = socket->error;
 
 	switch (call->kind) {
 	case CALL_ATTACH:
@@ -204,8 +203,7 @@ static long answer_for_socket(struct node_network *network, struct ip_socket *so
 	case CALL_GET_OPTION:
 		return socket_get_option(network, socket, call);
 	case CALL_TAKE_ERROR:
-		socket->error = 0;
-		return -error;
+		return -socket_take_error(network, socket);
 	case CALL_READ_ERROR_QUEUE:
 		return udp_read_error_queue(network, socket, call);
 	case CALL_UNSENT_BYTES:

@@ -92,6 +92,7 @@ struct node_network {
 	struct packet_list packets; /* between nodes */
 	struct packet_list local;   /* within a node: delivered before the call or turn that sent them ends */
 	uint64_t *last_ns;          /* by protocol, source and destination: the last arrival that no fault delayed */
+	uint64_t *icmp_full_ns; /* by source and destination: when a whole burst of ICMP errors is allowed again */
 	struct link_faults *link_faults;
 	struct daemon_watch watch; /* zero without real daemons */
 	bool must_kill;            /* for some sender */

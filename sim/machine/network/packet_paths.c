@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/machine/link_faults.h"
 #include "sim/machine/network/ip_socket.h"
 
 #define PPM 1000000u
@@ -95,6 +96,9 @@ void packet_send_to(struct node_network *network, struct network_packet *packet,
 		return;
 	}
 	path = network->plan.path(network->plan.ctx, packet->from, to);
+	if (packet->kind == PORT_UNREACHABLE) /* it returns on the link of its datagram */
+		link_faults_apply(network->link_faults, packet->from, to, packet->source.address, packet->size,
+				  &path);
 	if (path_loses_packet(network, &path)) {
 		free(packet);
 		return;

@@ -266,7 +266,8 @@ static uint32_t datagram_flags(const struct node_network *network, const struct 
 			!socket->is_send_shut && !socket->corked && !socket_option(socket, IPPROTO_UDP, UDP_CORK, 0);
 
 	return (can_send ? SOCKET_CAN_SEND : 0) | (socket->waiting.first ? SOCKET_HAS_BACKLOG : 0) |
-	       (socket->family == AF_INET6 ? SOCKET_IS_V6 : 0);
+	       (socket->family == AF_INET6 ? SOCKET_IS_V6 : 0) |
+	       (socket->errors.first ? SOCKET_HAS_QUEUED_ERRORS : 0);
 }
 
 void socket_publish(struct node_network *network, const struct ip_socket *socket)
@@ -335,6 +336,16 @@ void socket_flush_messages(struct node_network *network, struct ip_socket *socke
 		free(packet_pop(&socket->waiting));
 		socket_wake(network, socket);
 	}
+}
+
+int socket_take_error(struct node_network *network, struct ip_socket *socket)
+{
+	const int error = socket->error;
+
+	socket->error = 0;
+	if (socket->errors.first)
+		socket_raise_error(network, socket, 0);
+	return error;
 }
 
 /* When a datagram socket with unread data disconnects, the kernel raises POLLERR at its peer. */

@@ -12,6 +12,8 @@
 
 #define PAYLOAD_MAX 65507u /* IPv6 allows 20 bytes more */
 #define ICMP_QUOTE_MAX 520u
+#define ICMP_INTERVAL_NS SECOND_NS /* icmp(7): icmp_ratelimit */
+#define ICMP_BURST 6u
 #define ERRORS_MAX 256u
 #define DEFAULT_HOP_LIMIT 64
 
@@ -117,15 +119,13 @@ static long begin_datagram(struct node_network *network, struct ip_socket *socke
 {
 	struct socket_endpoint source, target;
 	long result = find_target(socket, header, &target);
-	int error = socket->error;
 
 	if (result == 0)
 		result = find_source(network, socket, header, target.address, &source);
 	if (result != 0)
 		return result;
-	socket->error = 0;
-	if (error || socket->is_send_shut)
-		return error ? -error : -EPIPE;
+	if (socket->error || socket->is_send_shut)
+		return socket->error ? -socket_take_error(network, socket) : -EPIPE;
 	socket->corked = packet_new(UDP_DATAGRAM, socket->node, &source, &target, bytes, header->size);
 	socket->corked->fields = choose_fields(socket, header, ip_is_v4(target.address));
 	return 0;
@@ -245,17 +245,28 @@ static bool wants_error_queue(const struct ip_socket *socket)
 	       socket_option(socket, IPPROTO_IPV6, IPV6_RECVERR, 0);
 }
 
-/* An error from another node goes only to a connected socket, which spares knet a wake-up for each lost ping. */
-static struct ip_socket *socket_for_error(const struct node_network *network, uint32_t sender, uint32_t receiver,
+static struct ip_socket *socket_for_error(const struct node_network *network, uint32_t sender,
 					  const struct network_packet *datagram)
 {
 	const struct network_packet reverse = {
 		.kind = UDP_DATAGRAM, .to = sender, .source = datagram->target, .target = datagram->source};
 	struct ip_socket *socket = socket_lookup(network, &reverse, false);
 
-	return socket && (socket->state == TCP_ESTABLISHED || (sender == receiver && wants_error_queue(socket)))
-		       ? socket
-		       : NULL;
+	return socket && (socket->state == TCP_ESTABLISHED || wants_error_queue(socket)) ? socket : NULL;
+}
+
+/* A token bucket for each peer. Loopback has no limit. */
+static bool icmp_rate_allows(struct node_network *network, uint32_t from, uint32_t to)
+{
+	uint64_t *full_ns = &network->icmp_full_ns[(size_t)from * network->host_count + to];
+	const uint64_t now_ns = network_now_ns(network);
+
+	if (from == to)
+		return true;
+	if (*full_ns > now_ns + (ICMP_BURST - 1) * ICMP_INTERVAL_NS)
+		return false;
+	*full_ns = (*full_ns > now_ns ? *full_ns : now_ns) + ICMP_INTERVAL_NS;
+	return true;
 }
 
 void udp_receive(struct node_network *network, const struct network_packet *packet)
@@ -274,7 +285,8 @@ void udp_receive(struct node_network *network, const struct network_packet *pack
 			return;
 	}
 	if (host_is_local(&network->hosts[packet->to], packet->target.address) &&
-	    socket_for_error(network, packet->from, packet->to, packet))
+	    !network->hosts[packet->to].sender.is_killed && icmp_rate_allows(network, packet->to, packet->from) &&
+	    socket_for_error(network, packet->from, packet))
 		packet_send_to(network,
 			       packet_new(PORT_UNREACHABLE, packet->to, &packet->source, &packet->target,
 					  packet->bytes,
@@ -284,7 +296,7 @@ void udp_receive(struct node_network *network, const struct network_packet *pack
 
 void udp_port_unreachable(struct node_network *network, const struct network_packet *packet)
 {
-	struct ip_socket *socket = socket_for_error(network, packet->to, packet->from, packet);
+	struct ip_socket *socket = socket_for_error(network, packet->to, packet);
 	uint32_t queued = 0;
 
 	if (!socket)

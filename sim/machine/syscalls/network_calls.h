@@ -61,6 +61,7 @@ enum socket_flag {
 	SOCKET_IS_LOCAL = 1 << 4,    /* the peer is on this node, and must get data at once */
 	SOCKET_HAS_BACKLOG = 1 << 5, /* votesim holds received data that did not fit into the carrier */
 	SOCKET_IS_V6 = 1 << 6,
+	SOCKET_HAS_QUEUED_ERRORS = 1 << 7, /* for MSG_ERRQUEUE; they keep POLLERR raised */
 };
 
 struct shared_socket {

@@ -536,19 +536,24 @@ static long unpack_datagram(const struct socket_transfer *transfer, struct msghd
 	return (long)(size < transfer->total || transfer->flags & MSG_TRUNC ? size : transfer->total);
 }
 
+static bool has_queued_errors(uint32_t mark)
+{
+	return has_carrier(mark) && socket_state(mark)->flags & SOCKET_HAS_QUEUED_ERRORS;
+}
+
 static long try_receive_datagram(const struct socket_transfer *transfer, struct msghdr *message)
 {
 	struct network_call *call = call_buffer();
 	long size, result;
 
+	if (socket_state(transfer->mark)->error && !(transfer->flags & MSG_ERRQUEUE))
+		return take_socket_error(transfer->fd, transfer->mark);
+	if (socket_state(transfer->mark)->error || has_queued_errors(transfer->mark))
+		clear_carrier_error(transfer->fd, transfer->mark);
 	if (transfer->flags & MSG_ERRQUEUE) {
-		if (socket_state(transfer->mark)->error)
-			clear_carrier_error(transfer->fd, transfer->mark);
 		size = network_call(CALL_READ_ERROR_QUEUE, transfer->mark);
 		return size < 0 ? size : unpack_datagram(transfer, message, call->size);
 	}
-	if (socket_state(transfer->mark)->error)
-		return take_socket_error(transfer->fd, transfer->mark);
 	size = K(recvfrom, transfer->fd, call->data, sizeof call->data, (transfer->flags & MSG_PEEK) | MSG_DONTWAIT,
 		 0, 0);
 	if (size < (long)sizeof(struct received_header))
@@ -656,6 +661,8 @@ static long receive_with_name(struct socket_transfer *transfer, void *to_name, v
 	transfer->message.msg_namelen = sizeof name;
 	transfer->message.msg_flags = 0;
 	result = receive_message(transfer);
+	if (has_queued_errors(transfer->mark) && !socket_state(transfer->mark)->error)
+		network_call(CALL_TAKE_ERROR, transfer->mark); /* raises POLLERR again, which a read has to clear */
 	copied = result >= 0 && to_name ? copy_name_out(name, transfer->message.msg_namelen, to_name, to_size) : 0;
 	transfer->message.msg_name = NULL;
 	return copied < 0 ? copied : result;

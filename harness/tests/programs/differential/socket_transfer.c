@@ -306,6 +306,11 @@ CASE(udp_errors)
 			family == AF_INET ? IP_RECVERR : IPV6_RECVERR, 1);
 		send(pair.client, BYTES("abc"), 0);
 		SHOW(events_of(pair.client, POLLERR));
+		setsockopt(pair.client, SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){0, 10000}, sizeof(struct timeval));
+		for (int i = 0; i < 3; i++) { /* the queued error outlasts the pending one */
+			SHOW(recv(pair.client, buffer, 1, i < 2 ? MSG_DONTWAIT : 0));
+			SHOW(events_of(pair.client, 0));
+		}
 		SHOW(recvmsg(pair.client, message, MSG_ERRQUEUE));
 		SHOW(message->msg_controllen + message->msg_flags);
 		SHOW(((struct sock_extended_err *)CMSG_DATA(CMSG_FIRSTHDR(message)))->ee_errno);
