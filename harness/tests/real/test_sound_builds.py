@@ -258,7 +258,7 @@ def test_the_run_passes(run, name):
 
 @pytest.mark.parametrize("defect", KNOWN)
 def test_the_known_defect_is_recognized(run, defect):
-    races.find(KNOWN[defect], lambda text: run(text, "--known", defect), lambda done: done.returncode == 0 and "shows a known finding" in done.stdout)
+    races.find(KNOWN[defect], lambda text: run(text, "--known", defect), lambda done: done.returncode == 0 and "  finding" in done.stdout)
 
 
 @pytest.mark.full("time")

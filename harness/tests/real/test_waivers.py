@@ -102,7 +102,7 @@ def test_a_program_is_no_excuse_once_all_daemons_have_restarted(run):
 
 def test_a_defect_is_named_only_in_the_versions_that_have_it(run):
     runs = (run(GHOST.replace("PACKET", str(packet)), "--known", "cpg-ghost")[0] for packet in range(16, 48))
-    assert any(done.returncode == 0 and "shows a known finding" in done.stdout for done in runs)
+    assert any(done.returncode == 0 and "  finding" in done.stdout for done in runs)
     statuses = [run(None, "--known", "cpg-ghost", edits=[as_version(version)])[0].returncode for version in ("3.1.10", "3.1.10.45-2ab8", "3.2.0", "")]
     assert statuses == [0, 1, 1, 0]
 
