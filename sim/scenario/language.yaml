@@ -2385,11 +2385,12 @@ mappings:
       callbacks:
         value: "{name: [callback]} | null"
         label: mapping of clients to lists
-        description: "By client: exactly these callbacks, in this order, since the step started. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence. name@others is on the running nodes that are not named, and that the step does not restart."
+        description: "By client or program: exactly these callbacks, in this order, since the step started. Those of a program are the ones that were sent to any of its connections. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence. name@others is on the running nodes that are not named, and that the step does not restart."
         examples: [{a: [{quorum: {quorate: true}}]}]
         manual: |
           Exactly these callbacks, in this order, since the step started.
           An empty list means no callbacks.
+          The name of a program stands for the callbacks that were sent to any of its connections.
       callbacks_include:
         value: "{name: [callback]} | null"
         label: mapping of clients to lists
