@@ -8,10 +8,10 @@
 #include <pthread.h>
 
 #include "sim/base/elf_file.h"
+#include "sim/world/real_core/guest_cpu.h"
 #include "sim/world/real_core/guest_keys.h"
 #include "sim/world/real_core/real_core.h"
 
-#define GUEST_PAGE 4096u
 #define GUEST_HEAP_BYTES (4u << 20)
 #define GUEST_HEAP_CLASSES 32u
 #define GUEST_DAEMON_SLOTS 64u
@@ -243,7 +243,7 @@ void guest_check_build(struct real_core_build *build);
 /* After the boot. */
 void guest_pages_open(struct real_core *guest);
 void guest_pages_close(struct real_core *guest);
-extern const char guest_zero_page[GUEST_PAGE];
+extern const char guest_zero_page[GUEST_PAGE_MAX];
 
 static inline char *guest_page(const struct real_core *guest, uint32_t page)
 {

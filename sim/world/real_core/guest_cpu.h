@@ -1,9 +1,18 @@
-/* All that depends on the processor. Only x86-64 is supported; elsewhere nothing but guest_cpu_machine() is called. */
+/* All that depends on the processor. Except on x86-64 and arm64, nothing but guest_cpu_machine() is called. */
 #ifndef SIM_WORLD_REAL_CORE_GUEST_CPU_H
 #define SIM_WORLD_REAL_CORE_GUEST_CPU_H
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <unistd.h>
+
+#ifdef __aarch64__ /* its kernels have pages of 4, 16 or 64 KiB */
+#define GUEST_PAGE ((uint32_t)getpagesize())
+#define GUEST_PAGE_MAX 65536u
+#else
+#define GUEST_PAGE 4096u
+#define GUEST_PAGE_MAX GUEST_PAGE
+#endif
 
 /* The ELF machine number of this processor; 0: it is not supported. */
 uint16_t guest_cpu_machine(void);

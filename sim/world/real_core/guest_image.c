@@ -192,7 +192,7 @@ const char *guest_image_inspect(struct real_core_build *build)
 	size_t count;
 
 	if (header_of(build)->e_machine != guest_cpu_machine())
-		return "it is built for another processor: use a build for x86-64";
+		return "it is built for another processor: use a build for this host";
 	if (!elf_find_text(&build->elf, ".rodata", titles[REAL_CORE_VOTEQUORUM]))
 		return "it has no votequorum service: specify the corosync daemon, such as /usr/sbin/corosync";
 	if (header_of(build)->e_type != ET_DYN)

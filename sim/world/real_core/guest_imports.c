@@ -377,6 +377,7 @@ static const char *error_text(int error)
 /* ---- the list ---- */
 
 static void *const no_stream;
+static const uint64_t stack_canary = 0x5ca1ab1e0ddba100u;
 
 /* clang-format off */
 #define AS(name, function) {name, (const void *)(function)}
@@ -411,6 +412,8 @@ static const struct {
 	AS("__libc_start_main", start_main), AS("getopt", next_option), AS("getenv", succeed), AS("signal", succeed),
 	AS("exit", exit_process), AS("abort", abort_process), AS("__assert_fail", fail_assertion),
 	AS("__stack_chk_fail", fail_stack_check), AS("pthread_mutex_*", succeed),
+	/* arm64; without hardware capabilities, libgcc uses the atomic instructions that every processor has */
+	AS("__stack_chk_guard", &stack_canary), AS("__getauxval", succeed),
 	/* the runtimes of coverage builds */
 	AS("__cxa_atexit", succeed), AS("getpid", succeed), AS("setenv", succeed), AS("mkdir", succeed),
 

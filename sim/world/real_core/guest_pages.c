@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/real_core/guest.h"
 
-const char guest_zero_page[GUEST_PAGE] __attribute__((aligned(64)));
+const char guest_zero_page[GUEST_PAGE_MAX] __attribute__((aligned(64)));
 
 static void mark_all_writable(struct guest_pages *pages)
 {

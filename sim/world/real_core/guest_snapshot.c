@@ -14,7 +14,7 @@
 
 struct data_span { /* followed by its bytes; it lies within one page. The last has no page, and no bytes. */
 	uint32_t page;
-	uint16_t begin, end;
+	uint16_t begin, end; /* in blocks: a page can have 65,536 bytes */
 };
 
 /* A snapshot has no counts, so nothing is counted twice. */
@@ -58,7 +58,8 @@ static size_t put_spans(const struct real_core *guest, uint32_t page, unsigned c
 			;
 		if (end == begin)
 			continue;
-		at = put(snapshot, at, &(struct data_span){page, (uint16_t)begin, (uint16_t)end},
+		at = put(snapshot, at,
+			 &(struct data_span){page, (uint16_t)(begin / BLOCK_BYTES), (uint16_t)(end / BLOCK_BYTES)},
 			 sizeof(struct data_span));
 		at = put(snapshot, at, guest_page(guest, page) + begin, end - begin);
 	}
@@ -123,9 +124,11 @@ static size_t get_page(struct real_core *guest, const unsigned char *snapshot, s
 
 	guest_page_unprotect(guest, page);
 	while (span->page == page) {
-		reset(guest, page, done, span->begin);
-		done = span->end;
-		at = get(snapshot, at, guest_page(guest, page) + span->begin, done - span->begin);
+		const size_t begin = (size_t)span->begin * BLOCK_BYTES;
+
+		reset(guest, page, done, begin);
+		done = (size_t)span->end * BLOCK_BYTES;
+		at = get(snapshot, at, guest_page(guest, page) + begin, done - begin);
 		at = get(snapshot, at, span, sizeof *span);
 	}
 	reset(guest, page, done, GUEST_PAGE);

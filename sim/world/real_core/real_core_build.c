@@ -200,7 +200,7 @@ static bool load(struct real_core_build *build, char error[REAL_CORE_ERROR_MAX])
 	const char *problem;
 
 	if (!guest_cpu_machine())
-		problem = "the real core runs only on x86-64: use the built-in core, or --real";
+		problem = "the real core runs only on x86-64 and arm64: use the built-in core";
 	else if (!elf_open(&build->elf, build->path))
 		problem = access(build->path, R_OK) != 0
 				  ? strerror(errno)
