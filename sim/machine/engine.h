@@ -10,6 +10,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "sim/machine/preload/program_reports.h"
+
 #define ENGINE_SPEED_ONE 1000u /* speeds are in thousandths of real time */
 
 enum time_mode {
@@ -32,7 +34,14 @@ struct engine_plan {
 
 struct engine {
 	const struct engine_ops *ops;
+	const struct program_ops *programs;
 	struct power_state *power;
+	struct shared_client *clients; /* by program */
+	uint8_t *exit_statuses;        /* by program: of its process that last called exit() */
+	struct shared_crash *crash;
+	void (*serve_crash)(
+		void *ctx); /* the caller's; called while the thread of `crash` waits in its signal handler */
+	void *crash_ctx;
 	bool intercepts_calls; /* it is the system call engine, so turns.h applies */
 	bool clock_runs;       /* the clock advances by itself, with real time */
 	pid_t runaway;         /* the process that last lost its turn for computing too long; the caller resets it */

@@ -15,6 +15,7 @@
 #include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/preload_tasks.h"
+#include "sim/machine/program_ops.h"
 
 #define SECOND_NS 1000000000ull
 #define POLL_FIRST_NS 50000u /* between checks of a running thread; doubles each time */
@@ -24,6 +25,7 @@
 #define RUNAWAY_NS SECOND_NS
 #define RUNAWAY_AGAIN_NS 1000000u /* if it also gave up the last time */
 #define STUCK_NS (60 * SECOND_NS) /* of real time, however little CPU time the thread got */
+#define CLIENT_PATIENCE 10u       /* a factor for both: a program with `client_rules` fails the run then */
 
 _Static_assert(ENGINE_SPEED_ONE == PRELOAD_SPEED_ONE, "the page takes speeds unconverted");
 
@@ -41,6 +43,11 @@ struct preload_engine {
 static struct preload_engine *preload_of(const struct engine *engine)
 {
 	return (struct preload_engine *)engine;
+}
+
+struct tasks *preload_engine_tasks(struct engine *engine)
+{
+	return &preload_of(engine)->tasks;
 }
 
 /* ---- the clock ---- */
@@ -99,9 +106,10 @@ static bool resend_signals(const struct tasks *tasks)
 	bool has_sent = false;
 
 	for (uint32_t i = 0; i < tasks->count; i++) {
-		const struct task *task = &tasks->list[i];
+		struct task *task = &tasks->list[i];
 
-		if (!task->slot || !atomic_load(&task->slot->is_due) || atomic_load(&task->slot->was_signalled))
+		if (!task->slot || !atomic_load(&task->slot->is_due) || atomic_load(&task->slot->was_signalled) ||
+		    task->has_exited || task_is_stopped(task))
 			continue;
 		(void)syscall(SYS_tgkill, task->pid, task->tid, PRELOAD_SIGNAL);
 		has_sent = true;
@@ -123,6 +131,21 @@ static bool give_turn(struct preload_engine *preload)
 	return oldest && resume(preload->page, oldest, atomic_load(&oldest->phase));
 }
 
+/* The process of the thread that was last seen computing, if its program has `client_rules`; otherwise 0. */
+static pid_t computing_client(const struct preload_engine *preload)
+{
+	const struct tasks *tasks = &preload->tasks;
+
+	for (uint32_t i = 0; i < tasks->count && !tasks->busy_sleeps_in_real_time; i++) {
+		const uint32_t program =
+			tasks->list[i].tid == tasks->busy_tid ? task_program(&tasks->list[i]) : UINT32_MAX;
+
+		if (program < SHARED_CLIENTS && preload->page->clients[program].is_watched)
+			return tasks->list[i].pid;
+	}
+	return 0;
+}
+
 /*
  * CPU time counts, because a loaded host or a slow disk is not the program's fault. Real time counts for a thread that
  * sleeps on the real clock, and once there is a runaway thread: from then on the virtual clock follows real time.
@@ -132,6 +155,9 @@ static bool should_give_up(const struct preload_engine *preload, uint64_t waited
 	bool by_real_time = preload->tasks.busy_sleeps_in_real_time || preload->has_runaway;
 	uint64_t limit_ns = preload->gave_up ? RUNAWAY_AGAIN_NS : RUNAWAY_NS;
 
+	if (computing_client(preload))
+		return preload->tasks.busy_ns > CLIENT_PATIENCE * RUNAWAY_NS ||
+		       waited_ns > CLIENT_PATIENCE * STUCK_NS;
 	return (by_real_time ? waited_ns : preload->tasks.busy_ns) > limit_ns || waited_ns > STUCK_NS;
 }
 
@@ -149,23 +175,44 @@ static bool wait_until_blocked(struct preload_engine *preload)
 			return true;
 		if (should_give_up(preload, engine_real_ns() - start_ns))
 			return false;
+		if (preload->tasks.busy_ns > RUNAWAY_NS) { /* it may be polling a variable that another thread sets */
+			tasks_refresh(&preload->tasks);
+			give_turn(preload);
+		}
 		wait_for_change(preload->page, changes, poll_ns);
 		poll_ns = poll_ns * 2 < POLL_MAX_NS ? poll_ns * 2 : POLL_MAX_NS;
 	}
+}
+
+/* False: no thread has crashed. */
+static bool serve_crashed_thread(struct engine *engine)
+{
+	if (!atomic_load(&engine->crash->is_pending))
+		return false;
+	engine->serve_crash(engine->crash_ctx);
+	atomic_store(&engine->crash->is_pending, 0);
+	(void)syscall(SYS_futex, &engine->crash->is_pending, FUTEX_WAKE, INT32_MAX, NULL, NULL, 0);
+	return true;
 }
 
 static bool run_until_idle(struct engine *engine)
 {
 	struct preload_engine *preload = preload_of(engine);
 
+	preload->tasks.runaway_tid = 0;
 	while (wait_until_blocked(preload)) {
 		preload->has_runaway = false;
+		if (serve_crashed_thread(engine))
+			continue;
 		if (engine_is_interrupted() || (!resend_signals(&preload->tasks) && !give_turn(preload))) {
 			preload->gave_up = false;
 			return true;
 		}
 	}
 	tasks_refresh(&preload->tasks);
+	preload->tasks.runaway_tid = preload->tasks.busy_tid;
+	engine->runaway = computing_client(preload);
+	serve_crashed_thread(engine);
 	give_turn(preload); /* the others need not wait for the runaway thread */
 	preload->gave_up = preload->has_runaway = true;
 	return false;
@@ -415,11 +462,11 @@ static const struct engine_ops preload_ops = {
 
 struct engine *preload_engine_open(const struct engine_plan *plan)
 {
-	struct preload_page *page = engine_map_file(PRELOAD_PAGE, sizeof *page, 0600);
+	struct preload_page *page = engine_map_file(PRELOAD_PAGE, sizeof *page, 0666);
 	bool clock_runs = plan->time != TIME_MODE_STILL;
 	struct preload_engine *preload;
 
-	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, preload_library_end, 0700))
+	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, preload_library_end, 0755))
 		return NULL;
 	page->seed = plan->seed;
 	if (clock_runs) /* never faster than real time, or programs would seem slow; pace() adds the rest */
@@ -429,7 +476,13 @@ struct engine *preload_engine_open(const struct engine_plan *plan)
 	page->has_pipes = !timer_can_write_eventfds();
 	page->since_ns = engine_real_ns();
 	preload = allocate(1, sizeof *preload);
-	preload->engine = (struct engine){.ops = &preload_ops, .power = &page->power, .clock_runs = clock_runs};
+	preload->engine = (struct engine){.ops = &preload_ops,
+					  .programs = &preload_program_ops,
+					  .power = &page->power,
+					  .clients = page->clients,
+					  .exit_statuses = page->exit_statuses,
+					  .crash = &page->crash,
+					  .clock_runs = clock_runs};
 	preload->is_paced = plan->time == TIME_MODE_PACED;
 	preload->page = preload->tasks.page = page;
 	return &preload->engine;

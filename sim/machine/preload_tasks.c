@@ -260,6 +260,13 @@ static enum task_state state_from_stat(struct task *task)
 	}
 }
 
+bool task_is_stopped(struct task *task)
+{
+	char text[512];
+
+	return read_proc(task, PROC_STAT, text, sizeof text) > 0 && proc_stat_state(text) == 'T';
+}
+
 struct blocking_call { /* a line of /proc/PID/task/TID/syscall */
 	long number;
 	unsigned long arguments[6];
@@ -355,7 +362,7 @@ static enum task_state state_of_unpublished(struct task *task, bool *in_real_tim
 
 	if (state == TASK_BLOCKED)
 		state = state_from_stat(task);
-	*in_real_time = state == TASK_BLOCKED && has_real_timeout(&call);
+	*in_real_time = state == TASK_BLOCKED && has_real_timeout(&call) && !task_is_stopped(task);
 	return *in_real_time ? TASK_RUNNING : state;
 }
 
@@ -485,9 +492,14 @@ bool tasks_all_blocked(struct tasks *tasks)
 
 /* ---- error messages ---- */
 
-static const char *wait_reason(const struct blocking_call *call)
+const char *task_wait_reason(struct task *task)
 {
-	switch (call->number) {
+	struct blocking_call call;
+
+	if (task->slot && atomic_load(&task->slot->phase) % PRELOAD_PHASES == PRELOAD_SLEEPING)
+		return "for time to pass";
+	(void)state_from_syscall(task, &call);
+	switch (call.number) {
 	case SYS_read:
 	case SYS_readv:
 	case SYS_recvfrom:
@@ -522,17 +534,14 @@ bool tasks_describe_blocked(struct tasks *tasks, char *text, size_t size)
 {
 	for (uint32_t i = tasks->count; i-- > 0;) {
 		struct task *task = &tasks->list[i];
-		char call_text[256], stat[512], *name, *name_end;
-		struct blocking_call call = {.number = -1};
+		char stat[512], *name, *name_end;
 
-		if (task->has_exited || read_proc(task, PROC_STAT, stat, sizeof stat) <= 0 ||
-		    read_proc(task, PROC_SYSCALL, call_text, sizeof call_text) <= 0)
+		if (task->has_exited || read_proc(task, PROC_STAT, stat, sizeof stat) <= 0)
 			continue;
 		name = strchr(stat, '(');
 		name_end = strrchr(stat, ')');
-		(void)parse_call(call_text, &call);
 		snprintf(text, size, "'%.*s' is still waiting %s", (int)(name_end - name - 1), name + 1,
-			 wait_reason(&call));
+			 task_wait_reason(task));
 		return true;
 	}
 	return false;

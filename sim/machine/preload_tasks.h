@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
 
 enum proc_file { PROC_STAT, PROC_SYSCALL, PROC_SCHEDSTAT, PROC_WCHAN, PROC_FILES };
@@ -15,13 +16,15 @@ enum proc_file { PROC_STAT, PROC_SYSCALL, PROC_SCHEDSTAT, PROC_WCHAN, PROC_FILES
 
 struct task { /* one thread */
 	pid_t pid, tid;
-	int files[PROC_FILES];       /* -1: not open */
-	uint64_t timeslices;         /* how often it was scheduled */
-	struct preload_thread *slot; /* NULL: it has none */
-	char wchan[WCHAN_SIZE];      /* where it was last seen sleeping; "": it was not */
-	uint32_t wchan_phase;        /* slot->phase at that time */
-	uint32_t spawns;             /* slot->spawns when its children were listed */
-	uint32_t generation;         /* of the last listing of its process */
+	int files[PROC_FILES];                /* -1: not open */
+	uint64_t timeslices;                  /* how often it was scheduled */
+	struct preload_thread *slot;          /* NULL: it has none */
+	char wchan[WCHAN_SIZE];               /* where it was last seen sleeping; "": it was not */
+	uint32_t wchan_phase;                 /* slot->phase at that time */
+	uint32_t spawns;                      /* slot->spawns when its children were listed */
+	uint32_t generation;                  /* of the last listing of its process */
+	uint32_t program_plus_one;            /* from its environment, if it has no slot */
+	uint64_t checked_timeslices_plus_one; /* when the library was last looked for in it */
 	bool has_exited;
 };
 
@@ -36,7 +39,8 @@ struct tasks {
 	pid_t busy_tid;                  /* the thread that was last seen running; 0: none */
 	uint64_t busy_start_ns, busy_ns; /* its CPU time when it was first seen running, and since then */
 	bool busy_sleeps_in_real_time;
-	pid_t *helpers; /* see engine_ops.set_helper */
+	pid_t runaway_tid; /* on which the last run_until_idle() gave up; 0: all threads were blocked */
+	pid_t *helpers;    /* see engine_ops.set_helper */
 	uint32_t helper_count;
 };
 
@@ -50,6 +54,15 @@ bool tasks_all_blocked(struct tasks *tasks);
 bool tasks_has_process(const struct tasks *tasks, pid_t pid);
 /* See engine_ops.describe_blocked. */
 bool tasks_describe_blocked(struct tasks *tasks, char *text, size_t size);
+bool task_is_stopped(struct task *task);
+/* Such as "for input". */
+const char *task_wait_reason(struct task *task);
+
+/* ---- preload_engine.c, preload_programs.c ---- */
+
+struct tasks *preload_engine_tasks(struct engine *engine);
+/* UINT32_MAX: it belongs to no program of the scenario, or has exited. */
+uint32_t task_program(struct task *task);
 
 /* ---- timer_descriptors.c: firing a timerfd ---- */
 

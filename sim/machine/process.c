@@ -124,6 +124,9 @@ static void set_environment(const struct process_plan *plan, const struct machin
 	prefix = machine_socket_prefix(machine, buffer, sizeof buffer);
 	if (*prefix)
 		setenv(ENV_SOCKET_PREFIX, prefix, 1);
+	snprintf(value, sizeof value, "%u", plan->program_plus_one - 1);
+	if (!uses_interception)
+		setenv(ENV_PROGRAM_INDEX, value, 1);
 	if (plan->log_socket && !uses_interception)
 		setenv(ENV_LOG_SOCKET, plan->log_socket, 1);
 	if (!plan->inherits_stdio)

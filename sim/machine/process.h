@@ -19,11 +19,12 @@ struct process_plan {
 	const char *const *arguments; /* argv */
 	const char *const *variables; /* NAME=VALUE, added to the caller's environment; NULL-terminated, or NULL */
 	const char *base_directory,
-		*directory;     /* it starts in `directory`, relative to the base; either may be NULL */
-	const char *user;       /* NULL: root of the node */
-	const char *log_socket; /* its name, for a program of the scenario (preload/log_address.h); else NULL */
-	const int *input;       /* its standard input; NULL: /dev/null */
-	size_t line_max;        /* of its output; 0: PROCESS_LINE_MAX */
+		*directory;        /* it starts in `directory`, relative to the base; either may be NULL */
+	const char *user;          /* NULL: root of the node */
+	const char *log_socket;    /* its name, for a program of the scenario (preload/log_address.h); else NULL */
+	const int *input;          /* its standard input; NULL: /dev/null */
+	size_t line_max;           /* of its output; 0: PROCESS_LINE_MAX */
+	uint32_t program_plus_one; /* 0: it is no program of the scenario */
 	bool inherits_stdio;
 	bool disables_aslr;
 	enum process_origin origin;

@@ -1,9 +1,9 @@
 #include "sim/machine/program_processes.h"
 
-#include <dirent.h>
-#include <stdio.h>
-
+#include "sim/machine/host_pids.h"
+#include "sim/machine/program_ops.h"
 #include "sim/machine/turns.h"
+#include "sim/machine/waits.h"
 
 static bool is_alive(const struct shared_thread *thread)
 {
@@ -45,6 +45,23 @@ const struct shared_thread *program_next_process(const struct shared *shared, ui
 	return next;
 }
 
+/* ---- program_ops ---- */
+
+static uint32_t find_program(struct engine *engine, pid_t pid)
+{
+	return program_of_process(turns_shared_state(engine), pid);
+}
+
+static size_t list_program(struct engine *engine, uint32_t program, pid_t *pids, size_t max)
+{
+	const struct shared_thread *process = NULL;
+	size_t count = 0;
+
+	while (count < max && (process = program_next_process(turns_shared_state(engine), program, process)))
+		pids[count++] = (pid_t)process->host_pid;
+	return count;
+}
+
 static uint64_t loop_ns(const struct shared *shared, const struct shared_thread *thread)
 {
 	return thread->tight_loop_ns ? thread->tight_loop_ns : thread_spin_ns(shared, thread);
@@ -59,18 +76,34 @@ static bool is_busier(const struct shared *shared, const struct shared_thread *o
 	return one->thread_time.system_ns > other->thread_time.system_ns;
 }
 
-struct shared_thread *program_busiest_thread(struct shared *shared, uint32_t program)
+static struct program_thread identify_thread(struct shared *shared, struct shared_thread *thread)
 {
+	const pid_t pid = host_pid_of(shared, thread);
+
+	return (struct program_thread){thread->program_plus_one - 1, pid, host_tid_of(thread)};
+}
+
+static struct program_thread crashed_thread(struct engine *engine)
+{
+	struct shared *shared = turns_shared_state(engine);
+
+	return identify_thread(shared, &shared->threads[shared->crash.slot % SHARED_THREADS]);
+}
+
+static struct program_thread busiest_thread(struct engine *engine, uint32_t program)
+{
+	struct shared *shared = turns_shared_state(engine);
 	struct shared_thread *busiest = NULL;
 
 	for (struct shared_thread *thread = shared->threads; thread < shared->threads + shared->slots_used; thread++)
 		if (program_has_thread(thread, program) && (!busiest || is_busier(shared, thread, busiest)))
 			busiest = thread;
-	return busiest;
+	return busiest ? identify_thread(shared, busiest) : (struct program_thread){.program = UINT32_MAX};
 }
 
-uint64_t program_spin_ns(const struct shared *shared, uint32_t program)
+static uint64_t program_spin_ns(struct engine *engine, uint32_t program)
 {
+	const struct shared *shared = turns_shared_state(engine);
 	uint64_t longest_ns = 0;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
@@ -83,22 +116,24 @@ uint64_t program_spin_ns(const struct shared *shared, uint32_t program)
 	return longest_ns;
 }
 
-uint32_t program_count_descriptors(const struct shared *shared, uint32_t program)
+static char *describe_program_waits(struct engine *engine, uint32_t program)
 {
-	const struct shared_thread *process = NULL;
-	uint32_t count = 0;
-
-	while ((process = program_next_process(shared, program, process))) {
-		const struct dirent *entry;
-		char path[64];
-		DIR *descriptors;
-
-		(void)snprintf(path, sizeof path, "/proc/%u/fd", process->host_pid);
-		descriptors = opendir(path);
-		while (descriptors && (entry = readdir(descriptors)))
-			count += entry->d_name[0] != '.';
-		if (descriptors)
-			closedir(descriptors);
-	}
-	return count;
+	return describe_waits(turns_shared_state(engine), program);
 }
+
+/* stalls.c ends a run in which any process leaves the simulation. */
+static char *find_no_obstacle(struct engine *engine, uint32_t program)
+{
+	(void)engine, (void)program;
+	return NULL;
+}
+
+const struct program_ops turns_program_ops = {
+	.program_of = find_program,
+	.list = list_program,
+	.spin_ns = program_spin_ns,
+	.busiest_thread = busiest_thread,
+	.crashed_thread = crashed_thread,
+	.describe_waits = describe_program_waits,
+	.find_obstacle = find_no_obstacle,
+};

@@ -19,11 +19,5 @@ bool program_has_thread(const struct shared_thread *thread, uint32_t program);
 /* One thread of each process, in the order of their pids on the node. Begins and ends with NULL. */
 const struct shared_thread *program_next_process(const struct shared *shared, uint32_t program,
 						 const struct shared_thread *previous);
-/* For how long the busiest of its threads has not blocked of its own accord. */
-uint64_t program_spin_ns(const struct shared *shared, uint32_t program);
-/* Of all its processes, as far as votesim may look at them. */
-uint32_t program_count_descriptors(const struct shared *shared, uint32_t program);
-/* The thread that loops, or else the one that has made the most system calls. NULL: it has none. */
-struct shared_thread *program_busiest_thread(struct shared *shared, uint32_t program);
 
 #endif

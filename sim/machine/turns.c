@@ -31,6 +31,7 @@
 #include "sim/base/embedded_file.h"
 #include "sim/machine/host_pids.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/node_clock.h"
@@ -73,8 +74,6 @@ struct turns {
 	void *disks;
 	void (*serve_memory)(void *ctx), (*poll_memory)(void *ctx);
 	void *memory;
-	void (*serve_crash)(void *ctx);
-	void *crashes;
 	bool has_preempted; /* a thread that lost its turn may still be computing */
 	struct cpu_pinning pinning;
 	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
@@ -544,7 +543,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 			serve_network_call(turns);
 		serve_request(&shared->disks.is_pending, turns->serve_disk, turns->disks);
 		serve_request(&shared->memory.is_pending, turns->serve_memory, turns->memory);
-		serve_request(&shared->crash.is_pending, turns->serve_crash, turns->crashes);
+		serve_request(&shared->crash.is_pending, turns->engine.serve_crash, turns->engine.crash_ctx);
 		if (engine_is_interrupted())
 			return false;
 		if (wait_for_doorbell(shared, doorbell, poll_ns) || !host_pid_of(shared, thread))
@@ -739,7 +738,8 @@ static void after_turn(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
 
-	serve_request(&shared->crash.is_pending, turns->serve_crash, turns->crashes); /* of a preempted thread */
+	serve_request(&shared->crash.is_pending, turns->engine.serve_crash,
+		      turns->engine.crash_ctx); /* of a preempted thread */
 	shared->has_killed = 0;
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (atomic_load(&shared->threads[i].state) == THREAD_PROCESS_EXITING)
@@ -815,12 +815,6 @@ void turns_attach_memory(struct engine *engine, void (*serve)(void *ctx), void (
 	turns->serve_memory = serve;
 	turns->poll_memory = poll;
 	turns->memory = ctx;
-}
-
-void turns_attach_crashes(struct engine *engine, void (*serve)(void *ctx), void *ctx)
-{
-	turns_of(engine)->serve_crash = serve;
-	turns_of(engine)->crashes = ctx;
 }
 
 /* Programs register themselves, so other children of votesim do not matter. */
@@ -905,7 +899,13 @@ struct engine *turns_open(const struct engine_plan *plan)
 	shared->uses_seccomp = interception == INTERCEPT_SECCOMP;
 	snprintf(shared->prefix, sizeof shared->prefix, "%s", nodes_socket_prefix());
 	turns = allocate(1, sizeof *turns);
-	turns->engine = (struct engine){.ops = &turns_ops, .power = &shared->power, .intercepts_calls = true};
+	turns->engine = (struct engine){.ops = &turns_ops,
+					.programs = &turns_program_ops,
+					.power = &shared->power,
+					.clients = shared->clients,
+					.exit_statuses = shared->exit_statuses,
+					.crash = &shared->crash,
+					.intercepts_calls = true};
 	turns->plan = *plan;
 	turns->shared = shared;
 	turns->paced_real_ns = engine_real_ns();

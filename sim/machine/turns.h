@@ -32,7 +32,5 @@ uint64_t thread_spin_ns(const struct shared *shared, const struct shared_thread 
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid);
 /* Signals a process, and the others in the process group that it leads. */
 void turns_signal_group(struct engine *engine, pid_t leader, int number);
-/* serve() is called while the thread of shared.crash waits in its signal handler. */
-void turns_attach_crashes(struct engine *engine, void (*serve)(void *ctx), void *ctx);
 
 #endif

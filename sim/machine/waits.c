@@ -7,8 +7,6 @@
 #include "sim/machine/program_processes.h"
 #include "sim/machine/stalls.h"
 
-#define THREADS_SHOWN 3u
-
 static bool takes_descriptor(const char *call)
 {
 	static const char *const calls[] = {"read",    "readv",   "write",    "writev",    "flock",   "fcntl",

@@ -4,6 +4,8 @@
 
 #include "sim/machine/syscalls/shared_state.h"
 
+#define THREADS_SHOWN 3u
+
 /* The newest thread first: "'cat' waits for input in read() of /tmp/answer". The caller frees it. */
 char *describe_waits(const struct shared *shared, uint32_t program);
 

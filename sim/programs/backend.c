@@ -190,6 +190,7 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 		.directory = spec->directory,
 		.user = spec->user,
 		.line_max = BACKEND_OUTPUT_MAX, /* a text must not be cut in two */
+		.program_plus_one = index + 1,
 		.inherits_stdio = index == backend->plan.foreground_program,
 		.disables_aslr = backend->plan.time == TIME_MODE_STILL,
 	};
@@ -434,13 +435,23 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 	return NULL;
 }
 
+/* client_monitor.c refuses a program that the preload engine cannot follow, so that needs no warning. */
+static bool has_only_monitored_programs(const struct backend *backend)
+{
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++)
+		if (!backend->scenario->programs[i].grace_ns)
+			return false;
+	return !backend->scenario->pacemaker;
+}
+
 const char *backend_warning(const struct backend *backend)
 {
 	if (*backend->ipc_error)
 		return backend->ipc_error;
 	if (nodes_isolation_warning())
 		return nodes_isolation_warning();
-	return backend->plan.time == TIME_MODE_STILL ? turns_unavailable() : NULL;
+	return backend->plan.time == TIME_MODE_STILL && !has_only_monitored_programs(backend) ? turns_unavailable()
+											      : NULL;
 }
 
 bool backend_keep_files(struct backend *backend, char *why, size_t why_size)

@@ -9,8 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/machine/program_processes.h"
-#include "sim/machine/turns.h"
+#include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/program_log.h"
 #include "sim/scenario/command_line.h"
@@ -31,8 +30,11 @@ static const struct scenario_program *declaration_of(const struct backend_progra
 
 uint32_t backend_program_of(const struct backend *backend, pid_t pid)
 {
-	if (backend->engine->intercepts_calls)
-		return program_of_process(turns_shared_state(backend->engine), pid);
+	const uint32_t program = backend->engine->programs->program_of(backend->engine, pid);
+
+	if (program < backend->scenario->program_count || backend->engine->intercepts_calls)
+		return program;
+	/* The preload engine has not listed it yet, or it has exited since it sent a message. */
 	for (uint32_t i = 0; i < backend->scenario->program_count && pid; i++)
 		if (backend->programs[i].first_pid == pid || backend->programs[i].first_pid == getpgid(pid))
 			return i;
@@ -184,14 +186,12 @@ void backend_prepare_start(struct backend_program *program)
 
 /* ---- exits ---- */
 
-/* The preload engine does not follow processes. There, only a pipe that is still open shows one. */
+/* While the clock runs, the engine's list of processes lags behind. Only a pipe that is still open shows one then. */
 static bool has_processes(const struct backend_program *program)
 {
-	const struct engine *engine = program->backend->engine;
+	struct engine *engine = program->backend->engine;
 
-	return engine->intercepts_calls
-		       ? program_next_process(turns_shared_state(engine), index_of(program), NULL) != NULL
-		       : has_output(program);
+	return engine->clock_runs ? has_output(program) : program_has_processes(engine, index_of(program));
 }
 
 /* Of its process that has called exit() last, since the previous call; 0: none has, or the engine cannot tell. */
@@ -200,9 +200,9 @@ static uint8_t pop_exit_status(const struct backend_program *program)
 	const struct engine *engine = program->backend->engine;
 	uint8_t *shared_status, status;
 
-	if (!engine->intercepts_calls || index_of(program) >= SHARED_CLIENTS)
+	if (index_of(program) >= SHARED_CLIENTS)
 		return 0;
-	shared_status = &turns_shared_state(engine)->exit_statuses[index_of(program)];
+	shared_status = &engine->exit_statuses[index_of(program)];
 	status = *shared_status;
 	*shared_status = 0;
 	return status;
@@ -242,13 +242,13 @@ void backend_end_lingering(struct backend_program *program)
 	backend_emit_log(program, LOG_LAST_EXIT, program->last_status ? text : LAST_EXIT_TEXT);
 }
 
-/* With the preload engine, this cannot be told from an exit in progress. */
+/* While the clock runs, this cannot be told from an exit in progress. */
 static void report_closed_output(struct backend_program *program)
 {
 	const struct backend *backend = program->backend;
 
 	if (program->is_mute || !backend_program_lives(program) || !scenario_has_properties(backend->scenario) ||
-	    !backend->engine->intercepts_calls || index_of(program) == backend->plan.foreground_program ||
+	    backend->engine->clock_runs || index_of(program) == backend->plan.foreground_program ||
 	    has_output(program) || !has_processes(program) || program_log_is_used(program->log))
 		return;
 	program->is_mute = true;
@@ -297,10 +297,10 @@ void backend_reap_killed(struct backend_program *program)
 void backend_signal_processes(const struct backend_program *program, int number)
 {
 	struct engine *engine = program->backend->engine;
-	const struct shared_thread *process = NULL;
+	pid_t pids[PROGRAM_PROCESSES_MAX];
+	const size_t count = engine->programs->list(engine, index_of(program), pids, PROGRAM_PROCESSES_MAX);
 
-	while (engine->intercepts_calls &&
-	       (process = program_next_process(turns_shared_state(engine), index_of(program), process)))
-		if (process->host_pid)
-			engine_signal(engine, (pid_t)process->host_pid, number);
+	for (size_t i = 0; i < count; i++)
+		if (pids[i])
+			engine_signal(engine, pids[i], number);
 }

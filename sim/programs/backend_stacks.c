@@ -3,9 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/machine/host_pids.h"
-#include "sim/machine/program_processes.h"
-#include "sim/machine/turns.h"
+#include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/instrumented/debugger.h"
 #include "sim/programs/instrumented/stack_report.h"
@@ -21,47 +19,41 @@ static bool is_debugged(const struct backend *backend, uint32_t program)
 	return name && strcmp(name, trace_program_name(backend->scenario, program)) == 0;
 }
 
-static void take_stack(struct backend *backend, struct shared_thread *thread, const char *what)
+static void take_stack(struct backend *backend, struct program_thread thread, const char *what)
 {
-	const uint32_t index = thread->program_plus_one - 1;
+	const uint32_t index = thread.program;
 	struct backend_program *program;
-	pid_t pid;
 
 	if (index >= backend->scenario->program_count)
 		return;
 	program = &backend->programs[index];
 	if (program->stack || program->stack_count == STACKS_MAX)
 		return;
-	pid = host_pid_of(turns_shared_state(backend->engine), thread);
-	program->stack = stack_report_take(pid, host_tid_of(thread), what, is_debugged(backend, index));
+	program->stack = stack_report_take(thread.pid, thread.tid, what, is_debugged(backend, index));
 	program->stack_count++;
 }
 
 static void take_crash_stack(void *ctx)
 {
 	struct backend *backend = ctx;
-	struct shared *shared = turns_shared_state(backend->engine);
+	struct engine *engine = backend->engine;
 	char what[64];
 
-	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)shared->crash.signal));
-	take_stack(backend, &shared->threads[shared->crash.slot % SHARED_THREADS], what);
+	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)engine->crash->signal));
+	take_stack(backend, engine->programs->crashed_thread(engine), what);
 }
 
 void backend_watch_crashes(struct backend *backend)
 {
-	if (!backend->engine->intercepts_calls)
-		return;
-	turns_attach_crashes(backend->engine, take_crash_stack, backend);
-	turns_shared_state(backend->engine)->crash.program_count = backend->scenario->program_count;
-	turns_shared_state(backend->engine)->crash.admits_debugger = getenv(DEBUGGED_PROGRAM_VARIABLE) != NULL;
+	backend->engine->serve_crash = take_crash_stack;
+	backend->engine->crash_ctx = backend;
+	backend->engine->crash->program_count = backend->scenario->program_count;
+	backend->engine->crash->admits_debugger = getenv(DEBUGGED_PROGRAM_VARIABLE) != NULL;
 }
 
 void backend_take_stack(struct backend *backend, uint32_t program, const char *what)
 {
-	struct shared_thread *thread = program_busiest_thread(turns_shared_state(backend->engine), program);
-
-	if (thread)
-		take_stack(backend, thread, what);
+	take_stack(backend, backend->engine->programs->busiest_thread(backend->engine, program), what);
 }
 
 void backend_emit_stack(struct backend_program *program)

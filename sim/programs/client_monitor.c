@@ -1,15 +1,14 @@
 #include "sim/programs/client_monitor.h"
 
+#include <dirent.h>
 #include <signal.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
-#include "sim/machine/program_processes.h"
+#include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
-#include "sim/machine/turns.h"
-#include "sim/machine/waits.h"
 #include "sim/programs/backend_private.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
@@ -31,7 +30,7 @@ struct monitored_client {
 
 struct client_monitor {
 	struct backend *backend;
-	struct shared *shared;
+	struct engine *engine;
 	struct monitored_client clients[]; /* by program */
 };
 
@@ -46,14 +45,16 @@ bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
 
 	if (!scenario_has_client_rules(backend->scenario))
 		return true;
-	if (!backend_has_interception(backend, "client_rules", why, why_size))
-		return false;
+	if (backend->engine->clock_runs)
+		return fail_with(
+			why, why_size,
+			"client_rules requires a clock that stands still while programs run: use --time still");
 	ALWAYS(count <= SHARED_CLIENTS);
 	backend->clients = allocate(1, sizeof *backend->clients + count * sizeof(struct monitored_client));
 	backend->clients->backend = backend;
-	backend->clients->shared = turns_shared_state(backend->engine);
+	backend->clients->engine = backend->engine;
 	for (uint32_t i = 0; i < count; i++)
-		backend->clients->shared->clients[i].is_watched = is_monitored(backend, i);
+		backend->engine->clients[i].is_watched = is_monitored(backend, i);
 	return true;
 }
 
@@ -73,10 +74,31 @@ static void report(const struct client_monitor *monitor, uint32_t program, uint3
 
 static void report_waits(const struct client_monitor *monitor, uint32_t program, uint32_t flags, const char *what)
 {
-	char *waits = describe_waits(monitor->shared, program);
+	char *waits = monitor->engine->programs->describe_waits(monitor->engine, program);
 
 	report(monitor, program, flags, text_format("%s: %s", what, waits));
 	free(waits);
+}
+
+/* Of all its processes, as far as votesim may look at them. */
+static uint32_t count_descriptors(struct engine *engine, uint32_t program)
+{
+	pid_t pids[PROGRAM_PROCESSES_MAX];
+	uint32_t count = 0;
+
+	for (size_t i = engine->programs->list(engine, program, pids, PROGRAM_PROCESSES_MAX); i-- > 0;) {
+		const struct dirent *entry;
+		char path[64];
+		DIR *descriptors;
+
+		(void)snprintf(path, sizeof path, "/proc/%d/fd", (int)pids[i]);
+		descriptors = opendir(path);
+		while (descriptors && (entry = readdir(descriptors)))
+			count += entry->d_name[0] != '.';
+		if (descriptors)
+			closedir(descriptors);
+	}
+	return count;
 }
 
 void client_monitor_observe(struct client_monitor *monitor, const struct observation *observation)
@@ -96,7 +118,7 @@ void client_monitor_observe(struct client_monitor *monitor, const struct observa
 	client->failures += is_call_failure((int)observation->number);
 	if (observation->verb == VERB_INITIALIZE && observation->number == VQ_OK)
 		report(monitor, program, LOG_DESCRIPTORS,
-		       text_format("%u descriptors are open", program_count_descriptors(monitor->shared, program)));
+		       text_format("%u descriptors are open", count_descriptors(monitor->engine, program)));
 }
 
 static void forget_exited(struct client_monitor *monitor, uint32_t program)
@@ -105,9 +127,9 @@ static void forget_exited(struct client_monitor *monitor, uint32_t program)
 	const bool had_processes = client->process_count > 0;
 
 	for (uint32_t i = client->process_count; i-- > 0;)
-		if (backend_program_of(monitor->backend, client->processes[i]) != program)
+		if (monitor->engine->programs->program_of(monitor->engine, client->processes[i]) != program)
 			client->processes[i] = client->processes[--client->process_count];
-	if (had_processes && !client->process_count && program_next_process(monitor->shared, program, NULL))
+	if (had_processes && !client->process_count && program_has_processes(monitor->engine, program))
 		report(monitor, program, LOG_CLIENTS_GONE,
 		       text_copy("votesim: each process that had connected has exited"));
 }
@@ -158,15 +180,15 @@ bool client_monitor_kill_runaway(struct client_monitor *monitor, pid_t pid)
 	if (!monitor || !is_monitored(monitor->backend, program))
 		return false;
 	report(monitor, program, LOG_SPIN | LOG_RUNAWAY,
-	       text_format("it keeps a CPU busy: a thread of '%s' loops without any system call",
-			   process_name(pid, name)));
+	       text_format("it keeps a CPU busy: a thread of '%s' loops without %s", process_name(pid, name),
+			   monitor->engine->intercepts_calls ? "any system call" : "blocking"));
 	kill_looping(monitor, program);
 	return true;
 }
 
 static void report_crash(struct client_monitor *monitor, uint32_t program)
 {
-	struct shared_client *shared = &monitor->shared->clients[program];
+	struct shared_client *shared = &monitor->engine->clients[program];
 
 	if (!shared->crash_signal)
 		return;
@@ -186,7 +208,8 @@ static bool exceeds(uint32_t count, uint32_t max, uint64_t window_ns)
 static bool report_loop(struct client_monitor *monitor, uint32_t program, uint64_t now_ns)
 {
 	const struct monitored_client *client = &monitor->clients[program];
-	const uint64_t spin_ns = program_spin_ns(monitor->shared, program), window_ns = now_ns - client->window_ns;
+	const uint64_t spin_ns = monitor->engine->programs->spin_ns(monitor->engine, program);
+	const uint64_t window_ns = now_ns - client->window_ns;
 
 	if (exceeds(client->failures, FAILURES_MAX, window_ns))
 		report(monitor, program, LOG_HOT_RETRY,
@@ -201,18 +224,36 @@ static bool report_loop(struct client_monitor *monitor, uint32_t program, uint64
 	return true;
 }
 
+/* The rules would pass or fail such a program without evidence. True: the run ends. */
+static bool refuse_if_unfollowed(struct client_monitor *monitor, uint32_t program)
+{
+	char *obstacle = monitor->engine->programs->find_obstacle(monitor->engine, program);
+	char why[BACKEND_ERROR_SIZE];
+
+	if (!obstacle)
+		return false;
+	(void)snprintf(why, sizeof why, "%s; checking it requires system call interception, which this host lacks",
+		       obstacle);
+	backend_fail(monitor->backend, LOST_ERROR, why);
+	backend_signal_processes(&monitor->backend->programs[program], SIGKILL);
+	free(obstacle);
+	return true;
+}
+
 static bool collect_client(struct client_monitor *monitor, uint32_t program)
 {
-	const uint64_t now_ns = engine_now_ns(monitor->backend->engine);
-	const uint32_t refusals = monitor->shared->clients[program].refusals;
+	const uint64_t now_ns = engine_now_ns(monitor->engine);
+	const uint32_t refusals = monitor->engine->clients[program].refusals;
 	struct monitored_client *client = &monitor->clients[program];
 	bool loops;
 
+	if (refuse_if_unfollowed(monitor, program))
+		return true;
 	report_crash(monitor, program);
 	if (refusals != client->refusals && !client->has_called)
 		report(monitor, program, LOG_REFUSED, text_copy("it tries to connect, but corosync is not running"));
 	if (refusals != client->refusals)
-		client_monitor_add_process(monitor, program, (pid_t)monitor->shared->clients[program].refused_pid);
+		client_monitor_add_process(monitor, program, (pid_t)monitor->engine->clients[program].refused_pid);
 	forget_exited(monitor, program);
 	client->has_called |= refusals != client->refusals;
 	client->failures += refusals - client->refusals;
@@ -239,7 +280,7 @@ bool client_monitor_collect(struct client_monitor *monitor)
 
 uint64_t client_monitor_limit_ns(const struct client_monitor *monitor)
 {
-	return monitor ? engine_now_ns(monitor->backend->engine) + WINDOW_NS : UINT64_MAX;
+	return monitor ? engine_now_ns(monitor->engine) + WINDOW_NS : UINT64_MAX;
 }
 
 void client_monitor_report_survivors(struct client_monitor *monitor)

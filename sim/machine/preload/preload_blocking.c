@@ -17,6 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_signals.h"
+#include "sim/machine/preload/preload_spin.h"
 #include "sim/machine/preload/preload_thread.h"
 
 /* ---- children ---- */
@@ -35,6 +37,7 @@
 
 EXPORT pid_t wait4(pid_t pid, int *status, int options, struct rusage *usage)
 {
+	spin_count_poll("wait4");
 	if (!page || !page->has_turns || options & WNOHANG)
 		return REAL(wait4)(pid, status, options, usage);
 	return WAIT_FOR_CHILD(pid_t, REAL(wait4)(pid, status, options | WNOHANG, usage),
@@ -60,6 +63,7 @@ EXPORT int waitid(idtype_t type, id_t id, siginfo_t *info, int options)
 {
 	siginfo_t buffer;
 
+	spin_count_poll("waitid");
 	if (!page || !page->has_turns || options & WNOHANG)
 		return REAL(waitid)(type, id, info, options);
 	info = info ? info : &buffer;
@@ -98,7 +102,7 @@ static bool is_ready(int fd, short events)
 
 /*
  * Waits for readiness if the call would block; another reader may still take the data first. False: the socket's
- * timeout expired.
+ * timeout expired, or a signal has interrupted the call.
  */
 static bool wait_until_ready(int fd, short events, int option)
 {
@@ -120,7 +124,9 @@ static bool wait_until_ready(int fd, short events, int option)
 			errno = EAGAIN;
 			return false;
 		}
-		if (ready < 0) /* a signal: the real call decides whether to restart */
+		if (ready < 0 && errno == EINTR && last_handler_interrupts())
+			return false;
+		if (ready < 0 && errno != EINTR)
 			break;
 	}
 	errno = error;
@@ -142,19 +148,21 @@ EXPORT int setsockopt(int fd, int level, int option, const void *value, socklen_
 
 EXPORT ssize_t read(int fd, void *bytes, size_t size)
 {
-	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(read)(fd, bytes, size) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? spin_count_transfer("read", REAL(read)(fd, bytes, size))
+							 : -1;
 }
 
 EXPORT ssize_t readv(int fd, const struct iovec *iov, int count)
 {
-	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(readv)(fd, iov, count) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? spin_count_transfer("readv", REAL(readv)(fd, iov, count))
+							 : -1;
 }
 
 EXPORT ssize_t recv(int fd, void *bytes, size_t size, int flags)
 {
 	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
-	return REAL(recv)(fd, bytes, size, flags);
+	return spin_count_transfer("recv", REAL(recv)(fd, bytes, size, flags));
 }
 
 EXPORT ssize_t recvfrom(int fd, void *restrict bytes, size_t size, int flags, struct sockaddr *restrict from,
@@ -162,24 +170,28 @@ EXPORT ssize_t recvfrom(int fd, void *restrict bytes, size_t size, int flags, st
 {
 	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
-	return REAL(recvfrom)(fd, bytes, size, flags, from, from_size);
+	return spin_count_transfer("recvfrom", REAL(recvfrom)(fd, bytes, size, flags, from, from_size));
 }
 
 EXPORT ssize_t recvmsg(int fd, struct msghdr *message, int flags)
 {
 	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
-	return REAL(recvmsg)(fd, message, flags);
+	return spin_count_transfer("recvmsg", REAL(recvmsg)(fd, message, flags));
 }
 
 EXPORT int accept(int fd, struct sockaddr *restrict from, socklen_t *restrict size)
 {
-	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept)(fd, from, size) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO)
+		       ? (int)spin_count_transfer("accept", REAL(accept)(fd, from, size))
+		       : -1;
 }
 
 EXPORT int accept4(int fd, struct sockaddr *restrict from, socklen_t *restrict size, int flags)
 {
-	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept4)(fd, from, size, flags) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO)
+		       ? (int)spin_count_transfer("accept4", REAL(accept4)(fd, from, size, flags))
+		       : -1;
 }
 
 /* ---- signals ---- */
@@ -193,6 +205,7 @@ EXPORT int sigtimedwait(const sigset_t *restrict signals, siginfo_t *restrict in
 
 	if (!page || (time && !is_valid_timespec(time)))
 		return REAL(sigtimedwait)(signals, info, time);
+	spin_count_poll("sigtimedwait");
 	number = REAL(sigtimedwait)(signals, info, &zero);
 	if (number > 0 || errno != EAGAIN || (time && timespec_to_ns(time) == 0))
 		return number;

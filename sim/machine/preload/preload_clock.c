@@ -1,41 +1,17 @@
 /* Makes libc's clock functions return virtual time. */
 #include "sim/machine/preload/preload_thread.h"
 
-#include <errno.h>
 #include <sys/time.h>
 #include <sys/timeb.h>
 #include <sys/times.h>
 #include <unistd.h>
 
-/* A thread that reads the same time this often is busy-waiting, and sleeps for one step. */
-#define READS_MAX 2000u
-#define READS_MAX_REPEATED 50u
-#define STEP_FIRST_NS 50000ull
-#define STEP_LAST_NS 1000000ull
+#include "sim/machine/preload/preload_spin.h"
 
-/* The step doubles while the thread keeps busy-waiting. */
 static uint64_t read_clock(void)
 {
-	static _Thread_local uint64_t last_ns, step_ns = STEP_FIRST_NS;
-	static _Thread_local uint32_t reads;
-	uint64_t now_ns = virtual_now_ns();
-
-	if (now_ns != last_ns) {
-		if (now_ns != last_ns + step_ns)
-			step_ns = STEP_FIRST_NS;
-		else if (step_ns < STEP_LAST_NS)
-			step_ns *= 2;
-		last_ns = now_ns;
-		reads = 0;
-	} else if (++reads >= (step_ns > STEP_FIRST_NS ? READS_MAX_REPEATED : READS_MAX) &&
-		   atomic_load(&my_slot()->phase) % PRELOAD_PHASES == PRELOAD_RUNNING) {
-		int error = errno;
-
-		sleep_until(now_ns + step_ns);
-		errno = error;
-		return virtual_now_ns();
-	}
-	return now_ns;
+	spin_count_call("clock_gettime");
+	return virtual_now_ns();
 }
 
 /* The clock's value at virtual time 0; PRELOAD_NEVER: the clock is not virtualized. */

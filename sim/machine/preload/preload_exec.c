@@ -21,7 +21,7 @@
 #define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 
 /* Passed on even if the program supplies a different environment. */
-static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET};
+static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET, ENV_PROGRAM_INDEX};
 #define SAVED_COUNT (sizeof names / sizeof *names)
 static char *saved[SAVED_COUNT]; /* NAME=VALUE at program start; NULL: unset */
 
@@ -198,13 +198,23 @@ EXPORT int posix_spawnp(pid_t *pid, const char *name, const posix_spawn_file_act
 	return error;
 }
 
-/* ---- corosync's sockets on nodes without namespaces ---- */
+/* ---- corosync's sockets, which have a prefix on nodes without namespaces ---- */
 
 static bool is_corosync_socket(const char *name)
 {
 	static const char *const services[] = {"cmap", "cfg", "cpg", "quorum", "votequorum", NULL};
 
 	return text_is_in(name, services);
+}
+
+static int count_if_refused(int result)
+{
+	if (result != 0 && errno == ECONNREFUSED && my_client() &&
+	    client_count_refusal(my_client(), atomic_load(&my_slot()->pid), virtual_now_ns())) {
+		sleep_until(virtual_after_ns(SECOND_NS / 1000));
+		errno = ECONNREFUSED;
+	}
+	return result;
 }
 
 EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)
@@ -214,15 +224,17 @@ EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)
 
 	if (redirect_log(address, &size, &prefixed))
 		return REAL(connect)(fd, (const struct sockaddr *)&prefixed, size);
-	if (!prefix || size > sizeof prefixed || size <= offsetof(struct sockaddr_un, sun_path) + 1 ||
+	if (size > sizeof prefixed || size <= offsetof(struct sockaddr_un, sun_path) + 1 ||
 	    address->sa_family != AF_UNIX)
 		return REAL(connect)(fd, address, size);
 	memcpy(&prefixed, address, size);
 	prefixed.sun_path[sizeof prefixed.sun_path - 1] = '\0';
 	if (prefixed.sun_path[0] != '\0' || !is_corosync_socket(prefixed.sun_path + 1))
 		return REAL(connect)(fd, address, size);
+	if (!prefix)
+		return count_if_refused(REAL(connect)(fd, address, size));
 	memset(prefixed.sun_path, 0, sizeof prefixed.sun_path);
 	snprintf(prefixed.sun_path + 1, sizeof prefixed.sun_path - 1, "%s%s", prefix,
 		 ((const struct sockaddr_un *)(const void *)address)->sun_path + 1);
-	return REAL(connect)(fd, (const struct sockaddr *)&prefixed, sizeof prefixed);
+	return count_if_refused(REAL(connect)(fd, (const struct sockaddr *)&prefixed, sizeof prefixed));
 }

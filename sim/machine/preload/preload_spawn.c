@@ -1,11 +1,10 @@
-/* Gives new threads and processes a slot, and keeps programs from blocking or handling PRELOAD_SIGNAL. */
-#include <errno.h>
+/* Gives new threads and processes a slot. */
 #include <pthread.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_signals.h"
 #include "sim/machine/preload/preload_thread.h"
 
 /* ---- threads ---- */
@@ -22,6 +21,7 @@ static pthread_once_t key_once = PTHREAD_ONCE_INIT;
 static void on_thread_exit(void *thread)
 {
 	(void)thread;
+	remove_signal_stack();
 	detach_thread();
 }
 
@@ -36,6 +36,7 @@ static void *start_thread(void *ctx)
 
 	free(ctx);
 	attach_thread(start.order);
+	add_signal_stack();
 	pthread_once(&key_once, make_key);
 	pthread_setspecific(exit_key, &exit_key);
 	return start.routine(start.ctx);
@@ -92,49 +93,4 @@ EXPORT FILE *popen(const char *command, const char *type)
 	file = REAL(popen)(command, type);
 	count_spawn();
 	return file;
-}
-
-/* ---- PRELOAD_SIGNAL is reserved ---- */
-
-EXPORT int sigaction(int number, const struct sigaction *restrict action, struct sigaction *restrict old)
-{
-	struct sigaction copy;
-
-	if (!page || !action)
-		return REAL(sigaction)(number, action, old);
-	if (number == PRELOAD_SIGNAL) {
-		if (old)
-			*old = (struct sigaction){.sa_handler = SIG_DFL};
-		return 0;
-	}
-	copy = *action;
-	sigdelset(&copy.sa_mask, PRELOAD_SIGNAL);
-	return REAL(sigaction)(number, &copy, old);
-}
-
-EXPORT sighandler_t signal(int number, sighandler_t handler)
-{
-	return page && number == PRELOAD_SIGNAL ? SIG_DFL : REAL(signal)(number, handler);
-}
-
-EXPORT int pthread_sigmask(int how, const sigset_t *restrict mask, sigset_t *restrict old)
-{
-	sigset_t copy;
-
-	if (page && mask && how != SIG_UNBLOCK) {
-		copy = *mask;
-		sigdelset(&copy, PRELOAD_SIGNAL);
-		mask = &copy;
-	}
-	return REAL(pthread_sigmask)(how, mask, old);
-}
-
-EXPORT int sigprocmask(int how, const sigset_t *restrict mask, sigset_t *restrict old)
-{
-	int error = pthread_sigmask(how, mask, old);
-
-	if (!error)
-		return 0;
-	errno = error;
-	return -1;
 }

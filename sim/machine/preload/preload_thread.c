@@ -8,16 +8,22 @@
 #include <pthread.h>
 #include <sched.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_signals.h"
+#include "sim/machine/preload/preload_spin.h"
+
 struct preload_page *page;
 char run_directory[PATH_MAX];
+uint32_t my_program = UINT32_MAX;
 static char proc_path[PATH_MAX + sizeof "/" HOST_PROC_NAME "/thread-self"];
 static bool has_pid_namespace; /* then tids are the same in every run */
 static _Thread_local struct preload_thread *own_slot;
+static _Thread_local pid_t slot_owner;      /* differs from gettid() in a child that has just been forked */
 static _Thread_local uint32_t wait_phase;   /* of its last wait */
 static struct preload_thread overflow_slot; /* used when all slots are taken: votesim sees no announced waits */
 
@@ -143,11 +149,14 @@ struct preload_thread *my_slot(void)
 	has_pid_namespace = read_ids(&pid, &tid);
 	own_slot = find_slot(tid);
 	atomic_store(&own_slot->pid, pid);
+	own_slot->program = my_program;
+	own_slot->spin_call[0] = '\0';
 	if (has_pid_namespace)
 		own_slot->order = (uint32_t)gettid();
 	else if (!own_slot->order)
 		own_slot->order = next_order();
 	atomic_fetch_and(&own_slot->phase, ~(uint32_t)(PRELOAD_PHASES - 1));
+	slot_owner = gettid();
 	return own_slot;
 }
 
@@ -180,12 +189,16 @@ static uint32_t enter_phase(struct preload_thread *thread, enum preload_phase ph
 	return now;
 }
 
+static void await_turn(struct preload_thread *thread)
+{
+	for (uint32_t phase; (phase = atomic_load(&thread->phase)) % PRELOAD_PHASES == PRELOAD_RUNNABLE;)
+		futex_wait(&thread->phase, phase);
+}
+
 static void request_turn(struct preload_thread *thread)
 {
-	uint32_t phase = enter_phase(thread, page->has_turns ? PRELOAD_RUNNABLE : PRELOAD_RUNNING);
-
-	while (page->has_turns && atomic_load(&thread->phase) == phase)
-		futex_wait(&thread->phase, phase);
+	enter_phase(thread, page->has_turns ? PRELOAD_RUNNABLE : PRELOAD_RUNNING);
+	await_turn(thread);
 }
 
 void reacquire_turn(void)
@@ -219,6 +232,7 @@ static struct preload_thread *begin_wait(enum preload_phase phase, uint64_t unti
 
 struct preload_thread *wait_begin(uint64_t until_ns)
 {
+	spin_count_wait();
 	return begin_wait(PRELOAD_BLOCKED, until_ns);
 }
 
@@ -234,29 +248,94 @@ static bool leave_wait(struct preload_thread *thread)
 	return is_due;
 }
 
-/* After a timeout, waits for PRELOAD_SIGNAL, so that it cannot interrupt a later call. */
+/* PRELOAD_SIGNAL must not interrupt a later call. */
+static void await_timeout_signal(struct preload_thread *thread)
+{
+	while (!atomic_load(&thread->was_signalled))
+		REAL(sched_yield)();
+	atomic_store(&thread->is_due, 0);
+}
+
 bool wait_end(struct preload_thread *thread)
 {
 	if (!leave_wait(thread))
 		return false;
-	while (!atomic_load(&thread->was_signalled))
-		sched_yield();
-	atomic_store(&thread->is_due, 0);
+	await_timeout_signal(thread);
 	return true;
 }
 
 bool sleep_until(uint64_t until_ns)
 {
+	static const struct timespec long_time = {.tv_sec =
+							  86400}; /* without one, SA_RESTART would resume the sleep */
 	struct preload_thread *thread = begin_wait(PRELOAD_SLEEPING, until_ns);
 	uint32_t phase = wait_phase;
 	int type;
 
 	pthread_setcanceltype(PTHREAD_CANCEL_ASYNCHRONOUS, &type);
 	while (atomic_load(&thread->phase) == phase)
-		if (REAL(syscall)(SYS_futex, &thread->phase, FUTEX_WAIT, phase, NULL, NULL, 0) < 0 && errno == EINTR)
+		if (REAL(syscall)(SYS_futex, &thread->phase, FUTEX_WAIT, phase, &long_time, NULL, 0) < 0 &&
+		    errno == EINTR)
 			break;
 	pthread_setcanceltype(type, NULL);
 	return leave_wait(thread);
+}
+
+struct suspended_wait wait_suspend(void)
+{
+	const int error = errno;
+	struct suspended_wait wait = {.state = WAIT_NONE, .phase = wait_phase};
+	uint32_t phase;
+
+	if (!own_slot || own_slot == &overflow_slot || slot_owner != gettid())
+		return wait;
+	await_turn(own_slot);
+	wait.until_ns = atomic_load(&own_slot->until_ns);
+	phase = atomic_load(&own_slot->phase);
+	if (phase % PRELOAD_PHASES != PRELOAD_RUNNING) {
+		wait.phase = wait_phase = phase;
+		wait.state = leave_wait(own_slot) ? WAIT_NONE : WAIT_PENDING;
+	}
+	if (atomic_load(&own_slot->is_due) && wait.state == WAIT_NONE) {
+		await_timeout_signal(own_slot);
+		wait.state = WAIT_TIMED_OUT;
+	}
+	reacquire_turn();
+	errno = error;
+	return wait;
+}
+
+void wait_resume(const struct suspended_wait *wait)
+{
+	wait_phase = wait->phase;
+	if (wait->state == WAIT_NONE)
+		return;
+	atomic_store(&own_slot->was_signalled, wait->state == WAIT_TIMED_OUT);
+	if (wait->state == WAIT_TIMED_OUT)
+		return;
+	atomic_store(&own_slot->until_ns, wait->until_ns);
+	atomic_store(&own_slot->phase, wait->phase);
+	notify_votesim();
+}
+
+/* ---- reports ---- */
+
+struct shared_client *my_client(void)
+{
+	return my_program < SHARED_CLIENTS && page->clients[my_program].is_watched ? &page->clients[my_program]
+										   : NULL;
+}
+
+void offer_stack(int number)
+{
+	if (my_program >= page->crash.program_count || my_slot() == &overflow_slot)
+		return;
+	page->crash.slot = (uint32_t)(own_slot - page->threads);
+	page->crash.signal = (uint32_t)number;
+	atomic_store(&page->crash.is_pending, 1);
+	notify_votesim();
+	while (atomic_load(&page->crash.is_pending))
+		futex_wait(&page->crash.is_pending, 1);
 }
 
 /* ---- program start ---- */
@@ -322,11 +401,16 @@ __attribute__((constructor)) static void init_process(void)
 
 	page = map_page();
 	if (page) {
+		const char *program = getenv(ENV_PROGRAM_INDEX);
+
+		if (program)
+			my_program = (uint32_t)strtoul(program, NULL, 10);
 		drop_timers();
 		install_timeout_handler();
 		line_buffer_stdout();
 		save_environment();
 		register_fork_handlers();
+		watch_process();
 		attach_thread(0);
 	}
 	errno = error;

@@ -35,6 +35,12 @@ void *versioned_symbol(const char *name, const char *version);
 /* NULL: not on a virtual node, so every function passes through to libc. */
 extern struct preload_page *page;
 extern char run_directory[];
+extern uint32_t my_program; /* of the scenario; UINT32_MAX: none */
+
+/* NULL: the program has no `client_rules`. */
+struct shared_client *my_client(void);
+/* Waits until votesim has read the stack of this thread, which is about to be killed by that signal. */
+void offer_stack(int number);
 
 uint64_t virtual_now_ns(void);
 /* The deadline `ns` from now; PRELOAD_NEVER if that would overflow. */
@@ -69,6 +75,16 @@ struct preload_thread *wait_begin(uint64_t until_ns);
 bool wait_end(struct preload_thread *thread);
 /* False: interrupted by a signal. */
 bool sleep_until(uint64_t until_ns);
+
+struct suspended_wait {
+	enum { WAIT_NONE, WAIT_PENDING, WAIT_TIMED_OUT } state;
+	uint32_t phase;
+	uint64_t until_ns;
+};
+
+/* Put these around a signal handler. It then has the turn, and may wait itself or never return. They preserve errno. */
+struct suspended_wait wait_suspend(void);
+void wait_resume(const struct suspended_wait *wait);
 
 /* The virtual time at which `clock` shows `time`. */
 uint64_t clock_to_virtual(clockid_t clock, const struct timespec *time);

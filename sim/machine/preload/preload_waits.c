@@ -3,10 +3,14 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <sched.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/select.h>
+#include <threads.h>
 #include <unistd.h>
+
+#include "sim/machine/preload/preload_spin.h"
 
 /* ---- sleeping ---- */
 
@@ -14,6 +18,8 @@ static int sleep_interruptibly(uint64_t until_ns, struct timespec *remaining)
 {
 	uint64_t now_ns;
 
+	if (until_ns <= virtual_now_ns())
+		spin_count_poll("nanosleep");
 	if (sleep_until(until_ns))
 		return 0;
 	now_ns = virtual_now_ns();
@@ -63,6 +69,19 @@ EXPORT unsigned sleep(unsigned seconds)
 	return (unsigned)remaining.tv_sec + (remaining.tv_nsec >= (long)SECOND_NS / 2);
 }
 
+EXPORT int thrd_sleep(const struct timespec *time, struct timespec *remaining)
+{
+	const int error = clock_nanosleep(CLOCK_REALTIME, 0, time, remaining);
+
+	return !error ? 0 : error == EINTR ? -1 : -2;
+}
+
+EXPORT int sched_yield(void)
+{
+	spin_count_poll("sched_yield");
+	return REAL(sched_yield)();
+}
+
 /* ---- descriptors ---- */
 
 static uint64_t deadline_after_ms(int ms)
@@ -88,22 +107,13 @@ static uint64_t deadline_after(const struct timespec *time)
 		result_;                                                       \
 	})
 
-/* Counts as a clock read, so that a busy-polling thread eventually sleeps and lets time pass. */
-static void count_busy_poll(void)
-{
-	struct timespec nonblocking;
-
-	clock_gettime(CLOCK_MONOTONIC, &nonblocking);
-}
-
 EXPORT int poll(struct pollfd *fds, nfds_t count, int ms)
 {
 	if (!page)
 		return REAL(poll)(fds, count, ms);
-	if (ms == 0) {
-		count_busy_poll();
+	spin_count_poll("poll");
+	if (ms == 0)
 		return REAL(poll)(fds, count, 0);
-	}
 	return WAIT(deadline_after_ms(ms), REAL(poll)(fds, count, 0), REAL(poll)(fds, count, -1));
 }
 
@@ -124,10 +134,9 @@ EXPORT int ppoll(struct pollfd *fds, nfds_t count, const struct timespec *time, 
 	if (!page || (time && !is_valid_timespec(time)))
 		return REAL(ppoll)(fds, count, time, mask);
 	mask = without_timeout_signal(mask, &copy);
-	if (time && timespec_to_ns(time) == 0) {
-		count_busy_poll();
+	spin_count_poll("ppoll");
+	if (time && timespec_to_ns(time) == 0)
 		return REAL(ppoll)(fds, count, &zero, mask);
-	}
 	return WAIT(deadline_after(time), REAL(ppoll)(fds, count, &zero, mask), REAL(ppoll)(fds, count, NULL, mask));
 }
 
@@ -138,10 +147,9 @@ EXPORT int epoll_pwait(int epoll, struct epoll_event *events, int count, int ms,
 	if (!page)
 		return REAL(epoll_pwait)(epoll, events, count, ms, mask);
 	mask = without_timeout_signal(mask, &copy);
-	if (ms == 0) {
-		count_busy_poll();
+	spin_count_poll("epoll_wait");
+	if (ms == 0)
 		return REAL(epoll_pwait)(epoll, events, count, 0, mask);
-	}
 	return WAIT(deadline_after_ms(ms), REAL(epoll_pwait)(epoll, events, count, 0, mask),
 		    REAL(epoll_pwait)(epoll, events, count, -1, mask));
 }
@@ -161,6 +169,7 @@ EXPORT int epoll_pwait2(int epoll, struct epoll_event *events, int count, const 
 	if (time && timespec_to_ns(time) == 0)
 		return epoll_pwait(epoll, events, count, 0, mask);
 	mask = without_timeout_signal(mask, &copy);
+	spin_count_poll("epoll_pwait2");
 	return WAIT(deadline_after(time), REAL(epoll_pwait)(epoll, events, count, 0, mask),
 		    REAL(epoll_pwait)(epoll, events, count, -1, mask));
 }
@@ -202,10 +211,9 @@ EXPORT int pselect(int count, fd_set *read, fd_set *write, fd_set *except, const
 	sets.bytes = ((size_t)count + 8 * sizeof(long) - 1) / (8 * sizeof(long)) * sizeof(long);
 	save_sets(&sets);
 	mask = without_timeout_signal(mask, &copy);
-	if (time && timespec_to_ns(time) == 0) {
-		count_busy_poll();
+	spin_count_poll("select");
+	if (time && timespec_to_ns(time) == 0)
 		return select_again(count, &sets, &zero, mask);
-	}
 	return WAIT(deadline_after(time), select_again(count, &sets, &zero, mask),
 		    select_again(count, &sets, NULL, mask));
 }

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "sim/machine/preload/power_state.h"
+#include "sim/machine/preload/program_reports.h"
 
 #define RUN_DIRECTORY "/dev/shm/votesim" /* private to the run */
 #define PRELOAD_LIBRARY "clock.so"
@@ -20,6 +21,9 @@
 
 /* Set for every program. */
 #define ENV_NODE_INDEX "VOTESIM_NODE"
+
+/* Set with the preload engine: see preload_thread.program. */
+#define ENV_PROGRAM_INDEX "VOTESIM_PROGRAM_INDEX"
 
 /* Set on nodes without namespaces: the prefix of corosync's socket names there. */
 #define ENV_SOCKET_PREFIX "VOTESIM_SOCKETS"
@@ -56,6 +60,9 @@ struct preload_thread {
 	_Atomic uint32_t pid;
 	uint32_t order;          /* orders threads deterministically: the tid on its node, or next_order() */
 	_Atomic uint32_t spawns; /* changes before and after it creates a thread or process */
+	uint32_t program;        /* of the scenario; UINT32_MAX: none */
+	uint64_t spin_since_ns;
+	char spin_call[16]; /* in which it is being delayed for spinning; "": it is not */
 };
 
 enum preload_timer_kind {
@@ -90,6 +97,9 @@ struct preload_page {
 	_Atomic uint32_t orders;           /* the counter of next_order() */
 	_Atomic uint32_t slots_used;       /* slots from this index on were never used */
 	struct power_state power;
+	struct shared_crash crash;
+	struct shared_client clients[SHARED_CLIENTS];
+	uint8_t exit_statuses[SHARED_CLIENTS];
 	struct preload_thread threads[PRELOAD_THREADS];
 	struct preload_timer timers[PRELOAD_TIMERS];
 };

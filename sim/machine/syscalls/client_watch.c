@@ -8,13 +8,8 @@
 
 #include "sim/machine/syscalls/user_memory.h"
 
-#define REFUSALS_PER_TURN 128u
-
 static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
 #define CRASH_SIGNAL_COUNT (sizeof crash_signals / sizeof *crash_signals)
-
-#define FRAME_MARK UINT64_C(0x63726173682d0000) /* plus the signal's number */
-#define HANDLER_STACK_MAX 0x40000u
 
 static void *own_handlers[32],
 	*replaced_handler; /* of the program, by signal; what its latest sigaction() found there */
@@ -78,24 +73,23 @@ bool client_watch_take_crash(int number, const struct kernel_sigaction *action)
 
 void client_watch_call_handler(void *handler, int number, siginfo_t *info, void *context)
 {
-	const volatile uint64_t mark = FRAME_MARK + (uint64_t)number;
+	const volatile uint64_t mark = CRASH_FRAME_MARK + (uint64_t)number;
 
 	thread_data()->crash_frame = &mark;
 	((void (*)(int, siginfo_t *, void *))handler)(number, info, context);
 	thread_data()->crash_frame = NULL;
 }
 
-/* A handler that has recovered by longjmp() has left its frame: the stack is above it now, or has overwritten it. */
 void client_watch_note_exit(const ucontext_t *context)
 {
 	const volatile uint64_t *frame = thread_data()->crash_frame;
 	struct shared_client *client = my_client();
 
 	if (!frame || !client || client->crash_signal ||
-	    (uintptr_t)frame - (uintptr_t)context->uc_mcontext.gregs[REG_RSP] > HANDLER_STACK_MAX ||
-	    !can_read((const void *)frame, sizeof *frame) || *frame - FRAME_MARK >= 32)
+	    (uintptr_t)frame - (uintptr_t)context->uc_mcontext.gregs[REG_RSP] > CRASH_HANDLER_STACK_MAX ||
+	    !can_read((const void *)frame, sizeof *frame) || *frame - CRASH_FRAME_MARK >= 32)
 		return;
-	client_watch_note_crash((int)(*frame - FRAME_MARK));
+	client_watch_note_crash((int)(*frame - CRASH_FRAME_MARK));
 	client->was_handled = 1;
 }
 
@@ -144,15 +138,8 @@ void client_watch_note_refusal(void)
 {
 	struct shared_client *client = my_client();
 
-	if (!client)
+	if (!client || !client_count_refusal(client, my_slot()->host_pid, now_ns()))
 		return;
-	client->refused_pid = my_slot()->host_pid;
-	if (++client->refusals % REFUSALS_PER_TURN != 0)
-		return;
-	if (client->refused_ns != now_ns()) { /* time passes anyway, and a delay would look like the end of a spin */
-		client->refused_ns = now_ns();
-		return;
-	}
 	shared->handoff.clock_limit_ns = 0;
 	yield_turn(after_ns(MILLISECOND_NS), WAIT_TIME, "for time to pass");
 }

@@ -12,6 +12,7 @@
 #include <stdatomic.h>
 #include <stdint.h>
 
+#include "sim/machine/preload/program_reports.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/disk_protocol.h"
 #include "sim/machine/syscalls/memory_protocol.h"
@@ -31,7 +32,6 @@
 #define SHARED_PIPES 512u
 #define SHARED_REFUSALS 64u
 #define SHARED_EXITS 256u
-#define SHARED_CLIENTS 1024u      /* more than a scenario has programs */
 #define SHARED_FUTEX_VECTOR 128u  /* FUTEX_WAITV_MAX */
 #define SAMPLE_REQUEST 0x73616d70 /* the value of a SIGSYS from votesim: see tight_loops.c */
 #define SHARED_NEVER UINT64_MAX
@@ -187,21 +187,6 @@ struct shared_boot {                       /* see ../boots.h */
 struct shared_refusal { /* see refusals.h */
 	uint32_t node, error;
 	char program[16], call[64], reason[160];
-};
-
-struct shared_client { /* see client_watch.h */
-	uint64_t refused_ns;
-	uint32_t is_watched;
-	uint32_t refusals, refused_pid;     /* the latest, as the host sees it */
-	uint32_t crash_signal, was_handled; /* votesim resets them */
-	char crashed_name[16];
-};
-
-struct shared_crash { /* a thread that is about to be killed waits for votesim to read its stack */
-	_Atomic uint32_t is_pending;
-	uint32_t slot, signal;
-	uint32_t program_count; /* those of the scenario; others do not wait */
-	uint32_t admits_debugger;
 };
 
 enum handoff_state { HANDOFF_FORBIDDEN, HANDOFF_ALLOWED, HANDOFF_IN_PROGRESS };
