@@ -83,7 +83,7 @@ def test_doctor_prints_the_remedy_once_and_fits_a_screen(program):
     done = votesim([*SMALL, program], "doctor", env=CLEAN)
     lines = done.stdout.splitlines()
     assert done.returncode == 1 and done.stderr == "" and len(lines) <= 24 and max(map(len, lines)) <= 80
-    assert [line.split()[0] for line in lines if line[:1] not in ("", " ")] == ["What", "yes", "part", "NO", "NO", "yes"]
+    assert [line.split()[0] for line in lines if line[:1] not in ("", " ")] == ["What", "yes", "yes", "part", "NO", "NO", "yes"]
     assert done.stdout.count("sysctl user.max_user_namespaces=10000") == 1 and done.stdout.count("see above") == 2
 
 
@@ -95,4 +95,4 @@ def test_doctor_passes_where_everything_works(program, wrapper):
         pytest.skip("imitating a restricted host needs root")
     done = votesim([*wrapper, program], "doctor")
     assert (done.returncode, done.stderr) == (0, ""), done.stdout
-    assert [line.split()[0] for line in done.stdout.splitlines()[2:]] == ["yes"] * 5
+    assert [line.split()[0] for line in done.stdout.splitlines()[2:]] == ["yes"] * 6

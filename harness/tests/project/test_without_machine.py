@@ -64,4 +64,4 @@ def test_a_directory_names_what_it_skips(files):
 
 def test_doctor_names_what_is_left_out(files):
     done = run(files, "doctor")
-    assert done.returncode == 1 and done.stdout.count("\nNO ") == 4 and "MACHINE=0" in done.stdout
+    assert done.returncode == 1 and done.stdout.partition("(--real-core)")[2].count("\nNO ") == 4 and "MACHINE=0" in done.stdout

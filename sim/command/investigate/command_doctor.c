@@ -14,6 +14,7 @@
 #include "sim/command/backend/real_corosync.h"
 #include "sim/programs/live_run.h"
 #include "sim/machine/turns.h"
+#include "sim/stage/core_choice.h"
 
 #define COLUMNS 80u
 #define INDENT 6u
@@ -32,7 +33,7 @@ static const struct feature_check {
 	const char *cib; /* NULL: no Pacemaker */
 	bool real;
 } checks[] = {
-	{"programs on virtual nodes (--programs, votesim exec)", CLUSTER PROGRAM, NULL, false},
+	{"programs on virtual nodes (probe, --programs, votesim exec)", CLUSTER PROGRAM, NULL, false},
 	{"Pacemaker on virtual nodes (explore --cib)",
 	 CLUSTER "pacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n  - start: all\n"
 		 "    expect: {resources: {database: [1]}}\n",
@@ -119,6 +120,14 @@ static bool run_check(const struct feature_check *check)
 	return works;
 }
 
+static bool check_real_core(void)
+{
+	char error[CORE_ERROR_MAX];
+	const bool works = core_load(NULL, error) != NULL;
+
+	return print_status("corosync's own votequorum (--real-core)", works, works ? NULL : error);
+}
+
 int command_doctor(int argc, char **argv)
 {
 	int status = take_options(COMMAND_DOCTOR, argc, argv, NULL, NULL);
@@ -131,6 +140,7 @@ int command_doctor(int argc, char **argv)
 		return usage_error("doctor takes no arguments, not '%s'", argv[optind]);
 	puts("What works on this host:\n");
 	print_status("scenarios, explore, swarm and everything else without real programs", true, NULL);
+	all_work &= check_real_core();
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		all_work &= run_check(&checks[i]);
 	all_work &= print_status("deterministic runs with real programs (system call interception)", !why,
