@@ -5,17 +5,23 @@
 # make BUILD=build/debug OPT=-O0 DEBUG=-g build/debug/votesim
 
 MAKEFLAGS += --no-builtin-rules
+ifeq ($(origin CC),default)
 CC = gcc
-AR = ar
+endif
 PYTHON = /usr/bin/python3
 BUILD = build
 JOBS := $(shell nproc)
+LACKING := $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -E -dM harness/make/lacking.h 2>/dev/null | sed -n 's/.* LACKING_//p')
+MACHINE_NEEDS = glibc 2.31 and the headers of Linux 5.14
 # MACHINE=0 leaves out the virtual nodes, on which real programs run.
-MACHINE = 1
+MACHINE = $(if $(filter MACHINE,$(LACKING)),0,1)
 ifneq ($(words $(MACHINE)) $(filter 0 1,$(MACHINE)),1 $(MACHINE))
 $(error MACHINE expects 0 or 1, not '$(MACHINE)')
 endif
 HAS_MACHINE = $(filter 1,$(MACHINE))
+ifneq ($(and $(filter MACHINE,$(LACKING)),$(HAS_MACHINE)$(filter test%,$(MAKECMDGOALS))),)
+$(error virtual nodes need $(MACHINE_NEEDS): use a newer system for probe, programs and the tests)
+endif
 ifneq ($(if $(HAS_MACHINE),,$(filter test%,$(MAKECMDGOALS))),)
 $(error the tests need virtual nodes: leave out MACHINE=0, or check this build with `make run MACHINE=0`)
 endif
@@ -48,22 +54,31 @@ COLD = $(addprefix sim/,cib command judge/workload library programs replay repor
 OPT = $(WARM_OPT)
 WARM_OPT = -Og
 HOT_OPT = -O2
-COLD_OPT = -O0
+COLD_OPT = $(LEAST_OPT)
 NODE_OPT = -Og
 DEBUG = -g1
 # -Werror only with the tested compilers (Debian 12 and 13): new warnings of a later one must not break the build.
 STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
 endif
-TEST_OPT = -O0
+# A packager's flags bring warnings of their own.
+ifneq ($(filter environment,$(origin CFLAGS) $(origin CPPFLAGS)),)
+STRICT =
+endif
+LEAST_OPT := $(if $(findstring _FORTIFY_SOURCE,$(CFLAGS) $(CPPFLAGS)),-Og,-O0)
+TEST_OPT = $(LEAST_OPT)
 comma = ,
 ON_X86_64 := $(filter x86_64%,$(shell $(CC) -dumpmachine 2>/dev/null))
 # gcc clears structs of a few hundred bytes with `rep stos`, which is slower than plain stores.
 CLEAR = $(if $(and $(ON_X86_64),$(filter gcc,$(CC))),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
-CFLAGS = $(DEBUG) -Wall -Wextra -Wconversion -Wshadow $(STRICT)
-LDFLAGS =
-CPPFLAGS =
-# PORTABLE=1 installs a tree that can be moved, and needs no library but glibc. Before 2.34, glibc has these parts apart.
-LDLIBS = $(if $(PORTABLE),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl -lrt
+WARNINGS = -Wall $(if $(filter WARNINGS,$(LACKING)),,-Wextra -Wconversion) -Wshadow
+# CFLAGS on the command line replace ours, and those of the environment follow them. Archives and partial links depend on LTO,
+# so only CONFIG decides that.
+USER_CFLAGS = $(filter-out -flto% -ffat-lto-objects,$(CFLAGS))
+ALL_CFLAGS = $(if $(filter command,$(origin CFLAGS)),,$(DEBUG) $(WARNINGS) $(STRICT)) $(USER_CFLAGS)
+# PORTABLE=1 installs a tree that can be moved. It contains libyaml where the system has that as an archive, and its licence.
+STATIC_YAML := $(and $(PORTABLE),$(wildcard /usr/share/doc/libyaml-dev/copyright),$(filter /%,$(shell $(CC) -print-file-name=libyaml.a)))
+# Before 2.34, glibc has these parts apart.
+LDLIBS = $(if $(STATIC_YAML),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl -lrt
 # CIB support needs the libxml2 headers. The library is not linked: votesim loads it when it reads a CIB.
 XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
@@ -78,9 +93,9 @@ quiet = $(if $(V),,@)
 
 # The same objects go into the program and into the shared library.
 PIC = -fPIC -fno-semantic-interposition
-COMPILE = $(CC) -std=c17 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE = $(CC) -std=c17 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
 COMPILE_PIC = $(CC) -pipe $(PIC_FLAGS) -D_GNU_SOURCE $(NODE_OPT) -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I.
-LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
+LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(ALL_CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 # QUICK=1 installs a build without link-time optimization and debug information, which take most of the time of a release build.
 RELEASE = $(BUILD)/$(if $(QUICK),quick,release)
@@ -138,6 +153,9 @@ LIBRARIES = $(BUILD)/libsim.a $(BUILD)/libvotequorum_core.a
 # ---- building -----------------------------------------------------------------
 
 all: $(PROGRAM) $(if $(HAS_MACHINE),$(BUILD)/votesim-agent) $(BUILD)/include/votequorum-core/votequorum.h library  ## build ./votesim and libvotesim; MACHINE=0: without virtual nodes
+ifneq ($(filter MACHINE,$(LACKING)),)
+	@echo "left out: virtual nodes (probe, --programs, --real)$(if $(filter TIME,$(LACKING)), and libvotesim-time); a full build needs $(MACHINE_NEEDS)"
+endif
 
 # The header has the same include path in the build tree as when installed.
 $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
@@ -203,7 +221,7 @@ $(BUILD)/sim/report/document/document_html.o: reports/document.html
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.
 PRELOAD_OBJECTS = $(call objects,$(PRELOAD),pic/)
-$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__
+$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE_PIC) -MMD -MP -c -o $@ $<
@@ -332,8 +350,8 @@ test-all:  ## all tests: also valgrind, other architectures, browsers, packages,
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
 	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip $(PASSED:%=--passed-file=%)
 
-systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots; SYSTEMS=parts (root, slow)
-	@harness/setup.sh systems
+systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots, on arm64 and with RHEL 8's compiler; SYSTEMS=parts (root, slow)
+	@harness/setup.sh run test systems arm64
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
 lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML report: Biome, tsc
@@ -504,7 +522,7 @@ FILL_IN = sed $(if $(PORTABLE),$(RELOCATE)) -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR
 	-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g; s|@SONAME@|$(SONAME)|'
 RELOCATE = -e 's|@PREFIX@|$${pcfiledir}/$(call relative,$(pkgconfigdir),$(prefix))|; s|@LIBDIR@|$${prefix}/@LIB@|; s|@INCLUDEDIR@|$${prefix}/@INCLUDE@|' \
 	-e '/^Libs:.* -lvotesim$$/s|$$| -Wl,-rpath,$${libdir}|'
-install_licenses = CC='$(CC) $(CPPFLAGS)' $(PACKAGING)/install-licenses $1 $(if $(PORTABLE),libyaml)
+install_licenses = CC='$(CC) $(CPPFLAGS)' $(PACKAGING)/install-licenses $1 $(if $(STATIC_YAML),libyaml)
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
 uninstall:  ## remove the installed files

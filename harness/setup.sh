@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
 # usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, format, bench,
-# deb, wheel, corosync, systems, live, stacks, report, npm, screenshots)
+# deb, wheel, corosync, systems, arm64, live, stacks, report, npm, screenshots)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
@@ -37,6 +37,7 @@ packages_of() {
 		command -v npm >/dev/null || echo nodejs npm ;;
 	corosync) echo corosync ;;
 	systems) echo debootstrap git python3-yaml ;;
+	arm64) echo qemu-system-arm gcc-aarch64-linux-gnu libc6-dev-arm64-cross cpio corosync libvotequorum-dev libquorum-dev libcmap-dev ;;
 	live) echo corosync corosync-qdevice corosync-qnetd corosync-notifyd corosync-vqsim pacemaker pacemaker-cli-utils libfaketime libvotequorum-dev iproute2 ;;
 	*) echo "setup: no task named $1" >&2; exit 2 ;;
 	esac

@@ -1,11 +1,11 @@
 # libvotesim-services and libvotesim-time. They are shared only: they must take precedence over the libraries of the code under test.
 
-COMPANIONS = services time
+COMPANIONS = services $(if $(filter TIME,$(LACKING)),,time)
 companion_files = $(foreach name,$(COMPANIONS),$1/libvotesim-$(name).so $1/libvotesim-$(name).so.0)
 COMPANION_OBJECTS = $(call objects,$(call sources_in,$(COMPANION_CODE)),pic/)
 
 library: $(call companion_files,$(BUILD)/lib)
-$(COMPANION_OBJECTS): PIC_FLAGS = -std=c17 -g -Wconversion -fexceptions $(CPPFLAGS)
+$(COMPANION_OBJECTS): PIC_FLAGS = -std=c17 -g $(WARNINGS) -fexceptions $(USER_CFLAGS) $(CPPFLAGS)
 $(BUILD)/lib/libvotesim-services.so.0: $(filter $(BUILD)/pic/sim/library/services/%,$(COMPANION_OBJECTS))
 $(BUILD)/lib/libvotesim-time.so.0: $(filter $(BUILD)/pic/sim/library/time/%,$(COMPANION_OBJECTS)) sim/library/time/versions.map
 $(BUILD)/lib/libvotesim-%.so.0: $(BUILD)/lib/$(SONAME)

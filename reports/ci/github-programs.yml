@@ -7,7 +7,7 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: debian:12
-      options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
+      options: --privileged # for Pacemaker, isolated nodes and parallel runs; probe works without it
     steps:
       - uses: actions/checkout@v5
       - name: install # libdw1 gives a crash its stack; the last three are for scenarios with their tools

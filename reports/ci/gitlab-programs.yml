@@ -1,5 +1,6 @@
-# GitLab: build your daemon, probe it, and run your scenarios with it. Copy to .gitlab-ci.yml. Virtual nodes need user namespaces,
-# so the runner's containers must be privileged. URL is where you got votesim from, and COMMIT a commit or tag of it.
+# GitLab: build your daemon, probe it, and run your scenarios with it. Copy to .gitlab-ci.yml. probe works in a default container.
+# Pacemaker, isolated nodes and parallel runs need Podman, or a privileged Docker container.
+# URL is where you got votesim from, and COMMIT a commit or tag of it.
 include: {project: OWNER/votesim, ref: COMMIT, file: reports/ci/gitlab.yml}
 variables:
   VOTESIM_REPOSITORY: URL

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 #if __has_include(<sys/single_threaded.h>)
 #include <sys/single_threaded.h>
@@ -36,7 +37,7 @@ static bool sleeps(DIR *tasks, pid_t thread)
 /* The number of threads that were asked about; -1 if one of them is awake. */
 static int count_sleepers(DIR *tasks, bool (*is_known)(pid_t thread))
 {
-	const pid_t self = gettid();
+	const pid_t self = (pid_t)syscall(SYS_gettid);
 	int count = 0;
 
 	for (const struct dirent *entry; (entry = readdir(tasks));) {

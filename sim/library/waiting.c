@@ -215,7 +215,7 @@ enum companion_wait waiting_wait(struct votesim *sim, const struct wait_conditio
 		.next = waiters,
 		.sim = sim,
 		.condition = condition,
-		.thread = gettid(),
+		.thread = (pid_t)syscall(SYS_gettid),
 		.horizon_ns = session_now_ns(sim->session) + BLOCK_MAX_NS,
 		.fds = allocate(2 * condition->fd_count + 1, sizeof *self.fds),
 		.wake_fd = -1,

@@ -14,16 +14,16 @@ inputs:
     description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. Without scenarios, it applies to the probe.
     default: ""
   real-core:
-    description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64.
+    description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64 or arm64.
     default: "true"
   programs:
-    description: Whether votesim gets virtual nodes, and runs the scenarios' programs. A container must be privileged for that.
+    description: Whether votesim gets virtual nodes, and runs the scenarios' programs. Pacemaker and real corosync also need user namespaces, which Docker forbids by default.
     default: "false"
   probe:
     description: Arguments of `votesim probe`, such as "-- ./mydaemon --foreground". It needs `programs`.
     default: ""
   packages:
-    description: Debian packages to install first.
+    description: Packages to install first, with apt-get, dnf or zypper.
     default: ""
   artifact:
     description: The name of the artifact with the reports. Each job of a workflow needs its own.
@@ -32,9 +32,9 @@ runs:
   using: composite
   steps:
     - name: install packages
-      if: inputs.packages != ''
       shell: bash
       env:
+        VOTESIM_CI_REAL_CORE: ${{ inputs.real-core }}
         VOTESIM_CI_PACKAGES: ${{ inputs.packages }}
       run: bash "$GITHUB_ACTION_PATH/steps.sh" packages
     - name: identify the build

@@ -35,14 +35,43 @@ split() {
 	mapfile -d '' "$1" < <(xargs -r printf '%s\0' <<<"$2")
 }
 
-packages() {
-	local names root=()
+as_root() {
+	if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
 
+# RHEL and its derivatives keep headers and corosync in repositories that are disabled by default.
+install_rpms() {
+	local name rest repositories=()
+
+	rpm -q --quiet --whatprovides "$@" && return
+	if ! command -v dnf >/dev/null; then
+		as_root zypper --non-interactive install --no-recommends "$@"
+		return
+	fi
+	while read -r name rest; do
+		case $name in crb | powertools | ha | highavailability) repositories+=("--enablerepo=$name") ;; esac
+	done < <(dnf -q repolist --all)
+	as_root dnf install -y "${repositories[@]}" "$@"
+}
+
+has_rpms() {
+	! command -v apt-get >/dev/null && command -v dnf zypper >/dev/null
+}
+
+packages() {
+	local names=(findutils gawk libyaml-devel)
+
+	# There, the cached build contains neither libyaml nor corosync.
+	[ "$real_core" = false ] || PATH=$PATH:/usr/local/sbin command -v corosync >/dev/null || names+=(corosync)
+	! has_rpms || install_rpms "${names[@]}"
 	split names "${VOTESIM_CI_PACKAGES:-}"
 	[ ${#names[@]} != 0 ] || return 0
-	[ "$(id -u)" = 0 ] || root=(sudo)
-	"${root[@]}" apt-get update -q
-	"${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${names[@]}"
+	if has_rpms; then
+		install_rpms "${names[@]}"
+		return
+	fi
+	as_root apt-get update -q
+	as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${names[@]}"
 }
 
 # The cache key covers the sources, so the action may be named by a branch or a tag as well as by a commit.
@@ -61,11 +90,12 @@ key() {
 }
 
 build() {
-	local machine=0 task=build
+	local machine=0 task=build rpms=(gcc make diffutils xxhash-devel)
 
 	checkout
-	[ "$programs" = false ] || machine=1 task=run
-	harness/setup.sh $task
+	[ "$programs" = false ] || machine=1 task=run rpms+=(libxml2-devel libqb-devel)
+	if has_rpms; then install_rpms "${rpms[@]}"; else harness/setup.sh $task; fi
+	unset CC AR CFLAGS CPPFLAGS LDFLAGS # the job has set them for its own code
 	objects=$(mktemp -d)
 	trap 'rm -rf "$objects"' EXIT
 	make --no-print-directory install QUICK=1 PORTABLE=1 MACHINE=$machine BUILD="$objects" prefix="$VOTESIM_PREFIX"
