@@ -17,6 +17,7 @@
 #include "sim/judge/output_exclusions.h"
 #include "sim/judge/progress.h"
 #include "sim/judge/real_checks.h"
+#include "sim/judge/resource_claims.h"
 #include "sim/judge/run_properties.h"
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/judge/twin_comparison.h"
@@ -50,7 +51,8 @@ const struct checker checkers[] = {
 	{ON_PROGRAMS, programs_observe, STATE(programs), .size = programs_size},
 	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
 	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},
-	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size},
+	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size,
+	 .count_claims = resource_claims_count, .was_tested = resource_claims_were_tested},
 	{ON_DAEMONS, stale_observe, STATE(stale), .size = stale_size, .init = stale_init},
 	{ON_DAEMONS, libquorum_observe, STATE(libquorum), .size = libquorum_size},
 	{ON_DAEMONS, real_daemons_observe, STATE(groups), WITH_REAL_DAEMONS, .size = real_daemons_size},

@@ -3,6 +3,7 @@
 
 #include "sim/judge/judge.h"
 #include "sim/judge/operation_failures.h"
+#include "sim/judge/resource_claims.h"
 #include "sim/judge/current_state.h"
 
 #define RESOURCES_MAX 128u /* tracked resources */
@@ -23,7 +24,8 @@ struct seen_resource { /* followed by one node set for each enum resource_set */
 	uint32_t copies, promoted_copies; /* instances allowed at once; 0: unknown */
 	uint8_t was_available;
 	uint8_t downtime_reported; /* an earlier step reported the current downtime */
-	uint8_t reserved[6];
+	uint8_t was_started;
+	uint8_t reserved[5];
 	struct operation_failure failure; /* the last */
 };
 
@@ -208,8 +210,10 @@ void resources_observe(const struct judge *judge)
 		return;
 	if (judge->seen->kind == OBSERVE_RESOURCE && parse_resource_name(judge->seen, name)) {
 		resource = find_resource(judge, name);
-		if (resource)
+		if (resource) {
+			resource->was_started = 1;
 			apply_operation(judge, resource);
+		}
 	}
 	if (judge->seen->kind == OBSERVE_LOG && is_operation_line(judge->seen->text)) {
 		EACH_RESOURCE(judge, i)
@@ -282,6 +286,11 @@ static const uint64_t *nodes_running(const struct judge *judge, const char *name
 const char *resource_seen(const struct judge *judge, uint32_t number)
 {
 	return number < RESOURCES_MAX && *resource_of(judge, number)->name ? resource_of(judge, number)->name : NULL;
+}
+
+bool resource_was_started(const struct judge *judge, uint32_t number)
+{
+	return resource_of(judge, number)->was_started;
 }
 
 bool resource_runs_on(const struct judge *judge, const char *name, uint32_t node)

@@ -3,6 +3,7 @@
 import copy
 import functools
 import pathlib
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
@@ -115,4 +116,17 @@ def _claims() -> Iterator[Claim]:
         yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": tags})
 
 
+def claims_that_wait() -> set[str]:
+    """The properties of a run, and the expectations that forbid something, by their rows in scenario.h."""
+    rows = pathlib.Path(ROOT, "sim/scenario/scenario.h").read_text()
+    return {*re.findall(r"\tPROPERTY\((\w+),.*EACH_RUN", rows), *re.findall(r"\tKEY\(\w+, (\w+),.*IGNORES", rows)}
+
+
+def _never_due() -> Iterator[tuple[Claim, str]]:
+    for name, entry in yaml.safe_load(pathlib.Path(__file__).with_name("never_due.yaml").read_text()).items():
+        due = _scenario_of(entry | {"steps": entry["due"]})
+        yield Claim(name, entry.get("needs", ""), _scenario_of(entry), due), entry.get("warning", "cannot-fail")
+
+
 CLAIMS = list(_claims())
+NEVER_DUE = list(_never_due())

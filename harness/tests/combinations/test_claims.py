@@ -132,8 +132,11 @@ def check_all(call, cases):
 
 
 SIMULATED = [claim for claim in CLAIMS if not claim.needs]
-WITH_NODES = [pytest.param(claim, id=claim.name, marks=pytest.mark.full("seconds") if claim.needs in SLOW else pytest.mark.needs("virtual nodes"))
-              for claim in CLAIMS if claim.needs]
+MARKS = {"": [], **dict.fromkeys(SLOW, [pytest.mark.full("seconds")])}
+
+
+def case_of(claim, *values):
+    return pytest.param(claim, *values, id=claim.name, marks=MARKS.get(claim.needs, [pytest.mark.needs("virtual nodes")]))
 
 
 def test_every_warning_has_a_scenario(program):
@@ -152,9 +155,23 @@ def test_each_scenario_fails_only_by_its_claim(call):
         check_cause(call, claim)
 
 
-@pytest.mark.parametrize("claim", WITH_NODES)
+@pytest.mark.parametrize("claim", [case_of(claim) for claim in CLAIMS if claim.needs])
 def test_each_scenario_with_programs_fails_only_by_its_claim(call, claim):
     check_cause(call, claim)
+
+
+def test_each_claim_that_waits_has_a_scenario_in_which_it_is_never_due():
+    assert {"progress", "away"} < claims.claims_that_wait() <= {claim.name for claim, _ in claims.NEVER_DUE}
+
+
+@pytest.mark.parametrize("claim, warning", [case_of(*row) for row in claims.NEVER_DUE])
+def test_a_claim_that_is_never_due_warns(call, claim, warning):
+    def outcome(scenario, *options):
+        done, _ = call(text_of(scenario), ["run", "--programs", "--json=-", *options, "s.yaml"])
+        return done.returncode, {each["warning"] for each in json.loads(done.stdout)["runs"][0]["verdicts"] if each.get("warning")}
+
+    assert outcome(claim.failing) == (0, {warning})
+    assert outcome(claim.passing, "--strict") == (0, set())
 
 
 @HAS_REAL_CORE
