@@ -67,6 +67,7 @@ MEANINGFUL_IN = {
 }
 # The other fields of a mapping, where neither its required keys nor an example of the whole mapping will do.
 BESIDE = {
+    "fault": {"node": 1, "error": "TRY_AGAIN"}, "fault.program": {"error": "TRY_AGAIN"}, "fault.delay": {"program": "agent"},
     "link": {"from": 1, "to": 2, "latency": "1ms"}, **dict.fromkeys(["link.between", "link.up", "link.number"], {"between": [[1, 2], [3]], "up": False}),
     "cluster.corosync_conf": {}, "cluster.nodelist": {"nodes": 3, "quorum": {"expected_votes": 3}}, "node": {"nodeid": 9},
     "step.name": {"crash": 3}, "step.at": {"crash": 3}, "step.after": {"crash": 3}, "step.settle": {"crash": 3},

@@ -29,7 +29,7 @@ def violated(done):
     return re.findall(r"^  rule +([\w-]+):", done.stdout + done.stderr, re.M)
 
 
-@pytest.mark.parametrize("client, defect, steps, rule, words", [
+DEFECTS = [
     ("daemon", "DIVIDES", ALONE, "crash", "was killed by SIGFPE"),
     ("ticks", "RECURSES", RESTART, "crash", "was killed by SIGSEGV"),
     ("backoff", "IGNORES_HANGUP", RESTART, "spin", "corosync exited"),
@@ -41,7 +41,10 @@ def violated(done):
     ("exits", "READS_ONE", CHANGE, "unread", "of libvotequorum unread"),
     ("backoff", "NO_FINALIZE", RESTART * 3, "leak", "grown at each of 3 reconnections"),
     ("daemon", "IGNORES_TERM", [], "stuck", "still running"),
-])
+]
+
+
+@pytest.mark.parametrize("client, defect, steps, rule, words", DEFECTS)
 def test_each_rule_tells_a_defect_from_its_fix_behind_a_shell(program, tmp_path, client, defect, steps, rule, words):
     steps = [*steps, {"wait": "62s"}]
     sound = check(program, tmp_path, f"{build_client(tmp_path, client)}; exit", steps, "--strict")
@@ -113,6 +116,48 @@ def test_needs_quorum(program, tmp_path, script, steps, failure):
     done = check(program, tmp_path, script + "; sleep 999", steps, "--strict", rules=False, needs_quorum=NEEDS)
     assert done.returncode == (failure is not None) and (failure or "") in done.stderr, done.stderr
     assert done.stderr.count("FAILED") == done.returncode
+
+
+@pytest.mark.parametrize("script, steps, fails", [
+    ("sleep 4; echo serving", [], False),
+    ("sleep 6; echo serving", [], True),
+    ("echo serving; sleep 7; echo suspended; sleep 4; echo serving", [], False),
+    ("echo serving; sleep 7; echo suspended", [], True),
+    ("sleep 3; exit", [], False),
+    ("true", [{"stop": 3}], False),
+    ("true", [{"stop": 3}, {"start": 3}], True),
+    ("true", [{"signal": {"app": "STOP"}}], False),
+    ("true", [{"signal": {"app": "STOP"}}, {"signal": {"app": "CONT"}}], True),
+    ("true", [{"disk": {"node": 1, "full": True}}], False),
+    ("true", [{"disk": {"node": 1, "full": True}}, {"heal": "all"}], True),
+])
+def test_resumes(program, tmp_path, script, steps, fails):
+    done = check(program, tmp_path, script + "; sleep 999", [*steps, {"wait": "20s"}], rules=False, needs_quorum=NEEDS | {"resumes": True})
+    assert (done.returncode, violated(done)) == (fails, ["no-resume"] * fails), done.stderr
+    assert votesim(program, "run", "--programs", "--known", "no-resume", "s.yaml", cwd=tmp_path).returncode == 0
+
+
+def test_a_poller_may_act_on_the_quorum_that_getinfo_reports_during_a_sync(program, tmp_path):
+    poller = f"until {build_client(tmp_path, 'variants')} tool; do sleep 0.05; done; echo serving; sleep 99"
+    cluster = {"nodes": 3, "quorum": {"device": {"votes": 1}}}
+    device = [{"qdevice_register": {"node": 3, "client": "d", "name": "d"}}, {"qdevice_poll": {"client": "d", "name": "d", "cast_vote": False}}]
+    steps = [*device, {"partition": [[1], [2], [3]], "settle": False}, {"wait": "10s"}, device[1], {"run": "app"}, {"heal": "all"}, {"wait": "1s"}]
+    write_scenario(tmp_path, steps, cluster, programs={"app": {"node": 1, "run": poller}}, needs_quorum=NEEDS)
+    done = votesim(program, "run", "--programs", "-v", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 0 and ": serving" in done.stdout, done.stderr
+
+
+@pytest.mark.parametrize("steps, warns", [
+    ([{"stop": 3}], True),
+    ([{"stop": 3, "expect": {"exit": {"app": 0}}}], False),
+    ([{"signal": {"app": "TERM"}}], False),
+    ([{"crash": 1}], False),
+    ([*RESTART, {"stop": 3}], False),
+    ([*RESTART, {"wait": "1m"}, {"stop": 3}], True),
+])
+def test_an_exit_is_early_unless_it_has_a_recent_cause(program, tmp_path, steps, warns):
+    done = check(program, tmp_path, [build_client(tmp_path, "variants"), "quits"], steps)
+    assert (done.returncode, "[early-exit]" in done.stdout) == (0, warns)
 
 
 def test_a_shrunk_scenario_keeps_both_keys(program, tmp_path):

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 
 EXAMPLES = Path(ROOT, "scenarios/programs")
 ROLE = ["--active", "serving", "--inactive", "suspended"]
-ROLES = {"backoff": ROLE, "glib_loop": ROLE}
+ROLES = {"backoff": ROLE, "glib_loop": ROLE, "asks": ROLE}
 PYTHON = ["/usr/bin/python3", "-S"]
 
 
@@ -83,6 +83,9 @@ def test_an_argument_elsewhere_does_not_change_the_directory(program, tmp_path):
     (["sleep", "999"], [], "did not connect to corosync within"),
     (["sh", "-c", "corosync-cmapctl >/dev/null; sleep 999"], [], "uses other services"),
     (["sh", "-c", "corosync-quorumtool -s; exit 4"], [], "exited with status 4 before anything happened"),
+    (["valgrind", "true"], [], "AddressSanitizer"),
+    (["sh", "-c", "(sleep 1; seq 20; exit 5) &"], [], r"status 5 before(.*\n)+.* 1\n(.*\n)+.*10 more lines; -v(.*\n)+.* 20\n"),
+    (["perl", "-e", "syscall 999"], [], "standard input is empty(.*\n)+  warning .*perl"),
     (["./daemon"], ROLE, "closed its output"),
     (["./poller"], ROLE, r'printed a line with "serving".*\n.*\| 3 votes'),
     (["./poller"], ["--active", "votes", "--inactive", " votes"], 'printed a line with "votes"'),
@@ -113,6 +116,8 @@ def test_a_short_grace_period_causes_no_warning(program, tmp_path):
     (["--active", " ", "--", "true"], "a part of one line"),
     (["--grace", "10", "--", "true"], "a duration from 1s to 1h"),
     (["--", "sh", "-c", "${app}"], "write $NAME"),
+    (["--", "true", "\udcff"], "word 2 after -- is not UTF-8"),
+    (["--force", "--", "true"], "--force requires -o"),
     (["one.yaml", "--", "true"], "has one node"),
     (["one.yaml", "two.yaml", "--", "true"], "one corosync.conf or scenario"),
 ])
@@ -122,14 +127,12 @@ def test_usage_errors(program, tmp_path, arguments, words):
     assert done.returncode == 2 and words in done.stderr
 
 
-@pytest.mark.full("a probe for each")
 @pytest.mark.parametrize("client", ["backoff", "daemon", "threads", "poller", "exits", "supervisor", "ticks", "glib_loop", "qb_loop", "asks"])
 def test_sound_clients(program, tmp_path, client):
     done = probe(program, tmp_path, [build_client(tmp_path, client)], "--strict", *ROLES.get(client, []))
     assert done.returncode == 0, done.stderr
 
 
-@pytest.mark.full("a probe for each")
 @pytest.mark.parametrize("client, defect, failures, warnings", [
     ("backoff", "NO_FINALIZE", ["leak"], []),
     ("backoff", "GIVES_UP", ["deaf"], []),
@@ -159,6 +162,7 @@ def test_sound_clients(program, tmp_path, client):
     ("qb_loop", "DROPS_WATCH", ["deaf"], []),
     ("asks", "LEAKS_ON_ERROR", ["leak"], []),
     ("asks", "LEAKS_QUERIES", ["leak"], []),
+    ("asks", "AWAITS_CHANGE", ["no-resume"], []),
     ("asks", "DEADLOCKS", ["unread"], []),
 ])
 def test_faulty_clients(program, tmp_path, client, defect, failures, warnings):

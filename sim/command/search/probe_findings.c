@@ -53,7 +53,7 @@ static bool follows_step(const struct scenario *scenario, const struct verdict *
 	return false;
 }
 
-/* An error that corosync really sends makes the better example; then, of two of a kind, the shorter scenario. */
+/* An error that corosync really sends makes the better example; then, of two without a delay, the shorter scenario. */
 static bool is_better_example(const struct scenario *scenario, const struct verdict *added,
 			      const struct probe_finding *finding)
 {
@@ -62,7 +62,7 @@ static bool is_better_example(const struct scenario *scenario, const struct verd
 	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
 		return added->warning == WARNING_NONE;
 	return added->variant == known->variant && added->step < known->step &&
-	       follows_step(scenario, added, true) == follows_step(finding->result->scenario, known, true);
+	       !follows_step(scenario, added, true) && !follows_step(finding->result->scenario, known, true);
 }
 
 /* A program that has crashed uses no fault, and one that is deaf does not resume. */

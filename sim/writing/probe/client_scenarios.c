@@ -91,24 +91,27 @@ static void add_derived(struct client_writer *writer, char *name, char *descript
 
 /* ---- a change between two calls ---- */
 
-/* `stop` takes quorum away at once. A crash is noticed only after the token timeout, which outlasts the delay. */
+/*
+ * `stop` takes effect at once, whereas a crash is noticed only after the token timeout. Two rings form, so that a program
+ * which pairs the events of two connections is left with one that it does not read.
+ */
+#define LOSE "stop: $peer; stop: $rest"
+
 static const struct moment {
 	const char *name, *words;
 	const char *before, *step;
-	const char *quorum_change; /* the step that takes quorum away afterwards, or else gives it */
+	const char *quorum_change; /* steps that take quorum away afterwards, or else give it */
 	bool has_quorum, restarts;
 } moments[MOMENT_COUNT] = {
-	[MOMENT_START] = {"at-start", "at start-up", "start: all; ", "run: $app", "stop: $voters", true, true},
+	[MOMENT_START] = {"at-start", "at start-up", "start: all; ", "run: $app", LOSE, true, true},
 	[MOMENT_START_ALONE] = {"at-start-alone", "at a start without quorum", "start: $own; ", "run: $app",
 				JOIN("$others"), false, false},
-	[MOMENT_LEAVE] = {"after-leave", "after a node has left", STARTUP, "stop: $peer", "stop: $voters", true,
-			  true},
+	[MOMENT_LEAVE] = {"after-leave", "after a node has left", STARTUP, "stop: $peer", "stop: $rest", true, true},
 	[MOMENT_LOSS] = {"after-loss", "after a loss of quorum", STARTUP, "stop: $voters", JOIN("$voters"), false,
 			 true},
-	[MOMENT_GAIN] = {"after-gain", "after a gain of quorum", STARTUP_ALONE, JOIN("$others"), "stop: $voters",
-			 true, false},
-	[MOMENT_RECONNECT] = {"at-reconnect", "when it reconnects", STARTUP "stop: $own; ", "start: $own",
-			      "stop: $voters", true, true},
+	[MOMENT_GAIN] = {"after-gain", "after a gain of quorum", STARTUP_ALONE, JOIN("$others"), LOSE, true, false},
+	[MOMENT_RECONNECT] = {"at-reconnect", "when it reconnects", STARTUP "stop: $own; ", "start: $own", LOSE, true,
+			      true},
 	[MOMENT_RECONNECT_ALONE] = {"at-reconnect-alone", "when it reconnects without quorum",
 				    STARTUP "stop: $own; stop: $others; ", "start: $own", JOIN("$others"), false,
 				    false},
@@ -165,7 +168,10 @@ static void add_gaps(struct client_writer *writer, uint32_t nth)
 
 /* ---- errors ---- */
 
-/* "later": a call that an event causes fails when the node returns, and the others in the silence after that. */
+/*
+ * "later": a call that an event causes fails when the node returns, and the others in the silence after that.
+ * "after a restart": the outage is short, so that a back-off that keeps doubling ends within the grace period.
+ */
 static const struct injection {
 	const char *suffix, *words;
 	const char *before, *extent, *after; /* the steps around the fault, and its further keys */
@@ -174,7 +180,7 @@ static const struct injection {
 } injections[] = {
 	{"", "at start-up", "start: all; ", "", "run: $app", SURVEY_STARTUP, false},
 	{"-later", "after start-up", STARTUP "stop: $peer; ", "", "start: $peer", SURVEY_CHANGES, false},
-	{"-after-restart", "after a restart of corosync", STARTUP "kill: $own; ", "", "start: $own", SURVEY_RESTART,
+	{"-after-restart", "after a restart of corosync", STARTUP "stop: $own; ", "", "start: $own", SURVEY_RESTART,
 	 false},
 	{"-during-loss", "throughout a loss of quorum", STARTUP, ", for: $delayed", "stop: $voters; wait: $delayed",
 	 SURVEY_CHANGES, true},

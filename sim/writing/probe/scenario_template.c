@@ -35,13 +35,13 @@ uint32_t probed_node_count(const struct scenario *cluster)
 
 /* ---- steps ---- */
 
-static void write_other_nodes(FILE *to, const struct template_values *values, bool includes_server)
+static void write_other_nodes(FILE *to, const struct template_values *values, bool includes_server, bool omits_peer)
 {
 	const struct scenario *cluster = values->cluster;
 	const char *before = "[";
 
 	for (uint32_t i = 0; i < cluster->node_count; i++) {
-		if (i == values->own || !is_initial(&cluster->nodes[i]))
+		if (i == values->own || (i == values->peer && omits_peer) || !is_initial(&cluster->nodes[i]))
 			continue;
 		fprintf(to, "%s%u", before, cluster->nodes[i].nodeid);
 		before = ", ";
@@ -92,8 +92,12 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 
 static void write_variable(FILE *to, const struct template_values *values, const char *name)
 {
-	if (strcmp(name, "others") == 0 || strcmp(name, "voters") == 0) /* a device would keep it quorate */
-		write_other_nodes(to, values, *name == 'v');
+	if (strcmp(name, "others") == 0)
+		write_other_nodes(to, values, false, false);
+	else if (strcmp(name, "voters") == 0) /* a device would keep it quorate */
+		write_other_nodes(to, values, true, false);
+	else if (strcmp(name, "rest") == 0) /* of the voters, after the peer */
+		write_other_nodes(to, values, true, probed_node_count(values->cluster) > 2);
 	else if (strcmp(name, "app") == 0)
 		yaml_text(&(struct yaml){.to = to}, NULL, values->client->program.name);
 	else if (strcmp(name, "active") == 0)

@@ -1,6 +1,6 @@
 /*
  * A thread blocks in dispatch, and wakes the main thread, which connects to ask. The first attempt to reconnect
- * is immediate. LEAKS_ON_ERROR, LEAKS_QUERIES, DEADLOCKS
+ * is immediate. LEAKS_ON_ERROR, LEAKS_QUERIES, DEADLOCKS, AWAITS_CHANGE
  */
 #include <corosync/quorum.h>
 #include <corosync/votequorum.h>
@@ -56,16 +56,22 @@ int main(void)
 	while (sem_wait(&changed) == 0) {
 		quorum_handle_t handle;
 		uint32_t type;
-		int quorate = 0;
+		int quorate = -1;
 
 		if (quorum_initialize(&handle, NULL, &type) == CS_OK) {
 			if (quorum_getquorate(handle, &quorate) != CS_OK)
-				quorate = 0;
+				quorate = -1;
 #ifndef LEAKS_QUERIES
 			quorum_finalize(handle);
 #endif
 		}
-		puts(quorate ? "serving" : "suspended");
+		puts(quorate > 0 ? "serving" : "suspended");
+#ifndef AWAITS_CHANGE
+		if (quorate < 0) {
+			sleep(1);
+			sem_post(&changed);
+		}
+#endif
 	}
 	return 1;
 }

@@ -1,0 +1,99 @@
+"""What probe says that it has shown, what it keeps of a scenario, and its files."""
+
+import json
+import re
+import shlex
+import shutil
+
+import pytest
+
+from harness.support import votesim
+
+from .client_programs import build_client
+from .test_probe import ROLE, probe
+
+pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
+
+ONE = ["--only", "leave-and-join"]
+
+
+@pytest.fixture
+def client(tmp_path):
+    return build_client(tmp_path, "variants")
+
+
+def test_the_summary_says_what_was_shown(program, tmp_path, client):
+    plain = probe(program, tmp_path, [client, "exits"], "--only", "corosync-[kp]*").stdout
+    assert "it exited in 1 of 2 runs" in plain and "not checked: what it does with a callback" in plain
+    late = f"{client} | while read line; do [ $line = serving ] || sleep 7; echo $line; done"
+    timed = probe(program, tmp_path, ["stdbuf", "-oL", "sh", "-c", late], *ROLE, "--only", "quorum-lost").stdout
+    assert "lost quorum or corosync 1 time while it had the role, and gave the role up within 7.0" in timed, timed
+
+
+def test_buffered_output_is_no_evidence(program, tmp_path, client):
+    done = probe(program, tmp_path, ["sh", "-c", f"{client} exits keeps-role | cat"], *ROLE)
+    assert done.returncode == 2 and "flush each line" in done.stderr
+
+
+def test_a_role_that_never_meets_a_loss_is_no_evidence(program, tmp_path, client):
+    done = probe(program, tmp_path, [client, "traps"], *ROLE, "--known", "crash", "--junit", "r.xml")
+    assert done.returncode == 2 and "not checked: whether it gives up its role" in done.stdout
+    assert "never tested" in done.stdout and "never tested" in (tmp_path / "r.xml").read_text()
+
+
+def test_a_finding_is_reproduced_by_one_run_under_the_name_of_the_executable(program, tmp_path, client):
+    (tmp_path / client).rename(tmp_path / "a rather long name")
+    done = probe(program, tmp_path, ["sh", "-c", "'./a rather long name' asks-once; exit"], "--grace", "20s", "--only", "corosync-*")
+    assert "a-rather-long-name learns of each change" in done.stderr
+    again = votesim(program, *shlex.split(re.search("reproduce (.*)", done.stderr)[1])[1:], cwd=tmp_path)
+    assert again.returncode == 1 and "for 20 s" in again.stderr and "\n1 run" in again.stdout
+
+
+def test_an_unknown_scenario_is_an_error(program, tmp_path, client):
+    done = probe(program, tmp_path, [client], "--only", "probe-quorum-lots")
+    assert done.returncode == 2 and "did you mean 'probe-quorum-lost'" in done.stderr
+
+
+def test_a_scenario_brings_its_programs(program, tmp_path, client):
+    def with_peer(run):
+        programs = {"variants": {"node": "all", "boot": True, "run": run}, "other": {"node": 1, "run": "true"}}
+        (tmp_path / "in/c.yaml").write_text(json.dumps({"scenario": "c", "cluster": {"nodes": 3}, "programs": programs, "steps": [{"start": "all"}]}))
+        return probe(program, tmp_path, ["sh", "-c", f"sleep 1; test -e /run/ready && exec {client}"], "--strict", "-o", "out", "--only", "[cfln]*", "in/c.yaml")
+
+    (tmp_path / "in").mkdir()
+    (tmp_path / "in/peer").write_text("touch /run/ready; exec sleep 9999")
+    done = with_peer("sh peer")
+    assert done.returncode == 0 and "not started: other" in done.stdout, done.stderr
+    missing = with_peer("./missing")
+    assert missing.returncode == 2 and "another program of its scenario could not be started" in missing.stderr
+
+
+def test_force_replaces_only_generated_files(program, tmp_path, client):
+    def files():
+        return {path.name: path.read_text() for path in (tmp_path / "checkout").iterdir()}
+
+    assert probe(program, tmp_path, [client], *ONE, *ROLE, "-o", "first").returncode == 0
+    shutil.copytree(tmp_path / "first", tmp_path / "checkout", copy_function=shutil.copyfile)
+    shutil.copyfile(tmp_path / "first/probe-flapping.yaml", tmp_path / "checkout/probe-mine.yaml")
+    before = files()
+    refused = probe(program, tmp_path, [client], *ONE, "-o", "checkout")
+    assert refused.returncode == 2 and refused.stderr.count("pass --force") == 1 and files() == before
+    assert probe(program, tmp_path, [client], *ONE, "-o", "checkout", "--force").returncode == 0
+    assert [name for name, text in files().items() if "needs_quorum" in text] == ["probe-mine.yaml"] and len(files()) < len(before)
+    (tmp_path / "checkout/probe-flapping.yaml").write_text("mine")
+    assert probe(program, tmp_path, [client], *ONE, "-o", "checkout", "--force").returncode == 2 and files()["probe-flapping.yaml"] == "mine"
+
+
+def test_the_files_keep_their_verdicts_when_the_program_starts_more_slowly(program, tmp_path, client):
+    def failed():
+        return {run["scenario"] for run in json.loads((tmp_path / "r.json").read_text())["runs"] if run["failed"]}
+
+    (tmp_path / "start").write_text(f"exec {client} asks-first")
+    done = probe(program, tmp_path, ["sh", "start"], "--strict", *ROLE, "-o", "out")
+    assert done.returncode == 1
+    outcomes = []
+    for pause in "", "sleep 1; ":
+        (tmp_path / "start").write_text(f"{pause}exec {client} asks-first")
+        votesim(program, "run", "-q", "--strict", "--programs", "--json", "r.json", "out", cwd=tmp_path, timeout=600)
+        outcomes.append(failed())
+    assert outcomes[0] == outcomes[1] and outcomes[0] and all("-before-votequorum-trackstart-" in name for name in outcomes[0])
