@@ -28,7 +28,7 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import cluster_report, first_builds, large_journal, program_search, python_sessions, real_core, real_search, release_ratio
+from harness.bench import cluster_report, first_builds, large_journal, probe_cost, program_search, python_sessions, real_core, real_search, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -250,20 +250,8 @@ def programs(times: int) -> list[dict]:
 
 
 def probe(times: int) -> list[dict]:
-    """votesim probe on a small C client: CPU time of all processes, and the peak memory of the largest."""
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["cc", "-O2", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True, capture_output=True)
-        arguments, usages = ["probe", "-q", "--", "./poll"], []
-        for _ in range(times):
-            with subprocess.Popen([os.path.join(ROOT, PROGRAM), *arguments], cwd=folder, stdout=subprocess.DEVNULL) as process:
-                _, status, usage = os.wait4(process.pid, 0)
-            if status:
-                raise ValueError(f"votesim probe ended with wait status {status}")
-            usages.append(usage)
-    seconds = statistics.median(usage.ru_utime + usage.ru_stime for usage in usages)
-    megabytes = max(usage.ru_maxrss for usage in usages) / 1024
-    return [row("probe of a small client, CPU", f"{seconds:.2f} s", "<= 10 s", [PROGRAM, *arguments], seconds),
-            row("probe of a small client, memory", f"{megabytes:.0f} MiB", "<= 200 MB", [PROGRAM, *arguments], megabytes)]
+    """votesim probe on small C clients, beside version 1.2.0."""
+    return [row(*figure) for figure in probe_cost.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def idle_ratio(times: int) -> list[dict]:

@@ -15,6 +15,7 @@ BASELINE = "da89496a"
 LAST_RELEASE = "692dd24e"
 VERSION_1_0_1 = "aa79283a"
 VERSION_1_1_0 = "e726a623"
+VERSION_1_2_0 = "c94c8844"
 
 
 @functools.cache
