@@ -154,6 +154,12 @@ struct files {
 	const struct step *reload;             /* that they come with; NULL: they are there at the start */
 };
 
+/* With `qnetd: false`, a program may be the corosync-qdevice that reads them. */
+static bool has_device_settings(const struct scenario *scenario)
+{
+	return scenario_is_served(scenario) || (scenario->real_device && scenario->real_device->setting_count);
+}
+
 static struct files files_of(struct scenario_writer *writing, const struct vq_config *const *config,
 			     const struct step *reload)
 {
@@ -169,7 +175,7 @@ static struct files files_of(struct scenario_writer *writing, const struct vq_co
 		if (!same_list(files.list, config[i]))
 			writing->problem = "the nodelists of its nodes differ";
 		files.common &= conf_equal_keys(files.list, config[i]);
-		if (scenario_is_served(writing->scenario) && files.usual == NULL)
+		if (has_device_settings(writing->scenario) && files.usual == NULL)
 			files.usual = scenario_node_device(writing->scenario, i, reload);
 	}
 	return files;
@@ -581,7 +587,7 @@ static bool is_everybody(const struct scenario_writer *writing, const struct ste
 void write_reload(struct scenario_writer *writing, const struct step *step)
 {
 	struct files files = files_of(writing, step->configs, step);
-	bool has_new = files.usual != NULL && !conf_same_settings(files.usual, writing->scenario->device);
+	bool has_new = files.usual != NULL && !conf_same_settings(files.usual, scenario_device(writing->scenario));
 
 	yaml_open(&writing->yaml, "reload", '{');
 	write_quorum(writing, files.list, files.common, &(struct settings_written){files.usual, NULL, has_new});
