@@ -212,6 +212,8 @@ static void child_main(void *ctx)
 		setpgid(0, 0);
 	signals_prepare_exec();
 	node_user_environment(plan->user);
+	if (plan->origin == ORIGIN_PROGRAM && !nodes_isolation_warning())
+		node_user_prepare_service(plan->user, plan->arguments[0]);
 	set_environment(plan, setup->machine);
 	if (original_file_limit.rlim_max)
 		setrlimit(RLIMIT_NOFILE, &original_file_limit);

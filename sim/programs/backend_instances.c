@@ -194,7 +194,7 @@ static bool has_processes(const struct backend_program *program)
 	return engine->clock_runs ? has_output(program) : program_has_processes(engine, index_of(program));
 }
 
-/* Of its process that has called exit() last, since the previous call; 0: none has, or the engine cannot tell. */
+/* Of its orphan that has failed last, since the previous call; 0: none has, or the engine cannot tell. */
 static uint8_t pop_exit_status(const struct backend_program *program)
 {
 	const struct engine *engine = program->backend->engine;

@@ -48,7 +48,7 @@ struct backend_program {
 	struct program_log *log; /* NULL: nothing of it runs */
 	pid_t first_pid;         /* also after it has exited */
 	bool lingers;            /* its first process has exited, but not its last */
-	uint8_t last_status;     /* of its process that exited last in this instant */
+	uint8_t last_status;     /* of its orphan that failed last in this instant */
 	bool is_mute;            /* it has closed its output, and that was reported */
 	uint32_t node;
 	uint64_t output_bytes;

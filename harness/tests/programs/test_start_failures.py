@@ -41,7 +41,7 @@ def test_a_denied_connection_names_uidgid(program, tmp_path):
     assert "from uid:gid 1:2" in text and "'uidgid'" in text
 
 
-@pytest.mark.parametrize("child", ["sleep 1; exit 3", "exit 3"])
+@pytest.mark.parametrize("child", ["sleep 1; exit 3", "exit 3", "sleep 1; true & exit 3"])
 def test_the_status_of_the_last_process_is_logged(program, tmp_path, child):
     run(program, tmp_path, [{"wait": "2s"}], "--record", "r", programs={"app": {"node": 1, "boot": True, "run": f"({child}) &"}})
     assert b"last process has exited with status 3" in (tmp_path / "r").read_bytes()

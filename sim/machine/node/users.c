@@ -14,6 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/node/service_unit.h"
 
 #define GROUPS_MAX 256
 
@@ -192,6 +193,13 @@ static void create_runtime_directories(const struct user *user, bool has_all_ids
 			(void)!chown(path, user->uid, user->gid);
 		chmod(path, user->runtimes[i].mode);
 	}
+}
+
+void node_user_prepare_service(const char *name, const char *executable)
+{
+	const struct user *user = user_of(name);
+
+	service_unit_create_directories(executable, user ? user->uid : 0, user ? user->gid : 0);
 }
 
 /* So that the user can open /dev/stdout and /dev/stderr. */

@@ -21,6 +21,8 @@ void node_users_load(const struct scenario *scenario);
 
 /* Called in the new process, on its node: sets HOME, SHELL, USER and LOGNAME. */
 void node_user_environment(const char *name);
+/* There, before the switch: see service_unit.h. */
+void node_user_prepare_service(const char *name, const char *executable);
 /* Switches to the user. Call it after chdir() and after opening files. False: errno. */
 bool node_user_become(const char *name);
 

@@ -13,6 +13,7 @@
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/tsc.h"
@@ -263,6 +264,14 @@ static bool is_last_thread(void)
 	return true;
 }
 
+/* No program will learn its exit status. The parent of a first process is outside the node, so its pid is 0. */
+static bool is_orphan(void)
+{
+	const uint32_t parent = (uint32_t)K(getppid);
+
+	return parent && !find_thread(parent);
+}
+
 long sys_exit(ucontext_t *context, long number, const long args[6])
 {
 	const long status = args[0];
@@ -275,7 +284,8 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 	client_watch_note_exit(context);
 	warn_of_vfork();
 	wake_node();
-	if (number == SYS_exit_group && my_slot()->program_plus_one - 1 < SHARED_CLIENTS)
+	if (number == SYS_exit_group && (uint8_t)status && my_slot()->program_plus_one - 1 < SHARED_CLIENTS &&
+	    is_orphan())
 		shared->exit_statuses[my_slot()->program_plus_one - 1] = (uint8_t)status;
 	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
 	for (;;)

@@ -88,6 +88,7 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 
 	symptoms->lines = doubled(symptoms->lines, symptoms->line_count, sizeof *symptoms->lines);
 	symptoms->lines[symptoms->line_count++] = text_copy(seen->text);
+	symptoms->log_flags &= ~(uint64_t)LOG_MUTE; /* it logs to syslog */
 	if (symptoms->has_acted || !takes_role(surveyor->scenario, seen->text))
 		return;
 	symptoms->has_printed_role = true;
@@ -227,7 +228,7 @@ struct probe_obstacle client_survey_run(const struct scenario *scenario, const s
 		const uint64_t *calls = survey->calls[SURVEY_STARTUP];
 
 		survey->is_tool = surveyor->symptoms.has_ended && !surveyor->symptoms.status && !survey->is_broken &&
-				  !surveyor->symptoms.was_denied &&
+				  !surveyor->symptoms.was_denied && !(surveyor->symptoms.log_flags & LOG_LINGERS) &&
 				  (calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]);
 		obstacle = probe_obstacle_find(survey, &surveyor->symptoms, &result, is_verbose);
 	}
