@@ -51,6 +51,7 @@ def test_the_table_and_replay_have_the_same_account(program, directory):
     ("misses-change", [LOSS, "elect@1 prints: job"]),
     ("crashes", [LOSS, "elect@1 reads", f"#0 greet_peer at {place_of('crashes')}", "#2 on_quorum at", "main at"]),
     ("thread-crashes", [LOSS, f"#0 greet_peer at {place_of('crashes')}"]),
+    ("calls-null", [LOSS, f"#0 on_isolation at {place_of('calls NULL')}", "#1 on_quorum"]),
     ("aborts", [LOSS, f"#1 on_isolation at {place_of('aborts')}"]),
     ("spins", [LOSS, f"#1 on_isolation at {place_of('spins')}"]),
     ("waits", [LOSS, f"#0 on_isolation at {place_of('waits')}"]),
@@ -81,6 +82,19 @@ def test_the_debug_command_stops_in_the_frame(program, directory, bug, function)
     command = re.search(r"^  debug +(.*)", run_bug(program, directory, bug).stderr, re.M)[1]
     done = subprocess.run(command.replace(" votesim ", f" {program} "), shell=True, cwd=directory, input="frame\nprint bug\n", capture_output=True, text=True)
     assert done.returncode == 1 and re.search(rf'\(gdb\) #\d+ [^\n]*{function} .*\$1 = \w+ "{bug}"', done.stdout, re.S), done.stdout + done.stderr
+
+
+def test_the_surveys_of_a_probe_do_not_stop_in_gdb(program, directory):
+    done = votesim(program, "probe", "--only", "probe-leave-and-join", "--", "./elect", "crashes", cwd=directory,
+                   env={"PATH": str(directory), "VOTESIM_GDB": "elect"})
+    assert done.returncode == 0 and "gdb" not in done.stderr, done.stderr
+
+
+def test_injected_faults_are_in_the_account(program, directory):
+    faults = "".join(f"  - fault: {{program: elect@1, {fault}}}\n" for fault in ("call: getinfo, delay: 2s", "call: trackstart, error: TRY_AGAIN"))
+    table = run_bug(program, directory, "none", "-v", edit=lambda text: text.replace("steps:\n", f"steps:\n{faults}")).stdout
+    assert in_order(table, "getinfo: delay 2.0", "elect@1 meets an injected delay of 2s in votequorum_getinfo()", "elect@1 is no longer delayed",
+                    "elect@1 meets an injected TRY_AGAIN", "elect@1 gets CS_ERR_TRY_AGAIN from votequorum_trackstart()"), table
 
 
 def test_what_is_missing_is_named(program, tmp_path):

@@ -117,7 +117,7 @@ test("a mark shows its full contents on hover and on focus", async ({ page }) =>
 
 test("the diagram can be navigated with arrow keys, however slowly it is drawn", async ({ page }) => {
   await page.addInitScript(() => (window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), 1000)));
-  await open(page, "out/deep");
+  await open(page, "out/deep", "#run=minority-loses-quorum&t=0"); // with booting unfolded
   await page.locator(".diagram").focus();
   await page.keyboard.press("ArrowRight");
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute("aria-label") ?? "");

@@ -41,6 +41,7 @@
 #include "sim/report/terminal/table.h"
 #include "sim/report/terminal/changed_files.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/programs/instrumented/debugger.h"
 
 #define REPORTS_MAX 16u
 
@@ -834,6 +835,22 @@ static _Noreturn void run_and_watch(struct run_command *command, char **paths, i
 	}
 }
 
+/* A source may try the program out, but a `debug` command is about the run that it names. */
+static int collect_from_source(const struct run_command *command, char **operands, int count,
+			       struct collection *collection)
+{
+	const char *given = getenv(DEBUGGED_PROGRAM_VARIABLE);
+	char *debugged = given ? text_copy(given) : NULL;
+	int status;
+
+	unsetenv(DEBUGGED_PROGRAM_VARIABLE);
+	status = command->source->collect(command->source->ctx, operands, count, &command->options, collection);
+	if (debugged)
+		setenv(DEBUGGED_PROGRAM_VARIABLE, debugged, 1);
+	free(debugged);
+	return status;
+}
+
 int run_from_source(const struct scenario_source *source, int argc, char **argv)
 {
 	struct run_command command = {.source = source, .jobs = usable_cores(), .programs = PROGRAM_OPTIONS_NONE};
@@ -847,7 +864,7 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	enable_programs(&command.programs, &command.options);
 	command.options.stop = interrupt_stops();
 	code_coverage_discard_own_files();
-	status = source->collect(source->ctx, argv + optind, argc - optind, &command.options, &collection);
+	status = collect_from_source(&command, argv + optind, argc - optind, &collection);
 	if (collection.mistakes)
 		status = write_mistakes(&command, &collection);
 	else if (status == 0)

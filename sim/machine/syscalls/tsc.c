@@ -76,6 +76,20 @@ static void call_handler(siginfo_t *info, void *context)
 	thread_data()->blocked = (thread_data()->blocked & ~segv) | before;
 }
 
+/* After a call through a bad pointer, no unwinder knows the instruction. So the stack is shown as it was at that call. */
+static void note_fault(const siginfo_t *info, greg_t *registers)
+{
+	const greg_t rip = registers[REG_RIP], rsp = registers[REG_RSP];
+
+	if (info->si_code > 0 && (greg_t)info->si_addr == rip && can_read((const void *)rsp, sizeof rip)) {
+		registers[REG_RIP] = *(const greg_t *)rsp - 1;
+		registers[REG_RSP] += (greg_t)sizeof rip;
+	}
+	client_watch_note_crash(SIGSEGV);
+	registers[REG_RIP] = rip;
+	registers[REG_RSP] = rsp;
+}
+
 static void on_sigsegv(int number, siginfo_t *info, void *context)
 {
 	static const struct kernel_sigaction default_action;
@@ -90,7 +104,7 @@ static void on_sigsegv(int number, siginfo_t *info, void *context)
 	} else if (handler != (void *)SIG_DFL && handler != (void *)SIG_IGN) {
 		call_handler(info, context);
 	} else if (handler == (void *)SIG_DFL || !was_sent) {
-		client_watch_note_crash(SIGSEGV);
+		note_fault(info, ((ucontext_t *)context)->uc_mcontext.gregs);
 		K(rt_sigaction, SIGSEGV, &default_action, 0, sizeof default_action.blocked);
 		raise_again(info, context, false);
 	}

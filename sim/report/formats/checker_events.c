@@ -60,7 +60,6 @@ static void sample_split(struct checker_events *events, bool is_step_end)
 			    history_text(events->history,
 					 text_format("\"event\":\"split\",\"value\":%d", events->is_split[node])));
 	}
-	events->has_changed = false;
 }
 
 static uint32_t role_text(const struct checker_events *events, uint32_t program)
@@ -123,10 +122,11 @@ void checker_events_observe(struct checker_events *events, const struct world_vi
 {
 	events->view = view;
 	events->has_changed = true;
-	if (observation->kind == OBSERVE_STEP_END && events->judge)
-		sample_split(events,
-			     observation->number ||
+	if (observation->kind != OBSERVE_STEP_END || !events->judge)
+		return;
+	sample_split(events, observation->number ||
 				     events->history->scenario->steps[observation->step].expect.has_split_brain);
+	events->has_changed = false;
 }
 
 /* The verdict comes when the time is up, but it is about the whole loss of quorum. */
@@ -144,6 +144,15 @@ void checker_events_verdict(struct checker_events *events, const struct verdict 
 	events->history->events[role->event].text = role_text(events, verdict->programs[0] - 1);
 }
 
+/* A top-level `always` begins after it, because nodes that boot alone may be quorate until they meet. */
+static bool is_first_step_sampled(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count && (i == 0 || is_bare_expect(scenario, i)); i++)
+		if (scenario->steps[i].expect.always || scenario->steps[i].round)
+			return true;
+	return false;
+}
+
 void checker_events_sample(struct checker_events *events, const struct judge *judge)
 {
 	bool is_settled;
@@ -155,7 +164,9 @@ void checker_events_sample(struct checker_events *events, const struct judge *ju
 	if (!events->has_changed && is_settled == events->was_settled)
 		return;
 	events->was_settled = is_settled;
-	sample_split(events, false);
+	events->has_changed = false;
+	if (events->history->touched_step > 0 || is_first_step_sampled(judge->scenario))
+		sample_split(events, false);
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		sample_role(events, i);
 	if (judge->scenario->pacemaker)

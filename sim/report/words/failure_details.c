@@ -1,6 +1,6 @@
 /*
  * A failure quotes the last events of its programs. A program that polls or logs a heartbeat would fill that space
- * with one event, so repeats are left out, and its latest callback is quoted however old it is.
+ * with one event, so repeats are left out, and its latest callback and stack are quoted however old they are.
  */
 #include "sim/report/words/failure_details.h"
 
@@ -18,7 +18,8 @@
 #define QUOTED_OF_ONE 6u
 #define QUOTED_OF_EACH 4u       /* if the failure is about two programs */
 #define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
-#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK))
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 1))
+#define REPEATS_SKIPPED_MAX 1000u
 #define QUOTE_BYTES 200u
 
 struct quotation {
@@ -76,13 +77,14 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 {
 	const struct account_event *first = quotation->result->accounts.events, *event = quotation->end;
 	const struct account_event *callback = NULL;
+	uint32_t compared = 0;
 
 	while (event != first && (wanted || !callback)) {
 		if ((--event)->program != program)
 			continue;
 		if (!callback && event->kind == OBSERVE_CALLBACK)
 			callback = event;
-		if (wanted && (callback || !is_repeat(quotation, event))) {
+		if (wanted && (callback || ++compared > REPEATS_SKIPPED_MAX || !is_repeat(quotation, event))) {
 			quote(quotation, event);
 			wanted--;
 		}
@@ -92,6 +94,21 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 			quote(quotation, callback);
 			wanted--;
 		}
+}
+
+/* The latest since it was started. */
+static void quote_stack(struct quotation *quotation, uint32_t program)
+{
+	for (const struct account_event *event = quotation->end; event != quotation->result->accounts.events;) {
+		const struct observation observation = account_observation(--event);
+
+		if (event->program != program)
+			continue;
+		if (program_event_has_stack(&observation))
+			quote(quotation, event);
+		if (program_event_has_stack(&observation) || event->kind == OBSERVE_PROGRAM_STARTED)
+			return;
+	}
 }
 
 static uint32_t count_candidates(const struct run_result *result, const struct verdict *verdict)
@@ -110,9 +127,11 @@ static struct quotation quotation_of(const struct run_result *result, const stru
 	for (uint32_t i = 0;
 	     i < count && quotation.end->time_ns <= verdict->time_ns && quotation.end->step <= verdict->step; i++)
 		quotation.end++;
-	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
+	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++) {
 		quote_program(&quotation, verdict->programs[i] - 1,
 			      verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE);
+		quote_stack(&quotation, verdict->programs[i] - 1);
+	}
 	return quotation;
 }
 

@@ -74,6 +74,17 @@ static void print_result(const struct scenario *scenario, const struct observati
 			      wording_node_state(reply->reply->info.node_state));
 }
 
+static void print_callback(const struct scenario *scenario, const struct vq_notification *callback, FILE *to)
+{
+	(void)fputs("is sent ", to);
+	if (notification_is_of_libquorum(callback)) { /* "quorate: 1" would read like a truth value */
+		(void)fprintf(to, "%squorate: members ", callback->quorate ? "" : "not ");
+		wording_members(scenario, callback->entries, callback->count, to);
+	} else {
+		wording_notification(scenario, callback, to);
+	}
+}
+
 static void print_request(const struct scenario *scenario, const struct request_event *request, FILE *to)
 {
 	char delay[DURATION_TEXT];
@@ -142,8 +153,7 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 		print_result(scenario, event, to);
 		break;
 	case OBSERVE_CALLBACK:
-		(void)fputs("is sent ", to);
-		wording_notification(scenario, event->notification, to);
+		print_callback(scenario, event->notification, to);
 		break;
 	case OBSERVE_READ:
 		(void)fprintf(to, "reads %u callback%s of lib%s", event->count, event->count == 1 ? "" : "s",
@@ -183,16 +193,22 @@ void print_program_event(const struct scenario *scenario, const struct observati
 	}
 }
 
+bool program_event_has_stack(const struct observation *event)
+{
+	return event->kind == OBSERVE_LOG && event->number & LOG_STACK;
+}
+
 char *program_event_stack(const struct observation *event)
 {
-	const char *part = event->kind == OBSERVE_LOG && event->number & LOG_STACK
-				   ? strstr(event->text, LOG_PART_SEPARATOR)
-				   : NULL;
 	struct text_stream text;
+	const char *part;
 	FILE *to;
 
-	if (!part)
+	if (!program_event_has_stack(event))
 		return NULL;
+	part = strstr(event->text, LOG_PART_SEPARATOR);
+	if (!part)
+		return text_copy("not available: no frame of the program was found");
 	to = text_open(&text);
 	part += strlen(LOG_PART_SEPARATOR);
 	while ((part = print_part(part, to)))

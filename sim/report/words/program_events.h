@@ -10,6 +10,7 @@
 char *program_event_text(const struct scenario *scenario, const struct observation *event);
 /* The whole sentence. */
 void print_program_event(const struct scenario *scenario, const struct observation *event, FILE *to);
+bool program_event_has_stack(const struct observation *event);
 /* The frames of a LOG_STACK, one on each line; the caller frees them. NULL: it is another event. */
 char *program_event_stack(const struct observation *event);
 

@@ -10,6 +10,7 @@
 
 static const char *bug = "";
 static const char *volatile no_peer;
+static void (*volatile no_function)(void);
 static volatile bool has_peer;
 static bool leads;
 
@@ -32,6 +33,8 @@ static void on_isolation(void)
 		greet_peer(NULL);
 	if (has_bug("thread-crashes") && pthread_create(&thread, NULL, greet_peer, NULL) == 0)
 		pthread_join(thread, NULL);
+	if (has_bug("calls-null"))
+		no_function();      /* calls NULL here */
 	assert(!has_bug("aborts")); /* aborts here */
 	if (has_bug("waits"))
 		while (!has_peer) /* waits here */
