@@ -1117,7 +1117,7 @@ mappings:
           Unlisted packets get a random number.
       caller:
         value: picks
-        description: "Who stays together when a node reaches two that do not reach each other: 2k is the k-th possible division, and 2k + 1 the same with a sync that never finishes. Further alternatives stall one side until its quorum devices time out."
+        description: "Who stays together when a node reaches two that do not reach each other: 2k is the k-th possible division, and 2k + 1 the same with a sync that never finishes. Further alternatives stall one side until its quorum devices time out. Where several rings meet across the cut, and there is no quorum server, the last keeps them apart."
         examples: [{0: 2}]
       one_way:
         value: picks
