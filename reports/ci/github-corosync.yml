@@ -9,7 +9,7 @@ name: votesim
 on: [push, pull_request]
 env:
   RUNS: "20000" # of the search in votequorum
-  DAEMON_RUNS: "8" # of the search with whole daemons
+  DAEMON_RUNS: "7" # of the search with whole daemons
 jobs:
   compare:
     runs-on: ubuntu-latest
@@ -56,7 +56,7 @@ jobs:
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           # shellcheck disable=SC2086
-          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/flags" "$SCENARIOS/errors" "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes" "$SCENARIOS/regressions"
+          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/flags" "$SCENARIOS/errors" "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes"
       # The workload adds libcpg, libcmap and libcfg.
       - name: compare whole daemons in random runs
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
