@@ -15,7 +15,7 @@
 static const char begin[] = "A deterministic cluster simulator and test harness for corosync's votequorum.\n"
 			    "Usage: votesim COMMAND [OPTION...] [FILE...], or votesim --version\n";
 static const char end[] = "More: 'votesim COMMAND --help' or 'votesim help COMMAND', and 'man votesim'.\n";
-static const char end_of_command[] = "\nExit status: 0 passed, 1 failed, 2 bad usage or input, 3 internal error.\n"
+static const char end_of_command[] = "\nExit status: 0 passed, 1 failed, 2 bad input or not checked, 3 internal error.\n"
 				     "See votesim(1).\n";
 
 static const char *const headings[COMMAND_COUNT] = {
