@@ -57,7 +57,7 @@ enum verdict_kind {
 	VERDICT_VACUOUS,     /* nothing was expected, and no client was told anything; no failure */
 	VERDICT_FINDING, /* not the judge's: a breach of a rule that the scenario names, see sim/stage/findings.h */
 	VERDICT_REMARK,  /* what a reader has to know, in `came`: real clusters do something else; no failure */
-	VERDICT_UNHEARD, /* expectations were checked, but no client was told anything; no failure */
+	VERDICT_UNHEARD, /* beside VERDICT_VACUOUS: where to add a tracker; no failure */
 	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; a failure only with --strict */
 };
 

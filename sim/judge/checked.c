@@ -1,4 +1,4 @@
-/* Counts the expectations that a run checked, and suggests a tracker if the run had no callbacks. */
+/* Counts the expectations that a run checked, and suggests a tracker if the run checked nothing. */
 #include "sim/conf/totem_options.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/warn_settings.h"
@@ -59,6 +59,9 @@ static void suggest_tracker(const struct judge *judge)
 	uint32_t step = 0, node = NOBODY;
 	char came[512] = "";
 
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].verb == VERB_TRACKSTART)
+			return;
 	while (step < scenario->step_count && (node = node_started_by(scenario, &scenario->steps[step])) == NOBODY)
 		step++;
 	say(came, "no client received a callback, so none was checked");
@@ -118,11 +121,10 @@ void checked_run_end(const struct judge *judge)
 	if (judge->scenario->workload.is_on && !judge->scenario->daemons)
 		judge_note(judge, VERDICT_REMARK, judge->seen->step, "",
 			   "the workload was not run: it needs real daemons; use votesim run --real");
-	if (check->callbacks || check->refusals || scenario_has_programs(judge->scenario))
+	if (check->callbacks || check->refusals || check->expectations || judge->scenario->finding_count ||
+	    scenario_has_programs(judge->scenario))
 		return;
-	if (check->expectations || judge->scenario->finding_count)
-		suggest_tracker(judge);
-	else
-		judge_note(judge, VERDICT_VACUOUS, judge->seen->step, "a step that expects something",
-			   "no step does, and no client received a callback");
+	judge_note(judge, VERDICT_VACUOUS, judge->seen->step, "a step that expects something",
+		   "no step does, and no client received a callback");
+	suggest_tracker(judge);
 }

@@ -82,8 +82,8 @@ static const struct {
 	{THREE, VERDICT_VACUOUS, "a step that expects something", "no step does"},
 	{THREE "  - initialize: {node: 1, client: a}\n    expect: {callbacks_include: {a: []}}\n", VERDICT_WARNING,
 	 "", "so it always passes"},
-	{THREE "  - crash: 3\n    expect: {quorate: {1: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 1}"},
-	{THREE "  - crash: 1\n    expect: {quorate: {2: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 2}"},
+	{THREE "  - crash: 3\n", VERDICT_UNHEARD, "", "- trackstart: {node: 1}"},
+	{THREE "  - crash: 1\n", VERDICT_UNHEARD, "", "- trackstart: {node: 2}"},
 	/* steps that changed nothing, and why */
 	{TOLD "  - heal: all\n", VERDICT_INERT, "", "the network is not partitioned"},
 	{TOLD "  - partition: [[1], [2, 3]]\n  - partition: [[2, 3], [1]]\n", VERDICT_INERT, "",

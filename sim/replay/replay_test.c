@@ -194,9 +194,10 @@ static void verdicts_have_their_moment(void **state)
 	struct replay replay;
 
 	(void)state;
-	play_read(&play, CLUSTER(2) STEPS START STEP("crash: 2\n    expect: {quorate: {1: true}}") STEP("start: 2"));
+	play_read(&play, CLUSTER(2) STEPS START STEP("crash: 2\n    expect: {quorate: {1: true}}")
+				 STEP("start: 2\n    expect: {quorate: {}}"));
 	replay_open(&replay, play.scenario, &(struct run_options){0}, REPLAY_MEMORY_MAX);
-	assert_int_equal(replay.result.verdict_count, 2); /* and that no tracker was told anything */
+	assert_int_equal(replay.result.verdict_count, 2); /* and, at the end, that an expectation is empty */
 	assert_int_equal(replay.result.verdicts[0].kind, VERDICT_EXPECTATION);
 	assert_int_equal(replay.verdict_events[0], replay.steps[1].end);
 	assert_int_equal(replay.verdict_events[1], replay.events);

@@ -77,7 +77,7 @@ struct run_result {
 	uint32_t inert;
 	uint32_t remarks;    /* what real clusters do otherwise */
 	bool vacuous;        /* nothing was expected, and no client was told anything */
-	bool unheard;        /* no client was told anything, but expectations were checked */
+	bool unheard;        /* likewise, and no step starts a tracker */
 	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */
 	bool is_skipped;     /* likewise, but the verdict says why the backend cannot run it */
 	const char *stuck;   /* NULL: the run came to its end */

@@ -78,11 +78,11 @@ static void how_much_was_checked(void **state)
 	struct run_result result = result_of(&play, CLUSTER(2) STEPS START, (struct run_options){0});
 
 	(void)state;
-	assert_true(result.vacuous && !result.unheard);
+	assert_true(result.vacuous && result.unheard);
 	free_both(&play, &result);
 	result = result_of(&play, CLUSTER(2) STEPS STEP("{start: all, expect: {split_brain: false}}"),
 			   (struct run_options){0});
-	assert_true(!result.vacuous && result.unheard);
+	assert_true(!result.vacuous && !result.unheard);
 	assert_int_equal(result.expectations, 1);
 	free_both(&play, &result);
 }

@@ -91,19 +91,19 @@ def test_they_pass_and_lint_is_silent(program, directory):
     assert (lint.returncode, lint.stdout, lint.stderr) == (0, "", "")
 
 
-def test_one_remark_suggests_a_trackstart_step(program, directory, tmp_path):
+def test_one_remark_suggests_a_trackstart_step_if_nothing_is_checked(program, directory, tmp_path):
     """The step works when it is inserted at the suggested line."""
-    out = votesim(program, "run", "scenarios/rolling.yaml", cwd=directory).stdout
-    line, step = re.search(r"^remark  no client received a callback, so none was checked\. "
-                           r"To track changes, add this step after scenarios/rolling\.yaml:(\d+):\n +(- trackstart: .*)$", out, re.M).groups()
-    lines = FIRST["rolling"].splitlines()
+    lines = ["scenario: s", "cluster: {nodes: 3}", "steps:", "  - start: all", "  - crash: 1"]
+    (tmp_path / "s.yaml").write_text("\n".join(lines) + "\n")
+    assert "no client" not in votesim(program, "run", "-q", "s.yaml", cwd=tmp_path).stdout
+    out = votesim(program, "run", "--seeds", "1..4", "s.yaml", cwd=tmp_path).stdout
+    (line, step), = re.findall(r"^remark  in 4 runs no client received a callback, so none was checked\. "
+                               r"To track changes, add this step after s\.yaml:(\d+):\n +(- trackstart: .*)$", out, re.M)
     lines.insert(int(line), f"  {step}")
     (tmp_path / "s.yaml").write_text("\n".join(lines) + "\n")
     fixed = votesim(program, "run", "s.yaml", cwd=tmp_path)
-    assert fixed.returncode == 0 and "remark" not in fixed.stdout and " 8 callbacks checked" in fixed.stdout
-    together = votesim(program, "run", "scenarios", cwd=directory).stdout
-    assert together.count("no client received a callback") == 1 and "in 4 runs no client" in together
-    assert "no client" not in votesim(program, "run", "-q", "scenarios", cwd=directory).stdout
+    assert fixed.returncode == 0 and "remark" not in fixed.stdout and " 4 callbacks checked" in fixed.stdout
+    assert "no client" not in votesim(program, "run", "scenarios", cwd=directory).stdout
 
 
 def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):

@@ -38,7 +38,7 @@ static void expect_holds(struct sketch sketch)
 	assert_int_equal(result.failures, 0);
 	assert_int_equal(result.inert, 0);
 	assert_false(result.vacuous);
-	assert_int_equal(result.unheard, sketch.no_client);
+	assert_false(result.unheard);
 	assert_null(result.stuck);
 	run_result_free(&result);
 	scenario_free(&set);
