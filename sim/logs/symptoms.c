@@ -98,6 +98,8 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to parse node address '%s'", STATEMENT_BAD_ADDRESS},
 	{FROM_COROSYNC, FACT_STATEMENT, "^parse error in config: No interfaces defined", STATEMENT_NO_INTERFACES},
 	{FROM_COROSYNC, FACT_STATEMENT, "Another Corosync instance is already running", STATEMENT_ALREADY_RUNNING},
+	{FROM_SYSTEMD, FACT_STATEMENT, "corosync.service: Main process exited, code=exited, status=18/",
+	 STATEMENT_ALREADY_RUNNING},
 	{FROM_TOTEM, FACT_STATEMENT, "knet_handle_new failed:", STATEMENT_NO_KNET},
 	{FROM_TOTEM, FACT_STATEMENT, "cast) failed (non-critical): Operation not permitted", STATEMENT_SEND_DENIED},
 	{FROM_SYSTEMD, FACT_STATEMENT, "ConditionPathExists=/etc/corosync/corosync.conf", STATEMENT_NO_CONF},

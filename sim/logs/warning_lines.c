@@ -24,10 +24,10 @@ static const char *const *const level_names[] = {
 
 /* The journal and most syslog formats show no level for corosync and many other daemons. */
 static const char *const *const trouble_words =
-	LIST("error", "fail", "unable", "cannot", "n't ", " not ", " no ", "invalid", "incorrect", "wrong", "bad ",
-	     "denied", "refus", "reject", "timed out", "mismatch", "corrupt", "unexpected", "unknown", "unsupported",
-	     "missing", "exceed", " too ", "out of ", "abort", "assert", "fatal", "crash", "discard", "duplicate",
-	     "conflict", "split-brain", "warning");
+	LIST("error", "fail", "unable", "cannot", "n't ", "invalid", "incorrect", "wrong", "bad ", "denied", "refus",
+	     "reject", "timed out", "mismatch", "corrupt", "unexpected", "unknown", "unsupported", "missing",
+	     "exceed", " too ", "out of ", "abort", "assert", "fatal", "crash", "discard", "duplicate", "conflict",
+	     "split-brain", "warning");
 
 /* Pacemaker logs these as notices. */
 static const char *const *const agent_output = LIST("error output [", ":stderr [");

@@ -515,6 +515,7 @@ def test_fencing_is_an_effect(program, tmp_path):
     ("corosync[7]: parse error in config: Can't open logfile '/var/log/x/y' for reason: No such file", "refused its configuration.*open logfile"),
     ("[TOTEM ] knet_handle_new failed: File name too long (36)", "cannot set up knet"),
     ("[MAIN  ] Another Corosync instance is already running.", "another corosync is running"),
+    ("systemd[1]: corosync.service: Main process exited, code=exited, status=18/n/a", "another corosync is running"),
     ("[TOTEM ] sendmsg(ucast) failed (non-critical): Operation not permitted (1)", "the firewall on db1"),
     ("systemd[1]: Corosync was skipped because of an unmet condition check (ConditionPathExists=/etc/corosync/corosync.conf).", "its corosync.conf"),
     ("systemd[1]: Failed to start Corosync Cluster Engine.", "db1 failed to start corosync"),
@@ -689,3 +690,10 @@ def test_the_return_is_found_behind_many_other_lines(program: str, tmp_path: Pat
     flaps = [line for second in range(100, 3100, 2) for line in (down(second, 2, 1), up(second + 1, 2, 1))]
     text = report(program, tmp_path, log("db1", *LOSES_3, *flaps, *later(3200, GETS_3)))
     assert "rejoined 53 min later" in text and "it was cut off or paused" in text
+
+
+@pytest.mark.parametrize("message, is_trouble", [("0 node_id = 2, node_state = not set", False), ("Algorithm result vote is No change", False),
+                                                 ("Unable to frobnicate", True)])
+def test_a_negation_alone_makes_no_line_an_error(program, tmp_path, message, is_trouble):
+    (tmp_path / "qnetd.log").write_text(f"Mar 03 02:10:01 arbiter corosync-qnetd[700]: {message}\n")
+    assert ("logged a warning or error" in votesim(program, "diagnose", "qnetd.log", cwd=tmp_path).stdout) == is_trouble
