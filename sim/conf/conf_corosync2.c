@@ -50,8 +50,7 @@ static const struct {
 	const char *instead; /* NULL: the usual advice */
 } objections[] = {
 	{"for a multi-link configuration", NULL},
-	{"is too many configured interfaces",
-	 "write 'transport: knet' and remove rrp_mode: knet's links replace rings"},
+	{"is too many configured interfaces", "write 'transport: knet': knet's links replace rings"},
 	{"crypto_cipher & crypto_hash are only valid", "write 'transport: knet'"},
 	{"Invalid cipher type", "write 'crypto_cipher: aes256'"},
 	{"No valid name found for local host", NULL},

@@ -305,7 +305,7 @@ def test_in_short_names_what_the_settings_can_bring(pages, told):
     """Also where nothing that was tried shows it."""
     text = in_short(pages("three-downscale"))
     assert f"NOT RULED OUT with allow_downscale: 1{line_of('three-downscale', 'allow_downscale')}: this is a known hazard (H2)" in text
-    assert f"No {NONE_FOUND} in " in text
+    assert f"No {NONE_FOUND}" not in text
     assert [known["hazard"] for known in told("three-downscale")["hazards"]] == [2]
     assert "H2 (not triggered by the sequences tested): " in section(pages("three-downscale").stdout, "Split brain")
 

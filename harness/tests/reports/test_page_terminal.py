@@ -108,3 +108,10 @@ def test_the_summary_names_what_changes_who_boots_into_quorum(program, tmp_path,
 def test_a_device_without_votes_is_mentioned(program, tmp_path, nodes, votes):
     report = explore(program, tmp_path, conf(nodes, device=True, device_votes=votes, net={"algorithm": "lms"}), *SHALLOW)
     assert "The quorum device has no votes" in section(report.stdout, "Warnings")
+
+
+def test_a_typo_is_named_once_and_after_a_split_brain(program, tmp_path):
+    nodes = "".join(f"node {{\nnodeid: {n}\nring0_addr: 192.0.2.{n}\nvotes: 1\n}}\n" for n in (1, 2))
+    (tmp_path / "c.conf").write_text(f"totem {{\nversion: 2\n}}\nnodelist {{\n{nodes}}}\nquorum {{\nprovider: corosync_votequorum\ntwo_node: 1\n}}\n")
+    text = words(shown(program, tmp_path, "c.conf", *SHALLOW))
+    assert text.count("unknown setting") == 1 and text.index("SPLIT BRAIN") < text.index("unknown setting")

@@ -24,6 +24,11 @@ def fake_report():
     return render
 
 
+def test_the_brief_report_has_the_summary_and_the_recommendations(fake_report):
+    brief, whole = fake_report("brief"), fake_report("text")
+    assert whole.startswith(brief[:brief.index("Recommended changes")]) and len(brief.splitlines()) < 30 < len(whole.splitlines())
+
+
 def test_json_matches_the_schema(fake_report):
     report = json.loads(fake_report("json"))
     jsonschema.Draft202012Validator(strict("services")).validate(report)

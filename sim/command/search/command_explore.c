@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/command/cluster_file.h"
 #include "sim/command/search/command_page.h"
@@ -785,6 +786,7 @@ static int explore_services(struct explore_command *command)
 	services->events = command->options.depth;
 	services->jobs = command->options.jobs;
 	services->json = command->format == FORMAT_JSON;
+	services->is_brief = isatty(STDOUT_FILENO) && !command->verbose;
 	services->stop = interrupt_stops();
 	status = cluster_file_starts(command->path, &set.scenarios[0]);
 	if (status == 0)

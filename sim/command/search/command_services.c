@@ -254,15 +254,22 @@ static int save_services(const char *directory, struct outage_analysis *analysis
 
 /* ---- the report ---- */
 
+static struct doc_node *document_to_print(const struct services_command *command, struct services_output *output)
+{
+	if (output->with != NULL && !output->is_resumed)
+		return services_comparison(&output->now, output->with, output->changes);
+	if (command->is_brief)
+		return services_brief(&output->now, output->with);
+	return output->with != NULL ? services_document_resumed(&output->now, output->with)
+				    : services_document(&output->now);
+}
+
 static void print_services(const struct services_command *command, struct services_output *output)
 {
 	if (command->json) {
 		services_json(&output->now, output->with, output->changes, stdout);
 	} else {
-		struct doc_node *doc = output->with == NULL ? services_document(&output->now)
-				       : output->is_resumed
-					       ? services_document_resumed(&output->now, output->with)
-					       : services_comparison(&output->now, output->with, output->changes);
+		struct doc_node *doc = document_to_print(command, output);
 
 		doc_write_text(doc, wants_colour(1), stdout);
 		doc_free(doc);

@@ -19,7 +19,7 @@ struct services_command {
 	const char *option; /* the last of these options given (--report only if alone), or NULL */
 	enum outage_reach reach;
 	uint32_t events, seeds, jobs; /* 0: the default */
-	bool json;
+	bool json, is_brief;
 	const atomic_int *stop;
 };
 

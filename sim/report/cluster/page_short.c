@@ -153,7 +153,6 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 			     const char *definition)
 {
 	const struct exploration *exploration = &page->answer.ways.exploration;
-	bool is_in_doubt = page->conclusions.open_hazards;
 	const char *how_far = words_how_far(page, &page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
@@ -161,9 +160,8 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 			      exploration->stopped   ? "the search was interrupted"
 			      : exploration->dropped ? "the search reached the state or memory limit"
 						     : "the cluster is too large to test every failure");
-	else
-		doc_paragraph(section, is_in_doubt ? DOC_PLAIN : DOC_GOOD, "%sNo split brain%s was found %s.", lead,
-			      definition, how_far);
+	else if (!page->conclusions.open_hazards) /* their own sentence says that none was found */
+		doc_paragraph(section, DOC_GOOD, "%sNo split brain%s was found %s.", lead, definition, how_far);
 }
 
 static const char *cause_of(const struct page *page, uint32_t rule)
@@ -437,7 +435,6 @@ static void put_results(const struct page *page, const struct page_look *look, s
 		return;
 	}
 	outages_add_never_joining(page, section, "");
-	put_slips(page, section);
 	if (page_has_islands(page))
 		return;
 	put_wait_undone(page, section);
@@ -476,6 +473,8 @@ void page_put_short(const struct page *page, const struct page_look *look, struc
 		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
 	page_put_paste(page, section, "");
 	put_results(page, look, section);
-	if (look->stage != PAGE_SURVEYED)
-		put_watchdog(page, section);
+	if (look->stage == PAGE_SURVEYED)
+		return;
+	put_slips(page, section);
+	put_watchdog(page, section);
 }

@@ -80,14 +80,21 @@ static void print_read(const struct printer *printer)
 	print_settings(printer);
 }
 
-/* The warning about the watchdog is in the summary. */
+static bool is_in_summary(const struct conf *conf, const struct warning *warning)
+{
+	for (uint32_t i = 0; conf && i < conf->remark_count; i++)
+		if (conf->remark[i].weighs && strcmp(conf->remarks[i], warning->says) == 0)
+			return true;
+	return strcmp(warning->id, "watchdog") == 0;
+}
+
 static void print_warnings(const struct printer *printer)
 {
 	const struct page_settings *settings = &printer->page->settings;
 	struct doc_node *section = doc_section(printer->doc, "points", "Warnings");
 
 	for (uint32_t i = 0; i < settings->warning_count; i++)
-		if (strcmp(settings->warnings[i].id, "watchdog") != 0)
+		if (!is_in_summary(printer->page->scenario->conf, &settings->warnings[i]))
 			doc_item(section, DOC_WARNING, "!", "%s", settings->warnings[i].says);
 }
 

@@ -124,13 +124,10 @@ static void add_timeline(struct outage_analysis *analysis, struct doc_node *item
 static void add_advice(struct outage_analysis *analysis, struct doc_node *item, const struct outage_finding *finding)
 {
 	const struct outage_advice advice = advice_selected(analysis, finding);
-	const char *lack = describe_lack_of_advice(analysis, finding);
 
 	doc_paragraph(item, DOC_PLAIN, "Cause: %s", advice.text);
 	if (advice.query != NULL)
 		doc_command(item, 1, advice.query);
-	if (lack != NULL)
-		doc_paragraph(item, DOC_PLAIN, "%s", lack);
 	if (advice.setting == NULL)
 		return;
 	doc_paragraph(item, DOC_BOLD, "Recommended change: %s", advice.setting);
@@ -138,6 +135,24 @@ static void add_advice(struct outage_analysis *analysis, struct doc_node *item, 
 	doc_paragraph(item, DOC_PLAIN, "After (simulated): %s.", describe_trial(analysis, finding));
 	doc_paragraph(item, DOC_PLAIN, "To preview the whole report with it:");
 	doc_command(item, 1, services_try_command(analysis, &advice));
+}
+
+/* One sentence for all findings whose trials ended alike. */
+static void add_lack_of_advice(struct outage_analysis *analysis, struct doc_node *section, bool have_failed)
+{
+	const char *numbers = "", *sentence = NULL;
+
+	for (uint32_t i = 0; i < analysis->finding_count; i++) {
+		const char *lack = describe_lack_of_advice(analysis, &analysis->findings[i]);
+
+		if (lack == NULL || (analysis->findings[i].trial == ADVICE_FAILS) != have_failed)
+			continue;
+		numbers = analysis_format(analysis, "%s%s%u", numbers, sentence != NULL ? ", " : "", i + 1);
+		sentence = lack;
+	}
+	if (sentence != NULL)
+		doc_paragraph(section, DOC_PLAIN, "Finding%s %s: %s", strchr(numbers, ',') ? "s" : "", numbers,
+			      sentence);
 }
 
 static void add_findings_section(const struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
@@ -302,6 +317,8 @@ static struct doc_node *add_details(struct outage_analysis *analysis, struct doc
 		add_findings_section(analysis, doc, "Findings");
 		for (uint32_t i = 0; i < analysis->finding_count; i++)
 			add_finding(analysis, doc->last, i);
+		add_lack_of_advice(analysis, doc->last, true);
+		add_lack_of_advice(analysis, doc->last, false);
 		add_splits(analysis, doc);
 		doc_markup(doc_section(doc, "runs", "All runs"),
 			   "<div data-runs><noscript>The timelines need JavaScript.</noscript></div>");
@@ -329,6 +346,39 @@ struct doc_node *services_document_resumed(struct outage_analysis *current, stru
 	services_add_impact(current, doc, "Impact of each failure with the temporary states");
 	doc_paragraph(doc, DOC_BOLD, "The rest of this report is without the temporary states.");
 	return add_details(without, doc);
+}
+
+static bool is_first_to_recommend(struct outage_analysis *analysis, uint32_t number, const char *setting)
+{
+	for (uint32_t i = 0; i < number; i++) {
+		const char *other = advice_selected(analysis, &analysis->findings[i]).setting;
+
+		if (other != NULL && strcmp(other, setting) == 0)
+			return false;
+	}
+	return true;
+}
+
+struct doc_node *services_brief(struct outage_analysis *current, struct outage_analysis *without)
+{
+	struct outage_analysis *analysis = without != NULL ? without : current;
+	struct doc_node *doc = create_report(current);
+
+	add_summary(current, doc, without != NULL ? "Summary with the temporary states" : "Summary");
+	if (without != NULL)
+		add_summary(without, doc, "Summary without them");
+	add_findings_section(analysis, doc, "Recommended changes");
+	for (uint32_t i = 0, count = 0; i < analysis->finding_count; i++) {
+		const struct outage_finding *finding = &analysis->findings[i];
+		const char *setting = advice_selected(analysis, finding).setting;
+
+		if (setting != NULL && is_first_to_recommend(analysis, i, setting))
+			doc_paragraph(doc_numbered(doc->last, DOC_BOLD, ++count, "%s", setting), DOC_PLAIN,
+				      "This helps when %s. After (simulated): %s.", describe_cause(analysis, finding),
+				      describe_trial(analysis, finding));
+	}
+	doc_paragraph(doc, DOC_PLAIN, "-v adds the impact of each failure, the findings, and what was not tested.");
+	return doc;
 }
 
 /* ---- the comparison ---- */
@@ -408,5 +458,7 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 					describe_problem(changed, finding)),
 			   finding);
 	}
+	add_lack_of_advice(changed, doc->last, true);
+	add_lack_of_advice(changed, doc->last, false);
 	return doc;
 }

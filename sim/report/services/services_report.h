@@ -8,6 +8,8 @@
 /* ---- documents; the caller frees them with doc_free() ---- */
 
 struct doc_node *services_document(struct outage_analysis *analysis);
+/* For a terminal: the summary and the recommendations. `without` is as below, or NULL. */
+struct doc_node *services_brief(struct outage_analysis *current, struct outage_analysis *without);
 /* For a CIB with temporary states: a summary with them, then the full report without them. */
 struct doc_node *services_document_resumed(struct outage_analysis *current, struct outage_analysis *without);
 /* For --try: before and after. `changes` lists the arguments of --try. */

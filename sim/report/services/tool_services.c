@@ -24,8 +24,9 @@ int main(int count, char **arguments)
 		services_html(&now, &changed, "fencing", stdout);
 	} else {
 		struct doc_node *doc =
-			strcmp(arguments[1], "compare") == 0
-				? services_comparison(&now, &changed, "fencing")
+			strcmp(arguments[1], "compare") == 0 ? services_comparison(&now, &changed, "fencing")
+			: strcmp(arguments[1], "brief") == 0
+				? services_brief(&now, NULL)
 				: services_document(strcmp(arguments[1], "fenced") == 0 ? &changed : &now);
 
 		doc_write_text(doc, false, stdout);
