@@ -182,3 +182,9 @@ def test_the_reproduce_command_names_the_program_as_it_was_invoked(program, tmp_
     assert again.returncode == 1 and "step 0 start 1 2\n" in again.stdout and again.stderr == first.stderr
     page = (tmp_path / "page/index.html").read_text()
     assert json.loads(re.search(r'"commands": (\[.*?\]),', page).group(1)) == [command]
+
+
+@pytest.mark.parametrize("seeds, is_explained", [("--seeds=40", True), ("--seeds=39..40", False), ("--seed=40", False)])
+def test_one_seed_does_not_read_like_forty(program, directory, seeds, is_explained):
+    summary = votesim(program, "run", "-q", seeds, "scenarios/rolling.yaml", cwd=directory).stdout
+    assert ("only seed 40 (--seeds 1..40 runs that many)" in summary) == is_explained

@@ -589,6 +589,9 @@ void verdicts_end(struct verdicts *verdicts)
 		fprintf(out, "; %u not run", verdicts->not_run);
 	if (verdicts->skipped_by_tag)
 		fprintf(out, "; %u skipped by tag", verdicts->skipped_by_tag);
+	if (verdicts->only_seed > 1)
+		fprintf(out, "; only seed %llu (--seeds 1..%llu runs that many)",
+			(unsigned long long)verdicts->only_seed, (unsigned long long)verdicts->only_seed);
 	if (verdicts->daemons)
 		fprintf(out, "; on real corosync daemons%s%s", *verdicts->daemons ? ", version " : "",
 			verdicts->daemons);

@@ -27,9 +27,10 @@ struct verdicts {
 	uint32_t not_run;         /* set by the caller */
 	uint32_t skipped_by_tag;  /* likewise; not among those */
 	const char *job_failure;  /* likewise: why the job fails even if all runs pass; NULL: it does not */
+	uint64_t only_seed; /* likewise: --seeds gave just this one, which reads like a count if it is above 1 */
 	uint64_t callbacks, expectations;
 	uint64_t waived[WAIVERS_MAX];   /* checks, by row of check_waivers */
-	uint32_t unheard;               /* runs without a callback, though something was checked */
+	uint32_t unheard;               /* runs that check nothing, and have no tracker */
 	char *mend_unheard;             /* what would change that, for the first of them; owned until verdicts_end */
 	bool limits_told;               /* what the machine does not allow programs: once */
 	struct repeated_causes repeats; /* on a real core */
