@@ -100,6 +100,8 @@ static const char *for_text(struct reading *reading, const struct tree *tree, co
 
 	if (strcmp(what, TRUTHS) == 0)
 		return of_all_nodes(tree->text);
+	if (strstr(what, "to lists of nodes") != NULL && !tree->text[strspn(tree->text, DIGITS)])
+		return take_format(reading, ": list them, as in [1..%s]", tree->text);
 	if (strncmp(what, "a mapping with nodes", 20) == 0 && ends_with(tree, ".conf"))
 		return take_format(reading, ": write {corosync_conf: %s}", tree->text);
 	if (strstr(what, "list") != NULL && strstr(what, "groups") == NULL)
@@ -137,6 +139,8 @@ const char *advice_for(struct reading *reading, const struct tree *tree, const c
 		return take_format(reading, ": write \"${%.*s}\"", (int)strspn(variable, LETTERS DIGITS "_-."),
 				   variable);
 	}
+	if (tree->kind == TREE_SCALAR && tree->size > 0 && strstr(what, "list of substrings") != NULL)
+		return ": put it in brackets";
 	if (tree->kind == TREE_SCALAR && needs_no_quotes(tree))
 		return ": remove the quotes";
 	if (tree->kind == TREE_SCALAR && !tree->text_only && tree->size > 0 && tree->size < SHORT)

@@ -90,6 +90,11 @@ static const char *expectation_hint(const struct unknown *unknown)
 	const bool by_node = value->kind == TREE_MAP && value->count > 0;
 	const char *name = unknown->key;
 
+	if (by_node && value->count == 1 && is_among(value->items[0]->text, "output exit callbacks"))
+		return strchr(flow(reader, value), '$')
+			       ? NULL
+			       : take_format(&reader->reading, "write '%s: {$k: %s}'", value->items[0]->text,
+					     flow(reader, value->items[1]));
 	if (scenario_find_node(reader->scenario, name) >= 0)
 		return "write 'quorate: {$k: true}', or another expectation for that node";
 	name = strcmp(name, "votes") == 0 ? "total_votes" : name;
@@ -258,6 +263,9 @@ static struct key_hint table_hint(const struct unknown *unknown, bool may_be_mis
 					 .key = "quorate"};
 	if (words == &words_expect && is_among(unknown->key, "logs") && unknown->reader->scenario->program_count)
 		return rename_hint(unknown->reader, "output");
+	if (words == &words_step && tree_get(unknown->value, "steps") != NULL &&
+	    fits_vocabulary(&words_repeat, unknown->value))
+		return rename_hint(unknown->reader, "repeat");
 	if (words == &words_step || is_expectation)
 		hint.text = is_expectation ? expectation_hint(unknown) : setting_hint(unknown);
 	if (hint.text == NULL)

@@ -123,7 +123,8 @@ static void refuse_unused_fields(struct reading *reading, const struct matrix *m
 
 		if (!has_use(document, &(struct name_use){matrix, name, USE_FIELD, key->text}))
 			mistake(reading, key->at,
-				"matrix: the field %s is never used: ${%s.%s} does not appear in the scenario",
+				"matrix: the field %s is never used: ${%s.%s} does not appear in the scenario: use "
+				"it in a step, or remove it",
 				key->text, matrix->names[name], key->text);
 	}
 }

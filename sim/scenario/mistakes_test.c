@@ -370,7 +370,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - link: {from: 1, to: 1, up: false}\n"),
 	 "4:25: link: from and to are the same node, whose own packets can only be given a latency"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 2}\n"),
-	 "4:11: link: nothing to change: add loss, latency, mtu or up"},
+	 "4:11: link: nothing to change: add loss, latency, mtu or up, as in 'up: false'"},
 	{MISTAKE(HEAD "  - link: {from: 1, up: false}\n"),
 	 "4:11: link: missing endpoints: write 'from' and 'to', or, for both directions, between: [[1, 2], [3]]"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 2, loss: 101%}\n"),

@@ -30,6 +30,8 @@ static const char *program_advice(struct reading *reading, const char *key, cons
 			     : text_is_in(key, ends)      ? "KILL"
 							  : NULL;
 
+	if (strcmp(key, "log") == 0)
+		return "for its lines, write 'output' instead of 'log'; ";
 	if (strcmp(key, "start") == 0)
 		return take_format(reading, "to start it, write 'run: %s'; ", program);
 	return signal ? take_format(reading, "to signal it, write 'signal: {%s: %s}'; ", program, signal) : "";

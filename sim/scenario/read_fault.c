@@ -141,7 +141,8 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 	else if (field(&fields, "node") != NULL)
 		step->client = client_use(reader, &fields, step->fault_call);
 	else
-		mistake(&reader->reading, fields.map->at, "fault: missing key 'node' or 'program'");
+		mistake(&reader->reading, fields.map->at,
+			"fault: missing key 'node' or 'program': add one, as in 'node: all'");
 	read_fault_effect(reader, &fields, step);
 	step->fault_is_shared = field(&fields, "client") == NULL && !step->fault_programs.count;
 	read_fault_extent(reader, &fields, step);

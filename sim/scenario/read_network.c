@@ -280,5 +280,6 @@ void read_link(struct reader *reader, const struct tree *value, struct step *ste
 	step->link_has_up = field(&fields, "up") != NULL;
 	step->link_up = field_number(&fields, "up", false);
 	if (!step->link_has_loss && !step->link_has_latency && !step->link_has_up && !step->link_has_mtu)
-		mistake(&reader->reading, value->at, "link: nothing to change: add loss, latency, mtu or up");
+		mistake(&reader->reading, value->at,
+			"link: nothing to change: add loss, latency, mtu or up, as in 'up: false'");
 }

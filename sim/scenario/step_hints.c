@@ -287,14 +287,16 @@ static const char *awaited_yaml(const struct step_guess *guess)
 	struct reader *reader = guess->reader;
 	const char *time = guessed_time(guess) ? guessed_time(guess) : quantity(guess, guess->value, "s"),
 		   *conditions = "";
+	const struct tree *until = value_among(guess->arguments, "until condition"),
+			  *pairs = until ? until : guess->arguments;
 
 	if (!strstr(guess->word, "wait") && !is_among(guess->word, "until eventually"))
 		return NULL;
-	for (size_t i = 0; i < guess->arguments->count; i++)
-		if (!is_among(guess->arguments->items[2 * i]->text, TIME_KEYS " within"))
-			conditions = take_format(&reader->reading, "%s, %s: %s", conditions,
-						 flow(reader, guess->arguments->items[2 * i]),
-						 flow(reader, guess->arguments->items[2 * i + 1]));
+	for (size_t i = 0; pairs->kind == TREE_MAP && i < pairs->count; i++)
+		if (!is_among(pairs->items[2 * i]->text, TIME_KEYS " within"))
+			conditions =
+				take_format(&reader->reading, "%s, %s: %s", conditions,
+					    flow(reader, pairs->items[2 * i]), flow(reader, pairs->items[2 * i + 1]));
 	return take_format(&reader->reading, "expect: {within: %s%s}", time ? time : "30s",
 			   *conditions ? conditions : ", quorate: true");
 }
@@ -406,6 +408,9 @@ static const char *argument_hint(const struct unknown *unknown, const struct tre
 
 	if (arguments_of(verb) == NULL || !vocabulary_has(arguments_of(verb), unknown->key))
 		return NULL;
+	if (verb == VERB_RUN && pair[1]->size > 0 && is_among(unknown->key, "node"))
+		return take_format(&reader->reading, "remove it, and name the instance: 'run: %s@%s'",
+				   flow(reader, pair[1]), flow(reader, unknown->value));
 	if (pair[1]->kind == TREE_MAP || tree_is_null(pair[1]) || is_among(unknown->key, "node nodes") ||
 	    verb == VERB_RUN)
 		return take_format(&reader->reading,
@@ -432,6 +437,8 @@ struct key_hint step_hint(const struct unknown *unknown)
 		return rename_hint(reader, "after");
 	if (hint.text != NULL || (pair != NULL && (verb == NULL || strcmp(verb, "expect") != 0)))
 		return hint;
+	if (verb == NULL && tree_get(unknown->value, "call") != NULL)
+		verb = verb_of_arguments(unknown->value);
 	if (pair == NULL && value_among(unknown->map, ACTION_KEYS) != NULL)
 		hint = translated(unknown, NULL);
 	return hint.text != NULL || verb == NULL ? hint : translated(unknown, verb);
@@ -480,8 +487,13 @@ struct key_hint misused_verb_hint(const struct unknown *unknown)
 	if (value->kind == TREE_SCALAR && verb == VERB_PARTITION &&
 	    is_among(value->text, "halves randomhalves majority minority random one"))
 		return translated(unknown, "partition");
+	if (verb == VERB_WAIT && strstr(value->text, "quor") != NULL)
+		return translated(unknown, "wait");
+	if (verb == VERB_FAIL && value->size > 0 && !value->text[strspn(value->text, "0123456789")])
+		return translated(unknown, "crash");
 	if (value->kind != TREE_MAP || verb == VERB_COUNT || verb == VERB_NONE || verb == VERB_HEURISTICS ||
-	    (verb == VERB_SIGNAL && value->count == 1) || takes_arguments(arguments_of(verb), value))
+	    (verb == VERB_SIGNAL && (value->count == 1 || !value_among(value, "signal sig"))) ||
+	    takes_arguments(arguments_of(verb), value))
 		return none;
 	if ((verb == VERB_INJECT || verb == VERB_FAULT) && value_among(value, ACTION_KEYS) != NULL)
 		return translated(unknown, NULL);

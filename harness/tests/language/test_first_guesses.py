@@ -59,6 +59,13 @@ ACCEPTED = {
 
 # A guess, a part of its message, and the replacement that the message asks for.
 CORRECTED = [
+    *((steps(old), message, old, new) for old, message, new in [
+        ("wait: quorum", "write 'expect: {within: 30s, quorate: true}'", "expect: {within: 30s, quorate: true}"),
+        ("wait: {until: {members: 1..3}, timeout: 9}", "write 'expect: {within: 9s, members: 1..3}'", "expect: {within: 9s, members: 1..3}"),
+        ("fail: 3", "did you mean 'crash'?", "crash: 3"),
+        ("loop: {times: 2, steps: [restart: 1]}", "did you mean 'repeat'?", "repeat: {times: 2, steps: [restart: 1]}"),
+        ("error: {node: 1, call: getinfo, error: TRY_AGAIN}", "did you mean 'fault'?", "fault: {node: 1, call: getinfo, error: TRY_AGAIN}"),
+        ("expect: {members: 3}", "as in [1..3]", "expect: {members: [1..3]}")]),
     (NAME + "nodes: 3\n" + START, "write 'cluster: {nodes: 3}'", "nodes: 3", "cluster: {nodes: 3}"),
     (cluster("3"), "write 'cluster: {nodes: 3}'", "cluster: 3", "cluster: {nodes: 3}"),
     (THREE.replace(NAME, ""), "add 'scenario: my-test'", "cluster:", "scenario: my-test\ncluster:"),
