@@ -1,7 +1,9 @@
 """Ranges, a plain list for `members`, `output_exclude` and `fenced`."""
 
 import json
+import re
 import shutil
+from pathlib import Path
 
 import pytest
 
@@ -75,11 +77,11 @@ def test_output_exclude(call, steps, failure):
 @pytest.mark.full("Pacemaker")
 def test_fenced(call, tmp_path):
     need("pacemakerd", "pacemaker")
-    for name in "corosync.conf", "cib.xml":
-        shutil.copy(f"{ROOT}/scenarios/services/{name}", tmp_path)
+    shutil.copy(f"{ROOT}/scenarios/services/corosync.conf", tmp_path)
+    (tmp_path / "cib.xml").write_text(re.sub('<nvpair [^>]*"stonith-enabled"[^>]*>', "", Path(ROOT, "scenarios/services/cib.xml").read_text()))
     text = ("cluster: {corosync_conf: corosync.conf}\npacemaker: {cib: cib.xml, agents: stand-ins, fencing: votesim}\n"
-            "steps: [{start: all, expect: {fenced: [%s]}}, kill: 3, expect: {fenced: [%s]}, {wait: 1s, expect: {fenced: []}}]")
+            "steps: [{start: all, expect: {fenced: [%s]}}, crash: 2, expect: {fenced: [%s]}, {wait: 1s, expect: {fenced: []}}]")
     done = call(text % ("1", ""), "run", "--programs")
     assert done.stderr.count("FAILED") == 2 and "it fenced no node" in done.stderr and "Pacemaker fences no node" in done.stderr
     assert call(text % ("1", ""), "run", "--programs", "--update").returncode == 0
-    assert (tmp_path / "s.yaml").read_text().endswith(text % ("", "3"))
+    assert (tmp_path / "s.yaml").read_text().endswith(text % ("", "2"))
