@@ -183,7 +183,8 @@ void print_program_event(const struct scenario *scenario, const struct observati
 
 	put_printable(to, program->name ? program->name : "the command");
 	if (!program->instance_of) /* the name of an instance has its node */
-		(void)fprintf(to, " on node %s", node_called(scenario, event->node, id));
+		(void)fprintf(to, " on node %s",
+			      node_called(scenario, program->node == SERVER_INDEX ? SERVER_INDEX : event->node, id));
 	if (event->kind == OBSERVE_PROGRAM_LINE) {
 		(void)fputs(": ", to);
 		put_printable(to, event->text);
