@@ -68,10 +68,11 @@ def user(request, program):
         os.makedirs(home)
         os.chown(home, who.pw_uid, who.pw_gid)
 
-    def call(*arguments, before=()):
+    def call(*arguments, before=(), timeout=120):
         """before: a command for root, which runs what stands behind it."""
         command = [*before, *become, f"{folder}/votesim"] if before else f"{folder}/votesim"
-        return support.votesim(command, *arguments, cwd=folder, env={"PATH": os.environ["PATH"], "HOME": home}, **({} if before else as_user))
+        return support.votesim(command, *arguments, cwd=folder, env={"PATH": os.environ["PATH"], "HOME": home}, timeout=timeout,
+                               **({} if before else as_user))
 
     yield folder, call
     shutil.rmtree(folder)

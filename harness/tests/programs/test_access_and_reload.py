@@ -132,7 +132,8 @@ def test_a_corosync_conf_admits_by_name_and_may_name_users_of_another_host(progr
     assert votesim(program, "run", "--strict", "r", cwd=tmp_path).returncode == 0
 
 
-@pytest.mark.parametrize("uidgid, error", [({"uid": ["elsewhere"]}, "no user 'elsewhere'"), ({"gid": ["a\n}"]}, "a name such as"), ({"uid": -1}, "a name such as")])
+@pytest.mark.parametrize("uidgid, error", [({"uid": ["elsewhere"]}, "no user 'elsewhere'"), ({"gid": ["a\n}"]}, "a name such as"),
+                                           ({"uid": -1}, "a name such as")])
 def test_a_bad_uidgid_is_an_error(program, tmp_path, uidgid, error):
     done = attempt(program, tmp_path, [command("./ask")], cluster={"nodes": 1, "uidgid": uidgid})
     assert done.returncode == 2 and error in done.stderr, done.stderr

@@ -360,7 +360,7 @@ def failure(program: str, path: str) -> tuple[str, str]:
 
 @pytest.mark.parametrize("command, status, message", [
     (["nosuchprogram"], 127, "nosuchprogram: not found in PATH: /usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin"),
-    ("nosuchprogram", 127, "nosuchprogram: not found in PATH"),
+    ("nosuchprogram", 127, "nosuchprogram: not found in PATH: /usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin"),
     ("nosuchprogram 2>&1", 127, "/bin/sh: 1: nosuchprogram: not found"),
     (["./nowhere"], 127, "./nowhere: No such file or directory"),
     (["./ruby.rb"], 127, "./ruby.rb: bad interpreter: /opt/ruby9 does not exist"),

@@ -29,7 +29,8 @@ static void deny(unsigned call, unsigned short comparison, unsigned operand)
 		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM),
 	};
 
-	if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter}) != 0)
+	if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER,
+		  &(struct sock_fprog){sizeof filter / sizeof *filter, filter}) != 0)
 		_exit(2);
 }
 
