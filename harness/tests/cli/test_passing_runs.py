@@ -188,3 +188,9 @@ def test_the_reproduce_command_names_the_program_as_it_was_invoked(program, tmp_
 def test_one_seed_does_not_read_like_forty(program, directory, seeds, is_explained):
     summary = votesim(program, "run", "-q", seeds, "scenarios/rolling.yaml", cwd=directory).stdout
     assert ("only seed 40 (--seeds 1..40 runs that many)" in summary) == is_explained
+
+
+def test_the_summary_has_one_clause_for_known_behaviour(program):
+    done = votesim(program, "run", "-q", "hazards", "reload/nodelists-differ.yaml", "qdevice", cwd=f"{ROOT}/scenarios")
+    passed, checked, known = done.stdout.split("; ")
+    assert passed.endswith("all passed") and checked.endswith("checked") and known.endswith(" runs show known behaviour of corosync\n")
