@@ -8,6 +8,7 @@ import pytest
 
 from harness.support import ROOT, need
 
+from .client_programs import build_client
 from .machine_runs import write_scenario
 from .test_anything import BUILT, build
 
@@ -87,3 +88,15 @@ def test_a_daemon_outside_uidgid_is_denied(user):
     steps = [{"run": "app", "expect": {"within": "5s", "output": {"app": ["initialize: error 11"]}}}]
     write_scenario(Path(directory), steps, programs={"app": {"node": 1, "user": "daemon", "run": "./client"}})
     assert call("run", "--programs", "s.yaml").returncode == 0
+
+
+@pytest.mark.parametrize("redirection", ["9>run/lock", "9<run/lock"])
+def test_runs_do_not_compete_for_a_lock_in_the_working_directory(user, redirection):
+    directory, call = user
+    lock = Path(directory, "run/lock")
+    lock.parent.mkdir()
+    lock.touch()
+    lock.chmod(0o666)
+    script = f"exec {redirection}; flock -n 9 || kill -ABRT $$; exec {build_client(Path(directory), 'exits')}"
+    done = call("probe", "-j8", "--only", "corosync-*", "--", "sh", "-c", script)
+    assert done.returncode == 0, done.stderr

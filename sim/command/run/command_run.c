@@ -591,7 +591,8 @@ static int run_all(struct run_command *command, const struct collection *collect
 	struct batch batch = {
 		.scenarios = collection->runs,
 		.count = collection->run_count,
-		.jobs = command->jobs,
+		.jobs = command->source && command->source->runs_share_files(command->source->ctx) ? 1
+												   : command->jobs,
 		.options = command->options,
 		.done = scenario_run_done,
 		.ends_batch = command->source      ? command->source->ends_batch

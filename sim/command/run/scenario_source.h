@@ -22,6 +22,8 @@ struct scenario_source {
 	bool (*ends_batch)(const struct run_result *result);
 	/* After the runs, if none has failed. It completes "3 passed, but"; NULL: they are evidence. */
 	const char *(*missing_evidence)(void *ctx);
+	/* After collect(). True: the runs use the same files, so they must not overlap. */
+	bool (*runs_share_files)(void *ctx);
 };
 
 /* Returns the exit status. */

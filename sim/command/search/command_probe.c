@@ -20,9 +20,11 @@
 #include "sim/command/run/scenario_source.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/writing/fmt/fmt.h"
 #include "sim/writing/probe/client_scenarios.h"
+#include "sim/writing/probe/file_watch.h"
 #include "sim/writing/probe/portable_command.h"
 
 #define GRACE_MIN_NS (1000 * SCENARIO_MS)
@@ -38,6 +40,7 @@ struct probe_command {
 	struct scenario_set cluster;
 	struct absolute_scenario relocated; /* the cluster, with paths that are valid where the scenarios are */
 	struct client_survey survey;
+	bool uses_shared_files;
 	struct client_scenarios scenarios;
 	struct probe_findings findings;
 	struct probe_evidence evidence;
@@ -160,10 +163,38 @@ static void name_program(struct probe_command *command, const char *executable)
 	command->client.program.name = command->name;
 }
 
+static struct file_watch *watch_shared_directories(const struct probe_command *command)
+{
+	const struct scenario *cluster = command->client.cluster;
+	const char *base = command->directory ? command->directory : ".";
+	struct file_watch *watch = file_watch_open();
+
+	file_watch_add(watch, ".");
+	if (command->directory)
+		file_watch_add(watch, command->directory);
+	for (uint32_t i = 0; shared_directories_given(i); i++)
+		file_watch_add(watch, shared_directories_given(i));
+	for (uint32_t i = 0; i < cluster->program_count; i++) {
+		const char *own = cluster->programs[i].directory;
+		char *path = own ? text_format("%s/%s", *own == '/' ? "" : base, own) : NULL;
+
+		if (path)
+			file_watch_add(watch, path);
+		free(path);
+	}
+	return watch;
+}
+
+static bool runs_share_files(void *ctx)
+{
+	return ((const struct probe_command *)ctx)->uses_shared_files;
+}
+
 static int run_surveys(struct probe_command *command, const struct run_options *options,
 		       struct collection *collection)
 {
 	const struct client_survey *survey = &command->survey;
+	struct file_watch *watch = watch_shared_directories(command);
 	int status;
 
 	name_program(command, "");
@@ -179,6 +210,7 @@ static int run_surveys(struct probe_command *command, const struct run_options *
 	     moment < (command->client.is_repeated ? MOMENT_LEAVE : MOMENT_COUNT); moment++)
 		if (status == 0 && !survey->is_broken && !survey->has_runaway)
 			status = run_survey(command, moment, options, collection);
+	command->uses_shared_files = file_watch_close(watch);
 	return status;
 }
 
@@ -356,8 +388,9 @@ static int check_argument(const char *argument, int number)
 int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.client.program = {.grace_ns = CLIENT_GRACE_NS}};
-	const struct scenario_source source = {COMMAND_PROBE, &command,       parse_probe_option, collect_runs,
-					       merge_results, print_verdicts, run_has_runaway,    missing_evidence};
+	const struct scenario_source source = {COMMAND_PROBE,   &command,         parse_probe_option,
+					       collect_runs,    merge_results,    print_verdicts,
+					       run_has_runaway, missing_evidence, runs_share_files};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)
