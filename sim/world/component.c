@@ -416,14 +416,27 @@ static bool has_one_way_path(const struct world *world, uint32_t words, const ui
 	return false;
 }
 
-/* Do packets get from one node to another only through a third? Then a token may go round where messages do not. */
+/* Does a one-way path have a way back through other nodes? Then a token may go round where messages do not. */
 static bool has_detour(const struct world *world, uint32_t words, const uint64_t *part)
 {
-	EACH_IN(words, part, node)
-	for (uint32_t other = 0; other < world->node_count; other++)
-		if (set_has(heard_by(world, words, node), other) &&
-		    set_lacks_any(words, heard_by(world, words, node), heard_by(world, words, other)))
-			return true;
+	uint64_t *unreached = reach_scratch(world, words, SET_CLIQUE),
+		 *unvisited = reach_scratch(world, words, SET_REST);
+
+	EACH_IN(words, part, from)
+	{
+		memcpy(unreached, part, words * sizeof *part);
+		memcpy(unvisited, part, words * sizeof *part);
+		for (uint32_t node = from; node != NONE;) {
+			if (set_has(heard_by(world, words, node), from) &&
+			    !set_has(heard_by(world, words, from), node))
+				return true;
+			set_subtract(words, unreached, heard_by(world, words, node));
+			set_assign(unvisited, node, false);
+			node = set_next(words, unvisited, 0);
+			while (node != NONE && set_has(unreached, node))
+				node = set_next(words, unvisited, node + 1);
+		}
+	}
 	return false;
 }
 
@@ -449,9 +462,9 @@ static enum cut_kind kind_of_cut(const struct world *world, uint32_t words, cons
 	if (unheard == NONE)
 		return CUT_NONE;
 	if (!is_intransitive(world, words, part))
-		return has_detour(world, words, part)         ? CUT_TANGLED
-		       : has_one_way_path(world, words, part) ? CUT_RESTLESS
-							      : CUT_NONE;
+		return !has_one_way_path(world, words, part) ? CUT_NONE
+		       : has_detour(world, words, part)      ? CUT_TANGLED
+							     : CUT_RESTLESS;
 	if (!has_one_way_path(world, words, part))
 		return world->lossy ? CUT_TANGLED : CUT_PARTIAL;
 	if (unheard == SEVERAL || world->lossy || !stops_token(world, words, part))
