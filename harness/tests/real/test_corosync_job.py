@@ -143,7 +143,7 @@ def test_a_faulty_client_library_fails_and_its_call_is_named(program, tmp_path, 
     (libraries.WRONG_LOCAL_NODE.write, 0, "no change.\n1 unchanged"),
 ], ids=["new", "inherited"])
 def test_the_workload_compares_the_other_libraries(program, tmp_path, executable, parent, status, words):
-    done = Job(program, tmp_path, executable, parent, libraries.WRONG_LOCAL_NODE.write).step(WORKLOAD_STEP, DAEMON_RUNS=1)
+    done = Job(program, tmp_path, executable, parent, libraries.WRONG_LOCAL_NODE.write).step(WORKLOAD_STEP, DAEMON_RUNS=3)
     assert done.returncode == status and words in done.stdout, done.stdout
 
 
