@@ -7,7 +7,7 @@
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
 
-struct parse_job {
+struct edit_parse_job {
 	struct reading reading;
 	struct conf *conf;
 	const char *text;
@@ -15,7 +15,7 @@ struct parse_job {
 
 static void run_parse_job(void *context)
 {
-	struct parse_job *job = context;
+	struct edit_parse_job *job = context;
 	const size_t size = strlen(job->text);
 
 	job->conf->text = take_text(&job->reading, job->text, size);
@@ -26,12 +26,12 @@ struct parsed_conf *conf_parse(const char *text, uint32_t capacity)
 {
 	struct parsed_conf *parsed = allocate(1, sizeof *parsed);
 	char message[256];
-	struct parse_job job = {.reading = {.path = "corosync.conf",
-					    .variant = "",
-					    .message = message,
-					    .message_size = sizeof message},
-				.conf = &parsed->conf,
-				.text = text};
+	struct edit_parse_job job = {.reading = {.path = "corosync.conf",
+						 .variant = "",
+						 .message = message,
+						 .message_size = sizeof message},
+				     .conf = &parsed->conf,
+				     .text = text};
 	bool is_parsed;
 
 	parsed->conf = (struct conf){.capacity = capacity, .versions = COROSYNC_SIMULATED, .totem = TOTEM_DEFAULTS};

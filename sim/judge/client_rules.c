@@ -509,7 +509,9 @@ void client_exit_report(const struct judge *judge, enum verb verb)
 	else
 		say(came, "exit status %u", status);
 	judge_say_variant(judge, RULE_CLIENT_CRASH, verb, judge->seen->node, judge->seen->client,
-			  "libvotequorum does not crash its client", came);
+			  is_of_libquorum(judge, judge->seen->client) ? "libquorum does not crash its client"
+								      : "libvotequorum does not crash its client",
+			  came);
 }
 
 static void follow_monitor(const struct judge *judge, uint32_t program)

@@ -104,7 +104,7 @@ def test_every_key_of_every_mapping_is_documented(vocabulary):  # noqa: F811
     assert sorted(documented("call_keys")) == sorted(COMMON)
     assert {name: sorted(keys) for name, keys in documented_calls().items()} == \
         {name: sorted(set(mappings[name]) - set(COMMON)) for name in calls}
-    assert sorted(documented("fault")) == sorted(set(mappings["fault"]) - set(COMMON) | {"node"})  # there it can also mean programs
+    assert sorted(documented("fault")) == sorted(set(mappings["fault"]) - set(COMMON) | {"node", "library"})  # there they also apply to programs
     assert sorted(documented("reply")) == sorted(set(mappings["reply"]) - set(mappings["info"]))
     assert sorted(documented("step") + calls) == sorted({*mappings["step"], "isolate"})  # the parser rewrites isolate to partition
     assert sorted(documented("sometimes") + documented("always")) == sorted(mappings["sometimes"])

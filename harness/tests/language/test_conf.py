@@ -220,7 +220,7 @@ def test_utf_16_is_named(program, tmp_path, command):
     ("two_nodes: 1", "corosync ignores the unknown setting 'two_nodes' in quorum. Did you mean 'two_node'?"),
     ("last_man_standing: 1;last_man_standing_window: 20", "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s."),
 ])
-def test_a_typo_that_changes_the_cluster_is_reported_first(program, tmp_path, quorum, message):
+def test_a_typo_that_changes_the_cluster_is_in_the_summary(program, tmp_path, quorum, message):
     """Every command that shows the cluster's behaviour prints the warning."""
     (tmp_path / "corosync.conf").write_text(conf(quorum=quorum))
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps:\n  - start: all\n")
@@ -229,6 +229,8 @@ def test_a_typo_that_changes_the_cluster_is_reported_first(program, tmp_path, qu
         done = subprocess.run([program, command, name], cwd=tmp_path, capture_output=True, text=True, check=False)
         return " ".join(done.stdout.split())
 
-    assert f"Summary Line {17 + len(quorum.split(';'))}: {message}" in output("explore", "corosync.conf")
+    report = output("explore", "corosync.conf")
+    assert report.index("Summary") < report.index(f"Line {17 + len(quorum.split(';'))}: {message}") < report.index("Configuration")
+    assert report.count(message) == 1
     assert message in output("run", "s.yaml")
     assert message in output("lint", "s.yaml")

@@ -156,14 +156,14 @@ def test_sound_clients(program, tmp_path, client):
     ("supervisor", "RESPAWNS_HOT", ["hot-retry"], ["hot-retry"]),
     ("glib_loop", "KEEPS_WATCH", ["spin"], []),
     ("glib_loop", "TRACKS_ONCE", ["deaf"], []),
-    ("glib_loop", "ASSUMES_QUORUM", ["needs_quorum"], []),
+    ("glib_loop", "ASSUMES_QUORUM", ["deaf", "needs_quorum"], []),
     ("glib_loop", "ONE_ATTEMPT", ["deaf"] * 3, []),
     ("qb_loop", "WATCHES_ONE", ["unread", "deaf"], []),
     ("qb_loop", "DROPS_WATCH", ["deaf"], []),
     ("asks", "LEAKS_ON_ERROR", ["leak"], []),
     ("asks", "LEAKS_QUERIES", ["leak"], []),
     ("asks", "AWAITS_CHANGE", ["no-resume"], []),
-    ("asks", "DEADLOCKS", ["unread"], []),
+    ("asks", "DEADLOCKS", ["unread", "no-resume"], []),
 ])
 def test_faulty_clients(program, tmp_path, client, defect, failures, warnings):
     done = probe(program, tmp_path, [build_client(tmp_path, client, defect)], *ROLES.get(client, []))

@@ -69,7 +69,7 @@ def test_arrows_point_one_way():
                      "sim/scenario/step_visitor.h", "sim/scenario/program_faults.h", "sim/scenario/expect_keys.h", "sim/base/xxhash.h", "sim/base/text.h",
                      # the formats of what real daemons and their clients report
                      "sim/world/log_flags.h", "sim/world/real/daemon_log.h", "sim/world/real/daemon_settings.h", "sim/world/real/daemon_spin.h",
-                     "sim/world/real/totem_event.h", "sim/world/real/workload_protocol.h")
+                     "sim/world/real/totem_event.h", "sim/world/request_event.h", "sim/world/real/workload_protocol.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path
 
 

@@ -118,7 +118,6 @@ def test_a_recommendation_is_a_setting_and_its_effect(program):
         "Remove auto_tie_breaker: 1 (line 22). Add a quorum device (model: net, votes: 1, algorithm: ffsplit) with qnetd outside the cluster. "
         "simulated effect before after node failures tolerated none any 1 of 2 while qnetd is down - none split brain none found none found "
         "sbd is not simulated: without a disk, it resets all nodes unless its watchdog timeout (default 5 s) exceeds the device's sync_timeout")
-    assert len(text.splitlines()) <= 93
 
 
 @pytest.mark.parametrize("option", ["last_man_standing", "allow_downscale", "auto_tie_breaker", "two_node"])

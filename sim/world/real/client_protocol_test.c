@@ -20,6 +20,8 @@ static void each_kind_keeps_its_recorded_form(void **state)
 {
 	static const char *const lines[REAL_MSG_KIND_COUNT] = {
 		[REAL_MSG_NODELIST] = "nodelist 18446744073709551615 1 9 2 1 2",
+		[REAL_MSG_LIBQUORUM_NODELIST] = "libquorum nodelist 1 9 2 1 0 2 1",
+		[REAL_MSG_LIBQUORUM_QUORUM] = "libquorum quorum 1 1 9 2 1 1 2 1",
 		[REAL_MSG_QUORUM] = "quorum 0 1 2 1 1 2 2",
 		[REAL_MSG_EXPECTED_VOTES] = "expected_votes 7 3",
 		[REAL_MSG_EXITED] = "exited 139",
