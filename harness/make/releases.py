@@ -48,18 +48,24 @@ def host_archive() -> str:
     raise NoPackage("no apt source of this host is a Debian archive")
 
 
-def download(suite: str, directory: str) -> list[str]:
-    """The paths of corosync's package and of those of its libraries. Raises NoPackage."""
+def download(suite: str, architecture: str, names: list[str], directory: str) -> list[str]:
+    """The paths of these packages and of their dependencies. Raises NoPackage."""
     sources = f"{directory}/sources.list"
     with open(sources, "w", encoding="utf-8") as file:
         file.write(f"deb {host_archive()} {suite} main\n")
-    architecture = subprocess.run(["dpkg", "--print-architecture"], capture_output=True, text=True, check=True).stdout.strip()
     options = [f"-oDir::Etc::SourceList={sources}", "-oDir::Etc::SourceParts=-", "-oAPT::Default-Release=", "-oAcquire::Retries=2",
                *(f"-oAcquire::IndexTargets::deb::{index}::DefaultEnabled=false" for index in ("DEP-11", "Contents-deb", "CNF"))]
     prepare(directory)
     apt(architecture, directory, "update", "--error-on=any", options=options)
-    apt(architecture, directory, "install", "--download-only", "--no-install-recommends", "--yes", "corosync", options=options)
-    return [path for path in sorted(glob.glob(f"{directory}/cache/archives/*.deb")) if os.path.basename(path).startswith(UNPACKED)]
+    apt(architecture, directory, "install", "--download-only", "--no-install-recommends", "--yes", *names, options=options)
+    return sorted(glob.glob(f"{directory}/cache/archives/*.deb"))
+
+
+def download_corosync(suite: str, directory: str) -> list[str]:
+    """The paths of corosync's package and of those of its libraries. Raises NoPackage."""
+    host_archive()  # without apt there is no dpkg either
+    architecture = subprocess.run(["dpkg", "--print-architecture"], capture_output=True, text=True, check=True).stdout.strip()
+    return [path for path in download(suite, architecture, ["corosync"], directory) if os.path.basename(path).startswith(UNPACKED)]
 
 
 def unpack(packages: list[str], root: str) -> None:
@@ -81,7 +87,7 @@ def tree(suite: str = NEWEST_PINNED.suite) -> str:
         if not os.path.isdir(root):
             os.makedirs(parent, exist_ok=True)
             with tempfile.TemporaryDirectory(dir=parent) as scratch:
-                unpack(download(suite, scratch), f"{scratch}/root")
+                unpack(download_corosync(suite, scratch), f"{scratch}/root")
                 os.rename(f"{scratch}/root", root)
     return root
 

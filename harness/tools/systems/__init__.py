@@ -1,7 +1,7 @@
 """Tests votesim on fresh Debian systems: the commands that users run, the unmodified sample jobs of reports/ci, and the files of `make dist`.
 
-usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml, debian-11/dist and so on
-                                                      (default: all); here: this host, as it is
+usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml, debian-11/dist and so on;
+                                                      arm64, rhel-8 (default: all); here: this host, as it is
 
 A sample job runs twice: without a cache, and on another fresh system with the cache that it left. `dist` needs build/dist.
 The results of real programs, of Pacemaker and of the services report must be the same on all systems. The last lines of a failed part are
@@ -52,6 +52,7 @@ apt-get install -y -q --no-install-recommends corosync libvotequorum-dev pacemak
 python3 -m pytest -q --fail-on-skip harness/tests/pacemaker/test_recommendations.py harness/tests/programs/test_doctor.py
 {COMPARED_COMMANDS}"""
 HERE = "here"
+OTHER_SYSTEMS = {"arm64": [sys.executable, "-m", "harness.tools.systems.arm64"], "rhel-8": [f"{ROOT}/harness/tools/systems/rhel-8.sh"]}
 MAKE_TEST = """\
 set -e
 apt-get update -q
@@ -63,6 +64,8 @@ make test
 def commands(part: str) -> list[list[str]]:
     """Each runs on a fresh system."""
     system, _, name = part.partition("/")
+    if part in OTHER_SYSTEMS:
+        return [OTHER_SYSTEMS[part]]
     if part == HERE:
         return [["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]]
     texts = {"": [FULL_CHECK], "make-test": [MAKE_TEST], "dist": [scripts.DOWNLOADS]}.get(name) or [scripts.job(name, False), scripts.job(name, True)]
@@ -118,7 +121,7 @@ def is_same(outputs: dict[str, str]) -> bool:
 def main() -> int:
     """Runs every part, even after a failure."""
     all_parts = [*BUILD_SYSTEMS, *(f"{system}/{name}" for system in BUILD_SYSTEMS for name in ["make-test", *scripts.USERS]),
-                 *(f"{system}/dist" for system in RELEASES)]
+                 *(f"{system}/dist" for system in RELEASES), *OTHER_SYSTEMS]
     parts = sys.argv[1:] or all_parts
     unknown = [part for part in parts if part not in [HERE, *all_parts]]
     if unknown:

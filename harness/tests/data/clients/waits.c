@@ -26,7 +26,7 @@ static int has(const char *name)
 static void on_signal(int number)
 {
 	if (has("calls-in-handler"))
-		votequorum_trackstop(handle);
+		votequorum_trackstop(handle); /* NOLINT(bugprone-signal-handler): real clients do */
 	is_ending = number;
 }
 
