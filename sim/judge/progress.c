@@ -520,7 +520,7 @@ static bool note_instance(const struct judge *judge, uint32_t program)
 	if (judge->seen->kind == OBSERVE_PROGRAM_ENDED)
 		instance->status = (uint32_t)judge->seen->number;
 	if (is_end_of_instance(judge))
-		instance->life = life_after_exit(judge, program);
+		instance->life = (uint16_t)life_after_exit(judge, program);
 	return judge->seen->kind == OBSERVE_PROGRAM_STARTED || is_end_of_instance(judge);
 }
 

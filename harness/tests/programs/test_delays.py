@@ -51,8 +51,9 @@ def test_delayed_can_fail(program, tmp_path, call, step, words):
 
 @pytest.mark.parametrize("library, command", [("cmap", "corosync-cmapctl -g totem.version"), ("cfg", "corosync-cfgtool -R"), ("cpg", "corosync-cpgtool")])
 def test_an_error_reaches_another_library_only_by_its_name(program, tmp_path, library, command):
+    steps = [{"run": "app"}, {"wait": "1s", "expect": {"exit": {"app": "any"}}}]
     for keys in {"library": library}, {"library": library, "nth": 2}, {}:
-        done = run(program, tmp_path, command, keys | {"error": "NO_MEMORY"}, [{"run": "app"}, {"wait": "1s", "expect": {"exit": {"app": "any"}}}], "--trace", "t")
+        done = run(program, tmp_path, command, keys | {"error": "NO_MEMORY"}, steps, "--trace", "t")
         assert bool(re.search(r"CS_ERR_NO_MEMORY|\b8\b[.)]?\"", (tmp_path / "t").read_text())) == bool(keys), (tmp_path / "t").read_text()
         assert ("unused-fault" in done.stdout) == (not keys)
 

@@ -58,7 +58,8 @@ def test_a_scenario_brings_its_programs(program, tmp_path, client):
     def with_peer(run):
         programs = {"variants": {"node": "all", "boot": True, "run": run}, "other": {"node": 1, "run": "true"}}
         (tmp_path / "in/c.yaml").write_text(json.dumps({"scenario": "c", "cluster": {"nodes": 3}, "programs": programs, "steps": [{"start": "all"}]}))
-        return probe(program, tmp_path, ["sh", "-c", f"sleep 1; test -e /run/ready && exec {client}"], "--strict", "-o", "out", "--only", "[cfln]*", "in/c.yaml")
+        command = ["sh", "-c", f"sleep 1; test -e /run/ready && exec {client}"]
+        return probe(program, tmp_path, command, "--strict", "-o", "out", "--only", "[cfln]*", "in/c.yaml")
 
     (tmp_path / "in").mkdir()
     (tmp_path / "in/peer").write_text("touch /run/ready; exec sleep 9999")

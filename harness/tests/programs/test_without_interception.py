@@ -26,7 +26,7 @@ def preloading(program, directory):
 
 
 @pytest.mark.parametrize("row", [pytest.param(row, id=row[1], marks=[pytest.mark.full("ten seconds for a loop without calls")] * (row[1] == "BUSY_WAITS"))
-                                 for row in rules.test_each_rule_tells_a_defect_from_its_fix_behind_a_shell.pytestmark[0].args[1]])
+                                 for row in rules.DEFECTS])
 def test_each_rule(preloading, tmp_path, row):
     rules.test_each_rule_tells_a_defect_from_its_fix_behind_a_shell(preloading, tmp_path, *row)
 

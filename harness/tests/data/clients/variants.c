@@ -74,7 +74,8 @@ static void on_peer_gone(void)
 		votequorum_trackstop(handle);
 }
 
-static void on_nodelist(votequorum_handle_t h, uint64_t context, votequorum_ring_id_t id, uint32_t count, uint32_t *ids)
+static void on_nodelist(votequorum_handle_t h, uint64_t context, votequorum_ring_id_t id, uint32_t count,
+			uint32_t *ids)
 {
 	ring = id;
 	has_new_ring = 1;
@@ -90,7 +91,8 @@ static void on_nodelist(votequorum_handle_t h, uint64_t context, votequorum_ring
 		on_peer_gone();
 }
 
-static void on_quorum(votequorum_handle_t h, uint64_t context, uint32_t quorate, uint32_t count, votequorum_node_t *nodes)
+static void on_quorum(votequorum_handle_t h, uint64_t context, uint32_t quorate, uint32_t count,
+		      votequorum_node_t *nodes)
 {
 	must_ask |= has_new_ring || !has("needs-nodelist");
 	has_new_ring = 0;
@@ -142,7 +144,8 @@ static int subscribe(void)
 		return 0;
 	if (has("device") && votequorum_qdevice_register(handle, "disk") != CS_OK)
 		return 0;
-	if (!has("asks-for-nobody") && votequorum_trackstart(handle, 0, wants_ring ? CS_TRACK_CHANGES : CS_TRACK_CHANGES_ONLY) != CS_OK)
+	if (!has("asks-for-nobody") &&
+	    votequorum_trackstart(handle, 0, wants_ring ? CS_TRACK_CHANGES : CS_TRACK_CHANGES_ONLY) != CS_OK)
 		return 0;
 	if (has("flaps"))
 		return 0;
@@ -158,7 +161,8 @@ static int wants_role(void)
 
 static void serve(void)
 {
-	const int ticks = has("slow") || has("tires") || has("device") || has("asks-for-nobody") || has("fails-calls");
+	const int ticks =
+		has("slow") || has("tires") || has("device") || has("asks-for-nobody") || has("fails-calls");
 	struct pollfd events = {.events = POLLIN};
 
 	if (has("drops-root") && (setgid(65534) != 0 || setuid(65534) != 0))
@@ -184,7 +188,8 @@ static void serve(void)
 
 int main(int argc, char **argv)
 {
-	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = on_quorum, .votequorum_nodelist_notify_fn = on_nodelist};
+	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = on_quorum,
+					    .votequorum_nodelist_notify_fn = on_nodelist};
 	const struct sigaction fatal = {.sa_handler = on_fatal_signal, .sa_flags = SA_NODEFER};
 
 	habits = argv + 1;

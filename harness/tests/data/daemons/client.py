@@ -15,16 +15,16 @@ libquorum = ctypes.CDLL("libquorum.so.5")
 
 
 @ctypes.CFUNCTYPE(None, ctypes.c_uint64, ctypes.c_uint32, ctypes.c_uint64, ctypes.c_uint32, ctypes.c_void_p)
-def quorum_changed(_handle, quorate, _ring, _count, _members):
+def quorum_changed(_handle: int, quorate: int, _ring: int, _count: int, _members: int) -> None:
     logging.info("serving" if quorate else "suspended")
 
 
-def call(name, *arguments):
+def call(name: str, *arguments: object) -> None:
     if (result := getattr(libquorum, f"quorum_{name}")(*arguments)) != CS_OK:
         raise ConnectionError(f"{name}: error {result}")
 
 
-def follow():
+def follow() -> None:
     handle, fd = ctypes.c_uint64(), ctypes.c_int()
     call("initialize", ctypes.byref(handle), ctypes.byref(quorum_changed), ctypes.byref(ctypes.c_uint32()))
     with contextlib.ExitStack() as cleanup:
@@ -35,7 +35,7 @@ def follow():
             call("dispatch", handle, CS_DISPATCH_ALL)
 
 
-def shut_down(_number, _frame):
+def shut_down(_number: int, _frame: object) -> None:
     logging.info("shutting down")
     sys.exit()
 
