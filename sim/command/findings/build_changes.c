@@ -10,6 +10,7 @@
 #include "sim/command/backend/uncompared.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
+#include "sim/stage/corosync_path.h"
 
 #define MUCH_FACTOR 2u /* by which something must be rarer or more frequent */
 #define LISTED_MAX 10u /* without -v */
@@ -269,11 +270,21 @@ static const char *build_path(const struct build_changes *changes, enum compared
 	return changes->daemons[which] ? changes->daemons[which] : real_core_path(real_core_option_build(which));
 }
 
+static FILE *open_build(const struct build_changes *changes, enum compared_build which)
+{
+	const char *path = build_path(changes, which);
+	char installed[PATH_MAX];
+
+	/* --real without a path names the installed daemon. */
+	if (changes->daemons[which] && !strchr(path, '/') && corosync_path_installed(installed))
+		path = installed;
+	return fopen(path, "re");
+}
+
 /* As after a forgotten rebuild. With --real, equal executables in two places may still load different libraries. */
 static bool are_builds_identical(const struct build_changes *changes)
 {
-	FILE *base = fopen(build_path(changes, BASE_BUILD), "re"),
-	     *changed = fopen(build_path(changes, CHANGED_BUILD), "re");
+	FILE *base = open_build(changes, BASE_BUILD), *changed = open_build(changes, CHANGED_BUILD);
 	bool is_equal = base && changed;
 
 	for (int byte = 0; is_equal && byte != EOF;) {
