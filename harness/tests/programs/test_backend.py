@@ -154,7 +154,7 @@ def test_each_node_is_a_separate_machine():
     show = "hostname; id -u; ls /run; touch /run/mine; ls /dev/shm; cat /proc/1/comm; ls -d /proc/[0-9]* | wc -l"
     lines = run_backend("--", "sh", "-c", show, "--", "sh", "-c", show)
     for node in (0, 1):
-        assert output_of(lines, node)[:5] == [f"node{node + 1}", "0", "lock", "votesim", "votesim-node"]
+        assert output_of(lines, node)[:6] == [f"node{node + 1}", "0", "lock", "systemd", "votesim", "votesim-node"]
 
 
 def test_a_node_reaches_its_own_addresses_and_nothing_outside():

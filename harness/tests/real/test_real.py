@@ -335,7 +335,7 @@ def test_real_devices_that_fail_are_restarted(program):
     """As by systemd, up to its start limit; the same as for simulated devices."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-reloads.yaml")
-    assert done.returncode == 0 and "7 runs of 1 file: all passed" in done.stdout, done.stdout
+    assert done.returncode == 0 and "8 runs of 1 file: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")

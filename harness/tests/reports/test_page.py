@@ -409,7 +409,8 @@ def test_a_defect_names_the_settings_that_it_takes(pages, told):
 
 def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
     text = conf(2).replace("nodeid: 2", "nodeid: 2\n        quorum_vote: 3")
-    assert f"! Line {line_in(text, 'quorum_vote')}: " in section(explore(program, tmp_path, text).stdout, "Warnings")
+    page, said = explore(program, tmp_path, text), f"Line {line_in(text, 'quorum_vote')}: "
+    assert said in in_short(page) and " ".join(page.stdout.split()).count(said) == 1
 
 
 # ---- the quorum device --------------------------------------------------------------------------------------------
@@ -678,7 +679,7 @@ def test_a_comparison_tells_defects_in_words_and_how_far_was_looked(program, des
     page = votesim(program, "explore", "four-wait.conf", "--compare", "three-downscale.conf", cwd=desk).stdout
     split = " ".join(section(page, "Split brain").split())
     assert f"A: No {NONE_FOUND} in any sequence of failures and recoveries." in split
-    assert f"(H2), but none of the sequences tested triggers it in this cluster. B: No {NONE_FOUND} in any sequence of failures and recoveries." in split
+    assert split.endswith("(H2), but none of the sequences tested triggers it in this cluster.") and f"B: No {NONE_FOUND}" not in split
     assert "(I2)" not in page
     assert "Members of one partition can disagree about quorum." in " ".join(section(page, "Other rule violations").split())
 
