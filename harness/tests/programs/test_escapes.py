@@ -54,7 +54,9 @@ def test_a_program_with_other_ids_stays_inside(program, tmp_path, command, ids):
     if "setcap" in command:
         need("setcap", "libcap2-bin")
     done = shell(program, tmp_path, f"cp {probes()} /tmp/p; cp {probes('-static')} /tmp/static; {command}")
-    assert (done.stdout, done.stderr) == (f"{ids} {NOW}\n", "")
+    # su and runuser log to syslog, which is part of a program's output.
+    errors = [line for line in done.stderr.splitlines() if not line.startswith(("pam_", "(to nobody) root"))]
+    assert (done.stdout, errors) == (f"{ids} {NOW}\n", [])
 
 
 @pytest.mark.parametrize("linking", [(), ("-static",)])
