@@ -139,7 +139,7 @@ def test_killed_programs_are_counted(program, tmp_path, compiler):
     assert service[line_of(SERVICE, "one branch")].attrib["condition-coverage"] == "50% (1/2)"
     if "-static" not in compiler:
         assert (hits(files["plugin.c"], PLUGIN, "return 1"), hits(files["plugin.c"], PLUGIN, "return 2")) == (2, 0)
-    assert re.search(r"^code coverage\n(.*\n)* +\d+\.\d % +\d+ of \d+ +\d+\.\d % +\d+ of \d+ +service\.c$", done.stdout, re.MULTILINE)
+    assert re.search(r"^code coverage\n(.*\n)* +\d+\.\d % +\d+ of \d+ +\d+\.\d % +\d+ of \d+ +service\.c  missing: \d", done.stdout, re.MULTILINE)
     index = tmp_path / "out" / json.loads((tmp_path / "out/coverage.json").read_text(encoding="utf-8"))["code"]
     [page] = re.findall(r'href="([^"]+)">service\.c<', index.read_text(encoding="utf-8"))
     assert re.search(r'class="missed">.*&lt;never&gt;', (index.parent / page).read_text(encoding="utf-8"))

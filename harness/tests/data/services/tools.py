@@ -229,6 +229,8 @@ def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None)
     """Run a transcript on virtual nodes, and return the new transcript. `program` is votesim. Raises ValueError if it fails."""
     transcript = actions(recorded)
     names = [who for kind, who, _ in transcript if kind == "&"]
+    # What is left on the standard error of such a command comes from syslog, which transcripts do not record.
+    streams = {who: ("line",) if "2>&1" in line else ("line", "error_line") for kind, who, line in transcript if kind == "&"}
     text, of_step = scenario(transcript, conf)
     with tempfile.TemporaryDirectory() as directory:
         with open(f"{directory}/tools.yaml", "w", encoding="utf-8") as file:
@@ -247,7 +249,7 @@ def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None)
             output += printed([event["line"] for event in own if "line" in event], [event["error_line"] for event in own if "error_line" in event],
                               next((event["exit"] for event in own if "exit" in event), 0))
         for name, lines in new_lines.items():
-            lines += [f"{name}| {normalize(event[key])}" for event in now for key in ("line", "error_line") if key in event and event["program"] == name]
+            lines += [f"{name}| {normalize(event[key])}" for event in now for key in streams[name] if key in event and event["program"] == name]
         if action[0] in "*&":
             output += [line for lines in new_lines.values() for line in lines]
             new_lines = {name: [] for name in names}
