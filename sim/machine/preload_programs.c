@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/preload_tasks.h"
 #include "sim/machine/program_ops.h"

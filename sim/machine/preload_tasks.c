@@ -386,7 +386,8 @@ static bool unpublished_are_blocked(struct tasks *tasks, bool *has_unpublished)
 		bool in_real_time;
 		enum task_state state;
 
-		if (has_published_wait(tasks, task))
+		task->was_published = has_published_wait(tasks, task);
+		if (task->was_published)
 			continue;
 		task->timeslices = read_timeslices(task, &cpu_ns);
 		state = state_of_unpublished(task, &in_real_time);
@@ -441,7 +442,10 @@ static bool published_are_blocked(struct tasks *tasks)
 		struct task *task = &tasks->list[i];
 		enum task_state state;
 
-		if (!has_published_wait(tasks, task))
+		/* A thread leaves its wait before it increments `changes`, so neither pass would check it. */
+		if (has_published_wait(tasks, task) != task->was_published)
+			return false;
+		if (!task->was_published)
 			continue;
 		state = state_of_published(task, atomic_load(&task->slot->phase));
 		if (state == TASK_EXITED)

@@ -26,6 +26,7 @@ struct task { /* one thread */
 	uint32_t program_plus_one;            /* from its environment, if it has no slot */
 	uint64_t checked_timeslices_plus_one; /* when the library was last looked for in it */
 	bool has_exited;
+	bool was_published; /* its wait, in the first pass of tasks_all_blocked() */
 };
 
 struct tasks {
