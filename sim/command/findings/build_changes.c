@@ -2,15 +2,16 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/program_lookup.h"
 #include "sim/base/text.h"
 #include "sim/command/backend/corosync_features.h"
 #include "sim/command/backend/uncompared.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/search_messages.h"
-#include "sim/stage/corosync_path.h"
 
 #define MUCH_FACTOR 2u /* by which something must be rarer or more frequent */
 #define LISTED_MAX 10u /* without -v */
@@ -273,11 +274,11 @@ static const char *build_path(const struct build_changes *changes, enum compared
 static FILE *open_build(const struct build_changes *changes, enum compared_build which)
 {
 	const char *path = build_path(changes, which);
-	char installed[PATH_MAX];
+	char found[PATH_MAX];
 
 	/* --real without a path names the installed daemon. */
-	if (changes->daemons[which] && !strchr(path, '/') && corosync_path_installed(installed))
-		path = installed;
+	if (changes->daemons[which] && program_lookup(path, X_OK, found))
+		path = found;
 	return fopen(path, "re");
 }
 
