@@ -21,6 +21,7 @@
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/machine/node/shared_directories.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/writing/fmt/fmt.h"
 #include "sim/writing/probe/client_scenarios.h"
@@ -145,7 +146,7 @@ static bool has_program_named(const struct scenario *scenario, const char *name)
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		const struct scenario_program *program = &scenario->programs[i];
 
-		if (program->boots && strcmp(program->instance_of ? program->instance_of : program->name, name) == 0)
+		if (program->boots && program_is_named(program, name))
 			return true;
 	}
 	return false;
