@@ -2,6 +2,7 @@
 
 #include "sim/scenario/advice.h"
 #include "sim/scenario/node_names.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/scenario/short_forms.h"
 #include "sim/scenario/step_hints.h"
 
@@ -202,8 +203,7 @@ static const char *usual_value(struct reader *reader, const struct vocabulary *w
 	if (is_among(key, "node nodes of"))
 		return words == &words_program ? "all" : example_node(reader);
 	if (is_among(key, "program") && reader->scenario->program_count > 0)
-		return reader->scenario->programs->instance_of ? reader->scenario->programs->instance_of
-							       : reader->scenario->programs->name;
+		return program_declared_name(reader->scenario->programs);
 	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
 		if (is_among(key, values[i][0]))
 			return values[i][1];

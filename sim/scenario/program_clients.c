@@ -2,9 +2,14 @@
 
 #include <string.h>
 
+const char *program_declared_name(const struct scenario_program *program)
+{
+	return program->instance_of ? program->instance_of : program->name;
+}
+
 bool program_is_named(const struct scenario_program *program, const char *name)
 {
-	return program->name && strcmp(program->instance_of ? program->instance_of : program->name, name) == 0;
+	return program->name && strcmp(program_declared_name(program), name) == 0;
 }
 
 static bool stands_for(const struct scenario_client *client, const struct scenario_program *program)

@@ -7,7 +7,8 @@
 
 #include "sim/scenario/scenario.h"
 
-/* Is this its name, or that of all its instances? */
+/* Its key under `programs`, which all its instances share. */
+const char *program_declared_name(const struct scenario_program *program);
 bool program_is_named(const struct scenario_program *program, const char *name);
 /* 1 + the program that the client stands for; 0: none. */
 uint32_t client_program_plus_one(const struct scenario *scenario, uint32_t client);

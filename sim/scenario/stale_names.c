@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/node_groups.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/short_forms.h"
 
@@ -157,7 +158,7 @@ static bool has_subject(const struct reader *reader, const char *key, int node)
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		const struct scenario_program *program = &scenario->programs[i];
 
-		if (key_has_name(key, program->instance_of ? program->instance_of : program->name) &&
+		if (key_has_name(key, program_declared_name(program)) &&
 		    (node < 0 || program->node == (uint32_t)node))
 			return true;
 	}

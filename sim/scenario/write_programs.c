@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/program_clients.h"
 
 /* ---- YAML ---- */
 
@@ -65,7 +66,7 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 {
 	fputs("  ", yaml->to);
 	yaml->comma = false;
-	open_named(yaml, program->instance_of ? program->instance_of : program->name, '{');
+	open_named(yaml, program_declared_name(program), '{');
 	write_program_nodes(yaml, scenario, program);
 	write_texts(yaml, "run", program->arguments);
 	if (program->variables)

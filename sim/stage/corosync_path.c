@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/program_lookup.h"
 #include "sim/base/text.h"
 
 static bool is_directory(const char *path)
@@ -40,7 +41,7 @@ const char *corosync_path_find(const char *given, char path[PATH_MAX])
 
 bool corosync_path_installed(char path[PATH_MAX])
 {
-	char *directories = text_format("%s:/usr/local/sbin:/usr/sbin:/sbin", getenv("PATH") ? getenv("PATH") : "");
+	char *directories = program_search_path();
 	bool is_found = false;
 
 	for (char *rest = directories, *directory; !is_found && (directory = strsep(&rest, ":"));)

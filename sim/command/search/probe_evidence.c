@@ -1,5 +1,6 @@
 #include "sim/command/search/probe_evidence.h"
 
+#include "sim/scenario/program_clients.h"
 #include "sim/writing/probe/portable_command.h"
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
@@ -39,8 +40,7 @@ static void print_unstarted(FILE *to, const struct scenario *cluster)
 
 		if (program->name && !program->boots &&
 		    !(i && program->instance_of && program[-1].instance_of == program->instance_of))
-			fprintf(to, "  not started: %s, which has no 'boot: true'\n",
-				program->instance_of ? program->instance_of : program->name);
+			fprintf(to, "  not started: %s, which has no 'boot: true'\n", program_declared_name(program));
 	}
 	if (cluster->pacemaker)
 		fputs("  not started: the scenario's Pacemaker\n", to);

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/report/coverage/total.h"
 #include "sim/scenario/command_line.h"
+#include "sim/scenario/program_clients.h"
 
 /* A longer list would wrap; the HTML report has them all. */
 #define PROGRAM_GAPS_LISTED_MAX 3u
@@ -93,7 +94,7 @@ static struct covered_program *find_or_add(struct program_coverage *coverage, co
 static void add_program(struct program_coverage *coverage, const struct scenario_program *program,
 			const struct program_cells *cells)
 {
-	const char *name = program->instance_of ? program->instance_of : program->name;
+	const char *name = program_declared_name(program);
 	char *executable = executable_of(program);
 
 	/* A step runs corosync's tools to inspect the cluster, not to test them. */
