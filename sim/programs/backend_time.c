@@ -218,6 +218,8 @@ static void warn_of_runaway(struct backend *backend)
 		return;
 	if (runaway)
 		backend_warn_of_preemption(backend, runaway);
+	if (runaway && backend->daemons)
+		daemons_report_runaway(backend->daemons, runaway);
 	for (uint32_t i = 0; runaway && i < backend->scenario->program_count; i++)
 		if (backend->programs[i].process.pid == runaway)
 			backend_emit_line(&backend->programs[i], 1, warning, sizeof warning - 1);

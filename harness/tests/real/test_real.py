@@ -132,7 +132,9 @@ SENDS = """int fd = socket(AF_INET, SOCK_DGRAM, 0);
     ("assert(!first);", ["Assertion `!first' failed", "rule      no-abort", "step 1 (wait), node 2"]),
     (HANGS, ["got       it hangs: it has answered no call for 120 s", "rule      no-abort"]),
     (SENDS, ["expected  node 2 sends at most 4783 packets in a second", "rule      no-storm"]),
-], ids=["aborts", "hangs", "storms"])
+    pytest.param("for (volatile long i = 0;; i++);", ["got       it hangs in an endless loop", "rule      no-abort", "step 1 (wait), node 2"],
+                 marks=pytest.mark.full("10 s of CPU time")),
+], ids=["aborts", "hangs", "storms", "loops"])
 def test_a_misbehaving_daemon_fails_the_run(run, tmp_path, corosync, fault, expected):
     """A failed assertion is quoted from glibc's message, which is not part of corosync's log."""
     (tmp_path / "fault.c").write_text("""#include <arpa/inet.h>

@@ -638,6 +638,13 @@ static bool kill_hung_exits(struct daemons *daemons)
 	return has_killed;
 }
 
+void daemons_report_runaway(struct daemons *daemons, pid_t pid)
+{
+	for (uint32_t node = 0; node < daemons->plan.scenario->node_count; node++)
+		if (daemons->daemons[node].process.pid && daemon_packets_pid(daemons->packets, node) == pid)
+			daemon_report(&daemons->plan, node, &(struct real_message){.kind = REAL_MSG_RUNAWAY});
+}
+
 bool daemons_check_spins(struct daemons *daemons)
 {
 	static const char why[] = "the daemons or their clients keep making system calls without a pause, so the run "

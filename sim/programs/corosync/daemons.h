@@ -47,6 +47,8 @@ bool daemons_collect(struct daemons *daemons);
 bool daemons_check_spins(struct daemons *daemons);
 /* When to call that next; UINT64_MAX: never. */
 uint64_t daemons_next_ns(const struct daemons *daemons);
+/* Reports a process that has computed until it was preempted, if it is a daemon. */
+void daemons_report_runaway(struct daemons *daemons, pid_t pid);
 
 struct daemon_packets *daemons_packets(const struct daemons *daemons);
 

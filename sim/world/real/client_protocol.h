@@ -104,6 +104,8 @@ enum real_message_kind {
 	/* from the scheduler too, about a daemon that has unloaded votequorum; value: as above */
 	REAL_MSG_EXIT_SPINS,
 	REAL_MSG_EXIT_HANGS, /* it is killed now */
+	/* from the scheduler too, about a daemon that has computed until it was preempted */
+	REAL_MSG_RUNAWAY,
 	/* about a node's traffic, from the network */
 	REAL_MSG_STORM,        /* packets, packet_limit */
 	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */

@@ -423,6 +423,13 @@ static void report_hung_daemons(struct world *world)
 			daemon_ended(world, node, HANG_TEXT);
 }
 
+/* Waiting until it has missed its calls would cost CPU minutes. */
+static void end_runaway(struct world *world, uint32_t node)
+{
+	if (can_answer(world, node))
+		daemon_ended(world, node, "it hangs in an endless loop");
+}
+
 static void end_wait(struct world *world, enum srp_event how)
 {
 	struct real_cluster *cluster = cluster_of(world);
@@ -780,6 +787,9 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		break;
 	case REAL_MSG_EXIT_HANGS:
 		observe_spin(world, node, message, SPINS_UNTIL_KILLED);
+		break;
+	case REAL_MSG_RUNAWAY:
+		end_runaway(world, node);
 		break;
 	case REAL_MSG_STORM:
 		observe(world, &(struct observation){.kind = OBSERVE_STORM,
