@@ -53,8 +53,9 @@ for task; do
 	wanted="$wanted $(packages_of "$task")"
 done
 
-missing=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' $wanted 2>/dev/null |
-	awk -v wanted="$wanted" '$2 == "installed" { have[$1] = 1 }
+# Debian 13 has renamed some libraries to NAMEt64; apt-get still takes the old name.
+missing=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' $wanted '*t64' 2>/dev/null |
+	awk -v wanted="$wanted" '$2 == "installed" { sub(/t64$/, "", $1); have[$1] = 1 }
 		END { n = split(wanted, w, " "); for (i = 1; i <= n; i++) if (!have[w[i]]++) print w[i] }')
 [ -n "$missing" ] || exit 0
 missing=$(echo $missing)

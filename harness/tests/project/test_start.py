@@ -46,6 +46,13 @@ def test_without_a_terminal_setup_prints_what_to_install(user):
     assert done.stderr == "setup: sudo needs a password, but there is no terminal; install by hand: apt-get install clang-format\n"
 
 
+@pytest.mark.parametrize("installed, is_missing", [("libdw1", False), ("libdw1t64", False), ("libelf1t64", True)])
+def test_a_library_counts_under_its_name_in_debian_13(user, tmp_path, installed, is_missing):
+    (tmp_path / "dpkg-query").write_text(f"#!/bin/sh\nfor name; do case {installed} in $name) echo {installed} installed; esac; done\n")
+    done = subprocess.run(["setsid", "sh", "harness/setup.sh", "run"], cwd=ROOT, env=user, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    assert "libqb-dev" in done.stderr and ("libdw1" in done.stderr) == is_missing
+
+
 @pytest.mark.full("the gate begins with make run")
 def test_the_output_of_make_run_fits_on_a_screen(program):
     done = subprocess.run(["make", "run"], cwd=ROOT, capture_output=True, text=True)
