@@ -35,6 +35,7 @@ struct node_settings {
 	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
 	uint8_t was_in_doubt;  /* that was not so at some time since its start */
 	uint8_t has_reloaded;
+	uint8_t is_silent;     /* totem has logged nothing since its last ring */
 	uint8_t awaits_reload; /* a step has reloaded it, and it has not logged that */
 	uint8_t is_outdated; /* the last step has started it alone, with an older file than all running nodes have */
 };

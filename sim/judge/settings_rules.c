@@ -230,6 +230,40 @@ static void note_undecrypted_packet(const struct judge *judge)
 		report_old_cipher(judge, now_ns - node->first_undecrypted_ns);
 }
 
+/* ---- token_warning ---- */
+
+/* A missed heartbeat ends a ring before the warning is due. A reload or a program may enable the warning too late. */
+static bool must_warn_of_late_token(const struct judge *judge, const struct node_settings *settings)
+{
+	const uint32_t percent = settings->in_force[SETTING_TOKEN_WARNING];
+
+	return settings->reported & BIT(TOKEN_WARNING) && percent > 0 && percent < 100 &&
+	       !settings->in_force[SETTING_HEARTBEAT_FAILURES] && !settings->has_reloaded &&
+	       !settings->was_in_doubt && !judge->scenario->program_count;
+}
+
+/* Any line of totem counts as the warning, so that a build may reword it. */
+static void check_token_warning(const struct judge *judge, struct node_settings *settings)
+{
+	const bool was_silent = settings->is_silent;
+	struct verdict verdict;
+
+	if (!judge->logged->is_from_totem)
+		return;
+	settings->is_silent = judge->logged->kind == DAEMON_LOG_NEW_RING;
+	if (judge->logged->kind != DAEMON_LOG_TOKEN_LOST || !was_silent ||
+	    !must_warn_of_late_token(judge, settings) ||
+	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
+		return;
+	verdict.node = judge->seen->node;
+	verdict.check = CHECK_NODE_SETTINGS;
+	verdict.variant = SETTING_COUNT + 2;
+	say(verdict.expected, "node " NODE_ID " logs a warning after %u %% of the token timeout (token_warning)",
+	    judge_id(judge, verdict.node), settings->in_force[SETTING_TOKEN_WARNING]);
+	say(verdict.came, "the token has timed out without a warning");
+	judge_tell(judge, &verdict);
+}
+
 /* ---- a start with an old config_version ---- */
 
 /* Only its first ring with others counts, so it must be unable to meet a node that has no newer file. */
@@ -356,6 +390,7 @@ void settings_rules_observe(const struct judge *judge)
 		settings->awaits_reload &= judge->logged->kind != DAEMON_LOG_RELOAD;
 		real_check_node(judge, seen->node)->blames_file |= judge->logged->kind == DAEMON_LOG_OLD_FILE;
 		note_first_ring(judge);
+		check_token_warning(judge, settings);
 	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {
 		note_exit(judge, real_check_node(judge, seen->node));
 	} else if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen)) {

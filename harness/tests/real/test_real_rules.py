@@ -137,6 +137,22 @@ def test_a_build_that_complains_without_a_reason(program, tmp_path, corosync, sh
     assert (done.returncode, broken_rules(done)) == (bool(rules), rules), done.stderr
 
 
+@pytest.mark.parametrize("totem, line, rules", [
+    ("token_warning: 50", "[MAIN  ] Something else has happened", {"settings-in-force"}),
+    ("token_warning: 50", "[TOTEM ] The token has not come back", set()),
+    ("token_warning: 0", None, set()),
+    ("heartbeat_failures_allowed: 1", None, set()),
+], ids=["missing", "reworded", "disabled", "heartbeats"])
+def test_a_warning_precedes_a_token_timeout(program, tmp_path, totem, line, rules):
+    text = HEAD.replace("token: 1s", f"token: 1s, {totem}") + "  - crash: 3\n"
+    assert run(program, tmp_path, text, "--real", "--record", "r").returncode == 0
+    recorded, warning = (tmp_path / "r").read_text(encoding="utf-8"), "[TOTEM ] Token has not been received"
+    assert "A processor failed" in recorded and (warning in recorded) == bool(line)
+    (tmp_path / "r").write_text(recorded.replace(warning, line or ""), encoding="utf-8")
+    done = votesim(program, "run", "r", cwd=tmp_path)
+    assert (done.returncode, broken_rules(done)) == (bool(rules), rules), done.stderr
+
+
 def test_a_build_that_forgets_its_ring_id(program, tmp_path, corosync):
     build = wrapped_build(tmp_path, corosync, "rm -f /var/lib/corosync/ringid_*")
     done = run(program, tmp_path, f"{HEAD}  - restart: 3\n", f"--real={build}")

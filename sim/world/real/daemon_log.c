@@ -68,7 +68,7 @@ static void parse_version(struct daemon_log_line *parsed, const char *at)
 
 struct daemon_log_line daemon_log_parse(const char *line)
 {
-	struct daemon_log_line parsed = {.kind = DAEMON_LOG_OTHER};
+	struct daemon_log_line parsed = {.kind = DAEMON_LOG_OTHER, .is_from_totem = strstr(line, "[TOTEM ] ")};
 	const char *rest = NULL;
 
 	for (size_t i = 0; i < sizeof messages / sizeof *messages && parsed.kind == DAEMON_LOG_OTHER; i++) {

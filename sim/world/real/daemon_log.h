@@ -31,6 +31,7 @@ enum daemon_log_kind {
 
 struct daemon_log_line {
 	enum daemon_log_kind kind;
+	bool is_from_totem;
 	uint32_t version[4]; /* STARTING: "3.1.10", or from git "3.1.10.45-2ab885ab". Some packages log none. */
 	uint32_t peer;       /* NO_ACTIVE_LINKS: its node id; SHUTDOWN, KILLED: that of the requester */
 	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
