@@ -60,9 +60,10 @@ static void check_restart_is_seen(const struct judge *judge, uint32_t node, uint
 	const struct real_check_node *other = real_check_node(judge, peer);
 	struct verdict verdict;
 
-	/* After a wiped disk, the peer's own first ring can have the id of the common one. */
+	/* If the peer has lost its stored ring id, its own first ring can have the id of a common one. */
 	if (!(own->from_members & node_bit(peer)) || other->exit_ns <= own->from_ns ||
-	    !ring_equal(other->transition.to, own->to) || ring_equal(other->transition.from, own->from))
+	    !ring_equal(other->transition.to, own->to) || !(other->transition.to_members & node_bit(node)) ||
+	    ring_equal(other->transition.from, own->from))
 		return;
 	judge_exercise(judge, RULE_RESTART_IS_SEEN);
 	if (own->joined & own->left & node_bit(peer) ||

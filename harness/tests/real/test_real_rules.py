@@ -159,6 +159,22 @@ def test_a_build_that_forgets_its_ring_id(program, tmp_path, corosync):
     assert broken_rules(done) == {"I8"} and "it logs a ring with sequence 5" in done.stderr, done.stderr
 
 
+def test_a_ring_id_that_a_power_loss_brings_back_is_another_ring(program, tmp_path):
+    text = """scenario: s
+cluster: {nodes: 3, writeback: 30s}
+totem: {transport: knet, token: 1s}
+steps:
+  - start: all
+  - stop: 3
+  - start: 3
+  - crash: {nodes: 1, unsynced: lost}
+  - {start: 1, after: 167ms}
+"""
+    done = run(program, tmp_path, text, "--real", "--trace-all", "--trace", "-")
+    rings = re.findall(r'"node":1,"event":"totem","totem":"operational","ring":(\[.*?])', done.stdout)
+    assert done.returncode == 0 and len(set(rings)) < len(rings), done.stderr
+
+
 def test_a_build_that_reloads_its_old_file(program, tmp_path, corosync):
     build = wrapped_build(tmp_path, corosync, 'cp /etc/corosync/corosync.conf /run/old.conf; set -- -c /run/old.conf "$@"')
     done = run(program, tmp_path, f"{HEAD}  - reload: {{totem: {{token: 2s}}}}\n", f"--real={build}")
