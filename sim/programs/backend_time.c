@@ -9,6 +9,7 @@
 #include "sim/machine/node/kernel_files.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/corosync/daemons.h"
 #include "sim/scenario/node_name.h"
 
 #define RUNAWAY_STEP_NS 1000000ull
@@ -207,20 +208,19 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
  * The run gets a warning, except under --speed. A program of the scenario also gets this line in its output, so its
  * wording is part of the trace.
  */
-static void warn_of_runaway(struct backend *backend)
+static void handle_runaway(struct backend *backend)
 {
 	static const char warning[] = "votesim: this program keeps running without making a system call; the "
 				      "scenario continues without waiting for it, so the run may not be reproducible";
 	pid_t runaway = backend->plan.time == TIME_MODE_STILL ? backend->engine->runaway : 0;
 
 	backend->engine->runaway = 0;
-	if (runaway && client_monitor_kill_runaway(backend->clients, runaway))
+	if (!runaway || client_monitor_kill_runaway(backend->clients, runaway))
 		return;
-	if (runaway)
-		backend_warn_of_preemption(backend, runaway);
-	if (runaway && backend->daemons)
+	backend_warn_of_preemption(backend, runaway);
+	if (backend->daemons)
 		daemons_report_runaway(backend->daemons, runaway);
-	for (uint32_t i = 0; runaway && i < backend->scenario->program_count; i++)
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++)
 		if (backend->programs[i].process.pid == runaway)
 			backend_emit_line(&backend->programs[i], 1, warning, sizeof warning - 1);
 }
@@ -230,7 +230,7 @@ static bool advance_past_runaway(struct backend *backend, uint64_t until_ns)
 {
 	uint64_t next_ns = earlier(engine_now_ns(backend->engine) + RUNAWAY_STEP_NS, until_ns);
 
-	warn_of_runaway(backend);
+	handle_runaway(backend);
 	collect(backend);
 	if (backend->first_input || deliver_outputs(backend) ||
 	    !keep_pace(backend, next_ns,
@@ -252,7 +252,7 @@ static bool advance_still(struct backend *backend, uint64_t until_ns)
 	if (!backend->engine->ops->run_until_idle(backend->engine))
 		return advance_past_runaway(backend, until_ns);
 	if (!engine_is_interrupted())
-		warn_of_runaway(backend); /* it may have come back before the others were done */
+		handle_runaway(backend); /* it may have come back before the others were done */
 	backend->is_idle = !collect(backend);
 	return true;
 }
