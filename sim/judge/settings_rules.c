@@ -15,6 +15,9 @@
 #define PINGS (BIT(PING_INTERVAL) | BIT(PING_TIMEOUT))
 #define DEFAULT_PONG_COUNT 2u
 
+/* A verdict's variant is the setting that differs, or one of these. */
+enum { VARIANT_OUTDATED_NODE_STAYS = SETTING_COUNT, VARIANT_CURRENT_NODE_EXITS, VARIANT_NO_TOKEN_WARNING };
+
 /* ---- what a file means, after corosync.conf(5) ---- */
 
 struct file_reading {
@@ -257,7 +260,7 @@ static void check_token_warning(const struct judge *judge, struct node_settings 
 		return;
 	verdict.node = judge->seen->node;
 	verdict.check = CHECK_NODE_SETTINGS;
-	verdict.variant = SETTING_COUNT + 2;
+	verdict.variant = VARIANT_NO_TOKEN_WARNING;
 	say(verdict.expected, "node " NODE_ID " logs a warning after %u %% of the token timeout (token_warning)",
 	    judge_id(judge, verdict.node), settings->in_force[SETTING_TOKEN_WARNING]);
 	say(verdict.came, "the token has timed out without a warning");
@@ -307,7 +310,7 @@ static void check_outdated_node_is_alone(const struct judge *judge, uint32_t nod
 		return;
 	verdict.node = node;
 	verdict.check = CHECK_NODE_SETTINGS;
-	verdict.variant = SETTING_COUNT;
+	verdict.variant = VARIANT_OUTDATED_NODE_STAYS;
 	say(verdict.expected, "node " NODE_ID " exits, because the others have a higher config_version",
 	    judge_id(judge, node));
 	say(verdict.came, "it stays in their ring");
@@ -343,7 +346,7 @@ static void check_exit_is_for_old_file(const struct judge *judge, uint32_t node)
 	    !judge_breach(judge, &verdict, RULE_SETTINGS, node, NOBODY))
 		return;
 	verdict.check = CHECK_NODE_SETTINGS;
-	verdict.variant = SETTING_COUNT + 1;
+	verdict.variant = VARIANT_CURRENT_NODE_EXITS;
 	say(verdict.expected, "node " NODE_ID " keeps running, because %s", judge_id(judge, node), reason);
 	say(verdict.came, "it exits as if its corosync.conf were outdated");
 	judge_tell(judge, &verdict);
