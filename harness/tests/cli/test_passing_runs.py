@@ -133,6 +133,12 @@ def test_every_report_shows_them_as_passed(program, directory):
     assert {issue["severity"] for issue in json.loads(reports["gitlab"])} == {"info"}
 
 
+@pytest.mark.parametrize("quorate, headline", [("true", "1 run passed"), ("false", "1 of 1 run failed")])
+def test_the_markdown_headline_of_one_run_is_singular(program, tmp_path, quorate, headline):
+    write(tmp_path, {"one": f"scenario: one\ncluster: {{nodes: 3}}\nsteps:\n  - start: all\n    expect: {{quorate: {quorate}}}\n"})
+    assert votesim(program, "run", "--markdown", "-", "one.yaml", cwd=tmp_path).stdout.startswith(f"## votesim: {headline}\n")
+
+
 def first_of_the_guides() -> dict[str, str]:
     """The first scenarios that a reader of the guide and of the README saves."""
     texts = {}

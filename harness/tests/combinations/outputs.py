@@ -63,7 +63,7 @@ def read_tap(text: str) -> Claim:
 
 def read_markdown(text: str) -> Claim:
     assert text.startswith("## votesim: ")
-    return Claim(not re.match(r"## votesim: all \d+ runs passed", text))
+    return Claim(not re.match(r"## votesim: (1 run|all \d+ runs) passed", text))
 
 
 def read_github(text: str) -> Claim:

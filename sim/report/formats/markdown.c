@@ -314,9 +314,12 @@ static void put_headline(FILE *file, const struct results *results)
 	const struct tally_of_runs tally = results_count_all(results);
 
 	if (tally.failed)
-		fprintf(file, "## votesim: %u of %u runs failed", tally.failed, tally.runs);
+		fprintf(file, "## votesim: %u of %u run%s failed", tally.failed, tally.runs,
+			tally.runs == 1 ? "" : "s");
 	else if (tally.runs && results->failure_count)
 		fprintf(file, "## votesim: failed, although %u run%s passed", tally.runs, tally.runs == 1 ? "" : "s");
+	else if (tally.runs == 1)
+		fputs("## votesim: 1 run passed", file);
 	else if (tally.runs)
 		fprintf(file, "## votesim: all %u runs passed", tally.runs);
 	else
