@@ -39,6 +39,8 @@ def stored_keys() -> set[str]:
 
 
 def write() -> None:
+    # After a restart, the local Sentinel names the old master until it hears from a peer. That takes up to 2 s.
+    time.sleep(3)
     with open(ACKNOWLEDGED, "a", buffering=1) as log:
         count = 0
         while True:
