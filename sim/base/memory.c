@@ -8,7 +8,6 @@
 #include <setjmp.h>
 #include <stdatomic.h>
 #include <stdio.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -94,17 +93,4 @@ void ensure_failed(const char *file, int line, const char *what)
 {
 	fprintf(stderr, "votesim: internal error at %s:%d: %s\n", file, line, what);
 	end_process(EXIT_INTERNAL);
-}
-
-void memory_clear_sparse(void *memory, size_t size)
-{
-	const size_t page = (size_t)sysconf(_SC_PAGESIZE), head = -(uintptr_t)memory % page;
-	size_t whole = size > head ? (size - head) / page * page : 0;
-
-	if (!whole || madvise((char *)memory + head, whole, MADV_DONTNEED) != 0) {
-		memset(memory, 0, size);
-		return;
-	}
-	memset(memory, 0, head);
-	memset((char *)memory + head + whole, 0, size - head - whole);
 }

@@ -5,13 +5,9 @@
 #define SIM_BASE_MEMORY_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 /* Do a part of the work; false: it was left, because memory ran out in it. What it had taken and has
  * not noted in `ctx` stays taken. It may hold no lock where it asks for memory. Parts may have parts. */
 bool memory_lasts(void (*part)(void *ctx), void *ctx);
-
-/* Zeroes memory from malloc() without touching its whole pages. */
-void memory_clear_sparse(void *memory, size_t size);
 
 #endif

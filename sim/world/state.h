@@ -351,6 +351,7 @@ struct block_parts {
 struct world {
 	uint8_t *block;
 	size_t block_size; /* of its memory: state.size at least */
+	bool maps_block;   /* programs leave most of their connections unused, so those pages are never touched */
 	const struct scenario *scenario;
 	const struct daemon_ops *daemon_ops; /* simulated or real corosync */
 	const struct core_ops *core_ops;     /* the built-in votequorum or corosync's own */

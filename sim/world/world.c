@@ -5,9 +5,9 @@
 #include "sim/world/world.h"
 
 #include <string.h>
+#include <sys/mman.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/memory.h"
 #include "sim/world/conf_files.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
@@ -144,13 +144,25 @@ static void find_parts(struct world *world)
 	};
 }
 
-/* Not zeroed: the queue and what is taken of the pool are when they are. */
-static uint8_t *take_block(size_t size)
+/* Only a mapped block is zeroed: the queue and what is taken of the pool are when they are. */
+static uint8_t *take_block(const struct world *world, size_t size)
 {
-	uint8_t *block = aligned_alloc(64, size);
+	uint8_t *block = world->maps_block
+				 ? mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
+				 : aligned_alloc(64, size);
 
-	ALWAYS_GETS(block != NULL);
+	ALWAYS_GETS(block != NULL && block != MAP_FAILED);
 	return block;
+}
+
+static void replace_block(struct world *world, uint8_t *block, size_t size)
+{
+	if (!world->maps_block)
+		free(world->block);
+	else if (world->block)
+		(void)munmap(world->block, world->block_size);
+	world->block = block;
+	world->block_size = size;
 }
 
 static void init_block(struct world *world, uint64_t seed)
@@ -162,11 +174,9 @@ static void init_block(struct world *world, uint64_t seed)
 	size_t size = world->fixed_size + queue_bytes + (size_t)units * UNIT;
 	struct state *state;
 
-	world->block_size = rounded(size);
-	world->block = take_block(world->block_size);
-	if (scenario_has_programs(world->scenario)) /* most of their connections and clients stay unused */
-		memory_clear_sparse(world->block, world->fixed_size);
-	else
+	world->maps_block = scenario_has_programs(world->scenario);
+	replace_block(world, take_block(world, rounded(size)), rounded(size));
+	if (!world->maps_block)
 		memset(world->block, 0, world->fixed_size);
 	state = state_of(world);
 	state->size = size;
@@ -291,7 +301,7 @@ void world_destroy(struct world *world)
 		return;
 	if (world->core_ops->free)
 		world->core_ops->free(world);
-	free(world->block);
+	replace_block(world, NULL, 0);
 	free(world->lost);
 	conf_files_free(world);
 	free(world->clients_at_node);
@@ -311,7 +321,7 @@ static void regrow(struct world *world, uint32_t events, uint32_t units)
 	struct state *old = state_of(world);
 	size_t queue_bytes = queue_size(events);
 	size_t size = world->fixed_size + queue_bytes + (size_t)units * UNIT;
-	uint8_t *block = take_block(rounded(size));
+	uint8_t *block = take_block(world, rounded(size));
 	struct state *state = (struct state *)(void *)block;
 
 	memcpy(block, world->block, world->fixed_size);
@@ -320,9 +330,7 @@ static void regrow(struct world *world, uint32_t events, uint32_t units)
 	state->pool.capacity = units;
 	memcpy(block + state->pool_at, pool_at(world, 0), (size_t)old->pool.used * UNIT);
 	queue_grow((struct queue *)(void *)(block + state->queue_at), events, queue_of(world));
-	free(world->block);
-	world->block = block;
-	world->block_size = rounded(size);
+	replace_block(world, block, rounded(size));
 	find_parts(world);
 }
 
@@ -752,11 +760,8 @@ void world_restore(struct world *world, const void *snapshot, size_t bytes)
 	const struct state *saved = snapshot;
 	const uint8_t *at = snapshot;
 
-	if (saved->size > world->block_size) {
-		free(world->block);
-		world->block_size = rounded(saved->size);
-		world->block = take_block(world->block_size);
-	}
+	if (saved->size > world->block_size)
+		replace_block(world, take_block(world, rounded(saved->size)), rounded(saved->size));
 	memcpy(world->block, at, world->fixed_size);
 	find_parts(world);
 	queue_unpack(queue_of(world), at += world->fixed_size);
