@@ -93,8 +93,10 @@ class Case:
         return " ".join(["votesim", *self.arguments()])
 
 
-def settings_of(row: dict) -> list[Setting]:
+def settings_of(form: str, row: dict) -> list[Setting]:
     name, placeholder = row["option"], row["value"]
+    if (form, name) == ("probe", "only"):  # probe names its scenarios itself
+        return [Setting(name, "probe-*")]
     if placeholder is None or name in BY_OPTION:
         return [Setting(name, value) for value in BY_OPTION.get(name, [None])]
     if placeholder in ("FILE", "DIR"):
@@ -119,7 +121,7 @@ def backends(form: str) -> list[str]:
 
 
 def settings(form: str) -> list[Setting]:
-    return [setting for row in table()[form] if row["option"] not in (REAL_CORE, REAL) for setting in settings_of(row)]
+    return [setting for row in table()[form] if row["option"] not in (REAL_CORE, REAL) for setting in settings_of(form, row)]
 
 
 def plain_cases(form: str, backend: str) -> list[Case]:

@@ -133,5 +133,5 @@ def test_all_reports_of_a_search_that_outlasts_the_checkpoint_timer(runner):
 
 def test_a_new_option_joins_by_its_row():
     row = {"option": "sarif", "value": "FILE", "number": False}
-    assert cases.settings_of(row) == [Setting("sarif", "out/sarif/new", "FILE")] and cases.settings_of(row)[0].only_reports
-    assert [setting.value for setting in cases.settings_of(row | {"value": "one|other"})] == ["one", "other"]
+    assert cases.settings_of("run", row) == [Setting("sarif", "out/sarif/new", "FILE")] and cases.settings_of("run", row)[0].only_reports
+    assert [setting.value for setting in cases.settings_of("run", row | {"value": "one|other"})] == ["one", "other"]

@@ -117,7 +117,7 @@ def test_a_short_grace_period_causes_no_warning(program, tmp_path):
     (["--grace", "10", "--", "true"], "a duration from 1s to 1h"),
     (["--", "sh", "-c", "${app}"], "write $NAME"),
     (["--", "true", "\udcff"], "word 2 after -- is not UTF-8"),
-    (["--force", "--", "true"], "--force requires -o"),
+    (["--force", "--", "true"], "--force requires --output DIR"),
     (["one.yaml", "--", "true"], "has one node"),
     (["one.yaml", "two.yaml", "--", "true"], "one corosync.conf or scenario"),
 ])

@@ -325,7 +325,7 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 		return usage_error(
 			"--inactive requires --active, with the other text by which the program takes its role");
 	if (command->is_forced && !command->directory)
-		return usage_error("--force requires -o, the directory whose scenarios it replaces");
+		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
 	command->conf = count ? operands[0] : NULL;
 	if (read_cluster(command) != 0 || (command->directory && output_folder(directory) != 0))
 		return EXIT_USAGE;
