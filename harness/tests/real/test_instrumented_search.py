@@ -119,8 +119,8 @@ def test_the_nightly_job_for_corosync(program, tmp_path):
     environment = os.environ | job["env"] | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "SCENARIOS": f"{tmp_path}/scenarios", "RUNS": "1",
                                              "GITHUB_SHA": "0", "COVERAGE": "--coverage votesim-out/search-coverage"}
     environment["KNOWN"] += " --known cpg-ghost"  # the job's development branch has the fix; this tree is a copy of a release
-    for command, output in ((library, "probe.c\n"), (search, "guided by code coverage"),
-                            (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c\n")):
+    for command, output in ((library, "probe.c  missing: "), (search, "guided by code coverage"),
+                            (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c  missing: ")):
         done = subprocess.run(["sh", "-ec", command], cwd=tree, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0 and output in done.stdout, command + done.stdout + done.stderr
     assert {"library.xml", "library-coverage", "search-coverage", "report"} <= {path.name for path in (tree / "votesim-out").iterdir()}
