@@ -87,10 +87,8 @@ CLIENTS = ["", "1 9 1 9", "2 9 2 9", "9 7 9 9", "9 8 9 7", "9 0 9 9", "9 9 0 9",
 SURVEY = "; ".join(f"./ask {ids}" for ids in CLIENTS) + "; corosync-cmapctl uidgid. config. own. quorum. nodelist. totem.config_version"
 
 
-def generated_steps(seed):
-    """Five consecutive seeds use every edit."""
+def generated_steps(seed, edits):
     draw = random.Random(seed)
-    edits = random.Random(seed // 5).sample(EDITS, len(EDITS))[seed % 5::5]
     steps = [command(f"cp {CONF} /etc/first", node) for node in (1, 2)]
     for edit in edits:
         steps += [command(f"cp /etc/first {CONF}; {edit}", node) for node in draw.choice([(1,), (1, 2), (1, 2)])]
@@ -99,20 +97,32 @@ def generated_steps(seed):
     return steps
 
 
-@pytest.mark.needs("corosync", "root")
-@pytest.mark.parametrize("seed", [*range(5), *(pytest.param(seed, marks=pytest.mark.full("time")) for seed in range(5, 30))])
-def test_the_outputs_agree_with_those_of_real_daemons(program, tmp_path, seed):
+def compare_with_real_daemons(program, tmp_path, seed, edits):
     def output(*options):
         cluster = {"nodes": 2, **({"uidgid": {"uid": ["sys"], "gid": 8}} if seed % 2 else {})}
-        done = attempt(program, tmp_path, generated_steps(seed), "--trace", "trace", *options, cluster=cluster)
+        done = attempt(program, tmp_path, generated_steps(seed, edits), "--trace", "trace", *options, cluster=cluster)
         assert done.returncode == 0, done.stderr
         events = map(json.loads, (tmp_path / "trace").read_text().splitlines())
         return [event["line"] for event in events if "line" in event and "program" in event]
 
     real = output("--real")
-    assert sum(line.startswith("result") for line in real) == 4 * len(CLIENTS) + 3
+    assert sum(line.startswith("result") for line in real) == len(edits) * (len(CLIENTS) + 1) + len(CLIENTS)
     assert output() == real
     assert output("--real-core") == real
+
+
+@pytest.mark.needs("corosync", "root")
+@pytest.mark.parametrize("seed", [*range(5), *(pytest.param(seed, marks=pytest.mark.full("time")) for seed in range(5, 30))])
+def test_the_outputs_agree_with_those_of_real_daemons(program, tmp_path, seed):
+    """Five consecutive seeds use every edit."""
+    compare_with_real_daemons(program, tmp_path, seed, random.Random(seed // 5).sample(EDITS, len(EDITS))[seed % 5::5])
+
+
+@pytest.mark.needs("corosync", "root")
+def test_a_rejected_reload_deletes_what_the_file_lacks_and_adds_nothing(program, tmp_path):
+    accepted = [section("uidgid", "uid: daemon", "gid: 7"), section("totem", "config_version: 7"), section("own", "colour: red"), EDITS[13]]
+    rejected = [section("uidgid", "gid: 7", "uid: 2"), section("totem", "token: 1")]
+    compare_with_real_daemons(program, tmp_path, 0, ["; ".join(accepted), "; ".join(rejected)])
 
 
 # ---- access ----

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/services/cmap_map.h"
 
@@ -25,18 +26,54 @@ void access_read_files(struct world *world, uint32_t node)
 	release_text(world, access, before);
 }
 
-void access_input(struct world *world, const struct incoming *input)
+/* Frees the text. It may move the block. */
+static uint32_t store_text(struct world *world, char *text)
 {
-	char *text = input_text(input);
 	const size_t size = strlen(text) + 1;
-	const uint32_t before = access_of(world, input->node)->on_disk;
-	struct node_access *access;
+	uint32_t reference;
 
 	world_reserve(world, 0, 2 * size + 64);
-	access = access_of(world, input->node);
-	access->on_disk = pool_take(world, size);
-	memcpy(pool_at(world, access->on_disk), text, size);
+	reference = pool_take(world, size);
+	memcpy(pool_at(world, reference), text, size);
 	free(text);
+	return reference;
+}
+
+/* Each id ends with a space, which `length` includes. */
+static bool lists_id(const char *ids, const char *id, size_t length)
+{
+	for (const char *end; (end = strchr(ids, ' ')); ids = end + 1)
+		if (strncmp(ids, id, length) == 0)
+			return true;
+	return false;
+}
+
+void access_drop_removed(struct world *world, uint32_t node)
+{
+	const struct node_access before = *access_of(world, node);
+	const char *id;
+	char *kept;
+	uint32_t reference;
+
+	if (!before.in_force || before.in_force == before.on_disk)
+		return;
+	id = pool_at(world, before.in_force);
+	kept = allocate(strlen(id) + 1, 1);
+	for (const char *end; (end = strchr(id, ' ')); id = end + 1)
+		if (lists_id(pool_at(world, before.on_disk), id, (size_t)(end + 1 - id)))
+			strncat(kept, id, (size_t)(end + 1 - id));
+	reference = store_text(world, kept);
+	access_of(world, node)->in_force = reference;
+	release_text(world, access_of(world, node), before.in_force);
+}
+
+void access_input(struct world *world, const struct incoming *input)
+{
+	const uint32_t reference = store_text(world, input_text(input));
+	struct node_access *access = access_of(world, input->node);
+	const uint32_t before = access->on_disk;
+
+	access->on_disk = reference;
 	release_text(world, access, before);
 	if (input->is_initial)
 		access_read_files(world, input->node);

@@ -18,6 +18,8 @@ struct node_access *access_of(const struct world *world, uint32_t node);
 void access_input(struct world *world, const struct incoming *input);
 /* The daemon starts or reloads. */
 void access_read_files(struct world *world, uint32_t node);
+/* The daemon rejects a reload: it gains no id, but loses those that the files lack. It may move the block. */
+void access_drop_removed(struct world *world, uint32_t node);
 /* Appends the keys uidgid.config.*. False: no input has reported the node's files. */
 bool access_keys(const struct world *world, uint32_t node, struct key_list *list);
 

@@ -159,14 +159,26 @@ static void set_file_keys(struct world *world, uint32_t node, const struct key_l
 	free(list.keys);
 }
 
+/* The file whose keys survive the reload. A rejected `reload` step is covered by keys_lost. */
+static uint32_t file_of_last_reload(const struct world *world, uint32_t node)
+{
+	const struct node_state *state = node_of(world, node);
+	const bool is_rejected_edit = state->map & MAP_UNPLACED && conf_file_edited(world, state->file_config) &&
+				      !conf_file_of(world, node, state->file_config).refusal;
+
+	return is_rejected_edit ? state->file_config : state->running_config;
+}
+
 static void reload_map(struct world *world, uint32_t node)
 {
 	struct cmap_node *map = cmap_node(world, node);
-	struct key_list file = {0};
+	struct key_list file = {0}, read = {0};
 
 	file_keys(world, node, node_of(world, node)->running_config, &file);
+	file_keys(world, node, file_of_last_reload(world, node), &read);
 	set_reload_in_progress(world, node, true);
-	delete_stale_keys(world, node, &file);
+	delete_stale_keys(world, node, &read);
+	free(read.keys);
 	set_ping_keys(world, node, &file);
 	if (map->reload_status == VQ_OK)
 		set_file_keys(world, node, &file);
@@ -214,7 +226,9 @@ int cmap_reloaded(struct world *world, uint32_t node)
 	map->ping_token_ms = token_ms;
 	if (map->reload_status == VQ_OK)
 		access_read_files(world, node);
-	if (map->is_filled)
+	else
+		access_drop_removed(world, node);
+	if (cmap_node(world, node)->is_filled)
 		reload_map(world, node);
 	return cmap_node(world, node)->reload_status;
 }
