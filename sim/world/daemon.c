@@ -159,7 +159,7 @@ static bool is_file_refused(struct world *world, uint32_t node)
 	const char *refusal = daemon_refusal(&conf, words);
 
 	if (!refusal && nodelist_lacks(conf.config, world->scenario->nodes[node].nodeid))
-		refusal = "No valid name found for local host";
+		refusal = "error   [MAIN  ] parse error in config: No valid name found for local host";
 	if (!refusal)
 		return false;
 	node_of(world, node)->running_config = node_of(world, node)->file_config;
