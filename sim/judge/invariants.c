@@ -181,8 +181,8 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 		}
 	if (!awake || outside < quorum || !judge_breach(judge, &verdict, RULE_I3, number, NOBODY))
 		return;
-	say(verdict.expected, "no tie to break: %llu votes are outside, and quorum there is %u",
-	    (unsigned long long)outside, quorum);
+	say(verdict.expected, "no tie to break: %llu vote%s outside, and quorum there is %u",
+	    (unsigned long long)outside, outside == 1 ? " is" : "s are", quorum);
 	say(verdict.came, "quorate with %u vote%s", twin_total_votes(twin), twin_total_votes(twin) == 1 ? "" : "s");
 	hazard_tell(judge, &verdict, hazard_of_tie(judge, number));
 }
