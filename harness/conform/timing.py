@@ -64,6 +64,12 @@ def count_joins(steps: list[Line], before: list[Line]) -> int:
     return sum(len(step.get("nodes", [0])) for step in steps if step["verb"] in JOIN_VERBS + moving)
 
 
+def count_consecutive_stops(steps: list[Line]) -> int:
+    """How many clean stops these steps wait for, one after the other. A restart takes its nodes in turn."""
+    restarts = sum(len(step["nodes"]) for step in steps if step["verb"] == "restart")
+    return restarts + any(step["verb"] == "stop" for step in steps)
+
+
 def is_unstable(network: Line, steps: list[Line]) -> bool:
     """Whether packets are lost or a link is cut after these steps. Rings may then re-form repeatedly, at unpredictable times."""
     cut: set[tuple[int, int]] = set()
@@ -153,7 +159,7 @@ def pair_callbacks(run: Line, recorded: Line, trace: list[Line]) -> dict[tuple[i
         joins = count_joins(steps, run["steps"][:key[0]])
         allowed_ms = max(TOLERANCE * max(daemons_ms, simulated_ms), (SLACK_MS + joins * JOIN_MS) * recorded["speed"])
         allowed_ms += device_tolerance_ms(run, run["steps"][:key[0]], steps) + token_tolerance_ms(run, steps)
-        allowed_ms += STOP_MS * any(step["verb"] in ("stop", "restart") for step in steps)
+        allowed_ms += STOP_MS * count_consecutive_stops(steps)
         loss = steps[0]["verb"] in ("crash", "partition") and not joins and "members" in json.loads(key[2])
         found[key] = Timing(key[0], steps[0]["verb"], describe(json.loads(key[2])), loss, len(pairs), daemons_ms, simulated_ms, allowed_ms)
     return found

@@ -35,6 +35,15 @@ def test_real_daemons_agree_with_the_simulator(program, tmp_path):
 
 @pytest.mark.needs("corosync")
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
+@pytest.mark.parametrize("file, name", [("errors/refused-at-start", "refused-when-not-in-the-nodelist"),
+                                        ("partitions/rolling-restart", "rolling-restart-of-five")])
+def test_a_refusal_and_a_rolling_restart_agree(program, tmp_path, file, name):
+    status, found = results(program, tmp_path / "results.json", "-k", name, f"{ROOT}/scenarios/{file}.yaml")
+    assert (status, [result["verdict"] for result in found]) == (0, ["same"])
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
 def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
     """The daemons' trace is altered so that it differs."""
     as_recording = virtual_time.as_recording
