@@ -64,6 +64,7 @@ def attempt(program, directory, steps, *options, **keys):
 
 # ---- the same programs on both ----
 
+ADD_NODE = f"sed -i 's/nodeid: 2/&\\n}}\\nnode {{\\nring0_addr: 10.0.0.9\\nname: new\\nnodeid: 9/' {CONF}"
 EDITS = [
     section("quorum", "expected_votes: 9"),
     section("quorum", "two_node: 1"),
@@ -78,7 +79,7 @@ EDITS = [
     f"echo 'quorum {{' >> {CONF}",
     f"sed -i '/ [ug]id:/d' {CONF}",
     f"sed -i 's/nodeid: 2/&\\n quorum_votes: 3/' {CONF}",
-    f"sed -i 's/nodeid: 2/&\\n}}\\nnode {{\\nring0_addr: 10.0.0.9\\nname: new\\nnodeid: 9/' {CONF}",
+    ADD_NODE,
     "mkdir -p /etc/corosync/uidgid.d; " + section("uidgid", "uid: 2", path="/etc/corosync/uidgid.d/app"),
 ]
 KEYS = ["-s uidgid.uid.1 u8 1", "-s uidgid.gid.7 u8 1", "-s uidgid.uid.2 u8 2", "-s uidgid.uid.2 u32 1", "-s uidgid.gid.8 u8 0",
@@ -120,7 +121,7 @@ def test_the_outputs_agree_with_those_of_real_daemons(program, tmp_path, seed):
 
 @pytest.mark.needs("corosync", "root")
 def test_a_rejected_reload_deletes_what_the_file_lacks_and_adds_nothing(program, tmp_path):
-    accepted = [section("uidgid", "uid: daemon", "gid: 7"), section("totem", "config_version: 7"), section("own", "colour: red"), EDITS[13]]
+    accepted = [section("uidgid", "uid: daemon", "gid: 7"), section("totem", "config_version: 7"), section("own", "colour: red"), ADD_NODE]
     rejected = [section("uidgid", "gid: 7", "uid: 2"), section("totem", "token: 1")]
     compare_with_real_daemons(program, tmp_path, 0, ["; ".join(accepted), "; ".join(rejected)])
 
