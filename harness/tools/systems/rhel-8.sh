@@ -2,6 +2,7 @@
 # The part `rhel-8`: the main CI job and a unit test, with a votesim that gcc 8.5 has built against the headers of glibc 2.28 and
 # Linux 4.18. These come from conda-forge. Exit status 77: they cannot be fetched.
 set -euo pipefail
+unset MAKEFLAGS MFLAGS MAKEOVERRIDES # `make systems` passes on --no-builtin-rules, and the example needs those rules
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 toolchain=$top/build/rhel-8-toolchain
