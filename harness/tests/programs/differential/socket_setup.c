@@ -82,6 +82,20 @@ CASE(bind)
 	}
 }
 
+/* A port that is free on one address of the host may be in use on another, if only by a connection in TIME_WAIT. */
+static in_port_t port_free_on_all_addresses(int type)
+{
+	struct socket_name name = ip_name(getenv("DIFFERENTIAL_NO_IPV6") ? "0.0.0.0" : "::", 0);
+	int fd = socket(name.any.sa_family, type, 0);
+
+	set_int(fd, IPPROTO_IPV6, IPV6_V6ONLY, 0);
+	if (bind(fd, NAME(name)) != 0)
+		abort();
+	name = name_of(fd);
+	close(fd);
+	return name.in4.sin_port;
+}
+
 static void show_conflict(int type, int option, const char *first, const char *second, bool is_v6_only)
 {
 	struct socket_name one = ip_name(first, 0), other = ip_name(second, 0);
@@ -91,8 +105,8 @@ static void show_conflict(int type, int option, const char *first, const char *s
 		set_int(fds[i], SOL_SOCKET, option, 1);
 		set_int(fds[i], IPPROTO_IPV6, IPV6_V6ONLY, is_v6_only);
 	}
+	one.in4.sin_port = other.in4.sin_port = port_free_on_all_addresses(type);
 	(void)bind(fds[0], NAME(one));
-	other.in4.sin_port = name_of(fds[0]).in4.sin_port;
 	printf("type %d, option %d, v6only %d, %s then %s: bind %d", type, option, is_v6_only, first, second,
 	       bind(fds[1], NAME(other)));
 	printf(", listen %d", listen(fds[0], 1));
