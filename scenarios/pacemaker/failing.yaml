@@ -19,5 +19,6 @@ steps:
   - fail: {resource: database, action: start, times: cleanup}
   - fail: database
     expect: {resources: {database: []}}
-  - run: {node: 1, command: crm_resource --cleanup}
+  # After a cleanup of both nodes, the database would start on whichever is ready first.
+  - run: {node: 1, command: crm_resource --cleanup --node node1}
     expect: {resources: {database: [1]}}
