@@ -17,9 +17,12 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
+#include "sim/cib/pacemaker_install.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/keep_files.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
 #include "sim/machine/unisolated_nodes.h"
@@ -518,11 +521,32 @@ static bool is_deterministic(const struct scenario *scenario, const struct run_o
 	return live_time_mode(scenario, options->program_settings) == TIME_MODE_STILL;
 }
 
+static void print_options(FILE *to, const struct scenario *scenario, const void *settings)
+{
+	const struct live_settings *live = settings;
+
+	if (live->programs_allowed && !scenario->program_count && !scenario->pacemaker)
+		fputs(" --programs", to); /* for the commands of a corosync.conf */
+	if (pacemaker_root()) {
+		fputs(" --pacemaker ", to);
+		put_shell_word(to, pacemaker_root());
+	}
+	for (uint32_t i = 0; shared_directories_given(i); i++) {
+		fputs(" --share ", to);
+		put_shell_word(to, shared_directories_given(i));
+	}
+	if (live->has_time && live->time == TIME_MODE_PACED)
+		fprintf(to, " --speed %u.%03u", live->speed / 1000, live->speed % 1000);
+	else if (live->has_time)
+		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
+}
+
 const struct run_programs live_programs = {.open = open_live,
 					   .close = close_live,
 					   .repeats = is_deterministic,
 					   .are_isolated = host_allows_namespaces,
-					   .why_runs_differ = host_randomizes_addresses};
+					   .why_runs_differ = host_randomizes_addresses,
+					   .print_options = print_options};
 
 const char *live_programs_left_out(void)
 {

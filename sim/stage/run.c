@@ -386,6 +386,8 @@ static void set_up(struct run *run, const struct run_options *options)
 	result->plain = run_is_plain(scenario, options) || (scenario->has_choices && !options->has_seed);
 	result->seed = options->has_seed ? options->seed : scenario->seed;
 	result->known = options->known;
+	result->programs = options->programs;
+	result->program_settings = options->program_settings;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;

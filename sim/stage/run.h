@@ -5,6 +5,7 @@
 #define SIM_STAGE_RUN_H
 
 #include <stdatomic.h>
+#include <stdio.h>
 
 #include "sim/stage/code_edges.h"
 #include "sim/stage/inputs.h"
@@ -25,10 +26,12 @@ struct run_programs {
 	struct code_edges (*close)(void *ctx);
 	/* Does the same run come out the same again? */
 	bool (*repeats)(const struct scenario *scenario, const struct run_options *options);
-	/* These two may be NULL. False: each run finds the files that the one before it has left. */
+	/* The rest may be NULL. False: each run finds the files that the one before it has left. */
 	bool (*are_isolated)(void);
 	/* What on this host can make two runs of a scenario differ; NULL: nothing is known. */
 	const char *(*why_runs_differ)(void);
+	/* Prints the command-line options that give these program_settings, each after a space. */
+	void (*print_options)(FILE *to, const struct scenario *scenario, const void *settings);
 };
 
 struct run_options {
@@ -68,6 +71,10 @@ struct run_result {
 	bool strict;                   /* as in its options */
 	bool twice;                    /* it was compared with a second run */
 	const struct known_ids *known; /* as in its options */
+
+	const struct run_programs *programs; /* as in its options */
+	const void *program_settings;        /* likewise */
+
 	uint32_t verdict_count;
 	struct verdict *verdicts; /* owned */
 	uint32_t failures;        /* breaches and expectations */

@@ -16,7 +16,6 @@
 #include "sim/conf/conf.h"
 #include "sim/cib/cib.h"
 #include "sim/scenario/node_name.h"
-#include "sim/machine/node/shared_directories.h"
 #include "sim/report/words/verdicts.h"
 
 int search_error(const struct scenario *scenario, const char *reason)
@@ -67,19 +66,7 @@ int check_written_steps(const struct scenario *scenario, const struct known_ids 
 
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs)
 {
-	const struct live_settings *live = &programs->live;
-
-	put_program_options(to, scenario);
-	if (programs->live.programs_allowed && !scenario->program_count && !scenario->pacemaker)
-		fputs(" --programs", to); /* for the commands of a corosync.conf */
-	for (uint32_t i = 0; shared_directories_given(i); i++) {
-		fputs(" --share ", to);
-		put_shell_word(to, shared_directories_given(i));
-	}
-	if (live->has_time && live->time == TIME_MODE_PACED)
-		fprintf(to, " --speed %u.%03u", live->speed / 1000, live->speed % 1000);
-	else if (live->has_time)
-		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
+	put_program_options(to, scenario, &live_programs, &programs->live);
 }
 
 void print_known_id(const char *indent, const struct known_ids *known, const struct verdict *verdict)

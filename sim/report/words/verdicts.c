@@ -144,7 +144,8 @@ static void put_where(FILE *file, const struct scenario *scenario, const struct 
 		(unsigned long long)(verdict->time_ns % 1000000000u / 1000u));
 }
 
-void put_program_options(FILE *file, const struct scenario *scenario)
+void put_program_options(FILE *file, const struct scenario *scenario, const struct run_programs *programs,
+			 const void *settings)
 {
 	if (scenario->daemons) {
 		fputs(" --real", file);
@@ -158,6 +159,8 @@ void put_program_options(FILE *file, const struct scenario *scenario)
 		fputs(" --programs", file);
 	if (scenario->preemption == PREEMPT_BY_OPTION)
 		fputs(" --preempt", file);
+	if (scenario_has_programs(scenario) && programs && programs->print_options)
+		programs->print_options(file, scenario, settings);
 }
 
 /* As --only knows the run: without what --seeds added to its variant. */
@@ -195,7 +198,7 @@ void put_run_command(FILE *file, const struct run_result *result)
 	put_shell_word(file, title);
 	if (!result->plain)
 		fprintf(file, " --seed %llu", (unsigned long long)result->seed);
-	put_program_options(file, result->scenario);
+	put_program_options(file, result->scenario, result->programs, result->program_settings);
 	if (result->strict)
 		fputs(" --strict", file);
 	if (result->twice)

@@ -59,8 +59,9 @@ bool wants_colour(int fd);
 void run_title(const struct scenario *scenario, char *title, size_t size);
 /* The same, as people may see it. */
 void put_run_title(FILE *file, const struct scenario *scenario);
-/* " --real" and " --programs", as its runs want them. */
-void put_program_options(FILE *file, const struct scenario *scenario);
+/* The options for its backend and its real programs, each after a space. `programs` may be NULL. */
+void put_program_options(FILE *file, const struct scenario *scenario, const struct run_programs *programs,
+			 const void *settings);
 /* What to type to see such a run. */
 void put_run_command(FILE *file, const struct run_result *result);
 /* The same as text; the caller frees it. */
