@@ -3,6 +3,7 @@
 # usage: harness/make/progress.sh make ARGUMENT…
 #
 # A terminal gets a counter; a log gets a dot for every 5 %. Nothing is printed when everything is up to date.
+# Other lines on standard output follow the line of progress.
 set -u
 
 case ${MAKEFLAGS:-} in [!\ -]*) case ${MAKEFLAGS%% *} in *[nqt]*) exec "$@" ;; esac ;; esac
@@ -11,9 +12,11 @@ case ${MAKEFLAGS:-} in [!\ -]*) case ${MAKEFLAGS%% *} in *[nqt]*) exec "$@" ;; e
 tab=$(printf '\t')
 total=$("$@" -n 2>/dev/null | grep -c "^echo '  [A-Z]*$tab")
 begin=$(date +%s)
+newline='
+'
 
 { "$@"; echo "exit$tab$?"; } | {
-	steps=0 dots=0 status=2
+	steps=0 dots=0 status=2 messages=
 	while IFS= read -r line; do
 		case $line in
 		"  "[A-Z]*"$tab"*)
@@ -30,12 +33,13 @@ begin=$(date +%s)
 			fi ;;
 		"exit$tab"*) status=${line#exit"$tab"} ;;
 		make*": Nothing to be done"* | make*" is up to date.") ;;
-		*) printf '%s\n' "$line" ;;
+		*) messages=$messages$line$newline ;;
 		esac
 	done
 	if [ "$steps" != 0 ]; then
 		[ ! -t 1 ] || printf '\033[KBuilding %d files:' "$total"
 		[ "$status" = 0 ] && echo " done in $(($(date +%s) - begin)) s" || echo " failed"
 	fi
+	printf %s "$messages"
 	exit "$status"
 }

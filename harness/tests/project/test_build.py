@@ -175,6 +175,10 @@ def test_a_log_gets_one_line_of_progress_and_none_when_all_is_built(tmp_path):
     assert (again.returncode, again.stdout, again.stderr) == (0, "", "")
 
 
+def test_a_message_of_the_build_follows_the_line_of_progress(tmp_path):
+    assert re.fullmatch(r"Building 3 files \.{20} done in \d+ s\nmade a\nmade b\nmade c\n", progress(tmp_path, "THEN=echo made $@").stdout)
+
+
 def test_a_terminal_gets_a_counter(tmp_path):
     master, slave = pty.openpty()
     progress(tmp_path, stdout=slave)
