@@ -109,14 +109,16 @@ def trace_of(command: list[str]) -> list[dict[str, Any]] | None:
 
 
 def observe(command: list[str], scenario: dict[str, Any], conf: str) -> list[StepEnd]:
-    """Runs the scenario. Empty if it does not reach its end."""
+    """Runs the scenario. If it does not reach its end, prints why and returns an empty list."""
     with tempfile.TemporaryDirectory() as name:
         results = Path(name, "results.json")
         trace = trace_of([*command, "-q", "--json", str(results), str(write_scenario(Path(name), with_probes(scenario), conf))])
         if trace is None:
+            print(f"{scenario['scenario']} did not finish within {LIMIT_S} s", file=sys.stderr)
             return []
         run, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     if run["stuck"]:
+        print(f"{scenario['scenario']} did not finish: {run['stuck']}", file=sys.stderr)
         return []
     ends = [StepEnd(states={}, lost_quorum=[]) for _ in scenario["steps"]]
     for verdict in run["verdicts"]:

@@ -184,3 +184,11 @@ def test_a_step_lasts_until_a_ring_has_finished_its_sync(program):
     """This seed ends a cut during which no sync finished. The last ring that clients know of is then the one that the step waits for."""
     done = votesim([sys.executable, "-m", "harness.conform.links"], "--seed", "700099", "-n", "1", "--votesim", program)
     assert done.returncode == 0 and "1 of 1 scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
+
+
+def test_an_unfinished_run_is_reported_with_its_reason(program, capsys, monkeypatch):
+    scenario, conf = links.draw_scenario(80)
+    assert links.observe([str(program), "run"], scenario, conf) and not capsys.readouterr().err
+    monkeypatch.setattr(links, "LIMIT_S", 0)
+    assert not links.observe(["sh", "-c", "exec sleep 60"], scenario, conf)
+    assert capsys.readouterr().err == f"{scenario['scenario']} did not finish within 0 s\n"
