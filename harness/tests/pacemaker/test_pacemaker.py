@@ -186,15 +186,20 @@ def test_sigkill_at_any_moment_leaves_nothing_behind(program):
     assert not os.path.exists("/dev/shm/votesim")
 
 
-def test_pacemaker_option_overrides_the_hosts_installation(program, tmp_path):
-    """That installation's daemon runs, and the nodes see its tools."""
+def install_other_pacemaker(tmp_path, crm_mon):
+    """Writes the installation other/, whose crm_mon is this shell command, and an empty cib.xml."""
     directory = tmp_path / "other" / "usr" / "sbin"
     directory.mkdir(parents=True)
     shutil.copy("/usr/sbin/pacemakerd", directory)
-    (directory / "crm_mon").write_text("#!/bin/sh\necho the other one\n")
+    (directory / "crm_mon").write_text(f"#!/bin/sh\n{crm_mon}\n")
     (directory / "crm_mon").chmod(0o755)
     (tmp_path / "cib.xml").write_text('<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>'
                                       '<nodes/><resources/><constraints/></configuration><status/></cib>')
+
+
+def test_pacemaker_option_overrides_the_hosts_installation(program, tmp_path):
+    """That installation's daemon runs, and the nodes see its tools."""
+    install_other_pacemaker(tmp_path, "echo the other one")
     (tmp_path / "other.yaml").write_text("""\
 scenario: another-pacemaker
 cluster: {nodes: 1}

@@ -3,24 +3,15 @@
 import json
 import re
 import shlex
-import shutil
 
 import pytest
 
 from harness.support import votesim
+from harness.tests.pacemaker.test_pacemaker import install_other_pacemaker
+
+from .test_machines import run, write_scenario
 
 pytestmark = pytest.mark.needs("namespaces")
-
-EMPTY_CIB = ('<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>'
-             '<nodes/><resources/><constraints/></configuration><status/></cib>')
-
-
-def write(directory, *steps, **keys):
-    (directory / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 2}, **keys, "steps": [{"start": "all"}, *steps]}))
-
-
-def succeeds(node, command):
-    return {"run": {"node": node, "command": command}, "expect": {"exit": 0}}
 
 
 def reproduce_arguments(program, directory, *options):
@@ -37,7 +28,7 @@ def reproduce_arguments(program, directory, *options):
 
 @pytest.mark.parametrize("options", [[], ["--time", "running"], ["--time", "still"], ["--speed", "100.250"]], ids=" ".join)
 def test_the_time_mode_is_kept(program, tmp_path, options):
-    write(tmp_path, succeeds(1, "false"))
+    write_scenario(tmp_path, 2, run(1, "false"))
     assert reproduce_arguments(program, tmp_path, *options) == ["run", "s.yaml", "--only", "s", "--programs", *options, "-v"]
 
 
@@ -45,23 +36,20 @@ def test_a_failure_that_needs_a_shared_directory(program, tmp_path):
     work, shared = tmp_path / "work", tmp_path / "shared disk"
     work.mkdir()
     shared.mkdir()
-    write(work, succeeds(1, f"mkdir -p '{shared}'; touch '{shared}/lock'"), succeeds(2, f"if rm '{shared}/lock'; then exit 1; fi"))
+    write_scenario(work, 2, run(1, f"mkdir -p '{shared}'; touch '{shared}/lock'"), run(2, f"if rm '{shared}/lock'; then exit 1; fi"))
     assert votesim(program, "run", "--programs", "s.yaml", cwd=work).returncode == 0
     assert str(shared) in reproduce_arguments(program, work, "--share", "../shared disk")
 
 
 @pytest.mark.needs("Pacemaker")
 def test_a_failure_that_needs_another_pacemaker(program, tmp_path):
-    tools = tmp_path / "other/usr/sbin"
-    tools.mkdir(parents=True)
-    shutil.copy("/usr/sbin/pacemakerd", tools)
-    shutil.copy("/bin/false", tools / "crm_mon")
-    (tmp_path / "cib.xml").write_text(EMPTY_CIB)
-    write(tmp_path, succeeds(1, "/usr/sbin/crm_mon --version"), cluster={"nodes": 1}, pacemaker={"cib": "cib.xml"})
+    install_other_pacemaker(tmp_path, "exit 1")
+    with open(write_scenario(tmp_path, 1, run(1, "/usr/sbin/crm_mon --version")), "a", encoding="utf-8") as file:
+        file.write("pacemaker: {cib: cib.xml}\n")
     assert votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, timeout=100).returncode == 0
     assert str(tmp_path / "other") in reproduce_arguments(program, tmp_path, "--pacemaker", "other")
 
 
 def test_a_run_without_programs_needs_none_of_them(program, tmp_path):
-    write(tmp_path, {"crash": 2, "expect": {"quorate": {1: True}}})
+    write_scenario(tmp_path, 2, "{crash: 2, expect: {quorate: {1: true}}}")
     assert reproduce_arguments(program, tmp_path, "--time", "running", "--share", ".") == ["run", "s.yaml", "--only", "s", "-v"]
