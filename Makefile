@@ -49,7 +49,7 @@ HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/b
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
-COLD = $(addprefix sim/,cib command judge/workload library programs replay report search/outage search/shrink \
+COLD = $(addprefix sim/,cib command judge/workload library probe programs replay report search/outage search/shrink \
 	world/real world/services writing)
 OPT = $(WARM_OPT)
 WARM_OPT = -Og
@@ -206,7 +206,7 @@ $(call objects,$(UNSANITIZED)): private override CPPFLAGS += -fno-sanitize=all
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint, and the run that a stored finding names, are valid only for the same rules: a digest of every source that can change a run.
-NOT_RULES = cib command library logs programs/agent replay report search/outage search/shrink search/survey writing
+NOT_RULES = cib command library logs probe programs/agent replay report search/outage search/shrink search/survey writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(ALL_HEADERS))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@

@@ -1,4 +1,4 @@
-#include "sim/writing/probe/portable_command.h"
+#include "sim/probe/portable_command.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

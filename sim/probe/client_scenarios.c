@@ -3,11 +3,11 @@
  * Nodes crash or stop instead of being cut off, which looks the same to a client, and causes neither a race nor a split
  * brain in any cluster.
  */
-#include "sim/writing/probe/client_scenarios.h"
+#include "sim/probe/client_scenarios.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/writing/probe/scenario_template.h"
+#include "sim/probe/scenario_template.h"
 
 #define COUNT_OF(array) (sizeof(array) / sizeof *(array))
 

@@ -1,6 +1,6 @@
 /* A command line as a scenario in another directory has to give it, without the path of the user's checkout. */
-#ifndef SIM_WRITING_PROBE_PORTABLE_COMMAND_H
-#define SIM_WRITING_PROBE_PORTABLE_COMMAND_H
+#ifndef SIM_PROBE_PORTABLE_COMMAND_H
+#define SIM_PROBE_PORTABLE_COMMAND_H
 
 #include "sim/scenario/scenario.h"
 

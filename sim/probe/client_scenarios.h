@@ -1,8 +1,8 @@
 /* The scenarios that put a client program through each situation and error that it can meet. */
-#ifndef SIM_WRITING_PROBE_CLIENT_SCENARIOS_H
-#define SIM_WRITING_PROBE_CLIENT_SCENARIOS_H
+#ifndef SIM_PROBE_CLIENT_SCENARIOS_H
+#define SIM_PROBE_CLIENT_SCENARIOS_H
 
-#include "sim/writing/probe/client_survey.h"
+#include "sim/probe/client_survey.h"
 
 #define PROBE_PREFIX "probe-" /* of their names */
 #define PROBE_RUNS_MAX 500u

@@ -1,6 +1,6 @@
 /* What the first runs show of a client program: which requests it makes, and when. */
-#ifndef SIM_WRITING_PROBE_CLIENT_SURVEY_H
-#define SIM_WRITING_PROBE_CLIENT_SURVEY_H
+#ifndef SIM_PROBE_CLIENT_SURVEY_H
+#define SIM_PROBE_CLIENT_SURVEY_H
 
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/run.h"

@@ -1,4 +1,4 @@
-#include "sim/writing/probe/file_watch.h"
+#include "sim/probe/file_watch.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,8 +1,8 @@
 /* What the runs of probe have shown together, and what they have not. */
-#ifndef SIM_COMMAND_SEARCH_PROBE_EVIDENCE_H
-#define SIM_COMMAND_SEARCH_PROBE_EVIDENCE_H
+#ifndef SIM_PROBE_PROBE_EVIDENCE_H
+#define SIM_PROBE_PROBE_EVIDENCE_H
 
-#include "sim/writing/probe/client_scenarios.h"
+#include "sim/probe/client_scenarios.h"
 
 struct probe_evidence {
 	uint32_t runs, runs_with_exit;

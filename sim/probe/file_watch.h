@@ -1,6 +1,6 @@
 /* Notices that files are written below some directories, by any process and with either engine. */
-#ifndef SIM_WRITING_PROBE_FILE_WATCH_H
-#define SIM_WRITING_PROBE_FILE_WATCH_H
+#ifndef SIM_PROBE_FILE_WATCH_H
+#define SIM_PROBE_FILE_WATCH_H
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "sim/writing/probe/scenario_template.h"
+#include "sim/probe/scenario_template.h"
 
 #include <ctype.h>
 

@@ -1,4 +1,4 @@
-#include "sim/command/search/probe_files.h"
+#include "sim/probe/probe_files.h"
 
 #include <dirent.h>
 #include <sys/stat.h>
@@ -8,9 +8,6 @@
 #include "sim/base/input_files.h"
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
-#include "sim/command/commands.h"
-#include "sim/command/findings/finding_files.h"
-#include "sim/command/output.h"
 
 char *probe_file_path(const char *directory, const char *name)
 {
@@ -31,25 +28,26 @@ static bool is_generated(const char *path, const char *name, bool is_current_nam
 	return has_header || (is_current_name && strstr(start, "\ntags: [probe"));
 }
 
-static int check_conflicts(const struct client_scenarios *scenarios, const char *directory, bool is_forced)
+char *probe_files_refusal(const struct client_scenarios *scenarios, const char *directory, bool is_forced,
+			  bool (*would_replace)(const char *path, const char *text))
 {
 	uint32_t differing = 0;
-	int status = 0;
+	char *refusal = NULL;
 
-	for (uint32_t i = 0; i < scenarios->count && !status; i++) {
+	for (uint32_t i = 0; i < scenarios->count && !refusal; i++) {
 		char *path = probe_file_path(directory, scenarios->list[i].name);
-		const bool conflicts = finding_file_conflicts(path, scenarios->list[i].text);
+		const bool conflicts = would_replace(path, scenarios->list[i].text);
 
 		differing += conflicts;
 		if (conflicts && !is_generated(path, scenarios->list[i].name, true))
-			status = usage_error(
+			refusal = text_format(
 				"%s is an input, or was not written by probe: move it, or give -o another directory",
 				path);
 		free(path);
 	}
-	if (status || !differing || is_forced)
-		return status;
-	return usage_error("%s has %u scenario%s of an earlier probe that would change: pass --force to replace %s",
+	if (refusal || !differing || is_forced)
+		return refusal;
+	return text_format("%s has %u scenario%s of an earlier probe that would change: pass --force to replace %s",
 			   directory, differing, differing == 1 ? "" : "s", differing == 1 ? "it" : "them");
 }
 
@@ -61,39 +59,22 @@ static bool has_name(const struct client_scenarios *scenarios, const char *name)
 	return false;
 }
 
-static int remove_obsolete(const struct client_scenarios *scenarios, const char *directory)
+char *probe_files_remove_obsolete(const struct client_scenarios *scenarios, const char *directory)
 {
 	DIR *entries = opendir(directory);
-	int status = 0;
+	char *failed = NULL;
 
 	if (!entries)
-		return cannot_write(directory);
-	for (const struct dirent *entry; !status && (entry = readdir(entries));) {
+		return text_copy(directory);
+	for (const struct dirent *entry; !failed && (entry = readdir(entries));) {
 		char *name = text_format("%.*s", (int)strcspn(entry->d_name, "."), entry->d_name);
 		char *path = probe_file_path(directory, name);
 
 		if (!has_name(scenarios, name) && is_generated(path, name, false) && unlink(path) != 0)
-			status = cannot_write(path);
+			failed = text_copy(path);
 		free(path);
 		free(name);
 	}
 	closedir(entries);
-	return status;
-}
-
-int probe_files_write(const struct client_scenarios *scenarios, const char *directory, bool is_forced)
-{
-	int status = check_conflicts(scenarios, directory, is_forced);
-
-	for (uint32_t i = 0; i < scenarios->count && !status; i++) {
-		char *path = probe_file_path(directory, scenarios->list[i].name);
-
-		status = finding_file_write(path, scenarios->list[i].text);
-		free(path);
-	}
-	if (!status && is_forced)
-		status = remove_obsolete(scenarios, directory);
-	if (!status)
-		output_tell_older(directory, PROBE_PREFIX);
-	return status;
+	return failed;
 }

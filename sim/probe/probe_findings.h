@@ -1,6 +1,6 @@
 /* Merges the verdicts of many runs that have one cause, and prints each cause with its shortest scenario. */
-#ifndef SIM_COMMAND_SEARCH_PROBE_FINDINGS_H
-#define SIM_COMMAND_SEARCH_PROBE_FINDINGS_H
+#ifndef SIM_PROBE_PROBE_FINDINGS_H
+#define SIM_PROBE_PROBE_FINDINGS_H
 
 #include "sim/report/formats/results.h"
 #include "sim/report/words/verdicts.h"

@@ -3,8 +3,8 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/probe/client_survey.h"
 #include "sim/world/log_flags.h"
-#include "sim/writing/probe/client_survey.h"
 
 #define QUOTED_LINES 5u /* at each end: a stack trace has its cause at one of them */
 #define QUOTED_BYTES 300u

@@ -1,4 +1,4 @@
-#include "sim/writing/probe/client_survey.h"
+#include "sim/probe/client_survey.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"

@@ -1,8 +1,8 @@
 /* Writes one scenario of probe from a template of its steps. */
-#ifndef SIM_WRITING_PROBE_SCENARIO_TEMPLATE_H
-#define SIM_WRITING_PROBE_SCENARIO_TEMPLATE_H
+#ifndef SIM_PROBE_SCENARIO_TEMPLATE_H
+#define SIM_PROBE_SCENARIO_TEMPLATE_H
 
-#include "sim/writing/probe/client_scenarios.h"
+#include "sim/probe/client_scenarios.h"
 
 enum situation_flag {
 	ON_LAST_NODE = 1, /* otherwise on the first */

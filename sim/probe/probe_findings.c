@@ -1,4 +1,4 @@
-#include "sim/command/search/probe_findings.h"
+#include "sim/probe/probe_findings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -6,7 +6,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
-#include "sim/command/commands.h"
 #include "sim/judge/client_rules.h"
 #include "sim/judge/rules.h"
 #include "sim/report/formats/notes.h"
@@ -183,8 +182,11 @@ static void print_scenario(FILE *to, const struct scenario *scenario, uint32_t s
 	for (uint32_t number = 1; *line && number < end; number++) {
 		char *text = text_format("%.*s", (int)strcspn(line, "\n"), line);
 
-		if (number >= scenario->at.line)
-			print_escaped_line(to, "  %-10s%s", number == scenario->at.line ? "scenario" : "", text);
+		if (number >= scenario->at.line) {
+			fprintf(to, "  %-10s", number == scenario->at.line ? "scenario" : "");
+			put_printable(to, text);
+			fputc('\n', to);
+		}
 		line += strlen(text) + 1;
 		free(text);
 	}

@@ -1,7 +1,7 @@
-#include "sim/command/search/probe_evidence.h"
+#include "sim/probe/probe_evidence.h"
 
 #include "sim/scenario/program_clients.h"
-#include "sim/writing/probe/portable_command.h"
+#include "sim/probe/portable_command.h"
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
 {
