@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/judge/client_rules.h"
+#include "sim/judge/programs/client_rules.h"
 #include "sim/judge/exemptions.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/judge.h"

@@ -9,7 +9,7 @@
 #include "sim/base/amount.h"
 #include "sim/judge/check_steps.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 
 #define RESERVED_REPEAT_WATCHES 4u
 

@@ -1,7 +1,7 @@
 #include "sim/judge/why_late.h"
 
 #include "sim/judge/blamed_step.h"
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 
 static bool is_awaited(const struct expectation *expect, const struct verdict *verdict,
 		       const struct observation *seen)

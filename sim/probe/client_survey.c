@@ -2,7 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/judge/client_rules.h"
+#include "sim/judge/programs/client_rules.h"
 #include "sim/judge/rules.h"
 #include "sim/world/log_flags.h"
 

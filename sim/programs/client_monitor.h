@@ -1,5 +1,5 @@
 /*
- * Measures the programs that have `client_rules`, and reports to the checker (sim/judge/client_rules.c) what it cannot
+ * Measures the programs that have `client_rules`, and reports to the checker (sim/judge/programs/client_rules.c) what it cannot
  * see in their calls. The reports are log lines, so recordings have them. The functions do nothing with a NULL monitor.
  */
 #ifndef SIM_PROGRAMS_CLIENT_MONITOR_H

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 #include "sim/search/swarm/output_signatures.h"
 
 void inject_timeline_init(struct inject_timeline *timeline, const struct scenario *scenario)

@@ -6,14 +6,14 @@
  * 2. With `resumes`, some instance holds it when the cluster has been complete and undisturbed for `within`. From then on,
  *    it is never vacant for that long.
  */
-#include "sim/judge/needs_quorum.h"
+#include "sim/judge/programs/needs_quorum.h"
 
 #include "sim/base/ensure.h"
 #include "sim/judge/current_state.h"
-#include "sim/judge/fault_steps.h"
-#include "sim/judge/instance_history.h"
+#include "sim/judge/programs/fault_steps.h"
+#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 
 #define REAL_LAG_NS (1000 * SCENARIO_MS) /* a program may hear from a real daemon before the checker does */
 

@@ -1,9 +1,9 @@
-#include "sim/judge/instance_history.h"
+#include "sim/judge/programs/instance_history.h"
 
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/fault_steps.h"
+#include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/world/log_flags.h"
 

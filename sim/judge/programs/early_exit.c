@@ -1,8 +1,8 @@
-#include "sim/judge/early_exit.h"
+#include "sim/judge/programs/early_exit.h"
 
 #include "sim/base/ensure.h"
-#include "sim/judge/client_rules.h"
-#include "sim/judge/instance_history.h"
+#include "sim/judge/programs/client_rules.h"
+#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"

@@ -1,4 +1,4 @@
-#include "sim/judge/output_exclusions.h"
+#include "sim/judge/programs/output_exclusions.h"
 
 #include "sim/base/ensure.h"
 #include "sim/judge/expect_period.h"

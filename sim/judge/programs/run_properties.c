@@ -9,7 +9,7 @@
  *
  * With `keyed`, all of this applies to each key by itself. Otherwise every line has the empty key.
  */
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 
 #include <string.h>
 

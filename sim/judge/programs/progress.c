@@ -7,15 +7,15 @@
  *
  * Any fault and any new ring resets the clock. A search injects faults as steps, so they need no special treatment.
  */
-#include "sim/judge/progress.h"
+#include "sim/judge/programs/progress.h"
 
 #include <signal.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/fault_steps.h"
-#include "sim/judge/instance_history.h"
+#include "sim/judge/programs/fault_steps.h"
+#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/run_properties.h"
+#include "sim/judge/programs/run_properties.h"
 
 enum instance_life {
 	LIFE_NONE, /* not started, or finished */

@@ -9,13 +9,13 @@
  * The grace period begins anew after each injected fault, and after each time in which it could not have reached corosync.
  * An error that the program has brought about itself is no excuse.
  */
-#include "sim/judge/client_rules.h"
+#include "sim/judge/programs/client_rules.h"
 
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/judge/instance_history.h"
+#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
