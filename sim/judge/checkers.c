@@ -4,21 +4,21 @@
  */
 #include "sim/judge/checkers.h"
 
-#include "sim/judge/programs/client_rules.h"
 #include "sim/judge/cluster_state.h"
-#include "sim/judge/programs/early_exit.h"
 #include "sim/judge/fenced_nodes.h"
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/injected_faults.h"
-#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/latest_callbacks.h"
+#include "sim/judge/programs/client_rules.h"
+#include "sim/judge/programs/early_exit.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/progress.h"
+#include "sim/judge/programs/run_properties.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/resource_claims.h"
-#include "sim/judge/programs/run_properties.h"
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/judge/twin_comparison.h"
 
@@ -28,6 +28,7 @@
 #define ON_DAEMONS (ON_INSTANCE_LOG - 1)              /* everything else */
 #define ON_VISIBLE ((ON(SENT) - 1) | ON_INSTANCE_LOG) /* from outside a daemon */
 #define ON_PROGRAMS (ON_RANGE(PROGRAM_STARTED, LOG) | ON_INSTANCE_LOG)
+#define ON_INSTANCE (ON_RANGE(PROGRAM_STARTED, PROGRAM_ENDED) | ON_INSTANCE_LOG)
 #define STATE(name) .state = offsetof(struct check, name##_at)
 
 const struct checker checkers[] = {
@@ -36,7 +37,14 @@ const struct checker checkers[] = {
 	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
 	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested},
 	{ON_VISIBLE, early_exit_observe, STATE(early_exit), .size = early_exit_size},
-	{ON_VISIBLE, instance_history_observe, STATE(instances), .size = instance_history_size},
+	{ON_PROGRAMS | ON(STEP_BEGIN), properties_advance_clock, STATE(properties), WITH_PROPERTIES, properties_size,
+	 properties_init, exclusive_count, exclusive_was_tested},
+	{ON(PROGRAM_STARTED), programs_before_start, STATE(programs), .size = programs_size},
+
+	{ON_VISIBLE, lifecycle_observe, STATE(instances), .size = lifecycle_size},
+	{ON_INSTANCE, client_rules_follow_instance, STATE(client_rules)},
+	{ON_INSTANCE, needs_quorum_follow_instance, STATE(needs_quorum)},
+	{ON_INSTANCE, early_exit_follow_instance, STATE(early_exit)},
 	{ON(REQUEST), injected_faults_use, STATE(instances)},
 	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
 	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},
@@ -46,9 +54,8 @@ const struct checker checkers[] = {
 	{ON(DEVICE), .observe = qnetd_rules_observe},
 	{ON(FENCED), .observe = cluster_fenced},
 	{ON(LOG), .observe = sanitizer_rules_observe},
-	{ON_PROGRAMS, properties_observe, STATE(properties), WITH_PROPERTIES, properties_size, properties_init,
-	 exclusive_count, exclusive_was_tested},
-	{ON_PROGRAMS, programs_observe, STATE(programs), .size = programs_size},
+	{ON_INSTANCE, properties_observe, STATE(properties)},
+	{ON_PROGRAMS, programs_observe, STATE(programs)},
 	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
 	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},
 	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size,
@@ -64,7 +71,6 @@ const struct checker checkers[] = {
 	{ON(CALLBACK), expect_callback, .traits = WITH_CALLBACKS},
 
 	{ON(STEP_BEGIN), .observe = cluster_step_begin},
-	{ON(STEP_BEGIN), properties_observe, STATE(properties)},
 	{ON(STEP_BEGIN), programs_begin, STATE(programs)},
 	{ON(STEP_BEGIN), resources_begin, STATE(resources)},
 	{ON(STEP_BEGIN), stale_begin, STATE(stale)},

@@ -212,7 +212,7 @@ struct check {
 	uint32_t properties_at; /* what run_properties.c keeps; 0: the scenario has no property */
 	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
-	/* Likewise for instance_history.c, client_rules.c, early_exit.c, needs_quorum.c and progress.c. */
+	/* Likewise for lifecycle.c, client_rules.c, early_exit.c, needs_quorum.c and progress.c. */
 	uint32_t instances_at, client_rules_at, early_exit_at, needs_quorum_at, progress_at;
 	uint32_t told_at, streams_at, timed_bytes, size;
 	uint32_t first_stream; /* of the step under way */
@@ -455,6 +455,7 @@ void expect_report(const struct judge *judge, const struct step *step);
 /* ---- program_expectations.c: what is expected of real programs ---- */
 size_t programs_size(const struct scenario *scenario);
 void programs_begin(const struct judge *judge);
+void programs_before_start(const struct judge *judge);
 void programs_observe(const struct judge *judge);
 void programs_step_end(const struct judge *judge, const struct step *step);
 bool programs_hold(const struct judge *judge, uint32_t step);
@@ -464,14 +465,6 @@ void programs_run_end(const struct judge *judge);
 bool program_status_is_checked(const struct judge *judge, uint32_t program);
 /* Appends "; its last lines: ...", if it has printed any. */
 void program_say_last_lines(char text[512], const struct judge *judge, uint32_t program);
-/* By `signal: STOP`, or with its machine. */
-bool program_is_suspended(const struct judge *judge, uint32_t program);
-/* Is the observation about the program in its `context`? */
-bool is_about_instance(const struct observation *seen);
-/* Is the observation the exit of the last process of the program in its `context`? */
-bool is_end_of_instance(const struct judge *judge);
-/* Has the last step ended, so that the programs are being stopped? */
-bool programs_are_ending(const struct judge *judge);
 /* The run has failed because a program could not be executed, which also explains why it does nothing. */
 bool programs_failed_to_execute(const struct judge *judge);
 

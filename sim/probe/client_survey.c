@@ -3,8 +3,9 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/programs/client_rules.h"
+#include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/roles.h"
 #include "sim/judge/rules.h"
-#include "sim/world/log_flags.h"
 
 #define NO_TIME UINT64_MAX
 
@@ -72,15 +73,6 @@ static void note_call(struct surveyor *surveyor, const struct observation *seen,
 	*calls |= UINT64_C(1) << call;
 }
 
-static bool takes_role(const struct scenario *scenario, const char *line)
-{
-	const char *from =
-		scenario->quorum_need_count ? line_longest_text(line, scenario->quorum_needs->role.from) : NULL;
-	const char *until = from ? line_longest_text(line, scenario->quorum_needs->role.until) : NULL;
-
-	return from && (!until || strlen(until) < strlen(from));
-}
-
 static void note_line(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
 {
 	struct survey_symptoms *symptoms = &surveyor->symptoms;
@@ -88,8 +80,8 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 
 	symptoms->lines = doubled(symptoms->lines, symptoms->line_count, sizeof *symptoms->lines);
 	symptoms->lines[symptoms->line_count++] = text_copy(seen->text);
-	symptoms->log_flags &= ~(uint64_t)LOG_MUTE; /* it logs to syslog */
-	if (symptoms->has_acted || !takes_role(surveyor->scenario, seen->text))
+	if (symptoms->has_acted || !surveyor->scenario->quorum_need_count ||
+	    role_change_of(&surveyor->scenario->quorum_needs->role, seen->text) != ROLE_BEGINS)
 		return;
 	symptoms->has_printed_role = true;
 	if (surveyor->is_over || view->getinfo(view->world, seen->node, 0, &info) != VQ_OK ||
@@ -100,21 +92,24 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 	surveyor->survey->role_ns = surveyor->phase == SURVEY_STARTUP ? seen->time_ns - surveyor->phase_ns : 0;
 }
 
-static void note_life(struct surveyor *surveyor, const struct observation *seen)
+static void note_life(void *ctx, const struct judge *judge)
 {
+	struct surveyor *surveyor = ctx;
 	struct survey_symptoms *symptoms = &surveyor->symptoms;
-	const uint64_t flags = seen->kind == OBSERVE_LOG ? seen->number : 0;
-	const char *status = flags & LOG_LAST_EXIT ? strstr(seen->text, "status ") : NULL;
+	const struct program_event *event = program_event_of(judge->seen, PROBED_PROGRAM);
+	const struct instance_record *record = instance_record(judge, PROBED_PROGRAM);
 
-	if (flags & LOG_CLIENTS_BEGIN && !*surveyor->survey->name)
-		(void)sscanf(seen->text, "%*[^']'%39[^']", surveyor->survey->name);
-	if (seen->kind == OBSERVE_PROGRAM_ENDED || status)
-		symptoms->status = (uint32_t)(status ? strtoul(status + strlen("status "), NULL, 10) : seen->number);
-	if (flags & LOG_LAST_EXIT || (seen->kind == OBSERVE_PROGRAM_ENDED && !(symptoms->log_flags & LOG_LINGERS))) {
+	if (surveyor->moment != MOMENT_START || programs_are_ending(judge))
+		return;
+	if (event->kind == PROGRAM_CONNECTS && !*surveyor->survey->name)
+		(void)snprintf(surveyor->survey->name, sizeof surveyor->survey->name, "%s", event->name);
+	symptoms->status = record->status;
+	symptoms->is_mute = record->is_mute;
+	symptoms->has_detached = record->has_detached;
+	if (record->changes & LIFE_ENDS) {
 		symptoms->has_ended = surveyor->phase == SURVEY_STARTUP;
 		surveyor->claimed_ns = NO_TIME;
 	}
-	symptoms->log_flags |= flags;
 }
 
 static void follow_phases(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
@@ -131,9 +126,6 @@ static void follow_phases(struct surveyor *surveyor, const struct world_view *vi
 	if (is_own_call && (seen->kind == OBSERVE_CALL || seen->kind == OBSERVE_QUEUED))
 		note_call(surveyor, seen, seen->kind == OBSERVE_CALL ? seen->verb : VERB_DISPATCH);
 	surveyor->symptoms.was_denied |= seen->kind == OBSERVE_LOG && strstr(seen->text, LOG_DENIED_TEXT);
-	if (seen->context == PROBED_PROGRAM &&
-	    (seen->kind == OBSERVE_PROGRAM_ENDED || (seen->kind == OBSERVE_LOG && seen->number & LOG_OF_INSTANCE)))
-		note_life(surveyor, seen);
 }
 
 /* ---- running ---- */
@@ -188,6 +180,7 @@ static void free_survey(void *left)
 static const struct watcher survey_watcher = {.begin = begin_survey,
 					      .observe = observe_survey,
 					      .judged = note_verdict,
+					      .follow = note_life,
 					      .end = end_survey,
 					      .free = free_survey};
 
@@ -228,7 +221,7 @@ struct probe_obstacle client_survey_run(const struct scenario *scenario, const s
 		const uint64_t *calls = survey->calls[SURVEY_STARTUP];
 
 		survey->is_tool = surveyor->symptoms.has_ended && !surveyor->symptoms.status && !survey->is_broken &&
-				  !surveyor->symptoms.was_denied && !(surveyor->symptoms.log_flags & LOG_LINGERS) &&
+				  !surveyor->symptoms.was_denied && !surveyor->symptoms.has_detached &&
 				  (calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]);
 		obstacle = probe_obstacle_find(survey, &surveyor->symptoms, &result, is_verbose);
 	}

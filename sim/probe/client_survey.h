@@ -53,10 +53,9 @@ struct client_survey {
 
 /* What explains why a program cannot be probed. */
 struct survey_symptoms {
-	uint64_t log_flags; /* all that it has had */
-	uint32_t status;    /* of its last process that is known to have failed */
-	bool has_ended;     /* during start-up */
-	bool was_denied;
+	uint32_t status; /* of its last process that is known to have failed */
+	bool has_ended;  /* during start-up */
+	bool was_denied, is_mute, has_detached;
 	bool has_printed_role, has_acted; /* at any time; while it ran on a node with quorum */
 	uint32_t line_count;
 	char **lines;

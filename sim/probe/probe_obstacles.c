@@ -4,7 +4,6 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/probe/client_survey.h"
-#include "sim/world/log_flags.h"
 
 #define QUOTED_LINES 5u /* at each end: a stack trace has its cause at one of them */
 #define QUOTED_BYTES 300u
@@ -67,7 +66,7 @@ static char *explain_missing_role(const struct survey_symptoms *symptoms, const 
 			"\"%s\" arrived only when it exited or had no quorum, so --active cannot be checked. If its "
 			"output is buffered, flush each line, as setlinebuf(stdout) and stdbuf -oL do",
 			text);
-	if (symptoms->log_flags & LOG_MUTE)
+	if (symptoms->is_mute)
 		return text_copy("it has closed its output, so --active cannot be checked. Keep it in the "
 				 "foreground, or let it log to syslog");
 	return text_format("it never printed a line with \"%s\". Compare --active with its output, and let it flush "

@@ -5,7 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
-#include "sim/judge/programs/instance_history.h"
+#include "sim/judge/programs/call_gaps.h"
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)

@@ -16,6 +16,7 @@
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/race_warnings.h"
 #include "sim/stage/seed_blame.h"
+#include "sim/world/program_event.h"
 
 #define VERDICTS_KEPT 1000u
 #define RUN_WORDS_MAX 1024u
@@ -266,6 +267,16 @@ struct choice run_choice(const struct scenario *scenario, const struct run_optio
 	return scenario->pacemaker ? choice_with_pacemaker : choice_seeded;
 }
 
+static void follow_instance(void *ctx, const struct world_view *view, const struct observation *observation)
+{
+	const struct run *run = ctx;
+
+	(void)view;
+	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
+		if (run->watching[i].watcher->follow && is_about_instance(observation))
+			run->watching[i].watcher->follow(run->watching[i].ctx, &run->stage.judge);
+}
+
 static void add_watchers(struct run *run, const struct run_options *options)
 {
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && options->watchers[i].watcher; i++) {
@@ -369,6 +380,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 								     .sees = run->watching[i].watcher->sees,
 								     .is_passive = true};
 	stage_open(&run->stage, &plan);
+	if (run->scenario->program_count)
+		stage_observe(&run->stage, (struct observer){.ctx = run, .observe = follow_instance, .is_passive = true});
 	run->stage.judge.warns = true;
 	run->choice = plan.choice;
 	if (!options->tries_choices || run->scenario->daemons)

@@ -31,7 +31,7 @@ static inline uint64_t sooner(uint64_t a, uint64_t b)
 {
 	return a < b ? a : b;
 }
-#define OBSERVERS_MAX 6u
+#define OBSERVERS_MAX 7u
 #define PARTICIPANTS_MAX 12u /* kinds */
 
 enum event_kind {

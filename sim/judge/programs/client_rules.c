@@ -12,13 +12,12 @@
 #include "sim/judge/programs/client_rules.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_faults.h"
-#include "sim/world/log_flags.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
 #define LEAK_GROWTHS 3u /* in a row; fewer may be one-time allocations */
@@ -485,14 +484,14 @@ static const char *crash_signal_name(uint32_t signal)
 	return signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal";
 }
 
-static void report_crash(const struct judge *judge, uint32_t program, uint32_t signal, const char *process)
+static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)
 {
-	char what[512];
+	const uint32_t signal = instance_record(judge, program)->crash_signal;
+	char what[512] = "";
 
-	(void)snprintf(what, sizeof what, "its %s%s %s %s", process ? "process " : "first process",
-		       process ? process : "",
-		       process && judge->seen->number & LOG_HANDLED ? "exited in its handler of" : "was killed by",
-		       crash_signal_name(signal));
+	say(what, *event->name ? "its process '%s'" : "its first process", event->name);
+	say(what, " %s %s", event->was_handled ? "exited in its handler of" : "was killed by",
+	    crash_signal_name(signal));
 	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
 }
 
@@ -518,26 +517,26 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
 	struct watched_instance *instance = instance_of(judge, program);
-	const uint32_t number = (uint32_t)strtoul(seen->text, NULL, 10);
+	const struct program_event *event = program_event_of(seen, program);
 	const uint32_t node = home_of(judge, program);
 
-	if (seen->number & LOG_DESCRIPTORS)
-		count_descriptors(judge, program, number);
-	if (seen->number & LOG_REFUSED) {
+	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
+		count_descriptors(judge, program, event->count);
+	if (event->kind == PROGRAM_IS_REFUSED) {
 		note_setback(instance, (struct client_event){seen->time_ns, .kind = CLIENT_EVENT_REFUSED});
 		instance->has_called = 1;
 	}
-	if (seen->number & LOG_CRASH)
-		report_crash(judge, program, number, strchr(seen->text, '\''));
-	if (seen->number & LOG_SPIN)
+	if (observed_life_changes(judge) & LIFE_CRASHES)
+		report_crash(judge, program, event);
+	if (event->kind == PROGRAM_SPINS)
 		violate(judge, RULE_CLIENT_SPIN, program,
-			seen->number & LOG_RUNAWAY ? CLIENT_VARIANT_RUNAWAY : CLIENT_VARIANT_GENERAL, seen->text);
-	if (seen->number & LOG_HOT_RETRY)
+			event->is_runaway ? CLIENT_VARIANT_RUNAWAY : CLIENT_VARIANT_GENERAL, seen->text);
+	if (event->kind == PROGRAM_RETRIES_HOT)
 		violate(judge, RULE_CLIENT_HOT_RETRY, program,
 			instance->setback.kind == CLIENT_EVENT_DISCONNECTED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE
 									    : variant_of_setback(&instance->setback),
 			seen->text);
-	if (seen->number & LOG_STUCK && !instance_is_held(judge, program) &&
+	if (event->kind == PROGRAM_IS_STUCK && !instance_is_held(judge, program) &&
 	    !(node < judge->check->node_count && judge_node(judge, node)->paused))
 		violate(judge, RULE_CLIENT_STUCK, program, CLIENT_VARIANT_GENERAL, seen->text);
 }
@@ -572,7 +571,7 @@ static bool was_due(const struct judge *judge, uint32_t program)
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		if ((i == program ||
 		     (programs[i].instance_of && programs[i].instance_of == programs[program].instance_of)) &&
-		    (instance_of(judge, i)->was_due || instance_history(judge, i)->has_violation))
+		    (instance_of(judge, i)->was_due || instance_record(judge, i)->has_violation))
 			return true;
 	return false;
 }
@@ -600,11 +599,14 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 	return was_due(judge, number);
 }
 
-static void follow_instance(const struct judge *judge, uint32_t program)
+void client_rules_follow_instance(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
+	const uint32_t program = (uint32_t)seen->context;
 	struct watched_instance *instance = instance_of(judge, program);
 
+	if (!judge->scenario->programs[program].grace_ns)
+		return;
 	if (seen->kind == OBSERVE_PROGRAM_STARTED) {
 		*instance = (struct watched_instance){.excused_ns = seen->time_ns,
 						      .has_called = instance->has_called,
@@ -613,29 +615,25 @@ static void follow_instance(const struct judge *judge, uint32_t program)
 		for (uint32_t rule = RULE_CLIENT_CRASH; rule <= RULE_CLIENT_STUCK; rule++)
 			judge_exercise(judge, rule);
 	}
-	if (seen->kind == OBSERVE_LOG)
-		follow_monitor(judge, program);
-	if (seen->kind == OBSERVE_PROGRAM_ENDED &&
-	    seen->number == 128 + SIGSEGV) /* no handler runs on a full stack */
-		report_crash(judge, program, SIGSEGV, NULL);
+	follow_monitor(judge, program);
 }
 
 static void follow_program(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
 	struct watched_instance *instance = instance_of(judge, program);
-	const struct instance_history *history = instance_history(judge, program);
+	const struct instance_record *record = instance_record(judge, program);
 	const struct request_event *request =
 		seen->kind == OBSERVE_REQUEST && seen->context == program ? seen->data : NULL;
 
 	if (!can_reach_corosync(judge, program)) {
 		instance->excused_ns = seen->time_ns;
 	} else if (judge->check->sees_messages && !programs_are_ending(judge)) {
-		instance->was_due |= instance->has_called && !history->is_terminated && is_overdue(judge, program, 0);
-		if (history->is_gone && !history->connections) { /* a process that connects later starts afresh */
+		instance->was_due |= instance->has_called && !record->is_terminated && is_overdue(judge, program, 0);
+		if (instance_lacks_clients(record)) { /* a process that connects later starts afresh */
 			for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++)
 				instance->libraries[i].behind_since_ns = seen->time_ns;
-		} else if (history->lives) {
+		} else if (instance_lives(record)) {
 			check_deaf(judge, program);
 			check_unread(judge, program);
 		}
@@ -646,8 +644,6 @@ static void follow_program(const struct judge *judge, uint32_t program)
 		warn_of_real_daemons(judge, program);
 	else if (seen->program_plus_one == program + 1)
 		follow_connection(judge);
-	else if (is_about_instance(seen) && seen->context == program)
-		follow_instance(judge, program);
 	else if (seen->node == home_of(judge, program))
 		follow_node(judge, program);
 }

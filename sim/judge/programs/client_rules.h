@@ -1,6 +1,6 @@
 /* The rules for programs with `client_rules`. */
-#ifndef SIM_JUDGE_CLIENT_RULES_H
-#define SIM_JUDGE_CLIENT_RULES_H
+#ifndef SIM_JUDGE_PROGRAMS_CLIENT_RULES_H
+#define SIM_JUDGE_PROGRAMS_CLIENT_RULES_H
 
 #include "sim/judge/checkers.h"
 
@@ -17,6 +17,7 @@
 size_t client_rules_size(const struct scenario *scenario);
 /* Before the rest of the checker has seen the observation. */
 void client_rules_observe(const struct judge *judge);
+void client_rules_follow_instance(const struct judge *judge);
 uint32_t client_rules_count(const struct scenario *scenario);
 bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 /* For OBSERVE_CLIENT_DIED: a client of the scenario has ended in this call. */

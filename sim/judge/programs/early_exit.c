@@ -2,10 +2,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/programs/client_rules.h"
-#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_faults.h"
-#include "sim/world/log_flags.h"
 
 enum exit_kind { EXITS, RESETS_NODE, LOSES_CLIENTS };
 
@@ -38,9 +37,9 @@ static bool is_losing_majority(const struct judge *judge, uint32_t node)
 static bool has_reason_to_exit(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
-	const struct instance_history *history = instance_history(judge, program);
+	const struct instance_record *record = instance_record(judge, program);
 
-	return !watch->has_connected || watch->has_dead_handle || history->is_terminated || history->has_violation ||
+	return !watch->has_connected || watch->has_dead_handle || record->is_terminated || record->has_violation ||
 	       !judge_node(judge, declared->node)->quorate || is_losing_majority(judge, declared->node) ||
 	       (watch->reason_ns && judge->seen->time_ns <= watch->reason_ns + declared->grace_ns + RETRY_SLACK_NS) ||
 	       program_status_is_checked(judge, program);
@@ -57,7 +56,7 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 	judge->check->evidence.exits++;
 	if (!is_early || !judge_warning(judge, &verdict, WARNING_EARLY_EXIT, declared->at))
 		return;
-	instance_history(judge, program)->has_violation = 1;
+	instance_record(judge, program)->has_violation = 1;
 	verdict.node = declared->node;
 	verdict.programs[0] = program + 1;
 	if (kind == LOSES_CLIENTS)
@@ -78,13 +77,12 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 static bool is_reason(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
-	const struct instance_history *history = instance_history(judge, program);
 	const uint32_t home = judge->scenario->programs[program].node;
 	const struct seen_node *node = judge_node(judge, home);
 	const struct step *step = judge_step(judge, seen->step);
 
-	if (!node->up || node->paused || instance_is_held(judge, program) || history->has_full_disk ||
-	    history->has_disk_error)
+	if (!node->up || node->paused || instance_is_held(judge, program) ||
+	    instance_faults(judge, program) & (FAULT_FULL_DISK | FAULT_DISK_ERROR))
 		return true;
 	if (seen->kind == OBSERVE_REQUEST)
 		return seen->context == program &&
@@ -102,12 +100,9 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 {
 	const struct observation *seen = judge->seen;
 	const struct scenario_program *declared = &judge->scenario->programs[program];
-	const struct instance_history *history = instance_history(judge, program);
-	const bool is_own = is_about_instance(seen) && seen->context == program;
+	const struct instance_record *record = instance_record(judge, program);
 
-	if (is_own && seen->kind == OBSERVE_PROGRAM_STARTED)
-		*watch = (struct exit_watch){0};
-	if (watch->is_over || !history->lives)
+	if (watch->is_over || !instance_lives(record))
 		return;
 	if (is_reason(judge, program))
 		watch->reason_ns = seen->time_ns;
@@ -116,25 +111,46 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 		watch->has_connected = 1;
 		watch->has_dead_handle = 0;
 	}
-	if (is_own && seen->kind == OBSERVE_LOG && seen->number & LOG_CLIENTS_GONE)
-		watch->is_gone_early = !has_reason_to_exit(judge, program, watch);
-	if (history->is_gone && instance_has_lost_clients(judge, program) &&
-	    seen->time_ns > history->gone_ns + declared->grace_ns + RETRY_SLACK_NS)
+	if (record->is_gone && instance_has_lost_clients(judge, program) &&
+	    seen->time_ns > record->gone_ns + declared->grace_ns + RETRY_SLACK_NS)
 		end_watch(judge, program, watch, LOSES_CLIENTS,
 			  watch->is_gone_early && !instance_is_held(judge, program));
-	else if (is_own && is_end_of_instance(judge))
-		end_watch(judge, program, watch, EXITS, !has_reason_to_exit(judge, program, watch));
 	else if (seen->kind == OBSERVE_FENCED && seen->node == declared->node && seen->number != POWER_ON)
 		end_watch(judge, program, watch, RESETS_NODE,
 			  !judge->scenario->pacemaker && !has_reason_to_exit(judge, program, watch));
 }
 
+/* NULL: the program is not watched. */
+static struct exit_watch *exit_watch(const struct judge *judge, uint32_t program)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+
+	if (!declared->grace_ns || declared->node >= judge->check->node_count || programs_are_ending(judge))
+		return NULL;
+	return (struct exit_watch *)(void *)((char *)judge->check + judge->check->early_exit_at) + program;
+}
+
 void early_exit_observe(const struct judge *judge)
 {
-	struct exit_watch *watches = (void *)((char *)judge->check + judge->check->early_exit_at);
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		struct exit_watch *watch = exit_watch(judge, i);
 
-	for (uint32_t i = 0; i < judge->scenario->program_count && !programs_are_ending(judge); i++)
-		if (judge->scenario->programs[i].grace_ns &&
-		    judge->scenario->programs[i].node < judge->check->node_count)
-			follow_exit(judge, i, &watches[i]);
+		if (watch)
+			follow_exit(judge, i, watch);
+	}
+}
+
+void early_exit_follow_instance(const struct judge *judge)
+{
+	const uint32_t program = (uint32_t)judge->seen->context, changes = observed_life_changes(judge);
+	struct exit_watch *watch = exit_watch(judge, program);
+
+	if (watch && changes & LIFE_STARTS)
+		*watch = (struct exit_watch){0};
+	if (!watch || watch->is_over)
+		return;
+	if (changes & LIFE_LOSES_CLIENTS)
+		watch->is_gone_early = !has_reason_to_exit(judge, program, watch);
+	if (changes & LIFE_ENDS)
+		end_watch(judge, program, watch, EXITS, !has_reason_to_exit(judge, program, watch));
 }

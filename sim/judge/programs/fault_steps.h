@@ -1,10 +1,10 @@
 /* Which steps can excuse a program. Only a fault that votesim has injected does, while it lasts and for a grace period. */
-#ifndef SIM_JUDGE_FAULT_STEPS_H
-#define SIM_JUDGE_FAULT_STEPS_H
+#ifndef SIM_JUDGE_PROGRAMS_FAULT_STEPS_H
+#define SIM_JUDGE_PROGRAMS_FAULT_STEPS_H
 
 #include <signal.h>
 
-#include "sim/scenario/scenario.h"
+#include "sim/world/observe.h"
 
 static inline bool step_is_fault(const struct step *step)
 {
@@ -17,6 +17,12 @@ static inline bool step_terminates(const struct step *step)
 {
 	return step->verb == VERB_SIGNAL && (step->signal == SIGTERM || step->signal == SIGINT ||
 					     step->signal == SIGQUIT || step->signal == SIGKILL);
+}
+
+static inline bool is_freeze_or_thaw(const struct observation *seen)
+{
+	return seen->kind == OBSERVE_LOG && !seen->number &&
+	       (seen->context == LOG_FROZEN || seen->context == LOG_THAWED);
 }
 
 #endif

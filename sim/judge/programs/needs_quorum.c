@@ -10,24 +10,23 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/current_state.h"
+#include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/fault_steps.h"
-#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/programs/run_properties.h"
+#include "sim/judge/programs/lifecycle.h"
 
 #define REAL_LAG_NS (1000 * SCENARIO_MS) /* a program may hear from a real daemon before the checker does */
 
 enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_QUORUM, TAKES_BEFORE_QUORUM };
 
 struct need_holder {
-	uint64_t claimed_ns;
-	uint64_t quorate_ns; /* the last moment at which its node had quorum, or a fault held it */
-	uint8_t holds, has_held, is_reported;
+	struct role_hold hold; /* with the line by which it has taken the role */
+	uint64_t quorate_ns;   /* the last moment at which its node had quorum, or a fault held it */
+	uint8_t has_held, is_reported;
 	uint8_t node_had_quorum;
 	uint8_t has_early_quorum; /* getinfo has reported quorum in the current sync, as it does with a device */
 	uint8_t is_exposed;       /* it has held the role in the step that took quorum away, or since */
-	uint8_t reserved[2];
-	char line[ROLE_QUOTE_BYTES]; /* with which it has taken the role */
+	uint8_t reserved[3];
 };
 
 struct need_watch {            /* of one entry of `needs_quorum` */
@@ -94,7 +93,7 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 		describe_late_role(&verdict, need, holder, failure, judge_node(judge, node)->up);
 	}
 	say(verdict.came, ":\n");
-	append_quote(verdict.came, judge, program, holder->claimed_ns, holder->line);
+	append_quote(verdict.came, judge, program, holder->hold.claimed_ns, holder->hold.line);
 	(void)snprintf(verdict.why, sizeof verdict.why, "a correct client %s",
 		       failure == KEEPS_WITHOUT_COROSYNC
 			       ? "treats a failed query, and any error of dispatch but CS_ERR_TRY_AGAIN, as the loss "
@@ -107,9 +106,9 @@ static void give_up(const struct judge *judge, struct need_holder *holder, uint6
 {
 	uint64_t *slowest_ns = &judge->check->evidence.slowest_release_ns;
 
-	if (holder->holds && holder->node_had_quorum && time_ns > holder->quorate_ns + *slowest_ns)
+	if (holder->hold.is_held && holder->node_had_quorum && time_ns > holder->quorate_ns + *slowest_ns)
 		*slowest_ns = time_ns - holder->quorate_ns;
-	holder->holds = 0;
+	holder->hold.is_held = 0;
 }
 
 static bool may_assume_quorum(const struct seen_node *node, const struct need_holder *holder)
@@ -132,8 +131,8 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	holder->node_had_quorum |= has_quorum;
 	if (has_quorum || instance_is_held(judge, program))
 		holder->quorate_ns = seen->time_ns;
-	if ((has_quorum && seen->kind == OBSERVE_STEP_BEGIN) || instance_history(judge, program)->is_terminated)
-		holder->is_exposed = holder->holds;
+	if ((has_quorum && seen->kind == OBSERVE_STEP_BEGIN) || instance_record(judge, program)->is_terminated)
+		holder->is_exposed = holder->hold.is_held;
 }
 
 static void check_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program,
@@ -143,8 +142,8 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	const uint64_t now_ns = judge->seen->time_ns, deadline_ns = holder->quorate_ns + need->within_ns;
 
 	if (!holder->node_had_quorum) {
-		if (holder->has_held &&
-		    (judge->check->sees_messages || (!node->in_sync && now_ns > holder->claimed_ns + REAL_LAG_NS)))
+		if (holder->has_held && (judge->check->sees_messages ||
+					 (!node->in_sync && now_ns > holder->hold.claimed_ns + REAL_LAG_NS)))
 			report_need(judge, need, program, TAKES_BEFORE_QUORUM);
 		return;
 	}
@@ -153,17 +152,17 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	judge->check->evidence.losses += holder->is_exposed;
 	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
 	holder->is_exposed = 0;
-	if (holder->holds)
+	if (holder->hold.is_held)
 		report_need(judge, need, program,
-			    holder->claimed_ns > deadline_ns ? TAKES_WITHOUT_QUORUM
-			    : node->up                       ? KEEPS_WITHOUT_QUORUM
-							     : KEEPS_WITHOUT_COROSYNC);
+			    holder->hold.claimed_ns > deadline_ns ? TAKES_WITHOUT_QUORUM
+			    : node->up                            ? KEEPS_WITHOUT_QUORUM
+								  : KEEPS_WITHOUT_COROSYNC);
 }
 
 static void follow_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
-	const struct instance_history *history = instance_history(judge, program);
+	const struct instance_record *record = instance_record(judge, program);
 	struct need_holder *holder = &need_watch(judge, need)->holders[program];
 	const bool is_own = is_about_instance(seen) && seen->context == program;
 	const char *text = NULL;
@@ -173,18 +172,17 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 
 	follow_quorum(judge, program, holder);
 	/* The role ends with the client that took it, but not with a tool whose answer a script has used. */
-	if (instance_has_lost_clients(judge, program) && holder->claimed_ns >= history->gone_from_ns &&
-	    holder->claimed_ns < history->gone_ns)
-		give_up(judge, holder, history->gone_ns);
+	if (instance_has_lost_clients(judge, program) && holder->hold.claimed_ns >= record->gone_from_ns &&
+	    holder->hold.claimed_ns < record->gone_ns)
+		give_up(judge, holder, record->gone_ns);
 	if (programs_are_ending(judge) && holder->node_had_quorum)
 		return;
-	if (change == ROLE_BEGINS && !holder->holds) {
-		holder->claimed_ns = seen->time_ns;
-		copy_quote(holder->line, sizeof holder->line, seen->text, text);
-		holder->holds = holder->has_held = holder->is_exposed = 1;
+	if (change == ROLE_BEGINS && !holder->hold.is_held) {
+		role_take(judge, &holder->hold, text);
+		holder->has_held = holder->is_exposed = 1;
 	}
 	check_holder(judge, need, program, holder);
-	if (change == ROLE_ENDS || (is_own && is_end_of_instance(judge)))
+	if (change == ROLE_ENDS)
 		give_up(judge, holder, seen->time_ns);
 }
 
@@ -212,15 +210,14 @@ static uint64_t last_disturbance_ns(const struct judge *judge, const struct quor
 	uint64_t last_ns = need_watch(judge, need)->disturbed_ns;
 
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
-		const struct instance_history *history = instance_history(judge, i);
+		const struct instance_record *record = instance_record(judge, i);
 
-		if (instance_is_held(judge, i) || history->has_slow_disk || history->has_full_disk ||
-		    history->has_disk_error)
+		if (instance_is_held(judge, i) || instance_faults(judge, i) & FAULTS_OF_DISK)
 			return judge->seen->time_ns;
-		if (history->injected_ns > last_ns)
-			last_ns = history->injected_ns;
-		if (history->started_ns > last_ns && role_has_program(&need->role, i))
-			last_ns = history->started_ns;
+		if (record->injected_ns > last_ns)
+			last_ns = record->injected_ns;
+		if (record->started_ns > last_ns && role_has_program(&need->role, i))
+			last_ns = record->started_ns;
 	}
 	return is_cluster_complete(judge) ? last_ns : judge->seen->time_ns;
 }
@@ -231,7 +228,7 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	const struct need_holder *holder = &watch->holders[program];
 	struct verdict verdict;
 
-	ALWAYS(!holder->holds);
+	ALWAYS(!holder->hold.is_held);
 	watch->is_reported = 1;
 	judge_begin_breach(judge, &verdict, RULE_NO_RESUME, judge->scenario->programs[program].node);
 	verdict.at = need->role.at;
@@ -262,13 +259,13 @@ static void follow_vacancy(const struct judge *judge, const struct quorum_need *
 	if (now_ns - watch->disturbed_ns <= need->within_ns)
 		return;
 	for (uint32_t i = judge->scenario->program_count; i-- > 0;) {
-		const struct instance_history *history = instance_history(judge, i);
+		const struct instance_record *record = instance_record(judge, i);
 
-		if (!role_has_program(&need->role, i) || !history->lives ||
-		    (history->is_gone && !history->connections && now_ns - history->gone_ns > need->within_ns))
+		if (!role_has_program(&need->role, i) || !instance_lives(record) ||
+		    (instance_lacks_clients(record) && now_ns - record->gone_ns > need->within_ns))
 			continue;
 		candidate = i;
-		if (watch->holders[i].holds)
+		if (watch->holders[i].hold.is_held)
 			watch->held_ns = now_ns;
 	}
 	if (candidate == NOBODY)
@@ -303,6 +300,20 @@ void needs_quorum_observe(const struct judge *judge)
 	}
 }
 
+void needs_quorum_follow_instance(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->quorum_need_count && !programs_are_ending(judge); i++)
+		if (observed_life_changes(judge) & LIFE_ENDS)
+			give_up(judge,
+				&need_watch(judge, &judge->scenario->quorum_needs[i])->holders[judge->seen->context],
+				judge->seen->time_ns);
+}
+
+const struct role_hold *quorum_role_hold(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	return &need_watch(judge, need)->holders[program].hold;
+}
+
 enum role_state quorum_role_state(const struct judge *judge, uint32_t program)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -310,7 +321,7 @@ enum role_state quorum_role_state(const struct judge *judge, uint32_t program)
 	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
 		const struct need_holder *holder = &need_watch(judge, &scenario->quorum_needs[i])->holders[program];
 
-		if (holder->holds && !programs_are_ending(judge))
+		if (holder->hold.is_held && !programs_are_ending(judge))
 			return may_assume_quorum(judge_node(judge, scenario->programs[program].node), holder)
 				       ? ROLE_STATE_HELD
 				       : ROLE_STATE_LOSING;

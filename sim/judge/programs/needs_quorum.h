@@ -1,12 +1,14 @@
 /* Checks the property `needs_quorum`. */
-#ifndef SIM_JUDGE_NEEDS_QUORUM_H
-#define SIM_JUDGE_NEEDS_QUORUM_H
+#ifndef SIM_JUDGE_PROGRAMS_NEEDS_QUORUM_H
+#define SIM_JUDGE_PROGRAMS_NEEDS_QUORUM_H
 
-#include "sim/judge/checkers.h"
+#include "sim/judge/programs/roles.h"
 
 size_t needs_quorum_size(const struct scenario *scenario);
 /* Before the rest of the checker has seen the observation. */
 void needs_quorum_observe(const struct judge *judge);
+void needs_quorum_follow_instance(const struct judge *judge);
+const struct role_hold *quorum_role_hold(const struct judge *judge, const struct quorum_need *need, uint32_t program);
 uint32_t needs_quorum_count(const struct scenario *scenario);
 bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/expect_period.h"
+#include "sim/judge/programs/lifecycle.h"
 
 struct excluded_output {      /* of one program */
 	uint32_t silent_from; /* the first step that can see no line of it; NOBODY while it lives */
@@ -68,7 +69,7 @@ void output_exclusions_observe(const struct judge *judge)
 		return;
 	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED)
 		exclusion_state(judge, program)->silent_from = NOBODY;
-	else if (is_end_of_instance(judge))
+	else if (observed_life_changes(judge) & LIFE_ENDS)
 		exclusion_state(judge, program)->silent_from = first_step_beyond(judge, program);
 	if (judge->seen->kind != OBSERVE_PROGRAM_LINE || !judge->check->in_step)
 		return;

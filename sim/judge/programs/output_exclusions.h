@@ -1,6 +1,6 @@
 /* `output_exclude`. */
-#ifndef SIM_JUDGE_OUTPUT_EXCLUSIONS_H
-#define SIM_JUDGE_OUTPUT_EXCLUSIONS_H
+#ifndef SIM_JUDGE_PROGRAMS_OUTPUT_EXCLUSIONS_H
+#define SIM_JUDGE_PROGRAMS_OUTPUT_EXCLUSIONS_H
 
 #include "sim/judge/judge.h"
 

@@ -7,34 +7,22 @@
 #include "sim/base/amount.h"
 #include "sim/base/text.h"
 #include "sim/judge/expect_period.h"
-#include "sim/judge/programs/instance_history.h"
+#include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/fault_steps.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/scenario/command_line.h"
-#include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
 
 #define LINES_KEPT 4u
 #define LINE_BYTES 200u
 #define WAITS_BYTES 280u
 
-enum seen_phase { NOT_STARTED, RUNNING, EXITED };
-
 struct seen_program {
-	uint32_t phase;
-	uint32_t status;
-	uint32_t step; /* 1 + the step in which it last started; 0: none */
-	uint32_t node;
-	uint64_t started_ns;
-	uint32_t signal;                   /* the last signal that a step sent it; 0: none */
-	uint32_t lost_power;               /* its node lost power while it was running */
-	uint32_t is_frozen;                /* its node is */
-	uint32_t is_stopped;               /* by SIGSTOP */
 	uint32_t lines;                    /* since it started */
 	uint32_t lines_before;             /* of these, before the step started */
-	uint32_t lingers;                  /* its first process has exited, but not its last */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
 	uint32_t was_explained;            /* the same, of any of its starts */
-	uint32_t is_mute;                  /* it has closed its output, and logged nothing since */
 	char denied[24];                   /* UID:GID of a connection that its node's corosync denied while it ran */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
@@ -42,7 +30,6 @@ struct seen_program {
 
 struct programs {
 	uint32_t first_output; /* index of the current step's first `output` among all steps' */
-	uint32_t is_over;      /* the last step has ended: programs are being killed */
 };
 
 /* ---- state ---- */
@@ -202,10 +189,11 @@ static const char *last_line(const struct seen_program *seen)
 static void append_last_lines(struct verdict *verdict, const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
+	const struct instance_record *record = instance_record(judge, program);
 	const uint32_t first =
 		seen->lines - seen->lines_before > LINES_KEPT ? seen->lines - LINES_KEPT : seen->lines_before;
 
-	verdict_add_mode(verdict, !seen->lines && seen->phase == NOT_STARTED);
+	verdict_add_mode(verdict, !seen->lines && record->phase == INSTANCE_NOT_STARTED);
 	if (seen->lines && first == seen->lines)
 		say(verdict->came, "%s: \"%s\"",
 		    verdict->expectation == EXPECTED_OUTPUT ? "no line in this step; its last line" : "its last line",
@@ -215,7 +203,7 @@ static void append_last_lines(struct verdict *verdict, const struct judge *judge
 		say(verdict->came, "%s\"%s\"", i > first ? ", " : "its last lines: ", seen->last[i % LINES_KEPT]);
 	}
 	if (!seen->lines)
-		say(verdict->came, seen->phase == NOT_STARTED ? "it was not started" : "no line");
+		say(verdict->came, record->phase == INSTANCE_NOT_STARTED ? "it was not started" : "no line");
 }
 
 void program_say_last_lines(char text[512], const struct judge *judge, uint32_t program)
@@ -231,12 +219,14 @@ void program_say_last_lines(char text[512], const struct judge *judge, uint32_t 
 	}
 }
 
-static void append_waits(struct verdict *verdict, const struct seen_program *program)
+static void append_waits(struct verdict *verdict, const struct judge *judge, uint32_t program)
 {
-	if (program->phase != RUNNING || !*program->waits)
+	const char *waits = program_of(judge, program)->waits;
+
+	if (instance_record(judge, program)->phase != INSTANCE_RUNNING || !*waits)
 		return;
-	verdict_add_text(verdict, program->waits);
-	say(verdict->came, ": %s", program->waits);
+	verdict_add_text(verdict, waits);
+	say(verdict->came, ": %s", waits);
 }
 
 static bool mentions(const struct scenario_program *program, const char *word)
@@ -293,16 +283,18 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 
 static bool exit_holds(const struct judge *judge, const struct exit_pattern *pattern)
 {
-	const struct seen_program *program = program_of(judge, pattern->program);
+	const struct instance_record *record = instance_record(judge, pattern->program);
 
 	if (pattern->status == STATUS_RUNNING)
-		return program->phase == RUNNING;
-	return program->phase == EXITED && (pattern->status == STATUS_ANY || program->status == pattern->status);
+		return record->phase == INSTANCE_RUNNING;
+	return record->phase >= INSTANCE_DETACHED &&
+	       (pattern->status == STATUS_ANY || record->first_status == pattern->status);
 }
 
 static void check_exit(const struct judge *judge, const struct exit_pattern *pattern)
 {
 	const struct seen_program *program = program_of(judge, pattern->program);
+	const struct instance_record *record = instance_record(judge, pattern->program);
 	struct verdict verdict;
 
 	if (exit_holds(judge, pattern) || program->cannot_execute)
@@ -310,18 +302,18 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 	judge_expectation(judge, &verdict, EXPECTED_EXIT, pattern->at, node_of(judge, pattern->program), NOBODY);
 	verdict.programs[0] = pattern->program + 1;
 	verdict.awaited[0] = pattern->program;
-	verdict.awaited[1] = program->phase == RUNNING;
-	verdict_add_mode(&verdict, program->phase);
+	verdict.awaited[1] = record->phase == INSTANCE_RUNNING;
+	verdict_add_mode(&verdict, record->phase == INSTANCE_ENDED ? INSTANCE_DETACHED : record->phase);
 	say(verdict.expected, "%s %s", name_of(judge, pattern->program),
 	    pattern->status == STATUS_RUNNING ? "is still running" : "ends");
 	if (pattern->status < STATUS_ANY)
 		say(verdict.expected, " with exit status %u", pattern->status);
-	if (program->phase == EXITED)
-		say(verdict.came, "exit status %u", program->status);
+	if (record->phase >= INSTANCE_DETACHED)
+		say(verdict.came, "exit status %u", record->first_status);
 	else
-		say(verdict.came, program->phase == RUNNING ? "it is still running" : "it was not started");
-	append_waits(&verdict, program);
-	if (program->phase == EXITED) {
+		say(verdict.came, record->phase == INSTANCE_RUNNING ? "it is still running" : "it was not started");
+	append_waits(&verdict, judge, pattern->program);
+	if (record->phase >= INSTANCE_DETACHED) {
 		say(verdict.came, "; ");
 		append_last_lines(&verdict, judge, pattern->program);
 	}
@@ -410,7 +402,7 @@ static void explain_relative_path(const struct judge *judge, uint32_t number, st
 static void report_exec_failure(const struct judge *judge, uint32_t program)
 {
 	const bool is_known = is_exec_failure_known(judge, program);
-	uint32_t status = program_of(judge, program)->status;
+	uint32_t status = instance_record(judge, program)->first_status;
 	struct verdict verdict;
 
 	program_of(judge, program)->cannot_execute = program_of(judge, program)->was_explained = 1;
@@ -429,25 +421,25 @@ static void report_exec_failure(const struct judge *judge, uint32_t program)
 /* A `run` step fails if its program did not start, for example because the node has no power. */
 static void check_started(const struct judge *judge, const struct step *step, uint32_t number)
 {
-	const struct seen_program *program = program_of(judge, number);
+	const struct instance_record *record = instance_record(judge, number);
 	const struct scenario_program *declared = &judge->scenario->programs[number];
 	struct verdict verdict;
 
-	if (!judge->view->has_programs(judge->view->world) || program->phase == RUNNING ||
-	    program->step == 1 + judge->check->step)
+	if (!judge->view->has_programs(judge->view->world) || record->phase == INSTANCE_RUNNING ||
+	    record->step_plus_one == 1 + judge->check->step)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, step->at, node_of(judge, number), NOBODY);
-	verdict_add_mode(&verdict, program->is_frozen);
+	verdict_add_mode(&verdict, record->is_frozen);
 	say(verdict.expected, "%s starts", name_of(judge, number));
 	if (declared->located)
 		say(verdict.came,
-		    program->is_frozen ? "no node has %s, except perhaps a frozen one" : "no node has %s",
+		    record->is_frozen ? "no node has %s, except perhaps a frozen one" : "no node has %s",
 		    declared->located->resource);
 	else if (declared->node == SERVER_INDEX)
-		say(verdict.came, "the server %s", program->is_frozen ? "is frozen" : "has no power");
+		say(verdict.came, "the server %s", record->is_frozen ? "is frozen" : "has no power");
 	else
 		say(verdict.came, "node " NODE_ID " %s", judge->scenario->nodes[declared->node].nodeid,
-		    program->is_frozen ? "is frozen" : "has no power");
+		    record->is_frozen ? "is frozen" : "has no power");
 	judge_tell(judge, &verdict);
 }
 
@@ -461,7 +453,7 @@ void programs_run_end(const struct judge *judge)
 		struct verdict verdict;
 		uint32_t nodeid;
 
-		if (program->trigger != PROGRAM_WITH_NODE || program_of(judge, i)->phase != NOT_STARTED)
+		if (program->trigger != PROGRAM_WITH_NODE || instance_record(judge, i)->phase != INSTANCE_NOT_STARTED)
 			continue;
 		nodeid = judge->scenario->nodes[program->node].nodeid;
 		judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, program->at, program->node, NOBODY);
@@ -505,20 +497,20 @@ static void append_program_name(char text[512], const struct judge *judge, uint3
 static bool check_timeout(const struct judge *judge, uint32_t number)
 {
 	const struct scenario_program *program = &judge->scenario->programs[number];
-	const struct seen_program *seen = program_of(judge, number);
+	const struct instance_record *record = instance_record(judge, number);
 	char limit[DURATION_TEXT];
 	struct verdict verdict;
 
-	if (program->name || seen->phase != RUNNING ||
-	    judge->seen->time_ns < seen->started_ns + command_timeout_ns(program))
+	if (program->name || record->phase != INSTANCE_RUNNING ||
+	    judge->seen->time_ns < record->started_ns + command_timeout_ns(program))
 		return false;
 	duration_text(command_timeout_ns(program), limit);
-	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, program->at, seen->node, NOBODY);
-	verdict.step = seen->step - 1;
+	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, program->at, record->node, NOBODY);
+	verdict.step = record->step_plus_one - 1;
 	append_program_name(verdict.expected, judge, number);
 	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
 	say(verdict.came, "it is still running, so the run ends here");
-	append_waits(&verdict, seen);
+	append_waits(&verdict, judge, number);
 	say(verdict.came, "; ");
 	append_last_lines(&verdict, judge, number);
 	(void)snprintf(verdict.why, sizeof verdict.why,
@@ -543,7 +535,7 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 {
 	const struct scenario *scenario = judge->scenario;
 
-	for (uint32_t i = scenario->programs[program].boots ? 0 : program_of(judge, program)->step - 1;
+	for (uint32_t i = scenario->programs[program].boots ? 0 : instance_record(judge, program)->step_plus_one - 1;
 	     i < scenario->step_count; i++)
 		if (expects_output(&scenario->steps[i], program) || excludes_output(&scenario->steps[i], program) ||
 		    exit_expected(&scenario->steps[i], program))
@@ -569,14 +561,14 @@ bool program_status_is_checked(const struct judge *judge, uint32_t program)
 static bool begin_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind,
 			  uint32_t program)
 {
-	const struct seen_program *seen = program_of(judge, program);
-	const struct step *step = judge_step(judge, seen->step - 1);
+	const struct instance_record *record = instance_record(judge, program);
+	const struct step *step = judge_step(judge, record->step_plus_one - 1);
 
 	if (!judge_warning(judge, verdict, kind,
 			   step && !is_exec_program(judge, program) ? step->at
 								    : judge->scenario->programs[program].at))
 		return false;
-	verdict->node = seen->node;
+	verdict->node = record->node;
 	append_program_name(verdict->came, judge, program);
 	return true;
 }
@@ -595,29 +587,33 @@ static void append_exit_key(char text[512], const struct judge *judge, uint32_t 
 static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
-	const bool is_killed = seen->status > 128 && seen->status < 128 + NSIG;
+	const struct instance_record *record = instance_record(judge, program);
+	const bool is_killed = record->first_status > 128 && record->first_status < 128 + NSIG;
 	char why[512] = "", status[16];
 	struct verdict verdict;
 
-	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_exec_program(judge, program) ||
-	    program_status_is_checked(judge, program) || judge->scenario->programs[program].grace_ns)
+	if (!record->first_status || !record->step_plus_one || programs_are_ending(judge) ||
+	    is_exec_program(judge, program) || program_status_is_checked(judge, program) ||
+	    judge->scenario->programs[program].grace_ns)
 		return;
 	if (is_killed &&
-	    (seen->status == 128 + seen->signal ||
-	     (seen->lost_power && (judge->scenario->programs[program].boots || is_checked(judge, program)))))
+	    (record->first_status == 128 + record->signal ||
+	     (record->has_lost_power && (judge->scenario->programs[program].boots || is_checked(judge, program)))))
 		return;
 	if (!begin_warning(judge, &verdict, is_killed ? WARNING_PROGRAM_KILLED : WARNING_PROGRAM_FAILED, program))
 		return;
-	if (is_killed && seen->lost_power)
+	if (is_killed && record->has_lost_power)
 		say(verdict.came,
 		    " was killed when its node lost power, and no step expects its output or its status");
 	else if (is_killed)
-		say(verdict.came, " was killed by signal %u, and no step expects its status", seen->status - 128);
+		say(verdict.came, " was killed by signal %u, and no step expects its status",
+		    record->first_status - 128);
 	else
-		say(verdict.came, " failed with exit status %u, and no step expects its status", seen->status);
-	if (seen->lines && !(is_killed && seen->lost_power))
+		say(verdict.came, " failed with exit status %u, and no step expects its status",
+		    record->first_status);
+	if (seen->lines && !(is_killed && record->has_lost_power))
 		say(verdict.came, "; its last line: \"%s\"", last_line(seen));
-	(void)snprintf(status, sizeof status, "%u", seen->status);
+	(void)snprintf(status, sizeof status, "%u", record->first_status);
 	say(why, "expect ");
 	append_exit_key(why, judge, program, "0");
 	say(why, " if it must succeed, or ");
@@ -635,7 +631,7 @@ static void warn_still_running(const struct judge *judge, uint32_t program)
 	char why[512] = "";
 	struct verdict verdict;
 
-	if (program_of(judge, program)->phase != RUNNING || judge->scenario->programs[program].boots ||
+	if (instance_record(judge, program)->phase != INSTANCE_RUNNING || judge->scenario->programs[program].boots ||
 	    is_checked(judge, program) || !begin_warning(judge, &verdict, WARNING_PROGRAM_RUNNING, program))
 		return;
 	say(verdict.came, " was still running when the last step ended, and was killed: its result is unknown");
@@ -656,7 +652,7 @@ static void warn_of_closed_output(const struct judge *judge, uint32_t program)
 {
 	struct verdict verdict;
 
-	if (!program_of(judge, program)->is_mute || !properties_name_program(judge->scenario, program) ||
+	if (!instance_record(judge, program)->is_mute || !properties_name_program(judge->scenario, program) ||
 	    !begin_warning(judge, &verdict, WARNING_CANNOT_FAIL, program))
 		return;
 	say(verdict.came, " has closed its output and runs on, so the properties that name it see no more lines");
@@ -675,7 +671,8 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 		check_started(judge, step, step->program + i);
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		has_timed_out = check_timeout(judge, i) || has_timed_out;
-	programs_of(judge)->is_over = is_last || has_timed_out;
+	if (is_last || has_timed_out)
+		lifecycle_end_steps(judge);
 	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++) {
 		warn_still_running(judge, i);
 		warn_of_closed_output(judge, i);
@@ -693,26 +690,9 @@ bool programs_hold(const struct judge *judge, uint32_t step)
 		if (!exit_holds(judge, &expect->exits[i]))
 			return false;
 	for (uint32_t i = 0; i < expect->delayed_count; i++)
-		if (!instance_history(judge, expect->delayed[i].program)->delays)
+		if (!instance_record(judge, expect->delayed[i].program)->delays)
 			return false;
 	return true;
-}
-
-/* `node` is NOBODY for the quorum server. */
-static void set_frozen(const struct judge *judge, uint32_t node, bool is_frozen)
-{
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		if (judge->scenario->programs[i].located ? node != NOBODY : node_of(judge, i) == node)
-			program_of(judge, i)->is_frozen = is_frozen;
-}
-
-/* The same. */
-static void lose_power(const struct judge *judge, uint32_t node)
-{
-	set_frozen(judge, node, false);
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		if (program_of(judge, i)->phase == RUNNING && program_of(judge, i)->node == node)
-			program_of(judge, i)->lost_power = 1;
 }
 
 static void note_denial(const struct judge *judge)
@@ -722,35 +702,9 @@ static void note_denial(const struct judge *judge)
 	for (uint32_t i = 0; text && i < judge->scenario->program_count; i++) {
 		struct seen_program *seen = program_of(judge, i);
 
-		if (seen->node == judge->seen->node && (seen->phase == RUNNING || seen->lingers))
+		if (instance_record(judge, i)->node == judge->seen->node && instance_lives(instance_record(judge, i)))
 			(void)snprintf(seen->denied, sizeof seen->denied, "%s", text + strlen(LOG_DENIED_TEXT));
 	}
-}
-
-static void note_signal(struct seen_program *program, int signal)
-{
-	program->signal = (uint32_t)signal;
-	if (signal == SIGSTOP || signal == SIGCONT)
-		program->is_stopped = signal == SIGSTOP;
-}
-
-bool program_is_suspended(const struct judge *judge, uint32_t program)
-{
-	return program_of(judge, program)->is_stopped || program_of(judge, program)->is_frozen;
-}
-
-bool is_about_instance(const struct observation *seen)
-{
-	return (seen->kind >= OBSERVE_PROGRAM_STARTED && seen->kind <= OBSERVE_PROGRAM_ENDED) ||
-	       (seen->kind == OBSERVE_LOG && seen->number & LOG_OF_INSTANCE);
-}
-
-bool is_end_of_instance(const struct judge *judge)
-{
-	if (judge->seen->kind == OBSERVE_LOG)
-		return (judge->seen->number & LOG_LAST_EXIT) != 0;
-	return judge->seen->kind == OBSERVE_PROGRAM_ENDED &&
-	       !program_of(judge, (uint32_t)judge->seen->context)->lingers;
 }
 
 bool programs_failed_to_execute(const struct judge *judge)
@@ -761,11 +715,6 @@ bool programs_failed_to_execute(const struct judge *judge)
 	return false;
 }
 
-bool programs_are_ending(const struct judge *judge)
-{
-	return programs_of(judge)->is_over;
-}
-
 void programs_begin(const struct judge *judge)
 {
 	const uint32_t number = judge->check->step;
@@ -773,12 +722,6 @@ void programs_begin(const struct judge *judge)
 
 	if (!judge->check->programs_at || !step)
 		return;
-	for (uint32_t i = 0; step->verb == VERB_SIGNAL && i < step_programs(step).count; i++)
-		note_signal(program_of(judge, step->program + i), step->signal);
-	if (step->verb == VERB_CRASH && step->server)
-		lose_power(judge, NOBODY);
-	if (step->server && (step->freezes || step->verb == VERB_RESUME))
-		set_frozen(judge, NOBODY, step->freezes && !step->for_ns);
 	if (number)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
 	if (number && (defers_output_to_wait(judge->scenario, number - 1) || is_bare_expect(judge->scenario, number)))
@@ -789,46 +732,31 @@ void programs_begin(const struct judge *judge)
 	}
 }
 
+void programs_before_start(const struct judge *judge)
+{
+	warn_of_closed_output(judge, (uint32_t)judge->seen->context);
+}
+
 void programs_observe(const struct judge *judge)
 {
-	const struct check *check = judge->check;
 	uint32_t program = (uint32_t)judge->seen->context;
 
-	if (!check->programs_at)
-		return;
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
-		warn_of_closed_output(judge, program);
 		*program_of(judge, program) =
-			(struct seen_program){.phase = RUNNING,
-					      .was_explained = program_of(judge, program)->was_explained,
-					      .step = 1 + check->step,
-					      .node = judge->seen->node,
-					      .started_ns = judge->seen->time_ns};
+			(struct seen_program){.was_explained = program_of(judge, program)->was_explained};
 		break;
 	case OBSERVE_PROGRAM_LINE:
-		program_of(judge, program)->is_mute = 0;
 		record_line(judge);
 		break;
 	case OBSERVE_LOG:
-		if (judge->seen->number & (LOG_LINGERS | LOG_LAST_EXIT))
-			program_of(judge, program)->lingers = (judge->seen->number & LOG_LINGERS) != 0;
-		if (judge->seen->number & LOG_MUTE)
-			program_of(judge, program)->is_mute = 1;
 		note_denial(judge);
 		if (judge->seen->number == LOG_WAITS && program < judge->scenario->program_count)
 			(void)snprintf(program_of(judge, program)->waits, WAITS_BYTES, "%s", judge->seen->text);
-		if (judge->seen->number || (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED))
-			break;
-		set_frozen(judge, judge->seen->node, judge->seen->context == LOG_FROZEN);
-		inert_effect(judge, judge->seen->context == LOG_FROZEN ? EFFECT_PAUSED : EFFECT_RESUMED);
-		break;
-	case OBSERVE_POWER_LOST:
-		lose_power(judge, judge->seen->node);
+		if (is_freeze_or_thaw(judge->seen))
+			inert_effect(judge, judge->seen->context == LOG_FROZEN ? EFFECT_PAUSED : EFFECT_RESUMED);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
-		program_of(judge, program)->phase = EXITED;
-		program_of(judge, program)->status = (uint32_t)judge->seen->number;
 		if (exec_failure_reason((uint32_t)judge->seen->number) && !is_exit_expected(judge, program))
 			report_exec_failure(judge, program);
 		else if (judge->warns)

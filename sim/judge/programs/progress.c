@@ -13,34 +13,26 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/programs/fault_steps.h"
-#include "sim/judge/programs/instance_history.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/run_properties.h"
 
-enum instance_life {
-	LIFE_NONE, /* not started, or finished */
-	LIFE_RUNS,
-	LIFE_FAILED,  /* it has exited without a cause, which is no excuse */
-	LIFE_REMOVED, /* by a fault */
+enum exit_verdict {
+	EXIT_FINISHED, /* also before its first exit */
+	EXIT_FAILED,   /* without a cause, which is no excuse */
+	EXIT_EXCUSED,  /* by a fault */
 };
 
 enum path_state { PATH_SOUND, PATH_CUT, PATH_IMPAIRED };
 
 struct progress_instance {
-	uint64_t calm_ns; /* `every` after the last fault that has touched it; 0: none has since its start */
-	uint32_t machine; /* a node, or node_count for the quorum server */
-	uint32_t status;
-	uint16_t life;
-	uint16_t is_terminated; /* by a step or by fencing; it may take its time to exit */
-	uint16_t is_disturbed;  /* by a fault that lasts */
-	uint16_t is_counted;    /* the clock is set, and it is in the partition */
+	uint64_t calm_ns;      /* `every` after the last fault that has touched it; 0: none has since its start */
+	uint32_t exit;         /* enum exit_verdict */
+	uint16_t is_disturbed; /* by a fault that lasts */
+	uint16_t is_counted;   /* the clock is set, and it is in the partition */
 };
 
-struct progress_machine {
-	uint8_t is_slow, is_full, has_disk_error, drifts, had_quorum;
-};
-
-/* It is followed by the progress_machines. */
+/* It is followed by a byte for each machine: has it had quorum? */
 struct progress_watch {
 	uint64_t clock_ns; /* since when the clock runs, or when it will; NEVER_NS: it is stopped */
 	uint64_t reset_ns; /* the last fault or ring */
@@ -61,7 +53,7 @@ size_t progress_size(const struct scenario *scenario)
 	if (!scenario->progress)
 		return 0;
 	return sizeof(struct progress_watch) + scenario->program_count * sizeof(struct progress_instance) +
-	       (scenario->node_count + 1) * sizeof(struct progress_machine);
+	       scenario->node_count + 1;
 }
 
 static struct progress_watch *watch_of(const struct judge *judge)
@@ -76,10 +68,18 @@ void progress_init(const struct judge *judge)
 		watch_of(judge)->has_corosync |= judge->scenario->steps[i].verb == VERB_START;
 }
 
-static struct progress_machine *machine_at(const struct judge *judge, uint32_t machine)
+/* A node, or node_count for the quorum server. */
+static uint32_t machine_of(const struct judge *judge, uint32_t program)
 {
-	return (struct progress_machine *)(void *)&watch_of(judge)->instances[judge->scenario->program_count] +
-	       machine;
+	const uint32_t node = instance_record(judge, program)->node;
+
+	return node == NOBODY ? judge->scenario->node_count : node;
+}
+
+/* The commands of steps do not count. */
+static bool is_running(const struct judge *judge, uint32_t program)
+{
+	return judge->scenario->programs[program].name && instance_lives(instance_record(judge, program));
 }
 
 static bool is_watched(const struct judge *judge, uint32_t program)
@@ -138,7 +138,7 @@ static void end_silence(const struct judge *judge)
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (watch->instances[i].is_counted && is_watched(judge, i))
 			say(verdict.came, " %s%s", scenario->programs[i].name,
-			    watch->instances[i].life == LIFE_FAILED ? " (exited)" : "");
+			    watch->instances[i].exit == EXIT_FAILED ? " (exited)" : "");
 	if (!programs_failed_to_execute(judge))
 		judge_tell(judge, &verdict);
 }
@@ -246,10 +246,8 @@ static bool is_settled_partition(const struct judge *judge, uint32_t first)
 
 static bool is_present(const struct judge *judge, uint32_t first, uint32_t program)
 {
-	const struct progress_instance *instance = &watch_of(judge)->instances[program];
-
-	return (instance->life == LIFE_RUNS || instance->life == LIFE_FAILED) &&
-	       is_in_partition(judge, first, instance->machine);
+	return (is_running(judge, program) || watch_of(judge)->instances[program].exit == EXIT_FAILED) &&
+	       is_in_partition(judge, first, machine_of(judge, program));
 }
 
 static bool has_majorities(const struct judge *judge, uint32_t first)
@@ -265,7 +263,7 @@ static bool has_majorities(const struct judge *judge, uint32_t first)
 
 		if (is_watched(judge, i))
 			watched_lead += vote;
-		if (watch_of(judge)->instances[i].life != LIFE_NONE) {
+		if (is_running(judge, i) || watch_of(judge)->instances[i].exit != EXIT_FINISHED) {
 			lead += vote;
 			is_needed |= !is_watched(judge, i);
 		}
@@ -295,45 +293,23 @@ static void touch(const struct judge *judge, uint32_t program)
 static void touch_machine(const struct judge *judge, uint32_t machine)
 {
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		if (watch_of(judge)->instances[i].life == LIFE_RUNS &&
-		    (machine == NOBODY || watch_of(judge)->instances[i].machine == machine))
+		if (is_running(judge, i) && (machine == NOBODY || machine_of(judge, i) == machine))
 			touch(judge, i);
-}
-
-static bool is_faulty(const struct progress_machine *machine)
-{
-	return machine->is_slow || machine->is_full || machine->has_disk_error || machine->drifts;
 }
 
 /* A fault that lasts touches an instance until it ends. */
 static void follow_lasting_faults(const struct judge *judge, uint32_t program)
 {
 	struct progress_instance *instance = &watch_of(judge)->instances[program];
-	struct progress_machine *machine = machine_at(judge, instance->machine);
-	const bool is_quorate =
-		instance->machine < judge->scenario->node_count && has_quorum(judge_node(judge, instance->machine));
-	const bool is_disturbed =
-		instance_is_held(judge, program) || is_faulty(machine) || (machine->had_quorum && !is_quorate);
+	const uint32_t machine = machine_of(judge, program);
+	uint8_t *had_quorum = (uint8_t *)&watch_of(judge)->instances[judge->scenario->program_count] + machine;
+	const bool is_quorate = machine < judge->scenario->node_count && has_quorum(judge_node(judge, machine));
+	const bool is_disturbed = instance_faults(judge, program) || (*had_quorum && !is_quorate);
 
-	machine->had_quorum |= is_quorate;
+	*had_quorum |= is_quorate;
 	if (is_disturbed || instance->is_disturbed)
 		touch(judge, program);
 	instance->is_disturbed = is_disturbed;
-}
-
-static void apply_to_machine(const struct judge *judge, const struct step *step, uint32_t number)
-{
-	struct progress_machine *machine = machine_at(judge, number);
-
-	touch_machine(judge, number);
-	if (step->disk.has_slow)
-		machine->is_slow = step->disk.slow_ns != 0;
-	if (step->disk.has_full)
-		machine->is_full = step->disk.is_full;
-	if (step->disk.has_error)
-		machine->has_disk_error = step->disk.error != DISK_WORKS;
-	if (step->clock.has_drift)
-		machine->drifts = step->clock.drift_ppm != 0;
 }
 
 static bool restores_link(const struct judge *judge, const struct step *step, const struct step *fault)
@@ -371,12 +347,6 @@ static void apply_hidden_link(const struct judge *judge, const struct step *step
 	}
 }
 
-static void terminate_machine(const struct judge *judge, uint32_t machine)
-{
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		watch_of(judge)->instances[i].is_terminated |= watch_of(judge)->instances[i].machine == machine;
-}
-
 static void apply_step(const struct judge *judge, const struct step *step)
 {
 	struct progress_watch *watch = watch_of(judge);
@@ -388,21 +358,15 @@ static void apply_step(const struct judge *judge, const struct step *step)
 	if (step->server && step->freezes) /* the end of that is not observed */
 		reset_clock(judge, step->for_ns + judge->scenario->progress->every_ns);
 	for (uint32_t i = 0; i < step->nodes.count; i++)
-		apply_to_machine(judge, step, step->nodes.index[i]);
+		touch_machine(judge, step->nodes.index[i]);
 	if (step->server && step->verb != VERB_PARTITION)
-		apply_to_machine(judge, step, server);
-	for (uint32_t i = 0; i < step_programs(step).count; i++) {
+		touch_machine(judge, server);
+	for (uint32_t i = 0; i < step_programs(step).count; i++)
 		touch(judge, step->program + i);
-		watch->instances[step->program + i].is_terminated |= step_terminates(step);
-	}
 	if (step->verb == VERB_LINK && (step->link_has_mtu || step->link_has_number || step->server))
 		apply_hidden_link(judge, step);
-	if (step->verb != VERB_HEAL)
-		return;
-	watch->has_link_fault = 0;
-	for (uint32_t i = 0; i <= server; i++)
-		machine_at(judge, i)->is_slow = machine_at(judge, i)->is_full = machine_at(judge, i)->has_disk_error =
-			0;
+	if (step->verb == VERB_HEAL)
+		watch->has_link_fault = 0;
 }
 
 /* A clean cut leaves the majority untouched. But when connections come back, their timers have backed off. */
@@ -418,40 +382,39 @@ static void note_network(const struct judge *judge)
 static void note_start(const struct judge *judge, uint32_t program)
 {
 	struct progress_instance *instance = &watch_of(judge)->instances[program];
-	const bool recovers = instance->life == LIFE_REMOVED;
-	const uint32_t node = judge->seen->node;
+	const bool recovers = instance->exit == EXIT_EXCUSED;
 
-	*instance = (struct progress_instance){.life = LIFE_RUNS,
-					       .machine = node == NOBODY ? judge->scenario->node_count : node};
+	*instance = (struct progress_instance){0};
 	if (recovers)
 		touch(judge, program);
 }
 
-static bool is_exit_excused(const struct judge *judge, const struct progress_instance *instance)
+static bool is_exit_excused(const struct judge *judge, uint32_t program)
 {
+	const struct progress_instance *instance = &watch_of(judge)->instances[program];
+	const struct instance_record *record = instance_record(judge, program);
 	const struct step *step = judge_step(judge, judge->seen->step);
-	const bool is_killed = instance->status == 128 + SIGKILL;
+	const bool is_killed = record->first_status == 128 + SIGKILL;
 
-	if (instance->is_terminated || instance->is_disturbed || watch_of(judge)->has_link_fault ||
-	    (instance->calm_ns && judge->seen->time_ns <= instance->calm_ns))
+	if (record->is_terminated || record->has_lost_power || instance->is_disturbed ||
+	    watch_of(judge)->has_link_fault || (instance->calm_ns && judge->seen->time_ns <= instance->calm_ns))
 		return true;
 	if (watch_of(judge)->has_network_fault && !instance->is_counted)
 		return true;
 	/* The memory limit, or a step's command, may have killed it. */
 	return (is_killed && judge->scenario->memory_bytes) ||
-	       ((is_killed || instance->status == 128 + SIGTERM) && step && step->verb == VERB_RUN);
+	       ((is_killed || record->first_status == 128 + SIGTERM) && step && step->verb == VERB_RUN);
 }
 
 /* Any program may finish its work, except a watched daemon. */
-static enum instance_life life_after_exit(const struct judge *judge, uint32_t program)
+static enum exit_verdict classify_exit(const struct judge *judge, uint32_t program)
 {
-	const struct progress_instance *instance = &watch_of(judge)->instances[program];
-
-	if (is_exit_excused(judge, instance))
-		return LIFE_REMOVED;
-	if (!instance->status && !(judge->scenario->programs[program].boots && is_watched(judge, program)))
-		return LIFE_NONE;
-	return LIFE_FAILED;
+	if (is_exit_excused(judge, program))
+		return EXIT_EXCUSED;
+	if (!instance_record(judge, program)->first_status &&
+	    !(judge->scenario->programs[program].boots && is_watched(judge, program)))
+		return EXIT_FINISHED;
+	return EXIT_FAILED;
 }
 
 static void note_line(const struct judge *judge)
@@ -478,8 +441,8 @@ static uint64_t excused_until_ns(const struct judge *judge, uint32_t first, uint
 
 	if (is_present(judge, first, program))
 		return instance->is_disturbed ? NEVER_NS : instance->calm_ns;
-	return instance->life == LIFE_RUNS && is_faulty(machine_at(judge, instance->machine)) &&
-			       path_between(judge, first, instance->machine) == PATH_SOUND
+	return is_running(judge, program) && instance_faults(judge, program) & (FAULTS_OF_DISK | FAULT_DRIFT) &&
+			       path_between(judge, first, machine_of(judge, program)) == PATH_SOUND
 		       ? NEVER_NS
 		       : 0;
 }
@@ -492,7 +455,7 @@ static void review_clock(const struct judge *judge)
 	uint32_t first = 0;
 
 	for (uint32_t i = 0; i < scenario->program_count; i++)
-		if (watch->instances[i].life == LIFE_RUNS)
+		if (is_running(judge, i))
 			follow_lasting_faults(judge, i);
 	while (first < scenario->node_count && !(is_settled_partition(judge, first) && has_majorities(judge, first)))
 		first++;
@@ -517,11 +480,9 @@ static bool note_instance(const struct judge *judge, uint32_t program)
 		note_line(judge);
 	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED)
 		note_start(judge, program);
-	if (judge->seen->kind == OBSERVE_PROGRAM_ENDED)
-		instance->status = (uint32_t)judge->seen->number;
-	if (is_end_of_instance(judge))
-		instance->life = (uint16_t)life_after_exit(judge, program);
-	return judge->seen->kind == OBSERVE_PROGRAM_STARTED || is_end_of_instance(judge);
+	if (observed_life_changes(judge) & LIFE_ENDS)
+		instance->exit = classify_exit(judge, program);
+	return observed_life_changes(judge) & (LIFE_STARTS | LIFE_ENDS);
 }
 
 /* The same. */
@@ -533,8 +494,6 @@ static bool note_cluster(const struct judge *judge)
 		apply_step(judge, judge_step(judge, seen->step));
 	if (seen->kind == OBSERVE_REACH)
 		note_network(judge);
-	if (seen->kind == OBSERVE_POWER_LOST)
-		terminate_machine(judge, seen->node);
 	if (seen->kind == OBSERVE_FAULT)
 		touch_machine(judge, judge->scenario->clients[seen->client].node);
 	if (seen->kind == OBSERVE_REACH || seen->kind == OBSERVE_RING)
@@ -544,7 +503,7 @@ static bool note_cluster(const struct judge *judge)
 		return true;
 	}
 	if (seen->kind == OBSERVE_LOG)
-		return !seen->number && (seen->context == LOG_FROZEN || seen->context == LOG_THAWED);
+		return is_freeze_or_thaw(seen);
 	return seen->kind <= OBSERVE_PRIMARY || seen->kind == OBSERVE_FAULT || seen->kind == OBSERVE_POWER_LOST;
 }
 

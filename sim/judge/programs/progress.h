@@ -1,6 +1,6 @@
 /* Checks the property `progress`. */
-#ifndef SIM_JUDGE_PROGRESS_H
-#define SIM_JUDGE_PROGRESS_H
+#ifndef SIM_JUDGE_PROGRAMS_PROGRESS_H
+#define SIM_JUDGE_PROGRAMS_PROGRESS_H
 
 #include "sim/judge/checkers.h"
 

@@ -18,6 +18,8 @@
 #include "sim/base/xxhash.h"
 #include "sim/judge/current_state.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/roles.h"
 
 #define KEYED_HOLDERS_MAX 4096u
 
@@ -26,15 +28,13 @@ enum role_phase { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
 /* A role has one for each program, with the empty key. Those for other keys follow, and are reused. */
 struct role_holder {
 	uint64_t key;                      /* a hash; 0: empty */
-	uint64_t claimed_ns;               /* when it printed `line` */
+	struct role_hold hold;             /* with its last line that has `from` */
 	uint64_t suspended_ns, resumed_ns; /* its last suspension while it held the role; both 0: none */
 	uint32_t program;
-	uint16_t holds;
-	uint16_t was_active;  /* it held the role and was not suspended, after the previous instant */
-	uint32_t has_claimed; /* it has printed `from` in the current instant */
+	uint8_t was_active, reserved[3]; /* it held the role and was not suspended, after the previous instant */
+	uint32_t has_claimed;            /* it has printed `from` in the current instant */
 	uint16_t is_suspended;
-	uint16_t has_matched;        /* it has printed `from` or `until` */
-	char line[ROLE_QUOTE_BYTES]; /* its last line with `from` */
+	uint16_t has_matched; /* it has printed `from` or `until` */
 };
 
 struct role_watch {
@@ -152,7 +152,7 @@ void append_texts(char text[512], struct text_list list)
 
 static bool is_active(const struct role_holder *holder)
 {
-	return holder->holds && !holder->is_suspended;
+	return holder->hold.is_held && !holder->is_suspended;
 }
 
 static bool are_rivals(const struct role_holder *one, const struct role_holder *other)
@@ -163,7 +163,7 @@ static bool are_rivals(const struct role_holder *one, const struct role_holder *
 static void append_holder(char text[512], const struct judge *judge, const struct role_holder *holder)
 {
 	say(text, "\n");
-	append_quote(text, judge, holder->program, holder->claimed_ns, holder->line);
+	append_quote(text, judge, holder->program, holder->hold.claimed_ns, holder->hold.line);
 	if (!holder->resumed_ns)
 		return;
 	say(text, ", suspended from ");
@@ -188,9 +188,9 @@ static void begin_violation(const struct judge *judge, uint32_t role, uint32_t o
 	struct properties *properties = properties_of(judge);
 	struct role_watch *watch = &properties->roles[role];
 	const struct role_holder *holders = holders_of(judge, role);
-	const bool is_in_order = holders[one].claimed_ns == holders[other].claimed_ns
+	const bool is_in_order = holders[one].hold.claimed_ns == holders[other].hold.claimed_ns
 					 ? one < other
-					 : holders[one].claimed_ns < holders[other].claimed_ns;
+					 : holders[one].hold.claimed_ns < holders[other].hold.claimed_ns;
 
 	ALWAYS(watch->phase == ROLE_TAKEN && one != other);
 	watch->phase = ROLE_VIOLATED;
@@ -250,13 +250,13 @@ static void end_instant(const struct judge *judge, uint32_t role)
 	struct role_holder *holders = holders_of(judge, role);
 
 	for (uint32_t i = 0; i < watch->holder_count; i++) {
-		const bool is_suspended = program_is_suspended(judge, holders[i].program);
+		const bool is_suspended = instance_is_suspended(judge, holders[i].program);
 
 		if (is_suspended && !holders[i].is_suspended)
 			holders[i].suspended_ns = instant_ns;
 		if (is_suspended != holders[i].is_suspended)
 			holders[i].resumed_ns =
-				is_suspended || !(holders[i].holds || holders[i].has_claimed) ? 0 : instant_ns;
+				is_suspended || !(holders[i].hold.is_held || holders[i].has_claimed) ? 0 : instant_ns;
 		holders[i].is_suspended = is_suspended;
 	}
 	if (watch->phase == ROLE_TAKEN)
@@ -274,8 +274,8 @@ static void end_instant(const struct judge *judge, uint32_t role)
 static bool has_rival(const struct judge *judge, const struct role_holder *holder, const struct role_holder *rival,
 		      const struct role_holder *end)
 {
-	for (; rival < end && !program_is_suspended(judge, holder->program); rival++)
-		if (rival->holds && are_rivals(holder, rival) && !program_is_suspended(judge, rival->program))
+	for (; rival < end && !instance_is_suspended(judge, holder->program); rival++)
+		if (rival->hold.is_held && are_rivals(holder, rival) && !instance_is_suspended(judge, rival->program))
 			return true;
 	return false;
 }
@@ -289,7 +289,7 @@ enum role_state exclusive_role_state(const struct judge *judge, uint32_t program
 		const struct role_holder *holders = holders_of(judge, role), *end = holders + watch->holder_count;
 
 		for (const struct role_holder *holder = holders; holder < end; holder++) {
-			if (holder->program != program || !holder->holds)
+			if (holder->program != program || !holder->hold.is_held)
 				continue;
 			if (has_rival(judge, holder, holders, end))
 				return ROLE_STATE_OVERLAP;
@@ -306,38 +306,7 @@ static void give_up_role(const struct judge *judge, uint32_t role, uint64_t key)
 
 	for (uint32_t i = 0; i < properties_of(judge)->roles[role].holder_count; i++)
 		if (holders[i].program == judge->seen->context && (!key || holders[i].key == key))
-			holders[i].holds = holders[i].was_active = 0;
-}
-
-static void warn_of_both_texts(const struct judge *judge, struct position at, const char *from, const char *until,
-			       bool steps_down)
-{
-	struct verdict verdict;
-	char quote[ROLE_QUOTE_BYTES];
-
-	if (line_contains(until, from) || line_contains(from, until) ||
-	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, at))
-		return;
-	say(verdict.came, "a line has both \"%s\" and \"%s\", and counts as %s the role: ", from, until,
-	    steps_down ? "giving up" : "taking");
-	copy_quote(quote, sizeof quote, judge->seen->text, from);
-	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
-	warning_report(judge, &verdict, "lengthen 'from' and 'until', so that each line has only one of them");
-}
-
-/* In a line with both texts, as with "leader" and "no longer leader", the longer one counts. */
-enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text)
-{
-	const char *from = line_longest_text(judge->seen->text, role->from),
-		   *until = line_longest_text(judge->seen->text, role->until);
-	const bool steps_down = until && (!from || strlen(until) >= strlen(from));
-
-	if (from && until)
-		warn_of_both_texts(judge, role->at, from, until, steps_down);
-	*text = steps_down ? until : from;
-	if (steps_down)
-		return ROLE_ENDS;
-	return from ? ROLE_BEGINS : ROLE_STAYS;
+			holders[i].hold.is_held = holders[i].was_active = 0;
 }
 
 /* The first word, without the punctuation of prose, logfmt or JSON around it. */
@@ -372,7 +341,7 @@ static struct role_holder *keyed_holder(const struct judge *judge, uint32_t role
 	for (struct role_holder *holder = &holders[first]; holder < &holders[watch->holder_count]; holder++) {
 		if (holder->key == key && holder->program == program)
 			return holder;
-		spare = holder->holds || holder->has_claimed ? spare : holder;
+		spare = holder->hold.is_held || holder->has_claimed ? spare : holder;
 	}
 	if (!spare && watch->holder_count < first + KEYED_HOLDERS_MAX)
 		spare = &holders[watch->holder_count++];
@@ -402,12 +371,10 @@ static void match_role(const struct judge *judge, uint32_t number, uint32_t prog
 		watch->phase = ROLE_TAKEN;
 	if (key)
 		holder = keyed_holder(judge, number, key);
-	if (!holder->holds)
+	if (!holder->hold.is_held)
 		holder->resumed_ns = 0;
-	holder->holds = 1;
 	holder->has_claimed = 1;
-	holder->claimed_ns = judge->seen->time_ns;
-	copy_quote(holder->line, sizeof holder->line, judge->seen->text, text);
+	role_take(judge, &holder->hold, text);
 }
 
 /* An instance may well be a follower throughout, but a program whose instances print neither text is not checked. */
@@ -503,7 +470,7 @@ void sometimes_sample(const struct judge *judge)
 
 /* ---- entry points ---- */
 
-static void advance_clock(const struct judge *judge)
+void properties_advance_clock(const struct judge *judge)
 {
 	struct properties *properties = properties_of(judge);
 
@@ -524,10 +491,9 @@ void properties_init(const struct judge *judge)
 
 void properties_observe(const struct judge *judge)
 {
-	advance_clock(judge);
 	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
 		match_line(judge);
-	for (uint32_t i = 0; i < judge->scenario->role_count && is_end_of_instance(judge); i++)
+	for (uint32_t i = 0; i < judge->scenario->role_count && observed_life_changes(judge) & LIFE_ENDS; i++)
 		give_up_role(judge, i, 0);
 }
 
@@ -535,7 +501,7 @@ void properties_run_end(const struct judge *judge)
 {
 	const struct scenario *scenario = judge->scenario;
 
-	advance_clock(judge);
+	properties_advance_clock(judge);
 	judge->check->expectations += scenario_property_count(scenario, SCOPE_ANY) - (scenario->progress != NULL);
 	for (uint32_t i = 0; i < scenario->role_count; i++) {
 		struct role_watch *watch = &properties_of(judge)->roles[i];

@@ -1,12 +1,13 @@
 /* Checks `exclusive` and `never`, and records which conditions of `sometimes` a run reaches. */
-#ifndef SIM_JUDGE_RUN_PROPERTIES_H
-#define SIM_JUDGE_RUN_PROPERTIES_H
+#ifndef SIM_JUDGE_PROGRAMS_RUN_PROPERTIES_H
+#define SIM_JUDGE_PROGRAMS_RUN_PROPERTIES_H
 
 #include "sim/judge/checkers.h"
 
 size_t properties_size(const struct scenario *scenario);
 void properties_init(const struct judge *judge);
-/* For the start of a step and each observation of programs, before program_expectations.c sees it. */
+/* Checks the previous instant, so it precedes lifecycle_observe(). */
+void properties_advance_clock(const struct judge *judge);
 void properties_observe(const struct judge *judge);
 uint32_t exclusive_count(const struct scenario *scenario);
 bool exclusive_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
@@ -24,10 +25,6 @@ bool line_pattern_matches(const struct line_pattern *pattern, const struct obser
 
 #define ROLE_QUOTE_BYTES 104u /* two quotes must fit into a verdict */
 
-enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
-
-/* What the observed line means for the program that has printed it, and by which text. */
-enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text);
 /* "one" or "another" */
 void append_texts(char text[512], struct text_list list);
 /* Of a long line, the part that has the text. */

@@ -4,8 +4,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/join_checks.h"
-#include "sim/world/log_flags.h"
 #include "sim/world/participant.h"
+#include "sim/world/program_event.h"
 #include "sim/world/real/real_workload.h"
 
 enum program_phase { PROGRAM_NEW, PROGRAM_REQUESTED, PROGRAM_RUNNING, PROGRAM_EXITED };
@@ -468,7 +468,12 @@ static void observe_input(struct world *world, enum observation_kind kind, const
 		.number = input->number,
 		.text = text,
 	};
+	struct program_event event;
 
+	if (is_about_instance(&observation)) {
+		event = program_event_decode(&observation);
+		observation.data = &event;
+	}
 	observe(world, &observation);
 	free(text);
 }

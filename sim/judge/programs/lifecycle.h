@@ -1,0 +1,108 @@
+/*
+ * The one record of each instance of a program: whether it lives, how it has ended, and which faults excuse it. The rows
+ * of checkers.c above lifecycle_observe() see it as it was until the current observation; all others see it afterwards.
+ */
+#ifndef SIM_JUDGE_PROGRAMS_LIFECYCLE_H
+#define SIM_JUDGE_PROGRAMS_LIFECYCLE_H
+
+#include "sim/judge/check.h"
+#include "sim/world/program_event.h"
+#include "sim/world/request_event.h"
+
+enum instance_phase {
+	INSTANCE_NOT_STARTED,
+	INSTANCE_RUNNING,
+	INSTANCE_DETACHED, /* its first process has exited, but not its last */
+	INSTANCE_ENDED,
+};
+
+enum instance_change { /* what one observation does to an instance */
+		       LIFE_STARTS = 1,
+		       LIFE_CRASHES = 2,
+		       LIFE_LOSES_CLIENTS = 4, /* see is_gone */
+		       LIFE_ENDS = 8,
+};
+
+enum lasting_fault {
+	FAULT_STOPPED = 1, /* by SIGSTOP */
+	FAULT_FROZEN = 2,
+	FAULT_DELAYED = 4,
+	FAULT_SLOW_DISK = 8,
+	FAULT_FULL_DISK = 16,
+	FAULT_DISK_ERROR = 32,
+	FAULT_DRIFT = 64,
+};
+#define FAULTS_OF_DISK (FAULT_SLOW_DISK | FAULT_FULL_DISK | FAULT_DISK_ERROR)
+
+enum gap_change { GAP_EMPTY, GAP_MEMBERSHIP, GAP_QUORUM_GAINED, GAP_QUORUM_LOST, GAP_OUTAGE };
+
+struct call_gap { /* between a delayed request and the one before it */
+	char before[FUNCTION_NAME_BYTES], after[FUNCTION_NAME_BYTES];
+	uint32_t change; /* enum gap_change */
+	uint32_t reserved;
+};
+
+struct instance_record {
+	/* These outlast a restart. */
+	uint64_t injected_ns;         /* the latest injected error, or the end of the latest delay */
+	uint32_t delays, connections; /* in progress; open to libvotequorum and libquorum */
+	uint32_t has_violation;
+
+	uint32_t phase; /* enum instance_phase */
+	uint64_t started_ns, ended_ns;
+	uint64_t connected_ns;          /* since when it has had a process that has connected */
+	uint64_t gone_from_ns, gone_ns; /* the last such period that has ended */
+	uint32_t step_plus_one;         /* in which it started */
+	uint32_t node;                  /* NOBODY: the quorum server */
+	uint32_t first_status, status;  /* of its first process, which `exit` checks; of the instance */
+	uint32_t signal;                /* the last that a step has sent it */
+	uint32_t crash_signal;          /* of its latest crash */
+	struct call_gap gap;            /* the first into which a change has fallen, or else the latest */
+	char last_function[FUNCTION_NAME_BYTES];
+	uint8_t changes; /* enum instance_change: by the current observation */
+	uint8_t has_detached;
+	uint8_t is_gone;       /* all its processes that had connected have exited */
+	uint8_t is_terminated; /* a step has asked it to exit, or crashes its node */
+	uint8_t has_lost_power, is_stopped, is_frozen;
+	uint8_t is_mute; /* it has closed its output, and logged nothing since */
+};
+
+size_t lifecycle_size(const struct scenario *scenario);
+void lifecycle_observe(const struct judge *judge);
+struct instance_record *instance_record(const struct judge *judge, uint32_t program);
+
+static inline bool instance_lives(const struct instance_record *record)
+{
+	return record->phase == INSTANCE_RUNNING || record->phase == INSTANCE_DETACHED;
+}
+
+/* It has had clients of corosync, and no child has inherited a connection from them. */
+static inline bool instance_lacks_clients(const struct instance_record *record)
+{
+	return record->is_gone && !record->connections;
+}
+
+/* Has the period that `gone_ns` ends really ended? Not if a child has inherited a connection. */
+bool instance_has_lost_clients(const struct judge *judge, uint32_t program);
+/* The instance_changes of the instance that the observation is about; 0 if it is about none. */
+uint32_t observed_life_changes(const struct judge *judge);
+
+/* The lasting_faults that affect it now. */
+uint32_t instance_faults(const struct judge *judge, uint32_t program);
+
+static inline bool instance_is_suspended(const struct judge *judge, uint32_t program)
+{
+	return instance_faults(judge, program) & (FAULT_STOPPED | FAULT_FROZEN);
+}
+
+/* Does a fault keep it from running? */
+static inline bool instance_is_held(const struct judge *judge, uint32_t program)
+{
+	return instance_faults(judge, program) & (FAULT_STOPPED | FAULT_FROZEN | FAULT_DELAYED);
+}
+
+/* The last step has ended, so the programs are being stopped. */
+void lifecycle_end_steps(const struct judge *judge);
+bool programs_are_ending(const struct judge *judge);
+
+#endif

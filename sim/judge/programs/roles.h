@@ -1,0 +1,23 @@
+/* When an instance takes a role of `exclusive` or `needs_quorum`, and when that ends. */
+#ifndef SIM_JUDGE_PROGRAMS_ROLES_H
+#define SIM_JUDGE_PROGRAMS_ROLES_H
+
+#include "sim/judge/programs/run_properties.h"
+
+enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
+
+struct role_hold {           /* of one role, by one instance */
+	uint64_t claimed_ns; /* when it printed `line` */
+	uint8_t is_held;
+	uint8_t reserved[7];
+	char line[ROLE_QUOTE_BYTES];
+};
+
+/* What a line means for the program that has printed it. */
+enum role_change role_change_of(const struct exclusive_role *role, const char *line);
+/* The same for the observed line, and by which text. It warns if the line is ambiguous. */
+enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text);
+/* By the observed line. */
+void role_take(const struct judge *judge, struct role_hold *hold, const char *text);
+
+#endif

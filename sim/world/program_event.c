@@ -1,0 +1,52 @@
+#include "sim/world/program_event.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct {
+	enum log_flag flag;
+	enum program_event_kind kind;
+} logged_events[] = {
+	{LOG_LINGERS, PROGRAM_DETACHES},
+	{LOG_LAST_EXIT, PROGRAM_LAST_EXITS},
+	{LOG_MUTE, PROGRAM_CLOSES_OUTPUT},
+	{LOG_REFUSED, PROGRAM_IS_REFUSED},
+	{LOG_DESCRIPTORS, PROGRAM_HAS_DESCRIPTORS},
+	{LOG_CRASH, PROGRAM_CRASHES},
+	{LOG_SPIN, PROGRAM_SPINS},
+	{LOG_HOT_RETRY, PROGRAM_RETRIES_HOT},
+	{LOG_STUCK, PROGRAM_IS_STUCK},
+	{LOG_CLIENTS_BEGIN, PROGRAM_CONNECTS},
+	{LOG_CLIENTS_GONE, PROGRAM_LOSES_CLIENTS},
+};
+
+/* The first number of the text is the event's value, and a process's name is in quotes. */
+static struct program_event decode_logged(uint64_t flags, const char *text)
+{
+	const char *name = strchr(text, '\''), *end = strrchr(text, '\'');
+	struct program_event event = {.count = (uint32_t)strtoul(text + strcspn(text, "0123456789"), NULL, 10),
+				      .was_handled = flags & LOG_HANDLED,
+				      .is_runaway = flags & LOG_RUNAWAY};
+
+	for (size_t i = 0; i < sizeof logged_events / sizeof *logged_events; i++)
+		if (flags & logged_events[i].flag)
+			event.kind = logged_events[i].kind;
+	if (name && name != end)
+		(void)snprintf(event.name, sizeof event.name, "%.*s", (int)(end - name - 1), name + 1);
+	return event;
+}
+
+struct program_event program_event_decode(const struct observation *seen)
+{
+	switch (seen->kind) {
+	case OBSERVE_PROGRAM_STARTED:
+		return (struct program_event){.kind = PROGRAM_STARTS};
+	case OBSERVE_PROGRAM_LINE:
+		return (struct program_event){.kind = PROGRAM_PRINTS};
+	case OBSERVE_PROGRAM_ENDED:
+		return (struct program_event){.kind = PROGRAM_FIRST_EXITS, .status = (uint32_t)seen->number};
+	default:
+		return decode_logged(seen->number, seen->text);
+	}
+}
