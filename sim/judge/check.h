@@ -213,6 +213,8 @@ uint64_t check_expectations(const struct check *check);
 struct client_evidence {             /* what a run has shown of its client programs */
 	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
 	uint32_t losses;             /* of quorum or corosync, that met a holder and lasted for `within` */
+	uint32_t quorum_losses;      /* those of them in which corosync kept running */
+	uint32_t reserved;
 	uint32_t exits;              /* of programs with `client_rules`, before the last step had ended */
 };
 struct client_evidence check_client_evidence(const struct check *check);

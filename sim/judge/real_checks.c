@@ -1,5 +1,7 @@
 #include "sim/judge/real_checks.h"
 
+#include "sim/judge/programs/lifecycle.h"
+
 size_t real_checks_size(const struct scenario *scenario)
 {
 	return sizeof(struct real_checks) + scenario->node_count * sizeof(struct real_check_node) +
@@ -20,12 +22,9 @@ static void follow_programs(const struct judge *judge)
 	struct real_checks *checks = real_checks(judge);
 
 	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED) {
-		checks->programs_running++;
 		checks->ran_program = 1;
 		checks->started_alone = 0;
-	} else if (judge->seen->kind == OBSERVE_PROGRAM_ENDED && checks->programs_running) {
-		checks->programs_running--;
-	} else if (judge->seen->kind == OBSERVE_NODE_UP && !checks->programs_running) {
+	} else if (judge->seen->kind == OBSERVE_NODE_UP && !any_instance_lives(judge)) {
 		checks->started_alone |= node_bit(judge->seen->node);
 	}
 }

@@ -209,10 +209,9 @@ struct real_checks {
 	uint32_t version; /* the highest RELEASE_NUMBER() that a daemon has logged; 0: none has */
 	uint32_t ring_count;
 	uint32_t configured_votes; /* of all nodes at the start */
-	uint32_t programs_running;
-	uint8_t has_packets;  /* recordings of earlier releases have none */
-	uint8_t has_settings; /* the earliest have none of those either, and no packet faults */
-	uint8_t ran_program;  /* a user's program may have reconfigured a daemon */
+	uint8_t has_packets;       /* recordings of earlier releases have none */
+	uint8_t has_settings;      /* the earliest have none of those either, and no packet faults */
+	uint8_t ran_program;       /* a user's program may have reconfigured a daemon */
 	uint8_t has_waived_violation;
 	uint8_t has_had_fault;      /* or any other step but a start, a wait or a call */
 	uint8_t reload_is_pending;  /* the cluster has not settled since a reload */

@@ -1,5 +1,6 @@
 #include "sim/judge/waivers.h"
 
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/workload/workload_checks.h"
 
 static const enum rule_number *const rules_of_check[CHECK_COUNT] = {
@@ -105,7 +106,7 @@ CONDITION(rings_are_forming)
 
 CONDITION(has_cfg_clients)
 {
-	return judge->scenario->workload.is_on || real_checks(judge)->programs_running;
+	return judge->scenario->workload.is_on || any_instance_lives(judge);
 }
 
 CONDITION(may_have_missed_reload)

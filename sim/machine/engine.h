@@ -37,7 +37,7 @@ struct engine {
 	const struct program_ops *programs;
 	struct power_state *power;
 	struct shared_client *clients; /* by program */
-	uint8_t *exit_statuses;        /* by program: of its process that last called exit() */
+	struct report_ring *reports;
 	struct shared_crash *crash;
 	void (*serve_crash)(
 		void *ctx); /* the caller's; called while the thread of `crash` waits in its signal handler */

@@ -480,7 +480,7 @@ struct engine *preload_engine_open(const struct engine_plan *plan)
 					  .programs = &preload_program_ops,
 					  .power = &page->power,
 					  .clients = page->clients,
-					  .exit_statuses = page->exit_statuses,
+					  .reports = &page->reports,
 					  .crash = &page->crash,
 					  .clock_runs = clock_runs};
 	preload->is_paced = plan->time == TIME_MODE_PACED;

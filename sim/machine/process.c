@@ -12,6 +12,7 @@
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -300,15 +301,19 @@ static void open_outputs(struct process *process, struct child_setup *setup)
 {
 	for (int i = 0; i < 2; i++) {
 		int ends[2] = {-1, -1};
+		struct stat file = {0};
 
 		if (!setup->plan->inherits_stdio)
 			ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 		if (ends[0] >= 0) {
 			fcntl(ends[0], F_SETFL, O_NONBLOCK);
+			fstat(ends[0], &file);
 			process_watch_output(ends[0]);
 		}
 		process->outputs[i] = (struct process_output){
-			.fd = ends[0], .line_max = setup->plan->line_max ? setup->plan->line_max : PROCESS_LINE_MAX};
+			.fd = ends[0],
+			.inode = (uint32_t)file.st_ino,
+			.line_max = setup->plan->line_max ? setup->plan->line_max : PROCESS_LINE_MAX};
 		setup->outputs[i] = ends[1];
 	}
 }
@@ -405,28 +410,52 @@ static void split_lines(struct process_output *output, uint32_t stream, const ch
 	}
 }
 
+/* Returns how many bytes it has read. */
+static size_t read_stream(struct process *process, uint32_t stream, size_t max, process_line_fn *on_line, void *ctx)
+{
+	struct process_output *output = &process->outputs[stream];
+	char bytes[16384];
+	size_t done = 0;
+
+	while (output->fd >= 0 && done < max) {
+		const ssize_t count = read(output->fd, bytes, max - done < sizeof bytes ? max - done : sizeof bytes);
+
+		if (count == 0) {
+			close(output->fd);
+			output->fd = -1;
+		}
+		if (count <= 0)
+			break;
+		if (!output->line)
+			output->line = allocate(1, PROCESS_LINE_MAX);
+		split_lines(output, stream, bytes, (size_t)count, on_line, ctx);
+		done += (size_t)count;
+	}
+	return done;
+}
+
 bool process_read(struct process *process, process_line_fn *on_line, void *ctx)
 {
 	bool has_read = false;
-	char bytes[16384];
 
 	for (uint32_t i = 0; i < 2; i++) {
-		struct process_output *output = &process->outputs[i];
-		ssize_t count;
-
-		while (output->fd >= 0 && (count = read(output->fd, bytes, sizeof bytes)) != -1) {
-			if (count == 0) {
-				close(output->fd);
-				output->fd = -1;
-				break;
-			}
-			if (!output->line)
-				output->line = allocate(1, PROCESS_LINE_MAX);
-			split_lines(output, i, bytes, (size_t)count, on_line, ctx);
-			has_read = true;
-		}
+		has_read |= read_stream(process, i, SIZE_MAX, on_line, ctx) > 0;
+		process->outputs[i].read_bytes = 0;
 	}
 	return has_read;
+}
+
+bool process_read_level(struct process *process, uint32_t inode, size_t level, process_line_fn *on_line, void *ctx)
+{
+	const uint32_t stream = process->outputs[1].inode == inode;
+	struct process_output *output = &process->outputs[stream];
+	size_t count;
+
+	if (output->inode != inode || level <= output->read_bytes)
+		return false;
+	count = read_stream(process, stream, level - output->read_bytes, on_line, ctx);
+	output->read_bytes += count;
+	return count > 0;
 }
 
 bool process_reap(struct process *process, bool wait, int *status)

@@ -34,6 +34,8 @@ struct process_output {
 	int fd;     /* -1: closed */
 	char *line; /* the incomplete last line */
 	size_t size, line_max;
+	uint32_t inode;
+	size_t read_bytes; /* by process_read_level(), since the last process_read() */
 };
 
 struct process {
@@ -65,6 +67,8 @@ bool process_any_activity(void);
 bool process_had_activity(const struct process *process);
 /* Reads the available output without blocking. True: there was some. */
 bool process_read(struct process *process, process_line_fn *on_line, void *ctx);
+/* Reads what was in this pipe when it held `level` bytes, if the process has that pipe. True: there was something new. */
+bool process_read_level(struct process *process, uint32_t inode, size_t level, process_line_fn *on_line, void *ctx);
 /* True if it has exited; *status is then its exit status, or 128 + N after signal N. wait: block until then. */
 bool process_reap(struct process *process, bool wait, int *status);
 /* False: all writers had closed both pipes at the last process_read(). */

@@ -20,4 +20,7 @@ bool program_has_thread(const struct shared_thread *thread, uint32_t program);
 const struct shared_thread *program_next_process(const struct shared *shared, uint32_t program,
 						 const struct shared_thread *previous);
 
+/* For a process that is gone, in case it could not report that itself. */
+void program_report_end(struct shared *shared, const struct shared_thread *thread);
+
 #endif

@@ -32,6 +32,7 @@
 #include "sim/machine/host_pids.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/program_ops.h"
+#include "sim/machine/program_processes.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/node_clock.h"
@@ -261,6 +262,7 @@ static void finish_process_exit(struct shared *shared, struct shared_thread *thr
 	uint32_t node = thread->node, pid = thread->pid;
 
 	wait_for_exit(host_pid_of(shared, thread));
+	program_report_end(shared, thread);
 	record_cpu_time(shared, node, pid);
 	for (uint32_t i = 0; i < shared->timers_used; i++)
 		if (shared->timers[i].node == node && shared->timers[i].pid == pid)
@@ -903,7 +905,7 @@ struct engine *turns_open(const struct engine_plan *plan)
 					.programs = &turns_program_ops,
 					.power = &shared->power,
 					.clients = shared->clients,
-					.exit_statuses = shared->exit_statuses,
+					.reports = &shared->reports,
 					.crash = &shared->crash,
 					.intercepts_calls = true};
 	turns->plan = *plan;

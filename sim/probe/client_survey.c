@@ -103,7 +103,7 @@ static void note_life(void *ctx, const struct judge *judge)
 		return;
 	if (event->kind == PROGRAM_CONNECTS && !*surveyor->survey->name)
 		(void)snprintf(surveyor->survey->name, sizeof surveyor->survey->name, "%s", event->name);
-	symptoms->status = record->status;
+	symptoms->status = record->status == PROCESS_STATUS_UNKNOWN ? record->first_status : record->status;
 	symptoms->is_mute = record->is_mute;
 	symptoms->has_detached = record->has_detached;
 	if (record->changes & LIFE_ENDS) {

@@ -8,6 +8,7 @@ void probe_evidence_add(struct probe_evidence *evidence, const struct run_result
 	evidence->runs++;
 	evidence->runs_with_exit += result->clients.exits > 0;
 	evidence->losses += result->clients.losses;
+	evidence->has_lost_quorum |= result->clients.quorum_losses > 0;
 	if (result->clients.slowest_release_ns > evidence->slowest_release_ns)
 		evidence->slowest_release_ns = result->clients.slowest_release_ns;
 	for (uint32_t i = 0; i < result->verdict_count; i++)
@@ -25,8 +26,12 @@ static void print_role(FILE *to, const struct probe_evidence *evidence)
 		      to);
 		return;
 	}
-	fprintf(to, "  it lost quorum or corosync %u time%s while it had the role, and ", evidence->losses,
-		evidence->losses == 1 ? "" : "s");
+	if (!evidence->has_lost_quorum)
+		fputs("  not checked: whether it gives up its role when quorum is lost; no run took quorum from a "
+		      "running corosync while it had the role\n",
+		      to);
+	fprintf(to, "  it lost %scorosync %u time%s while it had the role, and ",
+		evidence->has_lost_quorum ? "quorum or " : "", evidence->losses, evidence->losses == 1 ? "" : "s");
 	if (evidence->has_kept_role)
 		fputs("sometimes had the role without them\n", to);
 	else

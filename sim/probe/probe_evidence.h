@@ -8,7 +8,7 @@ struct probe_evidence {
 	uint32_t runs, runs_with_exit;
 	uint32_t losses;
 	uint64_t slowest_release_ns;
-	bool has_kept_role, has_runaway;
+	bool has_lost_quorum, has_kept_role, has_runaway;
 };
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result);

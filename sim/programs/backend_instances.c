@@ -16,7 +16,6 @@
 #include "sim/world/log_flags.h"
 
 #define LAST_EXIT_TEXT "votesim: the program's last process has exited"
-#define RUNNING_CLOCK_TOLERANCE_NS (100 * SCENARIO_MS) /* between the two copies of a line */
 
 static uint32_t index_of(const struct backend_program *program)
 {
@@ -43,14 +42,13 @@ uint32_t backend_program_of(const struct backend *backend, pid_t pid)
 
 /* ---- inputs for the world ---- */
 
-void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size)
+bool backend_count_output(struct backend_program *program, size_t size)
 {
-	struct backend_program *program = ctx;
 	struct backend *backend = program->backend;
 	char why[BACKEND_ERROR_SIZE];
 
 	if (program->output_bytes > BACKEND_OUTPUT_MAX)
-		return;
+		return false;
 	program->output_bytes += size + 1;
 	if (program->output_bytes > BACKEND_OUTPUT_MAX) {
 		const char *const *argv = declaration_of(program)->arguments, *command = command_line_for_shell(argv);
@@ -58,14 +56,23 @@ void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size
 		(void)snprintf(why, sizeof why, "'%.200s' has printed more than %u MiB", command ? command : argv[0],
 			       BACKEND_OUTPUT_MAX >> 20);
 		backend_fail(backend, LOST_STUCK, why);
-		return;
+		return false;
 	}
-	backend_emit(backend, &(struct incoming){.kind = IN_LINE,
-						 .node = program->node,
-						 .program = index_of(program),
-						 .stream = stream + 1,
-						 .data = line,
-						 .size = size});
+	return true;
+}
+
+void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size)
+{
+	struct backend_program *program = ctx;
+
+	if (!backend_count_output(program, size))
+		return;
+	backend_emit(program->backend, &(struct incoming){.kind = IN_LINE,
+							  .node = program->node,
+							  .program = index_of(program),
+							  .stream = stream + 1,
+							  .data = line,
+							  .size = size});
 }
 
 void backend_emit_exit(const struct backend_program *program, int status)
@@ -88,16 +95,6 @@ void backend_emit_log(const struct backend_program *program, uint32_t flags, con
 
 /* ---- syslog and the journal ---- */
 
-/* The other output of `votesim exec` goes straight to the terminal. */
-static void emit_message(void *ctx, uint32_t stream, const char *line, size_t size)
-{
-	const struct backend_program *program = ctx;
-
-	if (index_of(program) == program->backend->plan.foreground_program)
-		(void)dprintf(STDERR_FILENO, "%.*s\n", (int)size, line);
-	backend_emit_line(ctx, stream, line, size);
-}
-
 static void close_log(struct backend_program *program)
 {
 	program_log_close(program->log);
@@ -108,7 +105,7 @@ bool backend_open_log(struct backend_program *program, struct process_plan *plan
 {
 	if (!program->log)
 		program->log = program_log_open(&program->backend->machines[program->node], index_of(program),
-						emit_message, program);
+						activity_add_line, program);
 	if (!program->log)
 		return fail_with_errno(why, why_size, "cannot create a socket for syslog");
 	plan->log_socket = program_log_name(program->log);
@@ -135,35 +132,10 @@ static bool receive_dev_logs(struct backend *backend)
 
 /* ---- output ---- */
 
-static void emit_unless_logged(void *ctx, uint32_t stream, const char *line, size_t size)
+static void read_output(struct backend_program *program)
 {
-	const struct backend_program *program = ctx;
-
-	if (stream == 0 || !program->log || program_log_merge(program->log, line, size))
-		backend_emit_line(ctx, stream, line, size);
-}
-
-static bool read_pipes(struct backend_program *program, struct process *process)
-{
-	const bool has_read = process_read(process, emit_unless_logged, program);
-
-	if (!process->pid && !process_has_output(process))
-		process_close_output(process, backend_emit_line, program);
-	return has_read;
-}
-
-static bool read_output(struct backend_program *program)
-{
-	const struct engine *engine = program->backend->engine;
-	bool has_read = program->log && program_log_receive(program->log, engine_now_ns(engine),
-							    engine->clock_runs ? RUNNING_CLOCK_TOLERANCE_NS : 0);
-
-	for (uint32_t i = 0; i < program->earlier_count; i++)
-		has_read |= read_pipes(program, &program->earlier[i]);
-	has_read |= read_pipes(program, &program->process);
-	if (program->log)
-		program_log_flush(program->log);
-	return has_read;
+	activity_distribute(program->backend);
+	(void)activity_collect(program);
 }
 
 static bool has_output(const struct backend_program *program)
@@ -186,26 +158,13 @@ void backend_prepare_start(struct backend_program *program)
 
 /* ---- exits ---- */
 
-/* While the clock runs, the engine's list of processes lags behind. Only a pipe that is still open shows one then. */
+/* While the clock runs, the engine's list of processes lags behind. An open pipe shows one that has not reported yet. */
 static bool has_processes(const struct backend_program *program)
 {
 	struct engine *engine = program->backend->engine;
 
-	return engine->clock_runs ? has_output(program) : program_has_processes(engine, index_of(program));
-}
-
-/* Of its orphan that has failed last, since the previous call; 0: none has, or the engine cannot tell. */
-static uint8_t pop_exit_status(const struct backend_program *program)
-{
-	const struct engine *engine = program->backend->engine;
-	uint8_t *shared_status, status;
-
-	if (index_of(program) >= SHARED_CLIENTS)
-		return 0;
-	shared_status = &engine->exit_statuses[index_of(program)];
-	status = *shared_status;
-	*shared_status = 0;
-	return status;
+	return engine->clock_runs ? has_output(program) || program->activity.process_count
+				  : program_has_processes(engine, index_of(program));
 }
 
 /* If the first process has exited, emits the rest of its output and its exit, and returns true. */
@@ -216,16 +175,17 @@ static bool reap_first(struct backend_program *program, bool is_node_killed)
 	if (!process_reap(&program->process, is_node_killed, &status))
 		return false;
 	(void)receive_dev_logs(program->backend);
-	(void)read_output(program);
+	read_output(program);
 	process_flush_output(&program->process, backend_emit_line, program);
 	memory_limit_note_exit(program->backend->memory);
-	program->lingers = !is_node_killed && declaration_of(program)->name &&
-			   (has_processes(program) || (!status && program->last_status));
+	program->lingers = !is_node_killed && declaration_of(program)->name && has_processes(program);
 	if (!declaration_of(program)->name && !has_processes(program))
 		close_log(program);
 	if (program->lingers)
 		backend_emit_log(program, LOG_LINGERS,
 				 "votesim: the program's first process exits, and others remain");
+	else
+		processes_forget(program);
 	backend_emit_exit(program, status);
 	return true;
 }
@@ -236,10 +196,12 @@ void backend_end_lingering(struct backend_program *program)
 
 	if (!program->lingers)
 		return;
-	(void)read_output(program);
+	read_output(program);
 	program->lingers = false;
+	processes_forget(program);
 	(void)snprintf(text, sizeof text, LAST_EXIT_TEXT " with status %u", program->last_status);
-	backend_emit_log(program, LOG_LAST_EXIT, program->last_status ? text : LAST_EXIT_TEXT);
+	backend_emit_log(program, LOG_LAST_EXIT,
+			 program->last_status && program->last_status < 128 ? text : LAST_EXIT_TEXT);
 }
 
 /* While the clock runs, this cannot be told from an exit in progress. */
@@ -247,9 +209,9 @@ static void report_closed_output(struct backend_program *program)
 {
 	const struct backend *backend = program->backend;
 
-	if (program->is_mute || !backend_program_lives(program) || !scenario_has_properties(backend->scenario) ||
-	    backend->engine->clock_runs || index_of(program) == backend->plan.foreground_program ||
-	    has_output(program) || !has_processes(program) || program_log_is_used(program->log))
+	if (program->is_mute || !backend_program_lives(program) || backend->engine->clock_runs ||
+	    index_of(program) == backend->plan.foreground_program || has_output(program) || !has_processes(program) ||
+	    program_log_is_used(program->log))
 		return;
 	program->is_mute = true;
 	backend_emit_log(program, LOG_MUTE, "votesim: the program has closed its output");
@@ -259,11 +221,11 @@ bool backend_collect_programs(struct backend *backend, bool has_activity)
 {
 	bool found = has_activity && receive_dev_logs(backend);
 
+	activity_distribute(backend);
 	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
 		struct backend_program *program = &backend->programs[i];
 
-		program->last_status = pop_exit_status(program);
-		if (has_activity && read_output(program)) {
+		if ((has_activity || program->activity.report_count) && activity_collect(program)) {
 			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
 			found = true;
 		}
@@ -283,12 +245,13 @@ void backend_reap_killed(struct backend_program *program)
 {
 	backend_emit_stack(program);
 	if (!reap_first(program, true))
-		(void)read_output(program);
+		read_output(program);
 	backend_end_lingering(program);
 	process_close_output(&program->process, backend_emit_line, program);
 	for (uint32_t i = 0; i < program->earlier_count; i++)
 		process_close_output(&program->earlier[i], backend_emit_line, program);
 	close_log(program);
+	processes_forget(program);
 	free(program->earlier);
 	program->earlier = NULL;
 	program->earlier_count = 0;

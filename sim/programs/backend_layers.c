@@ -134,7 +134,6 @@ static void identify_program(struct backend *backend, struct incoming *connect)
 	connect->program = program;
 	if (connect->service != SERVICE_VOTEQUORUM && connect->service != SERVICE_QUORUM)
 		return;
-	client_monitor_add_process(backend->clients, program, pid);
 	ipc_report_reads(backend->ipc, connect->connection);
 }
 

@@ -7,6 +7,7 @@
 #include "sim/machine/process.h"
 #include "sim/programs/backend.h"
 #include "sim/programs/client_monitor.h"
+#include "sim/programs/instance_activity.h"
 #include "sim/programs/instrumented/sanitizer_logs.h"
 #include "sim/world/participant.h"
 
@@ -48,7 +49,7 @@ struct backend_program {
 	struct program_log *log; /* NULL: nothing of it runs */
 	pid_t first_pid;         /* also after it has exited */
 	bool lingers;            /* its first process has exited, but not its last */
-	uint8_t last_status;     /* of its orphan that failed last in this instant */
+	uint32_t last_status;    /* of its process that has ended last */
 	bool is_mute;            /* it has closed its output, and that was reported */
 	uint32_t node;
 	uint64_t output_bytes;
@@ -57,6 +58,7 @@ struct backend_program {
 	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
 	char *stack;           /* taken, but not yet emitted */
 	uint32_t stack_count;
+	struct instance_activity activity;
 };
 
 struct backend {
@@ -116,6 +118,8 @@ static inline bool backend_program_lives(const struct backend_program *program)
 }
 /* The program that a process belongs to, or BACKEND_NO_PROGRAM. The preload engine goes by its process group. */
 uint32_t backend_program_of(const struct backend *backend, pid_t pid);
+/* Counts a line. False: the program has printed too much, which ends the run. */
+bool backend_count_output(struct backend_program *program, size_t size);
 /* Adds a line to a program's output; stream 0 is standard output, 1 standard error. */
 void backend_emit_line(void *program, uint32_t stream, const char *line, size_t size);
 void backend_emit_exit(const struct backend_program *program, int status);

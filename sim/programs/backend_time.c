@@ -96,7 +96,7 @@ static bool collect(struct backend *backend)
 	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
 	backend_warn_of_refusals(backend);
 	found = backend_warn_of_memory(backend);
-	found |= client_monitor_collect(backend->clients); /* so does a crash */
+	found |= client_monitor_collect(backend->clients);
 	found |= backend_collect_programs(backend, has_activity);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
@@ -24,8 +23,6 @@ struct monitored_client {
 	uint32_t calls, failures; /* in it */
 	uint32_t refusals;        /* shared_client.refusals, as far as `failures` includes them */
 	bool has_called;
-	uint32_t process_count;
-	pid_t *processes; /* that have connected or tried to, and are alive; owned */
 };
 
 struct client_monitor {
@@ -60,8 +57,6 @@ bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
 
 void client_monitor_close(struct client_monitor *monitor)
 {
-	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
-		free(monitor->clients[i].processes);
 	free(monitor);
 }
 
@@ -121,51 +116,6 @@ void client_monitor_observe(struct client_monitor *monitor, const struct observa
 		       text_format("%u descriptors are open", count_descriptors(monitor->engine, program)));
 }
 
-static void forget_exited(struct client_monitor *monitor, uint32_t program)
-{
-	struct monitored_client *client = &monitor->clients[program];
-	const bool had_processes = client->process_count > 0;
-
-	for (uint32_t i = client->process_count; i-- > 0;)
-		if (monitor->engine->programs->program_of(monitor->engine, client->processes[i]) != program)
-			client->processes[i] = client->processes[--client->process_count];
-	if (had_processes && !client->process_count && program_has_processes(monitor->engine, program))
-		report(monitor, program, LOG_CLIENTS_GONE,
-		       text_copy("votesim: each process that had connected has exited"));
-}
-
-/* The kernel cuts the name of an executable or script to 15 bytes. One of the first arguments has all of it. */
-static char *describe_connection(pid_t pid)
-{
-	char cut[STALL_NAME_SIZE], path[32], arguments[1024] = "";
-	const char *name = process_name(pid, cut);
-
-	(void)snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
-	if (strlen(cut) == 15)
-		(void)read_file_once(path, arguments, sizeof arguments - 1);
-	for (const char *argument = arguments; *argument && name == cut; argument += strlen(argument) + 1)
-		if (strncmp(basename(argument), cut, strlen(cut)) == 0)
-			name = basename(argument);
-	return text_format("votesim: '%s' connects", name);
-}
-
-void client_monitor_add_process(struct client_monitor *monitor, uint32_t program, pid_t pid)
-{
-	struct monitored_client *client;
-
-	if (!monitor || !is_monitored(monitor->backend, program))
-		return;
-	client = &monitor->clients[program];
-	for (uint32_t i = 0; i < client->process_count; i++)
-		if (client->processes[i] == pid)
-			return;
-	forget_exited(monitor, program);
-	if (!client->process_count)
-		report(monitor, program, LOG_CLIENTS_BEGIN, describe_connection(pid));
-	client->processes = reallocate(client->processes, client->process_count + 1, sizeof pid);
-	client->processes[client->process_count++] = pid;
-}
-
 static void kill_looping(struct client_monitor *monitor, uint32_t program)
 {
 	backend_take_stack(monitor->backend, program, "loops");
@@ -184,18 +134,6 @@ bool client_monitor_kill_runaway(struct client_monitor *monitor, pid_t pid)
 			   monitor->engine->intercepts_calls ? "any system call" : "blocking"));
 	kill_looping(monitor, program);
 	return true;
-}
-
-static void report_crash(struct client_monitor *monitor, uint32_t program)
-{
-	struct shared_client *shared = &monitor->engine->clients[program];
-
-	if (!shared->crash_signal)
-		return;
-	report(monitor, program, LOG_CRASH | (shared->was_handled ? LOG_HANDLED : 0u),
-	       text_format("%u is the signal that has killed '%.*s'", shared->crash_signal,
-			   (int)sizeof shared->crashed_name, shared->crashed_name));
-	shared->crash_signal = shared->was_handled = 0;
 }
 
 /* A window can last longer than WINDOW_NS, as the monitor gets no turn while all programs sleep. */
@@ -249,12 +187,8 @@ static bool collect_client(struct client_monitor *monitor, uint32_t program)
 
 	if (refuse_if_unfollowed(monitor, program))
 		return true;
-	report_crash(monitor, program);
 	if (refusals != client->refusals && !client->has_called)
 		report(monitor, program, LOG_REFUSED, text_copy("it tries to connect, but corosync is not running"));
-	if (refusals != client->refusals)
-		client_monitor_add_process(monitor, program, (pid_t)monitor->engine->clients[program].refused_pid);
-	forget_exited(monitor, program);
 	client->has_called |= refusals != client->refusals;
 	client->failures += refusals - client->refusals;
 	client->refusals = refusals;

@@ -17,8 +17,6 @@ void client_monitor_observe(struct client_monitor *monitor, const struct observa
 bool client_monitor_collect(struct client_monitor *monitor);
 /* The same for a process that has computed until it was preempted. False: its program has no `client_rules`. */
 bool client_monitor_kill_runaway(struct client_monitor *monitor, pid_t pid);
-/* It connects to libvotequorum or libquorum. */
-void client_monitor_add_process(struct client_monitor *monitor, uint32_t program, pid_t pid);
 /* Threads may move the clock up to this time before the monitor has to collect again. */
 uint64_t client_monitor_limit_ns(const struct client_monitor *monitor);
 /* Before the programs that have outlived SIGTERM are killed. */

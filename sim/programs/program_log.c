@@ -11,7 +11,6 @@
 #include "sim/machine/preload/log_address.h"
 #include "sim/programs/log_message.h"
 
-#define STANDARD_ERROR 1u /* as a stream of process_line_fn */
 #define RECENT_LINES 256u
 
 struct recent_line { /* it was passed on, and its copy may still come */
@@ -27,8 +26,6 @@ struct program_log {
 	void *ctx;
 	bool is_used;
 	uint64_t now_ns, tolerance_ns;
-	char **pending; /* lines of messages; NULL: done with */
-	uint32_t pending_count;
 	struct recent_line recent[RECENT_LINES]; /* a ring */
 	uint32_t recent_count;
 };
@@ -95,7 +92,6 @@ void program_log_close(struct program_log *log)
 {
 	if (!log)
 		return;
-	program_log_flush(log);
 	close(log->fd);
 	for (uint32_t i = 0; i < RECENT_LINES; i++)
 		free(log->recent[i].text);
@@ -115,7 +111,7 @@ bool program_log_is_used(const struct program_log *log)
 /* ---- lines that come twice ---- */
 
 /* On standard error, a logger may put its tag, the time or the priority before the message. */
-static bool is_copy_of(const char *line, const char *message)
+bool line_is_copy_of_message(const char *line, const char *message)
 {
 	const size_t length = strlen(line), prefix = length - strlen(message);
 
@@ -143,7 +139,8 @@ static bool consume_recent(struct program_log *log, const char *text, bool is_me
 		if (log->now_ns - recent->time_ns > log->tolerance_ns)
 			break;
 		if (!recent->text || recent->is_message == is_message ||
-		    !(is_message ? is_copy_of(recent->text, text) : is_copy_of(text, recent->text)))
+		    !(is_message ? line_is_copy_of_message(recent->text, text)
+				 : line_is_copy_of_message(text, recent->text)))
 			continue;
 		free(recent->text);
 		recent->text = NULL;
@@ -152,77 +149,38 @@ static bool consume_recent(struct program_log *log, const char *text, bool is_me
 	return false;
 }
 
-static void drop_pending(struct program_log *log, uint32_t index)
+bool program_log_has_had(struct program_log *log, const char *line, bool is_message, uint64_t now_ns,
+			 uint64_t tolerance_ns)
 {
-	free(log->pending[index]);
-	log->pending[index] = NULL;
+	log->now_ns = now_ns;
+	log->tolerance_ns = tolerance_ns;
+	if (consume_recent(log, line, is_message))
+		return true;
+	remember_line(log, text_copy(line), is_message);
+	return false;
 }
 
-static void pass_on_pending(struct program_log *log, uint32_t count)
-{
-	for (uint32_t i = 0; i < count; i++) {
-		if (!log->pending[i])
-			continue;
-		log->on_line(log->ctx, STANDARD_ERROR, log->pending[i], strlen(log->pending[i]));
-		remember_line(log, log->pending[i], true);
-		log->pending[i] = NULL;
-	}
-}
+/* ---- messages ---- */
 
-static void add_pending(struct program_log *log, char *text)
+static void pass_on_message(struct program_log *log, char *text)
 {
 	char *rest;
 
 	log->is_used = true;
-	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-		log->pending = doubled(log->pending, log->pending_count, sizeof *log->pending);
-		log->pending[log->pending_count++] = text_copy(line);
-	}
+	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+		log->on_line(log->ctx, STREAM_OF_MESSAGES, line, strlen(line));
 }
 
-bool program_log_receive(struct program_log *log, uint64_t now_ns, uint64_t tolerance_ns)
+bool program_log_receive(struct program_log *log)
 {
-	bool has_received = false;
 	pid_t sender;
+	char *text = receive_log_message(log->fd, &sender);
 
-	log->now_ns = now_ns;
-	log->tolerance_ns = tolerance_ns;
-	for (char *text; (text = receive_log_message(log->fd, &sender)); free(text)) {
-		add_pending(log, text);
-		has_received = true;
-	}
-	for (uint32_t i = 0; i < log->pending_count; i++)
-		if (log->pending[i] && consume_recent(log, log->pending[i], true))
-			drop_pending(log, i);
-	return has_received;
-}
-
-bool program_log_merge(struct program_log *log, const char *line, size_t size)
-{
-	char *text = text_format("%.*s", (int)size, line);
-
-	if (consume_recent(log, text, false)) {
-		free(text);
+	if (!text)
 		return false;
-	}
-	for (uint32_t i = 0; i < log->pending_count; i++) {
-		if (!log->pending[i] || !is_copy_of(text, log->pending[i]))
-			continue;
-		pass_on_pending(log, i);
-		drop_pending(log, i);
-		free(text);
-		return true;
-	}
-	remember_line(log, text, false);
+	pass_on_message(log, text);
+	free(text);
 	return true;
-}
-
-void program_log_flush(struct program_log *log)
-{
-	pass_on_pending(log, log->pending_count);
-	free(log->pending);
-	log->pending = NULL;
-	log->pending_count = 0;
 }
 
 /* ---- the node's /dev/log ---- */
@@ -250,7 +208,7 @@ bool dev_log_distribute(int fd, struct program_log *(*log_of)(void *ctx, pid_t s
 		struct program_log *log = log_of(ctx, sender);
 
 		if (log)
-			add_pending(log, text);
+			pass_on_message(log, text);
 		has_received = true;
 	}
 	return has_received;

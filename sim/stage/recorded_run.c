@@ -9,7 +9,7 @@
 #include "sim/scenario/file_kind.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
-#include "sim/world/log_flags.h"
+#include "sim/world/program_event.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
 #define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
@@ -143,6 +143,7 @@ char *recorded_run_scenario(const char *path, size_t *size)
 static bool has_valid_indices(const struct scenario *scenario, const struct incoming *incoming)
 {
 	bool is_of_node = incoming->node < scenario->node_count;
+	bool is_of_process = incoming->program < scenario->program_count && incoming->process < INSTANCE_PROCESSES;
 
 	switch (incoming->kind) {
 	case IN_CONNECT:
@@ -155,7 +156,7 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_STARTED:
 	case IN_LINE:
 	case IN_EXITED:
-		return incoming->program < scenario->program_count;
+		return is_of_process;
 	case IN_POWER:
 		return is_of_node && incoming->power <= POWER_CYCLE &&
 		       incoming->requester_plus_one <= scenario->node_count;
@@ -172,7 +173,7 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_DAEMON_EXITED:
 		return is_of_node;
 	case IN_LOG:
-		return !(incoming->is_notable & LOG_OF_INSTANCE) || incoming->program < scenario->program_count;
+		return !(incoming->is_notable & LOG_OF_INSTANCE) || is_of_process;
 	case IN_LOST:
 		return true;
 	}

@@ -18,22 +18,31 @@ enum log_flag {
 	LOG_LINGERS = 128,   /* precedes the exit of its first process if others remain */
 	LOG_LAST_EXIT = 256, /* the last of those has exited */
 	LOG_MUTE = 512,      /* it lives, but has closed its output */
-	/* From the monitor of `client_rules`. */
+	/* program_event.h has the meaning of these. */
 	LOG_REFUSED = 1024,     /* its first attempt to connect has found no corosync */
 	LOG_DESCRIPTORS = 2048, /* it has connected; the text begins with the number of its descriptors */
 	LOG_CRASH = 4096, /* the text begins with the signal's number, and ends with the process's name in quotes */
 	LOG_SPIN = 8192,
 	LOG_HOT_RETRY = 16384,
 	LOG_STUCK = 32768,
-	LOG_HANDLED = 1 << 16,       /* with LOG_CRASH: the process has exited in its own handler of the signal */
-	LOG_RUNAWAY = 1 << 17,       /* with LOG_SPIN: it makes no system call */
-	LOG_CLIENTS_BEGIN = 1 << 18, /* a process connects or tries to, and no other that has done so is alive */
-	LOG_CLIENTS_GONE = 1 << 19,  /* the last such process has exited, but the program has others */
+	LOG_HANDLED = 1 << 16, /* with LOG_CRASH: the process has exited in its own handler of the signal */
+	LOG_RUNAWAY = 1 << 17, /* with LOG_SPIN: it makes no system call */
+	LOG_CONNECTS = 1 << 18,
+	LOG_CLIENTS_GONE = 1 << 19,
+	LOG_PROCESS_BEGINS = 1 << 20,
+	LOG_PROCESS_EXECUTES = 1 << 21,
+	LOG_PROCESS_ENDS = 1 << 22,
+	LOG_UNORDERED = 1 << 23,
 	/* Where a thread crashes, spins or hangs, in parts: what it does, then its frames ("#0 ...") and any advice. */
 	LOG_STACK = 1 << 24,
+	LOG_TO_QUORUM = 1 << 28,  /* with LOG_CONNECTS */
+	LOG_FEEDS_PIPE = 1 << 29, /* with LOG_PROCESS_ENDS */
+	LOG_TSAN = 1 << 30,       /* like LOG_UBSAN, and not about a program */
 };
 
-#define LOG_OF_INSTANCE (~(LOG_LINGERS - 1u)) /* a mask of those */
+#define LOG_OF_INSTANCE ((unsigned)LOG_TSAN - LOG_LINGERS) /* a mask */
+/* What only the checker needs. */
+#define LOG_OF_PROCESSES ((unsigned)LOG_STACK - LOG_CONNECTS)
 
 /* corosync has refused a client with ACCESS; UID:GID follows. */
 #define LOG_DENIED_TEXT "Denied connection attempt from "

@@ -50,7 +50,7 @@ enum incoming_kind {
 	IN_CLOSE,       /* connection, whose number is now free */
 	/* programs */
 	IN_STARTED,  /* node, program */
-	IN_LINE,     /* node, program, stream; data: a line of output without its newline */
+	IN_LINE,     /* node, program, process, stream; data: a line of output without its newline */
 	IN_EXITED,   /* node, program, exit_status */
 	IN_BUSY,     /* node, is_busy: the next step has to wait for its Pacemaker */
 	IN_STOPPED,  /* node: after OUT_STOP its programs have exited, so corosync may stop */
@@ -81,6 +81,7 @@ struct incoming {
 	};
 	union {
 		uint32_t connection;
+		uint32_t process;            /* see program_event.h */
 		uint32_t requester_plus_one; /* 1 + the node that requested the fencing; 0: none did */
 	};
 	enum corosync_service service;

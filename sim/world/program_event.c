@@ -17,7 +17,11 @@ static const struct {
 	{LOG_SPIN, PROGRAM_SPINS},
 	{LOG_HOT_RETRY, PROGRAM_RETRIES_HOT},
 	{LOG_STUCK, PROGRAM_IS_STUCK},
-	{LOG_CLIENTS_BEGIN, PROGRAM_CONNECTS},
+	{LOG_PROCESS_BEGINS, PROGRAM_FORKS},
+	{LOG_PROCESS_EXECUTES, PROGRAM_EXECUTES},
+	{LOG_PROCESS_ENDS, PROGRAM_LOSES_PROCESS},
+	{LOG_UNORDERED, PROGRAM_MIXES_LINES},
+	{LOG_CONNECTS, PROGRAM_CONNECTS},
 	{LOG_CLIENTS_GONE, PROGRAM_LOSES_CLIENTS},
 };
 
@@ -27,6 +31,8 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 	const char *name = strchr(text, '\''), *end = strrchr(text, '\'');
 	struct program_event event = {.count = (uint32_t)strtoul(text + strcspn(text, "0123456789"), NULL, 10),
 				      .was_handled = flags & LOG_HANDLED,
+				      .has_reached_quorum = flags & LOG_TO_QUORUM,
+				      .feeds_pipe = flags & LOG_FEEDS_PIPE,
 				      .is_runaway = flags & LOG_RUNAWAY};
 
 	for (size_t i = 0; i < sizeof logged_events / sizeof *logged_events; i++)

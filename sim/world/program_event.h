@@ -6,19 +6,25 @@
 #include "sim/world/observe.h"
 
 #define PROCESS_NAME_BYTES 40u
+#define INSTANCE_PROCESSES 64u      /* their numbers are below this, and are reused */
+#define PROCESS_STATUS_UNKNOWN 256u /* it has not called exit(), and the engine has not seen the signal */
 
 enum program_event_kind {
 	PROGRAM_NO_EVENT,
 	PROGRAM_STARTS,
-	PROGRAM_PRINTS,
+	PROGRAM_PRINTS,      /* process: the one that has written the line, also through a pipe */
+	PROGRAM_MIXES_LINES, /* count: the order of so many last lines is not known */
 	PROGRAM_CLOSES_OUTPUT,
 	PROGRAM_DETACHES,    /* precedes the exit of its first process if others remain */
 	PROGRAM_FIRST_EXITS, /* status */
 	PROGRAM_LAST_EXITS,  /* status: after it has detached */
-	PROGRAM_CRASHES,     /* signal, name, was_handled */
-	PROGRAM_CONNECTS,    /* name */
-	PROGRAM_LOSES_CLIENTS,
-	/* Only with `client_rules`. The observation's text describes them. */
+	PROGRAM_FORKS,       /* process: a new one; parent */
+	PROGRAM_EXECUTES,    /* process, name */
+	PROGRAM_CONNECTS, /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name, the first time */
+	PROGRAM_CRASHES,       /* process, signal, name, was_handled */
+	PROGRAM_LOSES_PROCESS, /* process, status, feeds_pipe */
+	PROGRAM_LOSES_CLIENTS, /* in recordings without processes: the last that had connected has exited */
+			       /* Only with `client_rules`. The observation's text describes them. */
 	PROGRAM_IS_REFUSED,
 	PROGRAM_HAS_DESCRIPTORS, /* count */
 	PROGRAM_SPINS,           /* is_runaway */
@@ -28,13 +34,17 @@ enum program_event_kind {
 
 struct program_event {
 	enum program_event_kind kind;
+	uint32_t process; /* 0: not known */
 	union {
 		uint32_t status; /* 128 + N after signal N */
 		uint32_t signal;
 		uint32_t count;
+		uint32_t parent;
 	};
-	bool was_handled; /* the process has exited in its own handler of the signal */
-	bool is_runaway;  /* it makes no system call */
+	bool was_handled;        /* the process has exited in its own handler of the signal */
+	bool is_runaway;         /* it makes no system call */
+	bool has_reached_quorum; /* the service quorum or votequorum is listening */
+	bool feeds_pipe;         /* another process of the instance reads its output */
 	char name[PROCESS_NAME_BYTES];
 };
 

@@ -52,6 +52,7 @@ struct watched_instance {
 	struct client_event change, last_call;
 	struct library_use libraries[CLIENT_LIBRARY_COUNT];
 	uint64_t excused_ns;
+	uint64_t changed_ns;                      /* the first change since it has connected; 0: there was none */
 	uint64_t sampled_ns;                      /* when `descriptors` was */
 	uint32_t descriptors, fewest_descriptors; /* the most at any reconnection; before they began to grow */
 	uint32_t growths;
@@ -444,6 +445,8 @@ static void follow_node(const struct judge *judge, uint32_t program)
 		__attribute__((fallthrough));
 	case OBSERVE_RING:
 		instance->change = event;
+		if (instance->has_called && !instance->changed_ns)
+			instance->changed_ns = seen->time_ns;
 		fall_behind(judge, program);
 		break;
 	default:
@@ -476,20 +479,13 @@ static void count_descriptors(const struct judge *judge, uint32_t program, uint3
 	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
 }
 
-static const char *crash_signal_name(uint32_t signal)
-{
-	static const char *const names[] = {[SIGILL] = "SIGILL", [SIGABRT] = "SIGABRT", [SIGBUS] = "SIGBUS",
-					    [SIGFPE] = "SIGFPE", [SIGSEGV] = "SIGSEGV", [SIGTRAP] = "SIGTRAP"};
-
-	return signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal";
-}
-
 static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)
 {
-	const uint32_t signal = instance_record(judge, program)->crash_signal;
+	const struct process_failure *crash = &instance_record(judge, program)->failure;
+	const uint32_t signal = crash->status - 128;
 	char what[512] = "";
 
-	say(what, *event->name ? "its process '%s'" : "its first process", event->name);
+	say(what, *crash->name ? "its process '%s'" : "its first process", crash->name);
 	say(what, " %s %s", event->was_handled ? "exited in its handler of" : "was killed by",
 	    crash_signal_name(signal));
 	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
@@ -504,7 +500,8 @@ void client_exit_report(const struct judge *judge, enum verb verb)
 		return;
 	say(came, "the client crashed in %s, with ", verb_name(verb));
 	if (status > 128)
-		say(came, "%s (%u)", crash_signal_name(status - 128), status - 128);
+		say(came, "%s (%u)", crash_signal_name(status - 128) ? crash_signal_name(status - 128) : "a signal",
+		    status - 128);
 	else
 		say(came, "exit status %u", status);
 	judge_say_variant(judge, RULE_CLIENT_CRASH, verb, judge->seen->node, judge->seen->client,
@@ -593,8 +590,8 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 	    "client_rules could not check whether %s is deaf or leaves events unread: its grace period of ",
 	    declared->name);
 	say_seconds(claim->reason, declared->grace_ns / SCENARIO_MS);
-	say(claim->reason, " never ran out");
-	claim->fix = "end the scenario with a longer wait while corosync runs, or shorten the period, as in "
+	say(claim->reason, " never ran out after a change");
+	claim->fix = "change the membership, and then wait longer while corosync runs; or shorten the period, as in "
 		     "'client_rules: 10s'";
 	return was_due(judge, number);
 }
@@ -626,10 +623,13 @@ static void follow_program(const struct judge *judge, uint32_t program)
 	const struct request_event *request =
 		seen->kind == OBSERVE_REQUEST && seen->context == program ? seen->data : NULL;
 
+	if (instance_held_ns(judge, program) > instance->excused_ns)
+		instance->excused_ns = instance_held_ns(judge, program);
 	if (!can_reach_corosync(judge, program)) {
 		instance->excused_ns = seen->time_ns;
 	} else if (judge->check->sees_messages && !programs_are_ending(judge)) {
-		instance->was_due |= instance->has_called && !record->is_terminated && is_overdue(judge, program, 0);
+		instance->was_due |= instance->changed_ns && !record->is_terminated &&
+				     is_overdue(judge, program, instance->changed_ns);
 		if (instance_lacks_clients(record)) { /* a process that connects later starts afresh */
 			for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++)
 				instance->libraries[i].behind_since_ns = seen->time_ns;

@@ -6,6 +6,9 @@
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
 
+#define LIBQB_WAIT_NS (2000 * SCENARIO_MS)  /* while libqb waits for a reply, it checks its connection this often */
+#define PIPELINE_LAG_NS (100 * SCENARIO_MS) /* between the exits of its processes, if the clock runs */
+
 /* It is followed by a byte of lasting_faults for each node, and one for the quorum server. */
 struct lifecycle {
 	uint64_t have_steps_ended;
@@ -49,6 +52,21 @@ uint32_t instance_faults(const struct judge *judge, uint32_t program)
 	       (record->is_frozen ? FAULT_FROZEN : 0u) | (record->delays ? FAULT_DELAYED : 0u);
 }
 
+uint64_t instance_held_ns(const struct judge *judge, uint32_t program)
+{
+	const uint64_t now_ns = judge->seen->time_ns, until_ns = instance_record(judge, program)->blocked_until_ns;
+
+	return instance_is_held(judge, program) || until_ns > now_ns ? now_ns : until_ns;
+}
+
+bool any_instance_lives(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (instance_lives(instance_record(judge, i)))
+			return true;
+	return false;
+}
+
 uint32_t observed_life_changes(const struct judge *judge)
 {
 	return is_about_instance(judge->seen) ? instance_record(judge, (uint32_t)judge->seen->context)->changes : 0;
@@ -76,7 +94,9 @@ bool instance_has_lost_clients(const struct judge *judge, uint32_t program)
 
 static void note_start(const struct judge *judge, struct instance_record *record)
 {
-	*record = (struct instance_record){.injected_ns = record->injected_ns,
+	*record = (struct instance_record){.tree = record->tree,
+					   .libraries = record->libraries,
+					   .injected_ns = record->injected_ns,
 					   .delays = record->delays,
 					   .connections = record->connections,
 					   .has_violation = record->has_violation,
@@ -88,32 +108,108 @@ static void note_start(const struct judge *judge, struct instance_record *record
 					   .changes = LIFE_STARTS};
 }
 
-static void note_crash(struct instance_record *record, uint32_t signal)
+const char *crash_signal_name(uint32_t signal)
 {
-	record->crash_signal = signal;
-	record->changes |= LIFE_CRASHES;
+	static const char *const names[] = {[SIGILL] = "SIGILL", [SIGABRT] = "SIGABRT", [SIGBUS] = "SIGBUS",
+					    [SIGFPE] = "SIGFPE", [SIGSEGV] = "SIGSEGV", [SIGTRAP] = "SIGTRAP"};
+
+	return signal < sizeof names / sizeof *names ? names[signal] : NULL;
 }
 
-static void note_end(const struct judge *judge, struct instance_record *record, uint32_t status)
+static bool has_just_failed(const struct judge *judge, const struct instance_record *record)
+{
+	return record->failure.status && judge->seen->time_ns - record->failure.time_ns <= PIPELINE_LAG_NS;
+}
+
+/* A crash on a full stack runs no handler, so only its status shows it. */
+static void note_failure(const struct judge *judge, struct instance_record *record, uint32_t status, bool is_of_first,
+			 const char *name)
+{
+	if (crash_signal_name(status - 128) && !(has_just_failed(judge, record) && record->failure.status == status))
+		record->changes |= LIFE_CRASHES;
+	record->failure = (struct process_failure){judge->seen->time_ns, status, .is_of_first = is_of_first};
+	memcpy(record->failure.name, name, strnlen(name, sizeof record->failure.name - 1));
+}
+
+static void fail_instance(struct instance_record *record)
+{
+	record->status = record->failure.status;
+	record->changes |= LIFE_FAILS;
+}
+
+static bool is_first_process(const struct instance_record *record, uint32_t process)
+{
+	return process && record->tree.processes[process].serial == record->first_serial;
+}
+
+static void lose_clients(const struct judge *judge, struct instance_record *record)
+{
+	record->gone_from_ns = record->connected_ns;
+	record->gone_ns = judge->seen->time_ns;
+	record->is_gone = 1;
+	record->changes |= LIFE_LOSES_CLIENTS;
+}
+
+/*
+ * The status of a process is its parent's concern, with two exceptions in which no parent learns it:
+ *
+ * 1. A daemon has forked into the background. That is an orphan, and either the oldest process or a client of corosync.
+ * 2. A daemon writes to a pipe, and the shell reports the status of the reader. This counts if the instance ends with it.
+ *
+ * A process that ends as soon as it has started is a tool, whose status is an answer.
+ */
+static void note_process_end(const struct judge *judge, struct instance_record *record,
+			     const struct program_event *event)
+{
+	const struct process_tree *tree = &record->tree;
+	const struct process_record *ended = &tree->processes[event->process];
+	const uint64_t own = process_mask(event->process);
+	const uint32_t status = event->status == PROCESS_STATUS_UNKNOWN && record->is_terminated
+					? 128 + record->signal
+					: event->status;
+	const bool is_named = judge->scenario->programs[judge->seen->context].name != NULL;
+	const bool is_tool = judge->seen->time_ns - ended->started_ns <= PIPELINE_LAG_NS;
+	const bool is_detached = is_named && !ended->parent &&
+				 (process_tree_oldest(tree, tree->living | own) == event->process ||
+				  (tree->clients & own && !is_tool));
+	const bool is_piped = is_named && event->feeds_pipe && !is_tool && status != 128 + SIGPIPE &&
+			      status != PROCESS_STATUS_UNKNOWN;
+
+	if (tree->clients & own && tree->living && !(tree->clients & tree->living))
+		lose_clients(judge, record);
+	if (!status || is_first_process(record, event->process) || record->has_lost_power)
+		return;
+	if (is_detached || is_piped || crash_signal_name(status - 128))
+		note_failure(judge, record, status, false, ended->name);
+	if (is_detached)
+		fail_instance(record);
+}
+
+static void note_end(const struct judge *judge, struct instance_record *record)
 {
 	record->phase = INSTANCE_ENDED;
 	record->ended_ns = judge->seen->time_ns;
-	record->status = status ? status : record->first_status;
+	record->tree.living = 0;
 	record->changes |= LIFE_ENDS;
+	if (!record->status && has_just_failed(judge, record))
+		fail_instance(record);
 }
 
 static void note_first_exit(const struct judge *judge, struct instance_record *record, uint32_t status)
 {
 	record->phase = INSTANCE_DETACHED;
-	record->status = record->first_status = status;
-	if (status == 128 + SIGSEGV) /* no handler runs on a full stack */
-		note_crash(record, SIGSEGV);
+	record->first_status = status;
+	if (status) {
+		note_failure(judge, record, status, true, "");
+		fail_instance(record);
+	}
 	if (!record->has_detached)
-		note_end(judge, record, status);
+		note_end(judge, record);
 }
 
 static void note_life(const struct judge *judge, struct instance_record *record, const struct program_event *event)
 {
+	process_tree_apply(&record->tree, event, judge->seen->time_ns);
 	switch (event->kind) {
 	case PROGRAM_STARTS:
 		note_start(judge, record);
@@ -129,24 +225,35 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 		note_first_exit(judge, record, event->status);
 		break;
 	case PROGRAM_LAST_EXITS:
-		note_end(judge, record, event->status);
+		if (event->status && !record->first_serial)
+			note_failure(judge, record, event->status, false, "");
+		note_end(judge, record);
+		break;
+	case PROGRAM_FORKS:
+		if (!record->first_serial && !event->parent)
+			record->first_serial = record->tree.serials;
+		break;
+	case PROGRAM_LOSES_PROCESS:
+		if (event->process)
+			note_process_end(judge, record, event);
 		break;
 	case PROGRAM_CRASHES:
-		note_crash(record, event->signal);
+		note_failure(judge, record, 128 + event->signal % NSIG,
+			     is_first_process(record, event->process) && !event->was_handled, event->name);
 		break;
 	case PROGRAM_CONNECTS:
 		record->connected_ns = judge->seen->time_ns;
 		record->is_gone = 0;
 		break;
 	case PROGRAM_LOSES_CLIENTS:
-		record->gone_from_ns = record->connected_ns;
-		record->gone_ns = judge->seen->time_ns;
-		record->is_gone = 1;
-		record->changes |= LIFE_LOSES_CLIENTS;
+		lose_clients(judge, record);
 		break;
 	default:
 		break;
 	}
+	ALWAYS(!(record->changes & LIFE_FAILS) || (record->status && record->status == record->failure.status));
+	ALWAYS(!(record->changes & LIFE_CRASHES) || crash_signal_name(record->failure.status - 128));
+	ALWAYS(!(record->changes & LIFE_ENDS) || (!instance_lives(record) && !record->tree.living));
 }
 
 /* ---- faults ---- */
@@ -246,13 +353,19 @@ static void note_node(const struct judge *judge, struct instance_record *record)
 		record->connections = 0;
 	}
 	/* The end of corosync releases a request before it is observed itself. */
-	if (change > record->gap.change &&
-	    (record->delays || (*record->gap.after && record->injected_ns == seen->time_ns)))
+	if (!record->delays && !(*record->gap.after && record->injected_ns == seen->time_ns))
+		return;
+	if (change > record->gap.change)
 		record->gap.change = change;
+	if (change == GAP_OUTAGE)
+		record->blocked_until_ns = seen->time_ns + LIBQB_WAIT_NS;
 }
 
-static void note_connection(struct instance_record *record, const struct observation *reply)
+static void note_connection(const struct judge *judge, struct instance_record *record)
 {
+	const struct observation *reply = judge->seen;
+
+	record->libraries |= (uint16_t)(1u << judge->scenario->clients[reply->client].library);
 	record->connections += reply->verb == VERB_INITIALIZE && reply->number == VQ_OK;
 	record->connections -= reply->verb == VERB_FINALIZE && record->connections;
 }
@@ -278,7 +391,7 @@ void lifecycle_observe(const struct judge *judge)
 		if (seen->kind == OBSERVE_REQUEST && seen->context == i)
 			note_request(record, seen->data, seen->time_ns);
 		else if (seen->kind == OBSERVE_REPLY && seen->program_plus_one == i + 1)
-			note_connection(record, seen);
+			note_connection(judge, record);
 		else if (is_about_instance(seen) && seen->context == i)
 			note_life(judge, record, seen->data);
 		else if (seen->node == node && node < judge->check->node_count)

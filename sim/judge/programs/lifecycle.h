@@ -6,7 +6,7 @@
 #define SIM_JUDGE_PROGRAMS_LIFECYCLE_H
 
 #include "sim/judge/check.h"
-#include "sim/world/program_event.h"
+#include "sim/judge/programs/process_tree.h"
 #include "sim/world/request_event.h"
 
 enum instance_phase {
@@ -16,11 +16,20 @@ enum instance_phase {
 	INSTANCE_ENDED,
 };
 
-enum instance_change { /* what one observation does to an instance */
-		       LIFE_STARTS = 1,
-		       LIFE_CRASHES = 2,
-		       LIFE_LOSES_CLIENTS = 4, /* see is_gone */
-		       LIFE_ENDS = 8,
+/* What one observation does to an instance. */
+enum instance_change {
+	LIFE_STARTS = 1,
+	LIFE_CRASHES = 2,       /* any of its processes: see `failure` */
+	LIFE_FAILS = 4,         /* a process that stands for it ends with a status other than 0: see `failure` */
+	LIFE_LOSES_CLIENTS = 8, /* see is_gone */
+	LIFE_ENDS = 16,         /* its last process */
+};
+
+struct process_failure {
+	uint64_t time_ns;
+	uint32_t status;
+	uint32_t is_of_first; /* so `exit` will show this status */
+	char name[16];        /* "": not known */
 };
 
 enum lasting_fault {
@@ -44,19 +53,23 @@ struct call_gap { /* between a delayed request and the one before it */
 
 struct instance_record {
 	/* These outlast a restart. */
+	struct process_tree tree;
 	uint64_t injected_ns;         /* the latest injected error, or the end of the latest delay */
 	uint32_t delays, connections; /* in progress; open to libvotequorum and libquorum */
-	uint32_t has_violation;
+	uint16_t has_violation;
+	uint16_t libraries; /* a bit for each of those two that it has used */
 
 	uint32_t phase; /* enum instance_phase */
 	uint64_t started_ns, ended_ns;
+	uint64_t blocked_until_ns;      /* in a delayed call, after corosync has exited */
+	struct process_failure failure; /* the latest */
 	uint64_t connected_ns;          /* since when it has had a process that has connected */
 	uint64_t gone_from_ns, gone_ns; /* the last such period that has ended */
 	uint32_t step_plus_one;         /* in which it started */
 	uint32_t node;                  /* NOBODY: the quorum server */
 	uint32_t first_status, status;  /* of its first process, which `exit` checks; of the instance */
 	uint32_t signal;                /* the last that a step has sent it */
-	uint32_t crash_signal;          /* of its latest crash */
+	uint32_t first_serial;          /* of its first process; 0: its processes are not known */
 	struct call_gap gap;            /* the first into which a change has fallen, or else the latest */
 	char last_function[FUNCTION_NAME_BYTES];
 	uint8_t changes; /* enum instance_change: by the current observation */
@@ -75,6 +88,8 @@ static inline bool instance_lives(const struct instance_record *record)
 {
 	return record->phase == INSTANCE_RUNNING || record->phase == INSTANCE_DETACHED;
 }
+
+bool any_instance_lives(const struct judge *judge);
 
 /* It has had clients of corosync, and no child has inherited a connection from them. */
 static inline bool instance_lacks_clients(const struct instance_record *record)
@@ -100,6 +115,12 @@ static inline bool instance_is_held(const struct judge *judge, uint32_t program)
 {
 	return instance_faults(judge, program) & (FAULT_STOPPED | FAULT_FROZEN | FAULT_DELAYED);
 }
+
+/* The last moment at which one did; 0 if that was at an earlier observation. */
+uint64_t instance_held_ns(const struct judge *judge, uint32_t program);
+
+/* "SIGSEGV"; NULL: a process that this signal kills has not crashed. */
+const char *crash_signal_name(uint32_t signal);
 
 /* The last step has ended, so the programs are being stopped. */
 void lifecycle_end_steps(const struct judge *judge);

@@ -1,8 +1,8 @@
 /*
  * A role has two directions:
  *
- * 1. No instance takes it before its node has had quorum, or holds it for longer than `within` after a loss. Until then it
- *    may even take the role, because the answer on which it acts may just have become stale.
+ * 1. No instance takes it before it can have learnt of quorum, or holds it for longer than `within` after a loss. Until
+ *    then it may even take the role, because the answer on which it acts may just have become stale.
  * 2. With `resumes`, some instance holds it when the cluster has been complete and undisturbed for `within`. From then on,
  *    it is never vacant for that long.
  */
@@ -22,11 +22,15 @@ enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_
 struct need_holder {
 	struct role_hold hold; /* with the line by which it has taken the role */
 	uint64_t quorate_ns;   /* the last moment at which its node had quorum, or a fault held it */
+	uint64_t suspect_ns;   /* when it took the role without quorum */
+	uint32_t quorate_boot; /* the last start of its corosync that had quorum */
+	uint32_t suspicion;    /* 1 + the need_failure of that claim, until quorum comes or it is reported; 0: none */
 	uint8_t has_held, is_reported;
 	uint8_t node_had_quorum;
+	uint8_t could_see_quorum; /* since it started, or connected to a new corosync */
 	uint8_t has_early_quorum; /* getinfo has reported quorum in the current sync, as it does with a device */
 	uint8_t is_exposed;       /* it has held the role in the step that took quorum away, or since */
-	uint8_t reserved[3];
+	uint8_t reserved[2];
 };
 
 struct need_watch {            /* of one entry of `needs_quorum` */
@@ -88,7 +92,11 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 	if (failure == TAKES_BEFORE_QUORUM) {
 		say(verdict.expected, "waits for quorum before it prints ");
 		append_texts(verdict.expected, need->role.from);
-		say(verdict.came, "it takes the role, although its node has never had quorum");
+		say(verdict.came, "it takes the role, although its node has %s",
+		    !holder->node_had_quorum ? "never had quorum"
+		    : holder->quorate_boot != judge_node(judge, node)->boot
+			    ? "had no quorum since corosync restarted"
+			    : "had no quorum since the program started");
 	} else {
 		describe_late_role(&verdict, need, holder, failure, judge_node(judge, node)->up);
 	}
@@ -121,6 +129,7 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	const struct observation *seen = judge->seen;
 	const uint32_t home = judge->scenario->programs[program].node;
 	const struct seen_node *node = judge_node(judge, home);
+	const struct program_event *event = program_event_of(seen, program);
 	bool has_quorum;
 
 	holder->has_early_quorum &= node->in_sync;
@@ -128,9 +137,17 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	    seen->number == VQ_OK && seen->reply)
 		holder->has_early_quorum = (seen->reply->info.flags & VQ_INFO_QUORATE) != 0;
 	has_quorum = may_assume_quorum(node, holder);
-	holder->node_had_quorum |= has_quorum;
-	if (has_quorum || instance_is_held(judge, program))
+	if (has_quorum) {
+		holder->node_had_quorum = holder->could_see_quorum = 1;
+		holder->quorate_boot = node->boot;
 		holder->quorate_ns = seen->time_ns;
+		holder->suspicion = 0;
+	} else if (event->kind == PROGRAM_STARTS ||
+		   (event->has_reached_quorum && node->boot != holder->quorate_boot)) {
+		holder->could_see_quorum = 0;
+	}
+	if (instance_held_ns(judge, program) > holder->quorate_ns)
+		holder->quorate_ns = instance_held_ns(judge, program);
 	if ((has_quorum && seen->kind == OBSERVE_STEP_BEGIN) || instance_record(judge, program)->is_terminated)
 		holder->is_exposed = holder->hold.is_held;
 }
@@ -141,22 +158,33 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
 	const uint64_t now_ns = judge->seen->time_ns, deadline_ns = holder->quorate_ns + need->within_ns;
 
-	if (!holder->node_had_quorum) {
-		if (holder->has_held && (judge->check->sees_messages ||
-					 (!node->in_sync && now_ns > holder->hold.claimed_ns + REAL_LAG_NS)))
-			report_need(judge, need, program, TAKES_BEFORE_QUORUM);
-		return;
+	if (holder->suspicion) {
+		if (!judge->check->sees_messages && (node->in_sync || now_ns <= holder->suspect_ns + REAL_LAG_NS))
+			return;
+		report_need(judge, need, program, holder->suspicion - 1);
+		holder->suspicion = 0;
 	}
-	if (now_ns <= deadline_ns)
+	if (!holder->node_had_quorum || now_ns <= deadline_ns || programs_are_ending(judge))
 		return;
 	judge->check->evidence.losses += holder->is_exposed;
+	judge->check->evidence.quorum_losses += holder->is_exposed && node->up && node->boot == holder->quorate_boot;
 	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
 	holder->is_exposed = 0;
 	if (holder->hold.is_held)
-		report_need(judge, need, program,
-			    holder->hold.claimed_ns > deadline_ns ? TAKES_WITHOUT_QUORUM
-			    : node->up                            ? KEEPS_WITHOUT_QUORUM
-								  : KEEPS_WITHOUT_COROSYNC);
+		report_need(judge, need, program, node->up ? KEEPS_WITHOUT_QUORUM : KEEPS_WITHOUT_COROSYNC);
+}
+
+static void take_role(const struct judge *judge, const struct quorum_need *need, struct need_holder *holder,
+		      const char *text)
+{
+	const bool is_late = holder->node_had_quorum && judge->seen->time_ns > holder->quorate_ns + need->within_ns;
+
+	role_take(judge, &holder->hold, text);
+	holder->has_held = holder->is_exposed = 1;
+	if (holder->suspicion || (holder->could_see_quorum && !is_late))
+		return;
+	holder->suspicion = 1 + (is_late ? TAKES_WITHOUT_QUORUM : TAKES_BEFORE_QUORUM);
+	holder->suspect_ns = judge->seen->time_ns;
 }
 
 static void follow_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program)
@@ -171,16 +199,16 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 						: ROLE_STAYS;
 
 	follow_quorum(judge, program, holder);
-	/* The role ends with the client that took it, but not with a tool whose answer a script has used. */
-	if (instance_has_lost_clients(judge, program) && holder->hold.claimed_ns >= record->gone_from_ns &&
-	    holder->hold.claimed_ns < record->gone_ns)
+	/* A recording without processes shows only when the last client has exited. */
+	if (!record->first_serial && instance_has_lost_clients(judge, program) &&
+	    holder->hold.claimed_ns >= record->gone_from_ns && holder->hold.claimed_ns < record->gone_ns)
 		give_up(judge, holder, record->gone_ns);
-	if (programs_are_ending(judge) && holder->node_had_quorum)
+	if (programs_are_ending(judge) && holder->node_had_quorum && !holder->suspicion)
 		return;
-	if (change == ROLE_BEGINS && !holder->hold.is_held) {
-		role_take(judge, &holder->hold, text);
-		holder->has_held = holder->is_exposed = 1;
-	}
+	if (change == ROLE_BEGINS && holder->hold.is_held)
+		role_confirm(judge, &holder->hold);
+	else if (change == ROLE_BEGINS)
+		take_role(judge, need, holder, text);
 	check_holder(judge, need, program, holder);
 	if (change == ROLE_ENDS)
 		give_up(judge, holder, seen->time_ns);
@@ -212,8 +240,10 @@ static uint64_t last_disturbance_ns(const struct judge *judge, const struct quor
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
 		const struct instance_record *record = instance_record(judge, i);
 
-		if (instance_is_held(judge, i) || instance_faults(judge, i) & FAULTS_OF_DISK)
+		if (instance_faults(judge, i) & FAULTS_OF_DISK)
 			return judge->seen->time_ns;
+		if (instance_held_ns(judge, i) > last_ns)
+			last_ns = instance_held_ns(judge, i);
 		if (record->injected_ns > last_ns)
 			last_ns = record->injected_ns;
 		if (record->started_ns > last_ns && role_has_program(&need->role, i))
@@ -262,7 +292,8 @@ static void follow_vacancy(const struct judge *judge, const struct quorum_need *
 		const struct instance_record *record = instance_record(judge, i);
 
 		if (!role_has_program(&need->role, i) || !instance_lives(record) ||
-		    (instance_lacks_clients(record) && now_ns - record->gone_ns > need->within_ns))
+		    (!watch->holders[i].hold.is_held && instance_lacks_clients(record) &&
+		     now_ns - record->gone_ns > need->within_ns))
 			continue;
 		candidate = i;
 		if (watch->holders[i].hold.is_held)
@@ -302,11 +333,13 @@ void needs_quorum_observe(const struct judge *judge)
 
 void needs_quorum_follow_instance(const struct judge *judge)
 {
-	for (uint32_t i = 0; i < judge->scenario->quorum_need_count && !programs_are_ending(judge); i++)
-		if (observed_life_changes(judge) & LIFE_ENDS)
-			give_up(judge,
-				&need_watch(judge, &judge->scenario->quorum_needs[i])->holders[judge->seen->context],
-				judge->seen->time_ns);
+	for (uint32_t i = 0; i < judge->scenario->quorum_need_count && !programs_are_ending(judge); i++) {
+		struct need_holder *holder =
+			&need_watch(judge, &judge->scenario->quorum_needs[i])->holders[judge->seen->context];
+
+		if (role_loses_process(judge, &holder->hold))
+			give_up(judge, holder, judge->seen->time_ns);
+	}
 }
 
 const struct role_hold *quorum_role_hold(const struct judge *judge, const struct quorum_need *need, uint32_t program)
@@ -338,9 +371,13 @@ bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct 
 {
 	const struct quorum_need *need = &judge->scenario->quorum_needs[number];
 	const struct need_watch *watch = need_watch(judge, need);
+	const bool lacks_resume = need->resumes && !watch->resume_was_due;
+	/* The scenarios of probe are one set, in which others have the losses. */
+	const bool lacks_loss =
+		!watch->loss_was_due && !(need->resumes && scenario_has_tag(judge->scenario, "probe"));
 	bool has_held = false;
 
-	if (need->resumes ? watch->resume_was_due : watch->loss_was_due)
+	if (watch->is_reported || (!lacks_loss && !lacks_resume))
 		return true;
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		has_held |= watch->holders[i].has_held;
@@ -352,12 +389,12 @@ bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct 
 		return false;
 	}
 	say(claim->reason, "%s",
-	    need->resumes ? "'resumes' was never due: no instance ran in a complete cluster with quorum, and without "
-			    "a fault, for more than "
-			  : "needs_quorum was never due: no holder of the role was without quorum or corosync for "
-			    "more than ");
+	    lacks_resume ? "'resumes' was never due: no instance ran in a complete cluster with quorum, and without "
+			   "a fault, for more than "
+			 : "needs_quorum was never due: no holder of the role was without quorum or corosync for "
+			   "more than ");
 	say_seconds(claim->reason, need->within_ns / SCENARIO_MS);
-	claim->fix = need->resumes ? "bring all nodes back, and then wait for longer than 'within'"
-				   : "take quorum from the node of a holder, and then wait for longer than 'within'";
+	claim->fix = lacks_resume ? "bring all nodes back, and then wait for longer than 'within'"
+				  : "take quorum from the node of a holder, and then wait for longer than 'within'";
 	return false;
 }

@@ -394,7 +394,7 @@ static bool is_exit_excused(const struct judge *judge, uint32_t program)
 	const struct progress_instance *instance = &watch_of(judge)->instances[program];
 	const struct instance_record *record = instance_record(judge, program);
 	const struct step *step = judge_step(judge, judge->seen->step);
-	const bool is_killed = record->first_status == 128 + SIGKILL;
+	const bool is_killed = record->status == 128 + SIGKILL;
 
 	if (record->is_terminated || record->has_lost_power || instance->is_disturbed ||
 	    watch_of(judge)->has_link_fault || (instance->calm_ns && judge->seen->time_ns <= instance->calm_ns))
@@ -403,7 +403,7 @@ static bool is_exit_excused(const struct judge *judge, uint32_t program)
 		return true;
 	/* The memory limit, or a step's command, may have killed it. */
 	return (is_killed && judge->scenario->memory_bytes) ||
-	       ((is_killed || record->first_status == 128 + SIGTERM) && step && step->verb == VERB_RUN);
+	       ((is_killed || record->status == 128 + SIGTERM) && step && step->verb == VERB_RUN);
 }
 
 /* Any program may finish its work, except a watched daemon. */
@@ -411,7 +411,7 @@ static enum exit_verdict classify_exit(const struct judge *judge, uint32_t progr
 {
 	if (is_exit_excused(judge, program))
 		return EXIT_EXCUSED;
-	if (!instance_record(judge, program)->first_status &&
+	if (!instance_record(judge, program)->status &&
 	    !(judge->scenario->programs[program].boots && is_watched(judge, program)))
 		return EXIT_FINISHED;
 	return EXIT_FAILED;

@@ -8,8 +8,10 @@ enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
 
 struct role_hold {           /* of one role, by one instance */
 	uint64_t claimed_ns; /* when it printed `line` */
+	uint64_t owned_ns;   /* since when `process` has it */
+	uint32_t process;    /* with which it ends; 0: with the instance */
 	uint8_t is_held;
-	uint8_t reserved[7];
+	uint8_t reserved[3];
 	char line[ROLE_QUOTE_BYTES];
 };
 
@@ -19,5 +21,10 @@ enum role_change role_change_of(const struct exclusive_role *role, const char *l
 enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text);
 /* By the observed line. */
 void role_take(const struct judge *judge, struct role_hold *hold, const char *text);
+
+/* The observed line repeats a claim, perhaps for another process. */
+void role_confirm(const struct judge *judge, struct role_hold *hold);
+/* For each event of the holder, after lifecycle_observe(). True: the role ends, because its process has. */
+bool role_loses_process(const struct judge *judge, struct role_hold *hold);
 
 #endif

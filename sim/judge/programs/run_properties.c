@@ -353,6 +353,15 @@ static struct role_holder *keyed_holder(const struct judge *judge, uint32_t role
 	return spare;
 }
 
+static void follow_processes(const struct judge *judge, uint32_t role)
+{
+	struct role_holder *holders = holders_of(judge, role);
+
+	for (uint32_t i = 0; i < properties_of(judge)->roles[role].holder_count; i++)
+		if (holders[i].program == judge->seen->context && role_loses_process(judge, &holders[i].hold))
+			holders[i].hold.is_held = holders[i].was_active = 0;
+}
+
 static void match_role(const struct judge *judge, uint32_t number, uint32_t program)
 {
 	const struct exclusive_role *role = &judge->scenario->roles[number];
@@ -493,8 +502,8 @@ void properties_observe(const struct judge *judge)
 {
 	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
 		match_line(judge);
-	for (uint32_t i = 0; i < judge->scenario->role_count && observed_life_changes(judge) & LIFE_ENDS; i++)
-		give_up_role(judge, i, 0);
+	for (uint32_t i = 0; i < judge->scenario->role_count && judge->seen->kind != OBSERVE_PROGRAM_LINE; i++)
+		follow_processes(judge, i);
 }
 
 void properties_run_end(const struct judge *judge)

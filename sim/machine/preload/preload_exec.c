@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_syslog.h"
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/preload/common/preloadable.h"
@@ -207,10 +208,14 @@ static bool is_corosync_socket(const char *name)
 	return text_is_in(name, services);
 }
 
-static int count_if_refused(int result)
+static int report_connect(const struct sockaddr *address, int result)
 {
+	const char *service = ((const struct sockaddr_un *)(const void *)address)->sun_path + 1;
+
+	if (service_has_clients(service))
+		report_process(ACTION_CONNECTS, result == 0 && service_has_quorum(service));
 	if (result != 0 && errno == ECONNREFUSED && my_client() &&
-	    client_count_refusal(my_client(), atomic_load(&my_slot()->pid), virtual_now_ns())) {
+	    client_count_refusal(my_client(), virtual_now_ns())) {
 		sleep_until(virtual_after_ns(SECOND_NS / 1000));
 		errno = ECONNREFUSED;
 	}
@@ -232,9 +237,9 @@ EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)
 	if (prefixed.sun_path[0] != '\0' || !is_corosync_socket(prefixed.sun_path + 1))
 		return REAL(connect)(fd, address, size);
 	if (!prefix)
-		return count_if_refused(REAL(connect)(fd, address, size));
+		return report_connect(address, REAL(connect)(fd, address, size));
 	memset(prefixed.sun_path, 0, sizeof prefixed.sun_path);
 	snprintf(prefixed.sun_path + 1, sizeof prefixed.sun_path - 1, "%s%s", prefix,
 		 ((const struct sockaddr_un *)(const void *)address)->sun_path + 1);
-	return count_if_refused(REAL(connect)(fd, (const struct sockaddr *)&prefixed, sizeof prefixed));
+	return report_connect(address, REAL(connect)(fd, (const struct sockaddr *)&prefixed, sizeof prefixed));
 }

@@ -14,6 +14,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_thread.h"
 
 #define SIGNAL_STACK_BYTES CRASH_HANDLER_STACK_MAX
@@ -25,7 +26,7 @@ static _Thread_local volatile bool handler_interrupts;
 
 static bool is_wrapping(void)
 {
-	return page && page->has_turns && my_program < SHARED_CLIENTS;
+	return page && my_program < SHARED_CLIENTS;
 }
 
 static bool is_fault(int number)
@@ -42,23 +43,17 @@ static bool is_crash(int number)
 
 static void report_crash(int number, bool was_handled)
 {
-	struct shared_client *client = my_client();
-
 	offer_stack(number);
-	if (!client || client->crash_signal)
-		return;
-	prctl(PR_GET_NAME, client->crashed_name);
-	client->crash_signal = (uint32_t)number;
-	client->was_handled = was_handled;
+	report_process(was_handled ? ACTION_EXITS_IN_HANDLER : ACTION_CRASHES, (uint32_t)number);
 }
 
 static void report_exit(int status, void *unused)
 {
 	(void)unused;
-	page->exit_statuses[my_program] = (uint8_t)status;
-	if (crash_frame && my_client() && (uintptr_t)crash_frame - (uintptr_t)&status <= CRASH_HANDLER_STACK_MAX &&
+	if (crash_frame && (uintptr_t)crash_frame - (uintptr_t)&status <= CRASH_HANDLER_STACK_MAX &&
 	    *crash_frame - CRASH_FRAME_MARK < NSIG)
 		report_crash((int)(*crash_frame - CRASH_FRAME_MARK), true);
+	report_process(ACTION_ENDS, (uint8_t)status);
 }
 
 EXPORT void _exit(int status)
@@ -118,7 +113,7 @@ bool last_handler_interrupts(void)
 static void remove_reserved(sigset_t *mask)
 {
 	sigdelset(mask, PRELOAD_SIGNAL);
-	for (int number = 1; number < SIGSYS && my_client(); number++)
+	for (int number = 1; number < SIGSYS && is_wrapping(); number++)
 		if (is_fault(number))
 			sigdelset(mask, number);
 }
@@ -130,7 +125,7 @@ static void wrap_action(int number, struct sigaction *action)
 
 	remove_reserved(&action->sa_mask);
 	if (!is_wrapping() || own.sa_handler == SIG_IGN || (own.sa_handler == SIG_DFL && !is_crash(number)) ||
-	    own.sa_sigaction == on_wrapped_signal)
+	    own.sa_sigaction == on_wrapped_signal || (own.sa_handler != SIG_DFL && !page->has_turns))
 		return;
 	own_actions[number] = own;
 	action->sa_sigaction = on_wrapped_signal;

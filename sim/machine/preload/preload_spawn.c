@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_signals.h"
 #include "sim/machine/preload/preload_thread.h"
 
@@ -61,17 +62,19 @@ EXPORT int pthread_create(pthread_t *thread, const pthread_attr_t *attributes, v
 /* ---- processes ---- */
 
 /* Fork handlers also cover the forks inside glibc: daemon(), forkpty() and others. */
-static _Thread_local uint32_t child_order;
+static _Thread_local uint32_t child_order, parent_pid;
 
 static void before_fork(void)
 {
 	child_order = next_order();
+	parent_pid = (uint32_t)getpid();
 	count_spawn();
 }
 
 static void after_fork_in_child(void)
 {
 	attach_thread(child_order);
+	report_process(ACTION_FORKED, parent_pid);
 }
 
 void register_fork_handlers(void)

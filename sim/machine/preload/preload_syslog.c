@@ -9,6 +9,7 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_thread.h"
 
 bool redirect_log(const void *name, socklen_t *size, struct sockaddr_un *own)
@@ -28,9 +29,11 @@ EXPORT ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 	ssize_t result;
 
 	if (!redirect_log(redirected.msg_name, &redirected.msg_namelen, &own))
-		return REAL(sendmsg)(fd, message, flags);
+		return report_if_written(fd, REAL(sendmsg)(fd, message, flags));
 	redirected.msg_name = &own;
 	result = REAL(sendmsg)(fd, &redirected, flags);
+	if (result >= 0)
+		report_message();
 	reacquire_turn();
 	return result;
 }
@@ -42,8 +45,14 @@ EXPORT ssize_t sendto(int fd, const void *bytes, size_t size, int flags, const s
 	const struct msghdr message = {
 		.msg_name = (void *)name, .msg_namelen = name_size, .msg_iov = &part, .msg_iovlen = 1};
 
-	return is_log_address(name, name_size) ? sendmsg(fd, &message, flags)
-					       : REAL(sendto)(fd, bytes, size, flags, name, name_size);
+	return is_log_address(name, name_size)
+		       ? sendmsg(fd, &message, flags)
+		       : report_if_written(fd, REAL(sendto)(fd, bytes, size, flags, name, name_size));
+}
+
+EXPORT ssize_t send(int fd, const void *bytes, size_t size, int flags)
+{
+	return report_if_written(fd, REAL(send)(fd, bytes, size, flags));
 }
 
 static const char *log_tag; /* NULL: the program's name */

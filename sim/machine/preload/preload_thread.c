@@ -14,6 +14,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_signals.h"
 #include "sim/machine/preload/preload_spin.h"
 
@@ -328,7 +329,7 @@ struct shared_client *my_client(void)
 
 void offer_stack(int number)
 {
-	if (my_program >= page->crash.program_count || my_slot() == &overflow_slot)
+	if (!page->has_turns || my_program >= page->crash.program_count || my_slot() == &overflow_slot)
 		return;
 	page->crash.slot = (uint32_t)(own_slot - page->threads);
 	page->crash.signal = (uint32_t)number;
@@ -412,6 +413,7 @@ __attribute__((constructor)) static void init_process(void)
 		register_fork_handlers();
 		watch_process();
 		attach_thread(0);
+		report_process(ACTION_EXECUTES, (uint32_t)getppid());
 	}
 	errno = error;
 }

@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/machine/preload/report_ring.h"
+
 #define SHARED_CLIENTS 1024u /* more than a scenario has programs */
 #define REFUSALS_PER_TURN 128u
 
@@ -18,10 +20,8 @@
 
 struct shared_client {
 	uint64_t refused_ns;
-	uint32_t is_watched;                /* it has `client_rules` */
-	uint32_t refusals, refused_pid;     /* the latest, as the host sees it */
-	uint32_t crash_signal, was_handled; /* votesim resets them */
-	char crashed_name[16];
+	uint32_t is_watched; /* it has `client_rules` */
+	uint32_t refusals;
 };
 
 struct shared_crash { /* a thread that is about to be killed waits for votesim to read its stack */
@@ -35,11 +35,10 @@ struct shared_crash { /* a thread that is about to be killed waits for votesim t
  * Counts a connection that corosync's socket has refused. True: the caller must let time pass, so that votesim sees the
  * count. If time passes anyway, such a delay would look like the end of a spin.
  */
-static inline bool client_count_refusal(struct shared_client *client, uint32_t pid, uint64_t now_ns)
+static inline bool client_count_refusal(struct shared_client *client, uint64_t now_ns)
 {
 	const uint64_t previous_ns = client->refused_ns;
 
-	client->refused_pid = pid;
 	if (++client->refusals % REFUSALS_PER_TURN != 0)
 		return false;
 	client->refused_ns = now_ns;

@@ -99,9 +99,9 @@ struct preload_page {
 	struct power_state power;
 	struct shared_crash crash;
 	struct shared_client clients[SHARED_CLIENTS];
-	uint8_t exit_statuses[SHARED_CLIENTS];
 	struct preload_thread threads[PRELOAD_THREADS];
 	struct preload_timer timers[PRELOAD_TIMERS];
+	struct report_ring reports;
 };
 
 static inline uint64_t splitmix64(uint64_t number)

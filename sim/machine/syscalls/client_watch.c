@@ -4,8 +4,10 @@
  */
 #include "sim/machine/syscalls/client_watch.h"
 
+#include <errno.h>
 #include <sys/prctl.h>
 
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
 
 static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
@@ -37,16 +39,17 @@ static void offer_stack(int number)
 	restore_signals(mask);
 }
 
+static void report_crash(enum process_action action, int number)
+{
+	if (!is_scenario_program())
+		return;
+	offer_stack(number);
+	report_action(action, (uint32_t)number);
+}
+
 void client_watch_note_crash(int number)
 {
-	struct shared_client *client = my_client();
-
-	if (is_scenario_program())
-		offer_stack(number);
-	if (!client || client->crash_signal)
-		return;
-	K(prctl, PR_GET_NAME, client->crashed_name);
-	client->crash_signal = (uint32_t)number;
+	report_crash(ACTION_CRASHES, number);
 }
 
 static void prepare_crash(int number)
@@ -83,14 +86,11 @@ void client_watch_call_handler(void *handler, int number, siginfo_t *info, void 
 void client_watch_note_exit(const ucontext_t *context)
 {
 	const volatile uint64_t *frame = thread_data()->crash_frame;
-	struct shared_client *client = my_client();
 
-	if (!frame || !client || client->crash_signal ||
-	    (uintptr_t)frame - (uintptr_t)context->uc_mcontext.gregs[REG_RSP] > CRASH_HANDLER_STACK_MAX ||
+	if (!frame || (uintptr_t)frame - (uintptr_t)context->uc_mcontext.gregs[REG_RSP] > CRASH_HANDLER_STACK_MAX ||
 	    !can_read((const void *)frame, sizeof *frame) || *frame - CRASH_FRAME_MARK >= 32)
 		return;
-	client_watch_note_crash((int)(*frame - CRASH_FRAME_MARK));
-	client->was_handled = 1;
+	report_crash(ACTION_EXITS_IN_HANDLER, (int)(*frame - CRASH_FRAME_MARK));
 }
 
 static void on_handled_crash(int number, siginfo_t *info, void *context)
@@ -106,7 +106,7 @@ void client_watch_wrap_action(int number, struct kernel_sigaction *action)
 		replaced_handler = own_handlers[number];
 		if (action->handler == (void *)SIG_DFL) {
 			action->handler = (void *)on_crash;
-		} else if (action->handler != (void *)SIG_IGN && my_client() && !thread_data()->spawned) {
+		} else if (action->handler != (void *)SIG_IGN && !thread_data()->spawned) {
 			own_handlers[number] = action->handler;
 			action->handler = (void *)on_handled_crash;
 		}
@@ -123,6 +123,7 @@ void client_watch_unwrap_action(struct kernel_sigaction *action)
 
 void client_watch_start(void)
 {
+	report_action(ACTION_EXECUTES, (uint32_t)K(getppid));
 	if (shared->crash.admits_debugger) /* Yama admits only ancestors, and gdb is none */
 		K(prctl, PR_SET_PTRACER, PR_SET_PTRACER_ANY);
 	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && is_scenario_program(); i++) {
@@ -134,11 +135,13 @@ void client_watch_start(void)
 }
 
 /* votesim looks at the count when it is about to move the clock, so no other thread may do that for it. */
-void client_watch_note_refusal(void)
+void client_watch_note_connect(const char *service, long result)
 {
 	struct shared_client *client = my_client();
 
-	if (!client || !client_count_refusal(client, my_slot()->host_pid, now_ns()))
+	if (service_has_clients(service))
+		report_action(ACTION_CONNECTS, result == 0 && service_has_quorum(service));
+	if (result != -ECONNREFUSED || !client || !client_count_refusal(client, now_ns()))
 		return;
 	shared->handoff.clock_limit_ns = 0;
 	yield_turn(after_ns(MILLISECOND_NS), WAIT_TIME, "for time to pass");

@@ -16,7 +16,7 @@ void client_watch_note_exit(const ucontext_t *context);
 /* Changes an action that the program sets into the one for the kernel; and back. */
 void client_watch_wrap_action(int number, struct kernel_sigaction *action);
 void client_watch_unwrap_action(struct kernel_sigaction *action);
-/* No corosync listens at the socket. May yield the turn. */
-void client_watch_note_refusal(void);
+/* After a connect() to that socket of corosync. May yield the turn. */
+void client_watch_note_connect(const char *service, long result);
 
 #endif

@@ -104,6 +104,15 @@ bool is_socket_descriptor(long fd)
 	return lookup_descriptor(fd).is_socket;
 }
 
+uint32_t descriptor_pipe_inode(long fd)
+{
+	const struct descriptor_info info = lookup_descriptor(fd);
+
+	return info.kind == DESCRIPTOR_PIPE || (info.kind == DESCRIPTOR_VOTESIM && !info.is_socket)
+		       ? (uint32_t)info.inode
+		       : 0;
+}
+
 bool descriptor_lacks_nowait(long fd)
 {
 	return lookup_descriptor(fd).lacks_nowait;

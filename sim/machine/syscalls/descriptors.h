@@ -33,9 +33,10 @@ static inline bool is_cached(long fd)
 void stop_caching_descriptors(void);
 
 enum descriptor_kind descriptor_kind(long fd);
-uint32_t descriptor_mark(long fd);   /* see socket_mark() */
-void invalidate_descriptor(long fd); /* negative: all descriptors */
-bool is_socket_descriptor(long fd);  /* to votesim or not */
+uint32_t descriptor_mark(long fd);       /* see socket_mark() */
+void invalidate_descriptor(long fd);     /* negative: all descriptors */
+bool is_socket_descriptor(long fd);      /* to votesim or not */
+uint32_t descriptor_pipe_inode(long fd); /* 0: it is no pipe */
 /* Its file has refused RWF_NOWAIT. */
 bool descriptor_lacks_nowait(long fd);
 void descriptor_set_lacks_nowait(long fd);

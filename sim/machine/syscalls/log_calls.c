@@ -6,6 +6,8 @@
 
 #include <errno.h>
 
+#include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
 
 bool names_log_socket(const void *name, size_t size)
@@ -44,4 +46,20 @@ long log_send(long fd, const struct msghdr *message, long flags)
 	redirected.msg_name = &own;
 	redirected.msg_namelen = own_log_address(&own);
 	return result == -ECONNREFUSED && redirected.msg_namelen ? K(sendmsg, fd, &redirected, flags) : result;
+}
+
+static bool is_connected_to_log(long fd)
+{
+	struct sockaddr_un own, peer = {0};
+	socklen_t size = sizeof peer;
+
+	return descriptor_kind(fd) == DESCRIPTOR_SOCKET && K(getpeername, fd, &peer, &size) == 0 &&
+	       size == own_log_address(&own) && text_equals(peer.sun_path + 1, own.sun_path + 1);
+}
+
+void log_report_message(long fd, const struct msghdr *message)
+{
+	if (my_slot()->program_plus_one &&
+	    (names_log_socket(message->msg_name, message->msg_namelen) || is_connected_to_log(fd)))
+		report_action(ACTION_LOGS, 0);
 }

@@ -10,4 +10,7 @@ bool names_log_socket(const void *name, size_t size);
 long log_connect(long fd, const void *name, size_t size);
 long log_send(long fd, const struct msghdr *message, long flags);
 
+/* After each message that a native socket has sent. */
+void log_report_message(long fd, const struct msghdr *message);
+
 #endif

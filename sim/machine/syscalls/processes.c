@@ -14,6 +14,7 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/hardware.h"
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/tsc.h"
@@ -185,6 +186,7 @@ static long clone_process(greg_t *registers, const long args[6])
 {
 	struct shared_thread *thread = alloc_process_slot(0);
 	const uint64_t blocked = thread_data()->blocked;
+	const uint32_t parent = my_slot()->pid;
 	long pid;
 
 	invalidate_epolls();
@@ -202,6 +204,7 @@ static long clone_process(greg_t *registers, const long args[6])
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
 	my_slot()->host_pid = read_host_pid();
 	acquire_turn();
+	report_action(ACTION_FORKED, parent);
 	load_clock_offsets();
 	load_cpu_time();
 	load_timers();
@@ -264,14 +267,6 @@ static bool is_last_thread(void)
 	return true;
 }
 
-/* No program will learn its exit status. The parent of a first process is outside the node, so its pid is 0. */
-static bool is_orphan(void)
-{
-	const uint32_t parent = (uint32_t)K(getppid);
-
-	return parent && !find_thread(parent);
-}
-
 long sys_exit(ucontext_t *context, long number, const long args[6])
 {
 	const long status = args[0];
@@ -284,10 +279,12 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 	client_watch_note_exit(context);
 	warn_of_vfork();
 	wake_node();
-	if (number == SYS_exit_group && (uint8_t)status && my_slot()->program_plus_one - 1 < SHARED_CLIENTS &&
-	    is_orphan())
-		shared->exit_statuses[my_slot()->program_plus_one - 1] = (uint8_t)status;
-	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
+	if (number == SYS_exit && !is_last_thread()) {
+		end_turn(THREAD_EXITING);
+	} else {
+		report_action(ACTION_ENDS, (uint8_t)status);
+		end_turn(THREAD_PROCESS_EXITING);
+	}
 	for (;;)
 		kernel_call(number, status, 0, 0, 0, 0, 0);
 }

@@ -262,7 +262,7 @@ struct shared {
 	struct shared_exit exits[SHARED_EXITS];
 	struct shared_crash crash;
 	struct shared_client clients[SHARED_CLIENTS]; /* by program */
-	uint8_t exit_statuses[SHARED_CLIENTS];        /* by program: of its orphan that failed last */
+	struct report_ring reports;
 	struct shared_file files[SHARED_FILES];
 	struct shared_network network;
 	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */

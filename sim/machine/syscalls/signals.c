@@ -4,6 +4,7 @@
 
 #include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/job_control.h"
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
 
 #define RESTORER 0x04000000ul /* SA_RESTORER */
@@ -161,6 +162,7 @@ void die_by_signal(int number)
 {
 	const ucontext_t *program = thread_data()->spawned ? NULL : thread_data()->context;
 
+	report_action(ACTION_ENDS, 128 + (uint32_t)number);
 	if (thread_data()->spawned)
 		thread_data()->spawned->is_woken = 1; /* as when it exits before exec() */
 	else

@@ -303,8 +303,8 @@ static long connect_native(ucontext_t *context, const long args[6])
 	invalidate_ports(args[0]);
 	if (result == 0)
 		wake_peer(args[0]);
-	if (result == -ECONNREFUSED && is_corosync_socket((const void *)args[1], (uint32_t)args[2]))
-		client_watch_note_refusal();
+	if (is_corosync_socket((const void *)args[1], (uint32_t)args[2]))
+		client_watch_note_connect(((const struct sockaddr_un *)args[1])->sun_path + 1, result);
 	return result;
 }
 

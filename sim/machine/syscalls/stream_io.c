@@ -12,6 +12,7 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/timers.h"
@@ -185,6 +186,8 @@ static long write_pipe(struct stream_call call, bool wakes)
 		done += result;
 		if (wakes)
 			wake_node();
+		if (!wakes || shared->output_pipe_count == SHARED_PIPES) /* later ones look like any other */
+			report_output(call.fd);
 		for (offset += (size_t)result; next < end && offset >= next->iov_len; next++)
 			offset -= next->iov_len;
 		if (next == end || call.flags & RWF_NOWAIT)

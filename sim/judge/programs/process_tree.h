@@ -1,0 +1,31 @@
+/* The processes of one instance: a part of its record. Number 0 stands for the instance as a whole. */
+#ifndef SIM_JUDGE_PROGRAMS_PROCESS_TREE_H
+#define SIM_JUDGE_PROGRAMS_PROCESS_TREE_H
+
+#include "sim/world/program_event.h"
+
+struct process_record { /* it stays after the process has ended, until the number is reused */
+	uint64_t started_ns;
+	uint32_t serial; /* in the order of their starts */
+	uint16_t status;
+	uint8_t parent; /* its nearest ancestor that lives */
+	uint8_t heir;   /* the child in which it has continued after its exit, as by daemon(3) */
+	char name[16];
+};
+
+struct process_tree {
+	uint64_t living, clients; /* a bit for each. A client has connected to corosync, or is the heir of one. */
+	uint32_t serials, reserved;
+	struct process_record processes[INSTANCE_PROCESSES];
+};
+
+static inline uint64_t process_mask(uint32_t process)
+{
+	return UINT64_C(1) << process;
+}
+
+void process_tree_apply(struct process_tree *tree, const struct program_event *event, uint64_t now_ns);
+/* Of the processes in this mask; 0: it is empty. */
+uint32_t process_tree_oldest(const struct process_tree *tree, uint64_t among);
+
+#endif

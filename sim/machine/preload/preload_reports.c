@@ -1,0 +1,103 @@
+#include "sim/machine/preload/preload_reports.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/machine/preload/preload_syslog.h"
+#include "sim/machine/preload/preload_thread.h"
+
+static bool is_reporting(void)
+{
+	return page && my_program < SHARED_CLIENTS;
+}
+
+static void push_own_report(struct process_report *report)
+{
+	report->program = my_program;
+	report->pid = (uint32_t)getpid();
+	report_ring_push(&page->reports, report);
+}
+
+static uint32_t pipe_inode(int fd)
+{
+	struct stat file;
+
+	return fstat(fd, &file) == 0 && S_ISFIFO(file.st_mode) ? (uint32_t)file.st_ino : 0;
+}
+
+/* False: it has no unread bytes, or is no pipe. */
+static bool measure_pipe(int fd, struct process_report *report)
+{
+	*report = (struct process_report){.action = ACTION_WRITES, .output = pipe_inode(fd)};
+	return report->output && ioctl(fd, FIONREAD, &report->value) == 0 && report->value;
+}
+
+/* Some functions of glibc write without passing this library. What is in another pipe now was written earlier. */
+static void report_other_pipes(uint32_t inode)
+{
+	struct process_report report;
+
+	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
+		if (measure_pipe(fd, &report) && report.output != inode)
+			push_own_report(&report);
+}
+
+static bool is_log_socket(int fd)
+{
+	struct sockaddr_un peer = {0};
+
+	return saved_log_socket() && getpeername(fd, (struct sockaddr *)&peer, &(socklen_t){sizeof peer - 1}) == 0 &&
+	       peer.sun_family == AF_UNIX && strcmp(peer.sun_path + 1, saved_log_socket()) == 0;
+}
+
+/* Without turns, votesim reads the pipes at any moment, so their levels mean nothing. */
+void report_message(void)
+{
+	const int error = errno;
+
+	if (!is_reporting() || !page->has_turns)
+		return;
+	report_other_pipes(0);
+	push_own_report(&(struct process_report){.action = ACTION_LOGS});
+	errno = error;
+}
+
+void report_write(int fd)
+{
+	const int error = errno;
+	struct process_report report;
+
+	if (!is_reporting() || !page->has_turns)
+		return;
+	if (measure_pipe(fd, &report)) {
+		report_other_pipes(report.output);
+		push_own_report(&report);
+	} else if (!report.output && is_log_socket(fd)) {
+		report_message();
+	}
+	errno = error;
+}
+
+void report_process(enum process_action action, uint32_t value)
+{
+	struct process_report report = {.action = action, .value = value};
+	const int error = errno;
+
+	if (!is_reporting())
+		return;
+	if (action >= ACTION_CRASHES && page->has_turns)
+		report_other_pipes(0);
+	if (action <= ACTION_EXECUTES)
+		report.host_pid = atomic_load(&my_slot()->pid);
+	if (action == ACTION_EXECUTES) {
+		report.input = pipe_inode(STDIN_FILENO);
+		report.output = pipe_inode(STDOUT_FILENO);
+	}
+	prctl(PR_GET_NAME, report.name);
+	push_own_report(&report);
+	errno = error;
+}

@@ -1,0 +1,206 @@
+/* Numbers the processes of an instance, since pids differ between hosts, and turns their reports into events. */
+#include <errno.h>
+#include <signal.h>
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
+#include "sim/base/text.h"
+#include "sim/machine/program_ops.h"
+#include "sim/machine/stalls.h"
+#include "sim/programs/backend_private.h"
+#include "sim/world/program_event.h"
+
+_Static_assert(REPORTED_STATUS_UNKNOWN == PROCESS_STATUS_UNKNOWN, "it is passed on");
+_Static_assert(INSTANCE_PROCESSES == 64, "their numbers are the bits of a mask");
+
+struct known_process {
+	uint32_t number; /* 0: all were in use */
+	uint32_t pid, host_pid;
+	uint32_t input, output; /* as in its report of exec() */
+	uint32_t crash_signal;
+	bool has_connected;
+	bool feeds_pipe; /* another process has been started to read its output */
+};
+
+/* NULL: it has ended, or has never reported. */
+static struct known_process *find_process(const struct instance_activity *activity, uint32_t pid)
+{
+	for (uint32_t i = 0; i < activity->process_count; i++)
+		if (activity->processes[i].pid == pid)
+			return &activity->processes[i];
+	return NULL;
+}
+
+/* The oldest process whose standard output is this one's standard input; or NULL. */
+static struct known_process *find_feeder(const struct instance_activity *activity, const struct known_process *reader)
+{
+	for (uint32_t i = 0; i < activity->process_count && reader->input; i++)
+		if (activity->processes[i].output == reader->input)
+			return &activity->processes[i];
+	return NULL;
+}
+
+struct line_origin processes_find_origin(const struct backend_program *program, uint32_t pid)
+{
+	const struct instance_activity *activity = &program->activity;
+	const struct known_process *writer = find_process(activity, pid), *origin = writer;
+
+	for (uint32_t i = 0; origin && !origin->has_connected && i < activity->process_count; i++) {
+		const struct known_process *feeder = find_feeder(activity, origin);
+
+		if (!feeder)
+			break;
+		origin = feeder;
+	}
+	return (struct line_origin){origin ? origin->number : 0, true, origin != writer};
+}
+
+/* ---- beginnings ---- */
+
+static struct known_process *add_process(struct backend_program *program, const struct process_report *report)
+{
+	struct instance_activity *activity = &program->activity;
+	const struct known_process *parent = find_process(activity, report->value);
+	struct known_process added = {.pid = report->pid, .host_pid = report->host_pid};
+	uint64_t unused = ~UINT64_C(1);
+
+	for (uint32_t i = 0; i < activity->process_count; i++)
+		unused &= ~(UINT64_C(1) << activity->processes[i].number);
+	added.number = unused ? (uint32_t)__builtin_ctzll(unused) : 0;
+	activity_add_event(program, added.number, LOG_PROCESS_BEGINS,
+			   text_format("its parent is %u", parent ? parent->number : 0));
+	activity->processes = reallocate(activity->processes, activity->process_count + 1, sizeof added);
+	activity->processes[activity->process_count] = added;
+	return &activity->processes[activity->process_count++];
+}
+
+static void begin_process(struct backend_program *program, const struct process_report *report)
+{
+	struct instance_activity *activity = &program->activity;
+	struct known_process *process = find_process(activity, report->pid), *feeder;
+
+	if (!process)
+		process = add_process(program, report);
+	if (report->action != ACTION_EXECUTES)
+		return;
+	process->input = report->input;
+	process->output = report->output;
+	feeder = find_feeder(activity, process);
+	if (feeder)
+		feeder->feeds_pipe = true;
+	for (uint32_t i = 0; i < activity->process_count && process->output; i++)
+		process->feeds_pipe |= activity->processes[i].input == process->output;
+	activity_add_event(program, process->number, LOG_PROCESS_EXECUTES, text_format("it runs '%s'", report->name));
+}
+
+/* A child reports in its first turn, which may follow the exit of its parent. */
+static void begin_children(struct backend_program *program, const struct process_report *exit)
+{
+	struct instance_activity *activity = &program->activity;
+	const struct process_report *end = activity->reports + activity->report_count;
+
+	for (const struct process_report *fork = exit + 1; fork < end; fork++) {
+		if (fork->action != ACTION_FORKED || fork->value != exit->pid)
+			continue;
+		for (const struct process_report *own = fork; own < end; own++)
+			if (own == fork || (own->pid == fork->pid && own->action == ACTION_EXECUTES))
+				begin_process(program, own);
+	}
+}
+
+/* ---- other events ---- */
+
+/* The kernel cuts the name of an executable or script to 15 bytes. One of the first arguments has all of it. */
+static char *describe_connection(pid_t pid)
+{
+	char cut[STALL_NAME_SIZE], path[32], arguments[1024] = "";
+	const char *name = process_name(pid, cut);
+
+	(void)snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
+	if (strlen(cut) == 15)
+		(void)read_file_once(path, arguments, sizeof arguments - 1);
+	for (const char *argument = arguments; *argument && name == cut; argument += strlen(argument) + 1)
+		if (strncmp(basename(argument), cut, strlen(cut)) == 0)
+			name = basename(argument);
+	return text_format("votesim: '%s' connects", name);
+}
+
+static void note_connection(struct backend_program *program, struct known_process *process, bool has_reached_quorum)
+{
+	const uint32_t flags = LOG_CONNECTS | (has_reached_quorum ? LOG_TO_QUORUM : 0u);
+
+	if (!process->has_connected)
+		activity_add_event(program, process->number, flags, describe_connection((pid_t)process->host_pid));
+	else if (has_reached_quorum)
+		activity_add_event(program, process->number, flags, text_copy("votesim: it connects again"));
+	process->has_connected = true;
+}
+
+static void note_process_crash(struct backend_program *program, struct known_process *process,
+			       const struct process_report *report)
+{
+	activity_add_event(program, process ? process->number : 0,
+			   LOG_CRASH | (report->action == ACTION_EXITS_IN_HANDLER ? LOG_HANDLED : 0u),
+			   text_format("%u is the signal that has killed '%s'", report->value, report->name));
+	if (process)
+		process->crash_signal = report->value;
+}
+
+static void end_process(struct backend_program *program, const struct process_report *report)
+{
+	struct instance_activity *activity = &program->activity;
+	struct known_process *process;
+
+	begin_children(program, report);
+	process = find_process(activity, report->pid);
+	ALWAYS(process);
+	program->last_status = process->crash_signal ? 128 + process->crash_signal : report->value;
+	activity_add_event(program, process->number, LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u),
+			   text_format("it ends with status %u", program->last_status));
+	activity->process_count--;
+	memmove(process, process + 1,
+		(size_t)(activity->processes + activity->process_count - process) * sizeof *process);
+}
+
+void processes_apply_report(struct backend_program *program, const struct process_report *report)
+{
+	struct known_process *process = find_process(&program->activity, report->pid);
+
+	if (report->action == ACTION_FORKED || report->action == ACTION_EXECUTES)
+		begin_process(program, report);
+	else if (report->action == ACTION_CRASHES || report->action == ACTION_EXITS_IN_HANDLER)
+		note_process_crash(program, process, report);
+	else if (report->action == ACTION_CONNECTS && process)
+		note_connection(program, process, report->value);
+	else if (report->action == ACTION_ENDS && process)
+		end_process(program, report);
+}
+
+/* While the clock runs, the engine's list of processes lags behind. */
+static bool has_vanished(struct engine *engine, pid_t pid)
+{
+	return engine->clock_runs ? kill(pid, 0) != 0 && errno == ESRCH
+				  : engine->programs->program_of(engine, pid) == UINT32_MAX;
+}
+
+void processes_report_vanished(const struct backend_program *program)
+{
+	struct engine *engine = program->backend->engine;
+
+	for (uint32_t i = 0; i < program->activity.process_count; i++)
+		if (has_vanished(engine, (pid_t)program->activity.processes[i].host_pid))
+			report_ring_push(
+				engine->reports,
+				&(struct process_report){.action = ACTION_ENDS,
+							 .program = (uint32_t)(program - program->backend->programs),
+							 .pid = program->activity.processes[i].pid,
+							 .value = REPORTED_STATUS_UNKNOWN});
+}
+
+void processes_forget(struct backend_program *program)
+{
+	free(program->activity.processes);
+	program->activity.processes = NULL;
+	program->activity.process_count = 0;
+}
