@@ -4,17 +4,23 @@
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/uncaught_errors.h"
 #include "sim/scenario/program_faults.h"
 
 enum exit_kind { EXITS, RESETS_NODE, LOSES_CLIENTS };
 
 struct exit_watch {
-	uint64_t reason_ns; /* when it last had a reason to exit; 0: never */
+	uint64_t reason_ns; /* when it last lost quorum, or a fault held it; 0: never */
+	uint64_t error_ns;  /* when a call, corosync or its disk last failed */
+	uint64_t sync_ns;   /* when its node was last in a sync; it reports its quorum later in that instant */
+	char warning[512];  /* that waits for the end of a sync */
+	struct uncaught_error error;
+	uint8_t awaits_sync; /* so does is_gone_early */
 	uint8_t has_connected;
 	uint8_t has_dead_handle; /* calls with it fail unobserved, however much later */
 	uint8_t is_gone_early; /* its connected processes have exited without a reason; a supervisor may start others */
 	uint8_t is_over;
-	uint8_t reserved[4];
+	uint8_t reserved[3];
 };
 
 size_t early_exit_size(const struct scenario *scenario)
@@ -24,73 +30,116 @@ size_t early_exit_size(const struct scenario *scenario)
 		       : 0;
 }
 
-/* A program may count the members of a new ring itself, before the sync has ended. */
-static bool is_losing_majority(const struct judge *judge, uint32_t node)
+static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
 {
-	uint64_t votes = 0;
+	return time_ns &&
+	       judge->seen->time_ns <= time_ns + judge->scenario->programs[program].grace_ns + RETRY_SLACK_NS;
+}
 
-	for (uint32_t i = 0; i < judge->check->node_count; i++)
-		votes += set_has(judge_ring(judge, node), i) ? judge_node(judge, i)->file.votes : 0;
-	return judge_node(judge, node)->in_sync && 2 * votes <= judge_node(judge, node)->file.expected_votes;
+/* Has anything gone wrong for it, other than the loss of quorum? */
+static bool has_met_error(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	return watch->has_dead_handle || record->is_terminated || record->has_violation ||
+	       is_recent(judge, program, watch->error_ns) || program_status_is_checked(judge, program);
 }
 
 static bool has_reason_to_exit(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
 {
-	const struct scenario_program *declared = &judge->scenario->programs[program];
-	const struct instance_record *record = instance_record(judge, program);
+	return !watch->has_connected || has_met_error(judge, program, watch) ||
+	       !judge_node(judge, judge->scenario->programs[program].node)->quorate ||
+	       is_recent(judge, program, watch->reason_ns);
+}
 
-	return !watch->has_connected || watch->has_dead_handle || record->is_terminated || record->has_violation ||
-	       !judge_node(judge, declared->node)->quorate || is_losing_majority(judge, declared->node) ||
-	       (watch->reason_ns && judge->seen->time_ns <= watch->reason_ns + declared->grace_ns + RETRY_SLACK_NS) ||
-	       program_status_is_checked(judge, program);
+static void warn_of_exit(const struct judge *judge, uint32_t program, const char *what, const char *advice)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_EARLY_EXIT, declared->at))
+		return;
+	instance_record(judge, program)->has_violation = 1;
+	verdict.node = declared->node;
+	verdict.programs[0] = program + 1;
+	say_text(verdict.came, what);
+	warning_report(judge, &verdict, advice);
+}
+
+/* A program may count the members of a new ring itself. The node decides at the end of the sync whether it was right. */
+static void follow_sync(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
+
+	if (!node->up || !node->quorate) {
+		watch->is_gone_early &= !watch->awaits_sync;
+		*watch->warning = '\0';
+	}
+	if (node->in_sync)
+		watch->sync_ns = judge->seen->time_ns;
+	if (node->in_sync || (watch->sync_ns == judge->seen->time_ns && judge->seen->kind != OBSERVE_STEP_END))
+		return;
+	watch->awaits_sync = 0;
+	if (*watch->warning)
+		warn_of_exit(judge, program, watch->warning,
+			     "nothing after this was tested: a correct client keeps running through a change of "
+			     "membership");
+	*watch->warning = '\0';
 }
 
 static void end_watch(const struct judge *judge, uint32_t program, struct exit_watch *watch, enum exit_kind kind,
 		      bool is_early)
 {
-	const struct scenario_program *declared = &judge->scenario->programs[program];
-	struct verdict verdict;
+	const char *name = judge->scenario->programs[program].name;
+	const struct instance_record *record = instance_record(judge, program);
 
 	ALWAYS(!watch->is_over);
 	watch->is_over = 1;
 	judge->check->evidence.exits++;
-	if (!is_early || !judge_warning(judge, &verdict, WARNING_EARLY_EXIT, declared->at))
+	if (!is_early)
 		return;
-	instance_record(judge, program)->has_violation = 1;
-	verdict.node = declared->node;
-	verdict.programs[0] = program + 1;
 	if (kind == LOSES_CLIENTS)
-		say(verdict.came, "each process of %s that had connected has exited", declared->name);
+		say(watch->warning, "each process of %s that had connected has exited", name);
 	else if (kind == RESETS_NODE)
-		say(verdict.came, "%s reset its node", declared->name);
-	else if (judge->seen->kind == OBSERVE_PROGRAM_ENDED)
-		say(verdict.came, "%s exited with status %u", declared->name, (uint32_t)judge->seen->number);
+		say(watch->warning, "%s reset its node", name);
+	else if (record->has_detached)
+		say(watch->warning, "the last process of %s exited", name);
 	else
-		say(verdict.came, "the last process of %s exited", declared->name);
-	say(verdict.came, ", although corosync ran, its node had quorum, and no call had failed");
-	program_say_last_lines(verdict.came, judge, program);
-	warning_report(
-		judge, &verdict,
-		"nothing after this was tested: a correct client keeps running through a change of membership");
+		say(watch->warning, "%s exited with status %u", name, record->status);
+	say(watch->warning, ", although corosync ran, its node had quorum, and no call had failed");
+	program_say_last_lines(watch->warning, judge, program);
+	follow_sync(judge, program, watch);
 }
 
-static bool is_reason(const struct judge *judge, uint32_t program)
+static void follow_errors(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	const char *error = uncaught_error_follow(&watch->error, judge->seen);
+	char what[512] = "";
+
+	if (!error || has_met_error(judge, program, watch))
+		return;
+	say(what,
+	    "%s had %s, although corosync ran, and no call had failed:", judge->scenario->programs[program].name,
+	    error);
+	for (uint32_t i = 0; i < 2 && *watch->error.quotes[i]; i++)
+		say(what, "\n\"%s\"", watch->error.quotes[i]);
+	warn_of_exit(judge, program, what, "a correct client handles each state of the cluster, or exits on purpose");
+}
+
+static bool is_error(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
 	const uint32_t home = judge->scenario->programs[program].node;
 	const struct seen_node *node = judge_node(judge, home);
 	const struct step *step = judge_step(judge, seen->step);
 
-	if (!node->up || node->paused || instance_is_held(judge, program) ||
-	    instance_faults(judge, program) & (FAULT_FULL_DISK | FAULT_DISK_ERROR))
+	if (!node->up || node->paused || instance_faults(judge, program) & (FAULT_FULL_DISK | FAULT_DISK_ERROR))
 		return true;
 	if (seen->kind == OBSERVE_REQUEST)
 		return seen->context == program &&
 		       ((const struct request_event *)seen->data)->phase == REQUEST_FAILED;
 	if (seen->kind == OBSERVE_REPLY)
 		return seen->program_plus_one == program + 1 && is_call_failure((int)seen->number);
-	if (seen->kind == OBSERVE_PRIMARY)
-		return seen->node == home && node->quorate && !seen->number;
 	/* corosync may ask its clients before it stops. */
 	return seen->kind == OBSERVE_STEP_BEGIN && step && (step->verb == VERB_STOP || step->verb == VERB_RESTART) &&
 	       index_list_has(&step->nodes, home);
@@ -102,9 +151,13 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 	const struct scenario_program *declared = &judge->scenario->programs[program];
 	const struct instance_record *record = instance_record(judge, program);
 
+	follow_sync(judge, program, watch);
 	if (watch->is_over || !instance_lives(record))
 		return;
-	if (is_reason(judge, program))
+	if (is_error(judge, program))
+		watch->error_ns = seen->time_ns;
+	if (instance_is_held(judge, program) || (seen->kind == OBSERVE_PRIMARY && seen->node == declared->node &&
+						 judge_node(judge, seen->node)->quorate && !seen->number))
 		watch->reason_ns = seen->time_ns;
 	watch->has_dead_handle |= seen->kind == OBSERVE_NODE_DOWN && seen->node == declared->node;
 	if (seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 && seen->verb == VERB_INITIALIZE) {
@@ -149,8 +202,11 @@ void early_exit_follow_instance(const struct judge *judge)
 		*watch = (struct exit_watch){0};
 	if (!watch || watch->is_over)
 		return;
-	if (changes & LIFE_LOSES_CLIENTS)
+	follow_errors(judge, program, watch);
+	if (changes & LIFE_LOSES_CLIENTS) {
 		watch->is_gone_early = !has_reason_to_exit(judge, program, watch);
+		watch->awaits_sync = 1;
+	}
 	if (changes & LIFE_ENDS)
 		end_watch(judge, program, watch, EXITS, !has_reason_to_exit(judge, program, watch));
 }
