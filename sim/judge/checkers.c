@@ -13,6 +13,7 @@
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/early_exit.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/line_order.h"
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/progress.h"
@@ -57,6 +58,7 @@ const struct checker checkers[] = {
 	{ON_INSTANCE, properties_observe, STATE(properties)},
 	{ON_PROGRAMS, programs_observe, STATE(programs)},
 	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
+	{ON_INSTANCE, line_order_observe, STATE(line_order), .size = line_order_size},
 	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},
 	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size,
 	 .count_claims = resource_claims_count, .was_tested = resource_claims_were_tested},

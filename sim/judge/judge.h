@@ -203,7 +203,7 @@ struct check {
 	uint32_t client_count;
 	uint32_t words;       /* of a node set */
 	uint32_t programs_at; /* what program_expectations.c keeps; 0: no real program takes part */
-	uint32_t output_exclusions_at, fenced_at;
+	uint32_t output_exclusions_at, line_order_at, fenced_at;
 	uint32_t resources_at;  /* what resources.c keeps; 0: no Pacemaker runs */
 	uint32_t stale_at;      /* what stale.c keeps */
 	uint32_t libquorum_at;  /* what libquorum.c keeps; 0: no client links it */
@@ -463,6 +463,10 @@ void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
 /* Does a step expect its exit status, before one starts it again? */
 bool program_status_is_checked(const struct judge *judge, uint32_t program);
+/* program-killed or program-failed */
+enum warning_kind warning_of_status(uint32_t status);
+/* Does a step expect the status of its latest failure? */
+bool program_failure_is_expected(const struct judge *judge, uint32_t program);
 /* Appends "; its last lines: ...", if it has printed any. */
 void program_say_last_lines(char text[512], const struct judge *judge, uint32_t program);
 /* The run has failed because a program could not be executed, which also explains why it does nothing. */

@@ -92,6 +92,17 @@ static bool could_print(const struct judge *judge, const struct expectation *exp
 	return false;
 }
 
+static void warn_of_mute_exclusion(const struct judge *judge, const struct output_pattern *excluded)
+{
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, excluded->at))
+		return;
+	say(verdict.came, "%s has closed its output and runs on, so output_exclude sees no more lines",
+	    label_of(judge, excluded->program));
+	warning_report(judge, &verdict, CLOSED_OUTPUT_ADVICE);
+}
+
 void output_exclusions_step_end(const struct judge *judge)
 {
 	const struct expectation *expect = &judge->scenario->steps[judge->check->step].expect;
@@ -100,7 +111,9 @@ void output_exclusions_step_end(const struct judge *judge)
 		const struct output_pattern *excluded = &expect->output_excludes[i];
 		struct verdict verdict;
 
-		if (could_print(judge, expect, excluded->at)) {
+		if (instance_record(judge, excluded->program)->is_mute) {
+			warn_of_mute_exclusion(judge, excluded);
+		} else if (could_print(judge, expect, excluded->at)) {
 			warn_of_short_exclusion(judge, EXPECT_OUTPUT_EXCLUDE, excluded->at, excluded->program);
 		} else if (judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, excluded->at)) {
 			say(verdict.came, "output_exclude cannot fail: %s does not run in this step",

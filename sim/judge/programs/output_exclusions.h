@@ -4,6 +4,8 @@
 
 #include "sim/judge/judge.h"
 
+#define CLOSED_OUTPUT_ADVICE "keep it in the foreground, or let it log to standard error or syslog"
+
 size_t output_exclusions_size(const struct scenario *scenario);
 void output_exclusions_observe(const struct judge *judge);
 /* Warns of those that could not have failed. */

@@ -10,6 +10,7 @@
 #include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/scenario/command_line.h"
 #include "sim/world/observe.h"
@@ -543,19 +544,24 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 	return scenario->programs[program].grace_ns || properties_watch_program(scenario, program);
 }
 
-/* Like is_exit_expected(), but only up to the step that restarts the program. */
-bool program_status_is_checked(const struct judge *judge, uint32_t program)
+/* Only up to the step that restarts the program. NULL: there is none. */
+static const struct exit_pattern *next_exit_expected(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
 		const struct step *step = &judge->scenario->steps[i];
 
 		if (i > judge->check->step && step->verb == VERB_RUN &&
 		    range_has_program(step_programs(step), program))
-			return false;
+			return NULL;
 		if (exit_expected(step, program))
-			return true;
+			return exit_expected(step, program);
 	}
-	return false;
+	return NULL;
+}
+
+bool program_status_is_checked(const struct judge *judge, uint32_t program)
+{
+	return !instance_record(judge, program)->has_detached && next_exit_expected(judge, program);
 }
 
 static bool begin_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind,
@@ -584,23 +590,70 @@ static void append_exit_key(char text[512], const struct judge *judge, uint32_t 
 		say(text, "'exit: %s'", status);
 }
 
+enum warning_kind warning_of_status(uint32_t status)
+{
+	return status == PROCESS_STATUS_UNKNOWN || (status > 128 && status < 128 + NSIG) ? WARNING_PROGRAM_KILLED
+											 : WARNING_PROGRAM_FAILED;
+}
+
+bool program_failure_is_expected(const struct judge *judge, uint32_t program)
+{
+	const struct process_failure *failure = &instance_record(judge, program)->failure;
+	const struct exit_pattern *pattern = next_exit_expected(judge, program);
+
+	return pattern && pattern->status == failure->status;
+}
+
+/* Of a process whose status `exit` does not show. With `client_rules`, those decide about crashes and exits. */
+static void warn_of_other_process(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+	const struct exit_pattern *expected = next_exit_expected(judge, program);
+	const uint32_t status = record->failure.status;
+	const bool is_unknown = status == PROCESS_STATUS_UNKNOWN,
+		   is_killed = warning_of_status(status) == WARNING_PROGRAM_KILLED;
+	struct verdict verdict;
+
+	if (programs_are_ending(judge) || status == 128 + record->signal ||
+	    (expected && expected->status && expected->status != STATUS_RUNNING) ||
+	    (judge->scenario->programs[program].grace_ns && (!is_unknown || record->has_violation)) ||
+	    !begin_warning(judge, &verdict, warning_of_status(status), program))
+		return;
+	verdict.programs[0] = program + 1;
+	say(verdict.came, *record->failure.name ? ": its process '%s' " : ": its last process ",
+	    record->failure.name);
+	if (is_unknown)
+		say(verdict.came, "ended without calling exit(): a signal killed it, or its stack overflowed");
+	else
+		say(verdict.came, is_killed ? "was killed by signal %u" : "failed with exit status %u",
+		    is_killed ? status - 128 : status);
+	if (program_of(judge, program)->lines)
+		say(verdict.came, "; its last line: \"%s\"", last_line(program_of(judge, program)));
+	if (!explain_by_cluster(judge, program, &verdict))
+		(void)snprintf(
+			verdict.why, sizeof verdict.why,
+			"'exit' checks only the first process: add 'tags: [%s]' to the scenario if this is intended",
+			warning_id(verdict.warning));
+	judge_tell(judge, &verdict);
+}
+
 static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
 	const struct instance_record *record = instance_record(judge, program);
-	const bool is_killed = record->first_status > 128 && record->first_status < 128 + NSIG;
+	const bool is_killed = warning_of_status(record->first_status) == WARNING_PROGRAM_KILLED;
 	char why[512] = "", status[16];
 	struct verdict verdict;
 
 	if (!record->first_status || !record->step_plus_one || programs_are_ending(judge) ||
-	    is_exec_program(judge, program) || program_status_is_checked(judge, program) ||
+	    is_exec_program(judge, program) || next_exit_expected(judge, program) ||
 	    judge->scenario->programs[program].grace_ns)
 		return;
 	if (is_killed &&
 	    (record->first_status == 128 + record->signal ||
 	     (record->has_lost_power && (judge->scenario->programs[program].boots || is_checked(judge, program)))))
 		return;
-	if (!begin_warning(judge, &verdict, is_killed ? WARNING_PROGRAM_KILLED : WARNING_PROGRAM_FAILED, program))
+	if (!begin_warning(judge, &verdict, warning_of_status(record->first_status), program))
 		return;
 	if (is_killed && record->has_lost_power)
 		say(verdict.came,
@@ -656,7 +709,7 @@ static void warn_of_closed_output(const struct judge *judge, uint32_t program)
 	    !begin_warning(judge, &verdict, WARNING_CANNOT_FAIL, program))
 		return;
 	say(verdict.came, " has closed its output and runs on, so the properties that name it see no more lines");
-	warning_report(judge, &verdict, "keep it in the foreground, or let it log to standard error or syslog");
+	warning_report(judge, &verdict, CLOSED_OUTPUT_ADVICE);
 }
 
 /* ---- entry points ---- */
@@ -741,6 +794,9 @@ void programs_observe(const struct judge *judge)
 {
 	uint32_t program = (uint32_t)judge->seen->context;
 
+	if (observed_life_changes(judge) & (LIFE_CRASHES | LIFE_FAILS) &&
+	    !instance_record(judge, program)->failure.is_of_first)
+		warn_of_other_process(judge, program);
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
 		*program_of(judge, program) =
