@@ -20,6 +20,8 @@ enum search_finding_kind {
 	FINDING_NOTHING_CHECKED, /* a rule was violated, and no daemon ever completed a sync */
 };
 
+#define SUBJECT_OF_OTHER_PROCESS ", not the first process" /* ends the subject of such a FINDING_EXIT */
+
 struct search_finding {
 	uint32_t kind;
 	uint32_t rule;    /* of a violation or hazard; else UINT32_MAX */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define OUTPUT_MAX 400u
@@ -53,8 +54,11 @@ static void keep_line(char output[OUTPUT_MAX], const char *text)
 		(void)snprintf(output, OUTPUT_MAX, "%s", text);
 }
 
-static void observe_program(struct startup *startup, const struct observation *observation)
+static void observe_program(void *ctx, const struct judge *judge)
 {
+	struct startup *startup = ctx;
+	const struct observation *observation = judge->seen;
+	const struct instance_record *record = instance_record(judge, (uint32_t)observation->context);
 	struct startup_program *program = &startup->programs[observation->context];
 
 	if (observation->kind == OBSERVE_PROGRAM_STARTED) {
@@ -62,8 +66,8 @@ static void observe_program(struct startup *startup, const struct observation *o
 		program->step = startup->step;
 	} else if (observation->kind == OBSERVE_PROGRAM_LINE) {
 		keep_line(program->output, observation->text);
-	} else if (!startup->is_over) {
-		program->status = (uint32_t)observation->number;
+	} else if (!startup->is_over && record->changes & LIFE_ENDS) {
+		program->status = record->status;
 		program->failed_starts += program->status != 0 && program->step == startup->step;
 	}
 }
@@ -103,11 +107,6 @@ static void startup_observe(void *ctx, const struct world_view *view, const stru
 			keep_line(node->output, observation->text);
 		}
 		break;
-	case OBSERVE_PROGRAM_STARTED:
-	case OBSERVE_PROGRAM_LINE:
-	case OBSERVE_PROGRAM_ENDED:
-		observe_program(startup, observation);
-		break;
 	case OBSERVE_LOG:
 		if (node)
 			observe_log(startup, observation);
@@ -138,6 +137,7 @@ const struct watcher startup_watcher = {
 	.sees = SEES_CLUSTER,
 	.begin = startup_begin,
 	.observe = startup_observe,
+	.follow = observe_program,
 	.end = startup_end,
 	.free = startup_free,
 };

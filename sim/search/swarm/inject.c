@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/search/explore/startup.h"
 #include "sim/search/shrink/shrink.h"
 #include "sim/search/swarm/inject_kinds.h"
@@ -24,8 +26,6 @@ struct inject_observer {
 	struct search_finding finding;
 	struct inject_baseline recorded;
 	char (*last_lines)[LAST_LINE_SIZE]; /* by program */
-	uint8_t *signalled;
-	uint8_t *powered_off; /* by node */
 	struct inject_resource resources[RESOURCES_MAX];
 	uint32_t resource_count;
 	bool is_over;
@@ -39,12 +39,11 @@ static void *watch_begin(const struct scenario *scenario, const void *settings)
 	observer->scenario = scenario;
 	observer->baseline = settings;
 	observer->last_lines = allocate(programs + 1, LAST_LINE_SIZE);
-	observer->signalled = allocate(programs + 1, 1);
-	observer->powered_off = allocate(scenario->node_count, 1);
 	if (observer->baseline)
 		return observer;
 	inject_timeline_init(&observer->recorded.timeline, scenario);
 	observer->recorded.statuses = allocate(programs + 1, sizeof(uint32_t));
+	observer->recorded.failures = allocate(programs + 1, sizeof(uint32_t));
 	observer->recorded.resources = allocate(RESOURCES_MAX, sizeof *observer->recorded.resources);
 	memset(observer->recorded.statuses, 0xff, programs * sizeof(uint32_t));
 	return observer;
@@ -62,28 +61,44 @@ static const char *program_name(const struct scenario *scenario, uint32_t progra
 	return name ? name : "the command";
 }
 
-static void program_ended(struct inject_observer *observer, const struct observation *observation)
+static bool was_ended_by_step(const struct instance_record *record)
 {
-	uint32_t program = (uint32_t)observation->context, status = (uint32_t)observation->number;
-	struct search_finding *finding = &observer->finding;
-	bool is_powered_off =
-		observation->node < observer->scenario->node_count && observer->powered_off[observation->node];
+	return record->has_lost_power || record->is_terminated ||
+	       (record->signal && record->signal != SIGSTOP && record->signal != SIGCONT);
+}
 
-	if (observer->recorded.statuses && !observer->is_over)
-		observer->recorded.statuses[program] = status;
-	if (!wants_finding(observer) || status == 0 || is_powered_off || observer->signalled[program] ||
-	    observer->baseline->statuses[program] == status)
+static void watch_instance(void *ctx, const struct judge *judge)
+{
+	struct inject_observer *observer = ctx;
+	const struct observation *observation = judge->seen;
+	const uint32_t program = (uint32_t)observation->context;
+	const struct instance_record *record = instance_record(judge, program);
+	const uint32_t status = record->failure.status;
+	struct search_finding *finding = &observer->finding;
+	const bool is_recording = !observer->baseline && !observer->is_over;
+
+	if (is_recording && record->changes & LIFE_ENDS)
+		inject_timeline_end_program(&observer->recorded.timeline, observation);
+	if (is_recording && observation->kind == OBSERVE_PROGRAM_ENDED)
+		observer->recorded.statuses[program] = record->first_status;
+	if (!(record->changes & (LIFE_CRASHES | LIFE_FAILS)))
+		return;
+	if (!record->failure.is_of_first && warning_is_accepted(judge->scenario, warning_of_status(status)))
+		return;
+	if (is_recording && !record->failure.is_of_first)
+		observer->recorded.failures[program] = status;
+	if (!wants_finding(observer) || was_ended_by_step(record) ||
+	    observer->baseline->statuses[program] == status || observer->baseline->failures[program] == status)
 		return;
 	*finding = (struct search_finding){.kind = FINDING_EXIT,
 					   .rule = UINT32_MAX,
 					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
-	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u", program, status);
-	(void)snprintf(finding->verdict.came, sizeof finding->verdict.came, "%s exits with status %u",
-		       program_name(observer->scenario, program), status);
+	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u%s", program, status,
+		       record->failure.is_of_first ? "" : SUBJECT_OF_OTHER_PROCESS);
+	say(finding->verdict.came, status == PROCESS_STATUS_UNKNOWN ? "%s%s is killed" : "%s%s exits with status %u",
+	    record->failure.is_of_first ? "" : "a process of ", program_name(observer->scenario, program), status);
 	if (*observer->last_lines[program])
-		(void)snprintf(finding->verdict.came, sizeof finding->verdict.came,
-			       "%s exits with status %u, after the line \"%s\"",
-			       program_name(observer->scenario, program), status, observer->last_lines[program]);
+		say(finding->verdict.came, ", after the line \"%s\"", observer->last_lines[program]);
 }
 
 /* NULL if there is no such resource. */
@@ -175,14 +190,6 @@ static void scenario_ended(struct inject_observer *observer, const struct observ
 	       observer->resource_count * sizeof *observer->resources);
 }
 
-static void step_started(struct inject_observer *observer, const struct observation *observation)
-{
-	const struct step *step = &observer->scenario->steps[observation->step];
-
-	if (step->verb == VERB_SIGNAL && step->signal != SIGSTOP && step->signal != SIGCONT)
-		memset(observer->signalled + step->program, 1, step_programs(step).count);
-}
-
 static void watch_observe(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct inject_observer *observer = ctx;
@@ -191,32 +198,21 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 	if (!observer->baseline && !observer->is_over)
 		inject_timeline_observe(&observer->recorded.timeline, observer->scenario, observation);
 	switch (observation->kind) {
-	case OBSERVE_STEP_BEGIN:
-		step_started(observer, observation);
-		break;
 	case OBSERVE_STEP_END:
 		if (observation->step + 1 == observer->scenario->step_count)
 			scenario_ended(observer, observation);
 		break;
 	case OBSERVE_PROGRAM_STARTED:
-		observer->signalled[observation->context] = 0;
 		*observer->last_lines[observation->context] = '\0';
 		break;
 	case OBSERVE_PROGRAM_LINE:
 		(void)snprintf(observer->last_lines[observation->context], LAST_LINE_SIZE, "%s", observation->text);
 		break;
-	case OBSERVE_PROGRAM_ENDED:
-		program_ended(observer, observation);
-		break;
 	case OBSERVE_POWER_LOST:
-		observer->powered_off[observation->node] = 1;
 		for (uint32_t i = 0; i < observer->resource_count; i++) {
 			observer->resources[i].active &= ~(1u << observation->node);
 			observer->resources[i].promoted &= ~(1u << observation->node);
 		}
-		break;
-	case OBSERVE_NODE_UP:
-		observer->powered_off[observation->node] = 0;
 		break;
 	case OBSERVE_RESOURCE:
 		observe_resource(observer, observation);
@@ -240,8 +236,6 @@ static void *watch_end(void *ctx)
 	struct inject_observer *observer = ctx;
 
 	free(observer->last_lines);
-	free(observer->signalled);
-	free(observer->powered_off);
 	return observer;
 }
 
@@ -249,6 +243,7 @@ static const struct watcher watcher = {
 	.begin = watch_begin,
 	.observe = watch_observe,
 	.judged = watch_verdict,
+	.follow = watch_instance,
 	.end = watch_end,
 	.free = free,
 };
@@ -271,6 +266,7 @@ void inject_baseline_free(struct inject_baseline *baseline)
 {
 	inject_timeline_free(&baseline->timeline);
 	free(baseline->statuses);
+	free(baseline->failures);
 	free(baseline->resources);
 }
 

@@ -109,6 +109,7 @@ struct inject_baseline {
 	uint32_t resource_count;
 	struct inject_timeline timeline;
 	uint32_t *statuses; /* by program: its exit status; UINT32_MAX: it did not exit */
+	uint32_t *failures; /* by program: the status of its last failure in another process than the first */
 };
 
 struct inject_target {

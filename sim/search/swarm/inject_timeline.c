@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/programs/run_properties.h"
+#include "sim/judge/programs/roles.h"
 #include "sim/search/swarm/output_signatures.h"
 
 void inject_timeline_init(struct inject_timeline *timeline, const struct scenario *scenario)
@@ -60,7 +60,7 @@ static void add_line(struct inject_timeline *timeline, const struct scenario *sc
 		match_texts(timeline, &scenario->steps[observation->step].expect, observation);
 	for (uint32_t i = 0; i < scenario->role_count; i++)
 		moment->takes_role |= role_has_program(&scenario->roles[i], moment->program) &&
-				      line_longest_text(observation->text, scenario->roles[i].from);
+				      role_change_of(&scenario->roles[i], observation->text) == ROLE_BEGINS;
 	for (uint32_t i = 0; scenario->progress && i < scenario->progress->count; i++)
 		moment->takes_role |= line_pattern_matches(&scenario->progress->lines[i], observation);
 }
@@ -81,9 +81,6 @@ void inject_timeline_observe(struct inject_timeline *timeline, const struct scen
 	case OBSERVE_PROGRAM_STARTED:
 		(void)add_moment(timeline, MOMENT_START, observation);
 		break;
-	case OBSERVE_PROGRAM_ENDED:
-		(void)add_moment(timeline, MOMENT_EXIT, observation);
-		break;
 	case OBSERVE_PROGRAM_LINE:
 		add_line(timeline, scenario, observation);
 		break;
@@ -98,6 +95,11 @@ void inject_timeline_observe(struct inject_timeline *timeline, const struct scen
 	default:
 		break;
 	}
+}
+
+void inject_timeline_end_program(struct inject_timeline *timeline, const struct observation *observation)
+{
+	(void)add_moment(timeline, MOMENT_EXIT, observation);
 }
 
 bool inject_timeline_is_running(const struct inject_timeline *timeline, uint32_t program, uint32_t step,

@@ -31,6 +31,8 @@ void inject_timeline_observe(struct inject_timeline *timeline, const struct scen
 /* Is the program running that long after the step began? With 0: just before the step. */
 bool inject_timeline_is_running(const struct inject_timeline *timeline, uint32_t program, uint32_t step,
 				uint64_t offset_ns);
+/* The last process of the observed program has exited. */
+void inject_timeline_end_program(struct inject_timeline *timeline, const struct observation *observation);
 void inject_timeline_free(struct inject_timeline *timeline);
 
 #endif

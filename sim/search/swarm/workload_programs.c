@@ -81,6 +81,8 @@ static void expect_exit(struct inject_scenario *built, const struct inject_basel
 	const uint32_t program = (uint32_t)strtoul(finding->subject + strlen("program "), NULL, 10);
 	struct step *step = NULL;
 
+	if (strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
+		return;
 	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
 		struct step *other = &built->steps[i];
 
@@ -103,6 +105,20 @@ static void expect_exit(struct inject_scenario *built, const struct inject_basel
 	step->expect.at = (struct position){.line = 1};
 	step->expect.exits = pattern;
 	step->expect.exit_count = 1;
+}
+
+/* `exit` sees only the first process. Another gets a warning, unless `client_rules` allow its exit. Returns the programs to free. */
+static struct scenario_program *make_warning_fail(struct scenario *scenario)
+{
+	struct scenario_program *programs = allocate(scenario->program_count, sizeof *programs);
+
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		programs[i] = scenario->programs[i];
+		programs[i].grace_ns = 0;
+	}
+	scenario->programs = programs;
+	scenario->strict = true;
+	return programs;
 }
 
 static bool has_failed_output(const struct expectation *expect, const struct verdict *failure)
@@ -256,6 +272,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	const char **notes = allocate(result->steps, sizeof *notes);
 	struct exit_pattern exit;
 	struct inject_scenario built;
+	struct scenario_program *programs = NULL;
 	char *head;
 
 	inject_scenario_build(options->target->relocated, &options->target->baseline, &result->plan, &built);
@@ -265,6 +282,8 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	drop_split_outputs(&built, finding);
 	if (finding->kind == FINDING_EXIT)
 		expect_exit(&built, &options->target->baseline, finding, &exit);
+	if (finding->kind == FINDING_EXIT && strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
+		programs = make_warning_fail(&built.scenario);
 	add_expectation(&built, finding->kind, &resource, &away);
 	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
 	(void)scenario_write(&built.scenario,
@@ -273,6 +292,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 						   .names_conf = true,
 						   .conf_path = options->target->relocated_conf},
 			     to);
+	free(programs);
 	free(head);
 	free(notes);
 	inject_scenario_free(&built);

@@ -1,6 +1,8 @@
 #include "sim/writing/update/bad_run.h"
 
 #include "sim/base/text.h"
+#include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/rules.h"
 #include "sim/scenario/expect_keys.h"
 
@@ -10,39 +12,32 @@
 /* ---- crashes ---- */
 
 /* The signals that a step can send are those with which one stops a program on purpose. */
-static bool is_crash(uint64_t status)
+static bool is_unintended_signal(uint64_t status)
 {
 	return status > KILLED_BY && status <= KILLED_BY + LAST_STANDARD_SIGNAL &&
 	       !signal_name((int)(status - KILLED_BY));
 }
 
-static bool is_exit_declared(const struct scenario *scenario, const struct observation *ended)
-{
-	for (uint32_t i = ended->step; i < scenario->step_count; i++) {
-		const struct expectation *expect = &scenario->steps[i].expect;
-
-		for (uint32_t k = 0; k < expect->exit_count; k++)
-			if (expect->exits[k].program == ended->context)
-				return expect->exits[k].status == ended->number;
-	}
-	return false;
-}
-
 static void observe_exit(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct crash_watch *watch = ctx;
+	const uint32_t program = (uint32_t)seen->context;
+	const struct process_failure *failure;
 
 	(void)view;
-	if (seen->kind != OBSERVE_PROGRAM_ENDED || watch->status || seen->context >= watch->scenario->program_count ||
-	    !is_crash(seen->number) || is_exit_declared(watch->scenario, seen))
+	if (watch->status || !is_about_instance(seen) ||
+	    !(observed_life_changes(watch->judge) & (LIFE_CRASHES | LIFE_FAILS)))
 		return;
-	watch->program = (uint32_t)seen->context;
-	watch->status = (uint32_t)seen->number;
+	failure = &instance_record(watch->judge, program)->failure;
+	if (!is_unintended_signal(failure->status) || program_failure_is_expected(watch->judge, program) ||
+	    (!failure->is_of_first && warning_is_accepted(watch->judge->scenario, WARNING_PROGRAM_KILLED)))
+		return;
+	*watch = (struct crash_watch){watch->judge, watch->scenario, program, failure->status, failure->is_of_first};
 }
 
 void watch_crashes(struct run *run, struct crash_watch *watch)
 {
-	*watch = (struct crash_watch){.scenario = run_stage(run)->judge.scenario};
+	*watch = (struct crash_watch){.judge = &run_stage(run)->judge, .scenario = run_stage(run)->judge.scenario};
 	stage_observe(run_stage(run), (struct observer){.ctx = watch, .observe = observe_exit, .is_passive = true});
 }
 
@@ -50,6 +45,10 @@ static char *describe_crash(const struct crash_watch *crash)
 {
 	const struct scenario_program *program = &crash->scenario->programs[crash->program];
 
+	if (!crash->is_of_first)
+		return text_format(
+			"has a crash of %s (line %u, signal %u; add the tag program-killed if that is intended)",
+			program->name ? program->name : "the command", program->at.line, crash->status - KILLED_BY);
 	return text_format("has a crash of %s (line %u, signal %u; expect the exit status %u if that is intended)",
 			   program->name ? program->name : "the command", program->at.line, crash->status - KILLED_BY,
 			   crash->status);

@@ -4,10 +4,12 @@
 
 #include "sim/stage/run.h"
 
-struct crash_watch { /* the first crash of a program whose exit status no step expects */
+struct crash_watch {               /* the first crash of a program whose exit status no step expects */
+	const struct judge *judge; /* while the run lasts */
 	const struct scenario *scenario;
 	uint32_t program;
-	uint32_t status; /* 0: there was none */
+	uint32_t status;  /* 0: there was none */
+	bool is_of_first; /* process */
 };
 
 /* Call before the run advances. */
