@@ -4,16 +4,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/turns.h"
+#include "sim/scenario/scenario.h"
 
 #define MASK_OF(number) (1ull << ((number)-1))
 
 struct shell_process {
 	pid_t pid, parent;
+	ino_t input, output; /* its standard pipes; 0: that is none */
 	bool is_background;
 	bool handles; /* it catches, ignores or blocks the signal */
 	bool is_awaited;
@@ -22,9 +26,75 @@ struct shell_process {
 struct shell_family {
 	const char *line;
 	int number;
+	bool has_trap; /* the line sets one for this signal */
+	bool has_jobs; /* it has the operator & */
 	size_t count;
 	struct shell_process processes[SHARED_THREADS];
 };
+
+/* ---- the command line ---- */
+
+#define WORD_ENDS " \t\n;&|()<>"
+
+/* Stores the word's beginning, without its quotes, and returns its end. */
+static const char *read_shell_word(const char *at, char *word, size_t size)
+{
+	size_t length = 0;
+	int quote = 0;
+
+	for (; *at && (quote || !strchr(WORD_ENDS, *at)); at++) {
+		if (*at == quote || (!quote && (*at == '\'' || *at == '"'))) {
+			quote = quote ? 0 : (unsigned char)*at;
+			continue;
+		}
+		at += *at == '\\' && quote != '\'' && at[1];
+		if (length + 1 < size)
+			word[length++] = *at;
+	}
+	word[length] = '\0';
+	return at;
+}
+
+static bool may_name_signal(const char *word, int number)
+{
+	const char *name = signal_name(number);
+
+	return *word == '$' || strtol(word, NULL, 10) == number ||
+	       (name && strcasecmp(word + (strncasecmp(word, "SIG", 3) == 0 ? 3 : 0), name) == 0);
+}
+
+static void scan_line(struct shell_family *family)
+{
+	uint32_t trap_words = 0; /* of this command, from `trap` on */
+	char word[16];
+
+	for (const char *at = family->line; *at;) {
+		if (*at == '#') {
+			at += strcspn(at, "\n");
+		} else if (!strchr(WORD_ENDS, *at)) {
+			at = read_shell_word(at, word, sizeof word);
+			trap_words += trap_words || strcmp(word, "trap") == 0;
+			family->has_trap |= trap_words > 2 && may_name_signal(word, family->number);
+		} else {
+			const bool is_pair = at[1] == '&' && strchr("&<>", *at);
+
+			family->has_jobs |= *at == '&' && !is_pair;
+			trap_words = strchr(" \t", *at) ? trap_words : 0;
+			at += 1 + is_pair;
+		}
+	}
+}
+
+/* ---- its processes ---- */
+
+static ino_t standard_pipe(pid_t pid, int fd)
+{
+	struct stat file;
+	char path[64];
+
+	(void)snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)pid, fd);
+	return stat(path, &file) == 0 && S_ISFIFO(file.st_mode) ? file.st_ino : 0;
+}
 
 static uint64_t status_field(const char *status, const char *label, int base)
 {
@@ -57,12 +127,15 @@ static void add_to_family(struct shell_family *family, pid_t pid, const uint64_t
 	handled = ignored | status_field(status, "\nSigCgt:", 16);
 	if (!is_shell(pid, family->line))
 		handled |= blocked ? *blocked : status_field(status, "\nSigBlk:", 16);
-	else if (!strstr(family->line, "trap")) /* it catches SIGINT anyway */
+	else if (!family->has_trap) /* it catches SIGINT anyway */
 		handled = 0;
 	family->processes[family->count++] = (struct shell_process){
 		.pid = pid,
 		.parent = (pid_t)status_field(status, "\nPPid:", 10),
-		.is_background = ignored & (MASK_OF(SIGINT) | MASK_OF(SIGQUIT)), /* as POSIX demands of `&` */
+		.input = standard_pipe(pid, 0),
+		.output = standard_pipe(pid, 1),
+		.is_background = family->has_jobs &&
+				 ignored & (MASK_OF(SIGINT) | MASK_OF(SIGQUIT)), /* as POSIX demands of `&` */
 		.handles = handled & MASK_OF(family->number)};
 }
 
@@ -82,6 +155,18 @@ static void list_family(struct shell_family *family, struct engine *engine, pid_
 		for (size_t i = 0; i < count; i++)
 			add_to_family(family, pids[i], NULL);
 	}
+}
+
+/* A daemon may ignore those signals by itself. It is in the foreground if any process of its pipeline is. */
+static void mark_pipeline(struct shell_family *family, const struct shell_process *process)
+{
+	for (struct shell_process *other = family->processes; other < family->processes + family->count; other++)
+		if (other->is_background && other->parent == process->parent &&
+		    ((other->output && other->output == process->input) ||
+		     (other->input && other->input == process->output))) {
+			other->is_background = false;
+			mark_pipeline(family, other);
+		}
 }
 
 /* A shell that has only background jobs is in `wait`. Returns whether a marked process handles the signal. */
@@ -108,7 +193,11 @@ void shell_signal(struct engine *engine, pid_t shell, const char *line, int numb
 
 	family->line = line;
 	family->number = number;
+	scan_line(family);
 	list_family(family, engine, shell);
+	for (size_t i = 0; i < family->count; i++)
+		if (!family->processes[i].is_background)
+			mark_pipeline(family, &family->processes[i]);
 	for (size_t i = 0; i < family->count; i++)
 		if (family->processes[i].pid == shell)
 			is_handled = mark_awaited(family, &family->processes[i]);
