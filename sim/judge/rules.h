@@ -89,6 +89,7 @@ enum rule_number {
 	/* of sanitizers in any real program */
 	RULE_ASAN,
 	RULE_UBSAN,
+	RULE_TSAN,
 	/* of the built-in workload */
 	RULE_CPG_INTEGRITY,
 	RULE_CPG_FIFO,

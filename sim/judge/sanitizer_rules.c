@@ -25,19 +25,21 @@ static void describe_report(struct verdict *verdict, const char *part)
 static void check_report_line(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	const bool is_ubsan = seen->number & LOG_UBSAN;
-	const enum rule_number rule = is_ubsan ? RULE_UBSAN : RULE_ASAN;
+	static const char *const names[] = {"AddressSanitizer", "UBSan", "ThreadSanitizer"};
+	const enum rule_number rule = seen->number & LOG_UBSAN  ? RULE_UBSAN
+				      : seen->number & LOG_TSAN ? RULE_TSAN
+								: RULE_ASAN;
 	struct verdict verdict;
 
 	judge_exercise(judge, rule);
 	/* AddressSanitizer ends the daemon. That exit is the same defect, so it counts as reported. */
-	if (!is_ubsan && seen->number & LOG_OF_COROSYNC)
+	if (rule == RULE_ASAN && seen->number & LOG_OF_COROSYNC)
 		(void)judge_breach(judge, &verdict, RULE_NO_ABORT, seen->node, NOBODY);
 	if (seen->number & LOG_REPEATED)
 		return;
 	/* judge_breach() would allow one for each node, but each place is a defect of its own. */
 	judge_begin_breach(judge, &verdict, rule, seen->node);
-	say(verdict.expected, "no report from %s", is_ubsan ? "UBSan" : "AddressSanitizer");
+	say(verdict.expected, "no report from %s", names[rule - RULE_ASAN]);
 	describe_report(&verdict, seen->text);
 	judge_tell(judge, &verdict);
 }

@@ -12,7 +12,7 @@ void sanitizer_rules_run_end(const struct judge *judge);
 /* Then the first line of `came` is its place, which identifies the defect. The other lines are its stack. */
 static inline bool verdict_is_sanitizer_report(const struct verdict *verdict)
 {
-	return verdict->kind != VERDICT_EXPECTATION && (verdict->rule == RULE_ASAN || verdict->rule == RULE_UBSAN);
+	return verdict->kind != VERDICT_EXPECTATION && verdict->rule >= RULE_ASAN && verdict->rule <= RULE_TSAN;
 }
 
 #endif

@@ -40,6 +40,7 @@ void runtime_options_set(uint32_t node, enum process_origin origin)
 	set_options("ASAN_OPTIONS", is_corosync ? "allow_user_segv_handler=0" : "", "verify_asan_link_order=0",
 		    log_prefix);
 	set_options("UBSAN_OPTIONS", "print_stacktrace=1", "report_error_type=1", log_prefix);
+	set_options("TSAN_OPTIONS", "", "", log_prefix);
 	free(log_prefix);
 	if (!is_corosync && !collects_counters())
 		return;

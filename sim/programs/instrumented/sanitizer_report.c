@@ -9,6 +9,7 @@
 #include "sim/programs/instrumented/symbolizer.h"
 
 #define UBSAN_ERROR ": runtime error: "
+#define TSAN_WARNING "WARNING: ThreadSanitizer: "
 #define FRAMES_MAX 8u
 #define ORIGIN_FRAMES_MAX 2u
 #define ORIGINS_MAX 2u
@@ -22,7 +23,7 @@ struct stack_frame {
 };
 
 struct call_stack {
-	const char *event; /* "freed" or "allocated"; NULL for the stack of the error */
+	const char *event; /* such as "freed"; NULL for the stack of the error */
 	uint32_t count, capacity;
 	bool has_main;
 	struct stack_frame frames[FRAMES_MAX];
@@ -30,7 +31,7 @@ struct call_stack {
 
 struct parsed_report {
 	const char *program;
-	bool is_ubsan;
+	bool is_ubsan, is_tsan;
 	char kind[64], detail[200];
 	char location[96]; /* UBSan knows it without debug information */
 	struct call_stack stacks[1 + ORIGINS_MAX];
@@ -53,7 +54,8 @@ static bool starts_with_any(const char *text, const char *const *prefixes)
 bool sanitizer_report_begins(const char *line)
 {
 	return strstr(line, UBSAN_ERROR) || strstr(line, "ERROR: AddressSanitizer: ") ||
-	       strstr(line, "ERROR: UndefinedBehaviorSanitizer: ");
+	       strstr(line, "ERROR: UndefinedBehaviorSanitizer: ") || strstr(line, TSAN_WARNING) ||
+	       strstr(line, "ERROR: ThreadSanitizer: ");
 }
 
 char *sanitizer_scrub(const char *line)
@@ -81,9 +83,9 @@ char *sanitizer_scrub(const char *line)
 /* A static runtime is part of the executable. Its interceptors have the names of libc's functions, and no lines. */
 static bool is_runtime_function(const char *function, const char *source, bool has_line)
 {
-	static const char *const prefixes[] = {"__asan",        "__ubsan",         "__sanitizer",
-					       "__interceptor", "___interceptor",  "printf_common",
-					       "operator new",  "operator delete", NULL};
+	static const char *const prefixes[] = {
+		"__asan",         "__ubsan",       "__tsan",       "__sanitizer",     "__interceptor",
+		"___interceptor", "printf_common", "operator new", "operator delete", NULL};
 	static const char *const names[] = {"_start", "malloc", "calloc", "realloc", "free", "strdup", NULL};
 
 	return starts_with_any(function, prefixes) || (!has_line && text_is_in(function, names)) ||
@@ -177,6 +179,12 @@ static void parse_description(struct parsed_report *report, const char *line)
 		add_detail(report, "through a null pointer", strlen("through a null pointer"));
 	else if (strstr(line, "<== Memory access") && (at = strchr(line, '\''))) /* the variable on the stack */
 		add_detail(report, at, (size_t)(strstr(line, " <== ") > at ? strstr(line, " <== ") - at : 0));
+	else if (starts_with(line, "  Previous "))
+		begin_origin(report,
+			     strstr(line, "write of size") ? "written by another thread" : "read by another thread");
+	else if ((starts_with(line, "  Write of size") || starts_with(line, "  Read of size")) &&
+		 (at = strstr(line, " at ")))
+		add_detail(report, line + 2, (size_t)(at - line) - 2);
 	else if (starts_with(line, "freed by thread"))
 		begin_origin(report, "freed");
 	else if (strstr(line, "allocated by thread"))
@@ -193,7 +201,12 @@ static void parse_line(struct parsed_report *report, char *line)
 
 		kind = kind ? kind + 2 : "error";
 		report->is_ubsan = starts_with(line, SANITIZER_SUMMARY "Undefined");
-		(void)snprintf(report->kind, sizeof report->kind, "%.*s", (int)strcspn(kind, " :"), kind);
+		report->is_tsan = starts_with(line, SANITIZER_SUMMARY "Thread");
+		if (!*report->kind)
+			(void)snprintf(report->kind, sizeof report->kind, "%.*s", (int)strcspn(kind, " :"), kind);
+	} else if (starts_with(line, TSAN_WARNING)) { /* "data race (pid=2)" */
+		line += strlen(TSAN_WARNING);
+		(void)snprintf(report->kind, sizeof report->kind, "%.*s", (int)strcspn(line, "(") - 1, line);
 	} else if (strstr(line, UBSAN_ERROR)) {
 		parse_ubsan_error(report, line);
 	} else if (!*line && report->current && report->current->count) {
@@ -275,6 +288,8 @@ char *sanitizer_report_rewrite(struct incoming *input, struct texts *places)
 		input->is_notable |= LOG_REPEATED;
 	if (report.is_ubsan)
 		input->is_notable |= LOG_UBSAN;
+	if (report.is_tsan)
+		input->is_notable |= LOG_TSAN;
 	input->data = text;
 	input->size = strlen(text);
 	free(place);

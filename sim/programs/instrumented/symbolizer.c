@@ -81,8 +81,9 @@ bool trim_source_line(char *source)
 
 bool is_runtime_module(const char *module)
 {
-	static const char *const prefixes[] = {"libasan.",   "libubsan.",  "libclang_rt.", "libc.so",  "libc-",
-					       "libpthread", "libstdc++.", "ld-linux",     "turns.so", "clock.so"};
+	static const char *const prefixes[] = {"libasan.", "libubsan.", "libtsan.",   "libclang_rt.",
+					       "libc.so",  "libc-",     "libpthread", "libstdc++.",
+					       "ld-linux", "turns.so",  "clock.so"};
 
 	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
 		if (strncmp(basename(module), prefixes[i], strlen(prefixes[i])) == 0)
