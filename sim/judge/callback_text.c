@@ -147,7 +147,7 @@ struct callback_pattern received_pattern(const struct vq_notification *callback,
 		const struct vq_entry entry = callback->entries[i];
 		const uint32_t change = callback->kind == VQ_NODELIST ? entry.state : 0; /* only libquorum has any */
 
-		if (!(change & ENTRY_GONE))
+		if (entry_is_member(callback, &entry) || (callback->kind == VQ_QUORUM && !(fields & PATTERN_MEMBERS)))
 			entries[pattern.count++] = entry;
 		if (change & ENTRY_JOINED)
 			joined[pattern.joined_count++] = entry.nodeid;

@@ -21,4 +21,12 @@ void say_received(char text[512], const struct callbacks_expected *expected, con
 /* "   <- different context, quorate" */
 void say_differences(char text[512], uint32_t fields);
 
+/* The quorum callback of libvotequorum lists dead nodes too, and libquorum's nodelist those that have left. */
+static inline bool entry_is_member(const struct vq_notification *callback, const struct vq_entry *entry)
+{
+	if (callback->kind == VQ_NODELIST)
+		return !(entry->state & ENTRY_GONE);
+	return notification_is_of_libquorum(callback) || (entry->nodeid && entry->state != VQ_STATE_DEAD);
+}
+
 #endif

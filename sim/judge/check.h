@@ -88,6 +88,7 @@ enum expectation_kind {
 	EXPECTED_NO_OUTPUT,
 	EXPECTED_FENCED,
 	EXPECTED_DELAYED,
+	EXPECTED_LIBRARY,
 };
 
 /* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */

@@ -11,6 +11,7 @@
 #include "sim/judge/expect_period.h"
 #include "sim/judge/fenced_nodes.h"
 #include "sim/judge/latest_callbacks.h"
+#include "sim/judge/programs/library_fields.h"
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
@@ -135,10 +136,8 @@ static bool has_members(const struct callback_pattern *pattern, const struct vq_
 	struct vq_entry entries[VQ_PROCESSORS_MAX];
 	uint32_t count = 0;
 
-	if (came->kind != VQ_NODELIST)
-		return entries_as_set(pattern, came->entries, came->count, false);
 	for (uint32_t i = 0; i < came->count && count < VQ_PROCESSORS_MAX; i++)
-		if (!(came->entries[i].state & ENTRY_GONE))
+		if (entry_is_member(came, &came->entries[i]))
 			entries[count++] = came->entries[i];
 	return entries_as_set(pattern, entries, count, false);
 }
@@ -1021,6 +1020,8 @@ static void check_step(const struct judge *judge, const struct step *step)
 		expect_report(judge, step);
 	resources_end(judge, expect);
 	stale_end(judge, expect);
+	if (expect->fenced.at.line && !expect->fenced.nodes.count)
+		warn_of_short_exclusion(judge, EXPECT_FENCED, expect->fenced.at, NOBODY);
 	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
 		struct callback_stream *stream = stream_of(judge, judge->check->first_stream + i);
 
@@ -1048,8 +1049,10 @@ void expect_end(const struct judge *judge)
 	if (!step)
 		return;
 	refused_unexpectedly(judge);
-	if (judge->check->programs_at)
+	if (judge->check->programs_at) {
 		programs_step_end(judge, step);
+		library_fields_check(judge, &step->expect);
+	}
 	if (step->expect.at.line && step->expect.has_empty_values)
 		report_empty_values(judge, step);
 	else if (step->expect.at.line)

@@ -289,7 +289,8 @@ static bool checks_events_of(const struct scenario *scenario, uint32_t step, uin
 		for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
 			for (uint32_t i = 0; expect_key_is(key, SPAN_EVENTS | about) && i < expect_count(expect, key);
 			     i++)
-				if (expect_item_at(expect, key, i)->owner == owner)
+				if (about == ABOUT_CLUSTER ? key == EXPECT_FENCED
+							   : expect_item_at(expect, key, i)->owner == owner)
 					return true;
 		expect = is_bare_expect(scenario, ++step) ? &scenario->steps[step].expect : NULL;
 	} while (expect);
@@ -298,7 +299,9 @@ static bool checks_events_of(const struct scenario *scenario, uint32_t step, uin
 
 void warn_of_short_exclusion(const struct judge *judge, enum expect_key key, struct position at, uint32_t owner)
 {
-	const uint32_t about = expect_key_is(key, ABOUT_CLIENT) ? ABOUT_CLIENT : ABOUT_PROGRAM;
+	const uint32_t about = key == EXPECT_FENCED               ? ABOUT_CLUSTER
+			       : expect_key_is(key, ABOUT_CLIENT) ? ABOUT_CLIENT
+								  : ABOUT_PROGRAM;
 	struct verdict verdict;
 
 	if (!step_is_cut_short(judge) || checks_events_of(judge->scenario, judge->check->step + 1, about, owner) ||

@@ -32,3 +32,13 @@ uint32_t expected_client(const struct scenario *scenario, uint32_t connection, u
 			return i;
 	return connection;
 }
+
+const struct library_field library_fields[] = {
+	{"context", LIBRARY_VOTEQUORUM, 1u << VQ_NODELIST | 1u << VQ_QUORUM, PATTERN_CONTEXT},
+	{"nodes", LIBRARY_VOTEQUORUM, 1u << VQ_QUORUM, PATTERN_NODES | PATTERN_NODES_ORDERED},
+	{"joined", LIBRARY_QUORUM, 1u << VQ_NODELIST, PATTERN_JOINED},
+	{"left", LIBRARY_QUORUM, 1u << VQ_NODELIST, PATTERN_LEFT},
+	{"ring", LIBRARY_QUORUM, 1u << VQ_QUORUM, PATTERN_RING_NODEID | PATTERN_RING_SEQ},
+	{"members", LIBRARY_QUORUM, 1u << VQ_QUORUM, PATTERN_MEMBERS},
+	{0},
+};

@@ -15,4 +15,12 @@ uint32_t client_program_plus_one(const struct scenario *scenario, uint32_t clien
 /* The client by which expectations name this connection: that of its program if there is one, or else itself. */
 uint32_t expected_client(const struct scenario *scenario, uint32_t connection, uint32_t program_plus_one);
 
+/* What only one library reports in a callback. Which a program uses is known only when it runs. */
+struct library_field {
+	const char *name; /* NULL ends the table */
+	enum client_library library;
+	uint32_t kinds, given; /* a bit for each kind of callback; enum pattern_field */
+};
+extern const struct library_field library_fields[];
+
 #endif

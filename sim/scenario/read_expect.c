@@ -5,6 +5,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_fault.h"
@@ -329,25 +330,11 @@ static void read_member_entries(struct reader *reader, const struct tree *tree, 
 static void check_library(struct reader *reader, const struct fields *fields, const struct scenario_client *client,
 			  uint32_t kind)
 {
-	static const struct {
-		const char *name;
-		enum client_library library; /* that tells it */
-		uint32_t kinds;
-	} only[] = {
-		{"context", LIBRARY_VOTEQUORUM, 1u << VQ_NODELIST | 1u << VQ_QUORUM},
-		{"nodes", LIBRARY_VOTEQUORUM, 1u << VQ_QUORUM},
-		{"joined", LIBRARY_QUORUM, 1u << VQ_NODELIST},
-		{"left", LIBRARY_QUORUM, 1u << VQ_NODELIST},
-		{"ring", LIBRARY_QUORUM, 1u << VQ_QUORUM},
-		{"members", LIBRARY_QUORUM, 1u << VQ_QUORUM},
-	};
-
-	for (size_t i = 0; i < sizeof(only) / sizeof(*only); i++)
-		if (only[i].library != client->library && only[i].kinds >> kind & 1u &&
-		    field(fields, only[i].name) != NULL)
-			mistake(&reader->reading, field(fields, only[i].name)->tree->at,
-				"%s: only lib%s reports this, but client %s uses lib%s", only[i].name,
-				client_library_name(only[i].library), client->name,
+	for (const struct library_field *only = library_fields; only->name; only++)
+		if (only->library != client->library && only->kinds >> kind & 1u && field(fields, only->name) != NULL)
+			mistake(&reader->reading, field(fields, only->name)->tree->at,
+				"%s: only lib%s reports this, but client %s uses lib%s", only->name,
+				client_library_name(only->library), client->name,
 				client_library_name(client->library));
 }
 

@@ -110,6 +110,8 @@ static char *why_verdict_is_bad(const struct scenario *scenario, const struct ve
 		return text_format(
 			"has a split brain (line %u; expect 'split_brain: true' there if that is intended)",
 			scenario->steps[verdict->step].at.line);
+	if (verdict->expectation == EXPECTED_LIBRARY)
+		return text_format("has an error on line %u (%s)", verdict->at.line, verdict->came);
 	if (verdict->warning == WARNING_OUT_OF_MEMORY)
 		return text_format("has a program that runs out of memory");
 	if (verdict->kind != VERDICT_EXPECTATION || !is_of_property(scenario, verdict))
