@@ -73,9 +73,10 @@ static bool read_reported(struct backend_program *program, const struct process_
 {
 	bool has_read;
 
-	program->activity.origin = processes_find_origin(program, report->pid);
+	if (report->action != ACTION_FINDS_OUTPUT)
+		program->activity.origin = processes_find_origin(program, report->pid);
 	has_read = report->action == ACTION_LOGS && program->log && program_log_receive(program->log);
-	for (uint32_t i = 0; report->action == ACTION_WRITES && i <= program->earlier_count; i++)
+	for (uint32_t i = 0; report->action != ACTION_LOGS && i <= program->earlier_count; i++)
 		has_read |= process_read_level(pipes_of(program, i), report->output, report->value, activity_add_line,
 					       program);
 	program->activity.origin = (struct line_origin){0};

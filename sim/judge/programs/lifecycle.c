@@ -164,9 +164,9 @@ static void note_process_end(const struct judge *judge, struct instance_record *
 	const struct process_tree *tree = &record->tree;
 	const struct process_record *ended = &tree->processes[event->process];
 	const uint64_t own = process_mask(event->process);
-	const uint32_t status = event->status == PROCESS_STATUS_UNKNOWN && record->is_terminated
-					? 128 + record->signal
-					: event->status;
+	const bool was_signalled = record->signal && record->signal != SIGSTOP && record->signal != SIGCONT;
+	const uint32_t status =
+		event->status == PROCESS_STATUS_UNKNOWN && was_signalled ? 128 + record->signal : event->status;
 	const bool is_named = judge->scenario->programs[judge->seen->context].name != NULL;
 	const bool is_tool = judge->seen->time_ns - ended->started_ns <= PIPELINE_LAG_NS;
 	const bool is_detached = is_named && !ended->parent &&

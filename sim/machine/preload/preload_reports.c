@@ -36,14 +36,16 @@ static bool measure_pipe(int fd, struct process_report *report)
 	return report->output && ioctl(fd, FIONREAD, &report->value) == 0 && report->value;
 }
 
-/* Some functions of glibc write without passing this library. What is in another pipe now was written earlier. */
+/* Some functions of glibc write without passing this library. What is in another pipe now precedes this call. */
 static void report_other_pipes(uint32_t inode)
 {
 	struct process_report report;
 
 	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
-		if (measure_pipe(fd, &report) && report.output != inode)
+		if (measure_pipe(fd, &report) && report.output != inode) {
+			report.action = ACTION_FINDS_OUTPUT;
 			push_own_report(&report);
+		}
 }
 
 static bool is_log_socket(int fd)

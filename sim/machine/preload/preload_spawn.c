@@ -77,9 +77,29 @@ static void after_fork_in_child(void)
 	report_process(ACTION_FORKED, parent_pid);
 }
 
+static _Thread_local bool is_in_daemon;
+
+/* The parent in daemon() exits by an internal call. */
+static void after_fork_in_parent(void)
+{
+	count_spawn();
+	if (is_in_daemon)
+		report_process(ACTION_ENDS, 0);
+}
+
+EXPORT int daemon(int keeps_directory, int keeps_streams)
+{
+	int result;
+
+	is_in_daemon = true;
+	result = REAL(daemon)(keeps_directory, keeps_streams);
+	is_in_daemon = false;
+	return result;
+}
+
 void register_fork_handlers(void)
 {
-	pthread_atfork(before_fork, count_spawn, after_fork_in_child);
+	pthread_atfork(before_fork, after_fork_in_parent, after_fork_in_child);
 }
 
 /* A child that shared its parent's memory would share its slot too. */
