@@ -16,13 +16,14 @@ needs_quorum:
     needs_quorum: {program: p, from: serving, until: suspended, within: 5s}
   steps: [run: p, wait: 5s, stop: [2, 3], wait: 4s]
   due: [run: p, wait: 5s, stop: [2, 3], wait: 6s]
-resumes:
+resumes: &resumes
   needs: programs
   with:
     programs: *serves
     needs_quorum: {program: p, from: serving, until: suspended, within: 5s, resumes: true}
   steps: [run: p, stop: 3, wait: 6s]
-  due: [run: p, wait: 6s]
+  due: [run: p, wait: 6s, stop: [2, 3], wait: 6s]
+resumes without a loss: {<<: *resumes, steps: [run: p, wait: 6s, stop: [2, 3], wait: 4s]}
 progress:
   needs: programs
   with:
@@ -36,11 +37,12 @@ never:
   warning: program-not-started
   steps: [wait: 1s]
   due: [run: p, wait: 1s]
-client_rules:
+client_rules: &rules
   needs: programs
   with: {programs: {p: {node: 1, run: corosync-quorumtool -m, client_rules: 10s}}}
   steps: [run: p, stop: 3, wait: 5s]
   due: [run: p, stop: 3, wait: 12s]
+client_rules after idle time: {<<: *rules, steps: [run: p, wait: 1m, stop: 3, wait: 5s]}
 always:
   with: {steps: [start: all], always: {quorate: true}}
   steps: []
@@ -57,6 +59,11 @@ output_exclude:
   with: {programs: {p: {node: 1, run: echo fine}}}
   steps: [&silent {wait: 1s, expect: {output_exclude: {p: [panic]}}}, run: p, wait: 1s]
   due: [run: p, *silent]
+output_exclude of a closed output:
+  needs: programs
+  with: {programs: {p: {node: 1, run: sleep 5; exec sleep 99 >/dev/null 2>&1}}}
+  steps: [run: p, wait: 6s, *silent]
+  due: [run: p, *silent]
 away: &pacemaker
   needs: pacemaker
   with: {cluster: {nodes: 2}, pacemaker: {cib: cib.xml, agents: stand-ins}, steps: [start: 1]}
@@ -64,3 +71,4 @@ away: &pacemaker
   due: [start: 2, *away]
 never_twice: {<<: *pacemaker, steps: [&twice {wait: 1s, expect: {never_twice: [r]}}], due: [start: 2, *twice]}
 never_stale: {<<: *pacemaker, steps: [&stale {wait: 1s, expect: {never_stale: [data]}}], due: [start: 2, *stale]}
+fenced: {<<: *pacemaker, steps: [start: 2, &unfenced {isolate: 2, expect: {fenced: []}}, {wait: 20s, after: 1s}], due: [start: 2, *unfenced]}
