@@ -2438,7 +2438,7 @@ mappings:
       output_exclude:
         value: "{name: [text]} | [text]"
         label: mapping of programs to lists of texts, or a list
-        description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees. A bare list refers to the step's own command."
+        description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees. The list of name@node replaces that of name on this node: repeat the texts that both need. A bare list refers to the step's own command."
         examples: [{agent: [panic]}]
         group: Real programs
       exit:
