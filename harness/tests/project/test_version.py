@@ -1,6 +1,7 @@
 """A release has a plain version; any other build names its commit."""
 
-import shutil
+import pathlib
+import re
 import subprocess
 
 import pytest
@@ -14,7 +15,7 @@ def git(tree, *arguments):
 
 
 def version(tree):
-    done = subprocess.run(["harness/make/version.sh", "7.0.0"], cwd=tree, capture_output=True, text=True, check=True)
+    done = subprocess.run(["sh", "harness/make/version.sh", "7.0.0"], cwd=tree, capture_output=True, text=True, check=True)
     assert done.stderr == ""
     return done.stdout.strip()
 
@@ -25,7 +26,9 @@ def release(tmp_path):
     (tree / "harness/make").mkdir(parents=True)
     git(tree, "init", "-q")
     for name in ("version.sh", ".gitattributes", "release.mk"):
-        shutil.copy(f"{ROOT}/harness/make/{name}", tree / "harness/make")
+        text = pathlib.Path(ROOT, "harness/make", name).read_text()
+        # These sources may be an archive themselves.
+        (tree / "harness/make" / name).write_text(re.sub("archived='[0-9a-f]+'", "archived='$Format:%H$'", text))
         git(tree, "add", ".")
         git(tree, "commit", "-qm", name)
     return tree
