@@ -20,13 +20,8 @@ static bool add_range(struct counter_layout *layout, uint64_t address, uint64_t 
 
 /* ---- gcc ----
  *
- * Each object file has a struct gcov_info in .data, which is found by its content, so a stripped file will do. It has
- * one merge function for each kind of counter, of which gcc's versions know 8 to 10. The number of functions and the
- * address of their table follow.
+ * Each object file has a struct gcov_info in .data, which is found by its content, so a stripped file will do.
  */
-
-enum { INFO_STAMP = 16, INFO_PATH = 24, INFO_MERGERS = 32, MERGERS_MIN = 8, MERGERS_MAX = 12 };
-enum { FUNCTION_OWNER = 0, FUNCTION_ID = 8, FUNCTION_CFG_CHECKSUM = 16, FUNCTION_ARC_COUNT = 24, FUNCTION_ARCS = 32 };
 
 /* 0: the linker has kept another object's copy of this function. */
 static uint64_t function_at(const struct elf_file *elf, const struct gcov_object *object, uint32_t index)

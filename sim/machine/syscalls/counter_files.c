@@ -14,6 +14,7 @@
 
 struct counter_region {
 	char *data;
+	uint64_t initialized_end;           /* the address at which .data ends */
 	struct counter_file_header *header; /* the first page of its file */
 	char *copy;                         /* during a fork: the child's header and data */
 };
@@ -71,7 +72,7 @@ static bool move_over(char *copy, char *data, uint64_t size)
 	return !is_error(K(mremap, copy + COUNTER_PAGE_BYTES, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, data));
 }
 
-static void add_region(const char *module, uint64_t bias, uint64_t address, uint64_t size)
+static void add_region(const char *module, uint64_t bias, uint64_t address, uint64_t size, uint64_t initialized_end)
 {
 	char *data = (char *)(bias + address),
 	     *copy = region_count < REGIONS_MAX ? map_new_file(COUNTER_PAGE_BYTES + size) : NULL;
@@ -85,7 +86,8 @@ static void add_region(const char *module, uint64_t bias, uint64_t address, uint
 	copy_nonzero(copy + COUNTER_PAGE_BYTES, data, size);
 	if (!move_over(copy, data, size))
 		die("cannot map the file of the coverage counters");
-	regions[region_count++] = (struct counter_region){.data = data, .header = header};
+	regions[region_count++] =
+		(struct counter_region){.data = data, .initialized_end = bias + initialized_end, .header = header};
 }
 
 /* ---- finding the instrumented modules ---- */
@@ -159,7 +161,7 @@ static void inspect_mapping(uint64_t start, uint64_t end, uint64_t offset, const
 	if (section_end(&found.llvm_counters) > last)
 		last = section_end(&found.llvm_counters);
 	add_region(path, bias, first->sh_addr & ~PAGE_MASK,
-		   ((last + PAGE_MASK) & ~PAGE_MASK) - (first->sh_addr & ~PAGE_MASK));
+		   ((last + PAGE_MASK) & ~PAGE_MASK) - (first->sh_addr & ~PAGE_MASK), section_end(first));
 }
 
 /* Also skips the separator after the number. */
@@ -272,6 +274,43 @@ void counter_files_before_fork(void)
 	}
 }
 
+/* NULL: they are not all in the region. */
+static uint64_t *words_at(const struct counter_region *region, uint64_t address, uint64_t count)
+{
+	const uint64_t offset = address - (uint64_t)region->data, size = region->header->size;
+
+	return offset % 8 == 0 && offset < size && count <= (size - offset) / 8 ? (uint64_t *)address : NULL;
+}
+
+/* `fields` may be the number of an object's functions and their table. If so, each function points back to `info`. */
+static void clear_arcs(const struct counter_region *region, uint64_t info, const uint64_t *fields)
+{
+	const uint64_t *table = fields ? words_at(region, fields[1], fields[0]) : NULL;
+
+	for (uint64_t i = 0; table && i < fields[0]; i++) {
+		const uint64_t *function = words_at(region, table[i], FUNCTION_ARCS / 8 + 1);
+		uint64_t count, *arcs;
+
+		if (!function || function[FUNCTION_OWNER / 8] != info)
+			continue;
+		count = (uint32_t)function[FUNCTION_ARC_COUNT / 8];
+		arcs = words_at(region, function[FUNCTION_ARCS / 8], count);
+		if (arcs)
+			memset(arcs, 0, count * sizeof *arcs);
+	}
+}
+
+/* The parent's file keeps what ran before the fork. gcc does the same for fork(), but not for daemon() and its like. */
+static void clear_gcov_counters(const struct counter_region *region)
+{
+	for (uint64_t info = (uint64_t)region->data; info + 8 <= region->initialized_end; info += 8) {
+		if (!is_gcov_version(*(const uint64_t *)info))
+			continue;
+		for (uint64_t mergers = MERGERS_MIN; mergers <= MERGERS_MAX; mergers++)
+			clear_arcs(region, info, words_at(region, info + INFO_MERGERS + 8 * mergers, 2));
+	}
+}
+
 void counter_files_after_fork(long result)
 {
 	for (uint32_t i = 0; i < region_count; i++) {
@@ -286,5 +325,6 @@ void counter_files_after_fork(long result)
 			die("cannot map the file of the coverage counters");
 		K(munmap, region->header, COUNTER_PAGE_BYTES);
 		region->header = (struct counter_file_header *)(void *)region->copy;
+		clear_gcov_counters(region);
 	}
 }

@@ -21,6 +21,13 @@ struct counter_file_header {
 	char module[COUNTER_PAGE_BYTES - 16];
 };
 
+/*
+ * Offsets in gcc's struct gcov_info, and in its struct gcov_fn_info. The former has one merge function for each kind of
+ * counter, of which gcc's versions know 8 to 10. The number of functions and the address of their table follow.
+ */
+enum { INFO_STAMP = 16, INFO_PATH = 24, INFO_MERGERS = 32, MERGERS_MIN = 8, MERGERS_MAX = 12 };
+enum { FUNCTION_OWNER = 0, FUNCTION_ID = 8, FUNCTION_CFG_CHECKSUM = 16, FUNCTION_ARC_COUNT = 24, FUNCTION_ARCS = 32 };
+
 /* Could this word start one of gcc's struct gcov_info? It holds a version such as "B22*" (12.2), then padding. */
 static inline bool is_gcov_version(uint64_t word)
 {
