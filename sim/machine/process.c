@@ -114,7 +114,7 @@ static void set_environment(const struct process_plan *plan, const struct machin
 	free(path);
 	for (size_t i = 0; plan->variables && plan->variables[i]; i++)
 		putenv((char *)plan->variables[i]);
-	runtime_options_set(machine->node, plan->origin);
+	runtime_options_set(machine->node, plan->origin, uses_interception);
 	old_preload = getenv("LD_PRELOAD");
 	snprintf(value, sizeof value, "%s/%s%s%s", nodes_run_directory(),
 		 uses_interception ? SHARED_LIBRARY : PRELOAD_LIBRARY, old_preload && *old_preload ? ":" : "",

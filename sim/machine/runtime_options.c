@@ -31,9 +31,12 @@ static bool collects_counters(void)
 	return exists;
 }
 
-void runtime_options_set(uint32_t node, enum process_origin origin)
+void runtime_options_set(uint32_t node, enum process_origin origin, bool is_intercepted)
 {
 	const bool is_corosync = origin != ORIGIN_PROGRAM;
+	const bool overrides_user = is_corosync || collects_counters();
+	/* The sink needs interception. Any user can write here, and it is removed after the run. */
+	char *gcov_scratch = text_format("%s/" SANITIZER_DIRECTORY "/.gcov-%u", nodes_run_directory(), node);
 	char *log_prefix = text_format("%s/" SANITIZER_DIRECTORY "/%u-%d-", nodes_run_directory(), node, origin);
 
 	/* corosync's own handler of SIGSEGV would hide the stack. */
@@ -42,9 +45,8 @@ void runtime_options_set(uint32_t node, enum process_origin origin)
 	set_options("UBSAN_OPTIONS", "print_stacktrace=1", "report_error_type=1", log_prefix);
 	set_options("TSAN_OPTIONS", "", "", log_prefix);
 	free(log_prefix);
-	if (!is_corosync && !collects_counters())
-		return;
 	/* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
-	setenv("GCOV_PREFIX", GCOV_SINK, 1);
-	setenv("LLVM_PROFILE_FILE", "/dev/null", 1);
+	setenv("GCOV_PREFIX", is_intercepted ? GCOV_SINK : gcov_scratch, overrides_user);
+	free(gcov_scratch);
+	setenv("LLVM_PROFILE_FILE", "/dev/null", overrides_user);
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_MACHINE_RUNTIME_OPTIONS_H
 #define SIM_MACHINE_RUNTIME_OPTIONS_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* In the run directory. A sanitizer writes to the file NODE-ORIGIN-SANITIZER.PROGRAM.PID there. */
@@ -16,6 +17,6 @@ enum process_origin {
 };
 
 /* Called in a new process. */
-void runtime_options_set(uint32_t node, enum process_origin origin);
+void runtime_options_set(uint32_t node, enum process_origin origin, bool is_intercepted);
 
 #endif
