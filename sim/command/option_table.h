@@ -13,7 +13,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 6, or 7 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 7, or 8 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -55,6 +55,9 @@ COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails
 	"find the smallest scenario that still fails for the same reason")
 COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node",
 	"run a scenario with your own program on one node")
+COMMAND(COVERAGE, coverage, "INPUT...", "add up the coverage of several runs and of unit tests",
+	"add up coverage, and check the sum against thresholds; each INPUT is a directory of --coverage or "
+	"--votesim-coverage, or an lcov tracefile")
 GROUP(PROBE, "Search for failures, without writing scenarios:")
 COMMAND(PROBE, probe, "[CONF] -- PROGRAM [ARG...]", "test your client program: does it cope with every event and error?",
 	"test a client of libvotequorum or libquorum: observe its calls, then put it through every situation, race, error and "
@@ -118,13 +121,16 @@ TITLE(ORDER, RUN, "Order of events:")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,
 	"randomise the order of events; the same number or text always gives the same order")
 OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), 4, RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
+OPTION(SUM_OUTPUT, "output", 'o', TEXT("DIR"), 8, COVERAGE, "write the sum to DIR: the same files as --coverage writes")
+OPTION(SUM_QUIET, "quiet", 'q', NOTHING, 8, COVERAGE, "print only the leading figures")
+OPTION(SUM_VERBOSE, "verbose", 'v', NOTHING, 8, COVERAGE, "print all figures")
 TITLE(REPORTS, RUN | PROBE, "Reports (missing directories are created):")
-OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
+OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN | PROBE | COVERAGE, NULL)
 OPTION(JSON, "json", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
 OPTION(TAP, "tap", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
-OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN | PROBE, "write the results in this format ('-': standard output)")
-OPTION(GITHUB, "github", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
-OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN | PROBE,
+OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN | PROBE | COVERAGE, "write the results in this format ('-': standard output)")
+OPTION(GITHUB, "github", 0, TEXT("FILE"), 1, RUN | PROBE | COVERAGE, NULL)
+OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN | PROBE | COVERAGE,
 	"write failures as annotations of the scenario's lines: GitHub workflow commands, or a GitLab code quality "
 	"report")
 OPTION(REPORT, "report", 0, TEXT("DIR"), 1, RUN | PROBE,
@@ -136,8 +142,10 @@ TITLE(COVERAGE, RUN | PROBE, "Coverage:")
 OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN | PROBE,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
 	"scenarios; also the lines and branches of an instrumented corosync or program")
-OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN | PROBE,
-	"fail if coverage is lower; kinds: lines, branches, program, flags, CURRENT, CHANGES, CHANGES_ONLY, rules, ...")
+OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN | PROBE | COVERAGE,
+	"fail if coverage is lower; kinds: lines, branches, functions, program, flags, CURRENT, CHANGES, CHANGES_ONLY, rules, ...")
+OPTION(COVERAGE_EXCLUDE, "coverage-exclude", 0, TEXT("PATTERN"), 8, RUN | PROBE | EXEC | EXPLORE | SWARM | CAMPAIGN | COVERAGE,
+	"leave out the sources whose path in the coverage report matches, such as 'third_party/*'; may be repeated")
 TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL_CORE, "real-core", 0, MAYBE_TEXT("PROGRAM"), 5, RUN | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN | BENCH,
 	"run corosync's own votequorum on every simulated node, under all rules: the installed one, or your own build")

@@ -305,9 +305,10 @@ static int check_built(const char *dashes, const char *name)
 /* Each of these adds to what it was given before, or refuses a second value. */
 static bool is_repeatable(enum command command, enum option_id option)
 {
-	static const enum option_id options[] = {OPTION_SKIP_TAG, OPTION_TAG,   OPTION_RUN_SEEDS, OPTION_COVERAGE_MIN,
-						 OPTION_SHARE,    OPTION_KNOWN, OPTION_IGNORE,    OPTION_FAULT,
-						 OPTION_CONF,     OPTION_TRY,   OPTION_TELL,      OPTION_COMMANDS};
+	static const enum option_id options[] = {
+		OPTION_SKIP_TAG, OPTION_TAG,      OPTION_RUN_SEEDS,       OPTION_COVERAGE_MIN, OPTION_SHARE,
+		OPTION_KNOWN,    OPTION_IGNORE,   OPTION_FAULT,           OPTION_CONF,         OPTION_TRY,
+		OPTION_TELL,     OPTION_COMMANDS, OPTION_COVERAGE_EXCLUDE};
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
 		if (options[i] == option)
@@ -355,6 +356,9 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 		if (status == 0 && (given.option == OPTION_TIME || given.option == OPTION_SPEED))
 			is_time_running = given.text && strcmp(given.text, "running") == 0;
 	}
+	if (status == 0 && values[OPTION_COVERAGE_EXCLUDE] && command != COMMAND_COVERAGE &&
+	    !values[OPTION_COVERAGE] && !values[OPTION_CODE_COVERAGE] && !values[OPTION_COVERAGE_MIN])
+		return usage_error("--coverage-exclude requires --coverage DIR");
 	if (status == 0 && has_daemons && is_time_running)
 		return usage_error("--real does not work with --time running: use --time still or --speed");
 	if (status == 0 && has_daemons)

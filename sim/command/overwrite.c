@@ -33,6 +33,9 @@ static const struct {
 	{OPTION_REPORT, CONTENT_OTHER, "index.html"},
 	{OPTION_COVERAGE, CONTENT_OTHER, "coverage.html"},
 	{OPTION_COVERAGE, CONTENT_OTHER, "coverage.json"},
+	{OPTION_SUM_OUTPUT, CONTENT_OTHER, "coverage.html"},
+	{OPTION_SUM_OUTPUT, CONTENT_OTHER, "coverage.json"},
+	{OPTION_SUM_OUTPUT, CONTENT_OTHER, "lcov.info"},
 };
 #define OUTPUT_COUNT (sizeof outputs / sizeof *outputs)
 

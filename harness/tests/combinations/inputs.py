@@ -95,6 +95,7 @@ INPUTS = {
     "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 0, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],
     "exec": [given("passing", "pass.yaml", 0, ("true",), node="1"), given("failing", "fail.yaml", 1, ("true",), node="1")],
+    "coverage": [given("passing", "covered", 0), given("invalid", "empty.log", 2)],
     # A client that crashes at once gets a single scenario, which keeps this short.
     "probe": [given("failing", "", 1, ("/usr/bin/python3", "-S", "crashes.py")), given("invalid", "", 2, ("true",))],
     "explore": [given("passing", "three.conf", 0, depth="1"), given("failing", "tie.yaml", 1, depth="2")],
@@ -125,3 +126,4 @@ def write_all(directory: pathlib.Path, run: Votesim) -> None:
     assert run("run", "one-node.yaml", "--trace", "one-node.trace").returncode == 0
     (directory / "wrong.trace").write_text((directory / "one-node.trace").read_text().replace('"quorate":1', '"quorate":0'))
     assert run("swarm", "pass.conf", "--runs=20", "--findings=pass.findings").returncode == 0
+    assert run("run", "pass.yaml", "--coverage=covered").returncode == 0

@@ -107,5 +107,5 @@ def test_the_summaries_begin_with_the_program(program, caller, tmp_path):
     done = run(program, tmp_path, {"app": {"node": 1, "run": [caller, "initialize", "trackstart", "listen"]}}, SPLIT,
                "--coverage", "out", "--markdown", "summary.md", "--report", "report")
     assert done.returncode == 0, done.stdout + done.stderr
-    rows = (tmp_path / "summary.md").read_text().partition("### Coverage\n")[2].splitlines()[3:5]
-    assert [row.split(" | ")[0] for row in rows] == ["| program app", "| flags"] and "| 5 of 24 |" in rows[0]
+    rows = (tmp_path / "summary.md").read_text().partition("### Coverage\n")[2].strip().split("\n\n")[0].splitlines()[2:]
+    assert [row.split(" | ")[0] for row in rows] == ["| program app"] and "| 5 of 24 |" in rows[0]

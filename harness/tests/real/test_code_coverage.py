@@ -158,7 +158,7 @@ def test_counts_equal_those_of_gcov(program, tmp_path):
     subprocess.run(["lcov", "-q", "--rc", "lcov_branch_coverage=1", "-c", "-d", ".", "-o", "native.info"], cwd=tmp_path, check=True)
     done = votesim(program, "exec", "s.yaml", "--node", "1", "--wait", "--coverage", "out", "--", "./sum", cwd=tmp_path)
     assert done.returncode == 0 and "code coverage" in done.stderr and done.stdout == "", done.stderr
-    native, ours = (sorted(re.findall(r"^(?:BR)?DA:.*", (tmp_path / name).read_text(encoding="utf-8"), re.MULTILINE))
+    native, ours = (sorted(re.findall(r"^(?:BRDA|DA|FN|FNDA):.*", (tmp_path / name).read_text(encoding="utf-8"), re.MULTILINE))
                     for name in ("native.info", "out/lcov.info"))
     assert ours == native and len(ours) > 10
 
@@ -216,3 +216,24 @@ def test_a_plain_build_is_told_how_to_instrument(program, tmp_path):
     assert done.returncode == 0 and "code coverage: no instrumented code ran: build corosync or your program with gcc --coverage" in done.stdout
     done = votesim(program, "exec", "s.yaml", "--node", "1", "--coverage", "out", "--", "true", cwd=tmp_path)
     assert done.returncode == 2 and "--coverage: no instrumented code ran" in done.stderr
+
+
+@pytest.mark.parametrize("flags", ["", pytest.param("-O2 -no-pie", marks=pytest.mark.full)])
+def test_lines_before_daemon_count_once_and_marked_lines_not_at_all(program, tmp_path, flags):
+    (tmp_path / "d.c").write_text("#include <unistd.h>\nint main(void) {\nif (daemon(1, 1))\nreturn 1; // LCOV_EXCL_LINE\nreturn sleep(0);\n}\n")
+    (tmp_path / "other.c").write_text(PLUGIN)
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, wait: 1s]\n")
+    compile_c(tmp_path, f"{GCC} {flags}", "-o", "d", "d.c", "other.c")
+    done = votesim(program, "exec", "s.yaml", "--node=1", "--coverage=out", "--coverage-exclude=other.c", "--", "./d", cwd=tmp_path)
+    assert re.findall(r"^(?:FN)?DA:(.*)", (tmp_path / "out/lcov.info").read_text(), re.M) == ["1,main", "2,1", "3,1", "5,1"], done.stderr
+
+
+@pytest.mark.parametrize("time", ["still", "running"])
+def test_an_earlier_build_leaves_nothing_that_changes_a_verdict(program, tmp_path, time):
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps:\n- start: all\n- run: {node: 1, command: ./tool}\n"
+                                     "  expect: {exit: 0, output_exclude: [profiling]}\n")
+    for body in ("", "if (count > 5) return 1;"):
+        (tmp_path / "tool.c").write_text(f"int main(int count, char **arguments) {{ {body} }}\n")
+        compile_c(tmp_path, GCC, "-o", "tool", "tool.c")
+        done = votesim(program, "run", "--programs", f"--time={time}", "s.yaml", cwd=tmp_path)
+        assert done.returncode == 0 and not list(tmp_path.glob("*.gcda")), done.stderr

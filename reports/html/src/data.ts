@@ -138,7 +138,7 @@ interface Data {
     failures?: { id: string; message: string }[];
   };
   expectations: number;
-  coverage: { name: string; meaning: string; covered: number; all: number; permille: number }[];
+  coverage: { name: string; meaning: string; covered: number; all: number; permille: number; required: number }[];
   coverage_link: string | null;
   /** by run: the command that reproduces it */
   commands: string[];

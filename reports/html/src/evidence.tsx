@@ -95,7 +95,7 @@ export function Evidence() {
           </p>
         )}
         <ul class="figures">
-          {data.coverage.map(({ name, meaning, covered, all, permille }, i) => (
+          {data.coverage.map(({ name, meaning, covered, all, permille, required }, i) => (
             <li key={i} title={meaning}>
               {name}
               <progress aria-label={name} max={all} value={covered} />
@@ -103,6 +103,11 @@ export function Evidence() {
               <small>
                 {covered} of {all}
               </small>
+              {required > 0 && (
+                <b class="threshold">
+                  threshold {percent(required)}: {permille < required ? "missed" : "met"}
+                </b>
+              )}
             </li>
           ))}
         </ul>

@@ -9,9 +9,10 @@
 #include "sim/command/output.h"
 #include "sim/counters/counter_layout.h"
 #include "sim/counters/program_modules.h"
-#include "sim/machine/syscalls/counter_files.h"
 #include "sim/report/code/compiler_tools.h"
+#include "sim/report/code/exclusions.h"
 #include "sim/report/code/source_formats.h"
+#include "sim/report/code/source_manifest.h"
 #include "sim/stage/core_choice.h"
 
 #define WHY_SIZE (PATH_MAX + 256)
@@ -19,12 +20,24 @@
 	"no instrumented code ran: build corosync or your program with gcc --coverage, or with clang " \
 	"-fprofile-instr-generate -fcoverage-mapping"
 
+static const char **excluded_patterns;
+static uint32_t excluded_pattern_count;
+
 static int module_error(const char *module, const char *why)
 {
 	return input_error("votesim: --coverage: %s: %s", module, why);
 }
 
 /* ---- before the runs ---- */
+
+int code_coverage_add_exclusion(const char *pattern)
+{
+	if (!*pattern)
+		return usage_error("--coverage-exclude expects a pattern, such as 'third_party/*', not ''");
+	excluded_patterns = doubled(excluded_patterns, excluded_pattern_count, sizeof *excluded_patterns);
+	excluded_patterns[excluded_pattern_count++] = pattern;
+	return 0;
+}
 
 /* Of a shell command, any word may name a program. */
 static void add_modules_of_command(struct texts *modules, const char *directory, const char *const *arguments)
@@ -223,8 +236,15 @@ static int read_modules(struct code_coverage *coverage)
 	if (has_scratch)
 		(void)rmdir(scratch);
 	free(scratch);
-	source_coverage_finish(&coverage->sources);
 	return status;
+}
+
+void code_coverage_exclude(struct code_coverage *coverage)
+{
+	source_coverage_finish(&coverage->sources);
+	for (uint32_t i = 0; i < coverage->sources.file_count; i++)
+		covered_file_identify(&coverage->sources.files[i]);
+	source_coverage_exclude(&coverage->sources, excluded_patterns, excluded_pattern_count, stderr);
 }
 
 static int write_summary_file(const struct code_coverage *coverage, const char *name,
@@ -241,30 +261,37 @@ static int write_summary_file(const struct code_coverage *coverage, const char *
 	return status;
 }
 
+/* The index follows the last source. */
 static int write_source_page(const struct code_coverage *coverage, uint32_t index)
 {
-	char *name = source_page_name(&coverage->sources, index);
+	const bool is_index = index == coverage->sources.file_count;
+	char *name = is_index ? text_copy(SOURCE_INDEX_PAGE) : source_page_name(&coverage->sources, index);
 	char *path = text_format("%s/code/%s", coverage->directory, name);
 	FILE *file = output_open(path);
 	int status;
 
-	if (file)
-		source_coverage_write_page(file, &coverage->sources, index);
+	if (file && is_index)
+		source_coverage_write_index(file, &coverage->sources, coverage->is_optional);
+	else if (file)
+		source_coverage_write_page(file, &coverage->sources, index, coverage->is_optional);
 	status = file ? output_close(file, path) : cannot_write(path);
 	free(path);
 	free(name);
 	return status;
 }
 
-static int write_reports(const struct code_coverage *coverage)
+int code_coverage_write_sources(const struct code_coverage *coverage)
 {
-	int status = write_summary_file(coverage, "cobertura.xml", source_coverage_write_cobertura);
+	int status;
 
+	if (!coverage->directory || !source_coverage_all_files(&coverage->sources))
+		return 0;
+	status = write_summary_file(coverage, "cobertura.xml", source_coverage_write_cobertura);
 	if (status == 0)
 		status = write_summary_file(coverage, "lcov.info", source_coverage_write_lcov);
 	if (status == 0)
-		status = write_summary_file(coverage, CODE_COVERAGE_PAGE, source_coverage_write_index);
-	for (uint32_t i = 0; i < coverage->sources.file_count && status == 0; i++)
+		status = write_summary_file(coverage, SOURCE_MANIFEST, source_manifest_write);
+	for (uint32_t i = 0; i <= coverage->sources.file_count && status == 0; i++)
 		status = write_source_page(coverage, i);
 	return status;
 }
@@ -276,26 +303,20 @@ int code_coverage_write(struct code_coverage *coverage)
 	if (!coverage->is_open || !coverage->counters.module_count)
 		return code_coverage_require(coverage);
 	status = read_modules(coverage);
-	return coverage->directory && coverage->sources.file_count && write_reports(coverage) != 0 ? EXIT_USAGE
-												   : status;
+	code_coverage_exclude(coverage);
+	return code_coverage_write_sources(coverage) != 0 ? EXIT_USAGE : status;
 }
 
 void code_coverage_print(const struct code_coverage *coverage, FILE *to)
 {
-	if (coverage->sources.file_count)
+	if (source_coverage_all_files(&coverage->sources))
 		source_coverage_print(to, &coverage->sources);
 	if (coverage->sources.file_count && coverage->directory)
-		print_escaped_line(
-			to, "each line: %s/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info",
-			coverage->directory);
+		print_escaped_line(to, "each line: %s/%s; for CI servers: cobertura.xml and lcov.info",
+				   coverage->directory, coverage->is_optional ? "coverage.html" : CODE_COVERAGE_PAGE);
+	source_coverage_print_functions(to, &coverage->sources);
 	if (coverage->is_open && coverage->is_optional && !coverage->counters.module_count)
 		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
-}
-
-void code_coverage_discard_own_files(void)
-{
-	setenv("GCOV_PREFIX", GCOV_SINK, 0);
-	setenv("LLVM_PROFILE_FILE", "/dev/null", 0);
 }
 
 void code_coverage_close(struct code_coverage *coverage, FILE *to)

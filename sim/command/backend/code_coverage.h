@@ -15,7 +15,7 @@
 
 struct code_coverage {
 	const char *directory; /* NULL: --coverage was not given */
-	bool is_optional;      /* the command has other coverage to report, so it does without instrumented code */
+	bool is_optional;      /* the command writes coverage.html too, so it does without instrumented code */
 	bool has_minimum;      /* --coverage-min needs the figures, even without a directory */
 	bool is_open;
 	struct code_counters counters;
@@ -24,6 +24,8 @@ struct code_coverage {
 	struct source_coverage sources; /* set by code_coverage_write() */
 };
 
+/* --coverage-exclude, which holds for the whole process. The pattern must stay valid. */
+int code_coverage_add_exclusion(const char *pattern);
 /* Before the runs: checks that the needed tools exist, and makes the runs collect their counters. */
 int code_coverage_open(struct code_coverage *coverage, struct live_settings *live, const struct scenario *const *runs,
 		       uint32_t count);
@@ -37,10 +39,11 @@ int code_coverage_refuse(const struct code_coverage *coverage);
 int code_coverage_require(const struct code_coverage *coverage);
 /* After the runs: writes the reports. */
 int code_coverage_write(struct code_coverage *coverage);
+/* Its last two steps, for sources that were read from earlier reports. */
+void code_coverage_exclude(struct code_coverage *coverage);
+int code_coverage_write_sources(const struct code_coverage *coverage);
 /* Prints the summary. */
 void code_coverage_print(const struct code_coverage *coverage, FILE *to);
-/* Keeps the programs of later runs from writing their own .gcda or .profraw files, unless the user has chosen a place. */
-void code_coverage_discard_own_files(void);
 /* Prints the summary, unless `to` is NULL, and frees everything. */
 void code_coverage_close(struct code_coverage *coverage, FILE *to);
 /* Both of these, for a command that would end with `status`. Returns its final status. */

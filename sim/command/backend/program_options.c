@@ -78,6 +78,8 @@ int parse_program_option(struct program_options *options, const struct option_gi
 	case OPTION_CODE_COVERAGE:
 		options->coverage.directory = given->text;
 		return 0;
+	case OPTION_COVERAGE_EXCLUDE:
+		return code_coverage_add_exclusion(given->text);
 	case OPTION_SHARE:
 		return parse_share(given->text);
 	case OPTION_PACEMAKER:

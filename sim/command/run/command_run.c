@@ -98,8 +98,9 @@ static int take_minimum(struct run_command *command, const char *text)
 
 	if (coverage_minimum_read(&command->coverage.minimum, text, message, sizeof message) != 0)
 		return usage_error("--coverage-min: %s", message);
-	command->programs.coverage.has_minimum =
-		command->coverage.minimum.asked[COVERAGE_LINES] || command->coverage.minimum.asked[COVERAGE_BRANCHES];
+	command->programs.coverage.has_minimum = command->coverage.minimum.asked[COVERAGE_LINES] ||
+						 command->coverage.minimum.asked[COVERAGE_BRANCHES] ||
+						 command->coverage.minimum.asked[COVERAGE_FUNCTIONS];
 	command->programs.coverage.is_optional = true;
 	run_watch(&command->options, &coverage_watcher, NULL);
 	return 0;
@@ -390,8 +391,9 @@ static int open_outputs(struct run_command *command)
 
 static struct coverage_places coverage_places_of(const struct run_command *command)
 {
-	return (struct coverage_places){command->coverage.folder, command->page_folder,
-					command->programs.coverage.sources.file_count ? CODE_COVERAGE_PAGE : NULL};
+	return (struct coverage_places){
+		command->coverage.folder, command->page_folder,
+		source_coverage_all_files(&command->programs.coverage.sources) ? CODE_COVERAGE_PAGE : NULL};
 }
 
 static void write_coverage_page(void *ctx)
@@ -480,7 +482,7 @@ static int close_outputs(struct run_command *command)
 static void end_coverage(struct run_command *command)
 {
 	struct coverage_files *files = &command->coverage;
-	const bool has_code = command->programs.coverage.sources.file_count;
+	const bool has_code = source_coverage_all_files(&command->programs.coverage.sources);
 
 	if (!run_watches(&command->options, &coverage_watcher))
 		return;
@@ -606,7 +608,7 @@ static int run_all(struct run_command *command, const struct collection *collect
 
 	command->verdicts.files = command->results.files = collection->set_count;
 	if (run_watches(&command->options, &coverage_watcher))
-		coverage_total_init(&command->coverage.total);
+		coverage_total_init(&command->coverage.total, &command->coverage.minimum);
 	for (uint32_t i = 0; i < collection->skipped_count; i++)
 		if (!collection->run_count || !skip_fails(command, &collection->skipped[i]))
 			skip_run(command, collection->skipped[i]);
@@ -647,7 +649,7 @@ static int write_mistakes(struct run_command *command, const struct collection *
 		return status;
 	results_keep_mistakes(&command->results, collection, command->page_folder != NULL);
 	if (run_watches(&command->options, &coverage_watcher))
-		coverage_total_init(&command->coverage.total);
+		coverage_total_init(&command->coverage.total, &command->coverage.minimum);
 	status = close_outputs(command);
 	results_free(&command->results);
 	if (run_watches(&command->options, &coverage_watcher))
@@ -865,7 +867,6 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	command.verdicts.are_deferred = command.programs.live.programs_allowed = true;
 	enable_programs(&command.programs, &command.options);
 	command.options.stop = interrupt_stops();
-	code_coverage_discard_own_files();
 	status = collect_from_source(&command, argv + optind, argc - optind, &collection);
 	if (collection.mistakes)
 		status = write_mistakes(&command, &collection);

@@ -113,6 +113,8 @@ static int parse_campaign_option(void *ctx, const struct option_given *given)
 	case OPTION_CODE_COVERAGE:
 		return strcmp(given->text, "-") == 0 ? bad_value(given, "a directory")
 						     : parse_text_option(campaign, given, "a directory");
+	case OPTION_COVERAGE_EXCLUDE:
+		return parse_text_option(campaign, given, "a pattern");
 	case OPTION_CAMPAIGN_FOLDER:
 		return parse_text_option(campaign, given, "a directory");
 	case OPTION_AROUND_CIB:

@@ -106,6 +106,7 @@ static bool works_with_real(const struct option_given *given)
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
 	case OPTION_CODE_COVERAGE:
+	case OPTION_COVERAGE_EXCLUDE:
 	case OPTION_OUTPUT_FOLDER:
 	case OPTION_SEARCH_JOBS:
 	case OPTION_COROSYNC:
@@ -189,6 +190,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		command->needs_real = option_table[given->option].name;
 		/* fallthrough */
 	case OPTION_CODE_COVERAGE:
+	case OPTION_COVERAGE_EXCLUDE:
 		return parse_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
 		command->step = given->text;

@@ -1,12 +1,13 @@
 #include "sim/report/code/compiler_tools.h"
 
 #include <unistd.h>
-#include <yaml.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/json_document.h"
 #include "sim/base/text.h"
 #include "sim/counters/counter_layout.h"
 #include "sim/counters/host_tool.h"
+#include "sim/report/code/tracefile.h"
 
 struct module_reading {
 	const char *path, *scratch;
@@ -130,78 +131,46 @@ static bool close_scratch_file(const struct module_reading *reading, FILE *file,
 	return (file && fclose(file) == 0) || fail_with_errno(reading->why, reading->why_size, "%s", path);
 }
 
-/* ---- gcov, whose JSON is also YAML ---- */
+/* ---- gcov ---- */
 
-static yaml_node_t *member(yaml_document_t *json, const yaml_node_t *object, const char *key)
+/* gcov prints an underflow as a negative or as a huge number. */
+static int64_t gcov_hits(struct json_document *json, const yaml_node_t *object, const char *key)
 {
-	if (!object || object->type != YAML_MAPPING_NODE)
-		return NULL;
-	for (const yaml_node_pair_t *pair = object->data.mapping.pairs.start; pair < object->data.mapping.pairs.top;
-	     pair++) {
-		const yaml_node_t *name = yaml_document_get_node(json, pair->key);
+	return (int64_t)strtoull(json_member_text(json, object, key), NULL, 10);
+}
 
-		if (name->type == YAML_SCALAR_NODE && strcmp((const char *)name->data.scalar.value, key) == 0)
-			return yaml_document_get_node(json, pair->value);
+static void add_gcov_source(struct covered_file *file, struct json_document *json, const yaml_node_t *source)
+{
+	const yaml_node_t *line, *branch, *function;
+
+	for (uint32_t i = 0; (line = json_item(json, json_member(json, source, "lines"), i)); i++) {
+		const uint64_t number = json_member_count(json, line, "line_number");
+
+		covered_file_add_line(file, number, gcov_hits(json, line, "count"));
+		for (uint32_t k = 0; (branch = json_item(json, json_member(json, line, "branches"), k)); k++)
+			covered_file_add_branch(file, number, k, gcov_hits(json, branch, "count"));
 	}
-	return NULL;
+	for (uint32_t i = 0; (function = json_item(json, json_member(json, source, "functions"), i)); i++)
+		covered_file_add_function(file, json_member_text(json, function, "name"),
+					  json_member_count(json, function, "start_line"),
+					  gcov_hits(json, function, "execution_count"));
 }
 
-static const char *member_text(yaml_document_t *json, const yaml_node_t *object, const char *key)
+static bool parse_gcov_json(const struct module_reading *reading, char *text)
 {
-	const yaml_node_t *value = member(json, object, key);
+	struct json_document json;
+	const yaml_node_t *source;
+	const char *directory;
 
-	return value && value->type == YAML_SCALAR_NODE ? (const char *)value->data.scalar.value : "";
-}
-
-/* NULL: past the end. */
-static yaml_node_t *item(yaml_document_t *json, const yaml_node_t *array, uint32_t index)
-{
-	if (!array || array->type != YAML_SEQUENCE_NODE ||
-	    index >= array->data.sequence.items.top - array->data.sequence.items.start)
-		return NULL;
-	return yaml_document_get_node(json, array->data.sequence.items.start[index]);
-}
-
-/* The tools print an underflow as a negative or as a huge number. */
-static int64_t parse_hits(const char *text)
-{
-	return (int64_t)strtoull(text, NULL, 10);
-}
-
-static void add_gcov_line(struct covered_file *file, yaml_document_t *json, const yaml_node_t *line)
-{
-	const uint64_t number = strtoull(member_text(json, line, "line_number"), NULL, 10);
-	const yaml_node_t *branches = member(json, line, "branches"), *branch;
-
-	covered_file_add_line(file, number, parse_hits(member_text(json, line, "count")));
-	for (uint32_t i = 0; (branch = item(json, branches, i)); i++)
-		covered_file_add_branch(file, number, i, parse_hits(member_text(json, branch, "count")));
-}
-
-static bool parse_gcov_json(const struct module_reading *reading, const char *text)
-{
-	const yaml_node_t *root, *source, *line;
-	yaml_document_t json;
-	yaml_parser_t parser;
-	bool is_valid;
-
-	if (!yaml_parser_initialize(&parser))
-		memory_out();
-	yaml_parser_set_input_string(&parser, (const unsigned char *)text, strlen(text));
-	is_valid = yaml_parser_load(&parser, &json);
-	yaml_parser_delete(&parser);
-	if (!is_valid)
+	if (!*text)
+		return true;
+	if (!json_document_parse(&json, text, strlen(text)))
 		return fail_with(reading->why, reading->why_size, "gcov's output is not valid JSON");
-	root = yaml_document_get_root_node(&json);
-	for (uint32_t i = 0; (source = item(&json, member(&json, root, "files"), i)); i++) {
-		struct covered_file *file =
-			source_file(reading, member_text(&json, root, "current_working_directory"),
-				    member_text(&json, source, "file"));
-
-		for (uint32_t k = 0; (line = item(&json, member(&json, source, "lines"), k)); k++)
-			add_gcov_line(file, &json, line);
-	}
-	yaml_document_delete(&json);
+	directory = json_member_text(&json, json.root, "current_working_directory");
+	for (uint32_t i = 0; (source = json_item(&json, json_member(&json, json.root, "files"), i)); i++)
+		add_gcov_source(source_file(reading, directory, json_member_text(&json, source, "file")), &json,
+				source);
+	json_document_free(&json);
 	return true;
 }
 
@@ -257,29 +226,19 @@ static bool read_gcov_object(const struct module_reading *reading, const struct 
 	return is_read;
 }
 
-/* ---- llvm-cov, in lcov's format: "SF:PATH", "DA:LINE,HITS", "BRDA:LINE,BLOCK,BRANCH,HITS" ---- */
+/* ---- llvm-cov ---- */
 
-static void parse_lcov(const struct module_reading *reading, char *text)
+static struct covered_file *llvm_source_file(const void *reading, const char *path)
 {
-	struct covered_file *file = NULL;
-	uint64_t branch_line = 0;
-	uint32_t branch = 0;
+	return source_file(reading, "", path);
+}
 
-	for (const char *line; (line = strsep(&text, "\n"));) {
-		const char *colon = strchr(line, ':'), *comma = strrchr(line, ',');
-		const uint64_t number = colon ? strtoull(colon + 1, NULL, 10) : 0;
+static bool parse_lcov(const struct module_reading *reading, char *text)
+{
+	uint32_t line;
+	const char *error = tracefile_parse(text, llvm_source_file, reading, &line);
 
-		if (strncmp(line, "SF:", 3) == 0) {
-			file = source_file(reading, "", line + 3);
-			branch_line = 0;
-		} else if (strncmp(line, "DA:", 3) == 0 && comma) {
-			covered_file_add_line(file, number, parse_hits(comma + 1));
-		} else if (strncmp(line, "BRDA:", 5) == 0 && comma) {
-			branch = number == branch_line ? branch + 1 : 0;
-			branch_line = number;
-			covered_file_add_branch(file, number, branch, parse_hits(comma + 1));
-		}
-	}
+	return !error || fail_with(reading->why, reading->why_size, "line %u of llvm-cov's output: %s", line, error);
 }
 
 static bool read_llvm_profile(const struct module_reading *reading)
@@ -298,9 +257,7 @@ static bool read_llvm_profile(const struct module_reading *reading)
 		merged = host_tool_run(merge, reading->why, reading->why_size);
 	if (merged)
 		lcov = host_tool_run(export, reading->why, reading->why_size);
-	is_read = lcov != NULL;
-	if (is_read)
-		parse_lcov(reading, lcov);
+	is_read = lcov && parse_lcov(reading, lcov);
 	(void)unlink(raw);
 	(void)unlink(indexed);
 	free(lcov);

@@ -1,47 +1,97 @@
-/* The lines and branches of real programs' sources, and how often each ran. */
+/* The lines, branches and functions of real programs' sources, and how often each ran. */
 #ifndef SIM_REPORT_CODE_SOURCE_COVERAGE_H
 #define SIM_REPORT_CODE_SOURCE_COVERAGE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/text_set.h"
+
+#define LINE_NUMBER_MAX 10000000u /* #line can claim any */
+
+enum line_marker { MARKER_NONE, MARKER_BRANCHES, MARKER_LINE }; /* each excludes more than the one before */
+
 struct covered_line {
 	bool is_code;
+	uint8_t marker;    /* enum line_marker */
+	uint16_t checksum; /* a hash of the checksum in a tracefile; 0: none */
 	uint32_t branch_count;
 	uint64_t hits;
 	uint64_t *branch_hits; /* owned */
+};
+
+struct covered_function {
+	char *name; /* owned */
+	uint32_t line;
+	uint64_t hits;
+};
+
+struct code_tally {
+	uint64_t lines, lines_hit, branches, branches_hit, functions, functions_hit;
 };
 
 struct covered_file {
 	char *path;                 /* owned; absolute if the file exists */
 	struct covered_line *lines; /* owned; by line number */
 	uint32_t line_end;
-};
-
-struct code_tally {
-	uint64_t lines, lines_hit, branches, branches_hit;
+	struct covered_function *functions; /* owned */
+	uint32_t function_count;
+	uint64_t digest; /* of the source when it was measured; 0: unknown */
+	uint32_t
+		relative_length; /* of its path from the working directory of that time; 0: unknown, or not below it */
+	uint64_t version;        /* a hash of the version in a tracefile; 0: none */
+	struct code_tally marked, omitted; /* what markers have excluded, and what a pattern has */
 };
 
 struct source_coverage {
 	struct covered_file *files; /* owned; sorted by source_coverage_finish() */
 	uint32_t file_count;
-	char *root; /* owned: the directory that contains all files, with its final slash; or "" */
+	uint32_t excluded_count; /* files without any remaining code, which follow the others */
+	struct texts paths;      /* numbered in the order in which the files were added */
+	char *root;              /* owned: the directory that contains all files, with its final slash; or "" */
 	bool (*is_wanted)(const char *path); /* of the files that are added; NULL: all are */
 };
 
 /* The entry for this path, valid until the next call. NULL: the file is a system header, or is not wanted. */
 struct covered_file *source_coverage_file(struct source_coverage *coverage, const char *path);
-/* Both add to what is there. A negative count, which a process that died within a function can cause, is 0. */
+/* The entry for this line. NULL: there is no file, or the number is out of range. */
+struct covered_line *covered_file_line(struct covered_file *file, uint64_t number);
+/* These add to what is there. A negative count, which a process that died within a function can cause, is 0. */
 void covered_file_add_line(struct covered_file *file, uint64_t line, int64_t hits);
 void covered_file_add_branch(struct covered_file *file, uint64_t line, uint32_t branch, int64_t hits);
-/* Drops files without code, sorts the others, and sets the root. */
+/* `line` may be 0, if another call gives it. */
+void covered_file_add_function(struct covered_file *file, const char *name, uint64_t line, int64_t hits);
+/* Sorts the functions by name, and adds up those with the same name. */
+void covered_file_sort_functions(struct covered_file *file);
+/* Needs sorted functions. NULL: there is none. */
+const struct covered_function *covered_file_function(const struct covered_file *file, const char *name);
+void covered_file_merge(struct covered_file *sum, const struct covered_file *file);
+/* Removes all lines and functions. */
+void covered_file_clear(struct covered_file *file);
+/* Drops files that never had code, sorts the others, and sets the root. Call it again after excluding code. */
 void source_coverage_finish(struct source_coverage *coverage);
 void source_coverage_free(struct source_coverage *coverage);
+
+/* Including those that are excluded. */
+static inline uint32_t source_coverage_all_files(const struct source_coverage *coverage)
+{
+	return coverage->file_count + coverage->excluded_count;
+}
 
 const char *source_coverage_name(const struct source_coverage *coverage, const struct covered_file *file);
 uint32_t covered_line_branches_hit(const struct covered_line *line);
 void covered_file_tally(const struct covered_file *file, struct code_tally *sum);
 struct code_tally source_coverage_tally(const struct source_coverage *coverage);
+struct code_tally source_coverage_excluded(const struct source_coverage *coverage);
+/* Raises the numbers of lines, branches and functions to at least those of `other`. */
+void code_tally_raise(struct code_tally *tally, struct code_tally other);
+
+/* Sets the digest and the relative length of a file that has no digest yet. */
+void covered_file_identify(struct covered_file *file);
+/* Of the file's present content. 0: it cannot be read. */
+uint64_t source_digest(const char *path);
+/* The source, which the caller frees. NULL, with the reason: it is unreadable, or is not what was measured. */
+char *covered_file_source(const struct covered_file *file, const char **why);
 
 /* "82.3 %", rounded down so that only all is 100.0; "-" if there is nothing to cover. */
 #define PERCENT_SIZE 16u

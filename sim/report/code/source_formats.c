@@ -7,6 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/xml_text.h"
+#include "sim/report/code/source_manifest.h"
 
 void write_markup_text(FILE *to, const char *text)
 {
@@ -18,6 +19,7 @@ void write_markup_text(FILE *to, const char *text)
 }
 
 #define MISSING_RANGES_MAX 6u
+#define MISSING_FUNCTIONS_MAX 3u
 
 /* "12, 20-24": the first lines that did not run. Only a line that ran ends a range. The caller frees it. */
 static char *missing_lines(const struct covered_file *file)
@@ -58,12 +60,32 @@ void source_coverage_write_json(struct json *json, const struct source_coverage 
 		json_number(json, "lines_covered", tally.lines_hit);
 		json_number(json, "branches", tally.branches);
 		json_number(json, "branches_covered", tally.branches_hit);
+		json_number(json, "functions", tally.functions);
+		json_number(json, "functions_covered", tally.functions_hit);
 		json_text(json, "missing", missing);
 		json_close(json, '}');
 		free(missing);
 		free(page);
 	}
 	json_close(json, ']');
+	code_tally_write_json(json, "excluded", source_coverage_excluded(coverage));
+	json_number(json, "excluded_files", coverage->excluded_count);
+}
+
+char *source_coverage_describe_excluded(const struct source_coverage *coverage)
+{
+	const struct code_tally tally = source_coverage_excluded(coverage);
+	struct text_stream text;
+
+	if (!tally.lines && !tally.branches)
+		return NULL;
+	fprintf(text_open(&text), "%" PRIu64 " line%s, %" PRIu64 " branch%s and %" PRIu64 " function%s", tally.lines,
+		tally.lines == 1 ? "" : "s", tally.branches, tally.branches == 1 ? "" : "es", tally.functions,
+		tally.functions == 1 ? "" : "s");
+	if (coverage->excluded_count)
+		fprintf(text.file, ", including %u whole file%s", coverage->excluded_count,
+			coverage->excluded_count == 1 ? "" : "s");
+	return text_close(&text);
 }
 
 /* ---- the terminal ---- */
@@ -87,6 +109,8 @@ static void print_row(FILE *to, struct code_tally tally, const char *name, const
 
 void source_coverage_print(FILE *to, const struct source_coverage *coverage)
 {
+	char *excluded = source_coverage_describe_excluded(coverage);
+
 	fprintf(to, "code coverage\n  %7s  %-14s  %8s %-14s  file\n", "lines", "", "branches", "");
 	for (uint32_t i = 0; i < coverage->file_count; i++) {
 		char *missing = missing_lines(&coverage->files[i]);
@@ -98,6 +122,33 @@ void source_coverage_print(FILE *to, const struct source_coverage *coverage)
 	}
 	if (coverage->file_count > 1)
 		print_row(to, source_coverage_tally(coverage), "total", "");
+	if (excluded)
+		fprintf(to, "  excluded: %s\n", excluded);
+	free(excluded);
+}
+
+void source_coverage_print_functions(FILE *to, const struct source_coverage *coverage)
+{
+	const struct code_tally tally = source_coverage_tally(coverage);
+	char percent[PERCENT_SIZE];
+	uint32_t missing = 0;
+
+	if (!tally.functions)
+		return;
+	fprintf(to, "coverage of functions: %s (%" PRIu64 " of %" PRIu64 ")",
+		format_percent(tally.functions_hit, tally.functions, percent), tally.functions_hit, tally.functions);
+	for (const struct covered_file *file = coverage->files; file < coverage->files + coverage->file_count;
+	     file++) {
+		for (uint32_t i = 0; i < file->function_count; i++) {
+			if (file->functions[i].hits || missing++ >= MISSING_FUNCTIONS_MAX)
+				continue;
+			fputs(missing > 1 ? ", " : "; never called: ", to);
+			put_printable(to, file->functions[i].name);
+		}
+	}
+	if (missing > MISSING_FUNCTIONS_MAX)
+		fprintf(to, " and %u more", missing - MISSING_FUNCTIONS_MAX);
+	fputc('\n', to);
 }
 
 /* ---- Cobertura: each directory is a package, and each file a class ---- */
@@ -206,14 +257,22 @@ static void write_lcov_record(FILE *to, const struct covered_file *file)
 	covered_file_tally(file, &tally);
 	fputs("SF:", to);
 	put_printable(to, file->path);
-	fputc('\n', to);
+	for (uint32_t i = 0; i < file->function_count; i++) {
+		fprintf(to, "\nFN:%u,", file->functions[i].line);
+		put_printable(to, file->functions[i].name);
+	}
+	for (uint32_t i = 0; i < file->function_count; i++) {
+		fprintf(to, "\nFNDA:%" PRIu64 ",", file->functions[i].hits);
+		put_printable(to, file->functions[i].name);
+	}
+	fprintf(to, "\nFNF:%" PRIu64 "\nFNH:%" PRIu64 "\n", tally.functions, tally.functions_hit);
 	for (uint32_t i = 0; i < file->line_end; i++) {
 		const struct covered_line *line = &file->lines[i];
 
 		if (line->is_code)
 			fprintf(to, "DA:%u,%" PRIu64 "\n", i, line->hits);
 		for (uint32_t k = 0; k < line->branch_count; k++) {
-			if (line->hits)
+			if (line->hits || line->branch_hits[k])
 				fprintf(to, "BRDA:%u,0,%u,%" PRIu64 "\n", i, k, line->branch_hits[k]);
 			else
 				fprintf(to, "BRDA:%u,0,%u,-\n", i, k);

@@ -9,7 +9,10 @@
 
 /* source_formats.c */
 void source_coverage_print(FILE *to, const struct source_coverage *coverage);
-/* The key `files` of coverage.json. */
+void source_coverage_print_functions(FILE *to, const struct source_coverage *coverage);
+/* "40 lines, 12 branches and 3 functions, including 1 whole file", to be freed; NULL: nothing is excluded. */
+char *source_coverage_describe_excluded(const struct source_coverage *coverage);
+/* The keys `files`, `excluded` and `excluded_files` of coverage.json. */
 void source_coverage_write_json(struct json *json, const struct source_coverage *coverage);
 void source_coverage_write_cobertura(FILE *to, const struct source_coverage *coverage);
 void source_coverage_write_lcov(FILE *to, const struct source_coverage *coverage);
@@ -20,7 +23,8 @@ void write_markup_text(FILE *to, const char *text);
 #define SOURCE_INDEX_PAGE "index.html"
 /* The caller frees the name. */
 char *source_page_name(const struct source_coverage *coverage, uint32_t file);
-void source_coverage_write_index(FILE *to, const struct source_coverage *coverage);
-void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t file);
+/* `has_overview`: ../coverage.html has the table of files, so the index serves only browsers without scripts. */
+void source_coverage_write_index(FILE *to, const struct source_coverage *coverage, bool has_overview);
+void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t file, bool has_overview);
 
 #endif

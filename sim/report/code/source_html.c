@@ -4,10 +4,9 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/base/text_file.h"
 #include "sim/report/code/source_formats.h"
 
-#define SOURCE_BYTES_MAX (64u << 20)
+#define OVERVIEW_LINK "../coverage.html"
 
 /* The colours of reports/coverage/coverage.html. A count or a fraction always says what a colour does. */
 static const char style[] =
@@ -32,6 +31,7 @@ static const char style[] =
 	".source a { color: var(--soft); text-decoration: none; }\n"
 	".hit { background: var(--hit); } .partly { background: var(--partly); } .missed { background: "
 	"var(--missed); }\n"
+	".excluded { background: var(--panel); color: var(--soft); }\n"
 	":target { outline: 2px solid var(--link); }\n";
 
 char *source_page_name(const struct source_coverage *coverage, uint32_t file)
@@ -44,11 +44,18 @@ char *source_page_name(const struct source_coverage *coverage, uint32_t file)
 	return name;
 }
 
+static void write_figure(FILE *to, const char *name, uint64_t hit, uint64_t all)
+{
+	char percent[PERCENT_SIZE];
+
+	if (all)
+		fprintf(to, "%s: %s (%" PRIu64 " of %" PRIu64 "). ", name, format_percent(hit, all, percent), hit,
+			all);
+}
+
 /* The caller continues the header. */
 static void write_head(FILE *to, const char *title, struct code_tally tally)
 {
-	char lines[PERCENT_SIZE], branches[PERCENT_SIZE];
-
 	fputs("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
 	      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
 	      "<link rel=\"icon\" href=\"data:,\">\n<title>",
@@ -56,10 +63,11 @@ static void write_head(FILE *to, const char *title, struct code_tally tally)
 	write_markup_text(to, title);
 	fprintf(to, "</title>\n<style>\n%s</style>\n</head>\n<body>\n<header><h1>", style);
 	write_markup_text(to, title);
-	fprintf(to,
-		"</h1>\n<p>Lines: %s (%" PRIu64 " of %" PRIu64 "). Branches: %s (%" PRIu64 " of %" PRIu64 ").</p>\n",
-		format_percent(tally.lines_hit, tally.lines, lines), tally.lines_hit, tally.lines,
-		format_percent(tally.branches_hit, tally.branches, branches), tally.branches_hit, tally.branches);
+	fputs("</h1>\n<p>", to);
+	write_figure(to, "Lines", tally.lines_hit, tally.lines);
+	write_figure(to, "Branches", tally.branches_hit, tally.branches);
+	write_figure(to, "Functions", tally.functions_hit, tally.functions);
+	fputs("</p>\n", to);
 }
 
 static void write_share(FILE *to, uint64_t hit, uint64_t all)
@@ -73,13 +81,22 @@ static void write_share(FILE *to, uint64_t hit, uint64_t all)
 	fprintf(to, "<td>%s<td>%" PRIu64 " of %" PRIu64, format_percent(hit, all, percent), hit, all);
 }
 
-void source_coverage_write_index(FILE *to, const struct source_coverage *coverage)
+void source_coverage_write_index(FILE *to, const struct source_coverage *coverage, bool has_overview)
 {
+	char *excluded = source_coverage_describe_excluded(coverage);
+
 	write_head(to, "votesim code coverage", source_coverage_tally(coverage));
+	if (has_overview)
+		fputs("<script>location.replace(\"" OVERVIEW_LINK "\")</script>\n"
+		      "<p><a href=\"" OVERVIEW_LINK "\">The full report</a> needs JavaScript.</p>\n",
+		      to);
+	if (excluded)
+		fprintf(to, "<p>Excluded: %s.</p>\n", excluded);
+	free(excluded);
 	fputs("<p>Summed over all nodes, boots and runs. Sources: ", to);
 	write_markup_text(to, coverage->root);
 	fputs("</p></header>\n<main><table class=\"files\">\n"
-	      "<tr><th>file<th colspan=\"3\">lines<th colspan=\"3\">branches\n",
+	      "<tr><th>file<th colspan=\"3\">lines<th colspan=\"3\">branches<th colspan=\"3\">functions\n",
 	      to);
 	for (uint32_t i = 0; i < coverage->file_count; i++) {
 		char *page = source_page_name(coverage, i);
@@ -91,6 +108,7 @@ void source_coverage_write_index(FILE *to, const struct source_coverage *coverag
 		fputs("</a>", to);
 		write_share(to, tally.lines_hit, tally.lines);
 		write_share(to, tally.branches_hit, tally.branches);
+		write_share(to, tally.functions_hit, tally.functions);
 		fputc('\n', to);
 		free(page);
 	}
@@ -118,29 +136,47 @@ static void write_line(FILE *to, uint32_t number, const struct covered_line *lin
 	fprintf(to, "<tr id=\"L%u\"", number);
 	if (line->is_code)
 		fprintf(to, " class=\"%s\"", !line->hits ? "missed" : hit < line->branch_count ? "partly" : "hit");
+	else if (line->marker == MARKER_LINE)
+		fputs(" class=\"excluded\"", to);
 	fprintf(to, "><td><a href=\"#L%u\">%u</a><td>", number, number);
 	if (line->is_code)
 		fprintf(to, "%" PRIu64, line->hits);
+	else if (line->marker == MARKER_LINE)
+		fputs("excluded", to);
 	fputs("<td", to);
 	for (uint32_t i = 0; i < line->branch_count; i++)
 		fprintf(to, "%s%" PRIu64, i ? ", " : " title=\"times taken: ", line->branch_hits[i]);
 	if (line->branch_count)
 		fprintf(to, "\">%u/%u<td>", hit, line->branch_count);
 	else
-		fputs("><td>", to);
+		fputs(line->is_code && line->marker == MARKER_BRANCHES ? ">excluded<td>" : "><td>", to);
 	if (text)
 		write_source_text(to, text);
 	fputc('\n', to);
 }
 
-void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t index)
+static void write_uncalled(FILE *to, const struct covered_file *file)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < file->function_count; i++) {
+		if (file->functions[i].hits)
+			continue;
+		fprintf(to, "%s<a href=\"#L%u\">", count++ ? ", " : "<p>Never called: ", file->functions[i].line);
+		write_markup_text(to, file->functions[i].name);
+		fputs("</a>", to);
+	}
+	if (count)
+		fputs("</p>\n", to);
+}
+
+void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t index, bool has_overview)
 {
 	static const struct covered_line no_code;
 	const struct covered_file *file = &coverage->files[index];
 	struct code_tally tally = {0};
 	const char *why = "";
-	size_t size;
-	char *source = file_read_bytes(file->path, SOURCE_BYTES_MAX, true, &size, &why), *rest = source;
+	char *source = covered_file_source(file, &why), *rest = source;
 
 	covered_file_tally(file, &tally);
 	write_head(to, source_coverage_name(coverage, file), tally);
@@ -149,12 +185,15 @@ void source_coverage_write_page(FILE *to, const struct source_coverage *coverage
 		write_markup_text(to, why);
 		fputs("</p>\n", to);
 	}
-	fputs("<p><a href=\"" SOURCE_INDEX_PAGE "\">All files</a></p></header>\n<main><table class=\"source\">\n"
-	      "<tr><th>line<th>hits<th>branches<th>source\n",
-	      to);
+	write_uncalled(to, file);
+	fprintf(to,
+		"<p><a href=\"%s\">All files</a></p></header>\n<main><table class=\"source\">\n"
+		"<tr><th>line<th>hits<th>branches<th>source\n",
+		has_overview ? OVERVIEW_LINK : SOURCE_INDEX_PAGE);
 	for (uint32_t number = 1; (rest && *rest) || number < file->line_end; number++)
-		write_line(to, number, number < file->line_end ? &file->lines[number] : &no_code,
-			   strsep(&rest, "\n"));
+		if (rest || file->lines[number].is_code)
+			write_line(to, number, number < file->line_end ? &file->lines[number] : &no_code,
+				   strsep(&rest, "\n"));
 	fputs("</table></main>\n</body>\n</html>\n", to);
 	free(source);
 }

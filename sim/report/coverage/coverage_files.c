@@ -1,35 +1,24 @@
 /* Everything comes from the tables of cells.h: a word more there is a row more here. */
 #include "sim/report/coverage/coverage_files.h"
 
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/report/coverage/coverage_summary.h"
 #include "sim/report/coverage/flag_report.h"
+#include "sim/report/coverage/minimum.h"
 #include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
-#include "sim/report/words/verdicts.h"
 #include "sim/report/code/source_formats.h"
 
 /* The page, from reports/coverage: its script reads the same JSON. */
 EMBED_FILE(coverage_template, "reports/coverage/coverage.html")
 
 /* ---- links ---- */
-
-/* NULL where there is no such file, as for standard input. That of a generated scenario appears at the end. */
-static char *link_to(const struct coverage_places *places, const struct scenario *scenario)
-{
-	char file[PATH_MAX];
-
-	if (scenario->generated)
-		return scenario->generated->command ? NULL : relative_path(places->folder, scenario->path);
-	return scenario->path && realpath(scenario->path, file) ? relative_path(places->folder, file) : NULL;
-}
 
 /* From one report's directory to a page of another, which need not be written yet. NULL: one of them is not wanted. */
 static char *link_between(const char *from, const char *to, const char *page)
@@ -51,19 +40,16 @@ static void put_report(struct json *json, const struct coverage_places *places)
 
 static void put_sources(struct json *json, const struct coverage_total *total, const struct coverage_places *places)
 {
-	char title[512];
-
 	json_open(json, "scenarios", '[');
 	for (uint32_t i = 0; i < total->source_count; i++) {
-		const struct scenario *scenario = total->sources[i].scenario;
-		char *link = link_to(places, scenario);
+		const struct coverage_source *source = &total->sources[i];
+		char *link = source->file ? relative_path(places->folder, source->file) : NULL;
 
-		run_title(scenario, title, sizeof title);
 		json_open(json, NULL, '{');
-		json_text(json, "path", scenario->path);
-		json_number(json, "line", scenario->at.line);
-		json_text(json, "scenario", scenario->name);
-		json_text(json, "first_run", title);
+		json_text(json, "path", source->path);
+		json_number(json, "line", source->line);
+		json_text(json, "scenario", source->name);
+		json_text(json, "first_run", source->first_run);
 		json_text(json, "file", link);
 		json_close(json, '}');
 		free(link);
@@ -176,17 +162,52 @@ static void put_nevers(struct json *json, const struct coverage_total *total, en
 	json_close(json, ']');
 }
 
+/* "errors 4 %" would read like a failure rate. */
+static const char *label_of(uint32_t measure)
+{
+	if (measure == COVERAGE_ERRORS)
+		return "return codes";
+	return measure == COVERAGE_FAILURES ? "fault types" : coverage_measures[measure];
+}
+
+static const char *threshold_outcome(const struct coverage_total *total, uint32_t measure)
+{
+	if (coverage_minimum_is_unmeasured(total->minimum, total, measure))
+		return "not measured";
+	return coverage_permille(coverage_share(total, measure)) < total->minimum->permille[measure] ? "missed"
+												     : "met";
+}
+
+static void write_thresholds(struct json *json, const struct coverage_total *total)
+{
+	json_open(json, "thresholds", '[');
+	for (uint32_t i = 0; i < COVERAGE_MEASURES; i++) {
+		if (!total->minimum->asked[i])
+			continue;
+		json_open(json, NULL, '{');
+		json_text(json, "kind", coverage_measures[i]);
+		json_number(json, "required", total->minimum->permille[i]);
+		if (!coverage_minimum_is_unmeasured(total->minimum, total, i))
+			json_number(json, "permille", coverage_permille(coverage_share(total, i)));
+		json_text(json, "outcome", threshold_outcome(total, i));
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 void coverage_write_json(FILE *to, const struct coverage_total *total, const struct coverage_places *places)
 {
 	struct json json = {.to = to};
 
 	json_open(&json, NULL, '{');
-	json_number(&json, "format", 6); /* reports/coverage.schema.json */
+	json_number(&json, "format", COVERAGE_FORMAT);
 	json_number(&json, "runs", total->runs);
 	put_report(&json, places);
 	json_text(&json, "code", places->code);
 	if (places->code)
 		source_coverage_write_json(&json, total->code);
+	json_bool(&json, "of_program", coverage_is_of_program(total));
+	write_thresholds(&json, total);
 	put_sources(&json, total, places);
 	program_coverage_json(&json, &total->programs);
 	json_open(&json, "flags", '{');
@@ -244,43 +265,55 @@ static const char *const meanings[COVERAGE_MEASURES] = {
 	[COVERAGE_TRACKING] = "every combination of those four",
 	[COVERAGE_LINES] = "lines of your code that ran",
 	[COVERAGE_BRANCHES] = "branches of your code that were taken",
+	[COVERAGE_FUNCTIONS] = "functions of your code that were called",
+	[COVERAGE_PROGRAM] = "behaviours of its flags, and errors of its calls",
 };
 
-static void add_figure(struct results *results, const char *name, const char *meaning, struct coverage_share share)
+static void add_figure(struct results *results, const struct coverage_total *total, uint32_t measure,
+		       const char *name, struct coverage_share share)
 {
 	results->coverage = doubled(results->coverage, results->coverage_count, sizeof *results->coverage);
 	results->coverage[results->coverage_count++] = (struct coverage_figure){
-		text_copy(name), meaning, share.filled, share.all - share.never, coverage_permille(share)};
+		text_copy(name),         meanings[measure],        share.filled,
+		share.all - share.never, coverage_permille(share), total->minimum->permille[measure]};
 }
 
-static void add_measure(struct results *results, const struct coverage_total *total, uint32_t measure)
+/* A figure with a threshold is always shown. */
+static void add_measure(struct results *results, const struct coverage_total *total, uint32_t measure, bool is_shown)
 {
 	const struct coverage_share share = coverage_share(total, measure);
 
-	if (share.all)
-		add_figure(results, coverage_measures[measure], meanings[measure], share);
+	if (share.all && (is_shown || total->minimum->asked[measure]))
+		add_figure(results, total, measure, label_of(measure), share);
 }
+
+static const uint32_t drill_down[] = {COVERAGE_CONFIGURATION, COVERAGE_LIBQUORUM, COVERAGE_SERVED,
+				      COVERAGE_HISTORY,       COVERAGE_PAIRS,     COVERAGE_TRACKING};
 
 void coverage_add_to_results(struct results *results, const struct coverage_total *total,
 			     const struct coverage_places *places)
 {
 	static const uint32_t of_flags[] = {COVERAGE_BEHAVIOURS, COVERAGE_OF_CURRENT, COVERAGE_OF_CHANGES,
 					    COVERAGE_OF_CHANGES_ONLY};
+	const bool of_scenarios = !coverage_is_of_program(total);
 
-	add_measure(results, total, COVERAGE_LINES);
-	add_measure(results, total, COVERAGE_BRANCHES);
+	for (uint32_t measure = COVERAGE_LINES; measure <= COVERAGE_FUNCTIONS; measure++)
+		add_measure(results, total, measure, true);
 	for (uint32_t i = 0; i < total->programs.count; i++) {
 		char *name = text_format("program %s", total->programs.programs[i].name);
 
-		add_figure(results, name, "behaviours of its flags, and errors of its calls",
+		add_figure(results, total, COVERAGE_PROGRAM, name,
 			   program_coverage_share(&total->programs.programs[i].cells));
 		free(name);
 	}
-	for (size_t i = 0; i < sizeof of_flags / sizeof *of_flags && coverage_flags_apply(total); i++)
-		add_measure(results, total, of_flags[i]);
-	add_measure(results, total, COVERAGE_RULES);
-	add_measure(results, total, COVERAGE_ERRORS);
-	add_measure(results, total, COVERAGE_FAILURES);
+	for (size_t i = 0; i < sizeof of_flags / sizeof *of_flags; i++)
+		add_measure(results, total, of_flags[i], of_scenarios && coverage_flags_apply(total));
+	add_measure(results, total, COVERAGE_RULES, of_scenarios);
+	add_measure(results, total, COVERAGE_ERRORS, of_scenarios);
+	add_measure(results, total, COVERAGE_FAILURES, of_scenarios);
+	for (size_t i = 0; i < sizeof drill_down / sizeof *drill_down; i++)
+		add_measure(results, total, drill_down[i], false);
+	results->coverage_excluded = total->code ? source_coverage_describe_excluded(total->code) : NULL;
 	results->coverage_link = link_between(places->report, places->folder, "coverage.html");
 }
 
@@ -316,8 +349,8 @@ static void print_measure(FILE *to, const struct coverage_total *total, uint32_t
 	char fraction[32];
 
 	(void)snprintf(fraction, sizeof fraction, "%u of %u", share.filled, share.all - share.never);
-	fprintf(to, "  %-14s %3u.%u %%  %-13s  %s\n", coverage_measures[measure], permille / 10, permille % 10,
-		fraction, meanings[measure]);
+	fprintf(to, "  %-14s %3u.%u %%  %-13s  %s\n", label_of(measure), permille / 10, permille % 10, fraction,
+		meanings[measure]);
 	if (measure != COVERAGE_PAIRS && measure != COVERAGE_TRACKING)
 		tell_holes(to, total, (enum coverage_kind)measure, share);
 }
@@ -329,8 +362,8 @@ static void print_brief(FILE *to, const struct coverage_total *total, const char
 	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
 		const uint32_t permille = coverage_permille(coverage_share(total, kinds[i]));
 
-		fprintf(to, "%s%s %u.%u %%", i ? ", " : "other coverage: ", coverage_measures[kinds[i]],
-			permille / 10, permille % 10);
+		fprintf(to, "%s%s %u.%u %%", i ? ", " : "other coverage: ", label_of(kinds[i]), permille / 10,
+			permille % 10);
 	}
 	if (page_path)
 		fprintf(to, "; full report: %s", page_path);
@@ -339,30 +372,51 @@ static void print_brief(FILE *to, const struct coverage_total *total, const char
 
 static void print_drill_down(FILE *to, const struct coverage_total *total)
 {
-	static const uint32_t measures[] = {COVERAGE_CONFIGURATION, COVERAGE_LIBQUORUM, COVERAGE_SERVED,
-					    COVERAGE_HISTORY,       COVERAGE_PAIRS,     COVERAGE_TRACKING};
-
 	fputs("drill-down\n", to);
-	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)
-		print_measure(to, total, measures[i]);
+	for (size_t i = 0; i < sizeof drill_down / sizeof *drill_down; i++)
+		print_measure(to, total, drill_down[i]);
 }
 
-static bool has_program_gaps(const struct coverage_total *total)
+static void print_thresholds(FILE *to, const struct coverage_total *total)
 {
-	for (uint32_t measure = COVERAGE_PROGRAM; measure <= COVERAGE_BRANCHES; measure++)
-		if (coverage_permille(coverage_share(total, measure)) < 1000)
-			return true;
-	return false;
+	for (uint32_t i = 0; i < COVERAGE_MEASURES; i++) {
+		char percent[PERCENT_SIZE];
+
+		if (!total->minimum->asked[i])
+			continue;
+		fprintf(to, "threshold for %s: %s, %s", label_of(i),
+			format_percent(total->minimum->permille[i], 1000, percent), threshold_outcome(total, i));
+		if (!coverage_minimum_is_unmeasured(total->minimum, total, i))
+			fprintf(to, " with %s",
+				format_percent(coverage_permille(coverage_share(total, i)), 1000, percent));
+		fputc('\n', to);
+	}
+}
+
+static void print_folded(FILE *to, const struct coverage_total *total)
+{
+	if (coverage_flags_apply(total))
+		fputs("-v adds flag coverage, and the other figures of the scenarios\n", to);
+	else
+		flag_report_print(to, total, NULL, true);
 }
 
 void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
 		   enum coverage_detail detail)
 {
 	program_coverage_print(to, &total->programs, detail == COVERAGE_BRIEF);
-	if (total->programs.count && has_program_gaps(total))
+	if (total->programs.count && coverage_permille(coverage_share(total, COVERAGE_PROGRAM)) < 1000)
 		fprintf(to, "  to cover more: %s\n", program_coverage_remedy(&total->programs));
-	if (total->programs.count && detail == COVERAGE_NORMAL) /* the rest is about the scenarios */
-		detail = COVERAGE_BRIEF;
+	if (coverage_is_of_program(total))
+		print_thresholds(to, total);
+	if (coverage_is_of_program(total) && (detail != COVERAGE_FULL || !total->runs)) {
+		if (total->runs)
+			print_folded(to, total);
+		if (page_path &&
+		    !coverage_share(total, COVERAGE_LINES).all) /* else the table of files has named it */
+			fprintf(to, "full report: %s\n", page_path);
+		return;
+	}
 	flag_report_print(to, total, scenarios, detail == COVERAGE_BRIEF);
 	if (detail == COVERAGE_BRIEF) {
 		print_brief(to, total, page_path);

@@ -7,6 +7,8 @@
 #include "sim/report/coverage/total.h"
 #include "sim/report/formats/results.h"
 
+#define COVERAGE_FORMAT 7u /* of coverage.json; reports/coverage.schema.json */
+
 /* Where links lead: folder holds the files; report is the folder of `--report`, NULL without one. Both are there. */
 struct coverage_places {
 	const char *folder, *report;

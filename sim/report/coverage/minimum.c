@@ -118,18 +118,26 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, const struct coverage_total *total,
 				    uint32_t measure)
 {
-	return minimum->asked[measure] && !coverage_share(total, measure).all;
+	const bool has_only_code = !total->runs && coverage_is_of_program(total);
+
+	return minimum->asked[measure] &&
+	       (!coverage_share(total, measure).all || (measure < COVERAGE_PROGRAM && has_only_code));
 }
 
 static const char *why_unmeasured(const struct coverage_total *total, uint32_t measure)
 {
+	if (measure < COVERAGE_PROGRAM)
+		return "the inputs have only code coverage: add a directory of votesim run --coverage";
 	if (measure == COVERAGE_PROGRAM)
 		return total->programs.has_real_daemons
 			       ? "calls to real daemons are not observed: run without --real"
 			       : "no program connected to libvotequorum or libquorum: use votesim probe, or "
 				 "--programs and a scenario that runs yours";
 	if (coverage_share(total, COVERAGE_LINES).all)
-		return "the instrumented code has no branch";
+		return measure == COVERAGE_BRANCHES ? "the instrumented code has no branch"
+						    : "no input lists functions";
+	if (total->code && total->code->excluded_count)
+		return "all code is excluded";
 	return "no instrumented program ran: build yours with gcc --coverage, and use votesim probe, or --programs "
 	       "and a scenario that runs it";
 }

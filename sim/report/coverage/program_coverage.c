@@ -91,6 +91,18 @@ static struct covered_program *find_or_add(struct program_coverage *coverage, co
 	return &coverage->programs[coverage->count++];
 }
 
+static void add_to_cell(struct program_cell *sum, bool applies, uint64_t count)
+{
+	sum->applies |= applies;
+	sum->count = count > UINT32_MAX - sum->count ? UINT32_MAX : sum->count + (uint32_t)count;
+}
+
+static void add_cells(struct program_cells *sums, const struct program_cells *cells)
+{
+	for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++)
+		add_to_cell(&sums->list[i], cells->list[i].applies, cells->list[i].count);
+}
+
 static void add_program(struct program_coverage *coverage, const struct scenario_program *program,
 			const struct program_cells *cells)
 {
@@ -99,12 +111,10 @@ static void add_program(struct program_coverage *coverage, const struct scenario
 
 	/* A step runs corosync's tools to inspect the cluster, not to test them. */
 	if (name || strncmp(executable, "corosync-", strlen("corosync-")) != 0) {
-		struct program_cell *sums = find_or_add(coverage, name ? name : executable, executable)->cells.list;
+		struct covered_program *sum = find_or_add(coverage, name ? name : executable, executable);
 
-		for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
-			sums[i].applies |= cells->list[i].applies;
-			sums[i].count += cells->list[i].count;
-		}
+		sum->is_declared = !coverage->is_probe;
+		add_cells(&sum->cells, cells);
 	}
 	free(executable);
 }
@@ -214,6 +224,7 @@ static void write_program(struct json *json, const struct covered_program *progr
 	json_open(json, NULL, '{');
 	json_text(json, "name", program->name);
 	json_text(json, "executable", program->executable);
+	json_bool(json, "declared", program->is_declared);
 	json_number(json, "covered", share.filled);
 	json_number(json, "total", share.all);
 	write_cells(json, &program->cells, true);
@@ -230,4 +241,83 @@ void program_coverage_json(struct json *json, const struct program_coverage *cov
 	for (uint32_t i = 0; i < coverage->count; i++)
 		write_program(json, &coverage->programs[i]);
 	json_close(json, ']');
+}
+
+static bool is_entry_of(struct json_document *json, const yaml_node_t *entry, struct cell_meaning cell)
+{
+	if (strcmp(json_member_text(json, entry, "library"), cell.library) != 0)
+		return false;
+	if (json_member(json, entry, "name"))
+		return cell.behaviour && outcomes_as_read[cell.behaviour->outcome] &&
+		       strcmp(json_member_text(json, entry, "name"), cell.behaviour->name) == 0;
+	return !cell.behaviour && strcmp(json_member_text(json, entry, "call"), verb_name(cell.call)) == 0 &&
+	       strcmp(json_member_text(json, entry, "error"), vq_error_name(cell.error)) == 0;
+}
+
+static void read_cells(struct json_document *json, const yaml_node_t *entries, struct program_cells *sums)
+{
+	const yaml_node_t *entry;
+
+	for (uint32_t i = 0; (entry = json_item(json, entries, i)); i++) {
+		uint32_t cell = 0;
+
+		while (cell < PROGRAM_CELL_COUNT && !is_entry_of(json, entry, meaning_of_cell(cell)))
+			cell++;
+		if (cell < PROGRAM_CELL_COUNT)
+			add_to_cell(&sums->list[cell], true, json_member_count(json, entry, "count"));
+		else
+			json->is_damaged = true;
+	}
+}
+
+void program_coverage_read(struct program_coverage *coverage, struct json_document *json)
+{
+	const yaml_node_t *programs = json_member(json, json->root, "programs"), *entry;
+	/* Before format 7, only the remedy shows that probe wrote the file. */
+	const bool is_probe = json_member(json, json->root, "remedy") &&
+			      strstr(json_member_text(json, json->root, "remedy"), "probe -o");
+
+	coverage->is_probe |= is_probe;
+	coverage->has_candidates |=
+		json_member_is_true(json, json->root, "of_program") && json_member_count(json, json->root, "runs");
+	for (uint32_t i = 0; programs && (entry = json_item(json, programs, i)); i++) {
+		struct covered_program *sum = find_or_add(coverage, json_member_text(json, entry, "name"),
+							  json_member_text(json, entry, "executable"));
+
+		sum->is_declared |= json_member(json, entry, "declared")
+					    ? json_member_is_true(json, entry, "declared")
+					    : !is_probe;
+		read_cells(json, json_member(json, entry, "behaviours"), &sum->cells);
+		read_cells(json, json_member(json, entry, "errors"), &sum->cells);
+	}
+}
+
+static struct covered_program *only_declared(struct program_coverage *coverage, const char *executable)
+{
+	struct covered_program *found = NULL;
+
+	for (uint32_t i = 0; i < coverage->count; i++) {
+		if (!coverage->programs[i].is_declared || strcmp(coverage->programs[i].executable, executable) != 0)
+			continue;
+		if (found)
+			return NULL;
+		found = &coverage->programs[i];
+	}
+	return found;
+}
+
+void program_coverage_join_probed(struct program_coverage *coverage)
+{
+	for (uint32_t i = coverage->count; i-- > 0;) {
+		struct covered_program *probed = &coverage->programs[i];
+		struct covered_program *declared =
+			probed->is_declared ? NULL : only_declared(coverage, probed->executable);
+
+		if (!declared)
+			continue;
+		add_cells(&declared->cells, &probed->cells);
+		free(probed->name);
+		free(probed->executable);
+		memmove(probed, probed + 1, (--coverage->count - i) * sizeof *probed);
+	}
 }

@@ -4,11 +4,13 @@
 
 #include <stdio.h>
 
+#include "sim/base/json_document.h"
 #include "sim/base/json_text.h"
 #include "sim/report/coverage/program_observer.h"
 
 struct covered_program {         /* all instances, in all scenarios that run the same executable under this name */
 	char *name, *executable; /* owned */
+	bool is_declared;        /* a scenario of the user has run it under this name; probe chooses its own */
 	struct program_cells cells;
 };
 
@@ -33,5 +35,9 @@ const char *program_coverage_remedy(const struct program_coverage *coverage);
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief);
 /* The key `programs` of coverage.json, if any has connected. */
 void program_coverage_json(struct json *json, const struct program_coverage *coverage);
+/* Adds the programs of a coverage.json. */
+void program_coverage_read(struct program_coverage *coverage, struct json_document *json);
+/* After all are read: adds each probed program to the only declared one with its executable, if there is one. */
+void program_coverage_join_probed(struct program_coverage *coverage);
 
 #endif

@@ -4,7 +4,10 @@
 #include <string.h>
 
 #include "sim/report/coverage/cells_watch.h"
+#include "sim/report/coverage/minimum.h"
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/report/words/verdicts.h"
 
 const char *const coverage_measures[COVERAGE_MEASURES] = {
 	[COVERAGE_TRACKING] = "tracking",
@@ -23,16 +26,31 @@ const char *const coverage_measures[COVERAGE_MEASURES] = {
 	[COVERAGE_PROGRAM] = "program",
 	[COVERAGE_LINES] = "lines",
 	[COVERAGE_BRANCHES] = "branches",
+	[COVERAGE_FUNCTIONS] = "functions",
 };
 
-void coverage_total_init(struct coverage_total *total)
+void coverage_total_init(struct coverage_total *total, const struct coverage_minimum *minimum)
 {
+	static const struct coverage_minimum none;
+
 	coverage_prepare();
-	*total = (struct coverage_total){.cells = allocate(coverage_cell_count(), sizeof *total->cells)};
+	*total = (struct coverage_total){.cells = allocate(coverage_cell_count(), sizeof *total->cells),
+					 .minimum = minimum ? minimum : &none};
+}
+
+static void free_source(struct coverage_source *source)
+{
+	free(source->path);
+	free(source->name);
+	free(source->first_run);
+	free(source->file);
 }
 
 void coverage_total_free(struct coverage_total *total)
 {
+	for (uint32_t i = 0; i < total->source_count; i++)
+		free_source(&total->sources[i]);
+	texts_free(&total->source_keys);
 	for (uint32_t i = 0; total->cells && i < coverage_cell_count(); i++)
 		free(total->cells[i].sources);
 	free(total->cells);
@@ -41,32 +59,67 @@ void coverage_total_free(struct coverage_total *total)
 	*total = (struct coverage_total){0};
 }
 
-static void add_cell(struct coverage_total *total, uint32_t cell, uint64_t count)
+void coverage_total_credit(struct coverage_total *total, uint32_t cell, uint32_t source)
 {
 	struct coverage_filled *filled = &total->cells[cell];
-	uint32_t source = total->source_count - 1;
+	uint32_t at = filled->source_count;
 
-	if (!count)
-		return;
-	filled->count += count;
-	if (filled->source_count && filled->sources[filled->source_count - 1] == source)
+	ALWAYS(source < total->source_count);
+	while (at && filled->sources[at - 1] > source)
+		at--;
+	if (at && filled->sources[at - 1] == source)
 		return;
 	filled->sources = doubled(filled->sources, filled->source_count, sizeof *filled->sources);
-	filled->sources[filled->source_count++] = source;
+	memmove(&filled->sources[at + 1], &filled->sources[at], (filled->source_count++ - at) * sizeof source);
+	filled->sources[at] = source;
 }
 
-static void add_source(struct coverage_total *total, const struct scenario *scenario)
+static void add_cell(struct coverage_total *total, uint32_t source, uint32_t cell, uint64_t count)
 {
-	const struct scenario *last = total->source_count ? total->sources[total->source_count - 1].scenario : NULL;
-
-	if (last && strcmp(last->path, scenario->path) == 0 && last->at.line == scenario->at.line)
+	if (!count)
 		return;
+	total->cells[cell].count += count;
+	coverage_total_credit(total, cell, source);
+}
+
+uint32_t coverage_total_add_source(struct coverage_total *total, struct coverage_source source)
+{
+	char *key = text_format("%s:%u:%s", source.path, source.line, source.name);
+	const uint32_t number = texts_number(&total->source_keys, key, strlen(key));
+
+	free(key);
+	if (number < total->source_count) {
+		free_source(&source);
+		return number;
+	}
 	total->sources = doubled(total->sources, total->source_count, sizeof *total->sources);
-	total->sources[total->source_count++] = (struct coverage_source){scenario, total->runs};
+	total->sources[total->source_count] = source;
+	return total->source_count++;
+}
+
+/* The file of a generated scenario appears at the end. */
+static char *file_of_scenario(const struct scenario *scenario)
+{
+	if (scenario->generated)
+		return scenario->generated->command ? NULL : text_copy(scenario->path);
+	return realpath(scenario->path, NULL);
+}
+
+static uint32_t add_source(struct coverage_total *total, const struct scenario *scenario)
+{
+	const struct coverage_source *last = total->source_count ? &total->sources[total->source_count - 1] : NULL;
+	char title[512];
+
+	if (last && strcmp(last->path, scenario->path) == 0 && last->line == scenario->at.line)
+		return total->source_count - 1;
+	run_title(scenario, title, sizeof title);
+	return coverage_total_add_source(
+		total, (struct coverage_source){text_copy(scenario->path), text_copy(scenario->name),
+						text_copy(title), file_of_scenario(scenario), scenario->at.line});
 }
 
 /* "history-28-29-master-wins" is of rows 28 and 29. */
-static void add_rows(struct coverage_total *total, const char *text)
+static void add_rows(struct coverage_total *total, uint32_t source, const char *text)
 {
 	static const char prefix[] = "history-";
 	uint32_t first = coverage_table(COVERAGE_HISTORY)->first;
@@ -78,7 +131,7 @@ static void add_rows(struct coverage_total *total, const char *text)
 		unsigned long row = strtoul(text, &end, 10);
 
 		if (row >= 1 && row <= COVERAGE_HISTORY_ROWS && (*end == '-' || *end == '\0'))
-			add_cell(total, first + (uint32_t)row - 1, 1);
+			add_cell(total, source, first + (uint32_t)row - 1, 1);
 		if (*end != '-')
 			return;
 		text = end + 1;
@@ -98,21 +151,21 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 	const uint32_t *cells = run_left(result, &coverage_watcher);
 	/* After a violation the reference model no longer checks that node. */
 	bool is_checked = !violates_a_rule(result);
+	const uint32_t source = add_source(total, result->scenario);
 
-	add_source(total, result->scenario);
 	program_coverage_add(&total->programs, result->scenario, coverage_program_cells(cells));
 	for (uint32_t i = 0; i < coverage_cell_count(); i++)
 		if (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS)
-			add_cell(total, i, cells[i]);
+			add_cell(total, source, i, cells[i]);
 	total->has_next |= result->scenario->version == VQ_VERSION_NEXT;
 	for (uint32_t i = 0; is_checked && i < NEXT_BEHAVIOUR_COUNT; i++)
 		total->next_counts[i] += cells[coverage_cell_count() + i];
 	for (uint32_t i = 0; result->exercised && i < coverage_table(COVERAGE_RULES)->count; i++)
-		add_cell(total, coverage_table(COVERAGE_RULES)->first + i, result->exercised[i]);
+		add_cell(total, source, coverage_table(COVERAGE_RULES)->first + i, result->exercised[i]);
 	if (!result->failures) { /* one that fails shows nothing of its row */
-		add_rows(total, result->scenario->name);
+		add_rows(total, source, result->scenario->name);
 		for (uint32_t i = 0; i < result->scenario->tag_count; i++)
-			add_rows(total, result->scenario->tags[i]);
+			add_rows(total, source, result->scenario->tags[i]);
 	}
 	total->runs++;
 }
@@ -187,12 +240,16 @@ static struct coverage_share share_of_flag(const struct coverage_total *total, u
 	return share;
 }
 
-static struct coverage_share share_of_code(const struct coverage_total *total, bool of_lines)
+static struct coverage_share share_of_code(const struct coverage_total *total, uint32_t measure)
 {
 	const struct code_tally tally = total->code ? source_coverage_tally(total->code) : (struct code_tally){0};
 
-	return (struct coverage_share){.filled = (uint32_t)(of_lines ? tally.lines_hit : tally.branches_hit),
-				       .all = (uint32_t)(of_lines ? tally.lines : tally.branches)};
+	if (measure == COVERAGE_LINES)
+		return (struct coverage_share){.filled = (uint32_t)tally.lines_hit, .all = (uint32_t)tally.lines};
+	if (measure == COVERAGE_BRANCHES)
+		return (struct coverage_share){.filled = (uint32_t)tally.branches_hit,
+					       .all = (uint32_t)tally.branches};
+	return (struct coverage_share){.filled = (uint32_t)tally.functions_hit, .all = (uint32_t)tally.functions};
 }
 
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure)
@@ -203,7 +260,8 @@ struct coverage_share coverage_share(const struct coverage_total *total, uint32_
 					     : (struct coverage_share){0};
 	case COVERAGE_LINES:
 	case COVERAGE_BRANCHES:
-		return share_of_code(total, measure == COVERAGE_LINES);
+	case COVERAGE_FUNCTIONS:
+		return share_of_code(total, measure);
 	case COVERAGE_PAIRS:
 		return share_of_pairs(total);
 	case COVERAGE_OF_CURRENT:
@@ -228,4 +286,11 @@ bool coverage_flags_apply(const struct coverage_total *total)
 {
 	return coverage_share(total, COVERAGE_BEHAVIOURS).filled || coverage_share(total, COVERAGE_TRACKING).filled ||
 	       !coverage_share(total, COVERAGE_LIBQUORUM).filled;
+}
+
+bool coverage_is_of_program(const struct coverage_total *total)
+{
+	const bool has_code = total->code && source_coverage_all_files(total->code);
+
+	return total->programs.count || (has_code && (total->programs.has_candidates || !total->runs));
 }

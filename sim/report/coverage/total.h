@@ -11,15 +11,17 @@
 #include "sim/report/coverage/program_coverage.h"
 #include "sim/stage/run.h"
 
-struct coverage_source { /* a scenario, all runs of its matrix */
-	const struct scenario *scenario;
-	uint32_t run; /* the first, from 0 */
+struct coverage_source {               /* a scenario, all runs of its matrix */
+	char *path, *name, *first_run; /* owned */
+	char *file; /* owned: what the report links to; NULL: there is no file, as for standard input */
+	uint32_t line;
 };
 
 struct coverage_total {
 	uint32_t runs;
 	struct coverage_source *sources; /* owned */
 	uint32_t source_count;
+	struct texts source_keys; /* numbered like the sources */
 	struct coverage_filled {
 		uint64_t count;
 		uint32_t *sources; /* ascending; owned */
@@ -28,7 +30,8 @@ struct coverage_total {
 	bool has_next; /* some run had `corosync: next` */
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 	struct program_coverage programs;
-	const struct source_coverage *code; /* of instrumented programs; NULL until it has been read */
+	const struct source_coverage *code;     /* of instrumented programs; NULL until it has been read */
+	const struct coverage_minimum *minimum; /* the thresholds, which the reports show */
 };
 
 /* A rule that needs `corosync: next` lowers no figure of those who do not use that version. */
@@ -41,9 +44,10 @@ enum {
 	COVERAGE_OF_CURRENT,
 	COVERAGE_OF_CHANGES,
 	COVERAGE_OF_CHANGES_ONLY,
-	COVERAGE_PROGRAM, /* that of the least covered one. Runs may give no figure for these three. */
+	COVERAGE_PROGRAM, /* that of the least covered one. Runs may give no figure for these four. */
 	COVERAGE_LINES,
 	COVERAGE_BRANCHES,
+	COVERAGE_FUNCTIONS,
 	COVERAGE_MEASURES
 };
 extern const char *const coverage_measures[COVERAGE_MEASURES]; /* their names */
@@ -52,10 +56,17 @@ struct coverage_share {
 	uint32_t filled, never, all;
 };
 
-void coverage_total_init(struct coverage_total *total);
+/* `minimum` outlives the total; NULL: there is no threshold. */
+void coverage_total_init(struct coverage_total *total, const struct coverage_minimum *minimum);
 void coverage_total_free(struct coverage_total *total);
-/* coverage_watcher must have watched; its scenario outlives the total. */
+/* coverage_watcher must have watched. */
 void coverage_total_add(struct coverage_total *total, const struct run_result *result);
+/* Takes its texts. Returns the scenario's number, which it may have had before. */
+uint32_t coverage_total_add_source(struct coverage_total *total, struct coverage_source source);
+/* Notes that this scenario covers the cell. */
+void coverage_total_credit(struct coverage_total *total, uint32_t cell, uint32_t source);
+/* Then the reports show the program's figures, and fold those of the scenarios. */
+bool coverage_is_of_program(const struct coverage_total *total);
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure);
 /* Of what can be filled; tenths of a per cent, rounded down. */
 uint32_t coverage_permille(struct coverage_share share);

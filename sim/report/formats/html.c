@@ -293,6 +293,7 @@ static void put_coverage_figures(struct json *json, const struct results *result
 		json_number(json, "covered", figure->covered);
 		json_number(json, "all", figure->all);
 		json_number(json, "permille", figure->permille);
+		json_number(json, "required", figure->required_permille);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

@@ -309,6 +309,15 @@ static void put_skipped(FILE *file, const struct results *results)
 		fprintf(file, "- and %u more\n", results->unrun_count - SKIPPED_SHOWN);
 }
 
+static void put_job_failures(FILE *file, const struct results *results)
+{
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		fputs("**Failed:** ", file);
+		put_plain(file, results->failures[i].message);
+		fputs("\n\n", file);
+	}
+}
+
 static void put_headline(FILE *file, const struct results *results)
 {
 	const struct tally_of_runs tally = results_count_all(results);
@@ -331,11 +340,7 @@ static void put_headline(FILE *file, const struct results *results)
 	if (results->unrun_count)
 		fprintf(file, "; %u not run", results->unrun_count);
 	fputs("\n\n", file);
-	for (uint32_t i = 0; i < results->failure_count; i++) {
-		fputs("**Failed:** ", file);
-		put_plain(file, results->failures[i].message);
-		fputs("\n\n", file);
-	}
+	put_job_failures(file, results);
 	if (results_have_core(results))
 		fprintf(file, "Core: %s.\n\n", core_description());
 }
@@ -348,9 +353,22 @@ static void put_coverage(FILE *file, const struct results *results)
 
 		fputs("| ", file);
 		put_plain(file, figure->name);
-		fprintf(file, " | %u.%u %% | %u of %u | %s |\n", figure->permille / 10, figure->permille % 10,
+		fprintf(file, " | %u.%u %% | %u of %u | %s", figure->permille / 10, figure->permille % 10,
 			figure->covered, figure->all, figure->meaning);
+		if (figure->required_permille)
+			fprintf(file, "; **threshold %u.%u %%: %s**", figure->required_permille / 10,
+				figure->required_permille % 10,
+				figure->permille < figure->required_permille ? "missed" : "met");
+		fputs(" |\n", file);
 	}
+	if (results->coverage_excluded)
+		fprintf(file, "\nExcluded: %s.\n", results->coverage_excluded);
+}
+
+void report_markdown_coverage(FILE *file, const struct results *results)
+{
+	put_job_failures(file, results);
+	put_coverage(file, results);
 }
 
 static void put_overview(FILE *file, const struct results *results)

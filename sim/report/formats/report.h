@@ -31,6 +31,8 @@ void json_shown_text(struct json *json, const char *key, const char *text);
 void report_tap(FILE *file, const struct results *results);
 /* A summary for a job's page: counts by directory, the coverage, then each failure. */
 void report_markdown(FILE *file, const struct results *results);
+/* Only the coverage, and the thresholds that it misses. */
+void report_markdown_coverage(FILE *file, const struct results *results);
 /* Workflow commands that GitHub's actions show beside the lines of the scenario. */
 void report_github(FILE *file, const struct results *results);
 /* GitLab's code quality report, which it shows beside the lines of the scenario. */

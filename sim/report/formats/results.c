@@ -111,6 +111,7 @@ void results_free(struct results *results)
 	for (uint32_t i = 0; i < results->coverage_count; i++)
 		free(results->coverage[i].name);
 	free(results->coverage);
+	free(results->coverage_excluded);
 	free(results->coverage_link);
 	for (uint32_t i = 0; i < results->count; i++)
 		run_result_free(&results->runs[i]);

@@ -22,6 +22,7 @@ struct coverage_figure {
 	char *name; /* owned */
 	const char *meaning;
 	uint32_t covered, all, permille;
+	uint32_t required_permille; /* 0: it has no threshold */
 };
 
 struct results {
@@ -36,7 +37,8 @@ struct results {
 	uint32_t failure_count;
 	struct coverage_figure *coverage; /* owned; none unless it was measured */
 	uint32_t coverage_count;
-	char *coverage_link; /* from the HTML report to that of the coverage; owned; NULL: one is not written */
+	char *coverage_excluded; /* how much code the figures leave out; owned; NULL: none */
+	char *coverage_link;     /* from the HTML report to that of the coverage; owned; NULL: one is not written */
 };
 
 struct tally_of_runs {

@@ -1,7 +1,7 @@
 """votesim campaign: distributes runs of votesim swarm over cores or machines. The C command starts this program.
 
 usage: campaign.py --program=VOTESIM --called=NAME [--input=FILE]... [--runs=N] [--for=SECONDS] [--scheduler=ADDRESS]
-                   [--output=DIR] [--jobs=N] [--cib=FILE] [--coverage=DIR] -- OPTIONS OF VOTESIM SWARM
+                   [--output=DIR] [--jobs=N] [--cib=FILE] [--coverage=DIR] [--coverage-exclude=PATTERN]... -- OPTIONS OF VOTESIM SWARM
 """
 
 from __future__ import annotations
@@ -134,7 +134,7 @@ class Campaign:
             return ""
         with Scratch() as scratch:
             command = [self.options.called, "swarm", f"--tell={self.progress.merge()}", f"--findings={scratch.file('unused')}",
-                       f"--coverage={self.options.coverage}"]
+                       f"--coverage={self.options.coverage}", *(f"--coverage-exclude={pattern}" for pattern in self.options.coverage_exclude)]
             done = scratch.run(command, lambda: signal.SIGKILL if self.stopped() else 0, executable=self.options.program)
         if done.status != PASSED:
             return done.reason()
@@ -221,6 +221,7 @@ def read_command_line() -> argparse.Namespace:
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--cib")
     parser.add_argument("--coverage")
+    parser.add_argument("--coverage-exclude", action="append", default=[])
     parser.add_argument("swarm", nargs="*")
     options = parser.parse_args()
     options.swarm = [with_absolute_path(word) for word in options.swarm]

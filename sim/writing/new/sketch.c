@@ -142,7 +142,7 @@ static bool fills(const struct sketch *sketch, const struct run_result *result)
 
 	if (!sketch->has_hole)
 		return true;
-	coverage_total_init(&total);
+	coverage_total_init(&total, NULL);
 	coverage_total_add(&total, result);
 	filled = total.cells[sketch->hole].count > 0;
 	coverage_total_free(&total);
