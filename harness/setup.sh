@@ -19,7 +19,7 @@ packages_of() {
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint ;;
-	test-all) echo python3-venv cmake valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
+	test-all) echo python3-venv cmake lcov valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
 		packages_of stacks && packages_of wheel
 		packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;

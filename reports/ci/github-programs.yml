@@ -16,9 +16,12 @@ jobs:
           apt-get install -y -q --no-install-recommends gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
       - name: build
         run: gcc -g --coverage mydaemon.c -o mydaemon -lvotequorum
-      - name: probe, then run the scenarios
+      # To count unit tests too, run them here, and write their lcov file to votesim-results/unit.info.
+      - name: probe, run the scenarios, and add up the coverage
         uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
           programs: true
-          probe: --coverage-min lines=80 -- ./mydaemon
+          probe: -- ./mydaemon
           scenarios: scenarios
+          coverage-min: lines=80
+          # options: --coverage-exclude 'third_party/*'

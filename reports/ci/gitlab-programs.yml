@@ -8,9 +8,12 @@ variables:
   VOTESIM_CI_PROGRAMS: "true"
   # libdw1 gives a crash its stack; the last three are for scenarios with their tools
   VOTESIM_CI_PACKAGES: gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
-  VOTESIM_CI_PROBE: --coverage-min lines=80 -- ./mydaemon
+  VOTESIM_CI_PROBE: -- ./mydaemon
   VOTESIM_CI_SCENARIOS: scenarios
+  VOTESIM_CI_COVERAGE_MIN: lines=80
+  # VOTESIM_CI_OPTIONS: --coverage-exclude 'third_party/*'
 votesim:
   script:
     - gcc -g --coverage mydaemon.c -o mydaemon -lvotequorum
+    # To count unit tests too, run them here, and write their lcov file to votesim-results/unit.info.
     - bash .votesim/share/doc/votesim/ci/action/steps.sh run

@@ -32,3 +32,4 @@ votesim:
     reports:
       junit: votesim-results/*/junit.xml
       codequality: votesim-results/code-quality.json
+      coverage_report: {coverage_format: cobertura, path: votesim-results/coverage/cobertura.xml} # of instrumented programs

@@ -105,7 +105,7 @@ def test_a_wrong_input_or_a_missed_minimum_fails_the_job(program, tmp_path, inpu
 def test_on_gitlab_annotations_are_a_file(program, tmp_path):
     write_scenarios(tmp_path / "scenarios", "a")
     assert ci_step("run", program, tmp_path, service="gitlab", REAL_CORE="false").returncode == 0
-    assert all(list(tmp_path.glob(pattern)) for pattern in jobs.job("gitlab.yml")["artifacts"]["reports"].values())
+    assert all(list(tmp_path.glob(jobs.job("gitlab.yml")["artifacts"]["reports"][kind])) for kind in ("junit", "codequality"))
 
 
 @pytest.mark.needs("corosync")
@@ -178,14 +178,15 @@ def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(pr
     name = f"{service}-programs.yml"
     if service == "github":
         *_, build, action = jobs.job(name)["steps"]
-        build, probe = build["run"], action["with"]["probe"]
+        build, probe, minimum = build["run"], action["with"]["probe"], action["with"]["coverage-min"]
     else:
-        build, probe = jobs.job(name)["script"][0], jobs.job_file(name)["variables"]["VOTESIM_CI_PROBE"]
+        variables = jobs.job_file(name)["variables"]
+        build, probe, minimum = jobs.job(name)["script"][0], variables["VOTESIM_CI_PROBE"], variables["VOTESIM_CI_COVERAGE_MIN"]
     write_scenarios(tmp_path / "scenarios", "a")
     source = shutil.copy(f"{ROOT}/harness/tests/data/showing/mydaemon.c", tmp_path)
     for status in (0, 1):
         subprocess.run(build, shell=True, cwd=tmp_path, check=True)
-        done = ci_step("run", program, tmp_path, service=service, PROGRAMS="true", REAL_CORE="false", PROBE=probe)
+        done = ci_step("run", program, tmp_path, service=service, PROGRAMS="true", REAL_CORE="false", PROBE=probe, COVERAGE_MIN=minimum)
         assert done.returncode == status and not list(tmp_path.glob("*.gcda")), done.stdout + done.stderr
         with open(source, "a", encoding="utf-8") as file:
             file.write("void untested(void)\n{\n" + 'puts("x");\n' * 5 + "}\n")
@@ -195,3 +196,15 @@ def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(pr
     else:
         issues = json.loads((tmp_path / jobs.job(name)["artifacts"]["reports"]["codequality"]).read_text())
         assert [issue["check_name"] for issue in issues] == ["coverage-min"]
+        assert (tmp_path / jobs.job(name)["artifacts"]["reports"]["coverage_report"]["path"]).is_file()
+
+
+@pytest.mark.parametrize("options, status", [("", 1), ("--coverage-exclude 'third party/*' --only a", 0)])
+def test_the_threshold_applies_to_the_sum_which_is_published_once(program, tmp_path, options, status):
+    write_scenarios(tmp_path / "scenarios", "a")
+    (tmp_path / "votesim-results").mkdir()
+    (tmp_path / "votesim-results/unit.info").write_text("SF:/p/a.c\nDA:1,1\nend_of_record\nSF:/p/third party/b.c\nDA:1,0\nend_of_record\n")
+    done = ci_step("run", program, tmp_path, REAL_CORE="false", COVERAGE_MIN="lines=80 flags=2", OPTIONS=options)
+    summary = (tmp_path / "summary").read_text()
+    assert (done.returncode, done.stdout.count("::error")) == (status, status), done.stderr
+    assert summary.count("### Coverage") == summary.count("| flags |") == 1 and f"threshold 80.0 %: {'missed' if status else 'met'}" in summary

@@ -116,7 +116,7 @@ def gitlab_script(name: str, source: str) -> str:
     found = job(name)
     variables = job_file(name).get("variables", {}) | {"VOTESIM_REPOSITORY": source, "VOTESIM_VERSION": "HEAD", "CI_JOB_NAME_SLUG": "votesim"}
     (cached,), (artifact,) = found["cache"]["paths"], found["artifacts"]["paths"]
-    reports = " ".join(found["artifacts"]["reports"].values())
+    reports = " ".join(path for kind, path in found["artifacts"]["reports"].items() if kind != "coverage_report")  # that needs a program
     return "\n".join([
         *(f"export {key}={shlex.quote(value)}" for key, value in variables.items()),
         f'cache="$SERVICE/cache/{found["cache"]["key"]}"',

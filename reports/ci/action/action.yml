@@ -5,13 +5,13 @@ inputs:
     description: Files and directories to run. If it and `probe` are empty, votesim is only installed, for the steps that follow.
     default: scenarios
   options:
-    description: More options of `votesim run`, for both cores.
+    description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the whole job.
     default: ""
   strict:
     description: Whether a warning fails a run on the built-in core.
     default: "true"
   coverage-min:
-    description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. Without scenarios, it applies to the probe.
+    description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. It applies to the sum of the probe, the scenarios, and votesim-results/*.info.
     default: ""
   real-core:
     description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64 or arm64.

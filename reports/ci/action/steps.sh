@@ -110,6 +110,35 @@ environment() {
 	echo "PYTHONPATH=$VOTESIM_PREFIX/lib/python3/dist-packages${PYTHONPATH:+:$PYTHONPATH}"
 }
 
+# If there is a sum, the job's summary has no other table of coverage.
+summary_of() {
+	awk -v has_sum="$has_sum" '
+		has_sum == "true" && !seen && $0 == "### Coverage" { seen = skips = 1; next }
+		!/^(\||Excluded: |$)/ { skips = 0 }
+		!skips' "$1"
+}
+
+# Moves each --coverage-exclude from the array $1 to the array `exclusions`, which holds for the whole job.
+extract_exclusions() {
+	local -n words=$1
+
+	set -- "${words[@]}"
+	words=()
+	while [ $# != 0 ] && [ "$1" != -- ]; do
+		case $1 in
+		--coverage-exclude=*) exclusions+=("$1") ;;
+		--coverage-exclude)
+			[ $# != 1 ] || fail "--coverage-exclude expects a pattern"
+			exclusions+=("$1=$2")
+			shift
+			;;
+		*) words+=("$1") ;;
+		esac
+		shift
+	done
+	words+=("$@")
+}
+
 # usage: run_on DIRECTORY TITLE COMMAND ARGUMENT...
 run_on() {
 	local to=$results/$1 core=${1%-core} title=$2 command=$3 result=0 format=(--gitlab "$results/$1/code-quality.json")
@@ -125,16 +154,16 @@ run_on() {
 	[ ! -e "$to/annotations" ] || annotations+=("core=the $core core" "$to/annotations")
 	if [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
 		printf '# On %s\n\n' "$title"
-		cat "$to/summary.md" 2>/dev/null || echo "Nothing ran: votesim exited with status $result. The job's log has the reason."
+		summary_of "$to/summary.md" 2>/dev/null || echo "Nothing ran: votesim exited with status $result. The job's log has the reason."
 		echo
 	fi >>"${GITHUB_STEP_SUMMARY:-/dev/null}"
 	status=$((result > status ? result : status))
 }
 
 run_scenarios() {
-	local options patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}")
+	local patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}")
 
-	split options "${VOTESIM_CI_OPTIONS:-}"
+	[ "$has_sum" = false ] || built_in=(--coverage "$results/built-in/coverage")
 	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
 	for pattern in "${patterns[@]}"; do
 		mapfile -t matches < <(compgen -G "$pattern" | LC_ALL=C sort)
@@ -142,18 +171,38 @@ run_scenarios() {
 	done
 	[ "$programs" = false ] || options+=(--programs)
 	[ "$strict" = false ] || built_in+=(--strict)
-	run_on built-in "the built-in core" run "${built_in[@]}" "${options[@]}" "${paths[@]}"
+	run_on built-in "the built-in core" run "${built_in[@]}" "${exclusions[@]}" "${options[@]}" "${paths[@]}"
 	# Without --strict, which would fail each scenario that only the built-in core can perform.
 	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" run --real-core "${options[@]}" "${paths[@]}"
 }
 
 run_probe() {
-	local arguments options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage")
+	local options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage" "${exclusions[@]}")
 
-	split arguments "$VOTESIM_CI_PROBE"
 	[ "$strict" = false ] || options+=(--strict)
-	has_scenarios || options+=("${thresholds[@]}")
-	run_on probe "your program, with votesim probe" probe "${options[@]}" "${arguments[@]}"
+	run_on probe "your program, with votesim probe" probe "${options[@]}" "${probe_arguments[@]}"
+}
+
+# Earlier steps of the job can leave theirs here too.
+coverage_inputs() {
+	compgen -G "$results/*.info" || true
+	compgen -G "$results/*/coverage" || true
+}
+
+add_up_coverage() {
+	local to=$results/coverage inputs result=0 format=(--gitlab "$results/coverage/code-quality.json")
+
+	mapfile -t inputs < <(coverage_inputs)
+	[ ${#inputs[@]} != 0 ] || [ "$status" = 0 ] || return 0
+	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github -)
+	echo "Adding up the coverage"
+	votesim coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
+		"${thresholds[@]}" "${exclusions[@]}" "${inputs[@]}" || result=$?
+	{
+		printf '# All tests together\n\n'
+		cat "$to/summary.md" 2>/dev/null || echo "The coverage could not be added up. The job's log has the reason."
+	} >>"${GITHUB_STEP_SUMMARY:-/dev/null}"
+	status=$((result > status ? result : status))
 }
 
 has_scenarios() {
@@ -164,7 +213,7 @@ has_scenarios() {
 merge_code_quality() {
 	local file issues all=
 
-	for file in "$results"/{probe,built-in}/code-quality.json; do
+	for file in "$results"/{probe,built-in,coverage}/code-quality.json; do
 		[ -e "$file" ] || continue
 		issues=$(sed '1s/^\[//; $s/\]$//' "$file")
 		[[ $issues != *'{'* ]] || all+=${all:+,}$issues
@@ -174,15 +223,22 @@ merge_code_quality() {
 }
 
 run() {
-	local status=0 annotations=() thresholds=() minimums minimum
+	local status=0 annotations=() thresholds=() exclusions=() has_sum=false options probe_arguments minimums minimum
 
+	split options "${VOTESIM_CI_OPTIONS:-}"
+	split probe_arguments "${VOTESIM_CI_PROBE:-}"
+	extract_exclusions options
+	extract_exclusions probe_arguments
 	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
 	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
 	for minimum in "${minimums[@]}"; do
 		thresholds+=(--coverage-min "$minimum")
 	done
+	rm -rf "$results"/{,probe/,built-in/}coverage
+	[ -z "${VOTESIM_CI_PROBE:-}$(coverage_inputs)" ] || has_sum=true
 	[ -z "${VOTESIM_CI_PROBE:-}" ] || run_probe
 	! has_scenarios || run_scenarios
+	[ "$has_sum" = false ] || add_up_coverage
 	[ -n "${GITHUB_ACTIONS:-}" ] || merge_code_quality
 	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
 	exit $status

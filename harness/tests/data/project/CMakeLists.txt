@@ -1,0 +1,10 @@
+# A small daemon with what real projects have: a shared library, bundled code, a log file and unit tests.
+cmake_minimum_required(VERSION 3.13)
+project(warden C)
+add_compile_options(-g --coverage)
+add_link_options(--coverage)
+add_library(role SHARED lib/role.c)
+add_executable(warden src/main.c third_party/duration.c)
+target_link_libraries(warden role votequorum)
+add_executable(unit tests/main.c)
+target_link_libraries(unit role cmocka)
