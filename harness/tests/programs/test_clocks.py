@@ -1,6 +1,10 @@
 """Clocks of virtual nodes: jumps of the time of day, drift, and programs that set the clock."""
 
+import glob
+
 import pytest
+
+from harness.support import missing
 
 from .machine_runs import command, compile_c, python, run
 
@@ -91,3 +95,29 @@ def test_setting_the_clock_needs_root(program, tmp_path):
     step = python("import time\ntry: time.clock_settime(time.CLOCK_REALTIME, 2e9)\nexcept PermissionError: print('denied')")
     step["run"]["user"] = "nobody"
     assert run(program, tmp_path, [step]) == ["denied"]
+
+
+DATES = r"""
+#include <stdio.h>
+#include <sys/time.h>
+#include <sys/timeb.h>
+#include <time.h>
+#include <unistd.h>
+int main(void) {
+    struct timespec fine, coarse, standard;
+    struct timeval day;
+    struct timeb old;
+    sleep(100);
+    clock_gettime(CLOCK_REALTIME, &fine), clock_gettime(CLOCK_REALTIME_COARSE, &coarse), timespec_get(&standard, TIME_UTC);
+    gettimeofday(&day, 0), ftime(&old);
+    printf("%ld %ld %ld %ld %ld %ld\n", fine.tv_sec, coarse.tv_sec, standard.tv_sec, day.tv_sec, old.time, time(0));
+}
+"""
+
+
+def test_libfaketime_gives_one_time_from_every_function(program, tmp_path):
+    library, *_ = glob.glob("/usr/lib/*/faketime/libfaketime.so.1") or missing("libfaketime", "libfaketime")
+    compile_c(tmp_path, "dates", DATES, "-w")
+    steps = [command(f"TZ=UTC LD_PRELOAD={library} FAKETIME='{time}' ./dates") for time in ("@2040-01-01 00:00:00", "+365d")] + [command("./dates")]
+    (absolute,), (relative,), (plain,) = (set(map(int, line.split())) for line in run(program, tmp_path, steps))
+    assert absolute == 2208988800 + 100 and abs(relative + 100 - plain - 365 * 86400) <= 1

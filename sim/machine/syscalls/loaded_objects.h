@@ -40,4 +40,7 @@ static inline const void *dynamic_address(const struct link_map *object, Elf64_S
 	return (const void *)(value < object->l_addr ? object->l_addr + value : value);
 }
 
+/* In lock_loops.c. 0: the object does not define it. */
+uintptr_t object_function(const struct link_map *object, const char *name);
+
 #endif

@@ -72,17 +72,23 @@ static uint32_t find_symbol(const struct link_map *object, const char *name)
 	return 0;
 }
 
+uintptr_t object_function(const struct link_map *object, const char *name)
+{
+	const uint32_t index = find_symbol(object, name);
+
+	return index ? object->l_addr + ((const Elf64_Sym *)dynamic_address(object, DT_SYMTAB))[index].st_value : 0;
+}
+
 /* The definition that the program would have got without this library. */
 __attribute__((used, visibility("hidden"))) uintptr_t find_next_function(const char *name)
 {
 	bool is_after_us = false;
 
 	for (const struct link_map *object = first_object(); object; object = object->l_next) {
-		const uint32_t index = is_after_us ? find_symbol(object, name) : 0;
+		const uintptr_t function = is_after_us ? object_function(object, name) : 0;
 
-		if (index)
-			return object->l_addr +
-			       ((const Elf64_Sym *)dynamic_address(object, DT_SYMTAB))[index].st_value;
+		if (function)
+			return function;
 		is_after_us |= object->l_ld == _DYNAMIC;
 	}
 	die("the program calls a function for locks that none of its libraries defines");

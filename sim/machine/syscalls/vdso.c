@@ -5,6 +5,7 @@
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/hardware.h"
+#include "sim/machine/syscalls/loaded_objects.h"
 
 static long vdso_getcpu(unsigned *cpu, unsigned *numa_node, void *unused)
 {
@@ -73,14 +74,43 @@ static void hide_vdso(uint64_t vdso, const uint64_t offsets[REPLACED_COUNT], uin
 			*auxv = AT_IGNORE;
 }
 
+/*
+ * The two functions below hide those of libfaketime, which would read a sealed vDSO, and so the host's clock. They ask
+ * its clock_gettime() instead. False: it is not loaded.
+ */
+static bool read_faked_time(struct timespec *now)
+{
+	static uintptr_t function;
+	static bool has_searched;
+
+	for (const struct link_map *object = first_object(); object && !has_searched && !function;
+	     object = object->l_next)
+		if (object_has_name(object, "libfaketime"))
+			function = object_function(object, "clock_gettime");
+	has_searched = true;
+	return function && ((int (*)(clockid_t, struct timespec *))function)(CLOCK_REALTIME, now) == 0;
+}
+
 __attribute__((visibility("default"))) int gettimeofday(struct timeval *restrict time, void *restrict zone)
 {
-	return (int)(shared ? handle_gettimeofday(time, zone) : K(gettimeofday, time, zone));
+	struct timeval *volatile const to = time; /* the header forbids NULL, but the kernel accepts it */
+	const long result = shared ? handle_gettimeofday(to, zone) : K(gettimeofday, to, zone);
+	struct timespec faked;
+
+	if (to && read_faked_time(&faked))
+		*to = (struct timeval){faked.tv_sec, faked.tv_nsec / 1000};
+	return (int)result;
 }
 
 __attribute__((visibility("default"))) time_t time(time_t *to)
 {
-	return shared ? handle_time(to) : K(time, to);
+	struct timespec faked;
+
+	if (!read_faked_time(&faked))
+		return shared ? handle_time(to) : K(time, to);
+	if (to)
+		*to = faked.tv_sec;
+	return faked.tv_sec;
 }
 
 static void patch_symbol(char *copy, const Elf64_Shdr *names, const Elf64_Sym *symbol,
