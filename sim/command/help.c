@@ -13,10 +13,10 @@
 #define COLUMNS 80u
 
 static const char begin[] = "A deterministic cluster simulator and test harness for corosync's votequorum.\n"
-			    "Usage: votesim COMMAND [OPTION...] [FILE...], or votesim --version\n";
-static const char end[] = "More: 'votesim COMMAND --help' or 'votesim help COMMAND', and 'man votesim'.\n";
-static const char end_of_command[] = "\nExit status: 0 passed, 1 failed, 2 bad input or not checked, 3 internal error.\n"
-				     "See votesim(1).\n";
+			    "Usage: votesim COMMAND [OPTION...], votesim COMMAND --help, votesim help COMMAND\n";
+static const char end_of_command[] =
+	"\nExit status: 0 passed, 1 failed, 2 bad input or not checked, 3 internal error.\n"
+	"See votesim(1).\n";
 
 static const char *const headings[COMMAND_COUNT] = {
 #define GROUP(id, heading) [COMMAND_##id] = heading,
@@ -108,5 +108,4 @@ void tell_help(const char *name)
 		if (command_table[i].says)
 			printf("  %-10s%s\n", command_table[i].name, command_table[i].summary);
 	}
-	fputs(end, stdout);
 }

@@ -33,7 +33,7 @@
 #endif
 /* clang-format off */
 
-GROUP(RUN, "Write and run scenarios (their language: 'man votesim-scenario'):")
+GROUP(RUN, "Write and run scenarios (see 'man votesim' and 'man votesim-scenario'):")
 COMMAND(RUN, run, "SCENARIO...", "run scenarios, and check every callback and reply",
 	"run scenarios (files, or directories of *.yaml) and check every callback and reply")
 COMMAND(CHECK, check, "FILE...", "validate scenarios or a corosync.conf, without running them",
@@ -70,7 +70,7 @@ COMMAND(SWARM, swarm, "[CONF]", "random, in seconds: run fault sequences and shr
 	"run random fault sequences and shrink the failures, on random clusters or on yours")
 COMMAND(CAMPAIGN, campaign, "[CONF...]", "random, overnight: swarm on all cores or many machines, resumable",
 	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
-GROUP(DIAGNOSE, "Investigate what happened on a real cluster, or check this installation:")
+GROUP(DIAGNOSE, "Investigate a real cluster, or this installation (also 'votesim --version'):")
 COMMAND(DIAGNOSE, diagnose, "LOG...|DIR", "explain from logs what happened to a cluster",
 	"explain what happened to a cluster, and what would have prevented it, from logs or from a sosreport or "
 	"crm_report directory; ID=LOG names the node that wrote a log")

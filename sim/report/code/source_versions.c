@@ -9,7 +9,7 @@ static bool are_known_and_differ(uint64_t one, uint64_t other)
 	return one && other && one != other;
 }
 
-static bool line_contains(const char *source, uint32_t number, const char *text)
+static bool source_line_has(const char *source, uint32_t number, const char *text)
 {
 	while (--number && (source = strchr(source, '\n')))
 		source++;
@@ -21,9 +21,9 @@ static bool can_start_at_both(const char *source, const char *name, uint32_t fir
 {
 	const char *word = strncmp(name, "_Z", 2) == 0 ? "(" : name;
 
-	return line_contains(source, first, word) &&
-	       (line_contains(source, second, word) ||
-		(line_contains(source, second, "{") && !line_contains(source, first, "{")));
+	return source_line_has(source, first, word) &&
+	       (source_line_has(source, second, word) ||
+		(source_line_has(source, second, "{") && !source_line_has(source, first, "{")));
 }
 
 static bool has_moved_function(const struct covered_file *one, const struct covered_file *other)
