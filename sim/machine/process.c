@@ -19,6 +19,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
+#include "sim/machine/node/resource_limits.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/base/program_lookup.h"
 #include "sim/machine/node/users.h"
@@ -33,7 +34,6 @@
 #define PADDED_ENVIRONMENT_BYTES 32768u
 
 static bool uses_interception, pads_environment;
-static struct rlimit original_file_limit; /* zero: it was not changed */
 
 void process_prepare_parent(bool intercepts_calls)
 {
@@ -41,9 +41,9 @@ void process_prepare_parent(bool intercepts_calls)
 
 	uses_interception = intercepts_calls;
 	signals_hold_child(); /* for has_exited_child() */
-	if (getrlimit(RLIMIT_NOFILE, &original_file_limit) != 0)
+	if (getrlimit(RLIMIT_NOFILE, &raised) != 0)
 		return;
-	raised = (struct rlimit){original_file_limit.rlim_max, original_file_limit.rlim_max};
+	raised.rlim_cur = raised.rlim_max;
 	(void)setrlimit(RLIMIT_NOFILE, &raised);
 }
 
@@ -156,11 +156,11 @@ static bool exec_program(const char *const *arguments)
 			count++;
 		argv = allocate(count + STATIC_ARGUMENTS, sizeof *argv);
 		snprintf(loader, sizeof loader, "%s/" SHARED_STATIC_LOADER, nodes_run_directory());
-		if (static_loader_arguments(AT_FDCWD, path, (char **)arguments, count, argv, buffer))
-			execv(loader, argv);
-		return true;
+		if (!static_loader_arguments(AT_FDCWD, path, (char **)arguments, count, argv, buffer))
+			return true;
 	}
-	execvp(arguments[0], argv);
+	resource_limits_set(); /* last: votesim's descriptors are still open, and may exceed the limit */
+	execvp(kind == PROGRAM_STATIC ? loader : arguments[0], argv);
 	return true;
 }
 
@@ -216,8 +216,6 @@ static void child_main(void *ctx)
 	if (plan->origin == ORIGIN_PROGRAM && !nodes_isolation_warning())
 		node_user_prepare_service(plan->user, plan->arguments[0]);
 	set_environment(plan, setup->machine);
-	if (original_file_limit.rlim_max)
-		setrlimit(RLIMIT_NOFILE, &original_file_limit);
 	/* Only a node with its own /etc/ld.so.preload keeps set-uid programs in the simulation. */
 	if (uses_interception && nodes_isolation_warning())
 		prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);

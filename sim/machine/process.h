@@ -49,7 +49,7 @@ typedef void process_line_fn(void *ctx, uint32_t stream, const char *line, size_
 
 /*
  * Call once, first. Selects the engine whose library programs get, blocks SIGCHLD, and raises the caller's limit of open
- * files, since it needs several for each thread of a program. Programs get the original limit.
+ * files, since it needs several for each thread of a program.
  */
 void process_prepare_parent(bool intercepts_calls);
 /* Processes then inherit only a fixed PATH and HOME from the caller. */

@@ -194,13 +194,13 @@ def test_children_forked_inside_libc_use_virtual_time(begin):
     assert output_of(run_backend("--", "sh", "-c", '"$0" -c "$1"; sleep 3; cat /run/result', sys.executable, program)) == ["child 1893456002"]
 
 
-def test_programs_keep_the_users_limit_of_open_files(clients):
+def test_a_low_limit_of_open_files_binds_neither_votesim_nor_programs(clients):
     """votesim raises its own limit, since it needs descriptors for each thread."""
     program = ("import threading, time\nfor _ in range(60): threading.Thread(target=time.sleep, args=(1,)).start()\n"
                "print(open('/proc/self/limits').read().split('open files')[1].split()[0])")
     few = ("sh", "-c", 'ulimit -Sn 100; exec "$@"', "sh")
     lines = run_backend("--", sys.executable, "-c", program, wrapper=few)
-    assert output_of(lines) == ["100"] and lines[-1] == "1000.000000 0 ended 0"
+    assert output_of(lines) == ["1024"] and lines[-1] == "1000.000000 0 ended 0"
 
 
 def test_virtual_time_survives_a_cleared_environment():
