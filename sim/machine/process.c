@@ -138,30 +138,34 @@ static void set_environment(const struct process_plan *plan, const struct machin
 
 /*
  * Like execvp(), but runs a static program through our loader, which brings in the engine's library. Returns only on
- * failure: false if the program is for another architecture, otherwise true with errno set.
+ * failure: why no node can run the program, or NULL with errno set.
  */
-static bool exec_program(const char *const *arguments)
+static const char *exec_program(const char *const *arguments)
 {
 	char path[PATH_MAX], loader[PATH_MAX], buffer[STATIC_BYTES];
 	char **argv = (char **)arguments;
 	enum program_kind kind = PROGRAM_DYNAMIC;
 	size_t count = 0;
 
-	if (uses_interception && program_lookup(arguments[0], X_OK, path))
+	if (program_lookup(arguments[0], X_OK, path))
 		kind = program_kind(AT_FDCWD, path);
+	if (kind == PROGRAM_MUSL)
+		return MUSL_OBSTACLE;
+	if (!uses_interception)
+		kind = PROGRAM_DYNAMIC;
 	if (kind == PROGRAM_FOREIGN)
-		return false;
+		return "is built for another architecture and cannot run on a virtual node";
 	if (kind == PROGRAM_STATIC) {
 		while (arguments[count])
 			count++;
 		argv = allocate(count + STATIC_ARGUMENTS, sizeof *argv);
 		snprintf(loader, sizeof loader, "%s/" SHARED_STATIC_LOADER, nodes_run_directory());
 		if (!static_loader_arguments(AT_FDCWD, path, (char **)arguments, count, argv, buffer))
-			return true;
+			return NULL;
 	}
 	resource_limits_set(); /* last: votesim's descriptors are still open, and may exceed the limit */
 	execvp(kind == PROGRAM_STATIC ? loader : arguments[0], argv);
-	return true;
+	return NULL;
 }
 
 /* Returns only on failure. */
@@ -177,9 +181,9 @@ static void exec_or_explain(const struct process_plan *plan, struct start_error 
 			 "%s %s and could reach the host's corosync: refusing to run it", program, refusal);
 		return;
 	}
-	if (!exec_program(plan->arguments)) {
-		snprintf(error->message, sizeof error->message,
-			 "%s is built for another architecture and cannot run on a virtual node", program);
+	refusal = exec_program(plan->arguments);
+	if (refusal) {
+		snprintf(error->message, sizeof error->message, "%s %s", program, refusal);
 		return;
 	}
 	if (errno == ENOENT)

@@ -150,6 +150,8 @@ static long check_program(long dirfd, const char *path, long flags, enum program
 		K(write, 2, foreign, sizeof foreign - 1);
 		return -ENOEXEC;
 	}
+	if (*kind == PROGRAM_MUSL)
+		return refuse_because(-ELIBBAD, exec_call(call, path), "it " MUSL_OBSTACLE);
 	if (*kind == PROGRAM_STATIC && K(faccessat2, dirfd, path, X_OK, AT_EACCESS) == -EACCES)
 		return -EACCES;
 	if ((reason = escape_route()))

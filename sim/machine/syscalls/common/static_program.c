@@ -14,6 +14,29 @@ static char loaded_path[PATH_MAX];
 
 /* ---- classifying a program ---- */
 
+static const char *base_name(const char *path)
+{
+	const char *name = path;
+
+	for (const char *at = path; *at; at++)
+		if (*at == '/')
+			name = at + 1;
+	return name;
+}
+
+static bool is_musl_linker(const char *path)
+{
+	return text_has_prefix(base_name(path), "ld-musl");
+}
+
+static enum program_kind kind_of_interpreter(long fd, const Elf64_Phdr *segment)
+{
+	char path[256] = "";
+
+	K(pread64, fd, path, sizeof path - 1, segment->p_offset);
+	return is_musl_linker(path) ? PROGRAM_MUSL : PROGRAM_DYNAMIC;
+}
+
 static enum program_kind kind_of_elf(long fd, const Elf64_Ehdr *header)
 {
 	bool has_segments = false;
@@ -25,7 +48,7 @@ static enum program_kind kind_of_elf(long fd, const Elf64_Ehdr *header)
 		if (K(pread64, fd, &segment, sizeof segment, header->e_phoff + i * sizeof segment) != sizeof segment)
 			return PROGRAM_DYNAMIC;
 		if (segment.p_type == PT_INTERP)
-			return PROGRAM_DYNAMIC;
+			return kind_of_interpreter(fd, &segment);
 		has_segments |= segment.p_type == PT_LOAD;
 	}
 	return has_segments ? PROGRAM_STATIC : PROGRAM_DYNAMIC;
@@ -84,27 +107,17 @@ static enum program_kind inspect_program(long dirfd, const char *path, int scrip
 	return kind;
 }
 
-static const char *base_name(const char *path)
-{
-	const char *name = path;
-
-	for (const char *at = path; *at; at++)
-		if (*at == '/')
-			name = at + 1;
-	return name;
-}
-
 /* It has no PT_INTERP, but honours LD_PRELOAD when it is run directly. */
 static bool is_dynamic_linker(const char *path)
 {
-	return text_has_prefix(base_name(path), "ld-linux") || text_has_prefix(base_name(path), "ld-musl");
+	return text_has_prefix(base_name(path), "ld-linux");
 }
 
 enum program_kind program_kind(long dirfd, const char *path)
 {
 	if (is_dynamic_linker(path))
 		return PROGRAM_DYNAMIC;
-	return inspect_program(dirfd, path, SCRIPTS_MAX);
+	return is_musl_linker(path) ? PROGRAM_MUSL : inspect_program(dirfd, path, SCRIPTS_MAX);
 }
 
 /* ---- the loader's arguments ---- */

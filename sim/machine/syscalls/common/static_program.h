@@ -14,7 +14,11 @@ enum program_kind {
 	PROGRAM_DYNAMIC, /* or anything else that is left to the kernel */
 	PROGRAM_STATIC,  /* or a script with a static interpreter */
 	PROGRAM_FOREIGN, /* 32-bit, or for another architecture */
+	PROGRAM_MUSL,    /* its dynamic linker gives constructors neither arguments nor the environment */
 };
+
+#define MUSL_OBSTACLE \
+	"is dynamically linked with musl, which a virtual node cannot run: link it with -static, or with glibc"
 
 #define STATIC_ARGUMENTS 8 /* argv entries needed in addition to the program's */
 #define STATIC_BYTES (2 * PATH_MAX + 512)
