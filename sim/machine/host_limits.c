@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/mount.h>
 #include <sys/personality.h>
 #include <sys/stat.h>
@@ -24,6 +25,36 @@ static uint32_t read_sysctl(const char *path)
 	unsigned number;
 
 	return sscanf(read_file_once(path, text, sizeof text), "%9u", &number) == 1 ? number : UINT32_MAX;
+}
+
+uint64_t host_identity_map(const char *kind, char map[ID_MAP_SIZE])
+{
+	char path[32], own[ID_MAP_SIZE], *at;
+	uint64_t total = 0;
+	size_t size = 0;
+
+	(void)snprintf(path, sizeof path, "/proc/self/%s_map", kind);
+	at = read_file_once(path, own, sizeof own);
+	*map = '\0';
+	while (size < ID_MAP_SIZE) {
+		unsigned long range[3]; /* the first id here, the first outside, the count */
+
+		for (size_t i = 0; i < 3; i++)
+			range[i] = strtoul(at, &at, 10);
+		if (!range[2])
+			break;
+		size += (size_t)snprintf(map + size, ID_MAP_SIZE - size, "%lu %lu %lu\n", range[0], range[0],
+					 range[2]);
+		total += range[2];
+	}
+	return total;
+}
+
+bool host_has_other_ids(void)
+{
+	char map[ID_MAP_SIZE];
+
+	return geteuid() == 0 && host_identity_map("uid", map) > 1;
 }
 
 static const char *zero_limit_advice(void)

@@ -4,10 +4,16 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* If it exists, libqb uses socket files in /run instead of abstract names. Nodes do not see it. */
 #define LIBQB_FILE_SOCKETS "/etc/libqb/force-filesystem-sockets"
+#define ID_MAP_SIZE 4096u
 
+/* A uid_map or gid_map ("uid", "gid") that keeps all ids of the caller's user namespace. Returns how many there are. */
+uint64_t host_identity_map(const char *kind, char map[ID_MAP_SIZE]);
+/* Can nodes have several users? Root of a rootless container has 65,536 ids, or only one. */
+bool host_has_other_ids(void);
 /* A child tries it. A run may still fail at a later step of its setup. */
 bool host_allows_namespaces(void);
 /* Why programs get other addresses in each run, and the remedy; NULL: they do not. */

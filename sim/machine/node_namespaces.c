@@ -37,7 +37,6 @@
 #define STACK_BYTES (256u << 10)
 
 #define UMASK 022
-#define ALL_IDS "0 0 4294967295"
 #define NODE_NAMESPACES \
 	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* administered by root on a node */
 
@@ -59,16 +58,18 @@ static bool write_text(const char *path, const char *text)
 	return write_file_once(path, text, strlen(text), 0, 0);
 }
 
-/* Only a process outside the namespace can write a map of more than one id. */
-static bool map_ids(pid_t pid, const char *ids)
+/* Gives the new namespace of that process all ids of the caller's. Only a process outside can map more than one. */
+static bool map_ids(pid_t pid)
 {
-	char path[64];
+	static const char *const kinds[] = {"uid", "gid"};
+	char path[64], map[ID_MAP_SIZE];
 
-	snprintf(path, sizeof path, "/proc/%d/uid_map", (int)pid);
-	if (!write_text(path, ids))
-		return false;
-	snprintf(path, sizeof path, "/proc/%d/gid_map", (int)pid);
-	return write_text(path, ids);
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		snprintf(path, sizeof path, "/proc/%d/%s_map", (int)pid, kinds[i]);
+		if (!host_identity_map(kinds[i], map) || !write_text(path, map))
+			return false;
+	}
+	return true;
 }
 
 /* An unprivileged user maps only its own ids, to root. */
@@ -89,7 +90,7 @@ static int run_id_mapper(void *ctx)
 	char byte;
 
 	close(go[1]);
-	return read(go[0], &byte, 1) == 1 && !map_ids(getppid(), ALL_IDS);
+	return read(go[0], &byte, 1) == 1 && !map_ids(getppid());
 }
 
 /* Starts a helper that maps all ids for the caller when it receives a byte on the pipe. It shares our memory. */
@@ -108,7 +109,7 @@ static bool enter_namespaces(void)
 	uid_t uid = geteuid();
 	gid_t gid = getegid();
 	int go[2] = {-1, -1};
-	pid_t helper = uid == 0 ? start_id_mapper(go) : -1;
+	pid_t helper = host_has_other_ids() ? start_id_mapper(go) : -1;
 	bool has_entered = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC) == 0;
 	int error = errno;
 
@@ -125,12 +126,12 @@ static bool enter_namespaces(void)
 	return has_entered;
 }
 
-static bool set_up_run(bool has_all_ids, char *why, size_t why_size)
+static bool set_up_run(char *why, size_t why_size)
 {
 	interfaces_prepare();
 	if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
 		return fail_with_errno(why, why_size, "cannot make the run's mounts private");
-	return node_files_open(has_all_ids, why, why_size);
+	return node_files_open(host_has_other_ids(), why, why_size);
 }
 
 struct namespace_probe {
@@ -171,7 +172,7 @@ static bool start_probe(struct namespace_probe *probe)
 	(void)write_text("/proc/sys/user/max_cgroup_namespaces", "0");
 	probe->process =
 		clone(try_namespaces, stack + sizeof stack, CLONE_VM | CLONE_NEWUSER | CLONE_NEWNET | SIGCHLD, probe);
-	if (probe->process > 0 && (map_ids(probe->process, ALL_IDS) || map_ids(probe->process, "0 0 1"))) {
+	if (probe->process > 0 && map_ids(probe->process)) {
 		nodes_userns = open_namespace(probe->process, "user");
 		run_netns = open_namespace(probe->process, "net");
 	}
@@ -219,7 +220,6 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 {
 	static struct namespace_probe probe;
 	pid_t parent = getppid();
-	bool has_all_ids = geteuid() == 0;
 
 	scenario = plan->scenario;
 	intercepts_calls = plan->intercepts_calls;
@@ -240,8 +240,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	if (getppid() != parent)
 		_exit(0);
 	if (start_probe(&probe))
-		setup_was_denied =
-			!set_up_run(has_all_ids, why, why_size) || !finish_probe(probe.process, why, why_size);
+		setup_was_denied = !set_up_run(why, why_size) || !finish_probe(probe.process, why, why_size);
 	else
 		setup_was_denied = !fail_probe(errno, why, why_size);
 	return !setup_was_denied;

@@ -53,7 +53,7 @@ static struct {
 
 void node_files_scan_host(void)
 {
-	if (geteuid() == 0)
+	if (host_has_other_ids())
 		return;
 	host_mounts_load();
 	tree_scan_host(false);

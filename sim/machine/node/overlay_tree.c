@@ -97,6 +97,12 @@ bool tree_make_parents(const char *path)
 	return tree_make_directories(parent, 0755);
 }
 
+/* In a rootless container, a file can belong to an id that is not mapped. Its copy then belongs to root. */
+static bool copy_owner(const char *path, const struct stat *like)
+{
+	return !host.has_all_ids || lchown(path, like->st_uid, like->st_gid) == 0 || errno == EINVAL;
+}
+
 bool tree_make_like(const char *path, const struct stat *like)
 {
 	/* With a single mapped uid, that user owns everything and must be able to write. */
@@ -104,7 +110,7 @@ bool tree_make_like(const char *path, const struct stat *like)
 
 	if (mkdir(path, mode & PLAIN_MODE) != 0)
 		return errno == EEXIST;
-	if (host.has_all_ids && (like->st_uid || like->st_gid) && chown(path, like->st_uid, like->st_gid) != 0)
+	if ((like->st_uid || like->st_gid) && !copy_owner(path, like))
 		return false;
 	return !(mode & ~(mode_t)PLAIN_MODE) || chmod(path, mode) == 0;
 }
@@ -166,9 +172,7 @@ bool tree_copy_file(const char *path, const char *to, const struct stat *like)
 	int fd = from < 0 ? -1 : open(to, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0600);
 	bool is_ok = fd >= 0 && copy_bytes(from, fd, like->st_size);
 
-	if (is_ok && host.has_all_ids)
-		is_ok = fchown(fd, like->st_uid, like->st_gid) == 0;
-	is_ok = is_ok && fchmod(fd, like->st_mode & 07777) == 0 && futimens(fd, times) == 0;
+	is_ok = is_ok && copy_owner(to, like) && fchmod(fd, like->st_mode & 07777) == 0 && futimens(fd, times) == 0;
 	if (fd >= 0)
 		close(fd);
 	if (from >= 0)
@@ -191,7 +195,7 @@ bool tree_copy_link(const char *path, const char *to, const struct stat *like)
 		return false;
 	target[length] = '\0';
 	return symlink(target, to) == 0 && utimensat(AT_FDCWD, to, times, AT_SYMLINK_NOFOLLOW) == 0 &&
-	       (!host.has_all_ids || lchown(to, like->st_uid, like->st_gid) == 0);
+	       copy_owner(to, like);
 }
 
 /* ---- the top of the tree ---- */
