@@ -5,13 +5,7 @@
 #include <string.h>
 
 /* Numbered as in proc(5). */
-enum proc_stat_field {
-	STAT_STATE = 3,
-	STAT_VSIZE = 23,
-	STAT_START_CODE = 26,
-	STAT_ENV_START = 50,
-	STAT_ENV_END = 51
-};
+enum proc_stat_field { STAT_STATE = 3, STAT_THREADS = 20 };
 
 /* The text from that field on; "" if it ends earlier. The name before the fields may contain any character. */
 static inline const char *proc_stat_field(const char *text, enum proc_stat_field field)

@@ -31,6 +31,7 @@
 #include "sim/machine/node/users.h"
 #include "sim/machine/preload/host_name.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/process_marks.h"
 #include "sim/machine/tsc_matching.h"
 #include "sim/machine/unisolated_nodes.h"
 
@@ -397,12 +398,10 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 
 void machine_kill(const struct machine *machine)
 {
-	char prefix[64];
-
 	if (machine->init_pid)
 		kill(machine->init_pid, SIGKILL);
 	else if (machine->is_on)
-		unisolated_kill(unisolated_node_prefix(machine->node, prefix, sizeof prefix));
+		kill_marked(machine->node);
 }
 
 void machine_reap(struct machine *machine)
@@ -412,6 +411,7 @@ void machine_reap(struct machine *machine)
 		close(machine->init_pidfd);
 		free(machine->stack);
 	}
+	unisolated_reap_orphans();
 	*machine = (struct machine){0};
 }
 
@@ -483,7 +483,7 @@ pid_t machine_fork(const struct machine *machine, bool may_share_memory, void (*
 
 	tsc_stop_matching();
 	if (!machine->init_pid) {
-		spawn.pid = fork();
+		spawn.pid = unisolated_fork(machine->node);
 		if (spawn.pid == 0)
 			run_child(&spawn);
 		return spawn.pid;

@@ -7,6 +7,11 @@
 #include <unistd.h>
 
 #include "sim/machine/host_pids.h"
+#include "sim/machine/process_marks.h"
+
+#define AWAIT_MS 10000u /* a process can hang in the kernel */
+
+static _Atomic bool has_adopted;
 
 /* The kernel gives orphans to the main thread. NULL: it has no such list. */
 static FILE *open_children(void)
@@ -24,23 +29,43 @@ void orphans_adopt(void)
 	if (!children)
 		return;
 	(void)fclose(children);
-	prctl(PR_SET_CHILD_SUBREAPER, 1);
+	has_adopted = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0;
+}
+
+uint32_t reap_children(bool (*is_selected)(pid_t child))
+{
+	FILE *children = open_children();
+	char *word = NULL;
+	uint32_t count = 0;
+	size_t size = 0;
+
+	if (!children)
+		return 0;
+	while (getdelim(&word, &size, ' ', children) > 0) {
+		const pid_t pid = (pid_t)strtol(word, NULL, 10);
+
+		if (is_selected(pid))
+			count += waitpid(pid, NULL, WNOHANG) >= 0;
+	}
+	free(word);
+	(void)fclose(children);
+	return count;
+}
+
+static bool is_of_node(pid_t child)
+{
+	const uint32_t on_node = innermost_pid((uint32_t)child);
+
+	return (on_node && on_node != (uint32_t)child) || (is_marked(child) && !is_marked(getpid()));
 }
 
 void orphans_reap(void)
 {
-	FILE *children = open_children();
-	char *word = NULL;
-	size_t size = 0;
+	(void)reap_children(is_of_node);
+}
 
-	if (!children)
-		return;
-	while (getdelim(&word, &size, ' ', children) > 0) {
-		const uint32_t pid = (uint32_t)strtoul(word, NULL, 10), on_node = innermost_pid(pid);
-
-		if (on_node && on_node != pid)
-			waitpid((pid_t)pid, NULL, WNOHANG);
-	}
-	free(word);
-	(void)fclose(children);
+void orphans_await(void)
+{
+	for (uint32_t waited_ms = 0; has_adopted && reap_children(is_of_node) && waited_ms < AWAIT_MS; waited_ms++)
+		usleep(1000);
 }

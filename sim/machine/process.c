@@ -268,6 +268,8 @@ static bool has_exited_child(void)
 		has_zombie = true;
 	if (has_zombie)
 		has_zombie = waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT) == 0 && exited.si_pid != 0;
+	if (has_zombie)
+		unisolated_reap_orphans();
 	return has_zombie;
 }
 

@@ -1,4 +1,3 @@
-/* Without a pid namespace, a node's processes are identified by ENV_SOCKET_PREFIX in /proc/PID/environ. */
 #include "sim/machine/unisolated_nodes.h"
 
 #include <dirent.h>
@@ -18,14 +17,14 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/base/proc_stat.h"
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
+#include "sim/machine/orphans.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
+#include "sim/machine/process_marks.h"
 
-#define EXEC_WAIT_MS 2000u
-#define REREADS 3u /* few, because a process may have unmapped its environment */
+#define BASE_PATH_MAX 200u /* the libraries keep their own path in small buffers */
 
 static char directory[512];
 static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
@@ -54,95 +53,36 @@ const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size)
 	return buffer;
 }
 
-/* ---- finding a node's processes ---- */
+/* ---- a node's processes ---- */
 
-static unsigned long long stat_number(const char *text, enum proc_stat_field field)
+static pid_t *started; /* process.c reaps these, for their exit status */
+static size_t started_count;
+
+pid_t unisolated_fork(uint32_t node)
 {
-	return strtoull(proc_stat_field(text, field), NULL, 10);
-}
+	const pid_t pid = fork();
 
-/* The size of a process's environment by /proc/PID/stat. False: execve() has not set it up yet. */
-static bool find_environment_size(pid_t pid, unsigned long long *size)
-{
-	char path[64], text[1024];
-
-	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-	read_file_once(path, text, sizeof text);
-	*size = stat_number(text, STAT_ENV_END) - stat_number(text, STAT_ENV_START);
-	return !stat_number(text, STAT_VSIZE) || stat_number(text, STAT_START_CODE);
-}
-
-enum search { FOUND, ABSENT, CUT_SHORT, IN_EXEC };
-
-static enum search search_environment(pid_t pid, const char *prefix)
-{
-	char path[64], *line = NULL;
-	unsigned long long size_read = 0, size;
-	size_t capacity = 0;
-	ssize_t length;
-	bool is_found = false;
-	FILE *file;
-
-	snprintf(path, sizeof path, "/proc/%d/environ", (int)pid);
-	file = fopen(path, "re");
-	if (!file)
-		return ABSENT;
-	while (!is_found && (length = getdelim(&line, &capacity, '\0', file)) > 0) {
-		is_found = strncmp(line, prefix, strlen(prefix)) == 0;
-		size_read += (size_t)length;
+	if (pid == 0)
+		mark_self(node);
+	if (pid > 0) {
+		started = doubled(started, started_count, sizeof *started);
+		started[started_count++] = pid;
 	}
-	free(line);
-	fclose(file);
-	if (is_found)
-		return FOUND;
-	if (!find_environment_size(pid, &size))
-		return IN_EXEC;
-	return size == size_read ? ABSENT : CUT_SHORT;
+	return pid;
 }
 
-/* During execve(), the environment reads as empty or cut short. */
-static bool has_variable(pid_t pid, const char *prefix)
+static bool is_adopted(pid_t child)
 {
-	enum search result = search_environment(pid, prefix);
-	uint32_t waits = 0, rereads = 0;
-
-	while ((result == IN_EXEC && waits++ < EXEC_WAIT_MS) || (result == CUT_SHORT && rereads++ < REREADS)) {
-		usleep(1000);
-		result = search_environment(pid, prefix);
-	}
-	return result == FOUND;
+	for (size_t i = 0; i < started_count; i++)
+		if (started[i] == child)
+			return false;
+	return child != cleanup_pid && is_marked(child);
 }
 
-static uint32_t signal_all(const char *variable, int number)
+void unisolated_reap_orphans(void)
 {
-	DIR *dir = opendir("/proc");
-	struct dirent *entry;
-	uint32_t count = 0;
-
-	while (dir && (entry = readdir(dir))) {
-		pid_t pid = (pid_t)atoi(entry->d_name);
-
-		if (pid > 0 && pid != run_pid && pid != getpid() && has_variable(pid, variable))
-			count += kill(pid, number) == 0;
-	}
-	if (dir)
-		closedir(dir);
-	return count;
-}
-
-/* Stops all of them first, so that none sees another exit. */
-void unisolated_kill(const char *prefix)
-{
-	char variable[128];
-
-	snprintf(variable, sizeof variable, ENV_SOCKET_PREFIX "=%s", prefix);
-	signal_all(variable, SIGSTOP);
-	/* One scan can miss a process that forks and exits meanwhile. */
-	for (uint32_t empty_scans = 0; empty_scans < 2;) {
-		empty_scans = signal_all(variable, SIGKILL) ? 0 : empty_scans + 1;
-		if (!empty_scans)
-			usleep(1000);
-	}
+	if (run_pid)
+		(void)reap_children(is_adopted);
 }
 
 /* ---- one run at a time ---- */
@@ -205,13 +145,15 @@ static _Noreturn void run_cleanup(int alive, int lock)
 {
 	char byte;
 
+	mark_self(MARK_ANY_NODE); /* so that orphans.c waits for it */
+	prctl(PR_SET_NAME, "votesim-cleanup");
 	setsid(); /* out of reach of the terminal's signals */
 	dup2(lock, STDIN_FILENO);
 	dup2(alive, STDOUT_FILENO);
 	syscall(SYS_close_range, 2u, ~0u, 0u);
 	while (read(STDOUT_FILENO, &byte, 1) < 0 && errno == EINTR)
 		;
-	unisolated_kill(unisolated_run_prefix());
+	kill_marked(MARK_ANY_NODE);
 	remove_libqb_rings();
 	tree_remove(directory);
 	_exit(0);
@@ -230,6 +172,11 @@ bool unisolated_enter(char *why, size_t why_size)
 				 "with " LIBQB_FILE_SOCKETS
 				 " and without namespaces, programs would connect to the host's corosync: remove "
 				 "that file, or allow namespaces with %s",
+				 host_namespaces_advice());
+	if (!marks_open())
+		return fail_with(why, why_size,
+				 "without namespaces, votesim identifies a node's processes by their limit of file "
+				 "locks: raise the hard limit with ulimit -Hx unlimited, or allow namespaces with %s",
 				 host_namespaces_advice());
 	run_pid = getpid();
 	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");

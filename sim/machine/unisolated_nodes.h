@@ -16,8 +16,10 @@ pid_t unisolated_cleanup_pid(void);
 const char *unisolated_run_prefix(void);
 /* The prefix of corosync's socket names on that node; its programs have it in ENV_SOCKET_PREFIX. */
 const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size);
-/* Kills every process whose socket prefix starts with `prefix`, and waits until none is left. */
-void unisolated_kill(const char *prefix);
+/* Like fork(). The child and all its descendants belong to the node: see process_marks.h. */
+pid_t unisolated_fork(uint32_t node);
+/* As a node's init process would. A zombie would make a stale pid file look valid. Does nothing on isolated nodes. */
+void unisolated_reap_orphans(void);
 
 /* Can the kernel refuse writes to devices and kernel settings? That needs Landlock. */
 bool unisolated_guard_covers_files(void);

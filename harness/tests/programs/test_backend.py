@@ -298,19 +298,19 @@ def test_a_killed_run_leaves_nothing_behind(clients, wrapper, tmp_path):
 
 
 def test_without_namespaces_a_process_inside_execve_is_killed_too(tmp_path):
-    """Its environment, which marks it as the node's, reads as empty then. It is started from outside, so that it never waits for its turn."""
+    """It is started from outside, with the mark of the node, so that it never waits for its turn."""
     again = tmp_path / "again"
     again.write_text("#!/usr/bin/env\n")  # it executes itself for ever
     again.chmod(0o755)
     for _ in range(30):
-        script = f"echo $VOTESIM_SOCKETS > {tmp_path}/prefix; while sleep 1; do :; done"
+        script = f"prlimit --locks --noheadings -o HARD > {tmp_path}/mark; while sleep 1; do :; done"
         run = subprocess.Popen([*FORBIDDEN, BACKEND_DRIVER, "10000000", "--", "sh", "-c", script], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        while not (tmp_path / "prefix").exists() or not (prefix := (tmp_path / "prefix").read_text().strip()):
+        while not (tmp_path / "mark").exists() or not (mark := (tmp_path / "mark").read_text().strip()):
             assert run.poll() is None
             time.sleep(0.002)
-        (tmp_path / "prefix").unlink()
-        command = ["nsenter", "-U", "--preserve-credentials", f"-t{run.pid}", again, *["x"] * 100000]  # many arguments slow execve() down
-        with subprocess.Popen(command, env={**os.environ, "VOTESIM_SOCKETS": prefix}) as process:
+        (tmp_path / "mark").unlink()
+        command = ["prlimit", f"--locks={mark}", "nsenter", "-U", "--preserve-credentials", f"-t{run.pid}", again, *["x"] * 100000]  # these slow execve() down
+        with subprocess.Popen(command) as process:
             while os.readlink(f"/proc/{process.pid}/ns/user") == os.readlink("/proc/self/ns/user"):
                 time.sleep(0.002)
             time.sleep(0.05)

@@ -14,7 +14,7 @@
 
 #define PRELOAD_ASSIGN "LD_PRELOAD="
 #define NODE_ASSIGN ENV_NODE_INDEX "="
-#define PREFIX_ASSIGN ENV_SOCKET_PREFIX "=" /* identifies the processes to kill when the run ends */
+#define PREFIX_ASSIGN ENV_SOCKET_PREFIX "="
 #define ISOLATED_LIBRARY RUN_DIRECTORY "/" SHARED_LIBRARY
 #define UNMAPPED_ID 65534u
 
