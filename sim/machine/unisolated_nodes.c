@@ -11,6 +11,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -26,7 +27,7 @@
 
 #define BASE_PATH_MAX 200u /* the libraries keep their own path in small buffers */
 
-static char directory[512];
+static char outer_directory[256], directory[512];
 static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
 
 const char *unisolated_directory(void)
@@ -155,15 +156,56 @@ static _Noreturn void run_cleanup(int alive, int lock)
 		;
 	kill_marked(MARK_ANY_NODE);
 	remove_libqb_rings();
-	tree_remove(directory);
+	tree_remove(outer_directory);
 	_exit(0);
+}
+
+/* ---- the run directory ---- */
+
+/* Programs load the engine's library from there. NULL: they can. */
+static const char *base_obstacle(const char *base)
+{
+	struct statvfs status;
+
+	if (access(base, W_OK | X_OK) != 0 || statvfs(base, &status) != 0)
+		return strerror(errno);
+	if (status.f_flag & ST_NOEXEC)
+		return "it is mounted with noexec";
+	if (strpbrk(base, " \t\n:,$"))
+		return "its path has a blank, colon, comma or dollar sign";
+	return strlen(base) > BASE_PATH_MAX ? "its path is too long" : NULL;
+}
+
+/* Programs of every user write to its files. The outer directory hides its name from the host's other users. */
+static bool create_directory_in(const char *base)
+{
+	snprintf(outer_directory, sizeof outer_directory, "%s/votesim-XXXXXX", base);
+	if (!mkdtemp(outer_directory))
+		return false;
+	snprintf(directory, sizeof directory, "%s/XXXXXX", outer_directory);
+	if (chmod(outer_directory, 0711) == 0 && mkdtemp(directory))
+		return true;
+	rmdir(outer_directory);
+	return false;
+}
+
+static bool create_run_directory(char *why, size_t why_size)
+{
+	const char *given = getenv("TMPDIR");
+	const char *const bases[] = {given && *given == '/' ? given : "/tmp", "/tmp", "/var/tmp", "/dev/shm"};
+
+	for (size_t i = 0; i < sizeof bases / sizeof *bases; i++)
+		if (!base_obstacle(bases[i]))
+			return create_directory_in(bases[i]) || fail_with_errno(why, why_size, "%s", outer_directory);
+	return fail_with(why, why_size,
+			 "programs cannot load votesim's library from %s: %s; set TMPDIR to another directory",
+			 bases[0], base_obstacle(bases[0]));
 }
 
 static int lifeline = -1; /* a pipe: the cleanup process acts when this end is closed */
 
 bool unisolated_enter(char *why, size_t why_size)
 {
-	const char *base = getenv("TMPDIR");
 	const int lock = await_other_runs();
 	int ends[2];
 
@@ -179,9 +221,8 @@ bool unisolated_enter(char *why, size_t why_size)
 				 "locks: raise the hard limit with ulimit -Hx unlimited, or allow namespaces with %s",
 				 host_namespaces_advice());
 	run_pid = getpid();
-	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
-	if (!mkdtemp(directory))
-		return fail_with_errno(why, why_size, "%s", directory);
+	if (!create_run_directory(why, why_size))
+		return false;
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	cleanup_pid = fork();
 	ALWAYS_GETS(cleanup_pid >= 0);
