@@ -234,7 +234,7 @@ static void child_main(void *ctx)
 	else if (!node_user_become(plan->user))
 		snprintf(error.message, sizeof error.message, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
-	else if (nodes_isolation_warning() && !unisolated_guard_enter())
+	else if (nodes_isolation_warning() && !unisolated_guard_enter(uses_interception))
 		snprintf(error.message, sizeof error.message, "%s: cannot block access to the host's devices: %s",
 			 plan->arguments[0], strerror(errno));
 	else

@@ -42,7 +42,17 @@ static void allow_writing(int ruleset, int directory, const char *path)
 	close(rule.parent_fd);
 }
 
-static bool restrict_files(void)
+/*
+ * A rule for /proc is the only one that covers the files of future processes, such as a thread's name. It is safe if
+ * something else protects the kernel's settings: host_guard.c, a container's read-only mounts, or their permissions.
+ */
+static bool may_allow_proc(bool intercepts_calls)
+{
+	return intercepts_calls ||
+	       (access("/proc/sys/kernel/panic", W_OK) != 0 && access("/proc/sysrq-trigger", W_OK) != 0);
+}
+
+static bool restrict_files(bool intercepts_calls)
 {
 	static const char *const devices[] = {"/dev/tty", "/dev/ptmx", "/dev/pts", "/dev/shm"};
 	const uint64_t handled = ACCESS_HANDLED;
@@ -60,6 +70,8 @@ static bool restrict_files(void)
 			allow_writing(ruleset, dirfd(top), name);
 	}
 	closedir(top);
+	if (may_allow_proc(intercepts_calls))
+		allow_writing(ruleset, AT_FDCWD, "/proc");
 	for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
 		allow_writing(ruleset, AT_FDCWD, devices[i]);
 	for (size_t i = 0; i < HARMLESS_DEVICE_COUNT; i++)
@@ -84,8 +96,8 @@ static bool drop_capabilities(void)
 	return syscall(SYS_capset, &header, sets) == 0;
 }
 
-bool unisolated_guard_enter(void)
+bool unisolated_guard_enter(bool intercepts_calls)
 {
 	return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && drop_capabilities() &&
-	       (!unisolated_guard_covers_files() || restrict_files());
+	       (!unisolated_guard_covers_files() || restrict_files(intercepts_calls));
 }

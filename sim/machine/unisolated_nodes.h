@@ -24,10 +24,10 @@ void unisolated_reap_orphans(void);
 /* Can the kernel refuse writes to devices and kernel settings? That needs Landlock. */
 bool unisolated_guard_covers_files(void);
 /*
- * Called before exec(): drops the administrative capabilities, and forbids writes to /sys, /proc and all devices
+ * Called before exec(): drops the administrative capabilities, and forbids writes to kernel settings and all devices
  * except terminals and the harmless ones. False: errno.
  */
-bool unisolated_guard_enter(void);
+bool unisolated_guard_enter(bool intercepts_calls);
 
 /* Before runs are forked. Those without namespaces then wait for each other. */
 void unisolated_create_lock(void);
