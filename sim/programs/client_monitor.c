@@ -23,6 +23,7 @@ struct monitored_client {
 	uint32_t calls, failures; /* in it */
 	uint32_t refusals;        /* shared_client.refusals, as far as `failures` includes them */
 	bool has_called;
+	uint64_t starting_ns; /* when it was last seen not to have called */
 };
 
 struct client_monitor {
@@ -155,7 +156,7 @@ static bool report_loop(struct client_monitor *monitor, uint32_t program, uint64
 	else if (exceeds(client->calls, CALLS_MAX, window_ns))
 		report(monitor, program, LOG_SPIN,
 		       text_format("it makes more than %u calls within 100 ms", CALLS_MAX));
-	else if (spin_ns >= (client->has_called ? SPIN_NS : STARTUP_SPIN_NS))
+	else if (spin_ns >= (now_ns - client->starting_ns >= SPIN_NS ? SPIN_NS : STARTUP_SPIN_NS))
 		report_waits(monitor, program, LOG_SPIN, "it keeps a CPU busy");
 	else
 		return false;
@@ -189,6 +190,8 @@ static bool collect_client(struct client_monitor *monitor, uint32_t program)
 		return true;
 	if (refusals != client->refusals && !client->has_called)
 		report(monitor, program, LOG_REFUSED, text_copy("it tries to connect, but corosync is not running"));
+	if (!client->has_called)
+		client->starting_ns = now_ns;
 	client->has_called |= refusals != client->refusals;
 	client->failures += refusals - client->refusals;
 	client->refusals = refusals;
