@@ -38,12 +38,19 @@ static bool find_unpacked(char path[PATH_MAX])
 	       corosync_path_find(directory, path) == NULL;
 }
 
+struct real_core_build *real_core_option_load(const char *given, char error[CORE_ERROR_MAX])
+{
+	char unpacked[PATH_MAX];
+
+	return core_load(!given && find_unpacked(unpacked) ? unpacked : given, error);
+}
+
 static int load_build(enum compared_build which, const char *given)
 {
-	char error[CORE_ERROR_MAX], unpacked[PATH_MAX];
+	char error[CORE_ERROR_MAX];
 
 	builds[which].given = given;
-	builds[which].build = core_load(!given && find_unpacked(unpacked) ? unpacked : given, error);
+	builds[which].build = real_core_option_load(given, error);
 	if (!builds[which].build) {
 		fputs(which == BASE_BUILD ? "votesim: --real-core: " : "votesim: --against: ", stderr);
 		put_printable(stderr, error);

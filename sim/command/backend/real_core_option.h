@@ -6,8 +6,11 @@
 #include <stdio.h>
 
 #include "sim/stage/collect.h"
+#include "sim/stage/core_choice.h"
 #include "sim/world/real_core/real_core.h"
 
+/* Only loads the build that the option selects. NULL: `error` says why. */
+struct real_core_build *real_core_option_load(const char *given, char error[CORE_ERROR_MAX]);
 /* Loads the build, and makes it the core of this process. `given` is NULL for the installed one. */
 int real_core_option_parse(const char *given);
 /* Loads the changed build of --against. */

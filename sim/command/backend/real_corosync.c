@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/backend/corosync_features.h"
 #include "sim/command/backend/left_out.h"
@@ -24,34 +25,35 @@ static char programs[2][PATH_MAX];
 static uint32_t program_count;
 static const char *changed_program; /* of --against; NULL: there is none */
 
-static void print_problem(const char *program, const char *problem)
+const char *real_corosync_lookup(const char *given, char *why, size_t why_size)
 {
-	print_escaped_line(stderr, "votesim: %s: %s", program, problem);
+	char path[PATH_MAX], reason[256], *found = programs[program_count % 2];
+	const char *program = given ? found : "corosync", *problem = given ? corosync_path_find(given, found) : NULL;
+
+	if (problem)
+		(void)fail_with(why, why_size, "%s: %s", given, problem);
+	else if (!given && !program_lookup(program, X_OK, path))
+		(void)fail_with(
+			why, why_size,
+			"--real: corosync is not installed: install it, or specify a build with --real=PROGRAM");
+	else if (!corosync_is_supported(program, reason, sizeof reason))
+		(void)fail_with(why, why_size, "%s: %s", given ? found : path, reason);
+	else
+		return program;
+	return NULL;
 }
 
 const char *real_corosync_find(const char *given)
 {
-	char path[PATH_MAX], why[256], *found = programs[program_count % 2];
-	const char *program = given ? found : "corosync", *problem;
+	char why[PATH_MAX + 256];
+	const char *program = real_corosync_lookup(given, why, sizeof why);
 
-	if (!given && !program_lookup(program, X_OK, path)) {
-		fputs("votesim: --real: corosync is not installed: install it, or specify a build with "
-		      "--real=PROGRAM\n",
-		      stderr);
-		return NULL;
-	}
-	problem = given ? corosync_path_find(given, found) : NULL;
-	if (problem) {
-		print_problem(given, problem);
-		return NULL;
-	}
-	if (!corosync_is_supported(program, why, sizeof why)) {
-		print_problem(given ? found : path, why);
-		return NULL;
-	}
-	program_count += given != NULL;
-	if (given)
+	if (!program) {
+		print_escaped_line(stderr, "votesim: %s", why);
+	} else if (given) {
+		program_count++;
 		conf_expect_build_settings();
+	}
 	return program;
 }
 

@@ -9,6 +9,8 @@
  * there is none, or its version is not supported.
  */
 const char *real_corosync_find(const char *given);
+/* The same, but the error goes to `why`, and the next call may overwrite the result. */
+const char *real_corosync_lookup(const char *given, char *why, size_t why_size);
 /* The same for --against. From then on, scenarios use only what both builds can do. */
 const char *real_corosync_find_changed(const char *given);
 /*

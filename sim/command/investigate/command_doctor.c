@@ -8,19 +8,20 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/command/backend/real_core_option.h"
 #include "sim/command/commands.h"
 #include "sim/command/backend/corosync_features.h"
 #include "sim/command/options.h"
 #include "sim/command/backend/real_corosync.h"
 #include "sim/programs/live_run.h"
 #include "sim/machine/turns.h"
-#include "sim/stage/core_choice.h"
 
 #define COLUMNS 80u
 #define INDENT 6u
 
 #define CLUSTER "scenario: doctor\ncluster: {nodes: 2}\n"
-#define PROGRAM "steps:\n  - start: all\n  - run: {node: 1, command: 'true'}\n    expect: {exit: 0}\n"
+/* Listing the processes gives a warning where a node has no /proc of its own. */
+#define PROGRAM "steps:\n  - start: all\n  - run: {node: 1, command: 'ls /proc'}\n    expect: {exit: 0}\n"
 #define DATABASE_CIB                                                                                               \
 	"<cib validate-with=\"pacemaker-3.0\" admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\"><configuration>"     \
 	"<crm_config><cluster_property_set id=\"o\"><nvpair id=\"o-s\" name=\"stonith-enabled\" value=\"false\"/>" \
@@ -87,6 +88,10 @@ static bool print_result(const struct feature_check *check, const struct run_res
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		if (verdict_fails(&result->verdicts[i]))
 			return print_status(check->feature, false, result->verdicts[i].came);
+	for (uint32_t i = 0; i < result->verdict_count && !result->limits; i++)
+		if (result->verdicts[i].kind == VERDICT_WARNING &&
+		    result->verdicts[i].warning == WARNING_REFUSED_SYSCALL)
+			return print_status(check->feature, true, result->verdicts[i].came);
 	return print_status(check->feature, true, result->limits);
 }
 
@@ -102,11 +107,9 @@ static bool run_check(const struct feature_check *check)
 
 	if (live_programs_left_out())
 		return print_status(check->feature, false, live_programs_left_out());
-	if (check->real && !corosync_is_supported("corosync", message, sizeof message))
-		return print_status(check->feature, false, message);
-	corosync = check->real ? real_corosync_find(NULL) : NULL;
+	corosync = check->real ? real_corosync_lookup(NULL, message, sizeof message) : NULL;
 	if (check->real && !corosync)
-		return print_status(check->feature, false, "corosync is not installed: apt-get install corosync");
+		return print_status(check->feature, false, message);
 	ALWAYS_GETS(scenario_parse(check->scenario, strlen(check->scenario), "doctor", &set, message,
 				   sizeof message) == 0);
 	set.scenarios->daemons = corosync;
@@ -123,7 +126,7 @@ static bool run_check(const struct feature_check *check)
 static bool check_real_core(void)
 {
 	char error[CORE_ERROR_MAX];
-	const bool works = core_load(NULL, error) != NULL;
+	const bool works = real_core_option_load(NULL, error) != NULL;
 
 	return print_status("corosync's own votequorum (--real-core)", works, works ? NULL : error);
 }
