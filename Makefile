@@ -225,8 +225,9 @@ $(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__ -U_FORTIFY
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE_PIC) -MMD -MP -c -o $@ $<
-$(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
-	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
+JOURNAL_OBJECTS = $(call objects,$(addprefix sim/machine/syscalls/common/,file_journal.c libc_free_text.c),pic/)
+$(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(BUILD)/members
+	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) -lpthread -ldl
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
 $(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
@@ -556,4 +557,4 @@ FORCE:
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 
--include $(patsubst %.o,%.d,$(call objects,$(SOURCES) $(AGENT)) $(PRELOAD_OBJECTS) $(TURNS_OBJECTS))
+-include $(patsubst %.o,%.d,$(call objects,$(SOURCES) $(AGENT)) $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(TURNS_OBJECTS))

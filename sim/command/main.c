@@ -18,6 +18,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
+#include "sim/programs/live_run.h"
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/process_signals.h"
@@ -106,6 +107,8 @@ int main(int argc, char **argv)
 	else if (!memory_lasts(answer_command, &asking))
 		asking.status = out_of_memory();
 	asking.status = output_end(asking.status);
+	if (!live_programs_finish() && asking.status < EXIT_USAGE)
+		asking.status = EXIT_USAGE;
 	interrupt_end();
 	return asking.status;
 }

@@ -104,7 +104,7 @@ bool host_allows_namespaces(void)
 	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
 }
 
-const char *host_randomizes_addresses(void)
+static const char *host_randomizes_addresses(void)
 {
 	const int before = personality(ADDR_NO_RANDOMIZE);
 
@@ -116,6 +116,18 @@ const char *host_randomizes_addresses(void)
 	       "addresses differs between runs; allow it with --security-opt seccomp=unconfined in Docker or Podman";
 }
 
+const char *host_makes_runs_differ(void)
+{
+	const char *addresses = host_randomizes_addresses();
+
+	if (host_allows_namespaces())
+		return addresses;
+	return addresses ? "this host forbids namespaces, so pids differ between runs, and address randomization "
+			   "stays on; allow both with --security-opt seccomp=unconfined --security-opt "
+			   "apparmor=unconfined in Docker"
+			 : "this host forbids namespaces, so pids differ between runs";
+}
+
 const char *host_namespaces_advice(void)
 {
 	const char *limit = zero_limit_advice();
@@ -125,7 +137,8 @@ const char *host_namespaces_advice(void)
 	if (is_chroot())
 		return "systemd-nspawn instead of chroot";
 	if (access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0)
-		return "docker run --security-opt seccomp=unconfined --security-opt apparmor=unconfined";
+		return "docker run --security-opt seccomp=unconfined --security-opt apparmor=unconfined "
+		       "--security-opt systempaths=unconfined";
 	if (geteuid() != 0 && read_sysctl("/proc/sys/kernel/apparmor_restrict_unprivileged_userns") == 1)
 		return "sysctl kernel.apparmor_restrict_unprivileged_userns=0";
 	if (geteuid() != 0 && read_sysctl("/proc/sys/kernel/unprivileged_userns_clone") == 0)

@@ -25,8 +25,10 @@
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"
+#include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/interfaces.h"
 #include "sim/machine/node/node_files.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
 #include "sim/machine/preload/host_name.h"
@@ -37,6 +39,8 @@
 
 #define STACK_BYTES (256u << 10)
 
+#define PID_RANGES 8u
+#define PID_RANGE_SIZE 16u
 #define UMASK 022
 #define NODE_NAMESPACES \
 	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* administered by root on a node */
@@ -203,6 +207,7 @@ static bool finish_probe(pid_t child, char *why, size_t why_size)
 static void format_isolation_warning(const struct node_files_plan *plan)
 {
 	const char *reason = plan->namespace_error;
+	const bool is_root = geteuid() == 0;
 	char shm_advice[256];
 	const bool is_guarded = plan->intercepts_calls || unisolated_guard_covers_files();
 
@@ -210,10 +215,11 @@ static void format_isolation_warning(const struct node_files_plan *plan)
 	snprintf(isolation_warning, sizeof isolation_warning,
 		 "user namespaces are forbidden here%s%s%s, so programs run directly on the host, without their "
 		 "node's host name, files and network: they can change the host's files and reach its sockets, and "
-		 "%s; to allow namespaces, use %s%s%s",
+		 "%s%s; to allow namespaces, use %s%s%s",
 		 reason ? " (" : "", reason ? reason : "", reason ? ")" : "",
 		 is_guarded ? "only reboots and writes to devices and kernel settings are refused"
 			    : "can write to its devices and kernel settings; only reboots are refused",
+		 is_root ? "" : "; they do not run as root, so they cannot write to /run or change their user",
 		 host_namespaces_advice(), *shm_advice ? "; " : "", shm_advice);
 }
 
@@ -232,7 +238,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 		format_isolation_warning(plan);
 		if (plan->keep_directory)
 			return fail_with(why, why_size, "--keep needs isolated nodes: %s", isolation_warning);
-		return unisolated_enter(why, why_size);
+		return unisolated_enter(scenario_has_private_files(scenario), why, why_size);
 	}
 	if (setup_was_denied)
 		return fail_with_errno(why, why_size, "cannot map the user's uid in the new user namespace");
@@ -244,6 +250,8 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 		setup_was_denied = !set_up_run(why, why_size) || !finish_probe(probe.process, why, why_size);
 	else
 		setup_was_denied = !fail_probe(errno, why, why_size);
+	if (setup_was_denied && probe.process > 0)
+		waitpid(probe.process, NULL, 0);
 	return !setup_was_denied;
 }
 
@@ -261,6 +269,13 @@ void nodes_leave(void)
 const char *nodes_isolation_warning(void)
 {
 	return isolation_warning[0] ? isolation_warning : NULL;
+}
+
+const char *nodes_proc_warning(void)
+{
+	return !isolation_warning[0] && host_masks_proc() ? "this container masks parts of /proc, so /proc shows its "
+							    "processes instead of the node's; " UNMASK_PROC_ADVICE
+							  : NULL;
 }
 
 pid_t nodes_cleanup_pid(void)
@@ -301,6 +316,21 @@ static bool set_host_name(const char *name)
 		mount("/etc/hostname", HOST_NAME_FILE, NULL, MS_BIND, NULL) == 0);
 }
 
+static int exit_at_once(void *ctx)
+{
+	(void)ctx;
+	return 0;
+}
+
+/* On a real machine, a daemon seldom gets the pid that its pid file has kept from before the crash. */
+static void skip_pids(uint32_t earlier_boots)
+{
+	static _Alignas(16) char stack[16384];
+
+	for (uint32_t i = 0; i < earlier_boots % PID_RANGES * PID_RANGE_SIZE; i++)
+		waitpid(clone(exit_at_once, stack + sizeof stack, CLONE_VM | CLONE_VFORK | SIGCHLD, NULL), NULL, 0);
+}
+
 static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 {
 	if (!node_files_mount(boot->node, why, why_size))
@@ -308,6 +338,8 @@ static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 	etc_files_create_daemon_paths(scenario);
 	if (boot->prepare && !boot->prepare(boot->ctx, boot->node, why, why_size))
 		return false;
+	if (file_journal)
+		skip_pids(node_files_boots(boot->node) - 1);
 	shared_tmp_hold();
 	if (setns(nodes_userns, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
 		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", boot->name);
@@ -388,6 +420,8 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 	ALWAYS_GETS(machine->init_pidfd >= 0);
 	if (length == 1) {
 		node_files_booted(node);
+		if (file_journal && file_journal->has_undone_root)
+			unisolated_await_other_runs();
 		return true;
 	}
 	snprintf(why, why_size, "%s", length > 0 ? message : "a node's init process exited unexpectedly");
@@ -411,7 +445,10 @@ void machine_reap(struct machine *machine)
 		close(machine->init_pidfd);
 		free(machine->stack);
 	}
-	unisolated_reap_orphans();
+	if (machine->is_on && isolation_warning[0]) {
+		unisolated_reap_orphans();
+		private_files_lose_memory(machine->node);
+	}
 	*machine = (struct machine){0};
 }
 

@@ -26,6 +26,8 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 bool nodes_setup_was_denied(void);
 /* One line that explains why nodes are not isolated; NULL: they are. */
 const char *nodes_isolation_warning(void);
+/* The same for isolated nodes that lack a /proc of their own. */
+const char *nodes_proc_warning(void);
 /* Holds the files that votesim shares with programs; removed when the run ends. */
 const char *nodes_run_directory(void);
 /* The child of the caller that cleans up unisolated nodes; 0: none. */

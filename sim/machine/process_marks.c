@@ -30,10 +30,10 @@ bool marks_open(void)
 	return getrlimit(RLIMIT_LOCKS, &limit) == 0 && limit.rlim_max == RLIM_INFINITY;
 }
 
-void mark_self(uint32_t node)
+void mark_process(pid_t pid, uint32_t node)
 {
 	ALWAYS(run_mark && node <= MARK_ANY_NODE);
-	ALWAYS_GETS(setrlimit(RLIMIT_LOCKS, &(struct rlimit){INT32_MAX, run_mark | node}) == 0);
+	ALWAYS_GETS(prlimit(pid, RLIMIT_LOCKS, &(struct rlimit){INT32_MAX, run_mark | node}, NULL) == 0);
 }
 
 /* prlimit() is faster, but works only for processes of the same user. */

@@ -13,8 +13,8 @@
 
 /* Draws the number that distinguishes this run's marks. False: the host's own limit leaves no room for them. */
 bool marks_open(void);
-/* Marks the caller and its future descendants. */
-void mark_self(uint32_t node);
+/* Marks a process (0: the caller) and its future descendants. */
+void mark_process(pid_t pid, uint32_t node);
 /* By any run. */
 bool is_marked(pid_t pid);
 /* Kills this run's processes on the node, except the caller, and waits until they have released their files. */

@@ -896,6 +896,7 @@ struct engine *turns_open(const struct engine_plan *plan)
 	shared->seed = plan->seed;
 	boots_init(shared);
 	shared->is_unisolated = *nodes_socket_prefix() != '\0';
+	shared->has_masked_proc = nodes_proc_warning() != NULL;
 	shared->has_host_signals = plan->has_foreground_program || plan->time != TIME_MODE_STILL;
 	shared->next_ns = SHARED_NEVER;
 	shared->uses_seccomp = interception == INTERCEPT_SECCOMP;

@@ -20,6 +20,8 @@
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
+#include "sim/machine/node/output_files.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/orphans.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
@@ -64,7 +66,7 @@ pid_t unisolated_fork(uint32_t node)
 	const pid_t pid = fork();
 
 	if (pid == 0)
-		mark_self(node);
+		mark_process(0, node);
 	if (pid > 0) {
 		started = doubled(started, started_count, sizeof *started);
 		started[started_count++] = pid;
@@ -88,24 +90,24 @@ void unisolated_reap_orphans(void)
 
 /* ---- one run at a time ---- */
 
-static int lock_file = -1;
+static int lock_file = -1, own_lock = -1;
 
 void unisolated_create_lock(void)
 {
 	lock_file = memfd_create("votesim-runs", MFD_CLOEXEC);
 }
 
-/* Runs share the host's lock files and socket names. flock() needs an open file of the run's own. -1: there is no lock. */
-static int await_other_runs(void)
+/* flock() needs an open file of the run's own. */
+void unisolated_await_other_runs(void)
 {
 	char path[64];
-	int fd;
 
+	if (own_lock >= 0)
+		return;
 	(void)snprintf(path, sizeof path, "/proc/self/fd/%d", lock_file);
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	while (fd >= 0 && flock(fd, LOCK_EX) != 0 && errno == EINTR)
+	own_lock = open(path, O_RDONLY | O_CLOEXEC);
+	while (own_lock >= 0 && flock(own_lock, LOCK_EX) != 0 && errno == EINTR)
 		;
-	return fd;
 }
 
 /* ---- the cleanup process ---- */
@@ -142,19 +144,20 @@ static void remove_libqb_rings(void)
 }
 
 /* It holds the lock until the last process of the run is gone. */
-static _Noreturn void run_cleanup(int alive, int lock)
+static _Noreturn void run_cleanup(int alive)
 {
 	char byte;
 
-	mark_self(MARK_ANY_NODE); /* so that orphans.c waits for it */
 	prctl(PR_SET_NAME, "votesim-cleanup");
 	setsid(); /* out of reach of the terminal's signals */
-	dup2(lock, STDIN_FILENO);
+	dup2(own_lock, STDIN_FILENO);
 	dup2(alive, STDOUT_FILENO);
 	syscall(SYS_close_range, 2u, ~0u, 0u);
 	while (read(STDOUT_FILENO, &byte, 1) < 0 && errno == EINTR)
 		;
 	kill_marked(MARK_ANY_NODE);
+	output_files_detach();
+	private_files_undo(); /* if the run was killed before it could */
 	remove_libqb_rings();
 	tree_remove(outer_directory);
 	_exit(0);
@@ -204,11 +207,11 @@ static bool create_run_directory(char *why, size_t why_size)
 
 static int lifeline = -1; /* a pipe: the cleanup process acts when this end is closed */
 
-bool unisolated_enter(char *why, size_t why_size)
+bool unisolated_enter(bool has_private_files, char *why, size_t why_size)
 {
-	const int lock = await_other_runs();
 	int ends[2];
 
+	unisolated_await_other_runs();
 	if (access(LIBQB_FILE_SOCKETS, F_OK) == 0)
 		return fail_with(why, why_size,
 				 "with " LIBQB_FILE_SOCKETS
@@ -223,12 +226,18 @@ bool unisolated_enter(char *why, size_t why_size)
 	run_pid = getpid();
 	if (!create_run_directory(why, why_size))
 		return false;
+	if (has_private_files && !private_files_open()) {
+		(void)fail_with_errno(why, why_size, "%s", directory);
+		tree_remove(outer_directory);
+		return false;
+	}
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	cleanup_pid = fork();
 	ALWAYS_GETS(cleanup_pid >= 0);
 	if (cleanup_pid == 0)
-		run_cleanup(ends[0], lock);
+		run_cleanup(ends[0]);
 	close(ends[0]);
+	mark_process(cleanup_pid, MARK_ANY_NODE); /* so that orphans.c waits for it */
 	lifeline = ends[1];
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_CHILD_SUBREAPER, 1);

@@ -8,7 +8,7 @@
 #include <sys/types.h>
 
 /* Creates the run directory, and a cleanup process that kills what is left when the caller exits, for any reason. */
-bool unisolated_enter(char *why, size_t why_size);
+bool unisolated_enter(bool has_private_files, char *why, size_t why_size);
 void unisolated_leave(void);
 const char *unisolated_directory(void);
 pid_t unisolated_cleanup_pid(void);
@@ -31,5 +31,7 @@ bool unisolated_guard_enter(bool intercepts_calls);
 
 /* Before runs are forked. Those without namespaces then wait for each other. */
 void unisolated_create_lock(void);
+/* For any run that shares the host's files. It then excludes the others until its process exits. */
+void unisolated_await_other_runs(void);
 
 #endif

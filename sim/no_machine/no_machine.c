@@ -25,6 +25,11 @@ static void *open_nothing(const struct scenario *scenario, const struct run_opti
 
 const struct run_programs live_programs = {.open = open_nothing};
 
+bool live_programs_finish(void)
+{
+	return true;
+}
+
 const char *turns_unavailable(void)
 {
 	return live_programs_left_out();

@@ -450,6 +450,8 @@ const char *backend_warning(const struct backend *backend)
 		return backend->ipc_error;
 	if (nodes_isolation_warning())
 		return nodes_isolation_warning();
+	if (!backend->engine->intercepts_calls && nodes_proc_warning())
+		return nodes_proc_warning();
 	return backend->plan.time == TIME_MODE_STILL && !has_only_monitored_programs(backend) ? turns_unavailable()
 											      : NULL;
 }

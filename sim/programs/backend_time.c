@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/disk/disks.h"
 #include "sim/machine/node/kernel_files.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/daemons.h"
@@ -278,6 +279,20 @@ static bool advance_running(struct backend *backend, uint64_t until_ns)
 	return true;
 }
 
+/* What programs do after they have met it says nothing about them, so the queued inputs are dropped. */
+static bool report_file_obstacle(struct backend *backend)
+{
+	char why[BACKEND_ERROR_SIZE];
+
+	if (backend->reported_interrupt || !private_files_find_obstacle(why, sizeof why))
+		return false;
+	while (pop_input(backend))
+		;
+	backend->reported_interrupt = true;
+	backend_fail(backend, LOST_ERROR, why);
+	return true;
+}
+
 bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *incoming)
 {
 	const struct queued_input *input;
@@ -295,11 +310,13 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 			else
 				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
 		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns) &&
-			   !backend_report_overdue(backend) && !backend_report_confs(backend)) {
+			   !backend_report_overdue(backend) && !backend_report_confs(backend) &&
+			   !report_file_obstacle(backend)) {
 			if (until_ns != UINT64_MAX)
 				backend->last_input_ns = until_ns;
 			return false;
 		}
+		(void)report_file_obstacle(backend);
 	}
 	/* The world may lag behind a running clock. */
 	*incoming = input->incoming;

@@ -22,6 +22,8 @@
 #include "sim/cib/pacemaker_install.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/keep_files.h"
+#include "sim/machine/node/output_files.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
@@ -233,6 +235,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 	stage_run(&stage);
 	if (backend_plan.keep_directory && !backend_keep_files(child.backend, why, sizeof why))
 		write_status(to, LIVE_KEEP_FAILED, why);
+	node_files_end_run();
 	if (backend_plan.counts_code)
 		write_counters(&child, backend_counters(child.backend));
 	write_status(to, LIVE_END, "");
@@ -250,7 +253,7 @@ struct live {
 	const atomic_int *stop;
 	bool is_interrupted; /* the child has been sent SIGTERM */
 	int timeout_ms;      /* what is left of its time to respond */
-	bool ended;
+	bool ended, has_private_files;
 	bool namespaces_denied; /* a second child can try without them */
 	struct live_keep *keep;
 	struct code_counters *counters;
@@ -432,7 +435,7 @@ static struct code_edges close_live(void *ctx)
 	struct live *live = ctx;
 	struct code_edges edges;
 
-	if (live->keep || live->counters)
+	if (live->keep || live->counters || live->has_private_files)
 		wait_for_end(live);
 	edges = live->edges;
 	texts_free(&live->sanitizer_places);
@@ -453,6 +456,9 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	pid_t parent = getpid();
 	int ends[2];
 
+	live->has_private_files = scenario_has_private_files(scenario);
+	if (live->has_private_files)
+		output_files_open();
 	orphans_reap();
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->child_pid = fork();
@@ -493,6 +499,7 @@ static void prepare_for_children(void)
 {
 	(void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING_BYTES);
 	ipc_preload();
+	orphans_adopt();
 	unisolated_create_lock();
 	node_files_scan_host();
 }
@@ -508,8 +515,6 @@ static void *open_live(const struct scenario *scenario, const struct run_options
 	live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
 	if (!live && namespace_error)
 		live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
-	if (live && !namespace_error)
-		orphans_adopt();
 	free(namespace_error);
 	if (live)
 		*outside = (struct outside){.ctx = live, .next = replay_next};
@@ -545,8 +550,14 @@ const struct run_programs live_programs = {.open = open_live,
 					   .close = close_live,
 					   .repeats = is_deterministic,
 					   .are_isolated = host_allows_namespaces,
-					   .why_runs_differ = host_randomizes_addresses,
+					   .why_runs_differ = host_makes_runs_differ,
 					   .print_options = print_options};
+
+bool live_programs_finish(void)
+{
+	orphans_await();
+	return output_files_deliver();
+}
 
 const char *live_programs_left_out(void)
 {

@@ -29,6 +29,9 @@ struct live_settings {
 /* run_options.program_settings must point to a struct live_settings. */
 extern const struct run_programs live_programs;
 
+/* After the last run: waits for its processes to end, and writes the programs' logs. False: it has printed an error. */
+bool live_programs_finish(void);
+
 /* Why this build cannot start programs; NULL: it can. */
 const char *live_programs_left_out(void);
 

@@ -128,6 +128,23 @@ bool host_has_mounts_below(const char *path)
 	return false;
 }
 
+/* Linux keeps two empty directories as mount points. A mount there hides nothing. */
+bool host_masks_proc(void)
+{
+	bool is_masked = false;
+
+	for (size_t i = 0; i < host.mount_count; i++) {
+		const char *path = host.mounts[i].path;
+
+		if (strcmp(path, "/proc") == 0)
+			is_masked = false;
+		else if (path_is_within(path, "/proc"))
+			is_masked |=
+				strcmp(path, "/proc/sys/fs/binfmt_misc") != 0 && strcmp(path, "/proc/fs/nfsd") != 0;
+	}
+	return is_masked;
+}
+
 /* ---- flags ---- */
 
 static bool change_mount(const char *target, unsigned flags, uint64_t set, uint64_t clear)

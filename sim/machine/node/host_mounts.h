@@ -15,6 +15,8 @@ enum host_mount_kind {
 void host_mounts_load(void);
 enum host_mount_kind host_mount_at(const char *path);
 bool host_has_mounts_below(const char *path);
+/* Then a user namespace must not mount a new one, which would show what the host hides. */
+bool host_masks_proc(void);
 
 /* Makes every mount in the run's namespace read-only; later bind mounts inherit that. False: errno. */
 bool host_mounts_protect(void);

@@ -86,8 +86,8 @@ static bool mount_proc(const char *root)
 	char path[KERNEL_PATH_MAX];
 
 	(void)snprintf(path, sizeof path, "%s/proc", root);
-	/* A container that masks parts of /proc forbids a new mount of it; programs then see the host's processes. */
-	if (mount("proc", path, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0 &&
+	/* A container that masks parts of /proc forbids a new mount of it; see ../syscalls/masked_proc.c. */
+	if ((host_masks_proc() || mount("proc", path, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0) &&
 	    !bind_below("/proc", root, "/proc"))
 		return false;
 	for (size_t i = 0; i < kernel.setting_count; i++) {

@@ -2,6 +2,8 @@
  * The stores are directories below NODES. A node's mounts are rebuilt from them at each boot, and vanish with its
  * namespace.
  */
+#include "sim/machine/node/output_files.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/scenario/config_version.h"
 #include "sim/machine/node/node_files.h"
 
@@ -83,6 +85,8 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount a tmpfs on " SHM);
 	if (mkdir(RUN_DIRECTORY, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
 		return fail_with_errno(why, why_size, NODES);
+	if (scenario_has_private_files(files.scenario) && !private_files_open())
+		return fail_with_errno(why, why_size, RUN_DIRECTORY);
 	if (!shared_directories_stage(NODES "/shared"))
 		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	if (!tree_prepare(has_all_ids, SHADOW))
@@ -122,6 +126,11 @@ void node_files_booted(uint32_t node)
 {
 	if (files.nodes[node].boots == 1)
 		files.nodes[node].tmpfs.setup_bytes = node_files_usage(node).bytes;
+}
+
+uint32_t node_files_boots(uint32_t node)
+{
+	return files.nodes[node].boots;
 }
 
 void node_files_add_private(const char *directory)
@@ -317,6 +326,17 @@ static bool mount_tmp(uint32_t node)
 	return make_scratch(node, "memory", scratch) && tree_mount_directory("/tmp", store, ROOT, scratch);
 }
 
+static bool mount_shared(uint32_t node)
+{
+	char store[NODE_PATH_MAX], scratch[NODE_PATH_MAX];
+
+	store_path(node, "work", "", store);
+	if (file_journal &&
+	    !(make_scratch(node, "work", scratch) && shared_directories_mount_private(store, ROOT, scratch)))
+		return false;
+	return shared_directories_mount(ROOT);
+}
+
 /* Bind-mounts a directory of one of the node's stores into its tree. */
 static bool bind_from_store(uint32_t node, const char *store, const char *path)
 {
@@ -345,7 +365,7 @@ bool node_files_mount(uint32_t node, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount a node's /tmp, /run and /dev");
 	if (!kernel_files_mount(ROOT))
 		return fail_with_errno(why, why_size, "cannot mount a node's /dev, /proc and /sys");
-	if (!shared_directories_mount(ROOT))
+	if (!mount_shared(node))
 		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	for (size_t i = 0; i < files.private_count; i++)
 		if (!bind_from_store(node, "apart", files.private_directories[i]))
@@ -354,6 +374,19 @@ bool node_files_mount(uint32_t node, char *why, size_t why_size)
 	if (mount(RUN_DIRECTORY, ROOT RUN_DIRECTORY, NULL, MS_BIND | MS_REC, NULL) != 0)
 		return fail_with_errno(why, why_size, RUN_DIRECTORY);
 	return enter_root() || fail_with_errno(why, why_size, "cannot enter a node's root directory");
+}
+
+void node_files_end_run(void)
+{
+	char store[NODE_PATH_MAX];
+
+	output_files_begin_run(files.scenario->name);
+	private_files_undo();
+	for (uint32_t i = 0; i < files.scenario->node_count; i++) {
+		store_path(i, "work", "", store);
+		if (files.nodes[i].boots)
+			shared_directories_collect_outputs(store);
+	}
 }
 
 /* ---- --keep ---- */
@@ -366,7 +399,7 @@ void node_files_lose_memory(uint32_t node)
 /* The copy gets its name when it is whole, so that a failed or killed one is not mistaken for the node's files. */
 static bool keep_node(uint32_t node)
 {
-	static const char *const stores[] = {"disk", "apart", "memory"};
+	static const char *const stores[] = {"disk", "apart", "work", "memory"};
 	const size_t count = sizeof stores / sizeof *stores - files.nodes[node].has_lost_memory;
 	char path[NODE_PATH_MAX], to[NODE_PATH_MAX], partial[NODE_PATH_MAX], name[NODE_NAME_SIZE];
 	char *directory = keep_file_name(name_of_node(files.scenario, node, name));

@@ -1,7 +1,7 @@
 /*
- * Each node's file system: the host's files, overlaid with what the node wrote. Changes go to one of three stores in
- * the node's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, and "apart" holds private
- * directories. All are discarded when the run ends.
+ * Each node's file system: the host's files, overlaid with what the node wrote. Changes go to one of four stores in
+ * the node's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, "apart" holds private
+ * directories, and "work" the working directories of private_files.h. All are discarded when the run ends.
  */
 #ifndef SIM_MACHINE_NODE_NODE_FILES_H
 #define SIM_MACHINE_NODE_NODE_FILES_H
@@ -39,6 +39,7 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size);
 bool node_files_mount(uint32_t node, char *why, size_t why_size);
 /* Called in the run's namespaces after that. */
 void node_files_booted(uint32_t node);
+uint32_t node_files_boots(uint32_t node);
 /* Of what the node's programs have written; zero on nodes without namespaces. */
 struct file_usage node_files_usage(uint32_t node);
 /* Called when a step starts, which may change corosync.conf or wipe a disk. */
@@ -49,6 +50,8 @@ uint32_t node_files_conf_version(uint32_t node);
 bool node_disk_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);
 /* The node has lost power. */
 void node_files_lose_memory(uint32_t node);
+/* After the last step: see private_files.h. */
+void node_files_end_run(void);
 /* After all programs have exited: saves what each node wrote, for --keep. */
 bool node_files_keep(char *why, size_t why_size);
 

@@ -601,6 +601,20 @@ bool tree_mount_directory(const char *path, const char *store, const char *root,
 	       (access(path, R_OK) != 0 || add_entries(&builder, path, 1));
 }
 
+/* By descriptors, because the options cannot hold every path. */
+bool tree_mount_layer(const char *lower, const char *upper, const char *work, const char *target)
+{
+	const int lower_fd = open(lower, O_PATH | O_CLOEXEC), upper_fd = open(upper, O_PATH | O_CLOEXEC);
+	char *options = text_format("lowerdir=/proc/self/fd/%d,upperdir=/proc/self/fd/%d,workdir=%s,userxattr",
+				    lower_fd, upper_fd, work);
+	const bool is_mounted = mkdir(work, 0700) == 0 && mount("votesim", target, "overlay", MS_NODEV, options) == 0;
+
+	free(options);
+	close(lower_fd);
+	close(upper_fd);
+	return is_mounted;
+}
+
 void tree_scan_host(bool has_all_ids)
 {
 	const char *home = getenv("HOME");

@@ -34,6 +34,8 @@ void tree_scan_host(bool has_all_ids);
 bool tree_mount_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout);
 /* The same for one of those five directories, with an empty store. */
 bool tree_mount_directory(const char *path, const char *store, const char *root, const char *scratch);
+/* A single overlay. `work` is created. False: errno. */
+bool tree_mount_layer(const char *lower, const char *upper, const char *work, const char *target);
 
 /* Like mkdir -p. False: errno. */
 bool tree_make_directories(const char *path, mode_t mode);

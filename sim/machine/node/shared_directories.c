@@ -8,15 +8,18 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/host_limits.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/overlay_tree.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define TMP "/tmp"
-#define STAGED_PATH_MAX 96
+#define UNMAPPED_ID 65534u
 
 enum sharing {
 	SHARING_WRITABLE,
+	SHARING_PRIVATE,   /* see private_files.h */
 	SHARING_READ_ONLY, /* visible, although below the node's own /run or /dev/shm */
 	SHARING_TMP,       /* see shared_tmp_mount() */
 };
@@ -24,8 +27,9 @@ enum sharing {
 struct shared_directory {
 	char *path;
 	enum sharing sharing;
+	bool has_layers, lacks_layers; /* if private: decided when the first node boots */
 	int fd;
-	char staged[STAGED_PATH_MAX];
+	char staged[PATH_MAX];
 };
 
 static struct {
@@ -33,6 +37,7 @@ static struct {
 	uint32_t given_count;
 	struct shared_directory *all;
 	uint32_t count;
+	bool are_private;
 	struct stat tmp; /* st_ino 0: no program starts there */
 	int tmp_fd;
 } directories = {.tmp_fd = -1};
@@ -84,9 +89,29 @@ static void add_shared(const char *path, enum sharing sharing)
 bool shared_directories_contain(const char *path)
 {
 	for (uint32_t i = 0; i < directories.count; i++)
-		if (directories.all[i].sharing == SHARING_WRITABLE && path_is_within(path, directories.all[i].path))
+		if ((directories.all[i].sharing == SHARING_WRITABLE ||
+		     directories.all[i].sharing == SHARING_PRIVATE) &&
+		    path_is_within(path, directories.all[i].path))
 			return true;
 	return false;
+}
+
+bool is_shared_directory(const char *path)
+{
+	for (uint32_t i = 0; i < directories.count; i++)
+		if (strcmp(path, directories.all[i].path) == 0)
+			return true;
+	return false;
+}
+
+/* A private directory inside another is part of that one's layer. */
+static bool is_private_root(const struct shared_directory *shared)
+{
+	for (const struct shared_directory *other = directories.all; other < directories.all + directories.count;
+	     other++)
+		if (other != shared && other->sharing == SHARING_PRIVATE && path_is_within(shared->path, other->path))
+			return false;
+	return shared->sharing == SHARING_PRIVATE;
 }
 
 static void add_start_directory(const char *directory, bool programs_allowed)
@@ -95,7 +120,9 @@ static void add_start_directory(const char *directory, bool programs_allowed)
 
 	if (!realpath(directory, path) || is_node_directory(path) || path_is_within(path, "/etc"))
 		return;
-	if (programs_allowed)
+	if (programs_allowed && directories.are_private)
+		add_shared(path, SHARING_PRIVATE);
+	else if (programs_allowed)
 		add_shared(path, strcmp(path, TMP) == 0 ? SHARING_TMP : SHARING_WRITABLE);
 	else if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
 		add_shared(path, SHARING_READ_ONLY);
@@ -113,11 +140,27 @@ static void add_agents(const char *scenario_directory, const char *agents)
 	free(given);
 }
 
+/* Likewise for a probed program, or its script. */
+static void add_hidden_arguments(const struct scenario_program *program)
+{
+	char path[PATH_MAX];
+	struct stat status;
+
+	for (const char *const *word = program->arguments; *word; word++) {
+		if (**word != '/' || !realpath(*word, path) || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
+			continue;
+		*strrchr(path, '/') = '\0';
+		if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
+			add_start_directory(path, true);
+	}
+}
+
 void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
 				bool programs_allowed)
 {
 	programs_allowed = programs_allowed &&
 			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stub_agents));
+	directories.are_private = programs_allowed && scenario_has_private_files(scenario);
 	for (uint32_t i = 0; i < directories.given_count; i++)
 		add_shared(directories.given[i], SHARING_WRITABLE);
 	add_start_directory(".", programs_allowed);
@@ -126,6 +169,8 @@ void shared_directories_collect(const struct scenario *scenario, const char *sce
 		const char *own = scenario->programs[i].directory;
 		char *path;
 
+		if (directories.are_private)
+			add_hidden_arguments(&scenario->programs[i]);
 		if (!own)
 			continue;
 		path = text_format("%s/%s", *own == '/' ? "" : scenario_directory, own);
@@ -151,8 +196,12 @@ bool shared_directories_stage(const char *staging)
 		if (shared->fd < 0) /* missing: the program that starts there reports it */
 			continue;
 		(void)snprintf(source, sizeof source, "/proc/self/fd/%d", shared->fd);
-		(void)snprintf(shared->staged, sizeof shared->staged, "%s/%u", staging, i);
-		if (!tree_make_directories(shared->staged, 0700) ||
+		if (is_private_root(shared))
+			(void)snprintf(shared->staged, sizeof shared->staged,
+				       RUN_DIRECTORY "/" JOURNAL_HOST_VIEW "%s", shared->path);
+		else
+			(void)snprintf(shared->staged, sizeof shared->staged, "%s/%u", staging, i);
+		if (!tree_make_directories(shared->staged, 0755) ||
 		    !host_mount_bind(shared->path, source, shared->staged))
 			return false;
 		if (shared->sharing != SHARING_READ_ONLY)
@@ -164,12 +213,69 @@ bool shared_directories_stage(const char *staging)
 	return true;
 }
 
-static bool bind_shared(const struct shared_directory *shared, const char *root, char target[TREE_PATH_MAX])
+static bool make_target(const struct shared_directory *shared, const char *root, char target[TREE_PATH_MAX])
 {
 	errno = ENAMETOOLONG;
 	return snprintf(target, TREE_PATH_MAX, "%s%s", root, shared->path) < (int)TREE_PATH_MAX &&
-	       (access(target, F_OK) == 0 || tree_make_directories(target, 0755)) &&
-	       mount(shared->staged, target, NULL, MS_BIND | MS_REC, NULL) == 0;
+	       (access(target, F_OK) == 0 || tree_make_directories(target, 0755));
+}
+
+static bool bind_shared(const struct shared_directory *shared, const char *root, char target[TREE_PATH_MAX])
+{
+	return make_target(shared, root, target) && mount(shared->staged, target, NULL, MS_BIND | MS_REC, NULL) == 0;
+}
+
+/* overlayfs cannot copy a file of an unmapped id into the layer, and such a directory is probably full of them. */
+static bool may_get_layers(const struct shared_directory *shared, const struct stat *status)
+{
+	const bool is_foreign = (status->st_uid == UNMAPPED_ID || status->st_gid == UNMAPPED_ID) &&
+				!(status->st_mode & S_ISVTX) && !host_has_other_ids();
+
+	return !shared->lacks_layers && !is_foreign && !host_has_mounts_below(shared->path);
+}
+
+static bool mount_private(struct shared_directory *shared, const char *store, const char *root, const char *work)
+{
+	char target[TREE_PATH_MAX], layer[TREE_PATH_MAX];
+	struct stat status;
+
+	errno = ENAMETOOLONG;
+	if (snprintf(layer, sizeof layer, "%s%s", store, shared->path) >= (int)sizeof layer ||
+	    !make_target(shared, root, target) || stat(shared->staged, &status) != 0)
+		return false;
+	if (may_get_layers(shared, &status) && tree_make_parents(layer) && tree_make_like(layer, &status) &&
+	    tree_mount_layer(shared->staged, layer, work, target)) {
+		shared->has_layers = true;
+		return private_files_set_root(shared->path, ROOT_LAYERED);
+	}
+	shared->lacks_layers = true;
+	return !shared->has_layers && bind_shared(shared, root, target) &&
+	       private_files_set_root(shared->path, ROOT_UNDONE);
+}
+
+bool shared_directories_mount_private(const char *store, const char *root, const char *scratch)
+{
+	char work[TREE_PATH_MAX];
+
+	for (uint32_t i = 0; i < directories.count; i++) {
+		struct shared_directory *shared = &directories.all[i];
+
+		(void)snprintf(work, sizeof work, "%s/%u", scratch, i);
+		if (shared->staged[0] && is_private_root(shared) && !mount_private(shared, store, root, work))
+			return false;
+	}
+	return true;
+}
+
+void shared_directories_collect_outputs(const char *store)
+{
+	for (uint32_t i = 0; i < directories.count; i++) {
+		char *layer = text_format("%s%s", store, directories.all[i].path);
+
+		if (directories.all[i].has_layers)
+			private_files_collect(layer, directories.all[i].path);
+		free(layer);
+	}
 }
 
 bool shared_directories_mount(const char *root)
@@ -179,7 +285,8 @@ bool shared_directories_mount(const char *root)
 	for (uint32_t i = 0; i < directories.count; i++) {
 		const struct shared_directory *shared = &directories.all[i];
 
-		if (shared->staged[0] && shared->sharing != SHARING_TMP && !bind_shared(shared, root, target))
+		if (shared->staged[0] && shared->sharing != SHARING_TMP && shared->sharing != SHARING_PRIVATE &&
+		    !bind_shared(shared, root, target))
 			return false;
 	}
 	return true;

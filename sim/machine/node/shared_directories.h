@@ -14,8 +14,10 @@ const char *shared_directories_given(uint32_t index);
 /* Called in the host's namespaces. Programs' working directories are shared only with --programs. */
 void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
 				bool programs_allowed);
-/* Do writes to this absolute path reach the host? */
+/* Is this absolute path in one that programs may write to? */
 bool shared_directories_contain(const char *path);
+/* Is it one of them itself? */
+bool is_shared_directory(const char *path);
 /*
  * Called in the run's namespaces: the first opens the directories before the run's /dev/shm can hide one; the second
  * then bind-mounts them below `staging`. False: errno.
@@ -25,6 +27,10 @@ bool shared_directories_stage(const char *staging);
 
 /* Called in a node's mount namespace: mounts them below `root`. False: errno. */
 bool shared_directories_mount(const char *root);
+/* Before that, for private_files.h. The arguments are those of tree_mount_root(). */
+bool shared_directories_mount_private(const char *store, const char *root, const char *scratch);
+/* After the run, with the same store. */
+void shared_directories_collect_outputs(const char *store);
 /*
  * The working directory may be /tmp itself, although each node has its own /tmp. The host's is then mounted
  * underneath the node's, and stays reachable as the working directory of the node's init process. That process calls

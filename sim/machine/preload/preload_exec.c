@@ -22,7 +22,8 @@
 #define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 
 /* Passed on even if the program supplies a different environment. */
-static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET, ENV_PROGRAM_INDEX};
+static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET, ENV_PROGRAM_INDEX,
+				    ENV_NODE_INDEX};
 #define SAVED_COUNT (sizeof names / sizeof *names)
 static char *saved[SAVED_COUNT]; /* NAME=VALUE at program start; NULL: unset */
 

@@ -2,7 +2,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -95,7 +94,7 @@ uint32_t arc4random_uniform(uint32_t limit)
 
 /* ---- /dev/urandom, /dev/random ---- */
 
-static int open_random(int flags)
+int open_random(int flags)
 {
 	char *bytes = malloc(DEVICE_BYTES);
 	int fd = bytes ? memfd_create("random", flags & O_CLOEXEC ? MFD_CLOEXEC : 0) : -1;
@@ -111,41 +110,8 @@ static int open_random(int flags)
 	return fd;
 }
 
-static bool is_random(const char *path)
+bool is_random(const char *path)
 {
 	return page && path && path[0] == '/' && path[1] == 'd' &&
 	       (strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0);
 }
-
-/* The optional mode argument of open(2). */
-#define MODE(flags)                                      \
-	({                                               \
-		mode_t mode_ = 0;                        \
-		if ((flags) & (O_CREAT | O_TMPFILE)) {   \
-			va_list values_;                 \
-			va_start(values_, flags);        \
-			mode_ = va_arg(values_, mode_t); \
-			va_end(values_);                 \
-		}                                        \
-		mode_;                                   \
-	})
-
-#define OPEN(name)                                                                           \
-	EXPORT int name(const char *path, int flags, ...)                                    \
-	{                                                                                    \
-		mode_t mode = MODE(flags);                                                   \
-                                                                                             \
-		return is_random(path) ? open_random(flags) : REAL(name)(path, flags, mode); \
-	}
-#define OPENAT(name)                                                                                \
-	EXPORT int name(int dirfd, const char *path, int flags, ...)                                \
-	{                                                                                           \
-		mode_t mode = MODE(flags);                                                          \
-                                                                                                    \
-		return is_random(path) ? open_random(flags) : REAL(name)(dirfd, path, flags, mode); \
-	}
-
-OPEN(open)
-OPEN(open64)
-OPENAT(openat)
-OPENAT(openat64)

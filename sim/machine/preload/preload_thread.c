@@ -411,6 +411,7 @@ __attribute__((constructor)) static void init_process(void)
 		line_buffer_stdout();
 		save_environment();
 		register_fork_handlers();
+		attach_file_journal();
 		watch_process();
 		attach_thread(0);
 		report_process(ACTION_EXECUTES, (uint32_t)getppid());

@@ -60,9 +60,14 @@ uint32_t next_order(void);
 void attach_thread(uint32_t order);
 void detach_thread(void);
 void count_spawn(void);
-/* Called at program start: preload_exec.c, preload_spawn.c. */
+/* Called at program start: preload_exec.c, preload_spawn.c, preload_files.c. */
 void save_environment(void);
 void register_fork_handlers(void);
+void attach_file_journal(void);
+
+/* preload_random.c: /dev/urandom and /dev/random. */
+bool is_random(const char *path);
+int open_random(int flags);
 
 /* Call it after a function that may have blocked unannounced: votesim may have given the turn to another thread. */
 void reacquire_turn(void);

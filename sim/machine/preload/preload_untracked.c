@@ -11,6 +11,7 @@
 #include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_spin.h"
 #include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/syscalls/common/file_journal.h"
 
 #define THEN_REACQUIRE_TURN(call)                \
 	({                                       \
@@ -94,11 +95,15 @@ EXPORT int sigsuspend(const sigset_t *mask)
 
 EXPORT int flock(int fd, int operation)
 {
+	if (file_journal && operation & LOCK_EX)
+		journal_note_lock(fd);
 	return THEN_REACQUIRE_TURN(REAL(flock)(fd, operation));
 }
 
 EXPORT int lockf(int fd, int operation, off_t size)
 {
+	if (file_journal)
+		journal_note_lock(fd);
 	return THEN_REACQUIRE_TURN(REAL(lockf)(fd, operation, size));
 }
 

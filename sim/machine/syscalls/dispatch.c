@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 
+#include "sim/machine/syscalls/common/file_journal.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/disk_calls.h"
 #include "sim/machine/syscalls/handlers.h"
@@ -49,6 +50,11 @@ bool syscall_is_passed(long number)
 	return number >= 0 && number < SYSCALL_NUMBERS && is_passed[number];
 }
 
+static long route_via_disk(ucontext_t *context, long number, const long args[6])
+{
+	return shared->disks.is_used ? disk_call(route, context, number, args) : route(context, number, args);
+}
+
 long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 {
 	long result;
@@ -58,7 +64,8 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (!memory_admits_call(number, args, &result))
 		return result;
 	record_usage(number, args);
-	result = shared->disks.is_used ? disk_call(route, context, number, args) : route(context, number, args);
+	result = file_journal || shared->has_masked_proc ? path_call(route_via_disk, context, number, args)
+							 : route_via_disk(context, number, args);
 	if (result == -ENOSPC)
 		memory_note_no_space();
 	spin_count_result(result);

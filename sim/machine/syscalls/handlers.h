@@ -2,11 +2,22 @@
 #ifndef SIM_MACHINE_SYSCALLS_HANDLERS_H
 #define SIM_MACHINE_SYSCALLS_HANDLERS_H
 
+#include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/turn.h"
 
 /* ---- host_guard.c ---- */
 /* 0 if the call is allowed, else -errno. */
 long host_guard_check(long number, const long args[6]);
+
+/* ---- path_calls.c ---- */
+void path_calls_start(void);
+/* Passes any call on to `next`, possibly with other paths. */
+long path_call(syscall_handler *next, ucontext_t *context, long number, const long args[6]);
+
+/* ---- masked_proc.c ---- */
+/* Translates the ids in a path that begins with "/proc/". Returns `path` or `buffer`. */
+const char *masked_proc_path(const char *path, char *buffer, const char *end);
+void masked_proc_check_listing(long fd);
 
 /* ---- random_calls.c ---- */
 /* Gives the calling process a new stream, derived from the run's seed. */

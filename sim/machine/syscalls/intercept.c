@@ -285,6 +285,7 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	install_sigsys_handler(on_sigsys);
 	tsc_trap_start();
 	client_watch_start();
+	path_calls_start();
 	intercept_enable();
 	if (shared->uses_seccomp && !previous)
 		install_filter(linker);

@@ -9,6 +9,10 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/syscall.h>
+#ifndef __x86_64__
+#include <errno.h>
+#include <unistd.h>
+#endif
 
 static inline long kernel_call(long number, long a, long b, long c, long d, long e, long f)
 {
@@ -21,9 +25,14 @@ static inline long kernel_call(long number, long a, long b, long c, long d, long
 			 : "a"(number), "D"(a), "S"(b), "d"(c), "r"(r10), "r"(r8), "r"(r9)
 			 : "rcx", "r11", "memory");
 	return result;
-#else /* votesim builds on other architectures too, without this library */
-	(void)number, (void)a, (void)b, (void)c, (void)d, (void)e, (void)f;
-	return -1;
+#else /* other architectures lack this library, but use common/ */
+	const int saved = errno;
+	long result = syscall(number, a, b, c, d, e, f);
+
+	if (result == -1)
+		result = -errno;
+	errno = saved;
+	return result;
 #endif
 }
 

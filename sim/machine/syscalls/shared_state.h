@@ -215,10 +215,11 @@ struct shared {
 	struct shared_handoff handoff;
 	struct shared_preemption preemption;
 	uint64_t seed;
-	uint64_t real_start_ns; /* files with later timestamps were changed during the run */
-	uint32_t slots_used;    /* slots from this index on were never used */
-	uint32_t uses_seccomp;  /* instead of syscall user dispatch */
-	uint32_t is_unisolated; /* nodes have no namespaces */
+	uint64_t real_start_ns;   /* files with later timestamps were changed during the run */
+	uint32_t slots_used;      /* slots from this index on were never used */
+	uint32_t uses_seccomp;    /* instead of syscall user dispatch */
+	uint32_t is_unisolated;   /* nodes have no namespaces */
+	uint32_t has_masked_proc; /* see masked_proc.c */
 	uint32_t uses_time_namespaces;
 	uint32_t has_host_signals; /* a terminal or a user is likely to send some */
 	struct {

@@ -1,0 +1,31 @@
+/*
+ * The logs and other outputs of runs with private files. They wait in a temporary file until the last run has ended, so
+ * that no run sees those of another.
+ */
+#ifndef SIM_MACHINE_NODE_OUTPUT_FILES_H
+#define SIM_MACHINE_NODE_OUTPUT_FILES_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+enum run_file_kind {                        /* if runs disagree about a path, the earlier kind wins */
+		     RUN_FILE_NOT_RESTORED, /* an error */
+		     RUN_FILE_DISCARDED,    /* the user is notified */
+		     RUN_FILE_DIRECTORY,
+		     RUN_FILE_LOG,    /* the parts of all runs are appended to the user's file */
+		     RUN_FILE_OUTPUT, /* the user gets that of one run */
+		     RUN_FILE_IGNORED,
+};
+
+/* Before such a run is forked. Any thread may call it. */
+void output_files_open(void);
+/* In the run's process. Parts are ordered by this name, not by the time at which their runs have ended. */
+void output_files_begin_run(const char *name);
+/* `copy` has the mode, the owner and, from `offset` on, the content; the first two kinds need none. */
+void output_files_add(enum run_file_kind kind, const char *path, const char *copy, off_t offset);
+/* In a process that has closed all its descriptors: adding does nothing there. */
+void output_files_detach(void);
+/* After the last run. False: it has printed an error. */
+bool output_files_deliver(void);
+
+#endif

@@ -1,0 +1,380 @@
+#include "sim/machine/syscalls/common/file_journal.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "sim/machine/syscalls/kernel.h"
+
+#define USE_BITS 127u
+#define NAME_PROBES 256u
+#define LIBQB_RINGS "/dev/shm/qb-"
+
+struct file_journal *file_journal;
+static char journal_directory[300];
+static uint32_t journal_node;
+
+void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node)
+{
+	char *const end = journal_directory + sizeof journal_directory;
+
+	text_append(text_append(journal_directory, end, run_directory), end, "/");
+	journal_node = node;
+	file_journal = journal;
+}
+
+/* ---- names ---- */
+
+/* With any slashes that follow it. */
+static const char *last_component(const char *path)
+{
+	const char *name = path;
+
+	for (; *path; path++)
+		if (path[0] == '/' && path[1] && path[1] != '/')
+			name = path + 1;
+	return name;
+}
+
+/* Adds to the uses of the first component of `name`, and returns them all. */
+static uint32_t add_uses(const char *name, uint32_t uses)
+{
+	uint64_t hash = 0xcbf29ce484222325u; /* FNV-1a */
+	uint32_t key;
+
+	for (; *name && *name != '/'; name++)
+		hash = (hash ^ (unsigned char)*name) * 0x100000001b3u;
+	key = (uint32_t)(hash >> 16) & ~USE_BITS;
+	for (uint32_t i = 0; i < NAME_PROBES; i++) {
+		_Atomic uint32_t *slot = &file_journal->names[(hash + i) % JOURNAL_NAMES];
+
+		if (*slot && (*slot & ~USE_BITS) != key)
+			continue;
+		if (uses)
+			*slot |= key | uses;
+		return *slot & USE_BITS;
+	}
+	return uses | USE_TEST | USE_WRITE;
+}
+
+uint32_t journal_uses(const char *path)
+{
+	return add_uses(last_component(path), 0);
+}
+
+static bool contains(const char *text, const char *part)
+{
+	while (*text && !text_has_prefix(text, part))
+		text++;
+	return *text;
+}
+
+/* All runs share these: the coverage data of gcc, clang, coverage.py, Go and JaCoCo, and Python's compiled modules. */
+static bool names_tool_data(const char *name)
+{
+	return contains(name, ".gcda") || contains(name, ".profraw") || text_has_prefix(name, ".coverage") ||
+	       contains(name, "covmeta.") || contains(name, "covcounters.") || text_equals(name, "jacoco.exec") ||
+	       contains(name, ".pyc");
+}
+
+static const char *parent_component(const char *path)
+{
+	const char *at = last_component(path);
+
+	for (at -= at > path; at > path && at[-1] != '/';)
+		at--;
+	return at;
+}
+
+static bool has_log_name(const char *path)
+{
+	const char *name = last_component(path), *parent = parent_component(path);
+
+	if (contains(name, ".pid") || contains(name, ".lock") || contains(name, ".sock"))
+		return false;
+	return contains(name, ".log") || contains(name, "_log") || contains(name, "-log") || contains(name, ".out") ||
+	       contains(name, ".err") || text_has_prefix(name, "log") || text_has_prefix(parent, "log/") ||
+	       text_has_prefix(parent, "logs/") || text_has_prefix(path, "/var/log/");
+}
+
+/* Libraries for logging test and lock their file. A write-ahead log differs from it by being read. */
+enum file_role journal_role(const char *path)
+{
+	const uint32_t uses = journal_uses(path);
+
+	if (uses & USE_READ)
+		return FILE_STATE;
+	if (has_log_name(path))
+		return FILE_LOG;
+	if (uses & (USE_TEST | USE_CLAIM))
+		return FILE_STATE;
+	return uses & USE_APPEND ? FILE_LOG : FILE_OUTPUT;
+}
+
+uint32_t journal_uses_of_open(long flags)
+{
+	const bool reads = (flags & O_ACCMODE) != O_WRONLY;
+
+	if (flags & O_PATH || (flags & O_TMPFILE) == O_TMPFILE)
+		return USE_TEST;
+	if (flags & O_CREAT && flags & O_EXCL)
+		return USE_CLAIM;
+	if (flags & O_TRUNC)
+		return USE_WRITE;
+	if ((flags & O_ACCMODE) == O_RDONLY)
+		return flags & O_CREAT ? USE_READ | USE_WRITE : USE_READ;
+	if (flags & O_APPEND)
+		return reads ? USE_APPEND | USE_TEST : USE_APPEND;
+	return reads ? USE_READ | USE_WRITE : USE_WRITE;
+}
+
+/* ---- paths ---- */
+
+/* Returns its length, or 0. */
+static size_t descriptor_path(long fd, char path[JOURNAL_PATH_SIZE])
+{
+	char link[48] = "/proc/thread-self/fd/";
+	long size;
+
+	text_append_number(link + text_length(link), link + sizeof link, (uint32_t)fd);
+	size = K(readlinkat, AT_FDCWD, link, path, JOURNAL_PATH_SIZE);
+	if (size <= 0 || size >= (long)JOURNAL_PATH_SIZE)
+		return 0;
+	path[size] = '\0';
+	return (size_t)size;
+}
+
+/* The absolute path, without links. Its last component need not exist. */
+static bool resolve(long dirfd, const char *path, bool follows_link, char to[JOURNAL_PATH_SIZE])
+{
+	long fd = K(openat, dirfd, path, O_PATH | O_CLOEXEC | (follows_link ? 0 : O_NOFOLLOW));
+	const char *name = fd < 0 ? last_component(path) : "";
+	size_t size;
+
+	if (fd < 0 && text_length(path) < JOURNAL_PATH_SIZE) {
+		text_append(to, to + (name - path) + 1, path);
+		fd = K(openat, dirfd, *to ? to : ".", O_PATH | O_DIRECTORY | O_CLOEXEC);
+	}
+	if (fd < 0)
+		return false;
+	size = descriptor_path(fd, to);
+	K(close, fd);
+	if (!size || size + 1 + text_length(name) >= JOURNAL_PATH_SIZE)
+		return false;
+	if (*name && size > 1)
+		to[size++] = '/';
+	while (*name && *name != '/')
+		to[size++] = *name++;
+	to[size] = '\0';
+	return true;
+}
+
+static enum root_kind root_kind_of(const char *path)
+{
+	enum root_kind kind = ROOT_SHARED;
+	size_t longest = 0;
+
+	for (uint32_t i = 0; i < file_journal->root_count; i++) {
+		const struct journal_root *root = &file_journal->roots[i];
+		const size_t size = text_length(root->path);
+
+		if (size > longest && text_has_prefix(path, root->path) && (size == 1 || path[size] == '/')) {
+			kind = (enum root_kind)root->kind;
+			longest = size;
+		}
+	}
+	return text_has_prefix(path, LIBQB_RINGS) ? ROOT_SHARED : kind;
+}
+
+/* The program may have created the file's directories in its node's layer only. */
+static const char *path_on_host(const char *path, uint32_t uses, char to[JOURNAL_PATH_SIZE])
+{
+	char *const end = to + JOURNAL_PATH_SIZE;
+	char *const own = text_append(text_append(to, end, journal_directory), end, JOURNAL_HOST_VIEW);
+
+	if (text_append(own, end, path) == end - 1)
+		return "";
+	for (char *at = own + 1; uses & USES_THAT_CHANGE && *at; at++) {
+		if (*at != '/')
+			continue;
+		*at = '\0';
+		K(mkdirat, AT_FDCWD, to, 0777);
+		*at = '/';
+	}
+	return to;
+}
+
+/* ---- changes to the host's files ---- */
+
+static bool meet_obstacle(enum file_obstacle obstacle, const char *path)
+{
+	if (!file_journal->obstacle) {
+		text_append(file_journal->obstacle_path, file_journal->obstacle_path + JOURNAL_PATH_SIZE, path);
+		file_journal->obstacle = obstacle;
+	}
+	return false;
+}
+
+static struct journal_change *find_change(const char *path)
+{
+	for (uint32_t i = 0; i < file_journal->change_count && i < JOURNAL_CHANGES; i++)
+		if (!file_journal->changes[i].is_undone && text_equals(file_journal->changes[i].path, path))
+			return &file_journal->changes[i];
+	return NULL;
+}
+
+static struct journal_change *add_change(const char *path, const struct statx *before)
+{
+	const uint32_t index = file_journal->change_count++;
+	struct journal_change *change;
+
+	if (index >= JOURNAL_CHANGES) {
+		meet_obstacle(FILES_TOO_MANY, path);
+		return NULL;
+	}
+	change = &file_journal->changes[index];
+	*change = (struct journal_change){.node = journal_node,
+					  .mode = before->stx_mode,
+					  .uid = before->stx_uid,
+					  .gid = before->stx_gid,
+					  .modified_ns = before->stx_mtime.tv_nsec,
+					  .modified_s = before->stx_mtime.tv_sec,
+					  .inode = before->stx_ino,
+					  .size = before->stx_size};
+	/* The first byte comes last: if the process is killed here, half a path would name another file. */
+	text_append(change->path + 1, change->path + sizeof change->path, path + 1);
+	__atomic_store_n(change->path, *path, __ATOMIC_RELEASE);
+	return change;
+}
+
+static bool copy_content(const struct journal_change *change, const char *backup)
+{
+	const long from = K(openat, AT_FDCWD, change->path, O_RDONLY | O_CLOEXEC);
+	const long to = K(openat, AT_FDCWD, backup, O_CREAT | O_TRUNC | O_WRONLY | O_CLOEXEC, 0600);
+	const bool is_copied = K(sendfile, to, from, 0, change->size) == (long)change->size;
+
+	K(close, from);
+	K(close, to);
+	return is_copied;
+}
+
+static bool make_backup(const struct journal_change *change)
+{
+	char backup[sizeof journal_directory + 32], *const end = backup + sizeof backup,
+							   target[JOURNAL_PATH_SIZE] = "";
+
+	text_append_number(text_append(text_append(backup, end, journal_directory), end, JOURNAL_BACKUPS "/"), end,
+			   (uint64_t)(change - file_journal->changes));
+	if (S_ISLNK(change->mode))
+		return K(readlinkat, AT_FDCWD, change->path, target, sizeof target - 1) == (long)change->size &&
+		       K(symlinkat, target, AT_FDCWD, backup) == 0;
+	return !S_ISREG(change->mode) || (change->size <= JOURNAL_BACKUP_MIB << 20 && copy_content(change, backup));
+}
+
+/* Instances may well share a directory, unless creating it is their lock. */
+static bool is_for_one_node(const char *path, const struct statx *status)
+{
+	if (S_ISDIR(status->stx_mode))
+		return contains(last_component(path), "lock");
+	return status->stx_mode && journal_role(path) == FILE_STATE;
+}
+
+static bool may_change(const char *path, const struct statx *status, uint32_t uses)
+{
+	if (uses & USE_UNLINK)
+		return status->stx_mode || uses & USE_WRITE;
+	if (!(uses & USES_THAT_CHANGE) || S_ISDIR(status->stx_mode))
+		return false;
+	return !status->stx_mode || K(faccessat, AT_FDCWD, path, W_OK) == 0;
+}
+
+/* False: the call must not be made. */
+static bool note_host_file(const char *path, uint32_t uses)
+{
+	const bool is_log = journal_role(path) == FILE_LOG;
+	struct journal_change *change = find_change(path);
+	struct statx status = {0};
+	const long result = K(statx, AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, &status);
+
+	if (result == -EACCES || result == -ENAMETOOLONG) /* the call will fail too */
+		return true;
+	if (result != 0 && result != -ENOENT) /* if it counted as new, it would be removed */
+		return meet_obstacle(FILE_WITHOUT_BACKUP, path);
+	if (change && change->node != journal_node && is_for_one_node(path, &status))
+		return meet_obstacle(FILE_OF_TWO_NODES, path);
+	if (!may_change(path, &status, uses))
+		return true;
+	if (uses & USE_MOVE && S_ISDIR(status.stx_mode))
+		return meet_obstacle(FILE_WITHOUT_BACKUP, path);
+	if (!change && !(change = add_change(path, &status)))
+		return false;
+	change->node = journal_node;
+	if (change->has_backup || (is_log && !(uses & (USE_WRITE | USE_UNLINK))))
+		return true;
+	change->has_backup = make_backup(change);
+	return change->has_backup || is_log || meet_obstacle(FILE_WITHOUT_BACKUP, path);
+}
+
+/* ---- calls ---- */
+
+const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE])
+{
+	const char *name = last_component(path);
+	const bool is_tool_data = names_tool_data(name);
+	char absolute[JOURNAL_PATH_SIZE];
+	enum root_kind kind;
+
+	if (!*path || (!is_tool_data && !(add_uses(name, uses) & USES_THAT_CHANGE && file_journal->has_undone_root)))
+		return path;
+	if (!resolve(dirfd, path, !(uses & (USE_UNLINK | USE_CLAIM)), absolute))
+		return path;
+	kind = root_kind_of(absolute);
+	if (is_tool_data)
+		return kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : path;
+	add_uses(last_component(absolute), uses);
+	return kind != ROOT_UNDONE || note_host_file(absolute, uses) ? path : "";
+}
+
+void journal_note_bind(const void *address, size_t size)
+{
+	const size_t name_at = offsetof(struct sockaddr_un, sun_path);
+	const struct sockaddr_un *local = address;
+	char name[sizeof local->sun_path + 1] = "", buffer[JOURNAL_PATH_SIZE];
+	const struct journal_change *change;
+
+	if (size <= name_at || size > sizeof *local || local->sun_family != AF_UNIX)
+		return;
+	memcpy(name, local->sun_path, size - name_at);
+	if (*name) {
+		journal_note(AT_FDCWD, name, USE_CLAIM, buffer);
+		return;
+	}
+	if (root_kind_of("/") != ROOT_UNDONE) /* each node has a network namespace */
+		return;
+	*name = '@';
+	change = find_change(name);
+	if (!change)
+		add_change(name, &(struct statx){0});
+	else if (change->node != journal_node)
+		meet_obstacle(FILE_OF_TWO_NODES, name);
+}
+
+void journal_note_lock(long fd)
+{
+	char path[JOURNAL_PATH_SIZE], buffer[JOURNAL_PATH_SIZE];
+
+	if (descriptor_path(fd, path) && *path == '/')
+		journal_note(AT_FDCWD, path, USE_CLAIM, buffer);
+}
+
+void journal_note_created(const char *path)
+{
+	char absolute[JOURNAL_PATH_SIZE];
+
+	add_uses(last_component(path), USE_CLAIM);
+	if (resolve(AT_FDCWD, path, false, absolute) && root_kind_of(absolute) == ROOT_UNDONE)
+		add_change(absolute, &(struct statx){0});
+}

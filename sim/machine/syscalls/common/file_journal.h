@@ -1,0 +1,93 @@
+/*
+ * How the programs of a run use files. The library of either engine writes this journal before each call that names a
+ * file, and ../../node/private_files.c reads it. Only the runs of probe have one.
+ */
+#ifndef SIM_MACHINE_SYSCALLS_COMMON_FILE_JOURNAL_H
+#define SIM_MACHINE_SYSCALLS_COMMON_FILE_JOURNAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* In the run directory. */
+#define JOURNAL_FILE "files"
+#define JOURNAL_BACKUPS "backups"  /* a file or link for each change that has a backup, named by its index */
+#define JOURNAL_HOST_VIEW "shared" /* the working directories below their own paths, without the node's layer */
+
+#define JOURNAL_PATH_SIZE 2048u
+#define JOURNAL_ROOTS 64u
+#define JOURNAL_NAMES 16384u
+#define JOURNAL_CHANGES 4096u
+#define JOURNAL_BACKUP_MIB 64u
+
+enum file_use {
+	USE_TEST = 1,  /* stat(), access() */
+	USE_READ = 2,  /* of what it contained before */
+	USE_CLAIM = 4, /* it is locked, or the call fails if it exists */
+	USE_APPEND = 8,
+	USE_WRITE = 16,
+	USE_UNLINK = 32, /* or another file takes its name */
+	USE_MOVE = 64,   /* with USE_UNLINK */
+};
+#define USES_OF_OLD_NAME (USE_UNLINK | USE_MOVE) /* in rename() */
+#define USES_OF_NEW_NAME (USE_UNLINK | USE_WRITE)
+#define USES_THAT_CHANGE (USE_CLAIM | USE_APPEND | USE_WRITE | USE_UNLINK)
+
+enum file_role {
+	FILE_LOG,
+	FILE_OUTPUT, /* programs only write it */
+	FILE_STATE,  /* they depend on it */
+};
+
+enum root_kind {
+	ROOT_SHARED,
+	ROOT_LAYERED, /* each node writes to an overlay of its own */
+	ROOT_UNDONE,  /* programs change the host's files, and votesim undoes that */
+};
+
+struct journal_change { /* what was at a path below a ROOT_UNDONE before the run */
+	uint32_t node;  /* that has changed it last */
+	uint32_t has_backup, is_undone;
+	uint32_t mode, uid, gid; /* mode 0: nothing */
+	uint32_t modified_ns;
+	int64_t modified_s;
+	uint64_t inode, size;
+	char path[JOURNAL_PATH_SIZE]; /* or "@NAME", an abstract socket */
+};
+
+enum file_obstacle { FILES_ARE_PRIVATE, FILE_OF_TWO_NODES, FILE_WITHOUT_BACKUP, FILES_TOO_MANY };
+
+struct file_journal {
+	uint32_t root_count, has_undone_root;
+	_Atomic uint32_t change_count;
+	_Atomic uint32_t obstacle; /* enum file_obstacle; the first one */
+	char obstacle_path[JOURNAL_PATH_SIZE];
+	struct journal_root {
+		uint32_t kind; /* enum root_kind; the longest matching path decides */
+		char path[JOURNAL_PATH_SIZE];
+	} roots[JOURNAL_ROOTS];
+	/* A hash table from a path's last component to its uses. Resolving each path would triple the cost of a call. */
+	_Atomic uint32_t names[JOURNAL_NAMES];
+	struct journal_change changes[JOURNAL_CHANGES];
+};
+
+extern struct file_journal *file_journal; /* NULL: the run has none, so call none of the functions */
+
+/* In a program. */
+void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node);
+uint32_t journal_uses_of_open(long flags);
+/*
+ * Returns the path for the call: `path`, or another one in `buffer`. The call must fail if the run has met an obstacle,
+ * so that is then "".
+ */
+const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE]);
+void journal_note_bind(const void *address, size_t size);
+void journal_note_lock(long fd);
+/* After libc has created a file under a name of its own choice. */
+void journal_note_created(const char *path);
+
+/* By the uses so far. The path is absolute. */
+enum file_role journal_role(const char *path);
+uint32_t journal_uses(const char *path);
+
+#endif
