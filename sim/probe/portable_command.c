@@ -1,6 +1,5 @@
 #include "sim/probe/portable_command.h"
 
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -18,53 +17,24 @@ static char *path_below(const char *directory, const char *path)
 	return below;
 }
 
-static bool is_below(const char *path, const char *directory)
-{
-	char *below = path_below(directory, path);
-	const bool is_inside = below != NULL;
-
-	free(below);
-	return is_inside;
-}
-
-/*
- * The current directory, unless the command has no file there, and one in a temporary directory. That path is valid
- * nowhere else, and a virtual node sees only those parts of /run and /dev/shm in which programs start.
- */
-static char *choose_start(char *const *arguments)
-{
-	const char *temporary = NULL;
-	struct stat status;
-
-	for (const char *word; (word = *arguments); arguments++) {
-		if (*word == '/' ? is_below(word, ".") : access(word, F_OK) == 0)
-			return text_copy(".");
-		if (!temporary && stat(word, &status) == 0 && S_ISREG(status.st_mode) &&
-		    (is_below(word, "/tmp") || is_below(word, "/run") || is_below(word, "/dev/shm")))
-			temporary = word;
-	}
-	return temporary ? text_format("%.*s/", (int)(strrchr(temporary, '/') - temporary), temporary)
-			 : text_copy(".");
-}
-
 bool portable_command_set(struct scenario_program *program, char *const *arguments, const char *scenario_directory)
 {
-	char *start = choose_start(arguments), *directory = relative_path(scenario_directory, start), **relocated;
+	char *directory = relative_path(scenario_directory, "."), **relocated;
 	const bool exists = directory != NULL;
 	uint32_t count = 0;
 
 	while (arguments[count])
 		count++;
 	relocated = allocate(count + 1, sizeof *relocated);
-	for (uint32_t i = 0; i < count; i++) { /* a path outside that directory is the same in every checkout */
-		char *below = *arguments[i] == '/' ? path_below(start, arguments[i]) : NULL;
+	for (uint32_t i = 0; i < count;
+	     i++) { /* a path outside the working directory is the same in every checkout */
+		char *below = *arguments[i] == '/' ? path_below(".", arguments[i]) : NULL;
 
 		relocated[i] = below ? below : text_copy(arguments[i]);
 	}
 	program->arguments = (const char *const *)relocated;
 	program->directory = exists && strcmp(directory, ".") != 0 ? text_copy(directory) : NULL;
 	free(directory);
-	free(start);
 	return exists;
 }
 
