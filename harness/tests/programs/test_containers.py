@@ -1,4 +1,4 @@
-"""Under the default seccomp profiles of Docker and Podman, verdicts are those of any host, or votesim names the obstacle."""
+"""In imitations of Docker and Podman, verdicts are those of any host, or votesim names the obstacle."""
 
 import re
 from pathlib import Path
@@ -8,8 +8,8 @@ import pytest
 from harness.support import votesim
 
 from .client_programs import build_client
+from .imitated_hosts import container
 from .machine_runs import command, python, write_scenario
-from .test_anything import BUILT, build
 
 pytestmark = pytest.mark.needs("namespaces", "root")
 
@@ -20,10 +20,6 @@ mkdir -p layer/libqb; touch layer/libqb/force-filesystem-sockets
 mount -t overlay -o lowerdir=layer:/etc etc /etc
 exec "$@"
 """, "sh"]
-
-
-def container(engine):
-    return [build("container", "cc", "-o", f"{BUILT}/container", "container.c"), engine]
 
 
 @pytest.mark.parametrize("options", [[], ["--time", "running"], ["--real"]])
@@ -64,9 +60,10 @@ def test_address_randomization_is_named(program, tmp_path, engine):
     write_scenario(tmp_path, [python("print(object())")])
     assert votesim(program, "run", "--programs", "--twice", "s.yaml", cwd=tmp_path).returncode == 0
     done = votesim([*container(engine), program], "run", "--programs", "--twice", "s.yaml", cwd=tmp_path)
-    assert done.returncode == 1 and "address randomization stays on" in done.stderr
+    assert done.returncode == 1 and "address randomization stays on" in " ".join(done.stderr.split())
+    assert ("pids differ" in done.stderr) == (engine == "docker")
     report = votesim([*container(engine), program], "doctor").stdout
-    assert re.search("part +deterministic.*\n.*address randomization", report) and ("\nNO" in report) == (engine == "docker"), report
+    assert re.search("part +deterministic.*\n.*address\\s+randomization", report) and ("\nNO" in report) == (engine == "docker"), report
 
 
 def test_the_hosts_switch_for_socket_files_does_not_reach_a_node(user):

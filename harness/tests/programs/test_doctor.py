@@ -1,10 +1,13 @@
 """Restricted hosts. Each restriction is imitated for one votesim process, which must detect it, fall back, and print the remedy."""
 
 import os
+import shutil
 
 import pytest
 
 from harness.support import CLEAN, missing, need, votesim
+
+from .imitated_hosts import container
 
 pytestmark = pytest.mark.needs("Debian's shell, corosync and namespaces")
 
@@ -28,26 +31,12 @@ exec chroot /mnt sh -c 'cd "$0"; exec "$@"' "$PWD" "$@"
 ORDINARY = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"]
 # Ubuntu 24.04 lets ordinary users create user namespaces, but gives them no capabilities there.
 UBUNTU = [*ORDINARY, "strace", "-f", "-o", "/dev/null", "-P", "/proc/self/uid_map", "-e", "inject=openat:error=EPERM"]
-# Docker's defaults: root without most capabilities, and a seccomp filter.
-CAPABILITIES = "-all,+" + ",+".join("chown dac_override fowner fsetid kill setgid setuid setpcap net_bind_service net_raw sys_chroot mknod audit_write "
-                                    "setfcap".split())
-FEW_CAPABILITIES = ["setpriv", f"--inh-caps={CAPABILITIES}", f"--bounding-set={CAPABILITIES}"]
-DOCKER = [*FEW_CAPABILITIES, "strace", "-f", "-o", "/dev/null",
-          "-e", "trace=unshare,mount,umount2,setns,pidfd_getfd,sethostname,clone3",
-          "-e", "inject=unshare,mount,umount2,setns,pidfd_getfd,sethostname:error=EPERM", "-e", "inject=clone3:error=ENOSYS"]
-# The same with seccomp=unconfined and apparmor=unconfined: parts of /proc are masked or read-only.
-MASKED_PROC = ["unshare", "-m", "sh", "-ec", """
-mount --make-rprivate /
-mount --bind /dev/null /proc/timer_list
-for path in /proc/bus /proc/fs /proc/irq /proc/sys /sys; do mount --bind $path $path; mount -o remount,bind,ro $path; done
-exec "$@"
-""", "sh", *FEW_CAPABILITIES]
 RESTRICTIONS = {
     f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")
 } | {
     "a small /dev/shm": (SMALL, "/dev/shm has space for only 20 concurrent connections to corosync; to enlarge it, use docker run --shm-size=1g"),
     "a chroot": (CHROOT, "systemd-nspawn instead of chroot"),
-    "Docker": (DOCKER, "seccomp"),
+    "Docker": ("docker", "seccomp=unconfined"),
     "Ubuntu 24.04": (UBUNTU, "cannot map the user's uid in the new user namespace: Operation not permitted"),
 }
 
@@ -73,6 +62,7 @@ def test_programs_reach_corosync_on_restricted_hosts(directory, name):
     if os.geteuid() != 0:
         pytest.skip("imitating a restricted host needs root")
     wrapper, remedy = RESTRICTIONS[name]
+    wrapper = container(wrapper) if wrapper == "docker" else wrapper
     done = votesim([*wrapper, "./votesim"], "exec", "s.yaml", "--node", "1", "--", "corosync-quorumtool", "-s", cwd=directory, env=CLEAN)
     assert "Quorum provider:  corosync_votequorum" in done.stdout, done.stderr
     assert "votesim: user namespaces are forbidden here" in done.stderr and remedy in done.stderr
@@ -83,16 +73,27 @@ def test_doctor_prints_the_remedy_once_and_fits_a_screen(program):
     done = votesim([*SMALL, program], "doctor", env=CLEAN)
     lines = done.stdout.splitlines()
     assert done.returncode == 1 and done.stderr == "" and len(lines) <= 24 and max(map(len, lines)) <= 80
-    assert [line.split()[0] for line in lines if line[:1] not in ("", " ")] == ["What", "yes", "yes", "part", "NO", "NO", "yes"]
+    assert [line.split()[0] for line in lines if line[:1] not in ("", " ")] == ["What", "yes", "yes", "part", "NO", "NO", "part"]
     assert done.stdout.count("sysctl user.max_user_namespaces=10000") == 1 and done.stdout.count("see above") == 2
 
 
-@pytest.mark.parametrize("wrapper", [[], MASKED_PROC], ids=["here", "a container with the remedies applied"])
-def test_doctor_passes_where_everything_works(program, wrapper):
+@pytest.mark.parametrize("host", ["plain", "docker-unconfined"])
+def test_doctor_passes_where_everything_works(program, host):
     need("corosync", "corosync")
     need("pacemakerd", "pacemaker")
-    if wrapper and os.geteuid() != 0:
+    if host != "plain" and os.geteuid() != 0:
         pytest.skip("imitating a restricted host needs root")
-    done = votesim([*wrapper, program], "doctor")
+    done = votesim([*container(host), program], "doctor")
     assert (done.returncode, done.stderr) == (0, ""), done.stdout
     assert [line.split()[0] for line in done.stdout.splitlines()[2:]] == ["yes"] * 6
+
+
+@pytest.mark.needs("root")
+def test_doctor_finds_the_corosync_that_make_has_unpacked(directory):
+    need("corosync", "corosync")
+    (directory / "build/corosync").mkdir(parents=True)
+    shutil.copy("/usr/sbin/corosync", directory / "build/corosync")
+    uninstalled = ["unshare", "-m", "sh", "-ec", 'mount --make-rprivate /; mount -t tmpfs empty /usr/sbin; exec ./votesim "$@"', "sh"]
+    assert votesim(uninstalled, "run", "--real-core", "s.yaml", cwd=directory).returncode == 0
+    done = votesim(uninstalled, "doctor", cwd=directory)
+    assert "yes   corosync's own votequorum" in done.stdout and "NO    the real corosync" in done.stdout and done.stderr == ""
