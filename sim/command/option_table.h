@@ -92,6 +92,9 @@ OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of 
 OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
 	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync, and resume afterwards")
 OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
+OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every node: so many instances of a quorate partition must hold the role of --active")
+OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
+OPTION(CHECK_EXITS, "check-exits", 0, NOTHING, 8, PROBE, "fail if it exits after a single CS_ERR_TRY_AGAIN, or with status 0 after an error")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
 OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every scenario, for votesim run --programs DIR")
 OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenarios that probe wrote there before")

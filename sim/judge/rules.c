@@ -361,6 +361,23 @@ const struct rule check_rules[] = {
 			    "With `resumes`, some living instance holds the role once the cluster has been complete "
 			    "and quorate for `within`.",
 			    "votesim-scenario(5): needs_quorum"},
+	[RULE_GIVES_UP] = {"gives-up", RULE_ALWAYS,
+			   "With `check_exits`, a client does not exit after a single CS_ERR_TRY_AGAIN.",
+			   MAN_INIT "CS_ERR_TRY_AGAIN, resource temporarily unavailable"},
+	[RULE_EXIT_ZERO] =
+		{"exit-zero", RULE_ALWAYS,
+		 "With `check_exits`, a client does not exit with status 0 after an error or the loss of corosync.",
+		 "systemd.service(5): Restart=on-failure"},
+	[RULE_TWO_HOLDERS] =
+		{"two-holders", RULE_EVENTUALLY,
+		 "With `holders: one`, several instances of a quorate partition do not hold the role for `within`.",
+		 "votesim-scenario(5): needs_quorum"},
+	[RULE_NO_HOLDER] = {"no-holder", RULE_EVENTUALLY,
+			    "With `holders`, a quorate partition does not lack a holder of the role for `within`.",
+			    "votesim-scenario(5): needs_quorum"},
+	[RULE_DISAGREE] = {"disagree", RULE_EVENTUALLY,
+			   "With `agree`, the living instances of a quorate partition do not differ for `within`.",
+			   "votesim-scenario(5): agree"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

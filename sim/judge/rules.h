@@ -110,6 +110,13 @@ enum rule_number {
 	RULE_CLIENT_LEAK,
 	RULE_CLIENT_STUCK,
 	RULE_NO_RESUME,
+	/* with `check_exits` */
+	RULE_GIVES_UP,
+	RULE_EXIT_ZERO,
+	/* between the instances of a program */
+	RULE_TWO_HOLDERS,
+	RULE_NO_HOLDER,
+	RULE_DISAGREE,
 	RULE_COUNT
 };
 

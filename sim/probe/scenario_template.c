@@ -194,7 +194,7 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 					  .from = {1, &client->active},
 					  .until = {client->inactive != NULL, &client->inactive}},
 					 client->program.grace_ns,
-					 !(situation->flags & ON_LAST_NODE)};
+					 .resumes = !(situation->flags & ON_LAST_NODE)};
 	struct scenario head = cluster_alone(values->cluster);
 	struct scenario_program *programs = list_programs(values, &head.program_count);
 	const char *tags[TAGS_MAX], *problem;

@@ -158,6 +158,8 @@ static const struct {
 	{&words_exclusive, "inactive release stop to", RENAME("until")},
 	{&words_needs_quorum, "active acquire start", RENAME("from")},
 	{&words_needs_quorum, "inactive release stop to", RENAME("until")},
+	{&words_agree, "text line on from", RENAME("output")},
+	{&words_agree, "timeout grace deadline", RENAME("within")},
 	{&words_needs_quorum, "timeout grace deadline", RENAME("within")},
 	{&words_expect, "stdout stderr contains prints outputcontains stdoutcontains", RENAME("output")},
 	{&words_expect, "notcontains notoutput nooutput outputnot outputnotcontains stdoutnotcontains",

@@ -33,6 +33,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"always", WORD_OTHER, OPTIONAL},
 	{"exclusive", WORD_OTHER, OPTIONAL},
 	{"needs_quorum", WORD_OTHER, OPTIONAL},
+	{"agree", WORD_OTHER, OPTIONAL},
 	{"progress", WORD_OTHER, OPTIONAL},
 	{"never", WORD_OTHER, OPTIONAL},
 	{"sometimes", WORD_OTHER, OPTIONAL},
@@ -309,7 +310,8 @@ VOCABULARY(words_program, "a program",
 	{"user", WORD_TEXT, OPTIONAL},
 	{"boot", WORD_BOOL, OPTIONAL},
 	{"ready_after", WORD_DURATION, OPTIONAL},
-	{"client_rules", WORD_OTHER, OPTIONAL});
+	{"client_rules", WORD_OTHER, OPTIONAL},
+	{"check_exits", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_run, "run",
 	{"node", WORD_OTHER, REQUIRED},
 	{"command", WORD_OTHER, REQUIRED},
@@ -387,7 +389,12 @@ VOCABULARY(words_needs_quorum, "needs_quorum",
 	{"from", WORD_OTHER, REQUIRED},
 	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED},
-	{"resumes", WORD_BOOL, OPTIONAL});
+	{"resumes", WORD_BOOL, OPTIONAL},
+	{"holders", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_agree, "agree",
+	{"program", WORD_TEXT, REQUIRED},
+	{"output", WORD_TEXT, REQUIRED},
+	{"within", WORD_DURATION, REQUIRED});
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},
 	{"every", WORD_DURATION, REQUIRED});
@@ -739,6 +746,7 @@ static const struct alias aliases[] = {
 	{"always", &words_always}, \
 	{"exclusive", &words_exclusive}, \
 	{"needs_quorum", &words_needs_quorum}, \
+	{"agree", &words_agree}, \
 	{"progress", &words_progress}, \
 	{"never", &words_never}, \
 	{"sometimes", &words_sometimes}, \

@@ -350,6 +350,12 @@ mappings:
         description: A role that a program must give up when its node has lost quorum or its corosync.
         examples: [{program: agent, from: serving, until: suspended, within: 5s}]
         default: none
+      agree:
+        value: "agree | [agree] 1..64"
+        label: mapping, or list of mappings
+        description: A state on which the instances of a program must agree in each quorate partition.
+        examples: [{program: agent, output: "view:", within: 60s}]
+        default: none
       progress:
         value: progress
         description: Lines that programs must keep printing, also during faults.
@@ -2036,6 +2042,13 @@ mappings:
           LIBRARY also closes the connection.
           dispatch can only get LIBRARY, at the next event.
           finalize, fd_get, context_get and context_set never reach corosync, and cannot fail.
+          .Pp
+          A multicast of libcpg can only get TRY_AGAIN, and only with
+          .Cm for .
+          As under corosync's flow control, the multicasts of all programs on the node then fail.
+          With
+          .Cm nth ,
+          they fail from the end of the previous request on.
       call:
         value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'set_extra_info' | 'get_extra_info' | 'getquorate'"
         label: a library call | any
@@ -2147,6 +2160,11 @@ mappings:
         label: bool or duration
         description: Check the program against the rules of `votesim probe`. It may take 60s to recover from a fault, or the time given.
         examples: [true, 5m]
+        default: "false"
+      check_exits:
+        value: boolean
+        description: Also check the rules `gives-up` and `exit-zero`. It implies `client_rules`.
+        examples: [true]
         default: "false"
 
   run:
@@ -2606,6 +2624,32 @@ mappings:
         description: Some living instance must hold the role once all nodes have been members with quorum for `within`, without an injected fault.
         examples: [true]
         default: "false"
+      holders:
+        value: "'one' | 'all'"
+        description: How many instances of a quorate partition must hold the role. A wrong number fails if it lasts for `within`, without a fault or a change of membership.
+        examples: [one]
+        default: any number
+
+  agree:
+    title: agree
+    description: A state on which the living instances of a quorate partition must agree.
+    keys:
+      program:
+        value: text
+        label: name
+        required: true
+        description: The program whose instances are compared.
+        examples: [agent]
+      output:
+        value: text
+        required: true
+        description: The state of an instance is what follows this text, in its last line that has the text.
+        examples: ["view:"]
+      within:
+        value: duration
+        required: true
+        description: How long the states may differ, without a fault or a change of membership.
+        examples: [60s]
 
   progress:
     title: progress

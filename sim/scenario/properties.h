@@ -28,10 +28,18 @@ static inline bool role_has_program(const struct exclusive_role *role, uint32_t 
 	return false;
 }
 
+enum role_holders { HOLDERS_ANY, HOLDERS_ONE, HOLDERS_ALL };
+
+static inline const char *holders_name(enum role_holders holders)
+{
+	return holders == HOLDERS_ONE ? "one" : holders == HOLDERS_ALL ? "all" : NULL;
+}
+
 struct quorum_need { /* an entry of `needs_quorum` */
 	struct exclusive_role role;
 	uint64_t within_ns;
 	bool resumes;
+	enum role_holders holders; /* in each quorate partition */
 };
 
 struct line_pattern { /* matches a line of any of the programs */
@@ -47,6 +55,13 @@ static inline bool patterns_have_program(const struct line_pattern *patterns, ui
 			return true;
 	return false;
 }
+
+struct agreement { /* an entry of `agree` */
+	struct position at;
+	struct program_range programs;
+	const char *text; /* the instances agree on what follows it */
+	uint64_t within_ns;
+};
 
 struct progress {
 	struct position at;

@@ -184,6 +184,19 @@ static void read_program_key(void *context)
 		key->program->grace_ns = read_grace(key->reader, given);
 }
 
+static void read_check_exits(struct reader *reader, const struct fields *fields, struct scenario_program *program)
+{
+	const struct field *given = field(fields, "check_exits");
+
+	program->checks_exits = given && given->number;
+	if (!program->checks_exits || program->grace_ns)
+		return;
+	if (field(fields, "client_rules"))
+		mistake(&reader->reading, given->tree->at,
+			"check_exits: it adds to the client rules, which are off: write 'client_rules: true'");
+	program->grace_ns = CLIENT_GRACE_NS;
+}
+
 /* `entry` is a mapping with one pair. */
 static void read_program(struct reader *reader, const struct tree *entry)
 {
@@ -206,6 +219,7 @@ static void read_program(struct reader *reader, const struct tree *entry)
 			      &(struct program_key){reader, &fields, &program, words_program.words[i].name});
 	program.directory = field_text(&fields, "folder");
 	read_boot(reader, &fields, &program);
+	read_check_exits(reader, &fields, &program);
 	nodes = field(&fields, "node")->tree;
 	if (names_several_nodes(reader, nodes)) {
 		add_instances(reader, &program, nodes);

@@ -12,6 +12,7 @@
 #define LINE_PATTERNS_MAX 1000u
 #define EXCLUSIVE_EXAMPLE "{program: app, from: became leader, until: stepped down}"
 #define NEEDS_QUORUM_EXAMPLE "{program: app, from: serving, until: suspended, within: 5s}"
+#define AGREE_EXAMPLE "{program: app, output: \"view:\", within: 60s}"
 
 /* A single value counts as a list of one. */
 static uint32_t count_items(const struct tree *tree)
@@ -33,7 +34,7 @@ static const char *read_substring(struct reader *reader, const struct tree *tree
 	return text;
 }
 
-/* ---- exclusive, needs_quorum ---- */
+/* ---- exclusive, needs_quorum, agree ---- */
 
 static struct text_list read_substrings(struct reader *reader, const struct tree *tree, const char *key)
 {
@@ -108,6 +109,15 @@ static void read_exclusive(struct reader *reader, const struct tree *tree)
 	reader->scenario->roles = roles;
 }
 
+static void reject_server(struct reader *reader, const struct fields *fields, struct program_range range)
+{
+	for (uint32_t i = range.first; i < range.first + range.count; i++)
+		if (reader->scenario->programs[i].node == SERVER_INDEX)
+			mistake(&reader->reading, field(fields, "program")->tree->at,
+				"program: '%s' runs on qnetd, which has no quorum: name a program of a node",
+				reader->scenario->programs[i].name);
+}
+
 static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 {
 	const uint32_t count = count_roles(reader, tree, "needs_quorum", NEEDS_QUORUM_EXAMPLE);
@@ -119,14 +129,32 @@ static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 		read_role(reader, item_at(tree, i), &fields, &needs[i].role);
 		needs[i].within_ns = field(&fields, "within")->number;
 		needs[i].resumes = field(&fields, "resumes") && field(&fields, "resumes")->number;
-		for (uint32_t k = 0; k < reader->scenario->program_count; k++)
-			if (role_has_program(&needs[i].role, k) && reader->scenario->programs[k].node == SERVER_INDEX)
-				mistake(&reader->reading, field(&fields, "program")->tree->at,
-					"program: '%s' runs on qnetd, which has no quorum: name a program of a node",
-					reader->scenario->programs[k].name);
+		if (field(&fields, "holders"))
+			needs[i].holders = HOLDERS_ONE + read_word(reader, field(&fields, "holders")->tree, "holders",
+								   (const char *const[]){"one", "all"}, 2);
+		for (uint32_t k = 0; k < needs[i].role.range_count; k++)
+			reject_server(reader, &fields, needs[i].role.ranges[k]);
 	}
 	reader->scenario->quorum_need_count = count;
 	reader->scenario->quorum_needs = needs;
+}
+
+static void read_agree(struct reader *reader, const struct tree *tree)
+{
+	const uint32_t count = count_roles(reader, tree, "agree", AGREE_EXAMPLE);
+	struct agreement *agreements = take(&reader->reading, count, sizeof(*agreements));
+	struct fields fields;
+
+	for (uint32_t i = 0; i < count; i++) {
+		fields_read(reader, &words_agree, item_at(tree, i), &fields);
+		agreements[i].at = item_at(tree, i)->at;
+		agreements[i].programs = find_programs(reader, field(&fields, "program")->tree);
+		agreements[i].text = read_substring(reader, field(&fields, "output")->tree, "output");
+		agreements[i].within_ns = field(&fields, "within")->number;
+		reject_server(reader, &fields, agreements[i].programs);
+	}
+	reader->scenario->agreement_count = count;
+	reader->scenario->agreements = agreements;
 }
 
 /* ---- never, progress ---- */

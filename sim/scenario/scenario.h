@@ -191,6 +191,8 @@ struct scenario_client {
 	PROPERTY(exclusive, scenario->role_count, EACH_RUN, role_count, role_has_program(&scenario->roles[i], program)) \
 	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN, quorum_need_count, \
 		 role_has_program(&scenario->quorum_needs[i].role, program)) \
+	PROPERTY(agree, scenario->agreement_count, EACH_RUN, agreement_count, \
+		 range_has_program(scenario->agreements[i].programs, program)) \
 	PROPERTY(progress, scenario->progress != NULL, EACH_RUN, progress, \
 		 patterns_have_program(scenario->progress->lines, scenario->progress->count, program)) \
 	PROPERTY(never, scenario->never_count, EACH_RUN, never_count, range_has_program(scenario->never[i].programs, program)) \
@@ -706,8 +708,9 @@ struct scenario {
 	uint32_t role_count, never_count;
 	const struct exclusive_role *roles; /* `exclusive` */
 	const struct line_pattern *never;
-	uint32_t quorum_need_count;
+	uint32_t quorum_need_count, agreement_count;
 	const struct quorum_need *quorum_needs;
+	const struct agreement *agreements;
 	const struct progress *progress; /* NULL: none */
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;

@@ -83,6 +83,8 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_bool(yaml, "client_rules", true);
 	else if (program->grace_ns)
 		yaml_duration(yaml, "client_rules", program->grace_ns);
+	if (program->checks_exits)
+		yaml_bool(yaml, "check_exits", true);
 	yaml_close(yaml, '}');
 	fputc('\n', yaml->to);
 }
@@ -224,6 +226,8 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 				json_number(json, "ready_after_ns", program->ready_after_ns);
 			if (program->grace_ns)
 				json_number(json, "grace_ns", program->grace_ns);
+			if (program->checks_exits)
+				json_bool(json, "check_exits", true);
 			json_close(json, '}');
 		}
 		json_close(json, ']');

@@ -69,6 +69,25 @@ static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenari
 		yaml_duration(yaml, "within", scenario->quorum_needs[i].within_ns);
 		if (scenario->quorum_needs[i].resumes)
 			yaml_bool(yaml, "resumes", true);
+		if (scenario->quorum_needs[i].holders)
+			yaml_text(yaml, "holders", holders_name(scenario->quorum_needs[i].holders));
+		if (is_list)
+			yaml_close(yaml, '}');
+	}
+	close_line(yaml, is_list ? ']' : '}');
+}
+
+static void write_agree(struct yaml *yaml, const struct scenario *scenario)
+{
+	const bool is_list = scenario->agreement_count > 1;
+
+	open_line(yaml, "agree", is_list ? '[' : '{');
+	for (uint32_t i = 0; i < scenario->agreement_count; i++) {
+		if (is_list)
+			yaml_open(yaml, NULL, '{');
+		yaml_text(yaml, "program", range_name(scenario->programs, scenario->agreements[i].programs));
+		yaml_text(yaml, "output", scenario->agreements[i].text);
+		yaml_duration(yaml, "within", scenario->agreements[i].within_ns);
 		if (is_list)
 			yaml_close(yaml, '}');
 	}
@@ -199,7 +218,24 @@ static void dump_role(struct json *json, const struct exclusive_role *role, cons
 		json_number(json, "within_ns", need->within_ns);
 	if (need && need->resumes)
 		json_bool(json, "resumes", true);
+	if (need && need->holders)
+		json_text(json, "holders", holders_name(need->holders));
 	json_close(json, '}');
+}
+
+static void dump_agreements(struct json *json, const struct scenario *scenario)
+{
+	json_open(json, "agree", '[');
+	for (uint32_t i = 0; i < scenario->agreement_count; i++) {
+		const struct agreement *agreement = &scenario->agreements[i];
+
+		json_open(json, NULL, '{');
+		dump_line_pattern(json,
+				  &(struct line_pattern){.programs = agreement->programs, .text = agreement->text});
+		json_number(json, "within_ns", agreement->within_ns);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
 }
 
 void dump_program_properties(struct json *json, const struct scenario *scenario)
@@ -216,6 +252,8 @@ void dump_program_properties(struct json *json, const struct scenario *scenario)
 			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i]);
 		json_close(json, ']');
 	}
+	if (scenario->agreement_count)
+		dump_agreements(json, scenario);
 	if (scenario->progress) {
 		json_open(json, "progress", '{');
 		dump_line_patterns(json, "output", scenario->progress->lines, scenario->progress->count);
