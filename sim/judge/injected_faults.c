@@ -44,8 +44,8 @@ void injected_faults_use(const struct judge *judge)
 
 	if (judge->seen->kind == OBSERVE_FAULT && !judge->seen->program_plus_one)
 		use_fault(judge, (uint32_t)judge->seen->context);
-	if (judge->seen->kind == OBSERVE_REQUEST &&
-	    (request->phase == REQUEST_DELAYED || request->phase == REQUEST_FAILED))
+	if (judge->seen->kind == OBSERVE_REQUEST && request_is_injected(request) &&
+	    request->phase != REQUEST_RELEASED && request->phase != REQUEST_UNTHROTTLED)
 		use_fault(judge, request->step);
 }
 
@@ -75,6 +75,9 @@ static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 	if (!uses_transport(step->fault_call))
 		warn_of_unused(judge, fault, "this call does not use the transport",
 			       "inject it into another call, or remove it");
+	else if (step->fault_library == LIBRARY_CPG && step->fault_call == VERB_NONE && !fault_fails_multicasts(step))
+		warn_of_unused(judge, fault, "the program made no further matching call, other than multicasts",
+			       "to make cpg_mcast_joined() fail, write 'error: TRY_AGAIN, for: 2s'");
 	else if (step->fault_programs.count)
 		warn_of_unused(judge, fault,
 			       step->fault_call == VERB_DISPATCH ? "the program got no further event"

@@ -81,8 +81,8 @@ static bool queue_output(struct backend *backend, const struct outgoing *outgoin
 	enum outgoing_kind kind = outgoing->kind;
 	struct queued_output *output, **end = &backend->outputs;
 
-	if (!backend->ipc ||
-	    (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD && kind != OUT_DROP))
+	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD &&
+			      kind != OUT_DROP && kind != OUT_THROTTLE))
 		return false;
 	output = allocate(1, sizeof *output + outgoing->size);
 	output->outgoing = *outgoing;
@@ -132,7 +132,7 @@ static void identify_program(struct backend *backend, struct incoming *connect)
 		return;
 	connect->is_of_program = 1;
 	connect->program = program;
-	if (connect->service != SERVICE_VOTEQUORUM && connect->service != SERVICE_QUORUM)
+	if (connect->service == SERVICE_CMAP || connect->service == SERVICE_CFG)
 		return;
 	ipc_report_reads(backend->ipc, connect->connection);
 }

@@ -33,6 +33,12 @@ static inline bool fault_is_only_for_programs(const struct step *fault)
 	return fault->fault_programs.count || fault->fault_nth || fault->fault_for_ns;
 }
 
+static inline bool fault_fails_multicasts(const struct step *fault)
+{
+	return fault->fault_programs.count && fault->fault_library == LIBRARY_CPG && fault->fault_call == VERB_NONE &&
+	       fault->fault_error == VQ_ERR_TRY_AGAIN && fault->fault_for_ns;
+}
+
 /* Whether a fault that names only a node applies to the programs there. */
 bool fault_reaches_node_programs(const struct scenario *scenario, const struct step *fault);
 

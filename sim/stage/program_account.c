@@ -17,7 +17,9 @@ static bool has_arguments(const struct observation *call)
 /* The calls to libvotequorum and libquorum have observations of their own. */
 static bool is_request_shown(const struct request_event *request)
 {
-	return request->phase != REQUEST_SENT || request->library > LIBRARY_QUORUM;
+	return request_is_injected(request) || request->phase == REQUEST_REFUSED ||
+	       request->phase == REQUEST_CONFCHG ||
+	       (request->phase == REQUEST_SENT && request->library > LIBRARY_QUORUM);
 }
 
 uint32_t account_owner(const struct observation *observation)

@@ -117,6 +117,7 @@ enum outgoing_kind {
 	OUT_COMMAND,    /* node, client; data: a command of real/client_protocol.h */
 	OUT_DROP,       /* node, service, connection: hang up; IN_CLOSE follows */
 	OUT_BAD_CONF,   /* node: its daemon reads a file that is CONF_UNSIMULATED; IN_LOST follows */
+	OUT_THROTTLE,   /* node, service, is_held: multicasts fail, but other requests are served */
 };
 
 struct outgoing {

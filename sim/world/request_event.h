@@ -5,12 +5,25 @@
 #include "sim/scenario/scenario.h"
 
 #define FUNCTION_NAME_BYTES 40u
+#define CONFCHG_MEMBERS_MAX 8u
 
 enum request_phase {
 	REQUEST_SENT,
 	REQUEST_DELAYED,  /* at once, by a fault */
 	REQUEST_RELEASED, /* its delay or its connection has ended; only `library` is valid */
 	REQUEST_FAILED,   /* by a fault. A dispatch has only this phase. */
+	/* Only of libcmap, libcfg and libcpg, whose connections have no other observations. */
+	REQUEST_CONNECTED,
+	REQUEST_CLOSED,  /* by the program, or by a fault; not by an exit of corosync */
+	REQUEST_REFUSED, /* corosync itself has answered CS_ERR_TRY_AGAIN */
+	/* Only of libcpg. */
+	REQUEST_THROTTLED, /* by a fault: its multicasts fail from now on, inside the library and unobserved */
+	REQUEST_UNTHROTTLED,
+	REQUEST_MULTICAST,
+	REQUEST_JOINED,
+	REQUEST_LEFT,    /* not by an exit of corosync */
+	REQUEST_CONFCHG, /* it is sent the members of its group */
+	REQUEST_READ,    /* it has read events */
 };
 
 struct request_event {
@@ -19,6 +32,19 @@ struct request_event {
 	enum verb call;                     /* VERB_NONE: a fault cannot name it */
 	uint32_t step;                      /* of the fault */
 	char function[FUNCTION_NAME_BYTES]; /* "cmap_get" */
+	uint32_t connection;
+	uint32_t count; /* of the members of a confchg; of the events that are left after a read */
+	uint32_t members[CONFCHG_MEMBERS_MAX]; /* the node indexes of the first ones */
 };
+
+/* Does corosync refuse this function during a sync? */
+bool request_is_flow_controlled(const struct request_event *request);
+
+static inline bool request_is_injected(const struct request_event *request)
+{
+	return request->phase == REQUEST_DELAYED || request->phase == REQUEST_RELEASED ||
+	       request->phase == REQUEST_FAILED || request->phase == REQUEST_THROTTLED ||
+	       request->phase == REQUEST_UNTHROTTLED;
+}
 
 #endif

@@ -49,7 +49,8 @@ uint32_t instance_faults(const struct judge *judge, uint32_t program)
 		record->phase == INSTANCE_NOT_STARTED ? judge->scenario->programs[program].node : record->node;
 
 	return *machine_faults(judge, node) | (record->is_stopped ? FAULT_STOPPED : 0u) |
-	       (record->is_frozen ? FAULT_FROZEN : 0u) | (record->delays ? FAULT_DELAYED : 0u);
+	       (record->is_frozen ? FAULT_FROZEN : 0u) | (record->delays ? FAULT_DELAYED : 0u) |
+	       (record->is_throttled ? FAULT_THROTTLED : 0u);
 }
 
 uint64_t instance_held_ns(const struct judge *judge, uint32_t program)
@@ -100,6 +101,9 @@ static void note_start(const struct judge *judge, struct instance_record *record
 					   .delays = record->delays,
 					   .connections = record->connections,
 					   .has_violation = record->has_violation,
+					   .groups = record->groups,
+					   .has_joined = record->has_joined,
+					   .is_throttled = record->is_throttled,
 					   .phase = INSTANCE_RUNNING,
 					   .started_ns = judge->seen->time_ns,
 					   .connected_ns = judge->seen->time_ns,
@@ -324,15 +328,30 @@ static void note_step(const struct judge *judge, const struct step *step)
 
 /* ---- calls ---- */
 
+static void note_group(struct instance_record *record, enum request_phase phase)
+{
+	record->connections += phase == REQUEST_CONNECTED;
+	record->connections -= phase == REQUEST_CLOSED && record->connections;
+	record->groups += phase == REQUEST_JOINED;
+	record->groups -= phase == REQUEST_LEFT && record->groups;
+	record->has_joined |= phase == REQUEST_JOINED;
+}
+
 static void note_request(struct instance_record *record, const struct request_event *request, uint64_t now_ns)
 {
+	if (request->library == LIBRARY_CPG)
+		note_group(record, request->phase);
 	if (request->phase == REQUEST_SENT) {
 		if (!record->delays && !record->gap.change)
 			memcpy(record->gap.before, record->last_function, FUNCTION_NAME_BYTES);
 		memcpy(record->last_function, request->function, FUNCTION_NAME_BYTES);
 		return;
 	}
+	if (!request_is_injected(request))
+		return;
 	record->injected_ns = now_ns;
+	if (request->phase == REQUEST_THROTTLED || request->phase == REQUEST_UNTHROTTLED)
+		record->is_throttled = request->phase == REQUEST_THROTTLED;
 	if (request->phase == REQUEST_DELAYED && !record->delays++ && !record->gap.change)
 		memcpy(record->gap.after, request->function, FUNCTION_NAME_BYTES);
 	if (request->phase == REQUEST_RELEASED) {
@@ -350,7 +369,7 @@ static void note_node(const struct judge *judge, struct instance_record *record)
 		change = seen->number ? GAP_QUORUM_GAINED : GAP_QUORUM_LOST;
 	if (seen->kind == OBSERVE_NODE_DOWN) {
 		change = GAP_OUTAGE;
-		record->connections = 0;
+		record->connections = record->groups = record->is_throttled = 0;
 	}
 	/* The end of corosync releases a request before it is observed itself. */
 	if (!record->delays && !(*record->gap.after && record->injected_ns == seen->time_ns))

@@ -40,6 +40,7 @@ enum lasting_fault {
 	FAULT_FULL_DISK = 16,
 	FAULT_DISK_ERROR = 32,
 	FAULT_DRIFT = 64,
+	FAULT_THROTTLED = 128, /* its multicasts fail */
 };
 #define FAULTS_OF_DISK (FAULT_SLOW_DISK | FAULT_FULL_DISK | FAULT_DISK_ERROR)
 
@@ -55,9 +56,11 @@ struct instance_record {
 	/* These outlast a restart. */
 	struct process_tree tree;
 	uint64_t injected_ns;         /* the latest injected error, or the end of the latest delay */
-	uint32_t delays, connections; /* in progress; open to libvotequorum and libquorum */
+	uint32_t delays, connections; /* in progress; open to libvotequorum, libquorum and libcpg */
 	uint16_t has_violation;
-	uint16_t libraries; /* a bit for each of those two that it has used */
+	uint16_t libraries; /* a bit for each of the first two that it has used */
+	uint32_t groups; /* of libcpg, of which it is a member */
+	uint16_t has_joined, is_throttled;
 
 	uint32_t phase; /* enum instance_phase */
 	uint64_t started_ns, ended_ns;

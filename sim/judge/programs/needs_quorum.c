@@ -240,7 +240,7 @@ static uint64_t last_disturbance_ns(const struct judge *judge, const struct quor
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
 		const struct instance_record *record = instance_record(judge, i);
 
-		if (instance_faults(judge, i) & FAULTS_OF_DISK)
+		if (instance_faults(judge, i) & (FAULTS_OF_DISK | FAULT_THROTTLED))
 			return judge->seen->time_ns;
 		if (instance_held_ns(judge, i) > last_ns)
 			last_ns = instance_held_ns(judge, i);

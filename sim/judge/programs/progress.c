@@ -498,7 +498,7 @@ static bool note_cluster(const struct judge *judge)
 		touch_machine(judge, judge->scenario->clients[seen->client].node);
 	if (seen->kind == OBSERVE_REACH || seen->kind == OBSERVE_RING)
 		reset_clock(judge, 0);
-	if (seen->kind == OBSERVE_REQUEST && ((const struct request_event *)seen->data)->phase != REQUEST_SENT) {
+	if (seen->kind == OBSERVE_REQUEST && request_is_injected(seen->data)) {
 		touch_machine(judge, seen->node);
 		return true;
 	}

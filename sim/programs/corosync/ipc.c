@@ -21,6 +21,7 @@
 #include "sim/machine/syscalls/common/lazy_zero.h"
 #include "sim/programs/corosync/ipc_peer.h"
 #include "sim/world/services/cpg_memory.h"
+#include "sim/world/services/cpg_requests.h"
 #include "sim/world/services/wire.h"
 
 /* ---- libqb is loaded on demand, so that votesim runs without it ---- */
@@ -93,6 +94,7 @@ struct ipc_service {
 	qb_ipcs_service_t *qb;
 	uint32_t node;
 	enum corosync_service number;
+	bool is_held, is_throttled;
 };
 
 enum watch_kind { WATCH_LISTENER, WATCH_HANDSHAKE, WATCH_CONNECTION };
@@ -442,10 +444,16 @@ static struct qb_ipcs_service_handlers service_handlers = {
 
 /* ---- dispatch ---- */
 
+static void set_flow_control(const struct ipc_service *service, bool is_on)
+{
+	call_qb_ipcs_request_rate_limit(service->qb, is_on ? QB_IPCS_RATE_OFF_2 : QB_IPCS_RATE_NORMAL);
+}
+
 /* libqb may add, change or remove any watch during the call, including this one. */
 static void dispatch(struct ipc *ipc, const struct watch *of, uint32_t events)
 {
 	struct watch watch = *of, *after;
+	const bool is_throttled = watch.service->is_throttled && !watch.service->is_held;
 	int32_t result;
 
 	ipc->new_watch_kind = watch.kind == WATCH_LISTENER ? WATCH_HANDSHAKE : WATCH_CONNECTION;
@@ -454,7 +462,11 @@ static void dispatch(struct ipc *ipc, const struct watch *of, uint32_t events)
 	ipc->dispatching = watch.service;
 	if (watch.kind != WATCH_CONNECTION)
 		enter_node(ipc, watch.service->node); /* the channel files are created there */
+	if (is_throttled)                             /* libqb reads no request under flow control */
+		set_flow_control(watch.service, false);
 	result = watch.call(watch.fd, (int32_t)events, watch.data);
+	if (is_throttled)
+		set_flow_control(watch.service, true);
 	leave_node(ipc);
 	ipc->dispatching = NULL;
 	ipc->current_connection = NULL;
@@ -602,7 +614,11 @@ bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 		return false;
 	if (incoming->kind == IN_CLOSE)
 		ipc->connections[incoming->connection].phase = PHASE_FREE;
+	if (incoming->kind == IN_REQUEST && incoming->service == SERVICE_CPG && incoming->size >= WIRE_REQUEST_SIZE &&
+	    wire_u32(incoming->data, 0) == MEMORY_ALLOC)
+		enter_node(ipc, incoming->node); /* the buffer is a file in its /dev/shm */
 	cpg_memory_fill(ipc->memory, incoming);
+	leave_node(ipc);
 	return true;
 }
 
@@ -633,13 +649,33 @@ static void hang_up(struct ipc *ipc, const struct ipc_connection *connection)
 			shutdown(ipc->watches[i].fd, SHUT_RDWR);
 }
 
-/* Holds only the existing connections; later ones are served at once. */
-static void hold_service(struct ipc *ipc, uint32_t node, enum corosync_service number, bool held)
+/* NULL: the node's daemon does not run. */
+static struct ipc_service *find_service(const struct ipc *ipc, uint32_t node, enum corosync_service number)
 {
 	for (uint32_t i = 0; i < ipc->service_count; i++)
 		if (ipc->services[i]->node == node && ipc->services[i]->number == number)
-			call_qb_ipcs_request_rate_limit(ipc->services[i]->qb,
-							held ? QB_IPCS_RATE_OFF_2 : QB_IPCS_RATE_NORMAL);
+			return ipc->services[i];
+	return NULL;
+}
+
+static void throttle_service(struct ipc_service *service, bool is_throttled)
+{
+	if (!service)
+		return;
+	service->is_throttled = is_throttled;
+	if (!service->is_held)
+		set_flow_control(service, is_throttled);
+}
+
+/* Holds only the existing connections; later ones are served at once. */
+static void hold_service(struct ipc *ipc, uint32_t node, enum corosync_service number, bool held)
+{
+	struct ipc_service *service = find_service(ipc, node, number);
+
+	if (!service)
+		return;
+	service->is_held = held;
+	set_flow_control(service, held || service->is_throttled);
 	for (uint32_t i = 0; i < ipc->watch_count; i++) {
 		struct watch *watch = &ipc->watches[i];
 
@@ -658,6 +694,8 @@ void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 
 	if (outgoing->kind == OUT_HOLD)
 		hold_service(ipc, outgoing->node, outgoing->service, outgoing->is_held);
+	else if (outgoing->kind == OUT_THROTTLE)
+		throttle_service(find_service(ipc, outgoing->node, outgoing->service), outgoing->is_held);
 	else if (outgoing->kind == OUT_ACCEPT && connection && connection->phase == PHASE_PENDING)
 		decide_connection(ipc, connection, (int)outgoing->error);
 	else if (outgoing->kind == OUT_REPLY && connection && connection->phase == PHASE_OPEN)

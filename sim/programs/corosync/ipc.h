@@ -37,7 +37,7 @@ void ipc_close(struct ipc *ipc, uint32_t node);
 bool ipc_next(struct ipc *ipc, struct incoming *incoming);
 /* The same, but only an IN_READ. */
 bool ipc_next_read(struct ipc *ipc, struct incoming *incoming);
-/* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT, OUT_HOLD and OUT_DROP. Ignores other kinds, and closed connections. */
+/* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT, OUT_HOLD, OUT_THROTTLE and OUT_DROP. Ignores other kinds, and closed connections. */
 void ipc_send(struct ipc *ipc, const struct outgoing *outgoing);
 /* Requests IN_READ for this connection. */
 void ipc_report_reads(struct ipc *ipc, uint32_t connection);

@@ -85,6 +85,17 @@ static void print_callback(const struct scenario *scenario, const struct vq_noti
 	}
 }
 
+static void print_confchg(const struct scenario *scenario, const struct request_event *event, FILE *to)
+{
+	char id[NODE_ROOM];
+
+	(void)fputs(event->count ? "is sent a cpg confchg: members" : "is sent a cpg confchg: no members", to);
+	for (uint32_t i = 0; i < event->count && i < CONFCHG_MEMBERS_MAX; i++)
+		(void)fprintf(to, "%s %s", i ? "," : "", node_called(scenario, event->members[i], id));
+	if (event->count > CONFCHG_MEMBERS_MAX)
+		(void)fprintf(to, " and %u more", event->count - CONFCHG_MEMBERS_MAX);
+}
+
 static void print_request(const struct scenario *scenario, const struct request_event *request, FILE *to)
 {
 	char delay[DURATION_TEXT];
@@ -104,6 +115,19 @@ static void print_request(const struct scenario *scenario, const struct request_
 		(void)fprintf(to, "meets an injected %s in %s()",
 			      vq_error_name(scenario->steps[request->step].fault_error), request->function);
 		break;
+	case REQUEST_REFUSED:
+		(void)fprintf(to, "gets TRY_AGAIN from %s(), because corosync is in a sync", request->function);
+		break;
+	case REQUEST_UNTHROTTLED:
+		(void)fputs("can multicast again", to);
+		break;
+	case REQUEST_THROTTLED:
+		duration_text(scenario->steps[request->step].fault_for_ns, delay);
+		(void)fprintf(to, "meets an injected TRY_AGAIN in any %s() of the next %s", request->function, delay);
+		break;
+	default:
+		ALWAYS(request->phase == REQUEST_CONFCHG);
+		print_confchg(scenario, request, to);
 	}
 }
 

@@ -393,6 +393,7 @@ static void cfg_node_event(struct world *world, enum node_news change, uint32_t 
 
 const struct service_kind service_cfg = {
 	.request_count = REQUEST_COUNT,
+	.flow_controlled = 1u << KILL | 1u << SHUTDOWN | 1u << RELOAD | 1u << TRACKSTART | 1u << TRACKSTOP,
 	.waits_for_sync = true,
 	.close = cfg_close,
 	.request = cfg_request,

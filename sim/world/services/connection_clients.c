@@ -68,3 +68,13 @@ void connection_observe_request(struct world *world, uint32_t number, const stru
 					     .context = connection->program_plus_one - 1,
 					     .data = request});
 }
+
+void connection_observe_phase(struct world *world, uint32_t number, struct request_event request)
+{
+	const struct connection *connection = connection_of(world, number);
+
+	request.library = connection_library(connection);
+	request.connection = number;
+	if (connection->program_plus_one && request.library > LIBRARY_QUORUM)
+		connection_observe_request(world, number, &request);
+}

@@ -58,8 +58,8 @@ static int cpg_open(struct world *world, uint32_t connection)
 	return 0;
 }
 
-/* If it has not left its group, the others get CPG_PROCESS_DOWN. */
-static void end_process(struct world *world, uint32_t connection)
+/* If it has not left its group, the others get CPG_PROCESS_DOWN, and this returns true. */
+static bool end_process(struct world *world, uint32_t connection)
 {
 	struct cpg_connection *state = cpg_connection_of(world, connection);
 	struct cpg_group group = state->group;
@@ -69,6 +69,13 @@ static void end_process(struct world *world, uint32_t connection)
 	state->wants_ring = 0;
 	if (is_member)
 		cpg_send_change(world, connection_of(world, connection)->node, state->pid, &group, CPG_PROCESS_DOWN);
+	return is_member;
+}
+
+static void finalize(struct world *world, uint32_t connection)
+{
+	if (end_process(world, connection))
+		connection_observe_phase(world, connection, (struct request_event){.phase = REQUEST_LEFT});
 }
 
 static void free_state(struct world *world, uint32_t connection)
@@ -80,7 +87,7 @@ static void free_state(struct world *world, uint32_t connection)
 
 static void cpg_close(struct world *world, uint32_t connection)
 {
-	end_process(world, connection);
+	finalize(world, connection);
 	free_state(world, connection);
 }
 
@@ -89,7 +96,7 @@ static void end_all(struct world *world, uint32_t node)
 {
 	for (uint32_t i = connection_before(world, node, NONE); i != NONE;
 	     i = connection_before(world, node, cpg_connection_of(world, i)->serial))
-		end_process(world, i);
+		(void)end_process(world, i);
 }
 
 static void cpg_node_event(struct world *world, enum node_news change, uint32_t node)
@@ -144,6 +151,7 @@ static int join(struct world *world, uint32_t connection, const unsigned char *r
 	state->group = group;
 	state->wants_ring = wire_u32(request, 160) & 1u;
 	cpg_send_change(world, connection_of(world, connection)->node, pid, &group, CPG_JOIN);
+	connection_observe_phase(world, connection, (struct request_event){.phase = REQUEST_JOINED});
 	return VQ_OK;
 }
 
@@ -164,6 +172,7 @@ static int leave(struct world *world, uint32_t connection, const unsigned char *
 		return VQ_ERR_NOT_EXIST;
 	state->phase = CPG_LEFT;
 	cpg_send_change(world, connection_of(world, connection)->node, wire_u32(request, 152), &group, CPG_LEAVE);
+	connection_observe_phase(world, connection, (struct request_event){.phase = REQUEST_LEFT});
 	return VQ_OK;
 }
 
@@ -255,6 +264,7 @@ static void cpg_request(struct world *world, uint32_t connection, const unsigned
 		connection_respond_status(world, connection, 1, leave(world, connection, bytes));
 		break;
 	case MULTICAST: /* has no response */
+		connection_observe_phase(world, connection, (struct request_event){.phase = REQUEST_MULTICAST});
 		(void)multicast(world, connection, bytes, size);
 		break;
 	case MEMBERSHIP_GET:
@@ -274,7 +284,7 @@ static void cpg_request(struct world *world, uint32_t connection, const unsigned
 		cpg_iteration_finalize(world, connection, wire_u64(bytes, 16));
 		break;
 	case FINALIZE:
-		end_process(world, connection);
+		finalize(world, connection);
 		connection_respond_status(world, connection, 12, VQ_OK);
 		break;
 	case MEMORY_ALLOC:
@@ -292,10 +302,12 @@ static void cpg_request(struct world *world, uint32_t connection, const unsigned
 const struct service_kind service_cpg = {
 	.request_count = REQUEST_COUNT,
 	.invisible_requests = 1u << MULTICAST | 1u << MEMORY_MULTICAST | 1u << FRAGMENT_MULTICAST,
+	.flow_controlled = 1u << JOIN | 1u << LEAVE | 1u << MEMORY_MULTICAST | 1u << FRAGMENT_MULTICAST,
 	.waits_for_sync = true,
 	.open = cpg_open,
 	.close = cpg_close,
 	.request = cpg_request,
+	.event = injected_throttle_end,
 	.node_event = cpg_node_event,
 	.deliver = cpg_deliver,
 };

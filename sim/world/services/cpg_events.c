@@ -69,6 +69,18 @@ static size_t write_members(const struct world *world, uint32_t node, const stru
 	return at;
 }
 
+static void observe_confchg(struct world *world, uint32_t node, const struct cpg_group *group)
+{
+	struct request_event event = {.phase = REQUEST_CONFCHG};
+
+	for (uint32_t i = cpg_first(world, node); i; i = cpg_process_at(world, i)->next)
+		if (cpg_compare(&cpg_process_at(world, i)->group, group) == 0 && event.count++ < CONFCHG_MEMBERS_MAX)
+			event.members[event.count - 1] = cpg_process_at(world, i)->node;
+	EACH_CONNECTION(i, world, SERVICE_CPG, node)
+		if (cpg_receives_events(world, i, group))
+			connection_observe_phase(world, i, event);
+}
+
 /* Clients that asked for an initial ring event get it after the first confchg since their join. */
 static void after_confchg(struct world *world, uint32_t node, const struct cpg_group *group)
 {
@@ -100,6 +112,7 @@ void cpg_notify_confchg(struct world *world, uint32_t node, const struct cpg_pro
 	at = write_members(world, node, group, bytes, 184);
 	for (uint32_t i = 0; i < count; i++, at += CPG_PROCESS_SIZE)
 		cpg_write_process(world, bytes, at, &changed[i], reason);
+	observe_confchg(world, node, group);
 	send_to_group(world, node, group, bytes, size);
 	free(bytes);
 	after_confchg(world, node, group);

@@ -12,6 +12,7 @@ struct armed_fault { /* of a step, for one instance of a program or for one node
 	uint64_t calls, failures;  /* matching calls, and those that it has failed */
 	uint64_t since_ns;         /* when its `for` began */
 	uint64_t failed_ns;        /* its latest failure */
+	uint64_t throttled_until_ns;
 };
 
 struct armed_faults { /* in the order of their steps */
@@ -46,6 +47,9 @@ void injected_errors_arm(struct world *world, const struct step *step)
 			.program_plus_one = step->fault_programs.count ? step->fault_programs.first + i + 1 : 0,
 			.since_ns = state_of(world)->now_ns,
 		};
+	for (uint32_t node = 0; node < world->node_count && count; node++)
+		EACH_CONNECTION(i, world, SERVICE_CPG, node)
+			injected_throttle_begin(world, i);
 }
 
 static bool is_in_force(const struct world *world, const struct armed_fault *fault,
@@ -87,7 +91,7 @@ static const struct step *take_fault(struct world *world, uint32_t number, struc
 
 		if (!is_in_force(world, fault, connection) || !matches_request(step, &request))
 			continue;
-		if (++fault->calls == step->fault_nth)
+		if (++fault->calls <= step->fault_nth)
 			fault->since_ns = state_of(world)->now_ns;
 		if (oldest || fault->calls < step->fault_nth)
 			continue;
@@ -158,6 +162,67 @@ int injected_error_of_id(struct world *world, uint32_t number, uint32_t id)
 	return fail_request(world, number, VERB_NONE,
 			    take_fault(world, number, request_of_id(connection, id), REQUEST_FAILED));
 }
+
+/* ---- multicasts: they have no response, so they can fail only by flow control, which is a period ---- */
+
+static void set_throttle(struct world *world, uint32_t node, bool is_on)
+{
+	world_put(world, &(struct outgoing){.kind = OUT_THROTTLE,
+					    .node = node,
+					    .service = SERVICE_CPG,
+					    .connection = NONE,
+					    .is_held = is_on});
+}
+
+void injected_throttle_begin(struct world *world, uint32_t number)
+{
+	const struct connection connection = *connection_of(world, number);
+	struct armed_faults *faults = injected_errors_state(world);
+
+	for (uint32_t i = 0; i < faults->count && connection.service == SERVICE_CPG; i++) {
+		struct armed_fault *fault = &faults->list[i];
+		const struct step *step = &world->scenario->steps[fault->step];
+		const uint64_t until_ns = fault->since_ns + step->fault_for_ns;
+
+		if (!fault_fails_multicasts(step) || fault->program_plus_one != connection.program_plus_one ||
+		    fault->calls + 1 < step->fault_nth || until_ns <= state_of(world)->now_ns ||
+		    until_ns == fault->throttled_until_ns)
+			continue;
+		fault->throttled_until_ns = until_ns;
+		set_throttle(world, connection.node, true);
+		connection_observe_phase(world, number,
+					 (struct request_event){REQUEST_THROTTLED, .step = fault->step,
+								.function = "cpg_mcast_joined"});
+		world_reserve(world, 1, 0);
+		service_event(world, SERVICE_CPG, connection.node, until_ns, true, 0);
+		faults = injected_errors_state(world);
+	}
+}
+
+void injected_throttle_end(struct world *world, uint32_t node, uint32_t code)
+{
+	const struct armed_faults *faults = injected_errors_state(world);
+	const uint64_t now_ns = state_of(world)->now_ns;
+	bool remains = false;
+
+	(void)code;
+	for (const struct armed_fault *fault = faults->list; fault < faults->list + faults->count; fault++) {
+		if (fault->throttled_until_ns < now_ns ||
+		    world->scenario->programs[fault->program_plus_one - 1].node != node)
+			continue;
+		remains |= fault->throttled_until_ns > now_ns;
+		if (fault->throttled_until_ns == now_ns)
+			observe(world, &(struct observation){.kind = OBSERVE_REQUEST,
+							     .node = node,
+							     .client = NONE,
+							     .context = fault->program_plus_one - 1,
+							     .data = &(struct request_event){
+								     REQUEST_UNTHROTTLED, .library = LIBRARY_CPG}});
+	}
+	set_throttle(world, node, remains);
+}
+
+/* ---- retries ---- */
 
 bool injected_error_is_retried_hot(const struct world *world, uint32_t connection)
 {

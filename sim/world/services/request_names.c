@@ -1,5 +1,6 @@
 /* Which function of corosync's libraries sends which request. */
 #include <stdio.h>
+#include <string.h>
 
 #include "sim/world/services/services.h"
 
@@ -42,4 +43,18 @@ struct request_event request_of_id(const struct connection *connection, uint32_t
 	if (library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls)
 		return request_of_call(connection, quorum_calls[id]);
 	return named(library, VERB_NONE, id < REQUEST_IDS ? functions[library][id] : NULL);
+}
+
+bool request_is_flow_controlled(const struct request_event *request)
+{
+	const enum client_library library = request->library;
+	const uint32_t ids = library == LIBRARY_CPG   ? service_cpg.flow_controlled
+			     : library == LIBRARY_CFG ? service_cfg.flow_controlled
+						      : 0;
+
+	for (uint32_t id = 0; id < REQUEST_IDS; id++)
+		if (ids >> id & 1u &&
+		    strcmp(named(library, VERB_NONE, functions[library][id]).function, request->function) == 0)
+			return true;
+	return false;
 }

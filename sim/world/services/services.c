@@ -65,6 +65,7 @@ struct ring_position {        /* of the last ring message that a local client ca
 	uint32_t generation;  /* of the ring */
 	uint32_t number;      /* of the message in the ring's order */
 	uint32_t connections; /* how many the node has had */
+	uint32_t is_in_sync;
 };
 
 static struct ring_position *last_sent(const struct world *world, uint32_t node)
@@ -320,11 +321,20 @@ static uint32_t last_pending(const struct world *world, uint32_t node)
 static void record_sent(struct world *world, uint32_t node)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
-	struct ring_position sent = {ring->generation, ring->ordered, last_sent(world, node)->connections};
+	struct ring_position sent = {ring->generation, ring->ordered, last_sent(world, node)->connections,
+				     last_sent(world, node)->is_in_sync};
 
 	for (uint32_t i = ring->pending_first; i; i = message_at(world, i)->next)
 		sent.number++;
 	*last_sent(world, node) = sent;
+}
+
+static int refuse_as_busy(struct world *world, uint32_t number, struct request_event request)
+{
+	request.phase = REQUEST_REFUSED;
+	if (*request.function)
+		connection_observe_phase(world, number, request);
+	return VQ_ERR_TRY_AGAIN;
 }
 
 static void serve_request(struct world *world, uint32_t number, const struct queued_request *request)
@@ -335,8 +345,11 @@ static void serve_request(struct world *world, uint32_t number, const struct que
 	int error;
 
 	connection_counts(world, number)->requests++;
-	world_reserve_call(world);
 	error = id >= kind->request_count ? VQ_ERR_INVALID_PARAM : injected_error_of_id(world, number, id);
+	if (!error && kind->flow_controlled >> id & 1u && last_sent(world, node)->is_in_sync)
+		error = refuse_as_busy(world, number, request_of_id(connection_of(world, number), id));
+	injected_throttle_begin(world, number);
+	world_reserve_call(world);
 	if (error)
 		connection_respond_status(world, number, 0, error);
 	else
@@ -421,7 +434,9 @@ static int open_service_connection(struct world *world, uint32_t number)
 		return ECONNREFUSED;
 	connection_observe_call(world, number, VERB_INITIALIZE, NULL);
 	if (!node_of(world, connection->node)->serves) {
-		connection_observe_result(world, number, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN);
+		connection_observe_result(
+			world, number, VERB_INITIALIZE,
+			refuse_as_busy(world, number, request_of_call(connection, VERB_INITIALIZE)));
 		return EAGAIN;
 	}
 	if (!access_check(world, number)) {
@@ -461,8 +476,10 @@ static void accept_or_refuse(struct world *world, uint32_t number)
 					    .service = (enum corosync_service)connection->service,
 					    .connection = number,
 					    .error = (uint32_t)error});
-	if (!error)
-		stats_connection(world, number, true);
+	if (error)
+		return;
+	connection_observe_phase(world, number, (struct request_event){.phase = REQUEST_CONNECTED});
+	stats_connection(world, number, true);
 }
 
 /*
@@ -540,9 +557,20 @@ static void end_connection(struct world *world, uint32_t number)
 		if (kind->close)
 			kind->close(world, number);
 		connection_observe_result(world, number, VERB_FINALIZE, VQ_OK);
+		connection_observe_phase(world, number, (struct request_event){.phase = REQUEST_CLOSED});
 		stats_connection(world, number, false);
 	}
 	free_connection(world, number, CLIENT_FINALIZED);
+}
+
+static void observe_read(struct world *world, uint32_t number, uint32_t count)
+{
+	const uint32_t read = connection_of(world, number)->events_read += count;
+
+	connection_observe(world, number, (struct observation){.kind = OBSERVE_READ, .count = count});
+	connection_observe_phase(
+		world, number,
+		(struct request_event){REQUEST_READ, .count = connection_counts(world, number)->events - read});
 }
 
 static void services_input(struct world *world, const struct incoming *input)
@@ -565,8 +593,7 @@ static void services_input(struct world *world, const struct incoming *input)
 		break;
 	case IN_READ:
 		if (connection_of(world, input->connection)->phase == CONNECTION_OPEN)
-			connection_observe(world, input->connection,
-					   (struct observation){.kind = OBSERVE_READ, .count = input->read_count});
+			observe_read(world, input->connection, input->read_count);
 		break;
 	default:
 		break;
@@ -702,6 +729,7 @@ void service_hold(struct world *world, enum corosync_service service, uint32_t n
 
 static void services_sync(struct world *world, enum sync_news change, uint32_t node)
 {
+	last_sent(world, node)->is_in_sync = change != SYNC_ENDS;
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
 		if (!kinds[i])
 			continue;

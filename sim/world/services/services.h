@@ -36,7 +36,8 @@ struct connection {                       /* in the world's block, indexed by co
 	uint8_t held;                     /* enum hold: why its requests are not served */
 	uint8_t response_pending;         /* see connection_defer_response() */
 	uint8_t is_dropped;               /* see connection_drop() */
-	uint8_t reserved[7];
+	uint8_t reserved[3];
+	uint32_t events_read;
 };
 
 struct connection_counts { /* in the pool */
@@ -54,6 +55,8 @@ struct service_kind {
 	uint32_t request_count;
 	/* Bit set of requests whose effect no client can query, so new connections need not wait for them. */
 	uint32_t invisible_requests;
+	/* Bit set of requests that get CS_ERR_TRY_AGAIN during a sync, on a connection that is not held. */
+	uint32_t flow_controlled;
 	/* Whether requests on existing connections are held during a sync. */
 	bool waits_for_sync;
 	/* Accepts a connection. Returns 0, or the errno with which to refuse it. */
@@ -100,6 +103,8 @@ void connection_observe_call(struct world *world, uint32_t connection, enum verb
 void connection_observe_result(struct world *world, uint32_t connection, enum verb verb, int error);
 /* Of a program's connection to any service. */
 void connection_observe_request(struct world *world, uint32_t connection, const struct request_event *request);
+/* The same, if it is a program's connection to cmap, cfg or cpg. Adds the library and the connection. */
+void connection_observe_phase(struct world *world, uint32_t connection, struct request_event request);
 
 /* ---- request_names.c ---- */
 struct request_event request_of_call(const struct connection *connection, enum verb call);
@@ -119,6 +124,10 @@ int injected_error_of_request(struct world *world, uint32_t connection, enum ver
 int injected_error_of_id(struct world *world, uint32_t connection, uint32_t id);
 /* Observes and counts a request that has just arrived. Returns how long it must wait. */
 uint64_t injected_delay_ns(struct world *world, uint32_t connection, struct request_event request);
+/* Makes multicasts fail, if a fault for this connection says so by now. It may move the block. */
+void injected_throttle_begin(struct world *world, uint32_t connection);
+/* The service_event() of cpg. */
+void injected_throttle_end(struct world *world, uint32_t node, uint32_t code);
 /* Whether the connection's program keeps retrying an injected error without a pause. */
 bool injected_error_is_retried_hot(const struct world *world, uint32_t connection);
 
