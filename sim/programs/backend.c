@@ -93,7 +93,8 @@ static void signal_program(struct backend *backend, uint32_t index, int number)
 	const pid_t pid = backend->programs[index].process.pid;
 	const char *line = command_line_for_shell(backend->scenario->programs[index].arguments);
 
-	if (backend->programs[index].lingers)
+	if (backend->programs[index].lingers ||
+	    (number == SIGKILL && program_is_service(&backend->scenario->programs[index])))
 		backend_signal_processes(&backend->programs[index], number);
 	if (!pid)
 		return;

@@ -38,6 +38,12 @@ struct scenario_program {
 	uint64_t grace_ns;       /* of `client_rules`: how long it may take to recover; 0: the rules do not apply */
 };
 
+/* As by a service manager, all its processes are killed together, and it is not started while any of them lives. */
+static inline bool program_is_service(const struct scenario_program *program)
+{
+	return program->boots && program->grace_ns;
+}
+
 /* One program, or all instances of one: these have consecutive indexes. */
 struct program_range {
 	uint32_t first, count;

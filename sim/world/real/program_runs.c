@@ -205,7 +205,7 @@ static void start_program(struct world *world, uint32_t program)
 	uint32_t node = located ? programs_locate(world, located) : machine_of(world, program);
 	struct program_state *state = program_of(world, program);
 
-	if (node == NONE)
+	if (node == NONE || (state->lingers && program_is_service(&world->scenario->programs[program])))
 		return;
 
 	if (!world->outside.next || state->phase == PROGRAM_REQUESTED || state->phase == PROGRAM_RUNNING ||
