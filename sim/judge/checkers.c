@@ -10,13 +10,17 @@
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/latest_callbacks.h"
+#include "sim/judge/programs/agreement.h"
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/early_exit.h"
+#include "sim/judge/programs/exit_rules.h"
+#include "sim/judge/programs/holders.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/line_order.h"
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/progress.h"
+#include "sim/judge/programs/quorate_partitions.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/resource_claims.h"
@@ -37,6 +41,11 @@ const struct checker checkers[] = {
 	 .count_claims = client_rules_count, .was_tested = client_rules_were_tested},
 	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
 	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested},
+	{ON_VISIBLE, quorate_partitions_observe, STATE(partitions), .size = quorate_partitions_size},
+	{ON_VISIBLE, holders_observe, STATE(holders), .size = holders_size, .count_claims = needs_quorum_count,
+	 .was_tested = holders_were_tested},
+	{ON_VISIBLE, agreement_observe, STATE(agreement), .size = agreement_size, .count_claims = agreement_count,
+	 .was_tested = agreement_was_tested},
 	{ON_VISIBLE, early_exit_observe, STATE(early_exit), .size = early_exit_size},
 	{ON_PROGRAMS | ON(STEP_BEGIN), properties_advance_clock, STATE(properties), WITH_PROPERTIES, properties_size,
 	 properties_init, exclusive_count, exclusive_was_tested},
@@ -46,6 +55,8 @@ const struct checker checkers[] = {
 	{ON_INSTANCE, client_rules_follow_instance, STATE(client_rules)},
 	{ON_INSTANCE, needs_quorum_follow_instance, STATE(needs_quorum)},
 	{ON_INSTANCE, early_exit_follow_instance, STATE(early_exit)},
+	{ON_VISIBLE, exit_rules_observe, STATE(exit_rules), .size = exit_rules_size, .count_claims = exit_rules_count,
+	 .was_tested = exit_rules_were_tested},
 	{ON(REQUEST), injected_faults_use, STATE(instances)},
 	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
 	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},

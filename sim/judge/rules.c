@@ -345,7 +345,7 @@ const struct rule check_rules[] = {
 	[RULE_CLIENT_DEAF] =
 		{"deaf", RULE_EVENTUALLY,
 		 "A client that lives on tracks or queries its node's state within its grace period after "
-		 "each change.",
+		 "each change, and rejoins its process groups.",
 		 MAN_START "every time the quorum status changes the notification is queued"},
 	[RULE_CLIENT_UNREAD] =
 		{"unread", RULE_EVENTUALLY,
@@ -353,7 +353,8 @@ const struct rule check_rules[] = {
 		 "grace period.",
 		 "votequorum_dispatch(3): callbacks are delivered only by this call"},
 	[RULE_CLIENT_LEAK] = {"leak", RULE_ALWAYS,
-			      "The open descriptors of a client do not grow at three reconnections in a row.",
+			      "The open descriptors of a client do not grow at three reconnections, or three equal "
+			      "changes, in a row.",
 			      "votequorum_finalize(3): closes the connection"},
 	[RULE_CLIENT_STUCK] = {"stuck", RULE_EVENTUALLY, "All processes of a client exit within 90 s after SIGTERM.",
 			       "systemd-system.conf(5): DefaultTimeoutStopSec= is 90 s"},

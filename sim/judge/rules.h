@@ -120,6 +120,11 @@ enum rule_number {
 	RULE_COUNT
 };
 
+static inline bool rule_compares_instances(uint32_t rule)
+{
+	return rule >= RULE_TWO_HOLDERS && rule <= RULE_DISAGREE;
+}
+
 #define RULE_LIST(...) ((const enum rule_number[]){__VA_ARGS__, RULE_COUNT})
 
 static inline bool rule_is_listed(const enum rule_number *list, enum rule_number rule)

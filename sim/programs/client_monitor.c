@@ -11,6 +11,7 @@
 #include "sim/programs/backend_private.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/request_event.h"
 
 #define WINDOW_NS (100 * SCENARIO_MS)
 #define FAILURES_MAX 100u /* in a window */
@@ -19,6 +20,7 @@
 #define STARTUP_SPIN_NS (2000 * SCENARIO_MS) /* before its first call, a daemon may close a million descriptors */
 
 struct monitored_client {
+	uint64_t ring_ns;         /* the latest of its node */
 	uint64_t window_ns;       /* when the current window began */
 	uint32_t calls, failures; /* in it */
 	uint32_t refusals;        /* shared_client.refusals, as far as `failures` includes them */
@@ -97,24 +99,59 @@ static uint32_t count_descriptors(struct engine *engine, uint32_t program)
 	return count;
 }
 
+static void report_descriptors(struct client_monitor *monitor, uint32_t program, enum log_flag flag)
+{
+	report(monitor, program, flag,
+	       text_format("%u descriptors are open", count_descriptors(monitor->engine, program)));
+}
+
+static void count_call(struct client_monitor *monitor, uint32_t program, bool has_failed, bool has_connected)
+{
+	if (!is_monitored(monitor->backend, program))
+		return;
+	monitor->clients[program].has_called = true;
+	monitor->clients[program].calls++;
+	monitor->clients[program].failures += has_failed;
+	if (has_connected)
+		report_descriptors(monitor, program, LOG_DESCRIPTORS);
+}
+
+static void count_request(struct client_monitor *monitor, uint32_t program, const struct request_event *request)
+{
+	const bool has_failed = request->phase == REQUEST_FAILED || request->phase == REQUEST_REFUSED;
+
+	if (request->library == LIBRARY_CPG && (has_failed || request->phase == REQUEST_CONNECTED))
+		count_call(monitor, program, has_failed, !has_failed);
+}
+
+/* After a grace period, a program has closed what it needed for the previous change. */
+static void note_ring(struct client_monitor *monitor, const struct observation *ring)
+{
+	const struct scenario *scenario = monitor->backend->scenario;
+
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		if (!is_monitored(monitor->backend, i) || scenario->programs[i].node != ring->node)
+			continue;
+		if (monitor->clients[i].has_called && backend_program_lives(&monitor->backend->programs[i]) &&
+		    ring->time_ns > monitor->clients[i].ring_ns + scenario->programs[i].grace_ns)
+			report_descriptors(monitor, i, LOG_IDLE_DESCRIPTORS);
+		monitor->clients[i].ring_ns = ring->time_ns;
+	}
+}
+
 void client_monitor_observe(struct client_monitor *monitor, const struct observation *observation)
 {
-	const uint32_t program = observation->program_plus_one - 1;
-	struct monitored_client *client;
-
 	if (!monitor)
 		return;
 	if (observation->kind == OBSERVE_PROGRAM_STARTED)
 		monitor->clients[observation->context].has_called = false;
-	if (observation->kind != OBSERVE_REPLY || !is_monitored(monitor->backend, program))
-		return;
-	client = &monitor->clients[program];
-	client->has_called = true;
-	client->calls++;
-	client->failures += is_call_failure((int)observation->number);
-	if (observation->verb == VERB_INITIALIZE && observation->number == VQ_OK)
-		report(monitor, program, LOG_DESCRIPTORS,
-		       text_format("%u descriptors are open", count_descriptors(monitor->engine, program)));
+	else if (observation->kind == OBSERVE_RING)
+		note_ring(monitor, observation);
+	else if (observation->kind == OBSERVE_REQUEST)
+		count_request(monitor, (uint32_t)observation->context, observation->data);
+	else if (observation->kind == OBSERVE_REPLY)
+		count_call(monitor, observation->program_plus_one - 1, is_call_failure((int)observation->number),
+			   observation->verb == VERB_INITIALIZE && observation->number == VQ_OK);
 }
 
 static void kill_looping(struct client_monitor *monitor, uint32_t program)

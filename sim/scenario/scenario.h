@@ -771,6 +771,14 @@ static inline bool scenario_has_properties(const struct scenario *scenario)
 {
 	return scenario_property_count(scenario, SCOPE_ANY) > 0;
 }
+static inline bool scenario_counts_holders(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+		if (scenario->quorum_needs[i].holders)
+			return true;
+	return false;
+}
+
 static inline bool scenario_has_client_rules(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)

@@ -27,6 +27,7 @@ enum program_event_kind {
 			       /* Only with `client_rules`. The observation's text describes them. */
 	PROGRAM_IS_REFUSED,
 	PROGRAM_HAS_DESCRIPTORS, /* count */
+	PROGRAM_IDLED_WITH,      /* count: of descriptors */
 	PROGRAM_SPINS,           /* is_runaway */
 	PROGRAM_RETRIES_HOT,
 	PROGRAM_IS_STUCK,

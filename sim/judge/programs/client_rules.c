@@ -16,6 +16,7 @@
 
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/group_use.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_faults.h"
 
@@ -47,15 +48,21 @@ struct library_use {
 	uint32_t wants_tracking;
 };
 
+struct descriptor_counts {
+	uint32_t most, fewest; /* the latter before they began to grow */
+	uint32_t growths;
+};
+
 struct watched_instance {
 	struct client_event setback; /* the latest failure, or the latest that happened to its corosync */
 	struct client_event change, last_call;
 	struct library_use libraries[CLIENT_LIBRARY_COUNT];
+	struct group_use group;
 	uint64_t excused_ns;
 	uint64_t changed_ns;                      /* the first change since it has connected; 0: there was none */
-	uint64_t sampled_ns;                      /* when `descriptors` was */
-	uint32_t descriptors, fewest_descriptors; /* the most at any reconnection; before they began to grow */
-	uint32_t growths;
+	uint64_t sampled_ns;   /* the latest of `at_reconnections` */
+	uint64_t sampled_ring; /* the digest of the membership to which each of `at_changes` has led */
+	struct descriptor_counts at_reconnections, at_changes;
 	uint32_t is_reconnecting; /* it has had a setback since its descriptors were counted */
 	uint32_t reported;        /* a bit for each rule, from RULE_CLIENT_CRASH on */
 	uint16_t has_lost_corosync;
@@ -163,13 +170,13 @@ static const struct {
 	 "a correct client sleeps between attempts, for 100 ms or so, or it exits"},
 	{"learns of each change of membership and quorum, or exits",
 	 "a correct client tracks with CS_TRACK_CHANGES, or asks after each trackstart, or asks regularly. After an "
-	 "error it finalizes, and repeats initialize and trackstart until both succeed; or it exits"},
+	 "error it finalizes, and repeats initialize, trackstart and any cpg_join until all succeed; or it exits"},
 	{"reads the events that it tracks",
 	 "a correct client dispatches with CS_DISPATCH_ALL whenever the descriptor of a handle is readable: one "
 	 "change can queue several events"},
 	{"releases its old connection before it opens a new one",
 	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone, "
-	 "and closes what it has opened for that connection"},
+	 "and closes what it has opened for a connection or a callback"},
 	{"exits within 90 s after SIGTERM",
 	 "a correct client checks for SIGTERM in each loop, and waits in poll(): a blocking dispatch does not return "
 	 "when a signal arrives"},
@@ -209,7 +216,7 @@ static bool can_reach_corosync(const struct judge *judge, uint32_t program)
 	const uint32_t node = home_of(judge, program);
 
 	return node < judge->check->node_count && judge_node(judge, node)->up && !judge_node(judge, node)->paused &&
-	       !instance_is_held(judge, program);
+	       !instance_is_held(judge, program) && !instance_record(judge, program)->is_throttled;
 }
 
 static bool is_overdue(const struct judge *judge, uint32_t program, uint64_t since_ns)
@@ -235,6 +242,30 @@ static const struct watched_connection *find_tracker(const struct judge *judge, 
 	return NULL;
 }
 
+static bool uses_only_groups(const struct judge *judge, uint32_t program)
+{
+	return instance_of(judge, program)->group.has_asked && !instance_record(judge, program)->libraries;
+}
+
+/* A client of quorum may join a group only to be seen there, and never dispatch. */
+static void check_group(const struct judge *judge, uint32_t program)
+{
+	const struct watched_instance *instance = instance_of(judge, program);
+	const struct group_use *use = &instance->group;
+	const bool is_outside = is_overdue(judge, program, use->complete_ns);
+	char what[512] = "";
+
+	if (!is_outside && !(use->unread_plus_one && (use->has_read || uses_only_groups(judge, program)) &&
+			     is_overdue(judge, program, use->unread_ns)))
+		return;
+	say(what, "%s for ",
+	    is_outside ? "it runs on, but has not repeated cpg_join(), so it has been outside its process group"
+		       : "it has left a confchg event of libcpg unread");
+	say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
+	violate(judge, is_outside ? RULE_CLIENT_DEAF : RULE_CLIENT_UNREAD, program,
+		is_outside ? variant_of_setback(&instance->setback) : CLIENT_VARIANT_GENERAL, what);
+}
+
 static void check_deaf(const struct judge *judge, uint32_t program)
 {
 	const struct watched_instance *instance = instance_of(judge, program);
@@ -254,7 +285,7 @@ static void check_deaf(const struct judge *judge, uint32_t program)
 		if (!tracker && libraries[i].wants_tracking)
 			library = i == LIBRARY_QUORUM ? " through libquorum" : " through libvotequorum";
 	}
-	if (!*library && overdue < CLIENT_LIBRARY_COUNT)
+	if ((!*library && overdue < CLIENT_LIBRARY_COUNT) || uses_only_groups(judge, program))
 		return;
 	if (!*library && trackers)
 		say(what,
@@ -320,17 +351,32 @@ static void note_setback(struct watched_instance *instance, struct client_event 
 	instance->setback = setback;
 	if (setback.kind != CLIENT_EVENT_FAILURE || setback.is_injected)
 		instance->excused_ns = setback.time_ns;
-	instance->is_reconnecting = 1;
+	instance->is_reconnecting = instance->group.has_setback = 1;
 }
 
 static void note_injected_error(const struct judge *judge, uint32_t program, const struct request_event *request)
 {
-	struct client_event call = {judge->seen->time_ns, CLIENT_EVENT_FAILURE, request->call,
-				    (uint32_t)judge_step(judge, request->step)->fault_error, .is_injected = 1};
+	const int error =
+		request->phase == REQUEST_FAILED ? judge_step(judge, request->step)->fault_error : VQ_ERR_TRY_AGAIN;
+	struct client_event call = {judge->seen->time_ns, CLIENT_EVENT_FAILURE, request->call, (uint32_t)error,
+				    .is_injected = 1};
 
 	memcpy(call.function, request->function, sizeof call.function);
 	note_setback(instance_of(judge, program), call);
 	instance_of(judge, program)->last_call.kind = CLIENT_EVENT_NONE;
+}
+
+static void follow_any_request(const struct judge *judge, uint32_t program, const struct request_event *request)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (request->phase == REQUEST_FAILED || request->phase == REQUEST_REFUSED ||
+	    request->phase == REQUEST_THROTTLED)
+		note_injected_error(judge, program, request);
+	if (request->library != LIBRARY_CPG)
+		return;
+	instance->has_called = 1;
+	group_use_follow(&instance->group, request, instance_record(judge, program)->groups, judge->seen->time_ns);
 }
 
 /* Events that it has not read are lost with the connection. */
@@ -432,6 +478,8 @@ static void follow_node(const struct judge *judge, uint32_t program)
 				*watched_connection_of(judge, i) = (struct watched_connection){0};
 		event.kind = CLIENT_EVENT_DISCONNECTED;
 		instance->has_lost_corosync = 1;
+		instance->group.unread_plus_one = 0;
+		instance->sampled_ring = 0;
 		note_setback(instance, event);
 		break;
 	case OBSERVE_NODE_PAUSED:
@@ -456,27 +504,46 @@ static void follow_node(const struct judge *judge, uint32_t program)
 
 /* ---- what the monitor reports ---- */
 
-/* They are counted at the first connection after each setback, when the program is at the same point of its code. */
-static void count_descriptors(const struct judge *judge, uint32_t program, uint32_t count)
+static void check_growth(const struct judge *judge, uint32_t program, struct descriptor_counts *counts,
+			 uint32_t count, const char *occasions)
 {
-	struct watched_instance *instance = instance_of(judge, program);
 	char what[512];
 
-	if (instance->descriptors && (!instance->is_reconnecting || instance->sampled_ns == judge->seen->time_ns))
+	counts->growths = counts->most && count > counts->most ? counts->growths + 1 : 0;
+	if (count > counts->most)
+		counts->most = count;
+	if (!counts->growths)
+		counts->fewest = count;
+	if (counts->growths < LEAK_GROWTHS)
 		return;
-	instance->growths = instance->descriptors && count > instance->descriptors ? instance->growths + 1 : 0;
-	if (count > instance->descriptors)
-		instance->descriptors = count;
-	if (!instance->growths)
-		instance->fewest_descriptors = count;
+	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
+		       LEAK_GROWTHS, occasions, counts->fewest, count);
+	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
+}
+
+/* They are counted at the first connection after each setback, when the program is at the same point of its code. */
+static void count_at_reconnection(const struct judge *judge, uint32_t program, uint32_t count)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (instance->at_reconnections.most &&
+	    (!instance->is_reconnecting || instance->sampled_ns == judge->seen->time_ns))
+		return;
 	instance->sampled_ns = judge->seen->time_ns;
 	instance->is_reconnecting = 0;
-	if (instance->growths < LEAK_GROWTHS)
-		return;
-	(void)snprintf(what, sizeof what,
-		       "its open descriptors have grown at each of %u reconnections, from %u to %u", LEAK_GROWTHS,
-		       instance->fewest_descriptors, count);
-	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
+	check_growth(judge, program, &instance->at_reconnections, count, "reconnections");
+}
+
+/* Only equal changes are compared, because a program may keep a connection to each peer. */
+static void count_at_change(const struct judge *judge, uint32_t program, uint32_t count)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+	const uint64_t ring = judge_node(judge, home_of(judge, program))->ring_digest;
+
+	if (instance->sampled_ring != ring)
+		instance->at_changes = (struct descriptor_counts){0};
+	instance->sampled_ring = ring;
+	check_growth(judge, program, &instance->at_changes, count, "repetitions of a change of membership");
 }
 
 static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)
@@ -518,7 +585,9 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 	const uint32_t node = home_of(judge, program);
 
 	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
-		count_descriptors(judge, program, event->count);
+		count_at_reconnection(judge, program, event->count);
+	if (event->kind == PROGRAM_IDLED_WITH)
+		count_at_change(judge, program, event->count);
 	if (event->kind == PROGRAM_IS_REFUSED) {
 		note_setback(instance, (struct client_event){seen->time_ns, .kind = CLIENT_EVENT_REFUSED});
 		instance->has_called = 1;
@@ -625,6 +694,10 @@ static void follow_program(const struct judge *judge, uint32_t program)
 
 	if (instance_held_ns(judge, program) > instance->excused_ns)
 		instance->excused_ns = instance_held_ns(judge, program);
+	/* A program may stay out of its group while it has no quorum. */
+	if (record->groups >= instance->group.wanted || instance_lacks_clients(record) ||
+	    !judge_node(judge, home_of(judge, program))->quorate)
+		instance->group.complete_ns = seen->time_ns;
 	if (!can_reach_corosync(judge, program)) {
 		instance->excused_ns = seen->time_ns;
 	} else if (judge->check->sees_messages && !programs_are_ending(judge)) {
@@ -636,10 +709,11 @@ static void follow_program(const struct judge *judge, uint32_t program)
 		} else if (instance_lives(record)) {
 			check_deaf(judge, program);
 			check_unread(judge, program);
+			check_group(judge, program);
 		}
 	}
-	if (request && request->phase == REQUEST_FAILED)
-		note_injected_error(judge, program, request);
+	if (request)
+		follow_any_request(judge, program, request);
 	if (seen->kind == OBSERVE_RUN_END)
 		warn_of_real_daemons(judge, program);
 	else if (seen->program_plus_one == program + 1)

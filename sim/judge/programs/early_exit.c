@@ -95,7 +95,7 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 
 	ALWAYS(!watch->is_over);
 	watch->is_over = 1;
-	judge->check->evidence.exits++;
+	judge->check->evidence.exits += !record->is_terminated;
 	if (!is_early)
 		return;
 	if (kind == LOSES_CLIENTS)
@@ -137,7 +137,8 @@ static bool is_error(const struct judge *judge, uint32_t program)
 		return true;
 	if (seen->kind == OBSERVE_REQUEST)
 		return seen->context == program &&
-		       ((const struct request_event *)seen->data)->phase == REQUEST_FAILED;
+		       (request_is_injected(seen->data) ||
+			((const struct request_event *)seen->data)->phase == REQUEST_REFUSED);
 	if (seen->kind == OBSERVE_REPLY)
 		return seen->program_plus_one == program + 1 && is_call_failure((int)seen->number);
 	/* corosync may ask its clients before it stops. */
@@ -160,7 +161,9 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 						 judge_node(judge, seen->node)->quorate && !seen->number))
 		watch->reason_ns = seen->time_ns;
 	watch->has_dead_handle |= seen->kind == OBSERVE_NODE_DOWN && seen->node == declared->node;
-	if (seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 && seen->verb == VERB_INITIALIZE) {
+	if ((seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 && seen->verb == VERB_INITIALIZE) ||
+	    (seen->kind == OBSERVE_REQUEST && seen->context == program &&
+	     ((const struct request_event *)seen->data)->phase == REQUEST_JOINED)) {
 		watch->has_connected = 1;
 		watch->has_dead_handle = 0;
 	}

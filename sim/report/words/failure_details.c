@@ -10,7 +10,9 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
+#include "sim/judge/rules.h"
 #include "sim/programs/instrumented/debugger.h"
+#include "sim/report/words/instance_table.h"
 #include "sim/report/words/program_events.h"
 #include "sim/report/words/repeated_failures.h"
 #include "sim/report/words/verdicts.h"
@@ -223,7 +225,10 @@ struct failure_details failure_details(const struct run_result *result, const st
 	if (verdict->programs[0]) {
 		const struct quotation quotation = quotation_of(result, verdict);
 
-		add_detail(&details, "events", events_text(&quotation));
+		if (rule_compares_instances(verdict->rule))
+			add_detail(&details, "instances", instance_table(result, verdict, quotation.end));
+		else
+			add_detail(&details, "events", events_text(&quotation));
 		add_stack(&details, &quotation, reproduce);
 	}
 	return details;

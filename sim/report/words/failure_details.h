@@ -9,7 +9,7 @@ struct failure_detail {
 	char *text; /* may have several lines */
 };
 
-/* Those of these that the failure has: `also`; and of its programs `events`, `stack` and the command `debug`. */
+/* Those of these that the failure has: `also`; and of its programs `events` or `instances`, `stack` and the command `debug`. */
 struct failure_details {
 	struct failure_detail all[4];
 	uint32_t count;
