@@ -12,6 +12,7 @@
 #include "sim/probe/file_watch.h"
 #include "sim/probe/portable_command.h"
 #include "sim/probe/probe_files.h"
+#include "sim/programs/live_run.h"
 #include "sim/scenario/program_clients.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/writing/fmt/fmt.h"
@@ -20,6 +21,13 @@
 
 /* ---- surveys ---- */
 
+static void clear_obstacle(struct probe_obstacle *obstacle)
+{
+	free(obstacle->reason);
+	free(obstacle->details);
+	*obstacle = (struct probe_obstacle){0};
+}
+
 /* Frees the obstacle's texts, and returns false. */
 static bool refuse(const struct client_probe *probe, struct collection *collection, struct probe_obstacle obstacle)
 {
@@ -27,34 +35,59 @@ static bool refuse(const struct client_probe *probe, struct collection *collecti
 			 obstacle.reason);
 	if (obstacle.details)
 		collection_error_details(collection, obstacle.details);
-	free(obstacle.reason);
-	free(obstacle.details);
+	clear_obstacle(&obstacle);
 	return false;
 }
 
-static bool run_survey(struct client_probe *probe, enum survey_moment moment, const struct run_options *options,
-		       struct collection *collection)
+/* Frees `written`. Returns NULL, or why there is no scenario in `set`; the caller frees that. */
+static char *parse_survey(const struct client_probe *probe, struct client_scenarios written, struct scenario_set *set)
 {
-	struct client_scenarios written = client_scenarios_survey(&probe->client, &probe->survey, moment);
-	char error[ERROR_BYTES], *path = probe_file_path(probe->directory, written.list->name);
-	struct probe_obstacle obstacle = {0};
-	struct scenario_set set;
+	char error[ERROR_BYTES], *reason = NULL;
 
-	if (written.problem) {
-		obstacle.reason = text_format("a scenario cannot describe %s of %s", written.problem, probe->conf);
-	} else if (scenario_parse(written.list->text, strlen(written.list->text), path, &set, error, sizeof error)) {
-		obstacle.reason = text_copy(message_without_position(error, path));
-	} else {
-		referenced_files_add(set.scenarios);
-		if (moment == MOMENT_START)
-			obstacle = client_survey_run(set.scenarios, options, probe->is_verbose, &probe->survey);
-		else
-			client_survey_moment(set.scenarios, options, moment, &probe->survey);
+	if (written.problem)
+		reason = text_format("a scenario cannot describe %s of %s", written.problem, probe->conf);
+	else if (scenario_parse(written.list->text, strlen(written.list->text), probe->survey_path, set, error,
+				sizeof error))
+		reason = text_copy(message_without_position(error, probe->survey_path));
+	else
+		referenced_files_add(set->scenarios);
+	client_scenarios_free(&written);
+	return reason;
+}
+
+static struct probe_obstacle survey_moment(struct client_probe *probe, enum survey_moment moment,
+					   const struct run_options *options)
+{
+	struct scenario_set set;
+	struct probe_obstacle obstacle = {
+		parse_survey(probe, client_scenarios_survey(&probe->client, &probe->survey, moment), &set), NULL};
+
+	if (obstacle.reason)
+		return obstacle;
+	probe->client.has_interception = live_will_intercept(set.scenarios, options->program_settings);
+	if (moment == MOMENT_START)
+		obstacle = client_survey_run(set.scenarios, options, probe->is_verbose, &probe->survey);
+	else
+		client_survey_moment(set.scenarios, options, moment, &probe->survey);
+	scenario_free(&set);
+	return obstacle;
+}
+
+static void survey_cluster(struct client_probe *probe, enum cluster_size size, const struct run_options *options)
+{
+	struct cluster_survey *survey = &probe->survey.cluster;
+
+	for (enum cluster_phase phase = 0; phase < CLUSTER_PHASE_COUNT && !survey->obstacle && !survey->is_broken;
+	     phase++) {
+		struct scenario_set set;
+
+		survey->obstacle = parse_survey(
+			probe, cluster_scenarios_survey(&probe->client, &probe->survey, size, phase), &set);
+		if (survey->obstacle)
+			return;
+		cluster_survey_run(set.scenarios, options, size, phase, survey);
 		scenario_free(&set);
 	}
-	free(path);
-	client_scenarios_free(&written);
-	return !obstacle.reason || refuse(probe, collection, obstacle);
 }
 
 static bool has_program_named(const struct scenario *scenario, const char *name)
@@ -102,27 +135,86 @@ static struct file_watch *watch_shared_directories(const struct client_probe *pr
 	return watch;
 }
 
+/* Keeps the survey of the first node, unless the program takes its role on the last. */
+static void try_last_node(struct client_probe *probe, const struct run_options *options,
+			  struct probe_obstacle *obstacle)
+{
+	struct client_survey *first = memcpy(allocate(1, sizeof *first), &probe->survey, sizeof *first);
+	struct probe_obstacle on_last;
+
+	probe->client.leads_on_last = true;
+	on_last = survey_moment(probe, MOMENT_START, options);
+	probe->client.leads_on_last = !on_last.reason;
+	if (on_last.reason)
+		probe->survey = *first;
+	clear_obstacle(on_last.reason ? &on_last : obstacle);
+	free(first);
+}
+
+static struct probe_obstacle survey_start(struct client_probe *probe, const struct run_options *options)
+{
+	struct probe_obstacle obstacle;
+
+	name_program(probe, "");
+	obstacle = survey_moment(probe, MOMENT_START, options);
+	if (!obstacle.reason && probe->survey.is_tool) {
+		probe->client.is_repeated = true;
+		portable_command_repeat(&probe->client.program);
+		obstacle = survey_moment(probe, MOMENT_START, options);
+	}
+	if (probe->survey.lacks_role && !probed_cluster_has_programs(probe->client.cluster))
+		try_last_node(probe, options, &obstacle);
+	name_program(probe, probe->survey.name);
+	return obstacle;
+}
+
+static bool wants_cluster(const struct client_probe *probe)
+{
+	return probe->client.holders || probe->client.agree ||
+	       (probe->survey.joins_group && !probe->client.is_repeated);
+}
+
+static struct probe_obstacle survey_rest(struct client_probe *probe, const struct run_options *options)
+{
+	/* A tool knows no other moment than its start. */
+	const enum survey_moment end = probe->client.is_repeated ? MOMENT_LEAVE
+				       : probe->client.active    ? MOMENT_COUNT
+								 : MOMENT_REGAIN;
+	const struct client_survey *survey = &probe->survey;
+	struct probe_obstacle obstacle = {0};
+
+	for (enum survey_moment moment = MOMENT_START + 1; moment < end && !obstacle.reason && !survey->has_runaway;
+	     moment++)
+		obstacle = survey_moment(probe, moment, options);
+	if (obstacle.reason || survey->has_runaway || !wants_cluster(probe))
+		return obstacle;
+	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
+	if (probe->client.has_default_cluster)
+		survey_cluster(probe, CLUSTER_OF_FIVE, options);
+	return obstacle;
+}
+
 static bool run_surveys(struct client_probe *probe, const struct run_options *options, struct collection *collection)
 {
 	const struct client_survey *survey = &probe->survey;
 	struct file_watch *watch = watch_shared_directories(probe);
-	bool is_possible;
+	struct probe_obstacle first = survey_start(probe, options), later = {0};
 
-	name_program(probe, "");
-	is_possible = run_survey(probe, MOMENT_START, options, collection);
-	if (is_possible && survey->is_tool) {
-		probe->client.is_repeated = true;
-		portable_command_repeat(&probe->client.program);
-		is_possible = run_survey(probe, MOMENT_START, options, collection);
-	}
-	name_program(probe, survey->name);
-	/* A tool knows no other moment than its start. */
-	for (enum survey_moment moment = MOMENT_START + 1;
-	     moment < (probe->client.is_repeated ? MOMENT_LEAVE : MOMENT_COUNT); moment++)
-		if (is_possible && !survey->is_broken && !survey->has_runaway)
-			is_possible = run_survey(probe, moment, options, collection);
+	if (!survey->is_broken && (!first.reason || (survey->lacks_role && wants_cluster(probe))))
+		later = survey_rest(probe, options);
 	probe->uses_shared_files = file_watch_close(watch);
-	return is_possible;
+	if (later.reason || survey->cluster.has_holder || survey->cluster.is_broken || survey->cluster.obstacle) {
+		clear_obstacle(&first);
+		first = later;
+	} else if (survey->lacks_role && !survey->cluster.has_run) {
+		char *alone = first.reason;
+
+		first.reason = text_format(
+			"%s. If it waits for its peers, or one of them holds the role, pass --holders one or all",
+			alone);
+		free(alone);
+	}
+	return !first.reason || refuse(probe, collection, first);
 }
 
 /* ---- from texts to runs ---- */
@@ -133,6 +225,8 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 {
 	const char *const given[][2] = {{" --active ", probe->client.active},
 					{" --inactive ", probe->client.inactive},
+					{" --holders ", holders_name(probe->client.holders)},
+					{" --agree ", probe->client.agree},
 					{" --grace ", probe->grace},
 					{" --only ", name},
 					{" ", probe->conf}};
@@ -140,6 +234,8 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	FILE *to = text_open(&text);
 
 	put_votesim(to, options->strict ? "probe -v --strict" : "probe -v");
+	if (probe->client.program.checks_exits)
+		fputs(" --check-exits", to);
 	known_ids_print(options->known, to);
 	for (size_t i = 0; i < sizeof given / sizeof *given; i++)
 		if (given[i][1]) {
@@ -202,12 +298,18 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 		if (is_selected)
 			add_run(probe, options, each, collection);
 	}
+	if (!collection->run_count && probe->survey.cluster.obstacle && strstr(probe->only, "cluster"))
+		return refuse(probe, collection,
+			      (struct probe_obstacle){text_format("it cannot run as several instances: %s",
+								  probe->survey.cluster.obstacle),
+						      NULL});
 	return true;
 }
 
 bool client_probe_collect(struct client_probe *probe, const struct run_options *options,
 			  struct collection *collection)
 {
+	probe->survey_path = probe_file_path(probe->directory, PROBE_PREFIX "survey");
 	return run_surveys(probe, options, collection) && add_runs(probe, options, collection);
 }
 
@@ -222,6 +324,11 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 
 const char *client_probe_missing_evidence(const struct client_probe *probe)
 {
+	const char *of_cluster = cluster_evidence_missing(&probe->evidence.cluster, &probe->client,
+							  &probe->survey.cluster, probe->only != NULL);
+
+	if (of_cluster)
+		return of_cluster;
 	return probe->client.active && !probe->evidence.losses && !probe->only
 		       ? "the role of --active was never tested"
 		       : NULL;
@@ -239,6 +346,8 @@ void client_probe_print(struct client_probe *probe, struct verdicts *verdicts)
 void client_probe_free(struct client_probe *probe)
 {
 	free(probe->client.conf_path);
+	free(probe->survey_path);
+	free(probe->survey.cluster.obstacle);
 	free(probe->findings.list);
 	client_scenarios_free(&probe->scenarios);
 	portable_command_free(&probe->client.program);

@@ -14,6 +14,7 @@ struct client_probe {
 	struct probed_client client;
 
 	char name[PROBED_NAME_BYTES + 16];
+	char *survey_path;
 	struct client_survey survey;
 	bool uses_shared_files;
 	struct client_scenarios scenarios;

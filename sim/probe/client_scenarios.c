@@ -23,7 +23,12 @@
 #define FOLLOW                                                                                                     \
 	STARTUP "stop: $peer; wait: $resume; start: $peer; wait: 5s; stop: $peer; wait: $resume; crash: $voters; " \
 		"wait: $grace"
-#define LARGE_IDS "{nodes: [167772161, 2886729729, 3232235777]}" /* as corosync derives them from IPv4 addresses */
+#define FOUR_TIMES(steps) steps "wait: $grace; " steps "wait: $grace; " steps "wait: $grace; " steps "wait: $grace; "
+#define EIGHT_IDS(prefix) \
+	prefix "1, " prefix "2, " prefix "3, " prefix "4, " prefix "5, " prefix "6, " prefix "7, " prefix "8, "
+#define MANY_LARGE_IDS                                                                                          \
+	"{nodes: [" EIGHT_IDS("323223578") EIGHT_IDS("323223579") EIGHT_IDS("323223580") EIGHT_IDS("323223581") \
+		EIGHT_IDS("323223582") EIGHT_IDS("323223583") EIGHT_IDS("323223584") EIGHT_IDS("323223585") "]}"
 
 /* ---- situations ---- */
 
@@ -61,24 +66,28 @@ static const struct situation situations[] = {
 	{"reload-takes-quorum", "A reload adds so many nodes that quorum is lost without a change of membership.",
 	 STARTUP "reload: {nodes: 7}; wait: $grace", .flags = NEEDS_DEFAULT_CLUSTER},
 	{"last-node", "The program runs on the last node. The lowest leaves and returns, and then quorum is lost.",
-	 FOLLOW, .flags = ON_LAST_NODE | MAY_CUT_LONG},
+	 FOLLOW, .flags = AS_FOLLOWER | IF_FIRST_LEADS | MAY_CUT_LONG},
 	{"last-node-first", "The program runs on the last node, which starts before the others.",
-	 STARTUP_ALONE "start: $others; wait: $grace", .flags = ON_LAST_NODE},
+	 STARTUP_ALONE "start: $others; wait: $grace", .flags = AS_FOLLOWER | IF_FIRST_LEADS},
+	{"lowest-node", "The program runs on the lowest node. The last leaves and returns, and then quorum is lost.",
+	 FOLLOW, .flags = AS_FOLLOWER | IF_LAST_LEADS | MAY_CUT_LONG},
 	{"large-ids", "The nodes have large ids.", STARTUP FINAL_CHANGE, NEEDS_DEFAULT_CLUSTER, LARGE_IDS},
 	{"large-ids-last-node", "The nodes have large ids, and the program runs on the last.", FOLLOW,
-	 NEEDS_DEFAULT_CLUSTER | ON_LAST_NODE, LARGE_IDS},
-	{"64-nodes", "The cluster has 64 nodes.", JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace",
-	 NEEDS_DEFAULT_CLUSTER, "{nodes: 64}"},
+	 NEEDS_DEFAULT_CLUSTER | AS_FOLLOWER | IF_FIRST_LEADS, LARGE_IDS},
+	{"64-nodes", "The cluster has 64 nodes with large ids.",
+	 JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace", NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
+	{"quorum-device", "The cluster has a quorum device.", STARTUP FINAL_CHANGE "; crash: $voters; wait: $grace",
+	 NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE},
+	/* A pause that doubles without a limit may happen to end soon after one of them, but not after both. */
+	{"long-outages", "corosync is away for many grace periods, twice.",
+	 STARTUP "stop: $own; wait: $outage; start: $own; wait: $grace; stop: $own; wait: $shorter; start: $own; "
+		 "wait: $grace",
+	 .flags = MAY_CUT_LONG},
+	{"repeated-changes", "Another node leaves and joins again and again.",
+	 STARTUP FOUR_TIMES("stop: $peer; wait: 1s; start: $peer; ") "stop: $peer; wait: 1s", .flags = 0},
+	{"repeated-losses", "Quorum is lost and gained again and again.",
+	 STARTUP FOUR_TIMES("stop: $others; wait: $resume; start: $others; ") "stop: $others; wait: 1s", .flags = 0},
 };
-
-/* A scenario's other programs have their nodes, and the probed one may depend on them, or conflict with them. */
-static bool applies(const struct probed_client *client, const struct situation *situation)
-{
-	for (uint32_t i = 0; i < client->cluster->program_count && situation->flags & ON_LAST_NODE; i++)
-		if (client->cluster->programs[i].boots)
-			return false;
-	return client->has_default_cluster || !(situation->flags & NEEDS_DEFAULT_CLUSTER);
-}
 
 /* Frees the three texts. */
 static void add_derived(struct client_writer *writer, char *name, char *description, char *steps, uint32_t flags)
@@ -115,6 +124,8 @@ static const struct moment {
 	[MOMENT_RECONNECT_ALONE] = {"at-reconnect-alone", "when it reconnects without quorum",
 				    STARTUP "stop: $own; stop: $others; ", "start: $own", JOIN("$others"), false,
 				    false},
+	[MOMENT_REGAIN] = {"after-regain", "after quorum has returned", STARTUP "stop: $voters; wait: $resume; ",
+			   JOIN("$voters"), LOSE, true, false},
 };
 
 /* "library: cmap, nth: 3", in the `round`th attempt of a program that starts over. A call's name survives more changes. */
@@ -163,6 +174,41 @@ static void add_gaps(struct client_writer *writer, uint32_t nth)
 			add_gap(writer, &moments[i], request, false);
 			if (moments[i].restarts)
 				add_gap(writer, &moments[i], request, true);
+		}
+}
+
+/* ---- a change during the program's own timers ---- */
+
+#define TIMER_MIN_NS (10 * SCENARIO_MS)
+
+/* A delay may have stages, such as a hold-down timer and then a start script, so the change comes early and late. */
+static void add_timer_changes(struct client_writer *writer, enum survey_moment number)
+{
+	static const struct {
+		const char *name, *words, *step;
+	} changes[] = {{"loss", "Quorum is lost", "stop: $voters"}, {"stop", "corosync stops", "stop: $own"}};
+	static const struct {
+		const char *name;
+		uint32_t percent;
+	} points[] = {{"early", 10}, {"midway", 50}, {"late", 90}};
+	const struct moment_requests *seen = &writer->survey->moments[number];
+	const struct moment *moment = &moments[number];
+
+	if (!moment->has_quorum || seen->role_ns < seen->informed_ns + TIMER_MIN_NS)
+		return;
+	for (size_t i = 0; i < COUNT_OF(changes); i++)
+		for (size_t k = 0; k < COUNT_OF(points); k++) {
+			const unsigned long long ms =
+				(seen->informed_ns + (seen->role_ns - seen->informed_ns) * points[k].percent / 100) /
+				SCENARIO_MS;
+
+			add_derived(writer,
+				    text_format("%s-%s-in-delay-%s", changes[i].name, points[k].name, moment->name),
+				    text_format("%s for good while the program waits to take its role %s.",
+						changes[i].words, moment->words),
+				    text_format("%s%s; %s| after: %llums; wait: $resume; wait: $grace",
+						moment->before, moment->step, changes[i].step, ms),
+				    0);
 		}
 }
 
@@ -277,11 +323,16 @@ static void add_injections(struct client_writer *writer, const struct injection 
 
 /* ---- errors of the other requests: to cmap, cfg and cpg, and those that only a change of quorum causes ---- */
 
+#define IN_SYNC "corosync is in a sync"
+
 static void add_request_error(struct client_writer *writer, const struct moment *moment,
 			      const struct surveyed_request *request, int error, uint32_t times)
 {
 	const struct request_event *event = &request->event;
-	const char *cause = program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
+	const char *cause =
+		error == VQ_ERR_TRY_AGAIN && request_is_flow_controlled(event)
+			? IN_SYNC
+			: program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
 	struct text_stream steps;
 
 	fputs(moment->before, text_open(&steps));
@@ -336,9 +387,30 @@ static void add_request_errors(struct client_writer *writer, enum survey_moment 
 		add_request_error(writer, &moments[moment], each, VQ_ERR_TRY_AGAIN, 1);
 		if (moment == MOMENT_START)
 			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, 5);
-		if (strcmp(each->event.function, "cpg_join") == 0) /* an event always follows */
+		if (strcmp(each->event.function, "cpg_join") == 0 &&
+		    writer->survey->reads_group) /* an event always follows */
 			add_request_error(writer, &moments[moment], &dispatch, VQ_ERR_LIBRARY, 1);
 	}
+}
+
+static void add_multicast_error(struct client_writer *writer, enum survey_moment number)
+{
+	const struct surveyed_request *first = &writer->survey->moments[number].multicast;
+	const struct moment *moment = &moments[number];
+	const unsigned long long seconds = first->after_ns / (1000 * SCENARIO_MS) + 2;
+	char nth[32] = "";
+
+	if (!first->nth_of_library)
+		return;
+	if (first->nth_of_library > 1)
+		(void)snprintf(nth, sizeof nth, "nth: %u, ", first->nth_of_library);
+	add_derived(
+		writer, text_format("cpg-mcast-joined-try-again-%s", moment->name),
+		describe_error(&(struct request_event){.function = "cpg_mcast_joined"}, VQ_ERR_TRY_AGAIN, true,
+			       moment->words, IN_SYNC),
+		text_format("%sfault: {program: $app, library: cpg, error: TRY_AGAIN, %sfor: %llus}; %s; wait: %llus",
+			    moment->before, nth, seconds, moment->step, silence_s(writer, 2 * first->after_ns, true)),
+		FAILS_MULTICASTS);
 }
 
 /* ---- entry points ---- */
@@ -364,15 +436,21 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	if (survey->is_broken)
 		return writer.scenarios;
 	for (size_t i = 1; i < COUNT_OF(situations); i++)
-		if (applies(client, &situations[i]))
+		if (situation_applies(&writer, &situations[i]))
 			situation_add(&writer, &situations[i]);
+	if (survey->cluster.has_run && !survey->cluster.obstacle)
+		cluster_scenarios_add(&writer);
+	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
+		add_timer_changes(&writer, moment);
 	add_gaps(&writer, 1);
 	for (size_t i = 0; i < COUNT_OF(injections); i++)
 		if (injections[i].is_about_role ? client->active != NULL
 						: !client->is_repeated || injections[i].phase == SURVEY_STARTUP)
 			add_injections(&writer, &injections[i]);
-	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
+	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++) {
 		add_request_errors(&writer, moment);
+		add_multicast_error(&writer, moment);
+	}
 	for (uint32_t nth = 2; nth <= REQUESTS_OF_A_KIND; nth++)
 		add_gaps(&writer, nth);
 	return writer.scenarios;

@@ -12,8 +12,11 @@ struct probed_client {
 	char *conf_path; /* of its corosync.conf, of which a program may read any key; NULL: it has none */
 	struct scenario_program program;
 	const char *active, *inactive; /* for `needs_quorum`; NULL: not given */
-	bool has_default_cluster;
-	bool is_repeated; /* the command is a loop around a tool */
+	enum role_holders holders;
+	const char *agree; /* NULL: not given */
+	bool has_default_cluster, has_interception;
+	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
+	bool is_repeated;   /* the command is a loop around a tool */
 };
 
 struct client_scenarios {
@@ -22,18 +25,24 @@ struct client_scenarios {
 		struct generated_scenario generated;
 	} * list; /* owned */
 	uint32_t count;
-	uint32_t left_out;    /* beyond PROBE_RUNS_MAX */
-	char *first_left_out; /* its name; owned */
-	const char *problem;  /* what of the cluster no scenario can express; NULL: nothing */
+	uint32_t left_out;                           /* beyond PROBE_RUNS_MAX */
+	char *first_left_out;                        /* its name; owned */
+	uint32_t need_more_nodes, need_interception; /* situations of the cluster that are left out */
+	const char *problem;                         /* what of the cluster no scenario can express; NULL: nothing */
 };
 
 /* `cluster` is a valid value of that key. */
 void probed_cluster_parse(const char *cluster, struct scenario_set *set);
 /* How many nodes the cluster has at its start. Two are needed. */
 uint32_t probed_node_count(const struct scenario *cluster);
+/* With `boot`. They have their nodes, and the probed one may depend on them, or conflict with them. */
+bool probed_cluster_has_programs(const struct scenario *cluster);
 /* The one that surveys this moment. For all but the first, `survey` must have the first. */
 struct client_scenarios client_scenarios_survey(const struct probed_client *client,
 						const struct client_survey *survey, enum survey_moment moment);
+struct client_scenarios cluster_scenarios_survey(const struct probed_client *client,
+						 const struct client_survey *survey, enum cluster_size size,
+						 enum cluster_phase phase);
 /* All that apply to the program, the simplest and most telling first. */
 struct client_scenarios client_scenarios_write(const struct probed_client *client,
 					       const struct client_survey *survey);

@@ -16,6 +16,7 @@ struct surveyor {
 	uint32_t moment_step;
 	uint32_t request_counts[PROGRAM_LIBRARY_COUNT];
 	uint64_t moment_ns, step_ns;
+	bool is_informed, has_multicast;
 	bool is_over; /* the last step has ended */
 	/* Only in the first survey. */
 	struct survey_symptoms symptoms;
@@ -44,6 +45,57 @@ static void note_request(struct surveyor *surveyor, const struct request_event *
 	requests->list[requests->count++] = added;
 }
 
+static void note_group_use(struct surveyor *surveyor, const struct request_event *request)
+{
+	struct client_survey *survey = surveyor->survey;
+
+	if (request->phase == REQUEST_JOINED || request->call == VERB_INITIALIZE)
+		surveyor->has_multicast = false;
+	surveyor->has_multicast |= request->phase == REQUEST_MULTICAST;
+	survey->joins_group |= request->phase == REQUEST_JOINED;
+	survey->reads_group |= request->phase == REQUEST_READ;
+	survey->queries_group |= surveyor->has_multicast && request->phase == REQUEST_SENT &&
+				 !request_is_flow_controlled(request) &&
+				 strcmp(request->function, "cpg_finalize") != 0;
+}
+
+static void note_moment_request(struct surveyor *surveyor, const struct request_event *request, uint64_t now_ns)
+{
+	struct surveyed_request *multicast = &surveyor->survey->moments[surveyor->moment].multicast;
+
+	if (request->phase == REQUEST_SENT)
+		note_request(surveyor, request, now_ns);
+	if (request->phase == REQUEST_MULTICAST && !multicast->nth_of_library)
+		*multicast = (struct surveyed_request){.nth_of_library = surveyor->request_counts[LIBRARY_CPG] + 1,
+						       .after_ns = now_ns - surveyor->moment_ns};
+}
+
+static bool has_quorum(const struct world_view *view, uint32_t node)
+{
+	struct vq_info info;
+
+	return view->getinfo(view->world, node, 0, &info) == VQ_OK && info.flags & VQ_INFO_QUORATE;
+}
+
+/* The delay before a role begins when the program can first have learned of quorum. */
+static void time_role(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
+{
+	struct moment_requests *moment = &surveyor->survey->moments[surveyor->moment];
+	const bool learns =
+		seen->program_plus_one == PROBED_PROGRAM + 1 &&
+		(seen->kind == OBSERVE_READ ||
+		 (seen->kind == OBSERVE_REPLY && (seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE)));
+
+	if (learns && !surveyor->is_informed && has_quorum(view, seen->node)) {
+		surveyor->is_informed = true;
+		moment->informed_ns = seen->time_ns - surveyor->moment_ns;
+	}
+	if (surveyor->is_informed && !moment->role_ns &&
+	    program_event_of(seen, PROBED_PROGRAM)->kind == PROGRAM_PRINTS &&
+	    role_change_of(&surveyor->scenario->quorum_needs->role, seen->text) == ROLE_BEGINS)
+		moment->role_ns = seen->time_ns - surveyor->moment_ns;
+}
+
 static void follow_moment(struct surveyor *surveyor, const struct observation *seen)
 {
 	const struct request_event *request = seen->data;
@@ -56,9 +108,12 @@ static void follow_moment(struct surveyor *surveyor, const struct observation *s
 	if (seen->kind == OBSERVE_STEP_END && seen->step == surveyor->moment_step &&
 	    seen->time_ns - surveyor->step_ns > *longest_ns)
 		*longest_ns = seen->time_ns - surveyor->step_ns;
-	if (seen->kind == OBSERVE_REQUEST && seen->context == PROBED_PROGRAM && request->phase == REQUEST_SENT &&
-	    seen->step - surveyor->moment_step <= 1)
-		note_request(surveyor, request, seen->time_ns);
+	if (seen->kind != OBSERVE_REQUEST || seen->context != PROBED_PROGRAM)
+		return;
+	if (request->library == LIBRARY_CPG)
+		note_group_use(surveyor, request);
+	if (seen->step - surveyor->moment_step <= 1 && surveyor->moment != MOMENT_REGAIN)
+		note_moment_request(surveyor, request, seen->time_ns);
 }
 
 /* ---- the first survey ---- */
@@ -76,7 +131,6 @@ static void note_call(struct surveyor *surveyor, const struct observation *seen,
 static void note_line(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
 {
 	struct survey_symptoms *symptoms = &surveyor->symptoms;
-	struct vq_info info;
 
 	symptoms->lines = doubled(symptoms->lines, symptoms->line_count, sizeof *symptoms->lines);
 	symptoms->lines[symptoms->line_count++] = text_copy(seen->text);
@@ -84,8 +138,7 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 	    role_change_of(&surveyor->scenario->quorum_needs->role, seen->text) != ROLE_BEGINS)
 		return;
 	symptoms->has_printed_role = true;
-	if (surveyor->is_over || view->getinfo(view->world, seen->node, 0, &info) != VQ_OK ||
-	    !(info.flags & VQ_INFO_QUORATE))
+	if (surveyor->is_over || !has_quorum(view, seen->node))
 		return;
 	surveyor->claimed_ns = seen->time_ns;
 	surveyor->survey->takes_role_at_start = surveyor->phase == SURVEY_STARTUP;
@@ -99,7 +152,11 @@ static void note_life(void *ctx, const struct judge *judge)
 	const struct program_event *event = program_event_of(judge->seen, PROBED_PROGRAM);
 	const struct instance_record *record = instance_record(judge, PROBED_PROGRAM);
 
-	if (surveyor->moment != MOMENT_START || programs_are_ending(judge))
+	if (programs_are_ending(judge))
+		return;
+	if (surveyor->moment == MOMENT_START_ALONE || surveyor->moment == MOMENT_LOSS)
+		surveyor->survey->exits_without_quorum |= (record->changes & LIFE_ENDS) != 0;
+	if (surveyor->moment != MOMENT_START)
 		return;
 	if (event->kind == PROGRAM_CONNECTS && !*surveyor->survey->name)
 		(void)snprintf(surveyor->survey->name, sizeof surveyor->survey->name, "%s", event->name);
@@ -125,6 +182,9 @@ static void follow_phases(struct surveyor *surveyor, const struct world_view *vi
 		surveyor->phase_ns = seen->time_ns;
 	if (is_own_call && (seen->kind == OBSERVE_CALL || seen->kind == OBSERVE_QUEUED))
 		note_call(surveyor, seen, seen->kind == OBSERVE_CALL ? seen->verb : VERB_DISPATCH);
+	if (seen->kind == OBSERVE_REQUEST && seen->context == PROBED_PROGRAM && surveyor->phase == SURVEY_STARTUP &&
+	    !surveyor->survey->joins_group && ((const struct request_event *)seen->data)->phase == REQUEST_JOINED)
+		surveyor->survey->busy_ns[SURVEY_STARTUP] = seen->time_ns - surveyor->phase_ns;
 	surveyor->symptoms.was_denied |= seen->kind == OBSERVE_LOG && strstr(seen->text, LOG_DENIED_TEXT);
 }
 
@@ -142,6 +202,8 @@ static void observe_survey(void *ctx, const struct world_view *view, const struc
 	if (surveyor->moment == MOMENT_START)
 		follow_phases(surveyor, view, seen);
 	follow_moment(surveyor, seen);
+	if (surveyor->scenario->quorum_need_count && seen->step - surveyor->moment_step <= 1)
+		time_role(surveyor, view, seen);
 	surveyor->is_over = seen->kind == OBSERVE_STEP_END && seen->step + 1 == surveyor->scenario->step_count;
 }
 
@@ -193,14 +255,20 @@ bool run_has_runaway(const struct run_result *result)
 	return false;
 }
 
-static void run_surveyed(const struct scenario *scenario, const struct run_options *options,
-			 const struct surveyor *start, struct run_result *result)
+void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
+			const struct watcher *watcher, const void *settings, struct run_result *result)
 {
 	struct run_options watched = {
 		.programs = options->programs, .program_settings = options->program_settings, .stop = options->stop};
 
-	run_watch(&watched, &survey_watcher, start);
+	run_watch(&watched, watcher, settings);
 	run_scenario(scenario, &watched, result);
+}
+
+static void run_surveyed(const struct scenario *scenario, const struct run_options *options,
+			 const struct surveyor *start, struct run_result *result)
+{
+	survey_run_watched(scenario, options, &survey_watcher, start, result);
 	start->survey->has_runaway |= run_has_runaway(result);
 }
 
@@ -218,11 +286,10 @@ struct probe_obstacle client_survey_run(const struct scenario *scenario, const s
 		obstacle.reason = text_copy(result.stuck);
 	} else {
 		const struct surveyor *surveyor = run_left(&result, &survey_watcher);
-		const uint64_t *calls = survey->calls[SURVEY_STARTUP];
 
 		survey->is_tool = surveyor->symptoms.has_ended && !surveyor->symptoms.status && !survey->is_broken &&
 				  !surveyor->symptoms.was_denied && !surveyor->symptoms.has_detached &&
-				  (calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]);
+				  survey_has_client(survey);
 		obstacle = probe_obstacle_find(survey, &surveyor->symptoms, &result, is_verbose);
 	}
 	run_result_free(&result);

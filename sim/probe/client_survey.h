@@ -2,6 +2,7 @@
 #ifndef SIM_PROBE_CLIENT_SURVEY_H
 #define SIM_PROBE_CLIENT_SURVEY_H
 
+#include "sim/probe/cluster_survey.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/run.h"
 #include "sim/world/request_event.h"
@@ -23,6 +24,7 @@ enum survey_moment {
 	MOMENT_GAIN,
 	MOMENT_RECONNECT,
 	MOMENT_RECONNECT_ALONE,
+	MOMENT_REGAIN, /* only for the delay before the role */
 	MOMENT_COUNT
 };
 
@@ -35,6 +37,9 @@ struct surveyed_request {
 struct moment_requests {
 	uint32_t count;
 	struct surveyed_request list[MOMENT_REQUESTS_MAX];
+	struct surveyed_request multicast; /* the first, numbered like a request; nth_of_library 0: none */
+	/* Since the moment's step began: when it first learned of quorum, and when it took the role; 0: it did not. */
+	uint64_t informed_ns, role_ns;
 };
 
 struct client_survey {
@@ -45,11 +50,22 @@ struct client_survey {
 	struct moment_requests moments[MOMENT_COUNT];
 	struct vq_info info;          /* of its node, when all nodes run */
 	char name[PROBED_NAME_BYTES]; /* of the executable that connected */
+	struct cluster_survey cluster;
 	bool takes_role_at_start;
-	bool is_broken;   /* it has crashed or looped before anything failed */
-	bool is_tool;     /* it has connected, and exited with 0 before anything happened */
-	bool has_runaway; /* a run took seconds, because it looped without system calls */
+	bool lacks_role; /* nothing else is wrong, but a lone instance has not printed the line of its role */
+	bool exits_without_quorum;
+	bool joins_group, reads_group;
+	bool queries_group; /* after a multicast, by a request that corosync never refuses */
+	bool is_broken;     /* it has crashed or looped before anything failed */
+	bool is_tool;       /* it has connected, and exited with 0 before anything happened */
+	bool has_runaway;   /* a run took seconds, because it looped without system calls */
 };
+
+static inline bool survey_has_client(const struct client_survey *survey)
+{
+	return survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] || survey->calls[SURVEY_STARTUP][LIBRARY_QUORUM] ||
+	       survey->joins_group;
+}
 
 /* What explains why a program cannot be probed. */
 struct survey_symptoms {
@@ -71,10 +87,14 @@ struct probe_obstacle client_survey_run(const struct scenario *scenario, const s
 /* Adds the requests of the scenario's last two steps. */
 void client_survey_moment(const struct scenario *scenario, const struct run_options *options,
 			  enum survey_moment moment, struct client_survey *survey);
+/* With none of the reports and policies of `options`. */
+void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
+			const struct watcher *watcher, const void *settings, struct run_result *result);
 bool run_has_runaway(const struct run_result *result);
 
 /* ---- probe_obstacles.c ---- */
-struct probe_obstacle probe_obstacle_find(const struct client_survey *survey, const struct survey_symptoms *symptoms,
+/* Also sets `lacks_role`. */
+struct probe_obstacle probe_obstacle_find(struct client_survey *survey, const struct survey_symptoms *symptoms,
 					  const struct run_result *result, bool is_verbose);
 
 #endif

@@ -6,6 +6,9 @@
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
 {
 	evidence->runs++;
+	cluster_evidence_add(&evidence->cluster, result);
+	evidence->runs_giving_up += result->clients.has_given_up;
+	evidence->runs_exiting_zero += result->clients.has_exited_zero;
 	evidence->runs_with_exit += result->clients.exits > 0;
 	evidence->losses += result->clients.losses;
 	evidence->has_lost_quorum |= result->clients.quorum_losses > 0;
@@ -38,6 +41,22 @@ static void print_role(FILE *to, const struct probe_evidence *evidence)
 		fprintf(to, "gave the role up within %llu.%03llu s\n", ms / 1000, ms % 1000);
 }
 
+static void print_exits(FILE *to, const char *how, uint32_t runs)
+{
+	if (runs)
+		fprintf(to, "  it exited %s in %u run%s; --check-exits makes that a finding\n", how, runs,
+			runs == 1 ? "" : "s");
+}
+
+static void print_ignored(FILE *to, const struct scenario *scenario)
+{
+#define PRINT_PROPERTY(name, count, ...) \
+	if (count)                       \
+		fputs("  not checked: the scenario's '" #name "'; probe ignores its properties and steps\n", to);
+	SCENARIO_CHECKS(SKIP_ROW, PRINT_PROPERTY)
+#undef PRINT_PROPERTY
+}
+
 static void print_unstarted(FILE *to, const struct scenario *cluster)
 {
 	for (uint32_t i = 0; i < cluster->program_count; i++) {
@@ -61,13 +80,24 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 	else
 		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
 			evidence->runs == 1 ? "" : "s");
+	if (!client->program.checks_exits && !client->is_repeated) {
+		print_exits(to, "after a single CS_ERR_TRY_AGAIN", evidence->runs_giving_up);
+		print_exits(to, "with status 0 after an error", evidence->runs_exiting_zero);
+	}
 	if (client->active)
 		print_role(to, evidence);
 	else
 		fputs("  not checked: what it does with a callback; --active and --inactive name the lines that show "
 		      "it\n",
 		      to);
+	if (client->leads_on_last)
+		fputs("  a lone instance ran on the last node, because it does not take the role on the first\n", to);
+	if (survey->lacks_role)
+		fputs("  not checked: whether it resumes after an error; a lone instance does not take the role\n",
+		      to);
+	cluster_evidence_print(to, &evidence->cluster, client, &survey->cluster, scenarios);
 	print_unstarted(to, client->cluster);
+	print_ignored(to, client->cluster);
 	if (survey->is_broken)
 		fputs("  no other situation and no error was tried, because it crashes or loops when nothing has "
 		      "failed\n",

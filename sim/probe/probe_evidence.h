@@ -2,10 +2,12 @@
 #ifndef SIM_PROBE_PROBE_EVIDENCE_H
 #define SIM_PROBE_PROBE_EVIDENCE_H
 
-#include "sim/probe/client_scenarios.h"
+#include "sim/probe/cluster_evidence.h"
 
 struct probe_evidence {
 	uint32_t runs, runs_with_exit;
+	uint32_t runs_giving_up, runs_exiting_zero;
+	struct cluster_evidence cluster;
 	uint32_t losses;
 	uint64_t slowest_release_ns;
 	bool has_lost_quorum, has_kept_role, has_runaway;

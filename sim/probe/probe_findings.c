@@ -23,7 +23,7 @@ struct probe_finding {
 
 static bool is_client_rule(const struct verdict *verdict)
 {
-	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_NO_RESUME;
+	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_DISAGREE;
 }
 
 /* What a program does wrong when nothing has failed, it also does wrong after each failure. */
@@ -67,9 +67,9 @@ static bool is_better_example(const struct scenario *scenario, const struct verd
 /* A program that has crashed uses no fault, and one that is deaf does not resume. */
 static bool is_consequence(const struct run_result *result, const struct verdict *verdict)
 {
-	if (verdict->rule != RULE_NO_RESUME && verdict->warning != WARNING_CANNOT_FAIL &&
-	    verdict->warning != WARNING_UNUSED_FAULT && verdict->expectation != EXPECTED_OUTPUT &&
-	    verdict->expectation != EXPECTED_DELAYED)
+	if (verdict->rule != RULE_NO_RESUME && !rule_compares_instances(verdict->rule) &&
+	    verdict->warning != WARNING_CANNOT_FAIL && verdict->warning != WARNING_UNUSED_FAULT &&
+	    verdict->expectation != EXPECTED_OUTPUT && verdict->expectation != EXPECTED_DELAYED)
 		return false;
 	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
 		if (((each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_UNREAD) ||

@@ -51,8 +51,8 @@ static char *explain_unconnected(const struct client_survey *survey, const struc
 	if (result->stuck)
 		return text_copy(result->stuck);
 	if (uses_other_services)
-		return text_copy(
-			"it uses other services of corosync, but never connected to libvotequorum or libquorum");
+		return text_copy("it uses other services of corosync, but never connected to libvotequorum or "
+				 "libquorum, and joined no process group");
 	duration_text(program->grace_ns, grace);
 	return text_format("it did not connect to corosync within %s. It may wait for input or another daemon, or be "
 			   "linked with libvotesim instead of corosync's libraries; if it is slow, raise --grace",
@@ -75,10 +75,9 @@ static char *explain_missing_role(const struct survey_symptoms *symptoms, const 
 }
 
 /* NULL: there is none. */
-static char *find_reason(const struct client_survey *survey, const struct survey_symptoms *symptoms,
+static char *find_reason(struct client_survey *survey, const struct survey_symptoms *symptoms,
 			 const struct run_result *result)
 {
-	const uint64_t *calls = survey->calls[SURVEY_STARTUP];
 	const struct verdict *failure = first_failure(result);
 
 	if (failure && failure->expectation == EXPECTED_PROGRAM_START && failure->step == 0)
@@ -87,14 +86,14 @@ static char *find_reason(const struct client_survey *survey, const struct survey
 	if (symptoms->has_ended && symptoms->was_denied)
 		return text_copy("corosync refused it with CS_ERR_ACCESS, because it does not run as root. Name its "
 				 "user under 'uidgid', in a corosync.conf or scenario before --");
-	if (!(calls[LIBRARY_VOTEQUORUM] | calls[LIBRARY_QUORUM]) &&
-	    !survey->has_runaway) /* that keeps its other threads from running */
+	if (!survey_has_client(survey) && !survey->has_runaway) /* that keeps its other threads from running */
 		return explain_unconnected(survey, symptoms, result);
 	if (survey->is_broken || survey->is_tool || result->stuck)
 		return NULL;
 	if (symptoms->has_ended)
 		return text_format("it exited with status %u before anything happened. " WHAT_IT_LACKS,
 				   symptoms->status);
+	survey->lacks_role = result->scenario->quorum_need_count && !symptoms->has_printed_role && !symptoms->is_mute;
 	if (result->scenario->quorum_need_count && !symptoms->has_acted)
 		return explain_missing_role(symptoms, result->scenario->quorum_needs->role.from.texts[0]);
 	return NULL;
@@ -138,7 +137,7 @@ static char *list_details(const struct survey_symptoms *symptoms, const struct r
 	return text_close(&text);
 }
 
-struct probe_obstacle probe_obstacle_find(const struct client_survey *survey, const struct survey_symptoms *symptoms,
+struct probe_obstacle probe_obstacle_find(struct client_survey *survey, const struct survey_symptoms *symptoms,
 					  const struct run_result *result, bool is_verbose)
 {
 	char *reason = find_reason(survey, symptoms, result);

@@ -9,13 +9,16 @@
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define TAGS_MAX 10u
+#define TAGS_MAX 16u
 
 struct template_values {
 	const struct probed_client *client;
 	const struct client_survey *survey;
 	const struct scenario *cluster;
-	uint32_t own, peer; /* indexes: the first node and the last, in either order */
+	uint32_t own,
+		peer; /* indexes: the first node and the last, in either order; or the holder and its successor */
+	uint32_t other, spare;           /* two further ones, if it runs on all */
+	const struct cluster_cast *cast; /* NULL: it runs on one node */
 	bool awaits_role;
 };
 
@@ -31,6 +34,14 @@ uint32_t probed_node_count(const struct scenario *cluster)
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		count += is_initial(&cluster->nodes[i]);
 	return count;
+}
+
+bool probed_cluster_has_programs(const struct scenario *cluster)
+{
+	for (uint32_t i = 0; i < cluster->program_count; i++)
+		if (cluster->programs[i].boots)
+			return true;
+	return false;
 }
 
 /* ---- steps ---- */
@@ -49,15 +60,44 @@ static void write_other_nodes(FILE *to, const struct template_values *values, bo
 	fputs(includes_server && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
 }
 
+static void write_nodes_apart(FILE *to, const struct scenario *cluster)
+{
+	const char *before = "[";
+
+	for (uint32_t i = 0; i < cluster->node_count; i++)
+		if (is_initial(&cluster->nodes[i])) {
+			fprintf(to, "%s[%u]", before, cluster->nodes[i].nodeid);
+			before = ", ";
+		}
+	fputc(']', to);
+}
+
+static bool is_device(const struct client_survey *survey)
+{
+	return survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] >> VERB_QDEVICE_REGISTER & 1;
+}
+
+/* Late in a hand-over that takes this long, when each instance has noticed its cause. */
+static uint64_t during_ms(uint64_t duration_ns)
+{
+	return duration_ns < 10 * SCENARIO_MS ? 1000 : duration_ns * 3 / 4 / SCENARIO_MS;
+}
+
+static uint64_t soon_s(const struct cluster_cast *cast)
+{
+	return (cast->startup_ns > cast->takeover_ns ? cast->startup_ns : cast->takeover_ns) / SECOND_NS + 12;
+}
+
 /* The step that causes a request, and the change, must both fit into it. Each waits for a device that is delayed. */
 static uint64_t delay_s(const struct template_values *values)
 {
-	const bool is_device = values->survey->calls[SURVEY_STARTUP][LIBRARY_VOTEQUORUM] >> VERB_QDEVICE_REGISTER & 1;
 	const struct vq_config *config = scenario_conf(values->cluster, values->own, 0).config;
 	const uint64_t sync_ms = config->given & VQ_KEY_DEVICE_SYNC_TIMEOUT ? config->device_sync_timeout_ms
 									    : VQ_DEVICE_SYNC_TIMEOUT_MS;
 
-	return 2 + (3 * values->survey->longest_change_ns + (is_device ? 2 * sync_ms * SCENARIO_MS : 0)) / SECOND_NS;
+	return 2 +
+	       (3 * values->survey->longest_change_ns + (is_device(values->survey) ? 2 * sync_ms * SCENARIO_MS : 0)) /
+		       SECOND_NS;
 }
 
 /* False: the variable is no number. */
@@ -66,6 +106,7 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 	const struct client_survey *survey = values->survey;
 	const uint64_t period = (values->client->program.grace_ns + SECOND_NS - 1) / SECOND_NS;
 	const uint64_t delay = delay_s(values);
+	const struct cluster_cast *cast = values->cast ? values->cast : survey->cluster.casts;
 	const struct {
 		const char *name;
 		uint64_t value;
@@ -82,6 +123,16 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"resume", survey->role_ns / SECOND_NS + 5, "s"},
 		{"delay", delay, "s"},
 		{"delayed", delay + period + 2, "s"},
+		{"outage", 10 * period, "s"},
+		{"shorter", 7 * period, "s"},
+		{"holder", values->cluster->nodes[values->own].nodeid, ""},
+		{"successor", values->cluster->nodes[values->peer].nodeid, ""},
+		{"other", values->cluster->nodes[values->other].nodeid, ""},
+		{"spare", values->cluster->nodes[values->spare].nodeid, ""},
+		{"soon", soon_s(cast), "s"},
+		{"calm", soon_s(cast) + period, "s"},
+		{"takeover", during_ms(cast->takeover_ns), "ms"},
+		{"handback", during_ms(cast->handback_ns), "ms"},
 	};
 
 	for (size_t i = 0; i < sizeof variables / sizeof *variables; i++)
@@ -98,6 +149,12 @@ static void write_variable(FILE *to, const struct template_values *values, const
 		write_other_nodes(to, values, true, false);
 	else if (strcmp(name, "rest") == 0) /* of the voters, after the peer */
 		write_other_nodes(to, values, true, probed_node_count(values->cluster) > 2);
+	else if (strcmp(name, "bystanders") == 0)
+		write_other_nodes(to, values, false, true);
+	else if (strcmp(name, "apart") == 0)
+		write_nodes_apart(to, values->cluster);
+	else if (strcmp(name, "at") == 0)
+		fprintf(to, "%s@", values->client->program.name);
 	else if (strcmp(name, "app") == 0)
 		yaml_text(&(struct yaml){.to = to}, NULL, values->client->program.name);
 	else if (strcmp(name, "active") == 0)
@@ -117,7 +174,10 @@ static void write_steps(FILE *to, const struct template_values *values, const ch
 		}
 		ALWAYS_GETS(sscanf(at, "$%15[a-z]", name) == 1);
 		at += strlen(name);
-		if (strcmp(name, "role") != 0)
+		if (strcmp(name, "revive") == 0) /* as its supervisor would */
+			write_steps(to, values,
+				    values->survey->exits_without_quorum ? "; wait: $startup; run: $app" : "");
+		else if (strcmp(name, "role") != 0)
 			write_variable(to, values, name);
 		else if (values->awaits_role)
 			write_steps(to, values, "| expect: {within: $delayed, output: {$app: [$active]}}");
@@ -140,25 +200,45 @@ static struct scenario cluster_alone(const struct scenario *from)
 	return cluster;
 }
 
-/* The caller frees the list. */
-static struct scenario_program *list_programs(const struct template_values *values, uint32_t *count)
+/* Paths differ, because the two start in different directories. */
+static bool has_same_command(const struct scenario_program *one, const struct scenario_program *other)
+{
+	uint32_t i = 0;
+
+	while (one->arguments[i] && other->arguments[i] &&
+	       strcmp(basename(one->arguments[i]), basename(other->arguments[i])) == 0)
+		i++;
+	return !one->arguments[i] && !other->arguments[i];
+}
+
+/* The caller frees the list. Instances on all nodes replace the peers that the user has declared. */
+static struct scenario_program *list_programs(const struct template_values *values, uint32_t flags, uint32_t *count)
 {
 	const struct scenario *cluster = values->cluster;
-	struct scenario_program *programs = allocate(cluster->program_count + 1, sizeof *programs);
+	struct scenario_program *programs = allocate(cluster->program_count + cluster->node_count, sizeof *programs);
 
-	programs[PROBED_PROGRAM] = values->client->program;
-	programs[PROBED_PROGRAM].node = values->own;
-	*count = 1;
+	*count = 0;
+	for (uint32_t node = 0; node < cluster->node_count; node++) {
+		if (values->cast ? !is_initial(&cluster->nodes[node]) : node != values->own)
+			continue;
+		programs[*count] = values->client->program;
+		programs[*count].instance_of = values->cast ? values->client->program.name : NULL;
+		programs[*count].checks_exits &= !(flags & IS_PLAIN);
+		programs[*count].boots = values->cast != NULL;
+		programs[(*count)++].node = node;
+	}
 	for (uint32_t i = 0; i < cluster->program_count; i++) {
 		programs[*count] = cluster->programs[i];
 		programs[*count].grace_ns = 0;
-		*count += cluster->programs[i].boots;
+		programs[*count].checks_exits = false;
+		*count += cluster->programs[i].boots &&
+			  !(values->cast && has_same_command(programs, &cluster->programs[i]));
 	}
 	return programs;
 }
 
 /* A single run need not bring each check due, because the program may exit. probe demands that of all runs together. */
-static uint32_t list_tags(const struct probed_client *client, uint32_t flags, bool has_other_programs,
+static uint32_t list_tags(const struct template_values *values, uint32_t flags, bool has_other_programs,
 			  const char *tags[TAGS_MAX])
 {
 	const struct {
@@ -169,9 +249,10 @@ static uint32_t list_tags(const struct probed_client *client, uint32_t flags, bo
 		{flags & MAY_CUT_LONG, warning_id(WARNING_LONG_CUT)},
 		{flags & MAY_REFUSE_CALL, warning_id(WARNING_REFUSED_CALL)},
 		{flags & MAY_LEAVE_FAULT, warning_id(WARNING_UNUSED_FAULT)},
-		{flags & HAS_UNLIKELY_ERROR, UNLIKELY_ERROR_TAG},
-		{!(flags & IS_PLAIN), warning_id(WARNING_CANNOT_FAIL)},
-		{client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
+		{flags & HAS_UNLIKELY_ERROR || (flags & FAILS_MULTICASTS && values->survey->queries_group),
+		 UNLIKELY_ERROR_TAG},
+		{!(flags & IS_PLAIN) || values->survey->lacks_role, warning_id(WARNING_CANNOT_FAIL)},
+		{values->client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},
 	};
@@ -184,28 +265,35 @@ static uint32_t list_tags(const struct probed_client *client, uint32_t flags, bo
 	return count;
 }
 
-/* Only on the lowest node must a program resume: it may well be one that follows a leader. */
+/* A lone instance must resume only on the node on which the survey has seen it lead. */
 static const char *write_head(FILE *to, const struct template_values *values, const struct situation *situation,
 			      const char *name)
 {
 	const struct probed_client *client = values->client;
+	const struct program_range instances = {PROBED_PROGRAM,
+						values->cast ? probed_node_count(values->cluster) : 1};
+	const struct agreement agreement = {.programs = instances, client->agree, client->program.grace_ns};
 	const struct quorum_need need = {{.range_count = 1,
-					  .ranges = &(struct program_range){PROBED_PROGRAM, 1},
+					  .ranges = &instances,
 					  .from = {1, &client->active},
 					  .until = {client->inactive != NULL, &client->inactive}},
 					 client->program.grace_ns,
-					 .resumes = !(situation->flags & ON_LAST_NODE)};
+					 .resumes = !(situation->flags & (AS_FOLLOWER | ON_ALL_NODES)) &&
+						    !values->survey->lacks_role,
+					 .holders = values->cast ? client->holders : HOLDERS_ANY};
 	struct scenario head = cluster_alone(values->cluster);
-	struct scenario_program *programs = list_programs(values, &head.program_count);
+	struct scenario_program *programs = list_programs(values, situation->flags, &head.program_count);
 	const char *tags[TAGS_MAX], *problem;
 
 	head.name = name;
 	head.description = situation->description;
 	head.tags = tags;
-	head.tag_count = list_tags(client, situation->flags, head.program_count > 1, tags);
+	head.tag_count = list_tags(values, situation->flags, head.program_count > instances.count, tags);
 	head.programs = programs;
 	head.quorum_need_count = client->active != NULL;
 	head.quorum_needs = &need;
+	head.agreement_count = values->cast && client->agree && !values->survey->cluster.never_agrees;
+	head.agreements = &agreement;
 	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
 	free(programs);
 	return problem;
@@ -226,6 +314,28 @@ static void choose_nodes(struct template_values *values, bool is_on_last)
 	values->peer = is_on_last ? first : last;
 }
 
+static void cast_nodes(struct template_values *values, const struct cluster_cast *cast)
+{
+	uint32_t instance = 0;
+
+	values->cast = cast;
+	for (uint32_t i = 0; i < values->cluster->node_count; i++) {
+		if (!is_initial(&values->cluster->nodes[i]))
+			continue;
+		if (instance == cast->holder) {
+			values->own = i;
+		} else if (instance == cast->successor) {
+			values->peer = i;
+		} else {
+			values->spare = values->other;
+			values->other = i;
+		}
+		instance++;
+	}
+	if (instance == 2)
+		values->other = values->peer;
+}
+
 static char *scenario_text(struct client_writer *writer, const struct situation *situation, const char *name)
 {
 	struct template_values values = {writer->client, writer->survey, .cluster = writer->client->cluster};
@@ -236,9 +346,14 @@ static char *scenario_text(struct client_writer *writer, const struct situation 
 		probed_cluster_parse(situation->cluster, &other);
 		values.cluster = other.scenarios;
 	}
-	choose_nodes(&values, situation->flags & ON_LAST_NODE);
+	if (situation->flags & ON_ALL_NODES)
+		cast_nodes(&values,
+			   &writer->survey->cluster
+				    .casts[situation->flags & HAS_FIVE_NODES ? CLUSTER_OF_FIVE : CLUSTER_AS_GIVEN]);
+	else
+		choose_nodes(&values, (situation->flags & AS_FOLLOWER) != writer->client->leads_on_last);
 	values.awaits_role =
-		writer->survey->takes_role_at_start && !situation->cluster && !(situation->flags & ON_LAST_NODE);
+		writer->survey->takes_role_at_start && !situation->cluster && !(situation->flags & AS_FOLLOWER);
 	writer->scenarios.problem = write_head(text_open(&text), &values, situation, name);
 	fputs("  - ", text.file);
 	write_steps(text.file, &values, situation->steps);
@@ -253,6 +368,18 @@ void probed_cluster_parse(const char *cluster, struct scenario_set *set)
 
 	ALWAYS_GETS(scenario_parse(text, strlen(text), "", set, error, sizeof error) == 0);
 	free(text);
+}
+
+bool situation_applies(const struct client_writer *writer, const struct situation *situation)
+{
+	const struct probed_client *client = writer->client;
+	const uint32_t excluded = (client->has_default_cluster ? 0u : NEEDS_DEFAULT_CLUSTER) |
+				  (client->leads_on_last ? IF_FIRST_LEADS : IF_LAST_LEADS) |
+				  (client->holders ? 0u : NEEDS_HOLDERS) |
+				  (is_device(writer->survey) ? ADDS_DEVICE : 0u) |
+				  (probed_cluster_has_programs(client->cluster) ? AS_FOLLOWER : 0u);
+
+	return !(situation->flags & excluded);
 }
 
 void situation_add(struct client_writer *writer, const struct situation *situation)

@@ -4,8 +4,11 @@
 
 #include "sim/probe/client_scenarios.h"
 
+#define LARGE_IDS "{nodes: [167772161, 2886729729, 3232235777]}" /* as corosync derives them from IPv4 addresses */
+#define WITH_DEVICE "{nodes: 3, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms}}}}"
+
 enum situation_flag {
-	ON_LAST_NODE = 1, /* otherwise on the first */
+	AS_FOLLOWER = 1, /* on the last node; or on the first, if the last leads */
 	NEEDS_DEFAULT_CLUSTER = 2,
 	IS_PLAIN = 4, /* nothing fails, so the checks must come due, and other programs must not fail */
 	/* Warnings that the situation itself can cause. */
@@ -13,6 +16,15 @@ enum situation_flag {
 	MAY_REFUSE_CALL = 16,
 	MAY_LEAVE_FAULT = 32,
 	HAS_UNLIKELY_ERROR = 64,
+	ON_ALL_NODES = 1 << 7,
+	HAS_FIVE_NODES = 1 << 8,
+	/* For which programs it is. */
+	IF_FIRST_LEADS = 1 << 9,
+	IF_LAST_LEADS = 1 << 10,
+	NEEDS_HOLDERS = 1 << 11,
+	NEEDS_INTERCEPTION = 1 << 12,
+	ADDS_DEVICE = 1 << 13,
+	FAILS_MULTICASTS = 1 << 14,
 };
 
 struct situation {
@@ -29,6 +41,10 @@ struct client_writer {
 	struct client_scenarios scenarios;
 };
 
+bool situation_applies(const struct client_writer *writer, const struct situation *situation);
 void situation_add(struct client_writer *writer, const struct situation *situation);
+
+/* ---- cluster_scenarios.c ---- */
+void cluster_scenarios_add(struct client_writer *writer);
 
 #endif

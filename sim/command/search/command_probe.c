@@ -48,6 +48,14 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 		return parse_text(given, &probe->client.active);
 	case OPTION_INACTIVE:
 		return parse_text(given, &probe->client.inactive);
+	case OPTION_AGREE:
+		return parse_text(given, &probe->client.agree);
+	case OPTION_HOLDERS:
+		probe->client.holders = given->number ? HOLDERS_ALL : HOLDERS_ONE;
+		return 0;
+	case OPTION_CHECK_EXITS:
+		probe->client.program.checks_exits = true;
+		return 0;
 	case OPTION_PROBE_ONLY:
 		probe->only = given->text;
 		return 0;
@@ -134,6 +142,8 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 	if (client->inactive && (!client->active || strcmp(client->active, client->inactive) == 0))
 		return usage_error(
 			"--inactive requires --active, with the other text by which the program takes its role");
+	if (client->holders && !client->active)
+		return usage_error("--holders requires --active, with the text by which the program takes its role");
 	if (command->is_forced && !probe->directory)
 		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
 	probe->conf = count ? operands[0] : NULL;

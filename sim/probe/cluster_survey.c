@@ -1,0 +1,198 @@
+#include "sim/probe/cluster_survey.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/judge/current_state.h"
+#include "sim/judge/programs/lifecycle.h"
+#include "sim/probe/client_scenarios.h"
+
+struct surveyed_instance {
+	bool holds, has_connected, has_ended;
+	uint32_t status;
+	char *last_line, *state; /* owned */
+};
+
+struct cluster_surveyor {
+	const struct scenario *scenario;
+	struct cluster_survey *survey;
+	struct cluster_cast *cast;
+	enum cluster_phase phase;
+	uint32_t count;
+	struct surveyed_instance *instances;
+	uint64_t now_ns, stop_ns, return_ns; /* 0: not yet */
+	uint64_t state_changed_ns;
+	bool is_over;
+};
+
+/* Without a role, a change of the state stands for a take-over. */
+static void note_change(struct cluster_surveyor *surveyor, bool is_claim)
+{
+	struct cluster_cast *cast = surveyor->cast;
+	const uint64_t now_ns = surveyor->now_ns;
+
+	if (surveyor->return_ns && !cast->handback_ns)
+		cast->handback_ns = now_ns - surveyor->return_ns;
+	else if (is_claim && surveyor->stop_ns && !surveyor->return_ns)
+		cast->takeover_ns = now_ns - surveyor->stop_ns;
+	else if (is_claim && surveyor->phase == CLUSTER_STARTS)
+		cast->startup_ns = now_ns;
+}
+
+static void note_instance_line(struct cluster_surveyor *surveyor, struct surveyed_instance *instance,
+			       const char *line)
+{
+	const struct scenario *scenario = surveyor->scenario;
+	const char *state = scenario->agreement_count ? line_after(line, scenario->agreements->text) : NULL;
+
+	free(instance->last_line);
+	instance->last_line = text_copy(line);
+	if (!state || (instance->state && strcmp(state, instance->state) == 0))
+		return;
+	if (!scenario->quorum_need_count)
+		note_change(surveyor, !instance->state || (surveyor->stop_ns && !surveyor->cast->takeover_ns));
+	free(instance->state);
+	instance->state = text_copy(state);
+	surveyor->state_changed_ns = surveyor->now_ns;
+}
+
+/* The first instance that holds the role, or else the first. */
+static uint32_t find_holder(const struct cluster_surveyor *surveyor, uint32_t excluded)
+{
+	for (uint32_t i = 0; i < surveyor->count; i++)
+		if (surveyor->instances[i].holds && i != excluded)
+			return i;
+	return excluded == 0;
+}
+
+static void observe_cluster(void *ctx, const struct world_view *view, const struct observation *seen)
+{
+	struct cluster_surveyor *surveyor = ctx;
+	const enum verb verb =
+		seen->kind == OBSERVE_STEP_BEGIN ? surveyor->scenario->steps[seen->step].verb : VERB_NONE;
+
+	(void)view;
+	surveyor->is_over |= is_end_of_steps(surveyor->scenario, seen);
+	if (surveyor->is_over)
+		return;
+	surveyor->now_ns = seen->time_ns;
+	if (verb == VERB_STOP)
+		surveyor->stop_ns = seen->time_ns;
+	if (verb == VERB_START && surveyor->stop_ns) {
+		surveyor->return_ns = seen->time_ns;
+		surveyor->cast->successor = find_holder(surveyor, surveyor->cast->holder);
+	}
+	if (seen->kind == OBSERVE_PROGRAM_LINE && seen->context < surveyor->count)
+		note_instance_line(surveyor, &surveyor->instances[seen->context], seen->text);
+	if (seen->kind == OBSERVE_REQUEST && seen->context < surveyor->count) {
+		surveyor->instances[seen->context].has_connected = true;
+		surveyor->survey->has_multicast |=
+			((const struct request_event *)seen->data)->phase == REQUEST_MULTICAST;
+	}
+}
+
+static void follow_cluster(void *ctx, const struct judge *judge)
+{
+	struct cluster_surveyor *surveyor = ctx;
+
+	for (uint32_t i = 0; i < surveyor->count && !surveyor->is_over; i++) {
+		struct surveyed_instance *instance = &surveyor->instances[i];
+		const bool holds = quorum_role_state(judge, i) != ROLE_STATE_NONE;
+
+		if (holds != instance->holds)
+			note_change(surveyor, holds);
+		instance->holds = holds;
+		instance->has_ended = !instance_lives(instance_record(judge, i));
+		instance->status = instance_record(judge, i)->status;
+		surveyor->survey->has_holder |= holds;
+	}
+}
+
+static void *begin_cluster(const struct scenario *scenario, const void *settings)
+{
+	(void)scenario;
+	return *(struct cluster_surveyor *const *)settings;
+}
+
+static void *end_cluster(void *ctx)
+{
+	(void)ctx;
+	return NULL;
+}
+
+static const struct watcher cluster_watcher = {.begin = begin_cluster,
+					       .observe = observe_cluster,
+					       .follow = follow_cluster,
+					       .end = end_cluster,
+					       .free = free};
+
+/* NULL: all instances have run. */
+static char *explain_missing_instance(const struct cluster_surveyor *surveyor)
+{
+	for (uint32_t i = 0; i < surveyor->count; i++) {
+		const struct surveyed_instance *instance = &surveyor->instances[i];
+		struct text_stream text;
+
+		if (instance->has_connected && !instance->has_ended)
+			continue;
+		fputs(surveyor->scenario->programs[i].name, text_open(&text));
+		if (instance->has_ended)
+			fprintf(text.file, " exited with status %u before anything failed", instance->status);
+		else
+			fputs(" never connected to corosync", text.file);
+		if (instance->last_line)
+			fprintf(text.file, "; its last line was \"%.*s\"",
+				(int)utf8_cut(instance->last_line, strlen(instance->last_line), 200),
+				instance->last_line);
+		return text_close(&text);
+	}
+	return NULL;
+}
+
+static void conclude_start(const struct cluster_surveyor *surveyor, const struct run_result *result)
+{
+	struct cluster_survey *survey = surveyor->survey;
+	bool all_have_state = true, is_broken = false;
+
+	surveyor->cast->holder = find_holder(surveyor, UINT32_MAX);
+	surveyor->cast->successor = surveyor->cast->holder == 0;
+	for (uint32_t i = 0; i < surveyor->count; i++)
+		all_have_state &= surveyor->instances[i].state != NULL;
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+		is_broken |= each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_HOT_RETRY &&
+			     each->time_ns <= surveyor->now_ns;
+		survey->never_agrees |=
+			each->rule == RULE_DISAGREE && all_have_state && surveyor->state_changed_ns >= each->time_ns;
+	}
+	survey->is_broken |= is_broken && surveyor->cast == &survey->casts[CLUSTER_AS_GIVEN];
+	if (result->not_executed || result->interrupted)
+		survey->obstacle = text_copy(result->stuck);
+	else if (!is_broken)
+		survey->obstacle = explain_missing_instance(surveyor);
+}
+
+void cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
+			enum cluster_phase phase, struct cluster_survey *survey)
+{
+	struct cluster_surveyor surveyor = {scenario, survey, &survey->casts[size], phase,
+					    .count = probed_node_count(scenario)};
+	struct run_result result;
+
+	ALWAYS(!survey->obstacle);
+	survey->has_run = true;
+	surveyor.instances = allocate(surveyor.count, sizeof *surveyor.instances);
+	survey_run_watched(scenario, options, &cluster_watcher, &(struct cluster_surveyor *){&surveyor}, &result);
+	if (phase == CLUSTER_STARTS)
+		conclude_start(&surveyor, &result);
+	if (size == CLUSTER_OF_FIVE && survey->obstacle) {
+		survey->is_limited_to_three = true;
+		free(survey->obstacle);
+		survey->obstacle = NULL;
+	}
+	run_result_free(&result);
+	for (uint32_t i = 0; i < surveyor.count; i++) {
+		free(surveyor.instances[i].last_line);
+		free(surveyor.instances[i].state);
+	}
+	free(surveyor.instances);
+}

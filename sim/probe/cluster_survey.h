@@ -1,0 +1,33 @@
+/* What two runs show of a program on every node: who holds its role, who takes over, and how soon. */
+#ifndef SIM_PROBE_CLUSTER_SURVEY_H
+#define SIM_PROBE_CLUSTER_SURVEY_H
+
+#include "sim/stage/run.h"
+
+/* The default cluster is also tried with five nodes, so that quorum survives two faults. */
+enum cluster_size { CLUSTER_AS_GIVEN, CLUSTER_OF_FIVE, CLUSTER_SIZE_COUNT };
+enum cluster_phase { CLUSTER_STARTS, CLUSTER_FAILS_OVER, CLUSTER_PHASE_COUNT };
+
+/* Runs are deterministic, so this is also true of the later ones. */
+struct cluster_cast {
+	uint32_t holder, successor; /* instances; without a role, the first two */
+	uint64_t startup_ns;        /* from the start of the nodes until the role was taken */
+	uint64_t takeover_ns;       /* from the stop of the holder's corosync until the role was taken again */
+	uint64_t handback_ns;       /* from its return until the role next changed; 0: it did not */
+};
+
+struct cluster_survey {
+	struct cluster_cast casts[CLUSTER_SIZE_COUNT];
+	bool has_run;
+	bool has_holder;
+	bool has_multicast;
+	bool is_limited_to_three; /* it has an obstacle only on five nodes */
+	bool never_agrees;        /* the lines of `agree` keep changing, and are never equal */
+	bool is_broken;           /* an instance has crashed or looped before anything failed */
+	char *obstacle;           /* why the program cannot run as several instances; owned; NULL: it can */
+};
+
+void cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
+			enum cluster_phase phase, struct cluster_survey *survey);
+
+#endif
