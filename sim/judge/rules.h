@@ -3,6 +3,7 @@
 #define SIM_JUDGE_RULES_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum rule_number {
 	/* over the whole cluster: hazards.md's invariants */
