@@ -287,7 +287,8 @@ const struct rule check_rules[] = {
 		       "gcc(1): -fsanitize=address, out-of-bounds and use-after-free bugs"},
 	[RULE_UBSAN] = {"ubsan", RULE_ALWAYS, "UBSan reports no undefined behaviour in a real program.",
 			"gcc(1): -fsanitize=undefined, undefined behavior at runtime"},
-	[RULE_TSAN] = {"tsan", RULE_ALWAYS, "ThreadSanitizer reports no data race or misuse of locks in a real program.",
+	[RULE_TSAN] = {"tsan", RULE_ALWAYS,
+		       "ThreadSanitizer reports no data race or misuse of locks in a real program.",
 		       "gcc(1): -fsanitize=thread, data race bugs"},
 
 	[RULE_CPG_INTEGRITY] = {"cpg-integrity", RULE_ALWAYS,

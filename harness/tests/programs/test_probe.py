@@ -136,6 +136,7 @@ def test_sound_clients(program, tmp_path, client):
 @pytest.mark.parametrize("client, defect, failures, warnings", [
     ("backoff", "NO_FINALIZE", ["leak"], []),
     ("backoff", "GIVES_UP", ["deaf"], []),
+    ("backoff", "NO_LIMIT", ["deaf"], []),
     ("backoff", "IGNORES_HANGUP", ["spin"], []),
     ("backoff", "IGNORES_TRACKSTART", [], ["deaf"]),
     ("backoff", "ONLY_CURRENT", ["deaf", "needs_quorum"], []),

@@ -59,7 +59,7 @@ struct watched_instance {
 	struct library_use libraries[CLIENT_LIBRARY_COUNT];
 	struct group_use group;
 	uint64_t excused_ns;
-	uint64_t changed_ns;                      /* the first change since it has connected; 0: there was none */
+	uint64_t changed_ns;   /* the first change since it has connected; 0: there was none */
 	uint64_t sampled_ns;   /* the latest of `at_reconnections` */
 	uint64_t sampled_ring; /* the digest of the membership to which each of `at_changes` has led */
 	struct descriptor_counts at_reconnections, at_changes;

@@ -59,7 +59,7 @@ struct instance_record {
 	uint32_t delays, connections; /* in progress; open to libvotequorum, libquorum and libcpg */
 	uint16_t has_violation;
 	uint16_t libraries; /* a bit for each of the first two that it has used */
-	uint32_t groups; /* of libcpg, of which it is a member */
+	uint32_t groups;    /* of libcpg, of which it is a member */
 	uint16_t has_joined, is_throttled;
 
 	uint32_t phase; /* enum instance_phase */

@@ -1,6 +1,6 @@
 /*
  * poll() on libvotequorum, with exponential back-off and a handler for SIGTERM.
- * NO_FINALIZE, GIVES_UP, IGNORES_HANGUP, IGNORES_TRACKSTART, ONLY_CURRENT, STAYS_ACTIVE, IGNORES_LOSS, NO_PAUSE
+ * NO_FINALIZE, GIVES_UP, IGNORES_HANGUP, IGNORES_TRACKSTART, ONLY_CURRENT, STAYS_ACTIVE, IGNORES_LOSS, NO_PAUSE, NO_LIMIT
  */
 #include <corosync/votequorum.h>
 #include <poll.h>
@@ -63,13 +63,19 @@ static bool follow(votequorum_handle_t handle)
 	return true;
 }
 
+#ifdef NO_LIMIT
+#define LONGEST_DOUBLED_MS 1000000
+#else
+#define LONGEST_DOUBLED_MS 30000
+#endif
+
 int main(void)
 {
 	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = on_quorum};
 	votequorum_handle_t handle;
 
 	signal(SIGTERM, stop);
-	for (int delay_ms = 100; !is_stopping; delay_ms += delay_ms < 1000000 ? delay_ms : 0) {
+	for (int delay_ms = 100; !is_stopping; delay_ms += delay_ms < LONGEST_DOUBLED_MS ? delay_ms : 0) {
 		if (votequorum_initialize(&handle, &callbacks) == CS_OK) {
 			if (follow(handle))
 				delay_ms = 100;
