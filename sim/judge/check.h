@@ -213,14 +213,12 @@ uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
 struct client_evidence {             /* what a run has shown of its client programs */
 	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
-	uint32_t losses;             /* of quorum or corosync, that met a holder and lasted for `within` */
-	uint32_t quorum_losses;      /* those of them in which corosync kept running */
-	uint32_t reserved;
-	uint32_t exits; /* of programs with `client_rules`, before the last step had ended */
 	uint64_t longest_failover_ns, longest_overlap_ns; /* with `holders: one` */
+	uint32_t losses;        /* of quorum or corosync, that met a holder and lasted for `within` */
+	uint32_t quorum_losses; /* those of them in which corosync kept running */
+	uint32_t exits;         /* of programs with `client_rules`, before the last step had ended */
 	uint8_t holders_were_due, agree_was_due;
 	uint8_t has_given_up, has_exited_zero; /* also without `check_exits` */
-	uint8_t reserved[4];
 };
 struct client_evidence check_client_evidence(const struct check *check);
 /* The conditions of `sometimes` that have been true so far, as a bit mask. */

@@ -126,13 +126,15 @@ static char *describe_connection(pid_t pid)
 	return text_format("votesim: '%s' connects", name);
 }
 
-static void note_connection(struct backend_program *program, struct known_process *process, bool has_reached_quorum)
+static void note_connection(struct backend_program *program, struct known_process *process,
+			    enum reached_service reached)
 {
-	const uint32_t flags = LOG_CONNECTS | (has_reached_quorum ? LOG_TO_QUORUM : 0u);
+	const uint32_t flags = LOG_CONNECTS | (reached == REACHED_QUORUM ? LOG_TO_QUORUM : 0u) |
+			       (reached == REACHED_CPG ? LOG_TO_CPG : 0u);
 
 	if (!process->has_connected)
 		activity_add_event(program, process->number, flags, describe_connection((pid_t)process->host_pid));
-	else if (has_reached_quorum)
+	else if (reached)
 		activity_add_event(program, process->number, flags, text_copy("votesim: it connects again"));
 	process->has_connected = true;
 }

@@ -33,6 +33,7 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 	struct program_event event = {.count = (uint32_t)strtoul(text + strcspn(text, "0123456789"), NULL, 10),
 				      .was_handled = flags & LOG_HANDLED,
 				      .has_reached_quorum = flags & LOG_TO_QUORUM,
+				      .has_reached_cpg = flags & LOG_TO_CPG,
 				      .feeds_pipe = flags & LOG_FEEDS_PIPE,
 				      .is_runaway = flags & LOG_RUNAWAY};
 

@@ -42,8 +42,9 @@ struct program_event {
 		uint32_t count;
 		uint32_t parent;
 	};
-	bool was_handled;        /* the process has exited in its own handler of the signal */
-	bool is_runaway;         /* it makes no system call */
+	bool was_handled; /* the process has exited in its own handler of the signal */
+	bool is_runaway;  /* it makes no system call */
+	bool has_reached_cpg;
 	bool has_reached_quorum; /* the service quorum or votequorum is listening */
 	bool feeds_pipe;         /* another process of the instance reads its output */
 	char name[PROCESS_NAME_BYTES];

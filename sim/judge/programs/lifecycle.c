@@ -246,6 +246,8 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 			     is_first_process(record, event->process) && !event->was_handled, event->name);
 		break;
 	case PROGRAM_CONNECTS:
+		/* Requests to real daemons are not observed, so a connection stands for a join. */
+		record->has_joined |= event->has_reached_cpg && judge->scenario->daemons;
 		record->connected_ns = judge->seen->time_ns;
 		record->is_gone = 0;
 		break;

@@ -19,11 +19,13 @@ enum process_action {
 	ACTION_LOGS,             /* one message to syslog or the journal */
 	ACTION_FORKED,           /* value: the parent's pid */
 	ACTION_EXECUTES,         /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */
-	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: 1 if it has reached one of the first two */
+	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service */
 	ACTION_CRASHES,          /* value: the signal; name */
 	ACTION_EXITS_IN_HANDLER, /* of a crash; the same */
 	ACTION_ENDS,             /* value: its status, or 128 + N after signal N; only its first such report counts */
 };
+
+enum reached_service { REACHED_NOTHING, REACHED_QUORUM, REACHED_CPG };
 
 struct process_report {
 	uint32_t action;
