@@ -88,6 +88,8 @@ entries:
     setup: ln -s "$ROOT/sim" .
     prints: SEE ALSO
     tier: full
+  - commands: ['git rev-parse HEAD']
+    setup: git init -q && git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m first
   - commands: ['^dask-scheduler$', '^dask-worker ']
     allow: true
     replace: {machine1: localhost, dask-scheduler: dask-scheduler &, ':8786': ':8786 &'}

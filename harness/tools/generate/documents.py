@@ -66,7 +66,7 @@ def prepare_directory(document: str, directory: pathlib.Path, program: str) -> N
 
 def shell(command: str, directory: pathlib.Path, variables: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
     """With pipefail, so that a filter does not hide how votesim ended."""
-    environment = {**os.environ, "GIT_DIR": os.path.join(ROOT, ".git"), **(variables or {})}
+    environment = {**os.environ, **(variables or {})}
     return subprocess.run(["bash", "-o", "pipefail", "-c", command], cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False, timeout=SHELL_TIMEOUT_S, stdin=subprocess.DEVNULL, env=environment)
 
