@@ -278,7 +278,7 @@ OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
 	"no administrative operations: reloads, setvotes, setexpected and the like")
 OPTION(KNOWN, "known", 0, TEXT("ID"), 4, RUN | PROBE | EXPLORE | SWARM | CAMPAIGN,
-	"a violation of this rule, or this known defect, is listed but does not fail; may be repeated. reference-model: every difference from that model")
+	"a violation of this rule, or this known defect, is listed but does not fail; may be repeated. RULE:PLACE: one finding of probe. reference-model: every difference from that model")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
 OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1; auto: one per core)")
 OPTION(AROUND_PROGRAMS, "programs", 0, NOTHING, 2, SWARM,

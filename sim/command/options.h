@@ -75,6 +75,8 @@ int take_corosync(const struct option_given *given, uint32_t *versions);
 /* The value of --known. 0, or EXIT_USAGE after a message. */
 struct known_ids;
 int take_known(const struct option_given *given, struct known_ids *known);
+/* Also RULE:PLACE. */
+int take_known_finding(const struct option_given *given, struct known_ids *known);
 /* The table gives a command an option that it does not take. */
 _Noreturn void option_without_code(const struct option_given *given);
 

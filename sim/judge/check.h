@@ -99,6 +99,8 @@ enum verdict_comparison {
 	VERDICT_IS_NEW = 8,        /* which does not have it */
 };
 
+#define FINDING_ID_BYTES 128u
+
 struct verdict {
 	uint32_t kind;
 	uint32_t rule;   /* index into check_rules; UINT32_MAX for expectations */
@@ -117,6 +119,10 @@ struct verdict {
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
+	/* Only in the scenarios of probe: see sim/stage/finding_ids.h. */
+	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
+	uint32_t situations;       /* all that have preceded it */
+	uint32_t cause_plus_one;   /* the verdict of its run from which it follows */
 	/* Set by probe, which reports each finding once, by its best example. */
 	uint32_t is_duplicate; /* another verdict is that example, or the cause of this one */
 	uint32_t other_runs;   /* of an example: how many more runs have the finding */
@@ -217,6 +223,7 @@ struct client_evidence {             /* what a run has shown of its client progr
 	uint32_t losses;        /* of quorum or corosync, that met a holder and lasted for `within` */
 	uint32_t quorum_losses; /* those of them in which corosync kept running */
 	uint32_t exits;         /* of programs with `client_rules`, before the last step had ended */
+	uint32_t kept_roles, reserved; /* losses after which it still had the role */
 	uint8_t holders_were_due, agree_was_due;
 	uint8_t has_given_up, has_exited_zero; /* also without `check_exits` */
 };

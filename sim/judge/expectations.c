@@ -475,7 +475,8 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 			  judge->scenario->clients[expected->client].node, expected->client);
 	verdict_add_text(&verdict, judge->scenario->clients[expected->client].name);
 	verdict_add_value(&verdict, expected->key == EXPECT_CALLBACKS_INCLUDE ? 1 + stream->matched : 0);
-	say(verdict.expected, "client %s receives%s", judge->scenario->clients[expected->client].name,
+	say(verdict.expected, "%s %s receives%s", client_noun(&judge->scenario->clients[expected->client]),
+	    judge->scenario->clients[expected->client].name,
 	    !expected->count                            ? " no callback"
 	    : expected->key == EXPECT_CALLBACKS_INCLUDE ? ", among others and in this order:"
 							: " exactly:");
@@ -502,9 +503,9 @@ static void begin_pattern_failure(const struct judge *judge, struct verdict *ver
 	verdict_add_text(verdict, client->name);
 	identify_pattern(verdict, pattern);
 	say(verdict->expected,
-	    expected->key == EXPECT_CALLBACKS_LAST ? "the latest such callback of client %s is "
-						   : "client %s never receives ",
-	    client->name);
+	    expected->key == EXPECT_CALLBACKS_LAST ? "the latest such callback of %s %s is "
+						   : "%s %s never receives ",
+	    client_noun(client), client->name);
 	say_pattern(verdict->expected, pattern);
 }
 
@@ -700,7 +701,8 @@ static void reply_end(const struct judge *judge, const struct step *step)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_REPLY, pattern->at, judge->scenario->clients[step->client].node,
 			  step->client);
-	say(verdict.expected, "%s of client %s returns%s", verb_name(step->verb),
+	say(verdict.expected, "%s of %s %s returns%s", verb_name(step->verb),
+	    client_noun(&judge->scenario->clients[step->client]),
 	    judge->scenario->clients[step->client].name, answer->came || pattern->error ? " " : "");
 	if (answer->came) {
 		say(verdict.came, "it returned ");

@@ -59,6 +59,8 @@ void known_ids_print(const struct known_ids *known, FILE *to)
 {
 	if (!known)
 		return;
+	for (uint32_t i = 0; i < known->finding_count; i++)
+		fprintf(to, " --known %s", known->findings[i]);
 	if (known->differences)
 		fputs(" --known " REFERENCE_MODEL_ID, to);
 	for (uint32_t i = 0; i < check_rule_count; i++)

@@ -9,7 +9,11 @@
 
 #define REFERENCE_MODEL_ID "reference-model" /* accepts every difference from it, under whichever rule */
 
+#define KNOWN_FINDINGS_MAX 256u
+
 struct known_ids {
+	const char *findings[KNOWN_FINDINGS_MAX]; /* RULE:PLACE, which sim/stage/finding_ids.h applies */
+	uint32_t finding_count;
 	bool differences;
 	bool rules[RULE_COUNT];
 	uint64_t defects; /* a bit for each index into corosync_defects */

@@ -80,8 +80,9 @@ static void describe_refusal(const struct judge *judge, const struct step *step,
 	const int error = (int)judge->seen->number;
 	char why[WHY_MAX] = "";
 
-	say(came, "%s of client %s was refused with %s, and the step expects no reply", verb_name(step->verb),
-	    judge->scenario->clients[step->client].name, say_error(error));
+	say(came, "%s of %s %s was refused with %s, and the step expects no reply", verb_name(step->verb),
+	    client_noun(&judge->scenario->clients[step->client]), judge->scenario->clients[step->client].name,
+	    say_error(error));
 	why_reply(judge, step, error, why);
 	if (*why)
 		say(came, ": %s", why);

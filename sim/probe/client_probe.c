@@ -101,11 +101,23 @@ static bool has_program_named(const struct scenario *scenario, const char *name)
 	return false;
 }
 
+/* That of its executable or script. A command line of a shell has none, so the process that has connected stands in. */
+static const char *command_word(const struct client_probe *probe)
+{
+	static const char starters[] =
+		"@(?(ba|da|z)sh|python*([0-9.])|perl|ruby|env|stdbuf|nice|nohup|setsid|timeout|[0-9]*)";
+
+	for (char **word = probe->arguments; *word && fnmatch("-*([a-z])[ce]", *word, FNM_EXTMATCH) != 0; word++)
+		if (**word != '-' && !strchr(*word, '=') && fnmatch(starters, basename(*word), FNM_EXTMATCH) != 0)
+			return *word;
+	return *probe->survey.name ? probe->survey.name : probe->arguments[0];
+}
+
 static void name_program(struct client_probe *probe, const char *executable)
 {
 	char *end = stpcpy(probe->name, isalpha((unsigned char)*executable) ? "" : "app");
 
-	for (const char *at = executable; *at; at++)
+	for (const char *at = executable; *at && at < executable + PROBED_NAME_BYTES; at++)
 		*end++ = isalnum((unsigned char)*at) || strchr("_.", *at) ? *at : '-';
 	*end = '\0';
 	for (uint32_t number = 2; has_program_named(probe->client.cluster, probe->name); number++)
@@ -164,7 +176,7 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 	}
 	if (probe->survey.lacks_role && !probed_cluster_has_programs(probe->client.cluster))
 		try_last_node(probe, options, &obstacle);
-	name_program(probe, probe->survey.name);
+	name_program(probe, basename(command_word(probe)));
 	return obstacle;
 }
 
@@ -319,6 +331,7 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 {
 	for (uint32_t i = 0; i < results->count; i++)
 		probe_evidence_add(&probe->evidence, &results->runs[i]);
+probe->evidence.is_interrupted |= !probe->only && !probe->evidence.has_runaway && results->count < probe->scenarios.count;
 	probe_findings_merge(&probe->findings, results);
 }
 
@@ -327,6 +340,9 @@ const char *client_probe_missing_evidence(const struct client_probe *probe)
 	const char *of_cluster = cluster_evidence_missing(&probe->evidence.cluster, &probe->client,
 							  &probe->survey.cluster, probe->only != NULL);
 
+	if (!probe->only &&
+	    (probe->survey.is_broken || probe->survey.cluster.is_broken || probe->evidence.has_runaway))
+		return "a known finding kept the other scenarios from running";
 	if (of_cluster)
 		return of_cluster;
 	return probe->client.active && !probe->evidence.losses && !probe->only
@@ -336,10 +352,7 @@ const char *client_probe_missing_evidence(const struct client_probe *probe)
 
 void client_probe_print(struct client_probe *probe, struct verdicts *verdicts)
 {
-	const char *connected = probe->survey.name;
-	const bool is_wrapped = strncmp(basename(probe->arguments[0]), connected, strlen(connected)) != 0;
-
-	probe_findings_print(&probe->findings, verdicts, is_wrapped ? probe->name : probe->arguments[0]);
+	probe_findings_print(&probe->findings, verdicts, command_word(probe));
 	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, &probe->scenarios);
 }
 

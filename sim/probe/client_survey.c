@@ -211,6 +211,9 @@ static void note_verdict(void *ctx, const struct verdict *verdict)
 {
 	struct surveyor *surveyor = ctx;
 
+	surveyor->survey->is_incomplete |=
+		verdict->warning == WARNING_EARLY_EXIT || verdict->rule == RULE_ASAN ||
+		(verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_HOT_RETRY);
 	surveyor->survey->is_broken |= surveyor->moment == MOMENT_START && surveyor->phase != SURVEY_RESTART &&
 				       verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_HOT_RETRY;
 }

@@ -57,6 +57,7 @@ struct client_survey {
 	bool joins_group, reads_group;
 	bool queries_group; /* after a multicast, by a request that corosync never refuses */
 	bool is_broken;     /* it has crashed or looped before anything failed */
+	bool is_incomplete; /* a crash, a loop or an early exit has hidden some of its calls */
 	bool is_tool;       /* it has connected, and exited with 0 before anything happened */
 	bool has_runaway;   /* a run took seconds, because it looped without system calls */
 };

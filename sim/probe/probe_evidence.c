@@ -14,8 +14,8 @@ void probe_evidence_add(struct probe_evidence *evidence, const struct run_result
 	evidence->has_lost_quorum |= result->clients.quorum_losses > 0;
 	if (result->clients.slowest_release_ns > evidence->slowest_release_ns)
 		evidence->slowest_release_ns = result->clients.slowest_release_ns;
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		evidence->has_kept_role |= result->verdicts[i].expectation == EXPECTED_NEEDS_QUORUM;
+	evidence->kept_roles += result->clients.kept_roles;
+	evidence->is_interrupted |= result->interrupted;
 	evidence->has_runaway |= run_has_runaway(result);
 }
 
@@ -35,8 +35,8 @@ static void print_role(FILE *to, const struct probe_evidence *evidence)
 		      to);
 	fprintf(to, "  it lost %scorosync %u time%s while it had the role, and ",
 		evidence->has_lost_quorum ? "quorum or " : "", evidence->losses, evidence->losses == 1 ? "" : "s");
-	if (evidence->has_kept_role)
-		fputs("sometimes had the role without them\n", to);
+	if (evidence->kept_roles)
+		fprintf(to, "kept the role after %u of these losses\n", evidence->kept_roles);
 	else
 		fprintf(to, "gave the role up within %llu.%03llu s\n", ms / 1000, ms % 1000);
 }
@@ -73,6 +73,10 @@ static void print_unstarted(FILE *to, const struct scenario *cluster)
 void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
 			  const struct client_survey *survey, const struct client_scenarios *scenarios)
 {
+	if (evidence->is_interrupted)
+		fputs("  probe was interrupted: the scenarios that it cut short count as failed, and later ones were "
+		      "not run\n",
+		      to);
 	if (client->is_repeated)
 		fputs("  it exits with 0 by itself, or at the end of its standard input: as a tool, it was started "
 		      "again every " TOOL_PAUSE_S " s\n",

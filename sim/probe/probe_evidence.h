@@ -8,9 +8,9 @@ struct probe_evidence {
 	uint32_t runs, runs_with_exit;
 	uint32_t runs_giving_up, runs_exiting_zero;
 	struct cluster_evidence cluster;
-	uint32_t losses;
+	uint32_t losses, kept_roles;
 	uint64_t slowest_release_ns;
-	bool has_lost_quorum, has_kept_role, has_runaway;
+	bool has_lost_quorum, is_interrupted, has_runaway;
 };
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result);

@@ -6,112 +6,92 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
-#include "sim/judge/programs/client_rules.h"
-#include "sim/judge/rules.h"
 #include "sim/report/formats/notes.h"
-
-#define NO_FINDING UINT32_MAX
+#include "sim/stage/finding_ids.h"
 
 struct probe_finding {
 	struct verdict verdict;   /* the best example */
 	struct verdict *original; /* in its run; NULL: that run did not end */
 	struct run_result *result;
 	uint32_t runs;
-	bool explains_gaps;                   /* it occurs with nothing but nodes that stop and start, or a delay */
-	const struct scenario *last_scenario; /* of those */
+	const struct run_result *last_run; /* of those */
 };
 
-static bool is_client_rule(const struct verdict *verdict)
-{
-	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_DISAGREE;
-}
-
-/* What a program does wrong when nothing has failed, it also does wrong after each failure. */
-static bool explains(const struct verdict *known, const struct verdict *added)
-{
-	if (known->rule != added->rule || known->expectation != added->expectation || known->hazard != added->hazard)
-		return false;
-	if (known->kind == VERDICT_REMARK || added->kind == VERDICT_REMARK)
-		return strcmp(known->came, added->came) == 0;
-	if (is_client_rule(known) || known->expectation == EXPECTED_NEEDS_QUORUM)
-		return known->variant == added->variant || known->variant == added->values ||
-		       known->variant == CLIENT_VARIANT_GENERAL;
-	return known->variant == added->variant && known->warning == added->warning;
-}
-
-/* Has a step before the verdict delayed a request; or has one injected an error, or changed the votes? */
-static bool follows_step(const struct scenario *scenario, const struct verdict *verdict, bool is_delay)
-{
-	for (uint32_t i = 0; i < scenario->step_count && i <= verdict->step; i++) {
-		const struct step *step = &scenario->steps[i];
-
-		if ((step->verb == VERB_FAULT || step->verb == VERB_SETEXPECTED || step->verb == VERB_RELOAD) &&
-		    (step->fault_delay_ns != 0) == is_delay)
-			return true;
-	}
-	return false;
-}
-
-/* An error that corosync really sends makes the better example; then, of two without a delay, the shorter scenario. */
-static bool is_better_example(const struct scenario *scenario, const struct verdict *added,
-			      const struct probe_finding *finding)
-{
-	const struct verdict *known = &finding->verdict;
-
-	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
-		return added->warning == WARNING_NONE;
-	return added->variant == known->variant && added->step < known->step &&
-	       !follows_step(scenario, added, true) && !follows_step(finding->result->scenario, known, true);
-}
-
-/* A program that has crashed uses no fault, and one that is deaf does not resume. */
-static bool is_consequence(const struct run_result *result, const struct verdict *verdict)
-{
-	if (verdict->rule != RULE_NO_RESUME && !rule_compares_instances(verdict->rule) &&
-	    verdict->warning != WARNING_CANNOT_FAIL && verdict->warning != WARNING_UNUSED_FAULT &&
-	    verdict->expectation != EXPECTED_OUTPUT && verdict->expectation != EXPECTED_DELAYED)
-		return false;
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
-		if (((each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_UNREAD) ||
-		     each->warning == WARNING_EARLY_EXIT) &&
-		    verdict_fails(each) >= verdict_fails(verdict))
-			return true;
-	return false;
-}
-
 /* A failure is never the duplicate of a verdict that passes: reports would show no failure. */
-static bool replaces_example(const struct probe_findings *findings, const struct probe_finding *finding,
-			     const struct scenario *scenario, const struct verdict *added)
+static bool belongs_to(const struct probe_finding *finding, const struct verdict *verdict)
 {
-	if (verdict_fails(added) != verdict_fails(&finding->verdict))
-		return verdict_fails(added);
-	return finding->result->scenario != findings->plainest && is_better_example(scenario, added, finding);
+	const struct verdict *example = &finding->verdict;
+
+	if (!*example->id || !*verdict->id) /* a remark, or a run that did not end */
+		return !*example->id && !*verdict->id && example->kind == verdict->kind &&
+		       (verdict->kind != VERDICT_REMARK || strcmp(example->came, verdict->came) == 0);
+	return strcmp(example->id, verdict->id) == 0 ||
+	       (finding_id_covers(example->id, verdict) && verdict_fails(example) >= verdict_fails(verdict));
 }
 
-/* Returns the number of its finding. */
-static uint32_t add_verdict(struct probe_findings *findings, struct run_result *result, const struct verdict *verdict,
-			    struct verdict *original)
+/* NULL: there is none. */
+static struct probe_finding *finding_of(const struct probe_findings *findings, const struct verdict *verdict)
 {
-	const bool is_in_gap = follows_step(result->scenario, verdict, true);
-	struct probe_finding *finding = findings->list;
+	for (uint32_t i = 0; i < findings->count; i++)
+		if (belongs_to(&findings->list[i], verdict))
+			return &findings->list[i];
+	return NULL;
+}
 
-	while (finding < findings->list + findings->count &&
-	       !(explains(&finding->verdict, verdict) && (finding->explains_gaps || !is_in_gap)))
-		finding++;
-	if (finding == findings->list + findings->count) {
+/* Of two equal examples the first stays, because probe begins with the simplest scenarios. */
+static uint32_t example_value(const struct verdict *verdict)
+{
+	return 4u * verdict_fails(verdict) + 2u * (verdict->kind != VERDICT_FINDING) +
+	       (verdict->warning == WARNING_NONE);
+}
+
+static void add_verdict(struct probe_findings *findings, struct run_result *result, const struct verdict *verdict,
+			struct verdict *original)
+{
+	struct probe_finding *finding = finding_of(findings, verdict);
+
+	if (!finding) {
 		findings->list = doubled(findings->list, findings->count, sizeof *findings->list);
 		finding = &findings->list[findings->count++];
-		*finding = (struct probe_finding){0};
+	} else if (strcmp(finding->verdict.id, verdict->id) != 0 ||
+		   example_value(verdict) <= example_value(&finding->verdict)) {
+		return;
 	}
-	finding->explains_gaps |= !follows_step(result->scenario, verdict, false);
-	finding->runs += finding->last_scenario != result->scenario;
-	finding->last_scenario = result->scenario;
-	if (!finding->result || replaces_example(findings, finding, result->scenario, verdict)) {
-		finding->verdict = *verdict;
-		finding->original = original;
-		finding->result = result;
+	*finding = (struct probe_finding){*verdict, original, .result = result};
+}
+
+static bool is_merged(const struct verdict *verdict)
+{
+	return *verdict->id || verdict_fails(verdict) || verdict->kind == VERDICT_REMARK;
+}
+
+static bool has_not_ended(const struct run_result *result)
+{
+	return result->stuck && !result->interrupted;
+}
+
+static struct verdict verdict_of_end(const struct run_result *result)
+{
+	struct verdict unfinished = verdict_of_unfinished_run(result);
+
+	unfinished.step = result->stuck_step;
+	return unfinished;
+}
+
+static void add_verdicts_of_rank(struct probe_findings *findings, struct run_result *result, uint32_t rank)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+
+		if (is_merged(verdict) && !verdict->cause_plus_one &&
+		    rank == (*verdict->id ? finding_id_rank(verdict->id) : 0))
+			add_verdict(findings, result, verdict, verdict);
 	}
-	return (uint32_t)(finding - findings->list);
+	if (rank == NO_SITUATION && has_not_ended(result)) {
+		const struct verdict unfinished = verdict_of_end(result);
+
+		add_verdict(findings, result, &unfinished, NULL);
+	}
 }
 
 /* Is it why the run has failed; or, if it has not, a warning? */
@@ -120,46 +100,45 @@ static bool decides_outcome(const struct run_result *result, const struct verdic
 	return result->failures ? verdict_fails(verdict) : verdict->kind == VERDICT_WARNING;
 }
 
-/* Marks all its verdicts as duplicates. Returns the first finding that decides its outcome, or NO_FINDING. */
-static uint32_t add_run_verdicts(struct probe_findings *findings, struct run_result *result)
+static const struct probe_finding *count_verdict(const struct probe_findings *findings, struct run_result *result,
+						 const struct verdict *verdict)
 {
-	uint32_t deciding = NO_FINDING;
-	struct verdict unfinished;
+	struct probe_finding *finding = finding_of(findings, verdict);
 
+	ALWAYS(finding && verdict_fails(&finding->verdict) >= verdict_fails(verdict));
+	finding->runs += finding->last_run != result;
+	finding->last_run = result;
+	result->warnings += verdict->kind == VERDICT_WARNING;
+	if (!result->same_as && !result->interrupted && decides_outcome(result, verdict))
+		result->same_as = finding->result->scenario;
+	return finding;
+}
+
+/* Each verdict becomes a duplicate, with the id of its finding. */
+static void mark_duplicates(const struct probe_findings *findings, struct run_result *result)
+{
 	result->warnings = 0;
+	if (has_not_ended(result)) {
+		const struct verdict unfinished = verdict_of_end(result);
+
+		(void)count_verdict(findings, result, &unfinished);
+	}
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
-		uint32_t number;
 
-		verdict->is_duplicate = verdict_fails(verdict) || verdict->kind == VERDICT_WARNING ||
-					verdict->kind == VERDICT_FINDING || verdict->kind == VERDICT_REMARK;
-		if (!verdict->is_duplicate || is_consequence(result, verdict))
-			continue;
-		number = add_verdict(findings, result, verdict, verdict);
-		result->warnings += verdict->kind == VERDICT_WARNING;
-		if (deciding == NO_FINDING && decides_outcome(result, verdict))
-			deciding = number;
+		verdict->is_duplicate = is_merged(verdict);
+		if (verdict->is_duplicate && !verdict->cause_plus_one)
+			memcpy(verdict->id, count_verdict(findings, result, verdict)->verdict.id, sizeof verdict->id);
 	}
-	if (!result->stuck || result->interrupted)
-		return result->stuck ? NO_FINDING : deciding;
-	unfinished = verdict_of_unfinished_run(result);
-	unfinished.step = result->stuck_step;
-	return add_verdict(findings, result, &unfinished, NULL);
 }
 
 void probe_findings_merge(struct probe_findings *findings, struct results *results)
 {
-	uint32_t *deciding = allocate(results->count + 1, sizeof *deciding);
-
-	findings->plainest = results->count ? results->runs->scenario : NULL;
+	for (uint32_t rank = 0; rank <= NO_SITUATION; rank++)
+		for (uint32_t i = 0; i < results->count; i++)
+			add_verdicts_of_rank(findings, &results->runs[i], rank);
 	for (uint32_t i = 0; i < results->count; i++)
-		deciding[i] = add_run_verdicts(findings, &results->runs[i]);
-	for (uint32_t i = 0; i < results->count; i++) {
-		const struct probe_finding *finding = deciding[i] == NO_FINDING ? NULL : &findings->list[deciding[i]];
-
-		ALWAYS(!finding || !results->runs[i].failures || verdict_fails(&finding->verdict));
-		results->runs[i].same_as = finding ? finding->result->scenario : NULL;
-	}
+		mark_duplicates(findings, &results->runs[i]);
 	for (uint32_t i = 0; i < findings->count; i++) {
 		const struct probe_finding *finding = &findings->list[i];
 
@@ -170,7 +149,6 @@ void probe_findings_merge(struct probe_findings *findings, struct results *resul
 		finding->original->is_duplicate = false;
 		finding->original->other_runs = finding->runs - 1;
 	}
-	free(deciding);
 }
 
 /* Up to the step of the verdict: the later ones do not matter. */
@@ -196,6 +174,8 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 {
 	FILE *to = verdict_fails(&finding->verdict) ? verdicts->err : verdicts->out;
 
+	if (finding->verdict.kind == VERDICT_FINDING && !verdicts->verbose)
+		return;
 	verdicts->first_printed = NULL;
 	if (finding->original)
 		verdicts_print_one(verdicts, finding->result, finding->original);
@@ -203,7 +183,8 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 		verdicts_print_stuck(verdicts, finding->result);
 	if (finding->verdict.kind == VERDICT_REMARK || (verdicts->quiet && finding->verdict.kind == VERDICT_FINDING))
 		return;
-	print_scenario(to, finding->result->scenario, finding->verdict.step);
+	if (verdicts->verbose)
+		print_scenario(to, finding->result->scenario, finding->verdict.step);
 	fputc('\n', to);
 	(void)fflush(to);
 }
@@ -229,4 +210,8 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 	if (known)
 		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);
+	for (uint32_t i = 0; i < findings->count; i++)
+		if (findings->list[i].verdict.kind == VERDICT_FINDING)
+			fprintf(verdicts->out, "  known: %s, in %u scenario%s\n", findings->list[i].verdict.id,
+				findings->list[i].runs, findings->list[i].runs == 1 ? "" : "s");
 }

@@ -1,4 +1,4 @@
-/* Merges the verdicts of many runs that have one cause, and prints each cause with its shortest scenario. */
+/* Merges the verdicts of many runs that have one id, and prints each finding with its simplest scenario. */
 #ifndef SIM_PROBE_PROBE_FINDINGS_H
 #define SIM_PROBE_PROBE_FINDINGS_H
 
@@ -8,7 +8,6 @@
 struct probe_findings {
 	struct probe_finding *list; /* the caller frees it */
 	uint32_t count;
-	const struct scenario *plainest; /* the first: nothing fails in it, so no other is a better example */
 };
 
 /* Marks the duplicates in the results, whose scenarios must be generated. The findings point into them. */

@@ -336,6 +336,20 @@ static void cast_nodes(struct template_values *values, const struct cluster_cast
 		values->other = values->peer;
 }
 
+/* A reader would take `cannot-fail` for a verdict. Frees the text. */
+static char *explain_tags(char *text)
+{
+	const char *tags = strstr(text, "\ntags:");
+	char *explained;
+
+	if (!tags || strstr(text, "\ntags: [probe]"))
+		return text;
+	explained = text_format("%.*s\n# A tag with the name of a warning accepts that warning.%s",
+				(int)(tags - text), text, tags);
+	free(text);
+	return explained;
+}
+
 static char *scenario_text(struct client_writer *writer, const struct situation *situation, const char *name)
 {
 	struct template_values values = {writer->client, writer->survey, .cluster = writer->client->cluster};
@@ -359,7 +373,7 @@ static char *scenario_text(struct client_writer *writer, const struct situation 
 	write_steps(text.file, &values, situation->steps);
 	fputc('\n', text.file);
 	scenario_free(&other);
-	return text_close(&text);
+	return explain_tags(text_close(&text));
 }
 
 void probed_cluster_parse(const char *cluster, struct scenario_set *set)

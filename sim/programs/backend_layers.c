@@ -130,7 +130,7 @@ static void identify_program(struct backend *backend, struct incoming *connect)
 
 	if (program == BACKEND_NO_PROGRAM)
 		return;
-	connect->is_of_program = 1;
+	connect->is_of_program = 1 + processes_number_of(&backend->programs[program], (uint32_t)pid);
 	connect->program = program;
 	if (connect->service == SERVICE_CMAP || connect->service == SERVICE_CFG)
 		return;

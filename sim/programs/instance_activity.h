@@ -24,6 +24,7 @@ struct instance_activity {
 	struct known_process *processes; /* the oldest first */
 	uint32_t report_count, item_count, process_count;
 	struct line_origin origin; /* of the lines that are being read */
+	bool was_accepted;         /* its latest connection has reached corosync */
 };
 
 /* Hands each report of the ring to its program. */
@@ -40,6 +41,8 @@ void activity_add_event(struct backend_program *program, uint32_t process, uint3
 /* `report` is one of the program's, and not about output. */
 void processes_apply_report(struct backend_program *program, const struct process_report *report);
 struct line_origin processes_find_origin(const struct backend_program *program, uint32_t pid);
+/* 0: it is not known. */
+uint32_t processes_number_of(const struct backend_program *program, uint32_t host_pid);
 /* The preload engine gets no report from a process that a signal kills. This adds those. */
 void processes_report_vanished(const struct backend_program *program);
 /* The instance has ended. */

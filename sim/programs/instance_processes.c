@@ -7,7 +7,6 @@
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
-#include "sim/machine/stalls.h"
 #include "sim/programs/backend_private.h"
 #include "sim/world/program_event.h"
 
@@ -19,6 +18,7 @@ struct known_process {
 	uint32_t pid, host_pid;
 	uint32_t input, output; /* as in its report of exec() */
 	uint32_t crash_signal;
+	char name[PROCESS_NAME_BYTES];
 	bool has_connected;
 	bool feeds_pipe; /* another process has been started to read its output */
 };
@@ -56,7 +56,30 @@ struct line_origin processes_find_origin(const struct backend_program *program, 
 	return (struct line_origin){origin ? origin->number : 0, true, origin != writer};
 }
 
+uint32_t processes_number_of(const struct backend_program *program, uint32_t host_pid)
+{
+	for (uint32_t i = 0; i < program->activity.process_count; i++)
+		if (program->activity.processes[i].host_pid == host_pid)
+			return program->activity.processes[i].number;
+	return 0;
+}
+
 /* ---- beginnings ---- */
+
+/* The kernel cuts the name of an executable or script to 15 bytes. One of the first arguments has all of it. */
+static void complete_name(struct known_process *process, const char *cut)
+{
+	char path[32], arguments[1024] = "";
+	const char *name = cut;
+
+	(void)snprintf(path, sizeof path, "/proc/%u/cmdline", process->host_pid);
+	if (strlen(cut) == REPORTED_NAME_BYTES - 1)
+		(void)read_file_once(path, arguments, sizeof arguments - 1);
+	for (const char *argument = arguments; *argument && name == cut; argument += strlen(argument) + 1)
+		if (strncmp(basename(argument), cut, strlen(cut)) == 0)
+			name = basename(argument);
+	(void)snprintf(process->name, sizeof process->name, "%.*s", (int)sizeof process->name - 1, name);
+}
 
 static struct known_process *add_process(struct backend_program *program, const struct process_report *report)
 {
@@ -67,6 +90,8 @@ static struct known_process *add_process(struct backend_program *program, const 
 
 	for (uint32_t i = 0; i < activity->process_count; i++)
 		unused &= ~(UINT64_C(1) << activity->processes[i].number);
+	if (parent)
+		memcpy(added.name, parent->name, sizeof added.name);
 	added.number = unused ? (uint32_t)__builtin_ctzll(unused) : 0;
 	activity_add_event(program, added.number, LOG_PROCESS_BEGINS,
 			   text_format("its parent is %u", parent ? parent->number : 0));
@@ -84,6 +109,7 @@ static void begin_process(struct backend_program *program, const struct process_
 		process = add_process(program, report);
 	if (report->action != ACTION_EXECUTES)
 		return;
+	complete_name(process, report->name);
 	process->input = report->input;
 	process->output = report->output;
 	feeder = find_feeder(activity, process);
@@ -91,7 +117,8 @@ static void begin_process(struct backend_program *program, const struct process_
 		feeder->feeds_pipe = true;
 	for (uint32_t i = 0; i < activity->process_count && process->output; i++)
 		process->feeds_pipe |= activity->processes[i].input == process->output;
-	activity_add_event(program, process->number, LOG_PROCESS_EXECUTES, text_format("it runs '%s'", report->name));
+	activity_add_event(program, process->number, LOG_PROCESS_EXECUTES,
+			   text_format("it runs '%s'", process->name));
 }
 
 /* A child reports in its first turn, which may follow the exit of its parent. */
@@ -111,32 +138,18 @@ static void begin_children(struct backend_program *program, const struct process
 
 /* ---- other events ---- */
 
-/* The kernel cuts the name of an executable or script to 15 bytes. One of the first arguments has all of it. */
-static char *describe_connection(pid_t pid)
-{
-	char cut[STALL_NAME_SIZE], path[32], arguments[1024] = "";
-	const char *name = process_name(pid, cut);
-
-	(void)snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
-	if (strlen(cut) == 15)
-		(void)read_file_once(path, arguments, sizeof arguments - 1);
-	for (const char *argument = arguments; *argument && name == cut; argument += strlen(argument) + 1)
-		if (strncmp(basename(argument), cut, strlen(cut)) == 0)
-			name = basename(argument);
-	return text_format("votesim: '%s' connects", name);
-}
-
+/* A program that retries is refused many times in a row, which is one event. */
 static void note_connection(struct backend_program *program, struct known_process *process,
 			    enum reached_service reached)
 {
-	const uint32_t flags = LOG_CONNECTS | (reached == REACHED_QUORUM ? LOG_TO_QUORUM : 0u) |
-			       (reached == REACHED_CPG ? LOG_TO_CPG : 0u);
+	static const uint32_t flags[] = {[REACHED_NOTHING] = LOG_REFUSED, LOG_TO_QUORUM, LOG_TO_CPG};
+	const bool is_new = reached || program->activity.was_accepted;
 
-	if (!process->has_connected)
-		activity_add_event(program, process->number, flags, describe_connection((pid_t)process->host_pid));
-	else if (reached)
-		activity_add_event(program, process->number, flags, text_copy("votesim: it connects again"));
+	if (is_new || !process->has_connected)
+		activity_add_event(program, process->number, LOG_CONNECTS | (is_new ? flags[reached] : 0),
+				   text_format("votesim: '%s' connects", process->name));
 	process->has_connected = true;
+	program->activity.was_accepted = reached;
 }
 
 static void note_process_crash(struct backend_program *program, struct known_process *process,
@@ -144,7 +157,8 @@ static void note_process_crash(struct backend_program *program, struct known_pro
 {
 	activity_add_event(program, process ? process->number : 0,
 			   LOG_CRASH | (report->action == ACTION_EXITS_IN_HANDLER ? LOG_HANDLED : 0u),
-			   text_format("%u is the signal that has killed '%s'", report->value, report->name));
+			   text_format("%u is the signal that has killed '%s'", report->value,
+				       process && *process->name ? process->name : report->name));
 	if (process)
 		process->crash_signal = report->value;
 }
@@ -205,4 +219,5 @@ void processes_forget(struct backend_program *program)
 	free(program->activity.processes);
 	program->activity.processes = NULL;
 	program->activity.process_count = 0;
+	program->activity.was_accepted = false;
 }

@@ -12,6 +12,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/world/look_inside.h"
 #include "sim/report/words/failure_details.h"
 
@@ -134,7 +135,8 @@ static void put_verdict(const struct replay *replay, uint32_t index, FILE *to)
 	if (verdict->node < replay->scenario->node_count)
 		fprintf(to, ", node %s", node_called(replay->scenario, verdict->node, id));
 	if (verdict->client < replay->scenario->client_count)
-		fprintf(to, ", client %s", wording_client(replay->scenario, verdict->client, name));
+		fprintf(to, ", %s %s", client_noun(&replay->scenario->clients[verdict->client]),
+			wording_client(replay->scenario, verdict->client, name));
 	fputc('\n', to);
 	if (verdict->rule < check_rule_count)
 		put_lines(to, "rule", check_rules[verdict->rule].says);
@@ -316,7 +318,8 @@ static void show_client(const struct replay *replay, uint32_t client, FILE *to)
 	struct shown_lines lines = {to, replay};
 	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
 
-	fprintf(to, "  client %s of node %s: %s; ", told_name(replay->told, replay->scenario, client, name),
+	fprintf(to, "  %s %s of node %s: %s; ", client_noun(&replay->scenario->clients[client]),
+		told_name(replay->told, replay->scenario, client, name),
 		node_called(replay->scenario, replay->scenario->clients[client].node, id), phases[look.phase]);
 	put_told(replay, client, to);
 	if (look.waiting_step != LOOK_NONE)
@@ -521,7 +524,8 @@ static void put_due(void *ctx, const struct look_event *event)
 	if (event->node != LOOK_NONE)
 		fprintf(lines->to, "node %s: ", node_called(lines->replay->scenario, event->node, id));
 	if (event->client != LOOK_NONE)
-		fprintf(lines->to, "client %s ", wording_client(lines->replay->scenario, event->client, name));
+		fprintf(lines->to, "%s %s ", client_noun(&lines->replay->scenario->clients[event->client]),
+			wording_client(lines->replay->scenario, event->client, name));
 	fputs(words[event->kind], lines->to);
 	if (event->timer != LOOK_NONE)
 		fprintf(lines->to, " (%s)", moment_timer_names[event->timer]);

@@ -1,5 +1,7 @@
 #include "sim/scenario/program_clients.h"
 
+#include "sim/scenario/read_clients.h"
+
 #include <string.h>
 
 const char *program_declared_name(const struct scenario_program *program)
@@ -31,6 +33,11 @@ uint32_t expected_client(const struct scenario *scenario, uint32_t connection, u
 		if (stands_for(&scenario->clients[i], &scenario->programs[program_plus_one - 1]))
 			return i;
 	return connection;
+}
+
+const char *client_noun(const struct scenario_client *client)
+{
+	return strcmp(client->name, CLIENT_DEFAULT_NAME) == 0 ? "the" : "client";
 }
 
 const struct library_field library_fields[] = {

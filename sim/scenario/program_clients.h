@@ -15,6 +15,9 @@ uint32_t client_program_plus_one(const struct scenario *scenario, uint32_t clien
 /* The client by which expectations name this connection: that of its program if there is one, or else itself. */
 uint32_t expected_client(const struct scenario *scenario, uint32_t connection, uint32_t program_plus_one);
 
+/* What precedes its name: "client app", but "the client". */
+const char *client_noun(const struct scenario_client *client);
+
 /* What only one library reports in a callback. Which a program uses is known only when it runs. */
 struct library_field {
 	const char *name; /* NULL ends the table */

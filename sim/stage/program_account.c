@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
 
@@ -77,9 +80,52 @@ static void *copy_payload(const struct observation *observation)
 	}
 }
 
-void accounts_add(struct program_accounts *accounts, const struct scenario *scenario,
-		  const struct observation *observation, uint32_t verdict_count)
+static bool is_quorate_node(const struct judge *judge, uint32_t node)
 {
+	return node < judge->scenario->node_count && judge_node(judge, node)->up && judge_node(judge, node)->quorate;
+}
+
+static bool is_node_event(const struct judge *judge, const struct observation *seen)
+{
+	return seen->kind == OBSERVE_NODE_UP || seen->kind == OBSERVE_NODE_DOWN ||
+	       (seen->kind == OBSERVE_PRIMARY && is_quorate_node(judge, seen->node) != (seen->number != 0));
+}
+
+static char *name_process(const struct judge *judge, uint32_t program, uint32_t process)
+{
+	const struct process_tree *tree = &instance_record(judge, program)->tree;
+	const char *name = tree->processes[process].name;
+
+	if (!*name || program_is_named(&judge->scenario->programs[program], name) ||
+	    strcmp(name, tree->processes[process_tree_oldest(tree, tree->living | process_mask(process))].name) == 0)
+		return NULL;
+	return text_copy(name);
+}
+
+static void add_account_event(struct program_accounts *accounts, const struct judge *judge, uint32_t program,
+			      const struct observation *observation)
+{
+	accounts->events = doubled(accounts->events, accounts->count, sizeof *accounts->events);
+	accounts->events[accounts->count] = (struct account_event){
+		.time_ns = observation->time_ns,
+		.number = observation->kind == OBSERVE_PROGRAM_STARTED ? is_quorate_node(judge, observation->node)
+								       : observation->number,
+		.program = program,
+		.step = observation->step,
+		.client = observation->client,
+		.count = observation->count,
+		.kind = observation->kind,
+		.verb = observation->verb,
+		.process = name_process(judge, program, observation->process),
+		.payload = copy_payload(observation),
+	};
+	accounts->count++;
+}
+
+void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
+		  uint32_t verdict_count)
+{
+	const struct scenario *scenario = judge->scenario;
 	const uint32_t program = account_owner(observation);
 
 	if (!accounts->are_stopping) {
@@ -88,27 +134,19 @@ void accounts_add(struct program_accounts *accounts, const struct scenario *scen
 		accounts->are_stopping = accounts->have_steps_ended;
 		accounts->have_steps_ended = is_end_of_steps(scenario, observation);
 	}
-	if (program == NO_ACCOUNT)
-		return;
-	accounts->events = doubled(accounts->events, accounts->count, sizeof *accounts->events);
-	accounts->events[accounts->count] = (struct account_event){
-		.time_ns = observation->time_ns,
-		.number = observation->number,
-		.program = program,
-		.step = observation->step,
-		.client = observation->client,
-		.count = observation->count,
-		.kind = observation->kind,
-		.verb = observation->verb,
-		.payload = copy_payload(observation),
-	};
-	accounts->count++;
+	if (program != NO_ACCOUNT)
+		add_account_event(accounts, judge, program, observation);
+	for (uint32_t i = 0; i < scenario->program_count && is_node_event(judge, observation); i++)
+		if (instance_lives(instance_record(judge, i)) && instance_record(judge, i)->node == observation->node)
+			add_account_event(accounts, judge, i, observation);
 }
 
 void accounts_free(struct program_accounts *accounts)
 {
-	for (uint32_t i = 0; i < accounts->count; i++)
+	for (uint32_t i = 0; i < accounts->count; i++) {
 		free(accounts->events[i].payload);
+		free(accounts->events[i].process);
+	}
 	free(accounts->events);
 	accounts->events = NULL;
 	accounts->count = accounts->events_of_steps = 0;

@@ -5,7 +5,7 @@
 #ifndef SIM_STAGE_PROGRAM_ACCOUNT_H
 #define SIM_STAGE_PROGRAM_ACCOUNT_H
 
-#include "sim/world/observe.h"
+#include "sim/judge/check.h"
 
 #define NO_ACCOUNT UINT32_MAX
 
@@ -18,14 +18,23 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
 	       !scenario->is_open;
 }
 
-/* What is needed of an observation to word it after the run. */
+/*
+ * What is needed of an observation to word it after the run. An account also has the starts and exits of the program's
+ * corosync, and its changes of quorum. The `number` of a program's start is 1 if its node had quorum.
+ */
 struct account_event {
 	uint64_t time_ns, number;
 	uint32_t program, step, client, count;
 	enum observation_kind kind;
 	enum verb verb;
 	void *payload; /* its text, request, reply or notification; owned; may be NULL */
+	char *process; /* its name, if the program has executables of several names; owned; else NULL */
 };
+
+static inline bool account_event_is_of_node(const struct account_event *event)
+{
+	return event->kind <= OBSERVE_PRIMARY;
+}
 
 struct program_accounts {
 	struct account_event *events; /* of all programs, in order; owned */
@@ -35,9 +44,9 @@ struct program_accounts {
 	uint32_t events_of_steps, verdicts_of_steps; /* how many came before */
 };
 
-/* Takes every observation of a run. verdict_count: the run's so far. */
-void accounts_add(struct program_accounts *accounts, const struct scenario *scenario,
-		  const struct observation *observation, uint32_t verdict_count);
+/* Takes every observation of a run, before the checker does. verdict_count: the run's so far. */
+void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
+		  uint32_t verdict_count);
 void accounts_free(struct program_accounts *accounts);
 /* It points into the event. */
 struct observation account_observation(const struct account_event *event);

@@ -148,6 +148,7 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	switch (incoming->kind) {
 	case IN_CONNECT:
 		return is_of_node && incoming->connection < CONNECTIONS_MAX &&
+		       incoming->is_of_program <= INSTANCE_PROCESSES &&
 		       (!incoming->is_of_program || incoming->program < scenario->program_count);
 	case IN_REQUEST:
 	case IN_READ:

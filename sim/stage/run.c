@@ -13,6 +13,7 @@
 #include "sim/judge/rules.h"
 #include "sim/judge/verdict_policy.h"
 #include "sim/scenario/step_memory.h"
+#include "sim/stage/finding_ids.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/race_warnings.h"
 #include "sim/stage/seed_blame.h"
@@ -227,6 +228,7 @@ void run_complete(struct run *run)
 
 		keep_verdict(run, &verdict);
 	}
+	finding_ids_assign(result);
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
 	result->failures += result->stuck != NULL;
@@ -336,7 +338,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	trace_observe(&run->trace, view, observation);
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
-	accounts_add(&run->result->accounts, run->scenario, observation, run->result->verdict_count);
+	accounts_add(&run->result->accounts, &run->stage.judge, observation, run->result->verdict_count);
 	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
 	if (run->result->failures)
 		why_late(run->scenario, observation, run->result->verdicts, run->result->verdict_count);

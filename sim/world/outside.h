@@ -90,7 +90,8 @@ struct incoming {
 		uint32_t stream;      /* 1: standard output, 2: standard error */
 		uint32_t exit_status; /* 128 + N after signal N */
 		uint32_t is_busy;
-		uint32_t is_of_program; /* 0: the peer is no program of the scenario, or the recording does not say */
+		uint32_t
+			is_of_program; /* 1 + its process; 0: it is no program of the scenario, or the recording does not say */
 		uint32_t read_count;
 		uint32_t is_notable; /* not 0: worth showing to the user; see log_flags.h */
 		uint32_t is_initial; /* the daemon has started with it */

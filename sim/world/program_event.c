@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Of two flags, the later row counts. */
 static const struct {
 	enum log_flag flag;
 	enum program_event_kind kind;

@@ -28,7 +28,7 @@ def probe(program, directory, command, *options):
 def findings(done):
     """The rule of each failure, and of each warning."""
     def rules(text):
-        return [rule or need for rule, need in re.findall(r"^  rule +([\w-]+):|^  expected +(needs_quorum):", text, re.M)]
+        return [rule.replace("needs-quorum", "needs_quorum") for rule in re.findall(r"^  accept +--known ([\w-]+):", text, re.M)]
     return rules(done.stderr), rules(done.stdout)
 
 
@@ -42,7 +42,7 @@ def test_a_finding_its_reports_and_its_files_in_another_checkout(program, tmp_pa
     client = checkout / build_client(checkout, "ticks", "RECURSES")
     done = probe(program, checkout, [client], "-o", "tests/probe", "--json", "r.json", "--report", "report", "--coverage", "coverage")
     assert (done.returncode, findings(done)) == (1, (["crash"], [])), done.stderr
-    assert "  scenario  scenario: probe-" in done.stderr and "1 finding, 0 warnings" in done.stdout
+    assert "  reproduce " in done.stderr and "1 finding, 0 warnings" in done.stdout
     assert "client_rules: true" in (checkout / "report/index.html").read_text()
     linked = json.loads((checkout / "coverage/coverage.json").read_text())["scenarios"][0]["file"]
     assert linked == "../tests/probe/probe-leave-and-join.yaml"
@@ -65,7 +65,7 @@ def test_a_program_that_is_broken_from_the_start_gets_one_scenario(program, tmp_
     (tmp_path / "abort.py").write_text("import ctypes as c, os\nc.CDLL('libvotequorum.so.8').votequorum_initialize(c.byref(c.c_uint64()), None)\nos.abort()")
     done = probe(program, elsewhere, [*PYTHON, tmp_path / "abort.py"])
     assert (done.returncode, findings(done)) == (1, (["crash"], []))
-    assert "no other situation and no error was tried" in done.stdout and "1 run of 1 file" in done.stdout
+    assert "no other situation and no error was tried" in done.stdout and "1 scenario:" in done.stdout
     assert os.listdir(elsewhere) == []
 
 

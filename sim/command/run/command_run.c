@@ -168,7 +168,7 @@ static int take_run_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_KNOWN:
 		command->options.known = &command->known;
-		return take_known(given, &command->known);
+		return take_known_finding(given, &command->known);
 	case OPTION_STRICT:
 	case OPTION_PROBE_STRICT:
 		command->options.strict = true;

@@ -120,7 +120,12 @@ static int write_files(const struct client_probe *probe, bool is_forced)
 		status = finding_file_write(path, scenarios->list[i].text);
 		free(path);
 	}
-	if (!status && is_forced && (path = probe_files_remove_obsolete(scenarios, probe->directory))) {
+	if (!status && is_forced &&
+	    (probe->survey.is_incomplete || probe->survey.cluster.is_broken || probe->survey.cluster.obstacle)) {
+		fputs("votesim: --force has removed no file, because the program failed before probe had seen all "
+		      "its calls\n",
+		      stderr);
+	} else if (!status && is_forced && (path = probe_files_remove_obsolete(scenarios, probe->directory))) {
 		status = cannot_write(path);
 		free(path);
 	}

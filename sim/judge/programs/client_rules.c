@@ -14,6 +14,7 @@
 #include <signal.h>
 #include <string.h>
 
+#include "sim/base/xxhash.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/group_use.h"
@@ -58,15 +59,15 @@ struct watched_instance {
 	struct client_event change, last_call;
 	struct library_use libraries[CLIENT_LIBRARY_COUNT];
 	struct group_use group;
+	uint64_t crashes; /* a bit for each executable and signal, by their hash */
 	uint64_t excused_ns;
 	uint64_t changed_ns;   /* the first change since it has connected; 0: there was none */
 	uint64_t sampled_ns;   /* the latest of `at_reconnections` */
 	uint64_t sampled_ring; /* the digest of the membership to which each of `at_changes` has led */
 	struct descriptor_counts at_reconnections, at_changes;
-	uint32_t is_reconnecting; /* it has had a setback since its descriptors were counted */
-	uint32_t reported;        /* a bit for each rule, from RULE_CLIENT_CRASH on */
-	uint16_t has_lost_corosync;
-	uint16_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
+	uint32_t is_reconnecting;     /* it has had a setback since its descriptors were counted */
+	uint32_t reported;            /* a bit for each rule, from RULE_CLIENT_CRASH on */
+	uint32_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
 	uint16_t has_called, was_due; /* in this or an earlier start of it */
 };
 
@@ -182,15 +183,31 @@ static const struct {
 	 "when a signal arrives"},
 };
 
-/* Each start of a program violates a rule at most once. */
+/* The advice on a crash or a spin is about error handling, so it needs an error. */
+static void explain_violation(const struct watched_instance *instance, struct verdict *verdict)
+{
+	const struct client_event *setback = &instance->setback;
+	const bool has_met_error = setback->kind != CLIENT_EVENT_NONE && setback->kind != CLIENT_EVENT_PAUSED;
+	const char *why = rule_words[verdict->rule - RULE_CLIENT_CRASH].advice;
+
+	if (verdict->rule == RULE_CLIENT_DEAF && setback->verb == VERB_INITIALIZE &&
+	    setback->error == VQ_ERR_ACCESS && !setback->is_injected)
+		why = "corosync admits only root, and the users and groups of its uidgid: a client that drops root "
+		      "must be listed there to reconnect";
+	else if (verdict->rule == RULE_CLIENT_SPIN && !has_met_error)
+		why = "a correct client blocks in poll() or in dispatch";
+	else if (verdict->rule == RULE_CLIENT_CRASH && !has_met_error)
+		why = "";
+	(void)snprintf(verdict->why, sizeof verdict->why, "%s", why);
+}
+
+/* Each start of a program violates a rule at most once, but each of its executables may crash. */
 static void violate(const struct judge *judge, enum rule_number rule, uint32_t program, uint32_t variant,
 		    const char *what)
 {
 	const uint32_t number = (uint32_t)rule - RULE_CLIENT_CRASH;
 	struct watched_instance *instance = instance_of(judge, program);
 	const uint32_t node = home_of(judge, program);
-	const bool is_refused = rule == RULE_CLIENT_DEAF && instance->setback.verb == VERB_INITIALIZE &&
-				instance->setback.error == VQ_ERR_ACCESS && !instance->setback.is_injected;
 	struct verdict verdict;
 
 	if (instance->reported >> number & 1)
@@ -198,14 +215,11 @@ static void violate(const struct judge *judge, enum rule_number rule, uint32_t p
 	instance->reported |= 1u << number;
 	judge_begin_breach(judge, &verdict, rule, node < judge->check->node_count ? node : NOBODY);
 	verdict.variant = variant;
-	verdict.values = instance->has_lost_corosync ? CLIENT_EVENT_DISCONNECTED : variant;
+	verdict.values = variant;
 	say(verdict.expected, "%s %s", judge->scenario->programs[program].name, rule_words[number].expected);
 	say_text(verdict.came, what);
 	say_history(verdict.came, instance);
-	(void)snprintf(verdict.why, sizeof verdict.why, "%s",
-		       is_refused ? "corosync admits only root, and the users and groups of its uidgid: a client "
-				    "that drops root must be listed there to reconnect"
-				  : rule_words[number].advice);
+	explain_violation(instance, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
 
@@ -477,7 +491,6 @@ static void follow_node(const struct judge *judge, uint32_t program)
 			if (judge->scenario->clients[i].node == seen->node)
 				*watched_connection_of(judge, i) = (struct watched_connection){0};
 		event.kind = CLIENT_EVENT_DISCONNECTED;
-		instance->has_lost_corosync = 1;
 		instance->group.unread_plus_one = 0;
 		instance->sampled_ring = 0;
 		note_setback(instance, event);
@@ -550,11 +563,16 @@ static void report_crash(const struct judge *judge, uint32_t program, const stru
 {
 	const struct process_failure *crash = &instance_record(judge, program)->failure;
 	const uint32_t signal = crash->status - 128;
+	const uint64_t mark = UINT64_C(1) << (XXH3_64bits(crash->name, strlen(crash->name)) + signal) % 64;
+	struct watched_instance *instance = instance_of(judge, program);
 	char what[512] = "";
 
 	say(what, *crash->name ? "its process '%s'" : "its first process", crash->name);
 	say(what, " %s %s", event->was_handled ? "exited in its handler of" : "was killed by",
 	    crash_signal_name(signal));
+	if (*crash->name && !(instance->crashes & mark))
+		instance->reported &= ~1u;
+	instance->crashes |= mark;
 	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
 }
 

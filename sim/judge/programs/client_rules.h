@@ -6,10 +6,7 @@
 
 #define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
 
-/*
- * The `variant` of a violation names the failure that has caused it, and `values` an earlier one that may have done so too.
- * This one stands for none.
- */
+/* The `variant` of a violation names the failure that has caused it. This one stands for none. */
 #define CLIENT_VARIANT_GENERAL 0u
 #define CLIENT_VARIANT_RUNAWAY UINT32_MAX /* of `spin`: without any system call, which takes seconds to detect */
 

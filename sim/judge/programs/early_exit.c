@@ -66,6 +66,15 @@ static void warn_of_exit(const struct judge *judge, uint32_t program, const char
 	warning_report(judge, &verdict, advice);
 }
 
+static void report_exit(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	if (*watch->warning)
+		warn_of_exit(judge, program, watch->warning,
+			     "nothing after this was tested: a correct client keeps running through a change of "
+			     "membership");
+	*watch->warning = '\0';
+}
+
 /* A program may count the members of a new ring itself. The node decides at the end of the sync whether it was right. */
 static void follow_sync(const struct judge *judge, uint32_t program, struct exit_watch *watch)
 {
@@ -80,11 +89,20 @@ static void follow_sync(const struct judge *judge, uint32_t program, struct exit
 	if (node->in_sync || (watch->sync_ns == judge->seen->time_ns && judge->seen->kind != OBSERVE_STEP_END))
 		return;
 	watch->awaits_sync = 0;
-	if (*watch->warning)
-		warn_of_exit(judge, program, watch->warning,
-			     "nothing after this was tested: a correct client keeps running through a change of "
-			     "membership");
-	*watch->warning = '\0';
+	report_exit(judge, program, watch);
+}
+
+/* A node that resets itself never ends its sync. It would have kept quorum if the members reach its own threshold. */
+static bool would_keep_quorum(const struct judge *judge, uint32_t node)
+{
+	struct vq_info info = {0};
+	uint64_t votes = 0;
+
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (set_has(judge_ring(judge, node), i) &&
+		    judge->view->getinfo(judge->view->world, node, judge_id(judge, i), &info) == VQ_OK)
+			votes += info.node_votes;
+	return !judge_node(judge, node)->in_sync || votes >= info.quorum;
 }
 
 static void end_watch(const struct judge *judge, uint32_t program, struct exit_watch *watch, enum exit_kind kind,
@@ -108,6 +126,8 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 		say(watch->warning, "%s exited with status %u", name, record->status);
 	say(watch->warning, ", although corosync ran, its node had quorum, and no call had failed");
 	program_say_last_lines(watch->warning, judge, program);
+	if (kind == RESETS_NODE && would_keep_quorum(judge, record->node))
+		report_exit(judge, program, watch);
 	follow_sync(judge, program, watch);
 }
 

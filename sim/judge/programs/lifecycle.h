@@ -28,8 +28,8 @@ enum instance_change {
 struct process_failure {
 	uint64_t time_ns;
 	uint32_t status;
-	uint32_t is_of_first; /* so `exit` will show this status */
-	char name[16];        /* "": not known */
+	uint32_t is_of_first;          /* so `exit` will show this status */
+	char name[PROCESS_NAME_BYTES]; /* "": not known */
 };
 
 enum lasting_fault {

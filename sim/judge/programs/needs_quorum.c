@@ -22,6 +22,7 @@ enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_
 struct need_holder {
 	struct role_hold hold; /* with the line by which it has taken the role */
 	uint64_t quorate_ns;   /* the last moment at which its node had quorum, or a fault held it */
+	uint64_t lost_ns;      /* the last moment at which its node had quorum */
 	uint64_t suspect_ns;   /* when it took the role without quorum */
 	uint32_t quorate_boot; /* the last start of its corosync that had quorum */
 	uint32_t suspicion;    /* 1 + the need_failure of that claim, until quorum comes or it is reported; 0: none */
@@ -72,7 +73,7 @@ static void describe_late_role(struct verdict *verdict, const struct quorum_need
 	say(verdict->expected, " after losing quorum or corosync");
 	say(verdict->came, "it %s the role, although its node has had no %s since ",
 	    failure == TAKES_WITHOUT_QUORUM ? "takes" : "keeps", has_corosync ? "quorum" : "corosync");
-	say_seconds(verdict->came, holder->quorate_ns / SCENARIO_MS);
+	say_seconds(verdict->came, holder->lost_ns / SCENARIO_MS);
 }
 
 static void report_need(const struct judge *judge, const struct quorum_need *need, uint32_t program,
@@ -140,7 +141,7 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	if (has_quorum) {
 		holder->node_had_quorum = holder->could_see_quorum = 1;
 		holder->quorate_boot = node->boot;
-		holder->quorate_ns = seen->time_ns;
+		holder->quorate_ns = holder->lost_ns = seen->time_ns;
 		holder->suspicion = 0;
 	} else if (event->kind == PROGRAM_STARTS ||
 		   (event->has_reached_quorum && node->boot != holder->quorate_boot)) {
@@ -167,6 +168,7 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	if (!holder->node_had_quorum || now_ns <= deadline_ns || programs_are_ending(judge))
 		return;
 	judge->check->evidence.losses += holder->is_exposed;
+	judge->check->evidence.kept_roles += holder->is_exposed && holder->hold.is_held;
 	judge->check->evidence.quorum_losses += holder->is_exposed && node->up && node->boot == holder->quorate_boot;
 	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
 	holder->is_exposed = 0;

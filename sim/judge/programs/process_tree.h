@@ -10,7 +10,7 @@ struct process_record { /* it stays after the process has ended, until the numbe
 	uint16_t status;
 	uint8_t parent; /* its nearest ancestor that lives */
 	uint8_t heir;   /* the child in which it has continued after its exit, as by daemon(3) */
-	char name[16];
+	char name[PROCESS_NAME_BYTES];
 };
 
 struct process_tree {

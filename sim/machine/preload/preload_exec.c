@@ -214,9 +214,7 @@ static int report_connect(const struct sockaddr *address, int result)
 	const char *service = ((const struct sockaddr_un *)(const void *)address)->sun_path + 1;
 
 	if (service_has_clients(service))
-		report_process(ACTION_CONNECTS, result != 0                   ? REACHED_NOTHING
-						: service_has_quorum(service) ? REACHED_QUORUM
-									      : REACHED_CPG);
+		report_process(ACTION_CONNECTS, service_reached(service, result != 0));
 	if (result != 0 && errno == ECONNREFUSED && my_client() &&
 	    client_count_refusal(my_client(), virtual_now_ns())) {
 		sleep_until(virtual_after_ns(SECOND_NS / 1000));

@@ -71,7 +71,9 @@ EXPORT void _Exit(int status)
 
 /* ---- handlers ---- */
 
-static void call_crash_handler(const struct sigaction *action, int number, siginfo_t *info, void *context)
+/* A stack shows this name. */
+__attribute__((noinline)) static void call_crash_handler(const struct sigaction *action, int number, siginfo_t *info,
+							 void *context)
 {
 	const volatile uint64_t mark = CRASH_FRAME_MARK + (uint64_t)number;
 

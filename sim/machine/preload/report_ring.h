@@ -73,14 +73,14 @@ static inline bool report_ring_pop(struct report_ring *ring, struct process_repo
 }
 
 /* `service` is the name of one of corosync's sockets. Any tool uses cmap and cfg, so those make no process a client. */
-static inline bool service_has_quorum(const char *service)
-{
-	return service[0] != 'c';
-}
-
 static inline bool service_has_clients(const char *service)
 {
-	return service_has_quorum(service) || service[1] == 'p';
+	return service[0] != 'c' || service[1] == 'p';
+}
+
+static inline enum reached_service service_reached(const char *service, bool has_failed)
+{
+	return has_failed ? REACHED_NOTHING : service[0] == 'c' ? REACHED_CPG : REACHED_QUORUM;
 }
 
 #endif

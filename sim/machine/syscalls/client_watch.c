@@ -140,9 +140,7 @@ void client_watch_note_connect(const char *service, long result)
 	struct shared_client *client = my_client();
 
 	if (service_has_clients(service))
-		report_action(ACTION_CONNECTS, result != 0                   ? REACHED_NOTHING
-					       : service_has_quorum(service) ? REACHED_QUORUM
-									     : REACHED_CPG);
+		report_action(ACTION_CONNECTS, service_reached(service, result != 0));
 	if (result != -ECONNREFUSED || !client || !client_count_refusal(client, now_ns()))
 		return;
 	shared->handoff.clock_limit_ns = 0;

@@ -98,6 +98,8 @@ static void put_failures_head(FILE *file, const char *type, const struct run_res
 	put_text(file, type);
 	fputs("\" message=\"", file);
 	put_where(file, result, first);
+	if (*first->id)
+		fprintf(file, "%s: ", first->id);
 	if (first->hazard)
 		fprintf(file, "%s: ", note_label(first, label));
 	put_lines(file, message);
@@ -132,7 +134,8 @@ static void put_failures(FILE *file, const struct run_result *result)
 	if (!result->failures)
 		return;
 	for (uint32_t i = 0; !first && i < result->verdict_count; i++)
-		if (verdict_fails(&result->verdicts[i]) && !result->verdicts[i].is_duplicate)
+		if (verdict_fails(&result->verdicts[i]) && !result->verdicts[i].is_duplicate &&
+		    !result->verdicts[i].cause_plus_one)
 			first = &result->verdicts[i];
 	put_failures_head(file, first ? verdict_id(result, first) : run_end_id(result), result, first ? first : &end,
 			  !first && (result->interrupted || result->not_executed));
@@ -164,7 +167,7 @@ static void put_note(FILE *file, const struct run_result *result, const struct v
 	if (!verdict_fails(verdict) && *note_label(verdict, label))
 		fprintf(file, "&#10;%s ", label);
 	else if (verdict->kind == VERDICT_FINDING)
-		fprintf(file, "&#10;finding %s ", check_rules[verdict->rule].id);
+		fprintf(file, "&#10;finding %s ", verdict_id(result, verdict));
 	else if (verdict->kind == VERDICT_REMARK || verdict->kind == VERDICT_UNHEARD)
 		fputs("&#10;remark ", file);
 	else if (verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS)

@@ -10,6 +10,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
+#include "sim/base/text_set.h"
 #include "sim/judge/rules.h"
 #include "sim/programs/instrumented/debugger.h"
 #include "sim/report/words/instance_table.h"
@@ -20,7 +21,7 @@
 #define QUOTED_OF_ONE 6u
 #define QUOTED_OF_EACH 4u       /* if the failure is about two programs */
 #define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
-#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 1))
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 2))
 #define REPEATS_SKIPPED_MAX 1000u
 #define QUOTE_BYTES 200u
 
@@ -98,6 +99,18 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 		}
 }
 
+/* Only a quorum that is still lost, or a corosync that is still down, explains something however old it is. */
+static void quote_node(struct quotation *quotation, uint32_t program)
+{
+	for (const struct account_event *event = quotation->end; event != quotation->result->accounts.events;) {
+		if ((--event)->program != program || !account_event_is_of_node(event))
+			continue;
+		if (event->kind != OBSERVE_PRIMARY || !event->number)
+			quote(quotation, event);
+		return;
+	}
+}
+
 /* The latest since it was started. */
 static void quote_stack(struct quotation *quotation, uint32_t program)
 {
@@ -132,6 +145,7 @@ static struct quotation quotation_of(const struct run_result *result, const stru
 	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++) {
 		quote_program(&quotation, verdict->programs[i] - 1,
 			      verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE);
+		quote_node(&quotation, verdict->programs[i] - 1);
 		quote_stack(&quotation, verdict->programs[i] - 1);
 	}
 	return quotation;
@@ -163,8 +177,12 @@ static char *events_text(const struct quotation *quotation)
 		char *text = text_of(quotation, event);
 		const size_t size = utf8_cut(text, strlen(text), QUOTE_BYTES);
 
-		(void)fprintf(to, "%s%llu.%03llu s  %s %.*s%s", i ? "\n" : "", ms / 1000, ms % 1000,
-			      name ? name : "the command", (int)size, text, text[size] ? "..." : "");
+		(void)fprintf(to, "%s%llu.%03llu s  %s", i ? "\n" : "", ms / 1000, ms % 1000,
+			      name ? name : "the command");
+		if (event->process)
+			(void)fprintf(to, "[%s]", event->process);
+		(void)fprintf(to, "%s %.*s%s", account_event_is_of_node(event) ? "'s" : "", (int)size, text,
+			      text[size] ? "..." : "");
 		if (omitted)
 			(void)fprintf(to, "\n(%u more)", omitted);
 		free(text);
@@ -213,11 +231,34 @@ static void add_stack(struct failure_details *details, const struct quotation *q
 	}
 }
 
+/* The first of each rule. */
+static char *consequences_text(const struct run_result *result, const struct verdict *verdict)
+{
+	struct texts rules = {0};
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *effect = &result->verdicts[i];
+		const uint32_t known = rules.count;
+		const size_t length = strcspn(effect->came, "\n"), rule = strcspn(effect->id, ":");
+
+		if (effect->cause_plus_one && &result->verdicts[effect->cause_plus_one - 1] == verdict &&
+		    texts_number(&rules, effect->id, rule) == known)
+			(void)fprintf(to, "%s%.*s: %.*s", known ? "\n" : "", (int)rule, effect->id,
+				      (int)length - (length && strchr(":;", effect->came[length - 1])), effect->came);
+	}
+	texts_free(&rules);
+	return text_close(&stream);
+}
+
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce)
 {
 	struct failure_details details = {0};
 
+	if (*verdict->id)
+		add_detail(&details, "then", consequences_text(result, verdict));
 	add_detail(&details, "also",
 		   verdict->other_runs ? text_format("in %u more scenario%s", verdict->other_runs,
 						     verdict->other_runs == 1 ? "" : "s")
@@ -231,6 +272,8 @@ struct failure_details failure_details(const struct run_result *result, const st
 			add_detail(&details, "events", events_text(&quotation));
 		add_stack(&details, &quotation, reproduce);
 	}
+	if (*verdict->id && !verdict->cause_plus_one && !verdict->is_duplicate && verdict->kind != VERDICT_FINDING)
+		add_detail(&details, "accept", text_format("--known %s", verdict->id));
 	return details;
 }
 

@@ -11,13 +11,12 @@
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/world/outside.h"
 #include "sim/scenario/extra_info_key.h"
 #include "sim/world/real/totem_event.h"
 #include "sim/report/words/program_events.h"
 #include "sim/stage/program_account.h"
-
-#define ROW_MIN 3u /* so many in a row, as delivered, are told by the first and the last */
 
 const char *wording_client(const struct scenario *scenario, uint32_t client, char text[WORDING_CLIENT_MAX])
 {
@@ -270,25 +269,48 @@ void wording_members(const struct scenario *scenario, const struct vq_entry *ent
 	free(ids);
 }
 
+static void put_listed(const struct scenario *scenario, const char *label, const struct vq_entry *entries,
+		       uint32_t count, FILE *to)
+{
+	struct text_stream text;
+
+	wording_members(scenario, entries, count, text_open(&text));
+	fputs(label, to);
+	for (const char *at = text_close(&text); *at; at++)
+		fprintf(to, *at == ' ' ? ",%c" : "%c", *at);
+	free(text.text);
+}
+
+static int by_entry_id(const void *one, const void *other)
+{
+	const uint32_t a = ((const struct vq_entry *)one)->nodeid, b = ((const struct vq_entry *)other)->nodeid;
+
+	return (a > b) - (a < b);
+}
+
+/* "; members 2, 3; dead 1" */
 static void put_states(const struct scenario *scenario, const struct vq_notification *notification, FILE *to)
 {
-	char id[NODE_ROOM];
-	const struct vq_entry *entries = notification->entries;
+	static const char *const labels[] = {[VQ_STATE_MEMBER] = "; members ", "; dead ", "; leaving ", "; no state "};
+	struct vq_entry *some = allocate(notification->count + 1, sizeof *some);
 
-	for (uint32_t i = 0; i < notification->count; i++) {
-		const char *state = wording_node_state(entries[i].state);
-		uint32_t last = i;
+	for (uint32_t state = VQ_STATE_MEMBER; state < sizeof labels / sizeof *labels; state++) {
+		uint32_t count = 0;
 
-		while (last + 1 < notification->count && entries[last + 1].state == entries[i].state &&
-		       nodeid_follows(scenario, entries[last].nodeid, entries[last + 1].nodeid))
-			last++;
-		fprintf(to, "%s%s", i ? ", " : "", nodeid_called(scenario, entries[i].nodeid, id));
-		if (last - i >= ROW_MIN - 1) {
-			fprintf(to, "..%s", nodeid_called(scenario, entries[last].nodeid, id));
-			i = last;
+		for (uint32_t i = 0; i < notification->count; i++) {
+			const struct vq_entry *entry = &notification->entries[i];
+			const bool has_state = entry->state >= VQ_STATE_MEMBER && entry->state <= VQ_STATE_LEAVING;
+
+			if (state == (notification_is_of_libquorum(notification) ? VQ_STATE_MEMBER
+				      : has_state                                ? entry->state
+										 : VQ_STATE_LEAVING + 1))
+				some[count++] = *entry;
 		}
-		fprintf(to, " %s", state ? state : "?");
+		qsort(some, count, sizeof *some, by_entry_id);
+		if (count)
+			put_listed(scenario, labels[state], some, count, to);
 	}
+	free(some);
 }
 
 /* Those whose state has one of the bits `with`, if that is not 0, and none of `without`; nothing when there are none. */
@@ -301,10 +323,8 @@ static void put_some(const struct scenario *scenario, const struct vq_notificati
 	for (uint32_t i = 0; i < notification->count; i++)
 		if (entry_is_listed(&notification->entries[i], with, without))
 			some[count++] = notification->entries[i];
-	if (count) {
-		fputs(what, to);
-		wording_members(scenario, some, count, to);
-	}
+	if (count)
+		put_listed(scenario, what, some, count, to);
 	free(some);
 }
 
@@ -322,21 +342,16 @@ void wording_notification(const struct scenario *scenario, const struct vq_notif
 		fprintf(to, "expected votes %u", notification->expected_votes);
 		return;
 	}
-	if (notification->kind == VQ_NODELIST)
-		fprintf(to, "nodelist of ring %u.%llu:", notification->ring.nodeid,
-			(unsigned long long)notification->ring.seq);
-	else
-		fprintf(to, "%s:", notification->quorate ? "quorate" : "not quorate");
-	fputc(' ', to);
-	if (notification->kind == VQ_NODELIST) {
-		put_some(scenario, notification, "", 0, ENTRY_GONE, to);
-		put_some(scenario, notification, ", joined ", ENTRY_JOINED, 0, to);
-		put_some(scenario, notification, ", left ", ENTRY_LEFT, 0, to);
-	} else if (notification_is_of_libquorum(notification)) {
-		put_some(scenario, notification, "", 0, 0, to);
-	} else {
+	if (notification->kind == VQ_QUORUM) {
+		fprintf(to, "a quorum callback: %squorate", notification->quorate ? "" : "not ");
 		put_states(scenario, notification, to);
+		return;
 	}
+	fprintf(to, "a nodelist callback: ring %u.%llu", notification->ring.nodeid,
+		(unsigned long long)notification->ring.seq);
+	put_some(scenario, notification, "; members ", 0, ENTRY_GONE, to);
+	put_some(scenario, notification, "; joined ", ENTRY_JOINED, 0, to);
+	put_some(scenario, notification, "; left ", ENTRY_LEFT, 0, to);
 }
 
 /* ---- observations ---- */
@@ -480,7 +495,8 @@ static void put_client_event(const struct scenario *scenario, const struct obser
 {
 	char name[WORDING_CLIENT_MAX];
 
-	fprintf(to, "client %s ", wording_client(scenario, observation->client, name));
+	fprintf(to, "%s %s ", client_noun(&scenario->clients[observation->client]),
+		wording_client(scenario, observation->client, name));
 	switch (observation->kind) {
 	case OBSERVE_CALL:
 		fprintf(to, "calls %s%s", verb_name(observation->verb),
@@ -502,7 +518,7 @@ static void put_client_event(const struct scenario *scenario, const struct obser
 		wording_notification(scenario, observation->notification, to);
 		break;
 	case OBSERVE_CONSUMED:
-		fputs("has no callback for ", to);
+		fputs("has no function for ", to);
 		wording_notification(scenario, observation->notification, to);
 		break;
 	default:

@@ -74,17 +74,6 @@ static void print_result(const struct scenario *scenario, const struct observati
 			      wording_node_state(reply->reply->info.node_state));
 }
 
-static void print_callback(const struct scenario *scenario, const struct vq_notification *callback, FILE *to)
-{
-	(void)fputs("is sent ", to);
-	if (notification_is_of_libquorum(callback)) { /* "quorate: 1" would read like a truth value */
-		(void)fprintf(to, "%squorate: members ", callback->quorate ? "" : "not ");
-		wording_members(scenario, callback->entries, callback->count, to);
-	} else {
-		wording_notification(scenario, callback, to);
-	}
-}
-
 static void print_confchg(const struct scenario *scenario, const struct request_event *event, FILE *to)
 {
 	char id[NODE_ROOM];
@@ -160,6 +149,15 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 	case OBSERVE_PROGRAM_STARTED:
 		(void)fputs("begins", to);
 		break;
+	case OBSERVE_NODE_UP:
+	case OBSERVE_NODE_DOWN:
+		(void)fputs(event->kind == OBSERVE_NODE_UP ? "corosync starts"
+							   : "corosync exits, which closes its connections",
+			    to);
+		break;
+	case OBSERVE_PRIMARY:
+		(void)fputs(event->number ? "node gains quorum" : "node loses quorum", to);
+		break;
 	case OBSERVE_PROGRAM_ENDED:
 		(void)fprintf(to, "ends with exit status %llu", (unsigned long long)event->number);
 		break;
@@ -177,7 +175,8 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 		print_result(scenario, event, to);
 		break;
 	case OBSERVE_CALLBACK:
-		print_callback(scenario, event->notification, to);
+		(void)fputs("is sent ", to);
+		wording_notification(scenario, event->notification, to);
 		break;
 	case OBSERVE_READ:
 		(void)fprintf(to, "reads %u callback%s of lib%s", event->count, event->count == 1 ? "" : "s",

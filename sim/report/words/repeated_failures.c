@@ -65,7 +65,7 @@ static bool is_same_result(const struct scenario *scenario, const struct verdict
 
 bool failure_is_repeat(const struct run_result *result, const struct verdict *first, const struct verdict *verdict)
 {
-	if (verdict->is_duplicate)
+	if (verdict->is_duplicate || verdict->cause_plus_one)
 		return true;
 	for (const struct verdict *earlier = first; earlier < verdict; earlier++)
 		if (!earlier->is_duplicate && is_same_expectation(result->scenario, earlier, verdict))

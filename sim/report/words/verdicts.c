@@ -21,9 +21,11 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/repeated_failures.h"
 #include "sim/base/shell_word.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/core_choice.h"
 #include "sim/report/words/failure_details.h"
+#include "sim/stage/finding_ids.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"
@@ -137,7 +139,7 @@ static void put_where(FILE *file, const struct scenario *scenario, const struct 
 	if (verdict->node < scenario->node_count)
 		fprintf(file, ", node %s", node_called(scenario, verdict->node, id));
 	if (verdict->client < scenario->client_count) {
-		fputs(", client ", file);
+		fprintf(file, ", %s ", client_noun(&scenario->clients[verdict->client]));
 		put_printable(file, scenario->clients[verdict->client].name);
 	}
 	fprintf(file, ", at %llu.%06llu s\n", (unsigned long long)(verdict->time_ns / 1000000000u),
@@ -290,12 +292,16 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	fputc(' ', file);
 	put_run_title(file, result->scenario);
 	fputc('\n', file);
+	if (result->scenario->generated && result->scenario->description)
+		put_wrapped(file, "when", result->scenario->description);
 	put_words(file, result->scenario, verdict);
 	put_details(file, failure_details(result, verdict, verdicts->again));
-	put_rule(file, verdict);
-	put_hazard(file, verdict->hazard);
-	put_where(file, result->scenario, verdict);
-	if (fails || (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
+	if (verdicts->verbose || !result->scenario->generated) {
+		put_rule(file, verdict);
+		put_hazard(file, verdict->hazard);
+		put_where(file, result->scenario, verdict);
+	}
+	if (fails || *verdict->id || (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
 		put_reproduce(file, verdicts, result);
 }
 
@@ -423,12 +429,21 @@ static void put_stuck(const struct verdicts *verdicts, const struct run_result *
 	put_reproduce(file, verdicts, result);
 }
 
+static void note_matches(struct verdicts *verdicts, const struct run_result *result)
+{
+	verdicts->known = result->known ? result->known : verdicts->known;
+	for (uint32_t i = 0; result->known && i < result->known->finding_count; i++)
+		for (uint32_t k = 0; k < result->verdict_count; k++)
+			verdicts->has_matched[i] |= finding_id_covers(result->known->findings[i], &result->verdicts[k]);
+}
+
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 {
 	if (verdicts->progress_runs) {
 		put_limits(verdicts, result);
 		put_progress(verdicts, result);
 	}
+	note_matches(verdicts, result);
 	verdicts->runs++;
 	verdicts->failed += result->failures > 0;
 	verdicts->held += result->failures == 0;
@@ -560,8 +575,15 @@ void verdicts_end(struct verdicts *verdicts)
 	put_unheard(verdicts);
 	put_waived(verdicts);
 	put_failed(verdicts);
-	put_count(out, verdicts->runs, "run of ", "runs of ");
-	put_count(out, verdicts->files, "file: ", "files: ");
+	for (uint32_t i = 0; verdicts->known && i < verdicts->known->finding_count; i++)
+		if (!verdicts->has_matched[i])
+			fprintf(out, "--known %s matched nothing\n", verdicts->known->findings[i]);
+	if (verdicts->are_deferred) {
+		put_count(out, verdicts->runs, "scenario: ", "scenarios: ");
+	} else {
+		put_count(out, verdicts->runs, "run of ", "runs of ");
+		put_count(out, verdicts->files, "file: ", "files: ");
+	}
 	if (verdicts->failed) {
 		char text[32];
 

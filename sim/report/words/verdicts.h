@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 
+#include "sim/judge/known_ids.h"
 #include "sim/report/words/repeated_causes.h"
 #include "sim/stage/run.h"
 
@@ -34,6 +35,8 @@ struct verdicts {
 	char *mend_unheard;             /* what would change that, for the first of them; owned until verdicts_end */
 	bool limits_told;               /* what the machine does not allow programs: once */
 	struct repeated_causes repeats; /* on a real core */
+	const struct known_ids *known;
+	bool has_matched[KNOWN_FINDINGS_MAX]; /* by finding of `known` */
 	const struct verdict *first_printed; /* of the current run */
 	char *titles[VERDICTS_TITLES];       /* of the first runs that failed; owned until verdicts_end */
 };

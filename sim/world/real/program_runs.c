@@ -472,7 +472,7 @@ static void observe_input(struct world *world, enum observation_kind kind, const
 
 	if (is_about_instance(&observation)) {
 		event = program_event_decode(&observation);
-		event.process = input->process;
+		event.process = observation.process = (uint8_t)input->process;
 		observation.data = &event;
 	}
 	observe(world, &observation);

@@ -42,6 +42,7 @@ void connection_observe(struct world *world, uint32_t number, struct observation
 	observation.node = connection->node;
 	observation.client = connection->client;
 	observation.program_plus_one = connection->program_plus_one;
+	observation.process = connection->process;
 	observe(world, &observation);
 }
 
@@ -66,6 +67,7 @@ void connection_observe_request(struct world *world, uint32_t number, const stru
 					     .node = connection->node,
 					     .client = NONE,
 					     .context = connection->program_plus_one - 1,
+					     .process = connection->process,
 					     .data = request});
 }
 

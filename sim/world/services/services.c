@@ -521,6 +521,7 @@ static void connect_program(struct world *world, const struct incoming *input)
 		(struct connection){.node = input->node,
 				    .client = NONE,
 				    .program_plus_one = input->is_of_program ? input->program + 1 : 0,
+				    .process = (uint8_t)(input->is_of_program ? input->is_of_program - 1 : 0),
 				    .phase = CONNECTION_PENDING,
 				    .service = (uint8_t)input->service};
 	counts_begin(world, number, ++last_sent(world, input->node)->connections, input->data, input->size);

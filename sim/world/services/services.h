@@ -36,7 +36,8 @@ struct connection {                       /* in the world's block, indexed by co
 	uint8_t held;                     /* enum hold: why its requests are not served */
 	uint8_t response_pending;         /* see connection_defer_response() */
 	uint8_t is_dropped;               /* see connection_drop() */
-	uint8_t reserved[3];
+	uint8_t process;                  /* of that program */
+	uint8_t reserved[2];
 	uint32_t events_read;
 };
 

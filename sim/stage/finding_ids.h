@@ -1,0 +1,29 @@
+/*
+ * The id RULE:PLACE of each failure and warning in a scenario of probe. One run decides it, so `run` gives the files of
+ * `probe -o` the same ids. The same relation, finding_id_covers(), groups the findings and applies --known.
+ */
+#ifndef SIM_STAGE_FINDING_IDS_H
+#define SIM_STAGE_FINDING_IDS_H
+
+#include "sim/stage/run.h"
+
+/* At the end of a run: sets the ids and causes of its verdicts, and accepts those that are known. */
+void finding_ids_assign(struct run_result *result);
+/* Is it the verdict's id, or that of the same defect in a simpler situation, which this run has had too? */
+bool finding_id_covers(const char *id, const struct verdict *verdict);
+/* An id covers others only of a higher rank. */
+uint32_t finding_id_rank(const char *id);
+/* Could any finding have this id? */
+bool finding_id_is_valid(const char *id);
+
+/* ---- finding_places.c ---- */
+
+#define PLACE_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
+#define NO_SITUATION 32u
+
+/* Appends the place to the verdict's id, and sets its situations. */
+void finding_place_add(const struct run_result *result, struct verdict *verdict);
+/* Its bit in verdict.situations, the simplest first; or NO_SITUATION. */
+uint32_t situation_number(const char *name);
+
+#endif
