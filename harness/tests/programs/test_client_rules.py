@@ -40,7 +40,7 @@ DEFECTS = [
     ("threads", "ONE_THREAD_ENDS", RESTART + CHANGE, "deaf", "through libvotequorum"),
     ("exits", "READS_ONE", CHANGE, "unread", "of libvotequorum unread"),
     ("backoff", "NO_FINALIZE", RESTART * 3, "leak", "grown at each of 3 reconnections"),
-    ("daemon", "IGNORES_TERM", [], "stuck", "still running"),
+    ("daemon", "IGNORES_TERM", [{"stop": 3}], "stuck", "still running"),
 ]
 
 

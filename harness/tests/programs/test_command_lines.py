@@ -11,7 +11,7 @@ SIGWAIT = "from signal import *\npthread_sigmask(SIG_BLOCK, [1, 15])\nwhile sigw
 HANDLED = ["reloading", "shutting down"]
 
 
-def signalled(program, directory, forms, signals, *options):
+def signalled(program, directory, forms, signals, *options, **keys):
     """Runs one form after the other. Each comes with its expected status. Returns their lines."""
     (directory / "service").write_text(SERVICE)
     (directory / "service").chmod(0o755)
@@ -22,7 +22,7 @@ def signalled(program, directory, forms, signals, *options):
         for signal in signals:
             steps += [{"signal": {f"p{number}": signal}}, {"wait": "2s"}]
         steps[-1]["expect"] = {"exit": {f"p{number}": status}}
-    return run(program, directory, steps, *options, programs={f"p{number}": {"node": 1, "run": form} for number, (form, _) in enumerate(forms)})
+    return run(program, directory, steps, *options, **keys, programs={f"p{number}": {"node": 1, "run": form} for number, (form, _) in enumerate(forms)})
 
 
 @pytest.mark.parametrize("time, signal", [("still", "TERM"), ("still", "INT"), ("running", "TERM")])
@@ -31,7 +31,8 @@ def test_a_signal_reaches_the_command(program, tmp_path, time, signal):
              ("(./service; exit 4); exit $?", 4), ("./service | cat", 0), ("sleep 99 & ./service; kill $!", 0)]
     if (time, signal) == ("still", "TERM"):
         forms += [("./service & wait $!", 3), ("/usr/bin/python3 'waits.py'", 3)]
-    assert signalled(program, tmp_path, forms, ["HUP", signal], "--time", time) == HANDLED * len(forms)
+        tags = ["program-failed"]  # the status 3 before `| cat`
+    assert signalled(program, tmp_path, forms, ["HUP", signal], "--time", time, tags=tags) == HANDLED * len(forms)
 
 
 @pytest.mark.parametrize("signal, status", [("TERM", 143), ("INT", 130)])

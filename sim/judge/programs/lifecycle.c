@@ -125,11 +125,15 @@ static bool has_just_failed(const struct judge *judge, const struct instance_rec
 	return record->failure.status && judge->seen->time_ns - record->failure.time_ns <= PIPELINE_LAG_NS;
 }
 
-/* A crash on a full stack runs no handler, so only its status shows it. */
+/* A crash on a full stack runs no handler, so only its status shows it. Any other status may be from exit(). */
 static void note_failure(const struct judge *judge, struct instance_record *record, uint32_t status, bool is_of_first,
 			 const char *name)
 {
-	if (crash_signal_name(status - 128) && !(has_just_failed(judge, record) && record->failure.status == status))
+		const struct program_event *event = judge->seen->data;
+	const bool is_crash =
+		event->kind == PROGRAM_CRASHES ? crash_signal_name(status - 128) != NULL : status == 128 + SIGSEGV;
+
+	if (is_crash && !(has_just_failed(judge, record) && record->failure.status == status))
 		record->changes |= LIFE_CRASHES;
 	record->failure = (struct process_failure){judge->seen->time_ns, status, .is_of_first = is_of_first};
 	memcpy(record->failure.name, name, strnlen(name, sizeof record->failure.name - 1));
@@ -183,7 +187,7 @@ static void note_process_end(const struct judge *judge, struct instance_record *
 		lose_clients(judge, record);
 	if (!status || is_first_process(record, event->process) || record->has_lost_power)
 		return;
-	if (is_detached || is_piped || crash_signal_name(status - 128))
+	if (is_detached || is_piped || status == 128 + SIGSEGV)
 		note_failure(judge, record, status, false, ended->name);
 	if (is_detached)
 		fail_instance(record);
