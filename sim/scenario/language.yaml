@@ -2183,6 +2183,11 @@ mappings:
         required: true
         description: The command and its arguments as a list, or a command line. One with shell syntax runs in /bin/sh.
         examples: [corosync-quorumtool -s]
+      program:
+        value: text
+        label: name
+        description: Makes the command a program of this name, like one under `programs`. The step does not wait for it to exit.
+        examples: [late]
       folder:
         value: text
         label: path

@@ -15,6 +15,7 @@
 #include "sim/scenario/read_fault.h"
 #include "sim/scenario/command_line.h"
 #include "sim/scenario/short_forms.h"
+#include "sim/scenario/stepwise.h"
 
 #define PROGRAMS_MAX 1000u
 #define NODES_IN_HINT 8u
@@ -267,6 +268,18 @@ void read_programs(struct reader *reader, const struct tree *tree)
 	reader->takes_server = reader->names_program_node = false;
 }
 
+void add_idle_commands(struct reader *reader)
+{
+	static const char *const arguments[] = {"true", NULL};
+
+	for (uint32_t node = 0; node < reader->scenario->node_count; node++) {
+		struct scenario_program *command = add_program(reader, reader->scenario->at);
+
+		command->node = node;
+		command->arguments = arguments;
+	}
+}
+
 void read_requires(struct reader *reader, const struct tree *tree)
 {
 	struct required_package *packages;
@@ -423,9 +436,59 @@ static uint64_t read_timeout(struct reader *reader, const struct field *timeout)
 	return timeout->number;
 }
 
+static bool is_same_text(const char *one, const char *other)
+{
+	return one && other ? strcmp(one, other) == 0 : one == other;
+}
+
+static bool is_same_command(const struct scenario_program *one, const struct scenario_program *other)
+{
+	size_t i = 0;
+
+	while (one->arguments[i] && is_same_text(one->arguments[i], other->arguments[i]))
+		i++;
+	if (one->located && other->located ? one->located->number != other->located->number ||
+						     one->located->primary != other->located->primary
+					   : one->located != other->located)
+		return false;
+	return !one->arguments[i] && !other->arguments[i] && one->node == other->node &&
+	       one->timeout_ns == other->timeout_ns && is_same_text(one->name, other->name) &&
+	       is_same_text(one->directory, other->directory) && is_same_text(one->user, other->user);
+}
+
+/* Returns its index. Before a step that waits for the cluster to settle, all earlier commands have exited. */
+static uint32_t add_step_program(struct reader *reader, const struct scenario_program *program,
+				 const struct step *step)
+{
+	const struct scenario *scenario = reader->scenario;
+	const bool may_repeat = program->name || (step->settle && scenario_is_stepwise(scenario));
+
+	for (uint32_t i = 0; may_repeat && i < scenario->program_count; i++)
+		if (scenario->programs[i].arguments && is_same_command(&scenario->programs[i], program))
+			return i;
+	if (program->name && programs_named(scenario, program->name).count)
+		mistake(&reader->reading, program->at,
+			"program: two programs are named %s: rename one, or start the first with 'run: %s'",
+			quoted(&reader->reading, program->name, strlen(program->name)), program->name);
+	*add_program(reader, program->at) = *program;
+	return scenario->program_count - 1;
+}
+
+static void read_program_name(struct reader *reader, const struct tree *name, struct scenario_program *program)
+{
+	program->name = read_one_line(reader, name, "program");
+	if (*program->name == '\0' || strchr(program->name, '@') != NULL)
+		expected(reader, name, "program", "a name without '@'");
+	if (program->located != NULL)
+		mistake(&reader->reading, name->at, "program: needs a fixed node: write the node's id or name");
+	if (program->timeout_ns)
+		mistake(&reader->reading, name->at,
+			"'program' and 'timeout' in one step: a program keeps running, so remove one of them");
+}
+
 void read_run_step(struct reader *reader, const struct tree *value, struct step *step)
 {
-	struct scenario_program *program;
+	struct scenario_program program = {.at = value->at};
 	struct fields fields;
 
 	if (value->kind != TREE_MAP) {
@@ -434,17 +497,18 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 		return;
 	}
 	fields_read(reader, &words_run, value, &fields);
-	program = add_program(reader, value->at);
-	program->located = read_located(reader, field(&fields, "node")->tree);
+	program.located = read_located(reader, field(&fields, "node")->tree);
 	reader->takes_server = reader->names_program_node = true;
-	if (program->located == NULL)
-		program->node = read_node(reader, field(&fields, "node")->tree, "node");
+	if (program.located == NULL)
+		program.node = read_node(reader, field(&fields, "node")->tree, "node");
 	reader->takes_server = reader->names_program_node = false;
-	program->arguments = read_arguments(reader, field(&fields, "command")->tree, "command");
-	program->user = read_user(reader, field(&fields, "user"));
-	program->directory = field_text(&fields, "folder");
-	program->timeout_ns = read_timeout(reader, field(&fields, "timeout"));
-	step->program = reader->scenario->program_count - 1;
+	program.arguments = read_arguments(reader, field(&fields, "command")->tree, "command");
+	program.user = read_user(reader, field(&fields, "user"));
+	program.directory = field_text(&fields, "folder");
+	program.timeout_ns = read_timeout(reader, field(&fields, "timeout"));
+	if (field(&fields, "program") != NULL)
+		read_program_name(reader, field(&fields, "program")->tree, &program);
+	step->program = add_step_program(reader, &program, step);
 }
 
 void extend_command_timeout(struct reader *reader, const struct step *step, uint64_t within_ns)

@@ -5,6 +5,7 @@
  * when the next one is about to begin.
  */
 #include "sim/scenario/config_version.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/world/clock_drift.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/daemon_ops.h"
@@ -292,6 +293,8 @@ static void begin_step(struct world *world)
 		script->part = 0;
 		script->until_ns = script->began_ns;
 	}
+	if (world->links_step)
+		world_switch_links(world);
 	tell_step(world, OBSERVE_STEP_BEGIN);
 	if (step->verb != VERB_NONE)
 		races_step_begins(world);
@@ -408,7 +411,8 @@ static bool leaves_link_fault_to_wait(const struct world *world, uint32_t index)
 {
 	const struct step *step = step_of(world, index);
 
-	if (step->verb != VERB_WAIT || index == 0 || step[-1].verb != VERB_LINK || step[-1].expect.at.line)
+	if (step->verb != VERB_WAIT || index == 0 || step[-1].verb != VERB_LINK || step[-1].expect.at.line ||
+	    scenario_is_stepwise(world->scenario))
 		return false;
 	if (world->scenario->daemons)
 		return step[-1].link_has_number || !step[-1].link_has_up;

@@ -381,6 +381,7 @@ struct world {
 	size_t nodes_at, rings_at, members_at, clients_at, cores_at, libraries_at, links_at; /* links_at 0: none */
 	size_t server_links_at; /* 0: there is no quorum server */
 	size_t links_space_at;  /* what links_at is, or will be after world_use_reserve() */
+	uint32_t links_step;    /* not 0: links_at is 0 until this step begins (stepwise.h) */
 	struct block_parts parts;
 	void *participants[PARTICIPANTS_MAX]; /* what each keeps outside of the block; NULL: it has no part */
 	uint32_t taking_part;                 /* a bit for each that does */
@@ -481,6 +482,8 @@ static inline bool node_active(const struct world *world, uint32_t node)
 
 /* Does the step touch single paths between nodes? */
 bool is_about_links(const struct scenario *scenario, const struct step *step);
+/* Applies links_step to the current step. */
+void world_switch_links(struct world *world);
 void world_grow(struct world *world, uint32_t events, size_t pool_bytes);
 /* Room for so many events and bytes in the pool. May move the block: hold no
  * pointer into it across this. Nothing else moves it. */

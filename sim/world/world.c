@@ -8,6 +8,7 @@
 #include <sys/mman.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/world/conf_files.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
@@ -41,12 +42,32 @@ bool is_about_links(const struct scenario *scenario, const struct step *step)
 	return found;
 }
 
-static bool has_links(const struct scenario *scenario)
+static uint32_t first_step_about_links(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (is_about_links(scenario, &scenario->steps[i]))
-			return true;
-	return false;
+			return i;
+	return NONE;
+}
+
+static bool has_links(const struct scenario *scenario)
+{
+	return first_step_about_links(scenario) != NONE;
+}
+
+static bool is_uniform(const struct world *world)
+{
+	return !world->links_at && !world->scenario->network.jitter_ns && !world->scenario->network.loss_ppm;
+}
+
+void world_switch_links(struct world *world)
+{
+	const struct script *script = &state_of(world)->script;
+	const uint32_t steps_begun = script->step + (script->phase != SCRIPT_BEFORE);
+
+	world->links_at = steps_begun > world->links_step ? world->links_space_at : 0;
+	world->uniform = is_uniform(world);
+	world->is_reach_known = false;
 }
 
 static void number_connections(struct world *world)
@@ -283,8 +304,12 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 	measure_needs(world);
 	choose_core(world, build);
 	lay_out(world);
-	world->uniform = !world->links_at && !scenario->network.jitter_ns && !scenario->network.loss_ppm;
+	world->uniform = is_uniform(world);
 	init_block(world, seed);
+	if (world->links_at && !scenario->daemons && scenario_is_stepwise(scenario))
+		world->links_step = first_step_about_links(scenario);
+	if (world->links_step)
+		world_switch_links(world);
 	number_connections(world);
 	for (uint32_t i = 0; i < world->client_count; i++)
 		vq_client_init(library_of(world, i), 1, scenario->quirks_off);
@@ -771,6 +796,8 @@ void world_restore(struct world *world, const void *snapshot, size_t bytes)
 	if (world->core_ops->restore)
 		at += world->core_ops->restore(world, at);
 	ALWAYS(at == (const uint8_t *)snapshot + bytes);
+	if (world->links_step)
+		world_switch_links(world);
 	world->is_reach_known = false;
 	world->sleep.until_ns = 0;
 }

@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_values.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/stepwise.h"
 
 void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 {
@@ -386,7 +387,7 @@ bool edit_scenario(struct draft *draft, uint32_t n)
 	case 5:
 		return SET(scenario->capacity, VQ_PROCESSORS_MAX);
 	case 6:
-		return SET(scenario->tag_count, 0);
+		return !scenario_is_stepwise(scenario) && SET(scenario->tag_count, 0);
 	case 7: /* jitter and loss are all that is drawn beside choices */
 		if (!scenario->has_seed)
 			return false;
