@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
+#include "sim/scenario/stepwise.h"
 
 #define IPV4_UDP_HEADER_BYTES 28u
 #define IPV6_UDP_HEADER_BYTES 48u
@@ -37,7 +38,7 @@ struct link_faults *link_faults_open(const struct scenario *scenario)
 {
 	uint32_t nodes = scenario->node_count, links = network_links(scenario);
 	struct link_faults *faults;
-	bool is_needed = false;
+	bool is_needed = scenario_is_stepwise(scenario);
 
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		is_needed |= link_needs_real_daemons(&scenario->steps[i]) || scenario->steps[i].link_has_number;

@@ -114,11 +114,25 @@ static bool is_private_root(const struct shared_directory *shared)
 	return shared->sharing == SHARING_PRIVATE;
 }
 
+static bool resolve_start_directory(const char *directory, char path[PATH_MAX])
+{
+	return realpath(directory, path) && !is_node_directory(path) && !path_is_within(path, "/etc");
+}
+
+bool shared_directories_lack(const char *directory)
+{
+	char path[PATH_MAX];
+
+	if (!resolve_start_directory(directory, path))
+		return false;
+	return strcmp(path, TMP) == 0 ? !directories.tmp.st_ino : !shared_directories_contain(path);
+}
+
 static void add_start_directory(const char *directory, bool programs_allowed)
 {
 	char path[PATH_MAX];
 
-	if (!realpath(directory, path) || is_node_directory(path) || path_is_within(path, "/etc"))
+	if (!resolve_start_directory(directory, path))
 		return;
 	if (programs_allowed && directories.are_private)
 		add_shared(path, SHARING_PRIVATE);

@@ -18,6 +18,8 @@ void shared_directories_collect(const struct scenario *scenario, const char *sce
 bool shared_directories_contain(const char *path);
 /* Is it one of them itself? */
 bool is_shared_directory(const char *path);
+/* Would one more directory be shared if a program of the scenario started in this one? */
+bool shared_directories_lack(const char *directory);
 /*
  * Called in the run's namespaces: the first opens the directories before the run's /dev/shm can hide one; the second
  * then bind-mounts them below `staging`. False: errno.

@@ -132,7 +132,7 @@ static void load_user(const char *name)
 	users = reallocate(users, user_count + 1, sizeof *users);
 	user = &users[user_count++];
 	*user = (struct user){
-		.name = name,
+		.name = text_copy(name),
 		.uid = found->pw_uid,
 		.gid = found->pw_gid,
 		.home = text_copy(found->pw_dir),
