@@ -277,6 +277,17 @@ struct failure_details failure_details(const struct run_result *result, const st
 	return details;
 }
 
+struct failure_details program_details(const struct run_result *result, uint32_t program)
+{
+	const struct verdict at_end = {.step = UINT32_MAX, .time_ns = UINT64_MAX, .programs = {program + 1}};
+	const struct quotation quotation = quotation_of(result, &at_end);
+	struct failure_details details = {0};
+
+	add_detail(&details, "events", events_text(&quotation));
+	add_stack(&details, &quotation, NULL);
+	return details;
+}
+
 void failure_details_free(struct failure_details *details)
 {
 	while (details->count)

@@ -18,6 +18,8 @@ struct failure_details {
 /* reproduce: the command that repeats the run; NULL: that of put_run_command(). */
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce);
+/* The same for a program's latest events, without a failure. */
+struct failure_details program_details(const struct run_result *result, uint32_t program);
 void failure_details_free(struct failure_details *details);
 
 #endif
