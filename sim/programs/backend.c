@@ -390,6 +390,18 @@ static bool open_layer(struct backend *backend, const struct layer_ops *layer, c
 	return true;
 }
 
+uint32_t backend_program_capacity(const struct backend *backend)
+{
+	return backend->scenario->is_open ? SHARED_CLIENTS : backend->scenario->program_count;
+}
+
+void backend_add_programs(struct backend *backend, uint32_t first)
+{
+	for (uint32_t i = first; i < backend->scenario->program_count; i++)
+		backend->programs[i] = (struct backend_program){
+			.backend = backend, .process = NO_PROCESS, .node = backend->scenario->programs[i].node};
+}
+
 struct backend *backend_open(const struct scenario *original, const struct backend_plan *plan, char *why,
 			     size_t why_size)
 {
@@ -421,10 +433,8 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 		backend->dev_logs = allocate(scenario->node_count, sizeof *backend->dev_logs);
 	if (scenario_has_server_programs(original))
 		backend->has_power[original->node_count] = true;
-	backend->programs = allocate(scenario->program_count, sizeof *backend->programs);
-	for (uint32_t i = 0; i < scenario->program_count; i++)
-		backend->programs[i] = (struct backend_program){
-			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
+	backend->programs = allocate(backend_program_capacity(backend), sizeof *backend->programs);
+	backend_add_programs(backend, 0);
 	if (prepare_instrumentation(backend, why, why_size) && open_engine(backend, why, why_size) &&
 	    backend_open_faults(backend, why, why_size) && limit_memory(backend) &&
 	    client_monitor_open(backend, why, why_size) &&

@@ -110,6 +110,10 @@ bool backend_boot(struct backend *backend, uint32_t node);
 /* Kills everything on the node and discards its volatile files. */
 void backend_lose_power(struct backend *backend, uint32_t node);
 void backend_signal_programs(struct backend *backend, int number);
+/* The size of each array by program: the scenario of a session gets more programs while it runs. */
+uint32_t backend_program_capacity(const struct backend *backend);
+/* Sets up the scenario's programs from `first` on. */
+void backend_add_programs(struct backend *backend, uint32_t first);
 
 /* backend_instances.c */
 static inline bool backend_program_lives(const struct backend_program *program)

@@ -41,7 +41,7 @@ static bool is_monitored(const struct backend *backend, uint32_t program)
 
 bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
 {
-	const uint32_t count = backend->scenario->program_count;
+	const uint32_t count = backend_program_capacity(backend);
 
 	if (!scenario_has_client_rules(backend->scenario))
 		return true;

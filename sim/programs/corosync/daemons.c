@@ -61,6 +61,7 @@ struct daemons {
 	struct daemon *daemons;  /* by node */
 	struct devices *devices; /* NULL: there is no quorum server */
 	struct client_process *clients;
+	uint32_t client_count;
 	struct workload_processes *workload;
 	struct call_budget budget;
 	struct daemon_packets *packets;
@@ -85,7 +86,6 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	daemons->devices = devices_open(&daemons->build);
 	daemons->workload = workload_processes_open(&daemons->build);
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
-	daemons->clients = allocate(plan->scenario->client_count, sizeof *daemons->clients);
 	for (uint32_t i = 0; i < plan->scenario->node_count; i++) {
 		daemons->daemons[i].monitor.input = daemons->daemons[i].shutdown.input = -1;
 		daemons->daemons[i].shutdown.process = NO_PROCESS;
@@ -93,11 +93,19 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 		daemons->daemons[i].stored_votes = plan->scenario->nodes[i].stored_expected_votes;
 		daemons->daemons[i].process = daemons->daemons[i].monitor.process = NO_PROCESS;
 	}
-	for (uint32_t i = 0; i < plan->scenario->client_count; i++) {
-		daemons->clients[i].input = -1;
-		daemons->clients[i].process = NO_PROCESS;
-	}
+	daemons_add_clients(daemons);
 	return daemons;
+}
+
+void daemons_add_clients(struct daemons *daemons)
+{
+	const uint32_t count = daemons->plan.scenario->client_count;
+
+	if (count > daemons->client_count)
+		daemons->clients = reallocate(daemons->clients, count, sizeof *daemons->clients);
+	while (daemons->client_count < count)
+		daemons->clients[daemons->client_count++] =
+			(struct client_process){.process = NO_PROCESS, .input = -1};
 }
 
 static void start_client_process(struct daemons *daemons, struct client_process *client, uint32_t node,

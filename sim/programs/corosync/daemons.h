@@ -27,6 +27,8 @@ struct daemons;
 
 /* NULL on error, with the message in `why`. */
 struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t why_size);
+/* After the scenario of a session has grown. */
+void daemons_add_clients(struct daemons *daemons);
 void daemons_close(struct daemons *daemons);
 /* OUT_NODE. For NODE_BOOTS the caller has powered the machine on. */
 void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t node);
