@@ -10,25 +10,27 @@ import functools
 import inspect
 import itertools
 import os
+import subprocess
 import threading
 import traceback
 import warnings
-from collections.abc import Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any, TypeVar
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal, TypeVar, Union, overload
 
 from . import program
 from .client import Client, Node
 from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
-from .real_session import RealSession
-from .records import Callback, Info, Reply
+from .live_session import LiveSession
+from .records import Callback, Info, Line, Reply
 from .session import TOO_LONG, Session, save
-from .verbs import STEP_KEYS, Handler, Nodes, Verbs
-from .yaml_text import duration, flow
+from .verbs import STEP_KEYS, Duration, Handler, Nodes, Verbs
+from .yaml_text import duration, flow, nanoseconds
 
 __tracebackhide__ = is_ours
 SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
-PROGRAM_KEYS = ("programs", "pacemaker", "requires", "exclusive", "needs_quorum", "progress", "never")
+PROGRAM_KEYS = ("programs", "pacemaker", "requires", "inherit_env", "preempt", "exclusive", "needs_quorum", "agree", "progress", "never", "sometimes")
+STEPWISE_TAGS = ("votesim-session", "program-not-started")  # see sim/scenario/stepwise.h; a test may start only some programs
 CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")
 CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get", "get_extra_info")
 # A test has assertions of its own, and a generated one often has steps without effect.
@@ -40,6 +42,8 @@ if TYPE_CHECKING:  # Python 3.9 has neither
     from typing import Concatenate, ParamSpec
     Parameters = ParamSpec("Parameters")
 Result = TypeVar("Result")
+Command = Union[str, os.PathLike[str], Sequence[Union[str, int, os.PathLike[str]]]]
+Machine = Union[Node, Mapping[str, str]]  # also "qnetd", or {"has": RESOURCE}
 
 
 @dataclasses.dataclass
@@ -50,6 +54,7 @@ class Defaults:
     real: program.Real = False
     real_core: program.Real = dataclasses.field(default_factory=program.core_of_environment)
     strict: bool = False
+    coverage: bool = False
     on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
     on_close: Callable[["Cluster"], None] | None = None
@@ -79,6 +84,8 @@ class Cluster(Verbs):
     Keywords are the keys under `cluster:` in a scenario (nodes, quorum, corosync_conf, ...), and the top-level keys scenario,
     description, tags, findings, choices, totem, network and always.
 
+    programs: real programs by name, as in a scenario; {} allows commands alone. The keys pacemaker, requires, inherit_env and preempt,
+        and properties such as exclusive and agree, go with it.
     seed: selects another order of events.
     real: True runs the installed corosync on every node; a path runs that build.
     real_core: the same for corosync's own votequorum alone, on simulated nodes.
@@ -90,8 +97,7 @@ class Cluster(Verbs):
         self.seed = defaults.seed if seed is None else seed
         if real and real_core:
             raise InputError("real runs whole daemons, and real_core only their votequorum: use one of them")
-        if key := next((key for key in PROGRAM_KEYS if key in keys), None):
-            raise InputError(f"{key}: only a scenario file can start programs: write one with this key, and run it with pytest --votesim-programs")
+        self._has_programs = any(keys.get(key) is not None for key in PROGRAM_KEYS)
         self.real = defaults.real if real is None and not real_core else real or False
         self.real_core = False if self.real else defaults.real_core if real_core is None else real_core
         self.strict = defaults.strict if strict is None else strict
@@ -106,14 +112,20 @@ class Cluster(Verbs):
         self._node_ids: dict[Node, int] = {}
         self._final_scenario: str | None = None  # "": too long
         self._is_checked = self._in_handler = False
-        head = {key: keys.pop(key) for key in SCENARIO_KEYS if key in keys} | {"seed": self.seed}
+        head = {key: keys.pop(key) for key in SCENARIO_KEYS + PROGRAM_KEYS if key in keys} | {"seed": self.seed}
+        if self._has_programs:
+            tags = head.get("tags") or []
+            head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
         if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
             keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
         head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
         text = flow({key: value for key, value in head.items() if value is not None})
-        self._session = RealSession(text, self.real) if self.real else Session(text, self.real_core)
+        self._options = [*program.real_options(self.real, self.real_core), *["--strict"] * self.strict]
+        self._live = LiveSession(text, self._options + ["--coverage"] * defaults.coverage) if self.real or self._has_programs else None
+        self._session = self._live or Session(text, self.real_core)
         if defaults.on_open:
             defaults.on_open(self)
+        self._issue_warnings()
 
     def __repr__(self) -> str:
         return f"<votesim.Cluster, {'real' if self.real else 'simulated'}{', closed' if self.closed else ''}>"
@@ -154,20 +166,28 @@ class Cluster(Verbs):
         """Checks the keys of an `expect`: expect(quorate={3: False})."""
         self.step({"expect": expectations})
 
-    def _open_session(self) -> Session:
+    def _open_session(self) -> Session | LiveSession:
         if self.closed:
             raise InputError("the cluster is closed")
         return self._session
 
     def _run(self, text: str, begin: bool) -> None:
         self._steps_until_tidy -= 1
-        if not self._steps_until_tidy and not self.real:
+        if not self._steps_until_tidy:
             self._tidy()
         failures = self._open_session().step(text, begin)
         self._is_checked = False
         if defaults.on_step:
             defaults.on_step(self)
-        self._raise_new(failures)
+        try:
+            self._raise_new(failures)
+        finally:
+            self._issue_warnings()
+
+    def _issue_warnings(self) -> None:
+        while self._live and self._live.warnings:
+            self.notes.append(self._live.warnings.pop(0))
+            _warn(self.notes[-1])
 
     def _tidy(self) -> None:
         """Lets libvotesim drop the trace. Clients keep all their callbacks and replies for as long as the session can be saved."""
@@ -196,6 +216,76 @@ class Cluster(Verbs):
     def _verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
         self._run_verb(verb, value, keys)
         self._call_handlers()
+
+    def wait_until(self, condition: Callable[[], Result | None], within: Duration = "1m", every: Duration = "1s") -> Result:
+        """Runs `wait` steps until condition() returns a true value, and returns that. Raises CheckFailed once `within` has passed."""
+        if not callable(condition):
+            raise InputError(f"wait_until() needs a function, not {condition!r}: write wait_until(lambda: ...)")
+        end_ns, every_ns = self.now_ns + nanoseconds(within, "within"), nanoseconds(every, "every")
+        if not every_ns:
+            raise InputError("every: cannot be 0: write a duration such as 100ms")
+        while not (value := condition()):
+            if self.now_ns >= end_ns:
+                raise CheckFailed(f"wait_until(): the condition is still {value!r} after {flow(duration(within))}", self._scenario_if_kept())
+            self.wait(min(every_ns, end_ns - self.now_ns) / 10**9)
+        return value
+
+    # ---- programs ----
+
+    def _programs(self, method: str) -> LiveSession:
+        if not self._live or not self._has_programs:
+            raise InputError(f"{method}(): the cluster has no programs: create it with programs={{...}}, or with programs={{}} for commands alone")
+        return self._live
+
+    @overload
+    def run(self, program: str, *, node: Node | None = None, command: Command | None = None, **keys: Any) -> None: ...
+
+    @overload
+    def run(self, *, node: Machine, command: Command, begin: Literal[True], **keys: Any) -> None: ...
+
+    @overload
+    def run(self, *, node: Machine, command: Command, begin: Literal[False] = False, **keys: Any) -> subprocess.CompletedProcess[str]: ...
+
+    def run(self, program: str | None = None, *, node: Machine | None = None, command: Command | None = None, **keys: Any) -> Any:
+        """Starts a program, or runs a command. Keys of a command: folder, user, timeout.
+
+        run("app") starts a program of the cluster, and run("app", node=2) one instance of it.
+        run("late", node=2, command=...) starts a new program.
+        run(node=2, command=...) waits for a command, and returns its result. It must exit with 0, unless `expect` has `exit`.
+        """
+        self._programs("run")
+        if isinstance(command, os.PathLike):  # no command line, whatever characters it has
+            command = [command]
+        if "timeout" in keys:
+            keys["timeout"] = duration(keys["timeout"])
+        if program is not None and command is None:
+            return self._verb("run", program if node is None else f"{program}@{node}", keys)
+        if program is not None or keys.get("begin"):
+            return self._with_keys("run", keys, program=program, node=node, command=command)
+        if node is None or command is None:
+            raise InputError("run() needs the name of a program, or node= and command=")
+        return self._run_command(node, command, keys)
+
+    @_locked
+    def _run_command(self, node: Machine, command: Command, keys: dict[str, Any]) -> subprocess.CompletedProcess[str]:
+        arguments = {key: keys.pop(key) for key in list(keys) if key not in STEP_KEYS}
+        expect = keys.get("expect") or {}
+        if not isinstance(expect, Mapping):
+            raise InputError(f"expect: expected a mapping such as {{'exit': 1}}, not {expect!r}")
+        self._run_verb("run", {"node": node, "command": command, **arguments}, keys | {"expect": {"exit": 0, **expect}})
+        result = self._programs("run").command_result(command)
+        if not result or (result.returncode and "exit" not in expect):  # the checker reports a missing executable only once
+            raise CheckFailed(f"run(): {result or 'the command has not exited'}", self._scenario_if_kept())
+        self._call_handlers()
+        return result
+
+    @_locked
+    def output(self, program: str, node: Node | None = None) -> list[Line]:
+        """What the program has printed or logged so far, on one node or on all. It is no step, and works after close() too."""
+        output = self._programs("output").output
+        if node is None and "@" in str(program) and not output.has(program):
+            program, _, node = program.rpartition("@")
+        return output.lines(program, None if node is None else 0 if node in (0, "qnetd") else self._node_id(node))
 
     # ---- clients ----
 
@@ -343,7 +433,7 @@ class Cluster(Verbs):
         if isinstance(node, bool) or not isinstance(node, (int, str)):
             raise InputError(f"expected the id or the name of one node, not {node!r}")
         if node not in self._node_ids:  # a reload may have added it
-            names = self._open_session().names()
+            names = (self._live or self._open_session()).names()
             for nodeid, name in names.items():
                 self._node_ids |= {nodeid: nodeid, str(nodeid): nodeid, name or nodeid: nodeid}
             if node not in self._node_ids:
@@ -419,12 +509,13 @@ class Cluster(Verbs):
         It replaces a saved session, but raises InputError for an input, or for another scenario, corosync.conf, CIB, log or program.
         """
         save(self.scenario, path)
-        return program.command_line(["run", *program.real_options(self.real, self.real_core), *["--strict"] * self.strict, "-v", os.fspath(path)])
+        return program.command_line(["run", *["--programs"] * self._has_programs, *self._options, "-v", os.fspath(path)],
+                                    self._live.environment_command() if self._live and self._has_programs else [])
 
     # ---- the end ----
 
     def check(self) -> None:
-        """Runs the final checks, and issues hazards and warnings as VotesimWarning. More steps may follow.
+        """Runs the final checks, and issues hazards and warnings as VotesimWarning. Programs keep running, and more steps may follow.
 
         Each failure is raised once: one that the test has already caught is not raised again.
         """
@@ -443,6 +534,19 @@ class Cluster(Verbs):
             self._read_events()
             if calls_handlers and not failures:
                 self._call_handlers()
+        return self._conclude(failures)
+
+    @_locked
+    def _check_last(self) -> list[str]:
+        """Like _check(), but it also stops the programs, so no step can follow."""
+        if not self._live:
+            return self._check()
+        notes = self._check() if any(client.on_callback for client in self._clients.values()) else []
+        self._is_checked = True
+        return notes + self._conclude(self._live.stop())
+
+    def _conclude(self, failures: list[str]) -> list[str]:
+        session = self._session
         notes = [note for note in session.notes() if not note.startswith(UNWANTED_NOTES)]
         if self.strict and notes and not failures:
             failures = session.strict_failures()
@@ -457,19 +561,18 @@ class Cluster(Verbs):
 
     @_locked
     def close(self, check: bool = True) -> None:
-        """Runs the final checks and frees the simulation. The scenario and the clients' callbacks remain available."""
+        """Stops the programs, runs the final checks, and frees the simulation. The scenario, output and callbacks remain available."""
         if self.closed:
             return
         try:
-            if check:
-                self.check()
+            for note in self._check_last() if check else []:
+                _warn(note)
         finally:
-            if not self.real:  # real daemons would need a run, which check() has made if it was wanted
-                self._read_events()
+            self._read_events()
             self._final_scenario = self._scenario_if_kept()
-            self._session.close()
-            if defaults.on_close:
-                defaults.on_close(self)
+            with contextlib.closing(self._session):
+                if defaults.on_close:
+                    defaults.on_close(self)
 
     def __enter__(self) -> "Cluster":
         return self
@@ -479,7 +582,9 @@ class Cluster(Verbs):
         if exception_type is None:
             self.close()
             return
-        with contextlib.suppress(VotesimError):
-            if issubclass(exception_type, Exception):
-                self._check(calls_handlers=False)
-        self.close(check=False)
+        try:
+            with contextlib.suppress(VotesimError):
+                if issubclass(exception_type, Exception):
+                    self._check(calls_handlers=False)
+        finally:
+            self.close(check=False)

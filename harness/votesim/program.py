@@ -23,8 +23,8 @@ def _name() -> str:
     return "votesim" if on_path and os.path.samefile(on_path, path) else path
 
 
-def command_line(arguments: Sequence[str]) -> str:
-    return shlex.join([_name(), *arguments])
+def command_line(arguments: Sequence[str], prefix: Sequence[str] = ()) -> str:
+    return shlex.join([*prefix, _name(), *arguments])
 
 
 def run(arguments: Sequence[str], cwd: str | os.PathLike[str]) -> "subprocess.CompletedProcess[str]":
@@ -59,10 +59,6 @@ def split_verdicts(text: str) -> list[str]:
 def notes(done: "subprocess.CompletedProcess[str]") -> list[str]:
     """The verdicts that are no failures. Warnings are on standard error, and the others among the lines of standard output."""
     return [verdict for verdict in split_verdicts(f"{done.stdout}\n{done.stderr}") if re.match(r"(HAZARD|FINDING|warning|remark|no effect) \S", verdict)]
-
-
-def is_failure(verdict: str) -> bool:
-    return verdict.startswith("FAILED")
 
 
 def without_reproduce(verdicts: str) -> str:

@@ -25,6 +25,7 @@ from .session import SCENARIO_FILE, Session
 __tracebackhide__ = is_ours
 REPORTED_CLUSTERS = 3  # a property-based test creates hundreds, and runs its smallest failing example last
 REPORTED_LINES = 60
+WITHOUT_ASSERTION = "the saved scenario repeats the run without the failed Python assertion"
 REAL_CORE = "--votesim-real-core"
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
 CREATED = pytest.StashKey[list[Cluster]]()  # by the test itself
@@ -43,7 +44,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
     group.addoption("--votesim-strict", action="store_true", help="fail a test on a warning, or on a hazard that it does not expect")
     group.addoption("--votesim-save", metavar="DIR", help="save the scenarios of failed tests in DIR (default: pytest's temporary directory)")
-    group.addoption("--votesim-coverage", metavar="DIR", help="write the flag coverage of all clusters and scenario files to DIR/coverage.html")
+    group.addoption("--votesim-coverage", metavar="DIR", help="write the coverage of all clusters, programs and scenario files to DIR/coverage.html")
     group.addoption("--votesim-coverage-min", metavar="KIND=PERCENT|FILE", action="append", default=[],
                     help="with --votesim-coverage: fail if coverage is lower, as in flags=80")
     parser.addini("votesim_files", "glob patterns of the scenario files to collect", type="args", default=["test_*.yaml", "test_*.yml"])
@@ -100,11 +101,11 @@ def pytest_collect_file(file_path: pathlib.Path, parent: pytest.Collector) -> py
     return None
 
 
-def _check_all(clusters: list[Cluster], item: pytest.Item) -> None:
+def _check_all(clusters: list[Cluster], item: pytest.Item, is_last: bool = False) -> None:
     """No line of the test causes the result, so it has no traceback, and warnings point to the test as a whole."""
     for cluster in [cluster for cluster in clusters if not cluster.closed]:
         try:
-            notes = cluster._check()
+            notes = cluster._check_last() if is_last else cluster._check()
         except VotesimError as error:
             _note_use(item, cluster)
             raise pytest.fail.Exception(str(error), pytrace=False) from None
@@ -121,7 +122,7 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
         try:
             clusters.append(Cluster(*arguments, **keys))
         except InputError as error:
-            if "not with the real core" in str(error) and "real_core" not in keys and not (defaults.strict or keys.get("strict")):
+            if re.search("not with (the real |--real-)core", str(error)) and "real_core" not in keys and not (defaults.strict or keys.get("strict")):
                 pytest.skip(str(error))
             raise
         if CLOCK in request.node.stash:
@@ -131,11 +132,11 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
     yield create
     try:
         if request.node.stash.get(HAS_PASSED, True):  # other fixtures may have run steps in their teardown
-            _check_all(clusters, request.node)
+            _check_all(clusters, request.node, is_last=True)
     finally:
-        for cluster in clusters:
-            cluster.close(check=False)
-        clusters.clear()
+        with contextlib.ExitStack() as closing:
+            while clusters:
+                closing.callback(clusters.pop().close, check=False)
 
 
 @pytest.fixture
@@ -228,13 +229,16 @@ def _save_directory(item: pytest.Item) -> pathlib.Path:
 
 
 def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
-    """The verdict of the final checks, the scenario, and the command that reproduces it."""
+    """The verdict of the final checks, what the programs did last, the scenario, and the command that reproduces it."""
     verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
     try:
         if not cluster.closed:
             cluster._check(calls_handlers=False)
     except VotesimError as error:
         verdict = str(error)
+    programs = cluster._live.describe_programs() if cluster._live else ""
+    if cluster._live and cluster._live.death:
+        verdict = f"the final checks were not run: {cluster._live.death}"
     lines = cluster._scenario_if_kept().splitlines()
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
@@ -242,10 +246,12 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     try:
         path = _save_directory(item) / SCENARIO_FILE
         saved = f"saved     {path}\nreproduce {cluster.save(path)}"
+        if not any(failure in exception for failure in cluster.failures):
+            saved += f"\nnote      {WITHOUT_ASSERTION}{'' if cluster.failures else ', so it can pass'}"
     except (OSError, VotesimError) as error:
         saved = f"cannot save the scenario: {error}"
     verdicts = [each for each in [*(cluster.failures or [verdict]), *cluster.notes] if each not in exception]
-    return "\n\n".join(filter(None, ["\n".join(verdicts), "\n".join(lines), saved]))
+    return "\n\n".join(filter(None, ["\n".join(verdicts), programs, "\n".join(lines), saved]))
 
 
 @pytest.hookimpl(hookwrapper=True)

@@ -1,4 +1,4 @@
-"""What clients receive: callbacks, replies, and the result of getinfo."""
+"""What a test reads: callbacks, replies, the result of getinfo, and lines of output."""
 
 from __future__ import annotations
 
@@ -174,3 +174,12 @@ class Reply:
     def from_event(cls, event: Event) -> "Reply":
         value = Info.from_event(event) if "node_id" in event else bool(event["quorate"]) if "quorate" in event else event.get("context")
         return cls(sys.intern(event["reply"]), Error(event["error"]), extra_info_of(event) if "info" in event else value, event["step"], event["t"])
+
+
+@dataclasses.dataclass(frozen=True)
+class Line:
+    """A line of a program's output, without its newline. The quorum server is node 0."""
+
+    node: int
+    text: str
+    time_ns: int = dataclasses.field(default=0, compare=False)

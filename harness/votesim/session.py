@@ -15,7 +15,7 @@ from .locate import library_path
 from .records import Event
 
 __tracebackhide__ = is_ours
-QUIET, NO_SCHEDULE = 1, 2
+QUIET = 1
 SCENARIO_FILE = "session.yaml"  # the file that positions in messages refer to
 TOO_LONG = "the session exceeds the limits of a scenario file (100,000 steps, 16 MiB), so it cannot be saved"
 
@@ -30,7 +30,7 @@ def _library() -> ctypes.CDLL:
         "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer], "save_text": [status, text, text],
         "notes": [text, pointer], "private_read_trace": [pointer, pointer, ctypes.c_uint64, ctypes.POINTER(ctypes.c_size_t)],
         "private_can_save": [ctypes.c_bool, pointer], "private_accept_error": [None, pointer, ctypes.c_uint64, ctypes.c_int],
-        "private_strict_failures": [text, pointer], "private_resume": [None, pointer],
+        "private_strict_failures": [text, pointer], "private_resume": [None, pointer], "private_save_in": [text, text, text],
     }
     try:
         library = ctypes.CDLL(library_path(), use_errno=True)
@@ -42,7 +42,7 @@ def _library() -> ctypes.CDLL:
     return library
 
 
-def _encode(text: str) -> bytes:
+def encode(text: str) -> bytes:
     if "\0" in text:
         raise InputError("YAML text cannot contain a NUL character")
     return text.encode("utf-8", "surrogatepass")
@@ -57,12 +57,23 @@ def save(scenario: str, path: str | os.PathLike[str]) -> None:
     name = os.fsencode(path)
     if b"\0" in name:
         raise InputError("a path cannot contain a NUL character")
-    if _library().votesim_save_text(_encode(scenario), name) == program.OK:
+    if _library().votesim_save_text(encode(scenario), name) == program.OK:
         return
     number = ctypes.get_errno()
     if number == errno.EEXIST:
         raise InputError(f"save() {_decode(_library().votesim_error(None))}")
     raise OSError(number, os.strerror(number), os.fspath(path))
+
+
+def save_if_wanted(scenario: str) -> None:
+    """What $VOTESIM_SAVE asks for, if libvotesim does not run the session."""
+    directory = os.environ.get("VOTESIM_SAVE")
+    if directory and (problem := _library().votesim_private_save_in(encode(scenario), os.fsencode(directory))):
+        raise InputError(f"VOTESIM_SAVE: cannot save the session in {directory}: {_decode(problem)}")
+
+
+def in_python_terms(message: str) -> str:
+    return message.replace("(votesim_begin)", "(begin=True)")
 
 
 class Session:
@@ -71,13 +82,11 @@ class Session:
     It is not thread-safe: the next call frees the string that libvotesim has returned. Cluster has the lock.
     """
 
-    _flags = QUIET
-
     def __init__(self, scenario: str, real_core: program.Real = False) -> None:
         core = b"%d" % real_core if isinstance(real_core, bool) else os.fsencode(os.path.abspath(real_core))
         self._library = _library()
         self._trace_offset = 0
-        handle = self._library.votesim_open_core(_encode(scenario), self._flags, core)
+        handle = self._library.votesim_open_core(encode(scenario), QUIET, core)
         if not handle:
             raise InputError(_decode(self._library.votesim_error(None)))
         discard = weakref.finalize(self, self._library.votesim_discard, handle)
@@ -107,7 +116,7 @@ class Session:
         self._discard()
 
     def _error(self) -> str:
-        return _decode(self._library.votesim_error(self._handle)).replace("(votesim_begin)", "(begin=True)")
+        return in_python_terms(_decode(self._library.votesim_error(self._handle)))
 
     def _failures(self, status: int) -> list[str]:
         if status == program.INVALID:
@@ -116,7 +125,7 @@ class Session:
 
     def step(self, text: str, begin: bool) -> list[str]:
         function = self._library.votesim_begin if begin else self._library.votesim_step
-        return self._failures(function(self._live(), _encode(text)))
+        return self._failures(function(self._live(), encode(text)))
 
     def advance(self, duration_ns: int) -> list[str]:
         """Returns early after a callback or a reply."""
@@ -160,7 +169,7 @@ class Session:
         return {node["nodeid"]: node for node in json.loads(self._library.votesim_nodes(self._live()))}
 
     def names(self) -> dict[int, str | None]:
-        return {nodeid: node["name"] for nodeid, node in Session.nodes(self).items()}
+        return {nodeid: node["name"] for nodeid, node in self.nodes().items()}
 
     def quorate(self, nodeid: int) -> bool:
         return bool(self._library.votesim_quorate(self._live(), nodeid) == 1)

@@ -166,15 +166,10 @@ class Verbs(abc.ABC):
         """Sets the result of each node's heuristics: heuristics({1: "fail"})."""
         self._verb("heuristics", results, keys)
 
-    # ---- real programs: only a scenario file can start them, so libvotesim rejects these steps with that advice ----
-
-    def run(self, program: str | None = None, **keys: Any) -> None:
-        if program is None:
-            self._with_keys("run", keys)
-        else:
-            self._verb("run", program, keys)
+    # ---- real programs; Cluster has run() ----
 
     def signal(self, signals: Mapping[str, str], **keys: Any) -> None:
+        """Signals programs or single instances: signal({"app@2": "TERM"})."""
         self._verb("signal", signals, keys)
 
     def fail(self, resource: str, **keys: Any) -> None:

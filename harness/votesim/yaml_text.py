@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+import decimal
 import enum
 import os
 import re
@@ -12,6 +13,7 @@ from .constants import InfoFlag, TrackFlag
 from .exceptions import InputError
 
 PLAIN = re.compile(r"(?!(?:null|Null|NULL)\Z)\w[\w.%@-]*\Z", re.A)
+UNITS_NS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
 NEEDS_ESCAPE = re.compile('["\\\\\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]')
 
 
@@ -59,3 +61,10 @@ def flow(value: object) -> str:
 def duration(value: object) -> object:
     """A bare number means seconds, as in time.sleep()."""
     return flow(value) + "s" if isinstance(value, (int, float)) and not isinstance(value, bool) else value
+
+
+def nanoseconds(value: object, key: str) -> int:
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)([a-z]+)", flow(duration(value)))
+    if not match or match[2] not in UNITS_NS:
+        raise InputError(f"{key}: expected a duration such as 30s, not {value!r}")
+    return round(decimal.Decimal(match[1]) * UNITS_NS[match[2]])

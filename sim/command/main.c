@@ -19,6 +19,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
 #include "sim/programs/live_run.h"
+#include "sim/command/session/command_session.h"
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/process_signals.h"
@@ -100,6 +101,8 @@ int main(int argc, char **argv)
 		return usage_error("no command given");
 	if (strcmp(argv[1], "--complete") == 0)
 		complete(argv + 2, argc - 2);
+	else if (strcmp(argv[1], "--session") == 0)
+		asking.status = command_session(argc - 1, argv + 1);
 	else if (wants_help(argc, argv))
 		tell_help(strcmp(argv[1], "help") == 0 && argc > 2 ? argv[2] : argv[1]);
 	else if (strcmp(argv[1], "--version") == 0)

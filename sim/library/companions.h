@@ -96,6 +96,8 @@ void votesim_private_accept_error(struct votesim *sim, uint64_t step, int error)
 const char *votesim_private_strict_failures(struct votesim *sim);
 /* Undoes votesim_finish(), except that scheduled steps have run. */
 void votesim_private_resume(struct votesim *sim);
+/* Saves a scenario as $VOTESIM_SAVE does. Returns NULL, or why it could not. */
+const char *votesim_private_save_in(const char *scenario, const char *directory);
 
 #pragma GCC visibility pop
 

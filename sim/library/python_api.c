@@ -3,6 +3,7 @@
 
 #include "sim/library/companions.h"
 #include "sim/library/session_end.h"
+#include "sim/library/session_file.h"
 #include "sim/library/simulation.h"
 
 bool votesim_private_can_save(struct votesim *sim)
@@ -38,6 +39,16 @@ const char *votesim_private_strict_failures(struct votesim *sim)
 	sim->returned = text = format_strict_failures(sim->session);
 	library_unlock();
 	return text;
+}
+
+const char *votesim_private_save_in(const char *scenario, const char *directory)
+{
+	const char *problem;
+
+	library_lock();
+	problem = session_file_save_in(scenario, directory);
+	library_unlock();
+	return problem;
 }
 
 void votesim_private_resume(struct votesim *sim)

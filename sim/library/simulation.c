@@ -15,6 +15,7 @@
 #include "sim/library/session_file.h"
 #include "sim/library/waiting.h"
 #include "sim/stage/core_choice.h"
+#include "sim/stage/session_nodes.h"
 
 static _Thread_local char thread_error[2 * OPEN_ERROR_MAX];
 
@@ -440,14 +441,6 @@ struct votesim *simulation_selected(uint32_t *nodeid)
 	return selected.sim;
 }
 
-/* Is no step of the session, unlike a client's getinfo. False if the node is down, or does not know node `of`. */
-static bool peek_info(const struct votesim *sim, uint32_t node, uint32_t of, struct vq_info *info)
-{
-	const struct world *world = session_world(sim->session);
-
-	return world && world_view(world).getinfo(world, node, of, info) == VQ_OK;
-}
-
 int votesim_quorate(struct votesim *sim, uint32_t nodeid)
 {
 	struct vq_info info;
@@ -459,33 +452,9 @@ int votesim_quorate(struct votesim *sim, uint32_t nodeid)
 	if (node < 0)
 		(void)reject(sim);
 	return library_unlock_with(
-		node < 0 ? -1 : peek_info(sim, (uint32_t)node, 0, &info) && info.flags & VQ_INFO_QUORATE);
-}
-
-static void write_node(struct json *json, const struct votesim *sim, uint32_t node)
-{
-	const struct scenario *scenario = session_scenario(sim->session);
-	struct vq_info info, other;
-	const bool is_up = peek_info(sim, node, 0, &info);
-
-	json_open(json, NULL, '{');
-	json_number(json, "nodeid", scenario->nodes[node].nodeid);
-	json_text(json, "name", scenario->nodes[node].called);
-	json_bool(json, "up", is_up);
-	json_bool(json, "quorate", is_up && info.flags & VQ_INFO_QUORATE);
-	json_open(json, "members", '[');
-	for (uint32_t i = 0; is_up && i < scenario->node_count; i++)
-		if (peek_info(sim, node, scenario->nodes[i].nodeid, &other) && other.node_state == VQ_STATE_MEMBER)
-			json_number(json, NULL, scenario->nodes[i].nodeid);
-	json_close(json, ']');
-	if (is_up) {
-		json_open(json, "info", '{');
-		for (enum info_field field = 0; field < INFO_QDEVICE_NAME; field++)
-			json_number(json, info_field_name(field), info_field_number(&info, field));
-		json_text(json, info_field_name(INFO_QDEVICE_NAME), info.qdevice_name);
-		json_close(json, '}');
-	}
-	json_close(json, '}');
+		node < 0 ? -1
+			 : session_peek_info(session_world(sim->session), (uint32_t)node, 0, &info) &&
+				   info.flags & VQ_INFO_QUORATE);
 }
 
 const char *votesim_nodes(struct votesim *sim)
@@ -496,10 +465,7 @@ const char *votesim_nodes(struct votesim *sim)
 	if (!enter(sim))
 		return "[]";
 	json.to = text_open(&stream);
-	json_open(&json, NULL, '[');
-	for (uint32_t node = 0; node < session_scenario(sim->session)->node_count; node++)
-		write_node(&json, sim, node);
-	json_close(&json, ']');
+	session_write_nodes(&json, NULL, session_scenario(sim->session), session_world(sim->session));
 	return leave_with(sim, text_close(&stream));
 }
 

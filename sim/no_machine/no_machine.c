@@ -9,6 +9,7 @@
 #include "sim/machine/turns.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"
+#include "sim/programs/session_backend.h"
 
 const char *live_programs_left_out(void)
 {
@@ -28,6 +29,14 @@ const struct run_programs live_programs = {.open = open_nothing};
 bool live_programs_finish(void)
 {
 	return true;
+}
+
+bool session_backend_open(struct session_backend *opened, const struct scenario *first,
+			  const struct live_settings *settings, const char *namespace_error, char *why,
+			  size_t why_size)
+{
+	(void)opened, (void)first, (void)settings, (void)namespace_error;
+	return fail_with(why, why_size, "%s", live_programs_left_out());
 }
 
 const char *turns_unavailable(void)

@@ -2,9 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <malloc.h>
 #include <poll.h>
-#include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -27,14 +25,10 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
-#include "sim/machine/unisolated_nodes.h"
-#include "sim/programs/corosync/ipc.h"
-#include "sim/programs/instrumented/sanitizer_report.h"
-#include "sim/programs/instrumented/stack_report.h"
+#include "sim/programs/live_setup.h"
 #include "sim/scenario/node_name.h"
 
 #define POLL_MS 50
-#define OWN_MAPPING_BYTES (128 << 10)
 /* After an interrupt, how long the child may take to respond, and to copy the nodes' files. */
 #define INTERRUPT_TIMEOUT_MS 3000
 #define KEEP_TIMEOUT_MS 20000
@@ -67,14 +61,6 @@ static char *live_run_name(const struct scenario *scenario)
 	file = keep_file_name(name);
 	free(name);
 	return file;
-}
-
-/* The mode that was asked for. The default is still time, or running time for Pacemaker on the preload engine. */
-static enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings)
-{
-	if (settings->has_time)
-		return settings->time;
-	return scenario->pacemaker && !engine_will_intercept(TIME_MODE_STILL) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
 }
 
 /* ---- the child, which runs the programs ---- */
@@ -149,13 +135,6 @@ static void catch_interrupts(void)
 	signals_accept_all();               /* the worker thread that forked holds them */
 }
 
-static char *directory_of(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash ? strndup(path, (size_t)(slash - path) + (slash == path)) : text_copy(".");
-}
-
 /* NULL: this run's files are not kept. */
 static struct live_keep *keep_of(const struct run_options *options)
 {
@@ -195,20 +174,9 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 				const char *namespace_error, FILE *to)
 {
 	const struct live_settings *settings = options->program_settings;
-	struct backend_plan backend_plan = {
-		.time = live_time_mode(scenario, settings),
-		.speed = settings->speed,
-		.seed = options->has_seed ? options->seed : scenario->seed,
-		.directory = directory_of(scenario->path),
-		.namespace_error = namespace_error,
-		.programs_allowed = settings->programs_allowed,
-		.foreground_program = settings->foreground_program,
-		.packet_faults_max = options->first_spared_packet ? options->first_spared_packet - 1 : UINT32_MAX,
-		.counts_code = settings->counters != NULL,
-		.keep_directory = keep_of(options) ? keep_directory_of(scenario, settings->keep) : NULL,
-	};
-	struct live_child child = {.is_unbuffered = backend_plan.time != TIME_MODE_STILL, .to = to};
 	struct choice_marks backend_marks;
+	struct backend_plan backend_plan = live_backend_plan(scenario, options, namespace_error, &backend_marks);
+	struct live_child child = {.is_unbuffered = backend_plan.time != TIME_MODE_STILL, .to = to};
 	struct observer observers[2] = {{.ctx = &child, .observe = count_steps}};
 	struct choice_marks marks;
 	struct stage_plan plan = {
@@ -222,8 +190,8 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 	struct stage stage = {0};
 	char why[1024] = "";
 
-	backend_plan.choice = run_choice(scenario, options, &backend_marks);
-	backend_marks.is_for_programs = true;
+	if (keep_of(options))
+		backend_plan.keep_directory = keep_directory_of(scenario, settings->keep);
 	child.backend = backend_open(scenario, &backend_plan, why, sizeof why);
 	if (!child.backend) {
 		write_status(to, nodes_setup_was_denied() ? LIVE_NAMESPACES_DENIED : LIVE_START_FAILED, why);
@@ -370,15 +338,10 @@ static void wait_for_end(struct live *live)
 
 static void add_input(struct live *live, struct live_message *message, const char *data)
 {
-	char *rewritten = NULL;
+	char *rewritten;
 
 	message->incoming.data = data;
-	if (message->incoming.kind == IN_LOG && message->incoming.is_notable & LOG_SANITIZER)
-		rewritten = sanitizer_report_rewrite(&message->incoming, &live->sanitizer_places);
-	else if (message->incoming.kind == IN_LOG && message->incoming.is_notable & LOG_STACK) {
-		message->incoming.data = rewritten = stack_report_symbolize(data);
-		message->incoming.size = strlen(rewritten);
-	}
+	rewritten = live_rewrite_input(&message->incoming, &live->sanitizer_places);
 	inputs_add(live->inputs, message->query, message->steps_begun, &message->incoming);
 	free(rewritten);
 }
@@ -494,24 +457,14 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	return NULL;
 }
 
-/* Large blocks get mappings of their own. On the heap, each fork() would copy the freed ones, and calloc() clear them. */
-static void prepare_for_children(void)
-{
-	(void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING_BYTES);
-	ipc_preload();
-	orphans_adopt();
-	unisolated_create_lock();
-	node_files_scan_host();
-}
-
 static void *open_live(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
 		       struct outside *outside, char *why, size_t why_size)
 {
 	char *namespace_error = NULL;
-	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	struct live *live;
 
-	pthread_once(&once, prepare_for_children);
+	live_prepare_process();
+	orphans_adopt();
 	live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
 	if (!live && namespace_error)
 		live = start_child(scenario, options, inputs, &namespace_error, why, why_size);

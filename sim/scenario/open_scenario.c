@@ -3,6 +3,8 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/read_clients.h"
+#include "sim/scenario/read_programs.h"
+#include "sim/scenario/read_properties.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/tree_text.h"
 
@@ -17,6 +19,7 @@ struct open_parser {
 	struct scenario scenario;
 	struct step *steps;
 	uint32_t step_capacity;
+	enum open_kind kind;
 	const struct tree *always; /* the top-level one, which is stored in the first step */
 	uint64_t weight;           /* YAML values so far */
 	uint64_t shift;            /* see open_scenario_shift() */
@@ -120,6 +123,8 @@ static void add_flat_steps(struct open_parser *parser, struct position at)
 	parser->scenario.step_count = count;
 	reader->spans_steps = false;
 	read_flat_steps(reader, parser->steps + first);
+	if (parser->kind == OPEN_LIVE)
+		return;
 	if (!first && parser->always && !reader->reading.failed)
 		read_top_always(reader, parser->always);
 	refuse_programs(reader, at);
@@ -144,6 +149,25 @@ static void read_head_and_steps(void *context)
 	parser->weight = job->tree->weight;
 	if (parser->reader.flat_count)
 		add_flat_steps(parser, job->tree->at);
+}
+
+/* As a file is parsed. */
+static void read_live(void *context)
+{
+	const struct parse_job *job = context;
+	struct open_parser *parser = job->parser;
+	struct reader *reader = &parser->reader;
+
+	read_head(reader, job->tree, &parser->scenario);
+	parser->weight = job->tree->weight;
+	if (reader->flat_count && !reader->reading.failed)
+		add_flat_steps(parser, job->tree->at);
+	if (reader->flat_count && !reader->reading.failed) {
+		add_real_clients(reader);
+		read_properties(reader, job->tree);
+		check_transport(reader, NULL);
+	}
+	parser->scenario.is_open = true;
 }
 
 static void read_more_steps(void *context)
@@ -179,15 +203,16 @@ static void keep_arena(struct open_parser *parser, uint32_t first, bool is_for_g
 }
 
 /* Parses the whole text. NULL on error. */
-static struct open_parser *parser_new(const char *text, char *error)
+static struct open_parser *parser_new(const char *text, enum open_kind kind, char *error)
 {
 	struct open_parser *parser = allocate(1, sizeof *parser);
 	struct parse_job job = {parser, NULL};
 
+	parser->kind = kind;
 	parser->reader.reading = step_text_reading(OPEN_SCENARIO_PATH, error);
 	job.tree = step_text_parse(&parser->reader.reading, text);
 	if (job.tree)
-		(void)attempt(&parser->reader.reading, read_head_and_steps, &job);
+		(void)attempt(&parser->reader.reading, kind == OPEN_LIVE ? read_live : read_head_and_steps, &job);
 	if (!parser->reader.reading.failed)
 		return parser;
 	parser_free(parser);
@@ -269,6 +294,24 @@ static bool may_add_nodes(const struct scenario *scenario, const struct tree *tr
 	return false;
 }
 
+/* A `wait`, or a command that expects at most its own exit status. Neither can add a client. */
+static bool is_poll(const struct tree *step)
+{
+	const struct tree *run = tree_get(step, "run"), *expect = tree_get(step, "expect");
+	const struct tree *status = expect ? tree_get(expect, "exit") : NULL;
+	const bool expects_status = status && status->kind == TREE_SCALAR && expect->count == 1;
+
+	return (tree_get(step, "wait") || (run && tree_get(run, "command") && !tree_get(run, "program"))) &&
+	       step->count == 1u + expects_status + (tree_get(step, "name") != NULL);
+}
+
+static bool needs_whole_text(const struct open_parser *parser, const struct tree *steps)
+{
+	if (parser->kind == OPEN_LIVE)
+		return !parser->scenario.step_count || !is_poll(steps);
+	return may_add_nodes(&parser->scenario, steps);
+}
+
 /* ---- the interface ---- */
 
 void open_scenario_commit(struct open_scenario *open)
@@ -308,7 +351,7 @@ static bool parse_all(struct open_scenario *open, char *error)
 		return false;
 	}
 	open->undo.parser = open->parser;
-	open->parser = parser_new(open->text, error);
+	open->parser = parser_new(open->text, open->parser->kind, error);
 	for (uint32_t i = 0; open->parser && open->accepted_errors && i < open->parser->scenario.step_count; i++)
 		if (open->accepted_errors[i])
 			open->parser->steps[i].expect.reply.error = open->accepted_errors[i];
@@ -329,7 +372,7 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 	struct reading reading = step_text_reading("step", error);
 	const struct tree *tree = step_text_parse(&reading, steps);
 	char *text = tree ? step_text_format(tree, timing) : NULL;
-	const bool parses_all = open->parses_all || (tree && may_add_nodes(&open->parser->scenario, tree));
+	const bool parses_all = open->parses_all || (tree && needs_whole_text(open->parser, tree));
 	bool is_valid;
 
 	arena_free(reading.arena.blocks);
@@ -349,7 +392,8 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 	return is_valid;
 }
 
-struct open_scenario *open_scenario_new(const char *text, char **steps, char error[OPEN_ERROR_MAX])
+struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, char **steps,
+					char error[OPEN_ERROR_MAX])
 {
 	struct reading reading = step_text_reading(OPEN_SCENARIO_PATH, error);
 	const struct tree *tree = step_text_parse(&reading, text);
@@ -364,12 +408,12 @@ struct open_scenario *open_scenario_new(const char *text, char **steps, char err
 		open->text = allocate(1, 1);
 		append_text(open, head);
 		free(head);
-		open->parser = parser_new(open->text, error);
+		open->parser = parser_new(open->text, kind, error);
 	}
 	if (open->parser)
 		keep_arena(open->parser, 0, true);
-	/* The top-level `always` is parsed together with the first step, but its errors belong here. */
-	if (open->parser && open->parser->always) {
+	/* The top-level `always` and the properties are parsed with the first step, but their errors belong here. */
+	if (open->parser && (open->parser->always || kind == OPEN_LIVE)) {
 		if (open_scenario_append(open, NO_OP_STEP, NULL, error)) {
 			open_scenario_undo(open);
 		} else {

@@ -18,8 +18,18 @@
 
 struct open_scenario;
 
+enum open_kind {
+	OPEN_SIMULATED,
+	/*
+	 * It may have programs and properties. An append parses the whole text, except that of a plain `wait` or command.
+	 * If that adds a program, the caller has to undo it, and repeat it after open_scenario_recall().
+	 */
+	OPEN_LIVE,
+};
+
 /* `text` needs only a `cluster`. Its steps, if any, are returned in *steps for the caller to append and free. NULL on error. */
-struct open_scenario *open_scenario_new(const char *text, char **steps, char error[OPEN_ERROR_MAX]);
+struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, char **steps,
+					char error[OPEN_ERROR_MAX]);
 void open_scenario_free(struct open_scenario *open);
 
 /*

@@ -6,7 +6,7 @@
 
 #include "sim/scenario/yaml_tree.h"
 
-/* The path of a `corosync_conf` is made absolute, so that the text can be saved in any directory. */
+/* Paths and the directories of programs are made absolute, so that the text can be saved in any directory. */
 void tree_write(FILE *to, const struct tree *tree);
 /* One line per key, except those in `omit` (NULL-terminated). `first` is the prefix of the first line. Returns the lines. */
 uint32_t tree_write_keys(FILE *to, const struct tree *map, const char *first, const char *indent,

@@ -8,9 +8,6 @@
  */
 #include "sim/stage/api_session.h"
 
-#include <inttypes.h>
-
-#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
@@ -20,6 +17,7 @@
 #include "sim/stage/core_choice.h"
 #include "sim/stage/old_steps.h"
 #include "sim/stage/race_trials.h"
+#include "sim/stage/session_timing.h"
 #include "sim/stage/session_trace.h"
 #include "sim/world/stepping.h"
 
@@ -188,87 +186,21 @@ static uint64_t previous_start_ns(const struct api_session *session)
 									: session->current->begin_ns;
 }
 
-/* `at` ends with the first year. */
-static struct step_timing timing_at(uint64_t time_ns, uint64_t previous_ns, bool settle)
-{
-	if (time_ns <= DURATION_MAX_NS)
-		return (struct step_timing){.has_at = true, .time_ns = time_ns, .settle = settle};
-	return (struct step_timing){.has_after = true, .time_ns = time_ns - previous_ns, .settle = settle};
-}
-
-/*
- * In a file, a step's timing decides when the previous step ends. Here that step may have ended already, or time may have
- * passed in it. Computes the timing with which a file starts `step` when the session does. False: that time has passed.
- */
-static bool translate_timing(const struct api_session *session, const struct step *step, struct step_timing *timing,
-			     bool *differs, char *error)
-{
-	const struct session_run *run = session->current;
-	const uint64_t now_ns = session_now_ns(session);
-	const bool has_time = step->has_at || step->has_after, in_step = session_in_step(session);
-	const uint64_t start_ns = step->has_at                ? step->at_ns
-				  : has_time || !step->during ? previous_start_ns(session) + step->after_ns
-							      : now_ns;
-
-	*timing = (struct step_timing){.settle = step->settle};
-	*differs = false;
-	if (in_step && !run->has_waited)
-		return true;
-	if (!in_step && step->settle && (!has_time || start_ns <= now_ns)) {
-		*differs = has_time; /* on a lossy network, even a time in the past postpones settling */
-		return true;
-	}
-	if (in_step && (!has_time || start_ns >= now_ns)) {
-		/* at least 1 ns later, because a step starts before the other events of its instant */
-		*timing =
-			timing_at(has_time && start_ns > now_ns ? start_ns : now_ns + 1, run->begin_ns, step->settle);
-		*differs = true;
-		return true;
-	}
-	if (!in_step && start_ns >= now_ns) {
-		timing->has_wait = *differs = true;
-		timing->wait_ns = start_ns - now_ns;
-		return true;
-	}
-	(void)snprintf(
-		error, OPEN_ERROR_MAX,
-		"the step would start at %" PRIu64 ".%06" PRIu64 " s, but the cluster has already run until %" PRIu64
-		".%06" PRIu64 " s: pass it in one list with the previous step, or start that step without waiting "
-		"(votesim_begin)",
-		start_ns / 1000000000, start_ns % 1000000000 / 1000, now_ns / 1000000000, now_ns % 1000000000 / 1000);
-	return false;
-}
-
 /* The index of a step that is given by its place in the text. It must be one of the latest. */
 static uint32_t index_of(const struct api_session *session, uint64_t step)
 {
 	return (uint32_t)(step - open_scenario_shift(session->source));
 }
 
-static bool append_timed(struct api_session *session, const char *steps, const struct step_timing *timing,
-			 bool recalls, char *error)
-{
-	if (recalls)
-		open_scenario_recall(session->source);
-	return open_scenario_append(session->source, steps, timing, error);
-}
-
 static bool append(struct api_session *session, const char *steps, bool recalls, char *error)
 {
-	const uint64_t first = session_step_count(session);
-	struct step_timing timing;
-	bool is_valid, differs;
+	const struct session_clock clock = {.now_ns = session_now_ns(session),
+					    .begin_ns = session->current->begin_ns,
+					    .previous_start_ns = previous_start_ns(session),
+					    .in_step = session_in_step(session),
+					    .has_waited = session->current->has_waited};
 
-	if (!append_timed(session, steps, NULL, recalls, error))
-		return false;
-	if (!first)
-		return true;
-	is_valid = translate_timing(session, &session_scenario(session)->steps[index_of(session, first)], &timing,
-				    &differs, error);
-	if (is_valid && !differs)
-		return true;
-	open_scenario_undo(session->source);
-	return is_valid && append_timed(session, steps, &timing, recalls, error);
+	return timing_append(session->source, &clock, steps, recalls, error);
 }
 
 /* ---- replaying ---- */
@@ -357,15 +289,6 @@ static enum session_until end_of_call(const struct api_session *session)
 		session_in_step(session) && (world_is_busy(world) || !world_view(world).settled(world));
 
 	return is_changing || schedule_first(&session->schedule) ? UNTIL_BEGUN : UNTIL_SETTLED;
-}
-
-/* Do the steps from `first` on have `during`, apart from the `wait` that translate_timing() may have put before them? */
-static bool are_interjected(const struct scenario *scenario, uint32_t first)
-{
-	const struct step *step = &scenario->steps[first];
-
-	return scenario->steps[scenario->step_count - 1].during &&
-	       (step->during || (step->verb == VERB_WAIT && !step->wait_ns));
 }
 
 /* ---- adding steps ---- */
@@ -463,7 +386,7 @@ static enum addition add_steps(struct api_session *session, const char *steps, e
 
 	if (!append(session, steps, recalls, error))
 		return ADD_REJECTED;
-	is_interjection = are_interjected(session_scenario(session), index_of(session, count));
+	is_interjection = timing_is_interjection(session_scenario(session), index_of(session, count));
 	if (suits_core(session->core, session_scenario(session), error))
 		result = run_appended(session, index_of(session, count),
 				      until == UNTIL_SETTLED && is_interjection ? after_call : until, error);
@@ -768,7 +691,7 @@ void session_tidy_every(struct api_session *session, uint32_t steps)
 struct api_session *session_open(const char *text, struct real_core_build *core, struct observer observer,
 				 char **steps, char error[OPEN_ERROR_MAX])
 {
-	struct open_scenario *source = open_scenario_new(text, steps, error);
+	struct open_scenario *source = open_scenario_new(text, OPEN_SIMULATED, steps, error);
 	struct api_session *session;
 
 	if (!source)

@@ -289,16 +289,15 @@ static void add_watchers(struct run *run, const struct run_options *options)
 	}
 }
 
-/* False: a step has an effect that the simulator cannot model, and why_not says so. */
-static bool can_simulate(struct run *run)
+bool run_can_simulate(const struct scenario *scenario, char *why, size_t why_size)
 {
-	for (uint32_t i = 0; !run->scenario->daemons && i < run->scenario->step_count; i++) {
-		const struct step *step = &run->scenario->steps[i];
+	for (uint32_t i = 0; !scenario->daemons && i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
 
 		if (!link_needs_real_daemons(step) && !step->file_links)
 			continue;
-		(void)snprintf(run->why_not, sizeof run->why_not,
-			       "line %u: the simulator cannot tell the effect of %s: run with --real", step->at.line,
+		(void)snprintf(why, why_size, "line %u: the simulator cannot tell the effect of %s: run with --real",
+			       step->at.line,
 			       step->file_links        ? "a reload of links"
 			       : step->link_has_mtu    ? "an mtu"
 			       : link_is_to_self(step) ? "delaying a node's own packets"
@@ -315,7 +314,8 @@ static struct outside open_programs(struct run *run, const struct run_options *o
 	run->inputs = options->inputs;
 	if (options->inputs)
 		return inputs_outside(options->inputs);
-	if (!can_simulate(run) || !options->programs || !scenario_has_programs(run->scenario))
+	if (!run_can_simulate(run->scenario, run->why_not, sizeof run->why_not) || !options->programs ||
+	    !scenario_has_programs(run->scenario))
 		return outside;
 	run->started = options->programs->open(run->scenario, options, &run->result->inputs, &outside, run->why_not,
 					       sizeof run->why_not);

@@ -120,6 +120,8 @@ struct run_result {
 /* What a watcher has left; NULL: it did not watch. */
 void *run_left(const struct run_result *result, const struct watcher *watcher);
 
+/* False: a step has an effect that the simulator cannot model, and `why` says so. */
+bool run_can_simulate(const struct scenario *scenario, char *why, size_t why_size);
 void run_scenario(const struct scenario *scenario, const struct run_options *options, struct run_result *result);
 /* The same, one thing after the other; the result, which must stay where it is, is whole after run_end(). */
 struct run;

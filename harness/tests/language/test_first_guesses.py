@@ -237,5 +237,5 @@ def test_no_message_lists_more_than_ten_words(call, text):
 
 
 def test_a_session_says_where_programs_belong():
-    with pytest.raises(InputError, match="programs: only a scenario file can start programs"):
-        Cluster(nodes=3, programs={"app": {"node": "all", "run": "./app"}})
+    with Cluster(nodes=3) as cluster, pytest.raises(InputError, match="create it with programs="):
+        cluster.run("app")

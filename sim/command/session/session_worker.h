@@ -1,0 +1,21 @@
+/* Answers the requests of one Python cluster. */
+#ifndef SIM_COMMAND_SESSION_SESSION_WORKER_H
+#define SIM_COMMAND_SESSION_SESSION_WORKER_H
+
+#include "sim/scenario/step_text.h"
+
+struct worker_plan {
+	int socket;
+	char *first_request;         /* the supervisor has read it */
+	const char *daemons;         /* of --real, or NULL */
+	const char *namespace_error; /* as in backend_plan */
+	bool strict, measures_coverage;
+};
+
+/*
+ * Returns at the end of the requests. If the host denies namespaces, it returns without a reply, and `denial` has the
+ * reason. The process must exit afterwards, which ends the programs.
+ */
+void session_worker_serve(const struct worker_plan *plan, char denial[OPEN_ERROR_MAX]);
+
+#endif

@@ -1,0 +1,279 @@
+/*
+ * A world and a checker are laid out for their whole scenario, and the checker looks at later steps. So a step keeps the
+ * programs, but replaces the run:
+ *
+ * 1. The whole scenario is parsed again, and gets a new world and checker.
+ * 2. They replay the tape. No program runs meanwhile.
+ * 3. If the new world has asked and sent the same as the old one, it takes over the programs, and runs the step.
+ *
+ * A `wait` or a repeated command changes no layout, so the old run continues with it. The final checks are one more
+ * replay, in which the checker knows that the last step is the last.
+ */
+#include "sim/stage/live_session.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/stage/session_tape.h"
+#include "sim/stage/session_timing.h"
+#include "sim/stage/sometimes_tally.h"
+#include "sim/world/stepping.h"
+
+struct taped_run {
+	struct live_session *session;
+	struct run *run; /* NULL before the first step, and after run_end() */
+	struct run_result result;
+	struct tape_reader reader;
+	struct session_trace trace;
+	uint64_t begin_ns; /* of the last step */
+	bool is_over;
+};
+
+struct live_session {
+	struct live_session_plan plan;
+	struct session_tape tape;
+	struct taped_run *current;
+	struct taped_run *checked; /* by live_session_check(); NULL: not since the last step */
+	struct scenario closed;    /* of that run */
+	bool has_stopped;          /* the programs */
+};
+
+/* ---- runs ---- */
+
+static struct world *world_of(const struct taped_run *run)
+{
+	return run_stage(run->run)->world;
+}
+
+static void observe(void *ctx, const struct world_view *view, const struct observation *observation)
+{
+	struct taped_run *run = ctx;
+	const struct observer *observer = &run->session->plan.observer;
+
+	if (observation->kind == OBSERVE_STEP_BEGIN)
+		run->begin_ns = observation->time_ns;
+	if ((observation->kind == OBSERVE_CALLBACK || observation->kind == OBSERVE_REPLY) &&
+	    observation->client < run->result.scenario->client_count &&
+	    !run->result.scenario->clients[observation->client].real)
+		trace_observe(&run->trace.rest, view, observation);
+	if (run->reader.is_live)
+		observer->observe(observer->ctx, view, observation);
+}
+
+static void run_free(struct taped_run *run)
+{
+	if (!run)
+		return;
+	if (run->run)
+		run_abandon(run->run);
+	run_result_free(&run->result);
+	session_trace_free(&run->trace);
+	free(run);
+}
+
+static void advance(struct taped_run *run)
+{
+	run->is_over = !run_advance(run->run);
+	if (!run->is_over)
+		return;
+	run->result.stuck = world_stuck(world_of(run));
+	run->result.stuck_step = world_step(world_of(run));
+}
+
+/* A new run that has got as far as the current one. NULL: it has taken another course. */
+static struct taped_run *replay(struct live_session *session, const struct scenario *scenario,
+				struct run_options options)
+{
+	const struct taped_run *old = session->current;
+	struct taped_run *run = allocate(1, sizeof *run);
+
+	options.inputs = &session->tape.inputs;
+	options.tries_choices = options.is_session = true;
+	run->session = session;
+	trace_init(&run->trace.rest, scenario, true, false, false);
+	run->run = run_begin(scenario, &options, &run->result);
+	stage_observe(run_stage(run->run), (struct observer){.ctx = run, .observe = observe});
+	tape_connect(&run->reader, &session->tape, world_of(run));
+	world_set_ending(world_of(run), ENDING_PAUSE);
+	while (run->reader.queries < old->reader.queries && !run->reader.has_diverged && !run->is_over)
+		advance(run);
+	if (tape_readers_agree(&run->reader, &old->reader) && run->is_over == old->is_over &&
+	    session_trace_continues(&run->trace, &old->trace))
+		return run;
+	run_free(run);
+	return NULL;
+}
+
+static void attach_programs(struct taped_run *run)
+{
+	const struct session_programs *programs = &run->session->plan.programs;
+
+	programs->follow(programs->outside.ctx, run->result.scenario, world_view(world_of(run)));
+	run->reader.is_live = true;
+}
+
+static void run_steps(struct taped_run *run, enum session_until until)
+{
+	const uint32_t count = run->result.scenario->step_count;
+
+	attach_programs(run);
+	while (!run->is_over &&
+	       (until == UNTIL_SETTLED ? world_step(world_of(run)) : run->reader.steps_begun) < count)
+		advance(run);
+}
+
+/* ---- steps ---- */
+
+static bool is_in_step(const struct taped_run *run)
+{
+	return run->run && world_step(world_of(run)) < run->reader.steps_begun;
+}
+
+static bool is_changing(const struct taped_run *run)
+{
+	return is_in_step(run) && (world_is_busy(world_of(run)) || !world_view(world_of(run)).settled(world_of(run)));
+}
+
+/* The scenario stays that of the current run only if this run can continue with the steps. */
+static bool append(struct live_session *session, const char *steps, char *error)
+{
+	struct open_scenario *source = session->plan.source;
+	const struct taped_run *run = session->current;
+	const struct scenario *old = open_scenario_get(source);
+	const uint32_t first = old->step_count, program_count = old->program_count;
+	const struct session_clock clock = {.now_ns = run->run ? world_now_ns(world_of(run)) : 0,
+					    .begin_ns = run->begin_ns,
+					    .previous_start_ns = run->begin_ns,
+					    .in_step = is_in_step(run)};
+	const bool follows_link = first && old->steps[first - 1].verb == VERB_LINK; /* a `wait` may end that early */
+
+	if (!timing_append(source, &clock, steps, follows_link, error))
+		return false;
+	if (open_scenario_get(source) != old || (old->program_count == program_count && open_scenario_text(source) &&
+						 stage_fits(run_stage(run->run), first)))
+		return true;
+	open_scenario_undo(source);
+	return timing_append(source, &clock, steps, true, error);
+}
+
+static bool replace_run(struct live_session *session, struct session_restart *restart, char *error)
+{
+	const struct live_session_plan *plan = &session->plan;
+	struct scenario *scenario = (struct scenario *)(uintptr_t)open_scenario_get(plan->source);
+	struct taped_run *run;
+	const char *lack;
+
+	if (!open_scenario_text(plan->source))
+		return fail_with(error, OPEN_ERROR_MAX, "%s", TOO_LONG_TO_SAVE);
+	if (!plan->admit(plan->observer.ctx, scenario, error) || !run_can_simulate(scenario, error, OPEN_ERROR_MAX))
+		return false;
+	lack = plan->programs.find_lack(plan->programs.outside.ctx, scenario);
+	run = lack ? NULL : replay(session, scenario, (struct run_options){0});
+	if (!run) {
+		restart->scenario = text_copy(open_scenario_text(plan->source));
+		return fail_with(error, OPEN_ERROR_MAX, "this step needs %s",
+				 lack ? lack : "another simulation of the earlier steps");
+	}
+	run_free(session->current);
+	session->current = run;
+	return true;
+}
+
+static void forget_checks(struct live_session *session)
+{
+	run_free(session->checked);
+	session->checked = NULL;
+}
+
+bool live_session_run(struct live_session *session, const char *steps, enum session_until until,
+		      struct session_restart *restart, char error[OPEN_ERROR_MAX])
+{
+	struct open_scenario *source = session->plan.source;
+	const uint32_t first = open_scenario_get(source)->step_count;
+	const char *stuck = session->current->result.stuck;
+
+	*restart = (struct session_restart){.until = until};
+	if (session->has_stopped || session->current->is_over)
+		return fail_with(error, OPEN_ERROR_MAX, "the run has ended%s%s", stuck ? ": " : "",
+				 stuck ? stuck : "");
+	forget_checks(session);
+	if (!append(session, steps, error))
+		return false;
+	if (timing_is_interjection(open_scenario_get(source), first) && is_changing(session->current))
+		restart->until = UNTIL_BEGUN;
+	if (open_scenario_get(source) != session->current->result.scenario && !replace_run(session, restart, error)) {
+		open_scenario_undo(source);
+		return false;
+	}
+	run_steps(session->current, restart->until);
+	open_scenario_commit(source);
+	return true;
+}
+
+/* ---- the end ---- */
+
+static void run_to_end(struct taped_run *run, bool stops_programs)
+{
+	struct sometimes_tally tally = {0};
+
+	if (stops_programs)
+		attach_programs(run);
+	else
+		world_open(world_of(run), (struct outside){0});
+	world_set_ending(world_of(run), ENDING_FINISH);
+	while (!run->is_over)
+		advance(run);
+	run_end(run->run);
+	run->run = NULL;
+	sometimes_tally_add(&tally, run->result.sometimes);
+	if (stops_programs) /* until then, a later step may reach it */
+		sometimes_fail_unreached(&tally, 1, &run->result);
+}
+
+const struct run_result *live_session_check(struct live_session *session, bool stops_programs,
+					    char error[OPEN_ERROR_MAX])
+{
+	if (session->has_stopped)
+		return &session->checked->result;
+	if (!session->current->run &&
+	    !live_session_run(session, "wait: 0s", UNTIL_SETTLED, &(struct session_restart){0}, error))
+		return NULL;
+	run_steps(session->current, UNTIL_SETTLED);
+	forget_checks(session);
+	session->closed = *open_scenario_get(session->plan.source);
+	session->closed.is_open = false;
+	session->checked = replay(session, &session->closed, session->plan.final_options);
+	ALWAYS(session->checked != NULL);
+	session->has_stopped = stops_programs;
+	run_to_end(session->checked, stops_programs);
+	return &session->checked->result;
+}
+
+/* ---- the rest ---- */
+
+struct live_session *live_session_open(const struct live_session_plan *plan)
+{
+	struct live_session *session = allocate(1, sizeof *session);
+
+	session->plan = *plan;
+	session->tape =
+		(struct session_tape){.programs = plan->programs.outside, .observer = plan->programs.observer};
+	session->current = allocate(1, sizeof *session->current);
+	session->current->result.scenario = open_scenario_get(plan->source);
+	trace_init(&session->current->trace.rest, session->current->result.scenario, true, false, false);
+	return session;
+}
+
+const struct run_result *live_session_result(const struct live_session *session)
+{
+	return &session->current->result;
+}
+
+const struct world *live_session_world(const struct live_session *session)
+{
+	return session->current->run ? world_of(session->current) : NULL;
+}
+
+const struct session_trace *live_session_trace(const struct live_session *session)
+{
+	return &(session->has_stopped ? session->checked : session->current)->trace;
+}
