@@ -13,6 +13,7 @@
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/scenario/command_line.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/world/observe.h"
 
 #define LINES_KEPT 4u
@@ -541,7 +542,8 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 		if (expects_output(&scenario->steps[i], program) || excludes_output(&scenario->steps[i], program) ||
 		    exit_expected(&scenario->steps[i], program))
 			return true;
-	return scenario->programs[program].grace_ns || properties_watch_program(scenario, program);
+	return scenario->programs[program].grace_ns || properties_watch_program(scenario, program) ||
+	       scenario_is_stepwise(scenario);
 }
 
 /* Only up to the step that restarts the program. NULL: there is none. */
@@ -717,7 +719,7 @@ static void warn_of_closed_output(const struct judge *judge, uint32_t program)
 void programs_step_end(const struct judge *judge, const struct step *step)
 {
 	const struct scenario *scenario = judge->scenario;
-	const bool is_last = judge->check->step + 1 == scenario->step_count;
+	const bool is_last = judge->check->step + 1 == scenario->step_count && !scenario->is_open;
 	bool has_timed_out = false;
 
 	for (uint32_t i = 0; step->verb == VERB_RUN && i < step_programs(step).count; i++)
