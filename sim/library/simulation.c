@@ -47,6 +47,18 @@ void simulation_fail(struct votesim *sim)
 	sim->has_failed = true;
 }
 
+void simulation_warn(struct votesim *sim, const char *text)
+{
+	const bool strict = session_scenario(sim->session)->strict;
+
+	if (sim->warning)
+		return;
+	sim->warning = text;
+	simulation_error(sim, "%s %s", strict ? "FAILED" : "warning:", text);
+	if (strict)
+		simulation_fail(sim);
+}
+
 /* After simulation_error() for bad input. */
 static int reject(struct votesim *sim)
 {
@@ -495,7 +507,16 @@ const char *votesim_error(struct votesim *sim)
 
 const char *votesim_notes(struct votesim *sim)
 {
-	return enter(sim) ? leave_with(sim, format_verdicts(sim->session, SELECT_OTHER_THAN_FAILURES, 0)) : "";
+	char *verdicts, *notes;
+
+	if (!enter(sim))
+		return "";
+	verdicts = format_verdicts(sim->session, SELECT_OTHER_THAN_FAILURES, 0);
+	if (!sim->warning)
+		return leave_with(sim, verdicts);
+	notes = text_format("%s%swarning: %s", verdicts, *verdicts ? "\n" : "", sim->warning);
+	free(verdicts);
+	return leave_with(sim, notes);
 }
 
 const char *votesim_scenario(struct votesim *sim)

@@ -15,7 +15,7 @@
 
 #define FIRST_INTERVAL_NS 50000l
 #define LAST_INTERVAL_NS 1000000l
-/* Real time, after which a thread that never blocks stops holding up the clock, or an endless wait is reported. */
+/* Real time, after which an endless wait is reported. */
 #define PATIENCE_NS 1000000000l
 
 struct waiter {
@@ -28,14 +28,14 @@ struct waiter {
 	struct pollfd *fds;
 	int wake_fd;
 	long interval_ns;
-	long held_ns, stuck_ns; /* real time for which other threads have been busy; for which nothing could happen */
-	uint64_t held_at_ns;    /* the virtual time meanwhile */
+	long stuck_ns; /* real time for which nothing could happen */
+	struct awake_threads awake;
+	uint64_t awake_at_ns; /* the virtual time that they hold up */
 };
 
 static struct waiter *waiters;
 static const struct virtual_clock *virtual_clock;
 static struct votesim *followed;
-static bool has_busy_thread; /* patience has run out, and it still has not blocked */
 
 /* ---- who can go on ---- */
 
@@ -80,17 +80,17 @@ static bool is_waiting(pid_t thread)
 static bool others_are_blocked(struct waiter *self)
 {
 	const uint64_t now_ns = session_now_ns(self->sim->session);
+	enum other_threads others;
 
-	if (self->held_at_ns != now_ns)
-		self->held_ns = 0;
-	self->held_at_ns = now_ns;
-	if (other_threads_sleep(is_waiting))
-		has_busy_thread = false;
-	else if (self->held_ns >= (has_busy_thread ? LAST_INTERVAL_NS : PATIENCE_NS))
-		has_busy_thread = true;
-	else
-		return false;
-	return !library_is_wanted() && !wake_ready_waiters(self);
+	if (self->awake_at_ns != now_ns)
+		self->awake.count = 0;
+	self->awake_at_ns = now_ns;
+	others = other_threads_state(&self->awake, is_waiting);
+	if (others == THREADS_OVERDUE)
+		simulation_warn(self->sim,
+				"a thread has used over a second of CPU time without blocking, so virtual time "
+				"advances without it, and the result may depend on the host: let it sleep or poll");
+	return others != THREADS_BUSY && !library_is_wanted() && !wake_ready_waiters(self);
 }
 
 /* ---- advancing ---- */
@@ -145,6 +145,7 @@ static void leave(struct waiter *self)
 	if (self->wake_fd >= 0)
 		close(self->wake_fd);
 	free(self->fds);
+	free(self->awake.list);
 }
 
 static void on_cancel(void *waiter)
@@ -178,8 +179,6 @@ static bool block(struct waiter *self, bool looks_again)
 	library_resume();
 	pthread_cleanup_pop(false);
 	(void)eventfd_read(self->wake_fd, &wakes);
-	if (self->held_ns < PATIENCE_NS)
-		self->held_ns += self->interval_ns;
 	self->interval_ns = 2 * self->interval_ns < LAST_INTERVAL_NS ? 2 * self->interval_ns : LAST_INTERVAL_NS;
 	return !is_interrupted;
 }

@@ -155,3 +155,12 @@ def test_an_example_passes_as_an_ordinary_user_and_fails_if_it_ignores_a_loss_of
     (example / f"{source}.c").write_text((example / f"{source}.c").read_text().replace(right, wrong))
     (example / f"{source}.o").unlink()
     assert "1 FAILED TEST(S)" in check().stderr
+
+
+@pytest.mark.needs("time")
+@pytest.mark.parametrize("strict, spins", [(1, 0), (1, 1), pytest.param(0, 1, marks=pytest.mark.full("time"))])
+def test_a_step_waits_for_a_thread_by_its_cpu_time_and_reports_giving_up(tmp_path, strict, spins):
+    run(["gcc", f"{ROOT}/harness/tests/data/library/busy_threads.c", f"-I{BUILD}/include", *LIBRARIES, "-pthread", "-o", tmp_path / "test"])
+    done = subprocess.run([tmp_path / "test", str(strict), str(spins)], capture_output=True, text=True, timeout=120)
+    assert done.stdout.startswith("waited: 1") and done.returncode == (strict and spins), done.stderr
+    assert [text.count("a second of CPU time") for text in (done.stdout, done.stderr)] == [spins, spins]
