@@ -30,7 +30,8 @@ from .yaml_text import duration, flow, nanoseconds
 __tracebackhide__ = is_ours
 SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
 PROGRAM_KEYS = ("programs", "pacemaker", "requires", "inherit_env", "preempt", "exclusive", "needs_quorum", "agree", "progress", "never", "sometimes")
-STEPWISE_TAGS = ("votesim-session", "program-not-started")  # see sim/scenario/stepwise.h; a test may start only some programs
+# For the first, see sim/scenario/stepwise.h. A test may start only some programs, and wait_until() does not mean the length of a fault.
+STEPWISE_TAGS = ("votesim-session", "program-not-started", "long-cut")
 CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")
 CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get", "get_extra_info")
 # A test has assertions of its own, and a generated one often has steps without effect.

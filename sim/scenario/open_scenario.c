@@ -294,21 +294,24 @@ static bool may_add_nodes(const struct scenario *scenario, const struct tree *tr
 	return false;
 }
 
-/* A `wait`, or a command that expects at most its own exit status. Neither can add a client. */
-static bool is_poll(const struct tree *step)
+/* A wait, a common fault without options, or a command that expects at most its own exit status. */
+static bool is_plain_step(const struct tree *step)
 {
+	static const char *const verbs[] = {"wait", "start", "stop", "crash", "isolate", "partition", "heal"};
 	const struct tree *run = tree_get(step, "run"), *expect = tree_get(step, "expect");
 	const struct tree *status = expect ? tree_get(expect, "exit") : NULL;
 	const bool expects_status = status && status->kind == TREE_SCALAR && expect->count == 1;
+	bool has_verb = run && tree_get(run, "command") && !tree_get(run, "program");
 
-	return (tree_get(step, "wait") || (run && tree_get(run, "command") && !tree_get(run, "program"))) &&
-	       step->count == 1u + expects_status + (tree_get(step, "name") != NULL);
+	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+		has_verb = has_verb || (tree_get(step, verbs[i]) && tree_get(step, verbs[i])->kind != TREE_MAP);
+	return has_verb && step->count == 1u + expects_status + (tree_get(step, "name") != NULL);
 }
 
 static bool needs_whole_text(const struct open_parser *parser, const struct tree *steps)
 {
 	if (parser->kind == OPEN_LIVE)
-		return !parser->scenario.step_count || !is_poll(steps);
+		return !parser->scenario.step_count || !is_plain_step(steps);
 	return may_add_nodes(&parser->scenario, steps);
 }
 

@@ -21,7 +21,7 @@ struct open_scenario;
 enum open_kind {
 	OPEN_SIMULATED,
 	/*
-	 * It may have programs and properties. An append parses the whole text, except that of a plain `wait` or command.
+	 * It may have programs and properties. An append parses the whole text, except that of a plain wait, fault or command.
 	 * If that adds a program, the caller has to undo it, and repeat it after open_scenario_recall().
 	 */
 	OPEN_LIVE,

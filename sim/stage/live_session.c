@@ -6,8 +6,8 @@
  * 2. They replay the tape. No program runs meanwhile.
  * 3. If the new world has asked and sent the same as the old one, it takes over the programs, and runs the step.
  *
- * A `wait` or a repeated command changes no layout, so the old run continues with it. The final checks are one more
- * replay, in which the checker knows that the last step is the last.
+ * A wait, a common fault or a repeated command changes no layout, so the old run continues with it. The final checks are
+ * one more replay, in which the checker knows that the last step is the last.
  */
 #include "sim/stage/live_session.h"
 

@@ -383,7 +383,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 								     .is_passive = true};
 	stage_open(&run->stage, &plan);
 	if (run->scenario->program_count)
-		stage_observe(&run->stage, (struct observer){.ctx = run, .observe = follow_instance, .is_passive = true});
+		stage_observe(&run->stage,
+			      (struct observer){.ctx = run, .observe = follow_instance, .is_passive = true});
 	run->stage.judge.warns = true;
 	run->choice = plan.choice;
 	if (!options->tries_choices || run->scenario->daemons)

@@ -12,7 +12,7 @@ struct sent_failures { /* zeroed before first use */
 	uint32_t unlisted; /* a run keeps only its first failures */
 };
 
-/* An item of `events`, if a program starts, prints or exits, or a real daemon changes its state. */
+/* An item of `events`, if a program starts, prints or exits. */
 void reply_event(struct json *json, const struct scenario *scenario, const struct observation *observation);
 /* `programs`: those with a name. `command`: the program of the last step. */
 void reply_programs(struct json *json, const struct scenario *scenario);
