@@ -28,7 +28,8 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import cluster_report, first_builds, large_journal, probe_cost, program_search, python_sessions, real_core, real_search, release_ratio
+from harness.bench import cluster_report, first_builds, large_journal, probe_cost, program_search, python_programs, python_sessions
+from harness.bench import real_core, real_search, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -50,7 +51,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "program_runs", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
+         "program_runs", "live_sessions", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -131,6 +132,13 @@ def sessions(times: int) -> list[dict]:
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
             row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
             row("10,000 steps against 1,000, from Python", f"{python_ratio:.1f} times, {python['10,000 steps']:.2f} s", "10 times", module, python_ratio)]
+
+
+def live_sessions(times: int) -> list[dict]:
+    """Programs that Python drives step by step: beside one run of the saved scenario, and long polls beside short ones."""
+    os.environ |= {"VOTESIM": os.path.join(ROOT, PROGRAM), "VOTESIM_LIBRARY": f"{RELEASE}/lib/libvotesim.so.0"}
+    module = ["python3", "-m", "harness.bench.python_programs"]
+    return [row(name, f"{ratio:.1f} times", f"<= {limit} times", module, ratio) for name, ratio, limit in python_programs.figures(times)]
 
 
 def start_up(times: int) -> list[dict]:
