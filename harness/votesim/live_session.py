@@ -96,7 +96,7 @@ class LiveSession:
                 return {"error": f"{rejection['error']}, {RESTARTED}; but those steps then had other results: "
                                  "pass this step to step() in one list with the first step"}
             if self.output.events:
-                self.warnings.append(f"{rejection['error']}, {RESTARTED}: to avoid that, use such a step before the first program starts")
+                self.warnings.append(f"{rejection['error']}, {RESTARTED}")
             self._child, child = child, self._child
             self._text, self._trace, self.output = [opened["scenario"]], [], ProgramOutput()
             return reply

@@ -236,9 +236,9 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
             cluster._check(calls_handlers=False)
     except VotesimError as error:
         verdict = str(error)
-    programs = cluster._live.describe_programs() if cluster._live else ""
-    if cluster._live and cluster._live.death:
-        verdict = f"the final checks were not run: {cluster._live.death}"
+    programs, death = (cluster._live.describe_programs(), cluster._live.death) if cluster._live else ("", "")
+    if death:
+        verdict = f"the final checks were not run: {death}"
     lines = cluster._scenario_if_kept().splitlines()
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
@@ -246,7 +246,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     try:
         path = _save_directory(item) / SCENARIO_FILE
         saved = f"saved     {path}\nreproduce {cluster.save(path)}"
-        if not any(failure in exception for failure in cluster.failures):
+        if not death and not any(failure in exception for failure in cluster.failures):
             saved += f"\nnote      {WITHOUT_ASSERTION}{'' if cluster.failures else ', so it can pass'}"
     except (OSError, VotesimError) as error:
         saved = f"cannot save the scenario: {error}"

@@ -190,7 +190,7 @@ def test_a_handler_gets_each_callback_and_may_run_steps(cluster):
     (lambda cluster: cluster.quorate(2**32 + 1), "no node"), (lambda cluster: cluster.stop(1, wpie=True), "wipe"),
     (lambda cluster: cluster.heal(exepct={}), "no keyword 'exepct'"), (lambda cluster: cluster.step("heal\0"), "NUL"),
     (lambda cluster: cluster.wait(object()), "type object"), (lambda cluster: cluster.trackstart(1, flags="CHANGS"), "CHANGES"),
-    (lambda cluster: cluster.run(node=1, command="true"), "--programs"), (lambda cluster: Cluster(nodse=3), "nodes")])
+    (lambda cluster: cluster.run(node=1, command="true"), "programs="), (lambda cluster: Cluster(nodse=3), "nodes")])
 def test_bad_input_changes_nothing(cluster, bad, message):
     before = cluster.scenario
     with pytest.raises(InputError, match=message):

@@ -149,10 +149,13 @@ def test_coverage_counts_the_clusters_and_runs_that_were_tests_and_applies_a_thr
     assert (tmp_path / "out/coverage.html").exists()
 
 
-def test_the_examples_of_the_manual_pass(tmp_path):
-    examples = [text for language, _, text in blocks("reports/manual/pytest.md") if language == "python"]
+@pytest.mark.parametrize("programs", [False, pytest.param(True, marks=pytest.mark.needs("virtual nodes"))], ids=["simulated", "programs"])
+def test_the_examples_of_the_manual_pass(tmp_path, programs):
+    examples = [text for language, _, text in blocks("reports/manual/pytest.md") if language == "python" and ("programs=" in text) == programs]
     (tmp_path / "test_manual.py").write_text("\n".join(examples))
-    assert len(examples) > 3 and f" {len(examples)} passed in" in run_pytest(tmp_path)
+    if programs:
+        subprocess.run(["cc", EXAMPLE / "elector.c", "-o", tmp_path / "elector", "-lvotequorum"], check=True)
+    assert len(examples) > 3 * (not programs) and f" {len(examples)} passed in" in run_pytest(tmp_path)
 
 
 @pytest.mark.needs("time")
@@ -171,7 +174,7 @@ def test_the_real_option_applies_to_clusters_and_files(suite):
 @pytest.mark.needs("Hypothesis")
 def test_the_example_passes_and_fails_if_the_store_ignores_a_loss_of_quorum(tmp_path):
     pytest.importorskip("hypothesis")
-    shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*"))
+    shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*", "test_failover.py", "test_elections.py"))
     assert " 4 passed in" in run_pytest(tmp_path, environment=SOURCE_TREE)
     store = tmp_path / "store.py"
     store.write_text(store.read_text().replace("self.writable = bool(", "self.writable |= bool("))
@@ -179,11 +182,19 @@ def test_the_example_passes_and_fails_if_the_store_ignores_a_loss_of_quorum(tmp_
     assert "2 failed, 2 passed" in output and "Falsifying example" in output and output.count("\nreproduce ") == 2
 
 
+@pytest.mark.full("Hypothesis starts a hundred clusters")
+def test_the_example_finds_and_shrinks_the_defect_of_its_daemon(tmp_path):
+    shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*"))
+    output = run_pytest(tmp_path, "-n2", "--runxfail", "test_elections.py", environment=SOURCE_TREE)
+    steps = re.findall(r"^E +state\.(isolate|heal|wait)\(", output, re.M)
+    assert "1 failed, 1 passed" in output and steps == ["isolate", "heal"] and "elector on node 2" in output, output
+
+
 def check_installation(directory, environment, python=sys.executable):
     directory.mkdir()
-    for name in ("store.py", "test_store.py", "test_partitions.yaml"):
+    for name in ("store.py", "test_store.py", "test_partitions.yaml", "conftest.py", "elector.c", "test_failover.py"):
         shutil.copy(EXAMPLE / name, directory)
-    assert " 3 passed in" in run_pytest(directory, environment=environment, python=python)
+    assert " 5 passed in" in run_pytest(directory, environment=environment, python=python)
     found = subprocess.run([python, "-c", "import votesim; print(votesim.library_path(), votesim.program_path())"], cwd=directory,
                            env={**support.CLEAN, **environment}, capture_output=True, text=True, check=True).stdout.split()
     assert [path.startswith(str(directory.parent)) for path in found] == [True, True]

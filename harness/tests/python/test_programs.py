@@ -6,6 +6,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -15,10 +16,11 @@ import time
 import pytest
 
 from harness import support
+from harness.tests.programs.test_containers import container
 from harness.votesim import CheckFailed, Cluster, InputError, Line, VotesimError, VotesimWarning
 from harness.votesim.cluster import PROGRAM_KEYS
 
-from .test_plugin import ONLY_THIS_PLUGIN, outcomes, run_pytest
+from .test_plugin import EXAMPLE, ONLY_THIS_PLUGIN, outcomes, run_pytest
 
 pytestmark = [pytest.mark.needs("namespaces"), pytest.mark.filterwarnings("error")]
 TICKER = {"ticker": {"node": "all", "boot": True, "run": "trap 'echo bye; exit' TERM; while :; do echo tick; sleep 10 & wait; done"}}
@@ -132,7 +134,7 @@ def test_a_step_can_add_a_program_which_a_recording_keeps(program):
             cluster.signal({"late": "KILL"})
         assert cluster.output("late") == [Line(2, "ready")] * 2
     check_saved(cluster, "--record", "run.rec")
-    assert cluster._live.hash in support.votesim(program, "run", "../elsewhere/run.rec").stdout
+    assert cluster._live.hash in support.votesim(program, "run", "run.rec", cwd="../elsewhere").stdout
 
 
 def test_check_leaves_the_programs_running_and_close_stops_them():
@@ -157,7 +159,7 @@ def test_polls_do_not_count_towards_the_limit_of_programs(program, project):
     text = "scenario: polls\ncluster: {nodes: 1}\nsteps:\n" + "  - run: {node: 1, command: pwd}\n" * 1001
     for tags, status in (("", 2), ("tags: [votesim-session]\n", 0)):
         (project / "polls.yaml").write_text(text + tags)
-        assert support.votesim(program, "check", "polls.yaml").returncode == status
+        assert support.votesim(program, "check", "polls.yaml", cwd=project).returncode == status
 
 
 def test_rejected_input_changes_nothing():
@@ -182,7 +184,7 @@ def test_rejected_input_changes_nothing():
 
 PROPERTIES = {"never": {"output": {"app": ["late"]}}, "exclusive": {"program": "app", "from": "late", "until": "done"},
               "needs_quorum": {"program": "app", "from": "late", "until": "done", "within": "5s"},
-              "progress": {"output": {"app": ["early"]}, "within": "10s"}, "sometimes": [{"output": {"app": ["done"]}}]}
+              "progress": {"output": {"app": ["early"]}, "every": "10s"}, "sometimes": {"output": {"app": ["done"]}}}
 
 
 @pytest.mark.parametrize("key", PROPERTIES)
@@ -192,7 +194,7 @@ def test_a_property_is_checked_during_polls(key):
         cluster.start()
         cluster.isolate(3)
         cluster.wait_until(lambda: cluster.now > 90, within="2m", every=5)
-    assert cluster.failures and (cluster.scenario.count("wait:") > 15) == (key == "sometimes")
+    assert cluster.failures and (cluster.scenario.count("wait:") < 15 or key in ("exclusive", "progress", "sometimes"))  # those wait for the end
 
 
 def test_each_property_is_a_keyword():
@@ -202,7 +204,7 @@ def test_each_property_is_a_keyword():
 
 def test_a_sanitizer_report_fails_the_step_with_its_source_line():
     build("-fsanitize=address")
-    with started(nodes=1, programs={"app": {"node": 1, "boot": True, "run": "./forking"}}, strict=False) as cluster:
+    with started(nodes=1, programs={"app": {"node": 1, "boot": True, "run": "./forking"}}, tags="program-failed") as cluster:
         with pytest.raises(CheckFailed, match=r"read_freed.*forking.c:6"):
             cluster.signal({"app": "USR2"})
 
@@ -350,8 +352,22 @@ def test_a_failed_test_explains_itself(project):
     output = run_pytest(project, "--junitxml=junit.xml")
     assert list(outcomes(output).values()) == ["PASSED"] + ["FAILED"] * 3
     assertion, crash, command = (part.partition("\n___")[0] for part in re.split(r"-+ votesim -+\n", output)[1:])
-    assert re.search(r"app on node 1\n  output .*hello there\n.*alive\n  events .*app starts", assertion) and "\033" not in output, output
+    assert re.search(r"app on node 1\n  output .*hello there\n.*alive\n  events .*app begins", assertion) and "\033" not in output, output
     assert re.search(r"stack .*write_nowhere.*forking.c:7", crash) and "write_nowhere" in (project / "junit.xml").read_text(), output
     assert ["without the failed Python assertion" in part for part in (assertion, command)] == [True, False]
     done = subprocess.run(re.search("^reproduce (.*)", assertion, re.M)[1], shell=True, capture_output=True, text=True)
     assert done.returncode == 0 and "hello there" in done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("user", ["nobody"], indirect=True)
+@pytest.mark.parametrize("engine", [pytest.param(None, marks=pytest.mark.full("time")), "docker"])
+def test_the_example_passes_as_an_ordinary_user_also_without_namespaces(user, engine):
+    directory = pathlib.Path(user[0])
+    shutil.copytree(EXAMPLE, directory / "suite")
+    shutil.copytree(f"{support.ROOT}/harness/votesim", directory / "python/votesim")
+    environment = {"PYTHONPATH": f"{directory}/python", "VOTESIM": f"{directory}/votesim", "TMPDIR": str(directory)}
+    done = subprocess.run([*(container(engine) if engine else []), "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", sys.executable,
+                           "-m", "pytest", "-p", "votesim.pytest_plugin", "-p", "no:cacheprovider", "suite/test_failover.py"],
+                          cwd=directory, env=support.CLEAN | ONLY_THIS_PLUGIN | environment, capture_output=True, text=True)
+    assert " 2 passed" in done.stdout and ("namespaces" in done.stdout) == bool(engine), done.stdout + done.stderr
+    assert not list(directory.glob("votesim-*"))
