@@ -115,7 +115,7 @@ class Cluster(Verbs):
         self._is_checked = self._in_handler = False
         head = {key: keys.pop(key) for key in SCENARIO_KEYS + PROGRAM_KEYS if key in keys} | {"seed": self.seed}
         if self._has_programs:
-            tags = head.get("tags") or []
+            tags: Any = head.get("tags") or []
             head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
         if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
             keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
@@ -242,10 +242,11 @@ class Cluster(Verbs):
     def run(self, program: str, *, node: Node | None = None, command: Command | None = None, **keys: Any) -> None: ...
 
     @overload
-    def run(self, *, node: Machine, command: Command, begin: Literal[True], **keys: Any) -> None: ...
+    def run(self, program: None = None, *, node: Machine, command: Command, begin: Literal[True], **keys: Any) -> None: ...
 
     @overload
-    def run(self, *, node: Machine, command: Command, begin: Literal[False] = False, **keys: Any) -> subprocess.CompletedProcess[str]: ...
+    def run(self, program: None = None, *, node: Machine, command: Command, begin: Literal[False] = False,
+            **keys: Any) -> subprocess.CompletedProcess[str]: ...
 
     def run(self, program: str | None = None, *, node: Machine | None = None, command: Command | None = None, **keys: Any) -> Any:
         """Starts a program, or runs a command. Keys of a command: folder, user, timeout.

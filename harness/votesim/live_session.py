@@ -194,14 +194,14 @@ class LiveSession:
         return self.output.describe(self._accounts)
 
     def write_coverage(self, directory: pathlib.Path, base: pathlib.Path) -> None:
-        """Writes an operand of `votesim coverage`. The paths of sources are relative to `base`."""
+        """Writes operands of `votesim coverage` as subdirectories. The paths of sources are relative to `base`."""
         reply = self._child.ask("coverage")
         if "error" in reply:
             raise VotesimError(reply["error"])
-        directory.mkdir(exist_ok=True)
-        (directory / "coverage.json").write_text(reply["coverage"], encoding="utf-8")
+        (directory / "run").mkdir(exist_ok=True)
+        (directory / "run/coverage.json").write_text(reply["coverage"], encoding="utf-8")
         if reply["counters"]:
-            done = subprocess.run([program_path(), *SESSION, f"--counters={directory}"], input=b"".join(map(base64.b64decode, reply["counters"])),
+            done = subprocess.run([program_path(), *SESSION, f"--counters={directory}/code"], input=b"".join(map(base64.b64decode, reply["counters"])),
                                   cwd=base, env=FIRST_ENVIRONMENT, capture_output=True)
             if done.returncode:
                 raise VotesimError(done.stderr.decode("utf-8", "replace").strip())

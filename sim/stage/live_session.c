@@ -170,8 +170,9 @@ static bool replace_run(struct live_session *session, struct session_restart *re
 	run = lack ? NULL : replay(session, scenario, (struct run_options){0});
 	if (!run) {
 		restart->scenario = text_copy(open_scenario_text(plan->source));
-		return fail_with(error, OPEN_ERROR_MAX, "this step needs %s",
-				 lack ? lack : "another simulation of the earlier steps");
+		(void)fail_with(error, OPEN_ERROR_MAX, "this step needs %s",
+				lack ? lack : "another simulation of the earlier steps");
+		return false;
 	}
 	run_free(session->current);
 	session->current = run;
@@ -232,11 +233,14 @@ static void run_to_end(struct taped_run *run, bool stops_programs)
 const struct run_result *live_session_check(struct live_session *session, bool stops_programs,
 					    char error[OPEN_ERROR_MAX])
 {
+	struct session_restart restart;
+
 	if (session->has_stopped)
 		return &session->checked->result;
-	if (!session->current->run &&
-	    !live_session_run(session, "wait: 0s", UNTIL_SETTLED, &(struct session_restart){0}, error))
+	if (!session->current->run && !live_session_run(session, "wait: 0s", UNTIL_SETTLED, &restart, error)) {
+		free(restart.scenario);
 		return NULL;
+	}
 	run_steps(session->current, UNTIL_SETTLED);
 	forget_checks(session);
 	session->closed = *open_scenario_get(session->plan.source);

@@ -2,6 +2,7 @@
 
 import contextlib
 import gc
+import json
 import os
 import pathlib
 import re
@@ -184,7 +185,8 @@ def test_rejected_input_changes_nothing():
 
 PROPERTIES = {"never": {"output": {"app": ["late"]}}, "exclusive": {"program": "app", "from": "late", "until": "done"},
               "needs_quorum": {"program": "app", "from": "late", "until": "done", "within": "5s"},
-              "progress": {"output": {"app": ["early"]}, "every": "10s"}, "sometimes": {"output": {"app": ["done"]}}}
+              "progress": {"output": {"app": ["early"]}, "every": "10s"}, "sometimes": {"output": {"app": ["done"]}},
+              "agree": {"program": "app", "output": "late", "within": "5s"}}
 
 
 @pytest.mark.parametrize("key", PROPERTIES)
@@ -327,7 +329,7 @@ def test_assert(votesim_cluster, monkeypatch):
     monkeypatch.setenv("GREETING", "hello there")
     cluster = votesim_cluster(nodes=1, programs=APP)
     cluster.start()
-    cluster.run(node=1, command=r"mkdir once; printf '\033[2J\377'")
+    cluster.run(node=1, command=r"printf '\033[2J\377'")
     assert not cluster.output("app")
 
 def test_crash():
@@ -338,6 +340,32 @@ def test_crash():
 
 def test_command(votesim_cluster):
     votesim_cluster(nodes=1, programs={}).run(node=1, command="exit 1")
+"""
+
+
+def test_a_failed_test_explains_itself(project):
+    build()
+    (project / "test_it.py").write_text(SUITE)
+    output = run_pytest(project, "--junitxml=junit.xml")
+    assert list(outcomes(output).values()) == ["FAILED"] * 3
+    assertion, crash, command = (part.partition("\n___")[0] for part in re.split(r"-+ votesim -+\n", output)[1:])
+    assert re.search(r"app on node 1\n  output .*hello there\n.*alive\n  events .*app begins", assertion) and "\033" not in output, output
+    assert re.search(r"stack .*write_nowhere.*forking.c:7", crash) and "write_nowhere" in (project / "junit.xml").read_text(), output
+    assert ["without the failed Python assertion" in part for part in (assertion, command)] == [True, False]
+    done = subprocess.run(re.search("^reproduce (.*)", assertion, re.M)[1], shell=True, capture_output=True, text=True)
+    assert done.returncode == 0 and "hello there" in done.stdout + done.stderr
+
+
+COVERED = """
+import pytest
+
+@pytest.mark.parametrize("greets", [False, True])
+def test_daemon(votesim_cluster, monkeypatch, greets):
+    if greets:
+        monkeypatch.setenv("GREETING", "hello")
+    cluster = votesim_cluster(nodes=2, programs={"app": {"node": "all", "boot": True, "run": "./forking"}})
+    cluster.start()
+    cluster.run(node=1, command="echo once >> runs")
 
 def test_simulated(votesim_cluster):
     cluster = votesim_cluster(nodes=1)
@@ -346,17 +374,18 @@ def test_simulated(votesim_cluster):
 """
 
 
-def test_a_failed_test_explains_itself(project):
-    build()
-    (project / "test_it.py").write_text(SUITE)
-    output = run_pytest(project, "--junitxml=junit.xml")
-    assert list(outcomes(output).values()) == ["PASSED"] + ["FAILED"] * 3
-    assertion, crash, command = (part.partition("\n___")[0] for part in re.split(r"-+ votesim -+\n", output)[1:])
-    assert re.search(r"app on node 1\n  output .*hello there\n.*alive\n  events .*app begins", assertion) and "\033" not in output, output
-    assert re.search(r"stack .*write_nowhere.*forking.c:7", crash) and "write_nowhere" in (project / "junit.xml").read_text(), output
-    assert ["without the failed Python assertion" in part for part in (assertion, command)] == [True, False]
-    done = subprocess.run(re.search("^reproduce (.*)", assertion, re.M)[1], shell=True, capture_output=True, text=True)
-    assert done.returncode == 0 and "hello there" in done.stdout + done.stderr
+@pytest.mark.parametrize("workers", [[], pytest.param(["-p", "xdist.plugin", "-n2"], marks=pytest.mark.full("time"))], ids=["alone", "xdist"])
+def test_coverage_has_the_lines_and_branches_that_the_tests_ran(program, project, workers):
+    build("--coverage")
+    (project / "test_it.py").write_text(COVERED)
+    output = run_pytest(project, "--votesim-coverage=out", "--votesim-coverage-min=lines=99", *workers)
+    assert "1 failed, 3 passed" in output and "FAILED votesim-coverage" in output and (project / "runs").read_text() == "once\n" * 2, output
+    records = (project / "out/lcov.info").read_text().split()
+    assert {"DA:7,0", "DA:19,4", "DA:20,2"} < set(records) and [each[-1] for each in records if each.startswith("BRDA:19,")] == ["2", "2"]
+    assert json.loads((project / "out/coverage.json").read_text())["runs"] == 3 and not list(project.glob("*.gcda"))
+    (project / "s.yaml").write_text("{scenario: s, cluster: {nodes: 1}, programs: {app: {node: 1, boot: true, run: ./forking}}, steps: [start: all]}")
+    support.votesim(program, "run", "--programs", "--coverage=file", "s.yaml", cwd=project)
+    assert set(os.listdir("out")) == {*os.listdir("file"), "sessions"} and sorted(os.listdir("out/code")) == sorted(os.listdir("file/code"))
 
 
 @pytest.mark.parametrize("user", ["nobody"], indirect=True)
