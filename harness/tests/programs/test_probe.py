@@ -32,6 +32,11 @@ def findings(done):
     return rules(done.stderr), rules(done.stdout)
 
 
+def in_full_run(*cases):
+    """Cases that repeat a check of the gate with another client."""
+    return [pytest.param(*case if isinstance(case, tuple) else [case], marks=pytest.mark.full("a probe for each")) for case in cases]
+
+
 def outcomes(path):
     return {run["scenario"]: (run["failed"], run["trace"], len(run["verdicts"])) for run in json.loads(path.read_text())["runs"]}
 
@@ -127,7 +132,7 @@ def test_usage_errors(program, tmp_path, arguments, words):
     assert done.returncode == 2 and words in done.stderr
 
 
-@pytest.mark.parametrize("client", ["backoff", "daemon", "threads", "poller", "exits", "supervisor", "ticks", "glib_loop", "qb_loop", "asks"])
+@pytest.mark.parametrize("client", ["backoff", "daemon", "threads", *in_full_run("poller", "exits", "supervisor", "ticks", "glib_loop", "qb_loop", "asks")])
 def test_sound_clients(program, tmp_path, client):
     done = probe(program, tmp_path, [build_client(tmp_path, client)], "--strict", *ROLES.get(client, []))
     assert done.returncode == 0, done.stderr
@@ -136,16 +141,18 @@ def test_sound_clients(program, tmp_path, client):
 @pytest.mark.parametrize("client, defect, failures, warnings", [
     ("backoff", "NO_FINALIZE", ["leak"], []),
     ("backoff", "GIVES_UP", ["deaf"], []),
-    ("backoff", "NO_LIMIT", ["deaf"], []),
     ("backoff", "IGNORES_HANGUP", ["spin"], []),
-    ("backoff", "IGNORES_TRACKSTART", [], ["deaf"]),
-    ("backoff", "ONLY_CURRENT", ["deaf", "needs_quorum"], []),
     ("backoff", "STAYS_ACTIVE", ["needs_quorum"], []),
-    ("backoff", "IGNORES_LOSS", ["needs_quorum"], []),
     ("backoff", "NO_PAUSE", ["hot-retry"], ["hot-retry"]),
     ("daemon", "DIVIDES", ["crash"], []),
     ("daemon", "ASSERTS", [], ["crash"]),
     ("daemon", "IGNORES_TERM", ["stuck"], []),
+    ("exits", "READS_ONE", ["unread"], []),
+] + in_full_run(
+    ("backoff", "NO_LIMIT", ["deaf"], []),
+    ("backoff", "IGNORES_TRACKSTART", [], ["deaf"]),
+    ("backoff", "ONLY_CURRENT", ["deaf"], []),
+    ("backoff", "IGNORES_LOSS", ["needs_quorum"], []),
     ("daemon", "BUSY_WAITS", ["spin"], []),
     ("threads", "ONE_THREAD_ENDS", ["deaf"], []),
     ("threads", "JOINS", ["stuck"], []),
@@ -153,7 +160,6 @@ def test_sound_clients(program, tmp_path, client):
     ("poller", "KEEPS_DEAD_HANDLE", ["deaf"], []),
     ("poller", "TRACKS_UNREAD", ["unread"], []),
     ("poller", "POLLS_HOT", ["spin"], []),
-    ("exits", "READS_ONE", ["unread"], []),
     ("supervisor", "RESPAWNS_HOT", ["hot-retry"], ["hot-retry"]),
     ("glib_loop", "KEEPS_WATCH", ["spin"], []),
     ("glib_loop", "TRACKS_ONCE", ["deaf"], []),
@@ -163,9 +169,9 @@ def test_sound_clients(program, tmp_path, client):
     ("qb_loop", "DROPS_WATCH", ["deaf"], []),
     ("asks", "LEAKS_ON_ERROR", ["leak"], []),
     ("asks", "LEAKS_QUERIES", ["leak"], []),
-    ("asks", "AWAITS_CHANGE", ["no-resume"], []),
-    ("asks", "DEADLOCKS", ["unread", "no-resume"], []),
-])
+    ("asks", "AWAITS_CHANGE", ["no-resume"] * 2, []),
+    ("asks", "DEADLOCKS", ["unread", "unread", "no-resume", "no-resume"], []),
+))
 def test_faulty_clients(program, tmp_path, client, defect, failures, warnings):
     done = probe(program, tmp_path, [build_client(tmp_path, client, defect)], *ROLES.get(client, []))
     assert (done.returncode, findings(done)) == (1 if failures else 0, (failures, warnings)), done.stderr

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from .client_programs import build_client
-from .test_probe import ROLE, findings, probe
+from .test_probe import ROLE, findings, in_full_run, probe
 
 pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 
@@ -56,12 +56,12 @@ FAULTY = [
 ]
 SOUND = [
     ("more-libraries forks", ROLE),
+    ("tool", []),
     ("slow fails-calls", ROLE),
     ("device", [*ROLE, "device.yaml"]),
     ("exits", [*ROLE, "served.yaml"]),
     ("never-asks exits", []),
     ("handles faults recovers counts-members", ROLE),
-    ("tool", []),
     ("sleep 9999 & exec ./variants exits", ROLE),
     ("while :; do ./variants exits; sleep 20; done", ROLE),
     (SCRIPT, ROLE),
@@ -88,7 +88,7 @@ def test_a_defect_is_found(program, directory, habits, options, scenario, check,
     assert words in " ".join((done.stdout + done.stderr).split()), done.stderr
 
 
-@pytest.mark.parametrize("habits, options", SOUND, ids=[row[0] for row in SOUND])
+@pytest.mark.parametrize("habits, options", SOUND[:2] + in_full_run(*SOUND[2:]), ids=[row[0] for row in SOUND])
 def test_a_sound_client_passes(program, directory, habits, options):
     done = probe(program, directory, command_of(habits), "--strict", *options)
     assert done.returncode == 0, done.stderr
@@ -98,4 +98,4 @@ def test_a_sound_client_passes(program, directory, habits, options):
 def test_a_loop_without_system_calls_is_the_last_run(program, directory):
     done = probe(program, directory, command_of("computes-alone"), "-j1")
     assert findings(done) == (["spin"], []) and "without any system call" in done.stderr
-    assert "no later scenario was run" in done.stdout and re.search("^2 runs", done.stdout, re.M)
+    assert "no later scenario was run" in done.stdout and re.search("^2 scenarios", done.stdout, re.M)
