@@ -3,6 +3,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -506,12 +507,14 @@ static bool is_nobody(pid_t thread)
 
 static pthread_t start_blocked_dispatch(int *error)
 {
+	struct awake_threads awake = {0};
 	pthread_t thread;
 
 	assert_int_equal(pthread_create(&thread, NULL, dispatch_until_finalized, error), 0);
 	do /* valgrind lets threads sleep while they wait for their turn */
 		usleep(20000);
-	while (!other_threads_sleep(is_nobody));
+	while (other_threads_state(&awake, is_nobody) != THREADS_BLOCKED);
+	free(awake.list);
 	return thread;
 }
 
