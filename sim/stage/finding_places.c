@@ -67,7 +67,7 @@ static void append_to_id(struct verdict *verdict, const char *text)
 struct place_trigger {
 	uint32_t situations;
 	const char *function; /* the first that a fault has hit */
-	bool has_failed;
+	bool has_failed;      /* a call on an open connection */
 };
 
 static void note_fault(struct place_trigger *trigger, const struct scenario *scenario,
@@ -78,7 +78,7 @@ static void note_fault(struct place_trigger *trigger, const struct scenario *sce
 		trigger->function = request->function;
 	if (request->phase != REQUEST_FAILED)
 		return;
-	trigger->has_failed = true;
+	trigger->has_failed |= request->call != VERB_INITIALIZE;
 	if (request->call == VERB_INITIALIZE)
 		trigger->situations |= 1u << FAILED_CONNECT;
 	else if (scenario->steps[request->step].fault_error == VQ_ERR_LIBRARY)
@@ -97,7 +97,8 @@ static void note_trigger(struct place_trigger *trigger, const struct scenario *s
 	else if (event->kind == OBSERVE_LOG && event->number & LOG_REFUSED)
 		trigger->situations |= 1u << FAILED_CONNECT;
 	else if (event->kind == OBSERVE_NODE_DOWN ||
-		 (event->kind == OBSERVE_REPLY && event->verb == VERB_FINALIZE && trigger->has_failed))
+		 (event->kind == OBSERVE_REPLY && trigger->has_failed &&
+		  (event->verb == VERB_FINALIZE || event->verb == VERB_INITIALIZE)))
 		trigger->situations |= 1u << LOST_CONNECTION;
 }
 
@@ -117,8 +118,9 @@ static void add_trigger(const struct run_result *result, struct verdict *verdict
 			note_trigger(&trigger, scenario, event);
 	}
 	/* A program that ignores a plain loss of quorum holds its role wrongly in any situation. */
-verdict->situations = trigger.situations | (uint32_t)(verdict->expectation == EXPECTED_NEEDS_QUORUM) << QUORUM_LOSS;
-append_to_id(verdict, trigger.function ? trigger.function
+	verdict->situations = trigger.situations | (uint32_t)(verdict->expectation == EXPECTED_NEEDS_QUORUM)
+							   << QUORUM_LOSS;
+	append_to_id(verdict, trigger.function ? trigger.function
 					       : place_situations[31 - __builtin_clz(verdict->situations)].name);
 }
 
