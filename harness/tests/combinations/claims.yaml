@@ -148,7 +148,7 @@ warnings:
     needs: programs
     with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [cannot-fail, unlikely-error]}
     steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
-  early-exit: {needs: programs, with: {programs: {p: {node: 1, run: corosync-quorumtool -l, client_rules: 1s}}}, steps: [run: p, wait: 3s]}
+  early-exit: {needs: programs, with: {tags: [cannot-fail], programs: {p: {node: 1, run: corosync-quorumtool -l, client_rules: 1s}}}, steps: [run: p, wait: 3s]}
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
   shared-data: {needs: programs, steps: [{run: {node: 1, command: echo x > data}, expect: {exit: 0}}, crash: {node: 1, unsynced: lost}]}
   out-of-memory:

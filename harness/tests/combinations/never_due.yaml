@@ -12,15 +12,14 @@ exclusive:
 needs_quorum:
   needs: programs
   with:
-    programs:  {p: {node: 1, run: echo serving; sleep 8; echo suspended; sleep 99}}
+    programs: {p: {node: 1, run: echo serving; sleep 8; echo suspended; sleep 99}}
     needs_quorum: {program: p, from: serving, until: suspended, within: 5s}
   steps: [run: p, wait: 5s, stop: [2, 3], wait: 4s]
   due: [run: p, wait: 5s, stop: [2, 3], wait: 6s]
 resumes: &resumes
   needs: programs
   with:
-        programs: {p: {node: 1, run: echo serving; sleep 10; echo suspended; sleep 99}}
-
+    programs: {p: {node: 1, run: echo serving; sleep 10; echo suspended; sleep 99}}
     needs_quorum: {program: p, from: serving, until: suspended, within: 5s, resumes: true}
   steps: [run: p, stop: 3, wait: 6s]
   due: [run: p, wait: 7s, stop: [2, 3], wait: 6s]

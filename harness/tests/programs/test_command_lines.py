@@ -31,7 +31,7 @@ def test_a_signal_reaches_the_command(program, tmp_path, time, signal):
              ("(./service; exit 4); exit $?", 4), ("./service | cat", 0), ("sleep 99 & ./service; kill $!", 0)]
     if (time, signal) == ("still", "TERM"):
         forms += [("./service & wait $!", 3), ("/usr/bin/python3 'waits.py'", 3)]
-        tags = ["program-failed"]  # the status 3 before `| cat`
+    tags = ["program-failed"]  # the status 3 before `| cat`
     assert signalled(program, tmp_path, forms, ["HUP", signal], "--time", time, tags=tags) == HANDLED * len(forms)
 
 

@@ -23,11 +23,10 @@ export interface Verdict {
   debug?: string;
   /** of probe: another verdict stands for this finding; how many more runs have it */
   duplicate?: true;
-    other_runs?: number;
+  other_runs?: number;
   /** of probe: what follows from this finding in the same run, and the option that accepts it */
   then?: string;
   accept?: string;
-
   /** the same text with node names instead of ids; absent if no node has a name */
   named?: { expected: string; came: string; why?: string };
 }

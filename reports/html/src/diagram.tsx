@@ -476,7 +476,7 @@ function Marks(props: PictureProps & Viewport) {
 export function describe(run: Run, event: number): string {
   const { events } = run;
   const node = events.node[event] ? `node ${run.nodeName(run.nodes[events.node[event] - 1])}, ` : "";
-    const name = events.client[event] ? run.clients[events.client[event] - 1].name : "";
+  const name = events.client[event] ? run.clients[events.client[event] - 1].name : "";
   const client = name && `${name === "client" ? "the" : "client"} ${name}, `;
   return `${node}${client}${seconds(events.t[event])}: ${eventText(events.text[event], run.nodeName)}`;
 }

@@ -61,12 +61,11 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
       )}
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}
-            {row("then", verdict.then, "pre")}
+      {row("then", verdict.then, "pre")}
       {row(verdict.warning ? "fix" : "why", text.why)}
       {row("also", verdict.other_runs && `in ${plural(verdict.other_runs, "more scenario")}`)}
       {row("debug", verdict.debug && <Command text={verdict.debug} />)}
       {row("accept", verdict.accept && <Command text={verdict.accept} />)}
-
       {!brief &&
         row(
           "rule",

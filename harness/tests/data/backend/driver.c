@@ -28,7 +28,7 @@ static void print_input(const struct incoming *incoming)
 		[IN_CONNECT] = "connects", [IN_REQUEST] = "asks", [IN_CLOSE] = "closes",    [IN_STARTED] = "started",
 		[IN_LINE] = "line",        [IN_EXITED] = "ended", [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
 
-		if (incoming->kind == IN_LOG) /* the events of processes */
+	if (incoming->kind == IN_LOG) /* the events of processes */
 		return;
 	running += incoming->kind == IN_STARTED;
 	running -= incoming->kind == IN_EXITED;
