@@ -26,8 +26,10 @@ void attach_file_journal(void)
 		return;
 	journal = mmap(NULL, sizeof *file_journal, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	close(fd);
-	if (journal != MAP_FAILED)
-		journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0);
+	if (journal == MAP_FAILED)
+		return;
+	(void)madvise(journal, sizeof *file_journal, MADV_NOHUGEPAGE);
+	journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0);
 }
 
 /* volatile: libc declares that no path is NULL, but Rust passes one to find out whether statx() exists. */
