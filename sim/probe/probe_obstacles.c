@@ -7,9 +7,15 @@
 
 #define QUOTED_LINES 5u /* at each end: a stack trace has its cause at one of them */
 #define QUOTED_BYTES 300u
-#define WHAT_IT_LACKS                                                                                              \
-	"It may lack an argument, a file, or a daemon that a scenario before -- can start. Its standard input is " \
-	"empty"
+
+static const char *guess_cause_of_exit(const struct run_result *result)
+{
+	if (result->limits)
+		return "This host restricts programs, as the warning below says. Otherwise it may lack an argument, "
+		       "a file, or a daemon that a scenario before -- can start";
+	return "It may lack an argument, a file, or a daemon that a scenario before -- can start. Its standard input "
+	       "is empty";
+}
 
 static bool uses_valgrind(const struct scenario_program *program)
 {
@@ -45,9 +51,8 @@ static char *explain_unconnected(const struct client_survey *survey, const struc
 		return text_format("it failed before it connected to libvotequorum or libquorum: %.*s",
 				   (int)strcspn(failure->came, "\n"), failure->came);
 	if (symptoms->has_ended)
-		return text_format(
-			"it exited with status %u before it connected to libvotequorum or libquorum. " WHAT_IT_LACKS,
-			symptoms->status);
+		return text_format("it exited with status %u before it connected to libvotequorum or libquorum. %s",
+				   symptoms->status, guess_cause_of_exit(result));
 	if (result->stuck)
 		return text_copy(result->stuck);
 	if (uses_other_services)
@@ -91,8 +96,8 @@ static char *find_reason(struct client_survey *survey, const struct survey_sympt
 	if (survey->is_broken || survey->is_tool || result->stuck)
 		return NULL;
 	if (symptoms->has_ended)
-		return text_format("it exited with status %u before anything happened. " WHAT_IT_LACKS,
-				   symptoms->status);
+		return text_format("it exited with status %u before anything happened. %s", symptoms->status,
+				   guess_cause_of_exit(result));
 	survey->lacks_role = result->scenario->quorum_need_count && !symptoms->has_printed_role && !symptoms->is_mute;
 	if (result->scenario->quorum_need_count && !symptoms->has_acted)
 		return explain_missing_role(symptoms, result->scenario->quorum_needs->role.from.texts[0]);
