@@ -30,7 +30,7 @@ ROWS = {  # of "What works where"
     "ubuntu": "Ubuntu 24.04, without root",
 }
 REASONS = {"docker": "classic.pid is used on two nodes.*seccomp=unconfined",
-           "ubuntu": "/run/classic.sock: Permission denied.*do not run as root.*to allow namespaces, use .*apparmor"}
+           "ubuntu": "host restricts programs.*/run/classic.sock: Permission denied.*do not run as root.*to allow namespaces, use .*apparmor"}
 CLUSTER = {"nodes": 3, "uidgid": {"uid": ["daemon"]}}
 
 
@@ -73,6 +73,7 @@ def probe_cases(column, options, defect, words, scenario, gate_hosts):
 
 @pytest.mark.parametrize("host, column, options, defect, words", [
     *probe_cases("`probe` and programs", [], "keeps-role", "it keeps the role", "corosync-stopped", ROWS),
+    *probe_cases("`probe --holders`", ["--holders", "one"], "never-yields", "two-holders", "cluster-holder-starts-last", ["rootless", "docker"]),
 ])
 def test_probe_does_what_the_manual_promises(directory, host, column, options, defect, words):
     arguments = ["probe", "-q", "--strict", *ROLE, *options, "s.yaml", "--", "../classic"]
@@ -85,6 +86,12 @@ def test_probe_does_what_the_manual_promises(directory, host, column, options, d
     else:
         assert status == 2 and re.search(REASONS[host.partition("+")[0]], text) and "FAILED" not in text, text
     assert set(os.listdir(directory)) <= {"s.yaml", "classic.log"}
+
+
+def test_instances_without_files_need_no_namespaces(directory):
+    client = build_client(directory, "backoff")
+    status, text = call("docker", directory, "probe", *ROLE, "--holders", "all", "--only", "cluster-holder-crashed", "--", client)
+    assert status == 0, text
 
 
 @pytest.mark.parametrize("host", ROWS)
