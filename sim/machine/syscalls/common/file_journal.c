@@ -156,7 +156,7 @@ static bool resolve(long dirfd, const char *path, bool follows_link, char to[JOU
 
 	if (fd < 0 && text_length(path) < JOURNAL_PATH_SIZE) {
 		text_append(to, to + (name - path) + 1, path);
-		fd = K(openat, dirfd, *to ? to : ".", O_PATH | O_DIRECTORY | O_CLOEXEC);
+		fd = K(openat, dirfd, name > path ? to : ".", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	}
 	if (fd < 0)
 		return false;
