@@ -80,7 +80,7 @@ def test_probe_does_what_the_manual_promises(directory, host, column, options, d
     status, text = call(host, directory, *arguments)
     if is_promised(host, column):
         assert status == 0 and "it exited in 0 of" in text, text
-        assert (directory / "classic.log").read_text().count("started") >= int(re.search(r"(\d+) runs? of", text)[1])
+        assert (directory / "classic.log").read_text().count("started") >= int(re.search(r"it exited in 0 of (\d+)", text)[1])
         status, text = call(host, directory, *arguments, defect)
         assert status == 1 and words in text, text
     else:

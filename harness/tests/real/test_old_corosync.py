@@ -50,7 +50,8 @@ def test_the_installed_one_is_refused_too(program, tmp_path, old, option):
 
 def test_doctor_gives_the_reason(program, tmp_path, old):
     done = votesim(program, "doctor", env={**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"})
-    assert done.returncode == 1 and f"NO the real corosync on virtual nodes (--real) {ERROR}" in " ".join(done.stdout.split())
+    assert done.returncode == 1 and f"(--real-core) {tmp_path}/corosync: {ERROR}" in " ".join(done.stdout.split())
+    assert "NO the real corosync on virtual nodes (--real) see above" in " ".join(done.stdout.split())
 
 
 @pytest.mark.parametrize("backend", ["real", "real_core"])
