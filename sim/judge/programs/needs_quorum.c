@@ -38,7 +38,7 @@ struct need_watch {            /* of one entry of `needs_quorum` */
 	uint64_t disturbed_ns; /* the last moment at which the cluster was incomplete, or there was a fault */
 	uint64_t held_ns;      /* likewise at which the role was held, after `within` had passed since then */
 	uint64_t seen_ns;      /* of the previous observation */
-	uint8_t loss_was_due, resume_was_due, is_reported;
+	uint8_t loss_was_due, resume_was_due, reported_kinds;
 	uint8_t reserved[5];
 	struct need_holder holders[]; /* by program */
 };
@@ -254,14 +254,46 @@ static uint64_t last_disturbance_ns(const struct judge *judge, const struct quor
 	return is_cluster_complete(judge) ? last_ns : judge->seen->time_ns;
 }
 
+/* An instance that a step has ended, which no process group has reported to the others. NOBODY: there is none. */
+static uint32_t find_unnoticed_end(const struct judge *judge, const struct quorum_need *need)
+{
+	uint32_t found = NOBODY;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		const struct instance_record *record = instance_record(judge, i);
+
+		if (role_has_program(&need->role, i) && record->phase == INSTANCE_ENDED && record->is_terminated &&
+		    !record->has_joined && (found == NOBODY || need_watch(judge, need)->holders[i].has_held))
+			found = i;
+	}
+	return found;
+}
+
+static void describe_unnoticed_end(const struct judge *judge, struct verdict *verdict, uint32_t program,
+				   bool has_held)
+{
+	verdict->variant = VACANCY_IS_UNNOTICED;
+	say(verdict->came, "%s %swas killed at ", judge->scenario->programs[program].name,
+	    has_held ? "held the role, and " : "");
+	say_seconds(verdict->came, instance_record(judge, program)->ended_ns / SCENARIO_MS);
+	say(verdict->came, "; no other instance has taken over");
+	(void)snprintf(verdict->why, sizeof verdict->why,
+		       "quorum callbacks do not report that a process has died: restart it with 'run', as a "
+		       "supervisor would, or let the instances join a cpg group");
+}
+
 static void report_vacancy(const struct judge *judge, const struct quorum_need *need, uint32_t program)
 {
 	struct need_watch *watch = need_watch(judge, need);
 	const struct need_holder *holder = &watch->holders[program];
+	const uint32_t ended = find_unnoticed_end(judge, need);
+	const uint8_t kind = ended == NOBODY ? 1 : 2;
 	struct verdict verdict;
 
 	ALWAYS(!holder->hold.is_held);
-	watch->is_reported = 1;
+	if (watch->reported_kinds & kind)
+		return;
+	watch->reported_kinds |= kind;
 	judge_begin_breach(judge, &verdict, RULE_NO_RESUME, judge->scenario->programs[program].node);
 	verdict.at = need->role.at;
 	say(verdict.expected, "%s prints ", range_name(judge->scenario->programs, need->role.ranges[0]));
@@ -269,6 +301,11 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	say(verdict.expected, " within ");
 	say_seconds(verdict.expected, need->within_ns / SCENARIO_MS);
 	say(verdict.expected, " when the cluster is complete, and keeps the role");
+	if (ended != NOBODY) {
+		describe_unnoticed_end(judge, &verdict, ended, watch->holders[ended].has_held);
+		client_violation_report(judge, ended, &verdict);
+		return;
+	}
 	say(verdict.came, "%s %s, although all nodes have been members with quorum, without a fault, since ",
 	    judge->scenario->programs[program].name,
 	    holder->has_held ? "has given up the role" : "has never taken the role");
@@ -306,7 +343,7 @@ static void follow_vacancy(const struct judge *judge, const struct quorum_need *
 	if (!watch->resume_was_due)
 		judge_exercise(judge, RULE_NO_RESUME);
 	watch->resume_was_due = 1;
-	if (now_ns - watch->held_ns > need->within_ns && !watch->is_reported)
+	if (now_ns - watch->held_ns > need->within_ns)
 		report_vacancy(judge, need, candidate);
 }
 
@@ -379,7 +416,7 @@ bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct 
 		!watch->loss_was_due && !(need->resumes && scenario_has_tag(judge->scenario, "probe"));
 	bool has_held = false;
 
-	if (watch->is_reported || (!lacks_loss && !lacks_resume))
+	if (watch->reported_kinds || (!lacks_loss && !lacks_resume))
 		return true;
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		has_held |= watch->holders[i].has_held;

@@ -4,6 +4,9 @@
 
 #include "sim/judge/programs/roles.h"
 
+/* The variant of `no-resume` after a step has killed an instance, of which corosync has told the others nothing. */
+#define VACANCY_IS_UNNOTICED 1u
+
 size_t needs_quorum_size(const struct scenario *scenario);
 /* Before the rest of the checker has seen the observation. */
 void needs_quorum_observe(const struct judge *judge);

@@ -1,5 +1,13 @@
 #include "sim/search/explore/run_findings.h"
 
+#include "sim/judge/programs/needs_quorum.h"
+#include "sim/judge/rules.h"
+
+bool verdict_blames_search(const struct verdict *verdict)
+{
+	return verdict->rule == RULE_NO_RESUME && verdict->variant == VACANCY_IS_UNNOTICED;
+}
+
 void run_findings_add(struct run_findings *findings, const struct search_finding *finding)
 {
 	if (!findings->count ||
@@ -32,7 +40,7 @@ void run_findings_collect(struct run_findings *findings, const struct run_result
 	struct search_finding finding;
 
 	for (uint32_t i = 0; i <= result->verdict_count; i++)
-		if (failure_at(result, i, &finding))
+		if (failure_at(result, i, &finding) && !verdict_blames_search(&finding.verdict))
 			run_findings_add(findings, &finding);
 }
 

@@ -14,6 +14,8 @@ struct run_findings {
 	struct search_finding list[2];
 };
 
+/* A client of quorum alone relies on a supervisor, so a search that kills an instance for long has found nothing. */
+bool verdict_blames_search(const struct verdict *verdict);
 /* Ignores the finding if an earlier one hides it. */
 void run_findings_add(struct run_findings *findings, const struct search_finding *finding);
 /* Adds the run's failures in their order, and then that it did not finish. */

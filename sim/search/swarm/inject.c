@@ -227,7 +227,8 @@ static void watch_verdict(void *ctx, const struct verdict *verdict)
 	struct inject_observer *observer = ctx;
 	struct search_finding *finding = &observer->finding;
 
-	if (verdict_fails(verdict) && observer->baseline && finding->kind == FINDING_NONE)
+	if (!verdict_blames_search(verdict) && verdict_fails(verdict) && observer->baseline &&
+	    finding->kind == FINDING_NONE)
 		*finding = finding_of_verdict(verdict);
 }
 

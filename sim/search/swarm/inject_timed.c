@@ -170,7 +170,9 @@ static bool aim_at_reaction(struct timed_draw *draw, struct fault_aim *aim)
 /* Most faults hit the holder of a role, or the program that has last made progress. */
 static bool draw_aim(struct timed_draw *draw, struct fault_aim *aim)
 {
-	const bool wants_holder = (draw->scenario->role_count || draw->scenario->progress) && !one_in(draw, 4);
+	const bool wants_holder =
+		(draw->scenario->role_count || scenario_counts_holders(draw->scenario) || draw->scenario->progress) &&
+		!one_in(draw, 4);
 
 	for (uint32_t tries = 0; tries < TRIES; tries++) {
 		if (!(one_in(draw, 2) && aim_at_reaction(draw, aim)) && !aim_at_time(draw, aim))

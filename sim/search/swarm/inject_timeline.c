@@ -61,6 +61,10 @@ static void add_line(struct inject_timeline *timeline, const struct scenario *sc
 	for (uint32_t i = 0; i < scenario->role_count; i++)
 		moment->takes_role |= role_has_program(&scenario->roles[i], moment->program) &&
 				      role_change_of(&scenario->roles[i], observation->text) == ROLE_BEGINS;
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+		moment->takes_role |= scenario->quorum_needs[i].holders &&
+				      role_has_program(&scenario->quorum_needs[i].role, moment->program) &&
+				      line_longest_text(observation->text, scenario->quorum_needs[i].role.from);
 	for (uint32_t i = 0; scenario->progress && i < scenario->progress->count; i++)
 		moment->takes_role |= line_pattern_matches(&scenario->progress->lines[i], observation);
 }
