@@ -345,6 +345,8 @@ const char *client_probe_missing_evidence(const struct client_probe *probe)
 		return "a known finding kept the other scenarios from running";
 	if (of_cluster)
 		return of_cluster;
+	if (probe->client.program.checks_exits && probe->client.is_repeated)
+		return "--check-exits cannot check a tool, which always exits";
 	return probe->client.active && !probe->evidence.losses && !probe->only
 		       ? "the role of --active was never tested"
 		       : NULL;

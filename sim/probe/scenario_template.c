@@ -9,7 +9,7 @@
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define TAGS_MAX 16u
+#define TAGS_MAX 20u
 
 struct template_values {
 	const struct probed_client *client;
@@ -241,6 +241,8 @@ static struct scenario_program *list_programs(const struct template_values *valu
 static uint32_t list_tags(const struct template_values *values, uint32_t flags, bool has_other_programs,
 			  const char *tags[TAGS_MAX])
 {
+	const struct vq_config *config =
+		values->cast ? scenario_conf(values->cluster, values->own, 0).config : &(struct vq_config){0};
 	const struct {
 		bool applies;
 		const char *tag;
@@ -255,6 +257,12 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		{values->client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},
+		/* The program is not to blame for a split brain that the configuration allows. */
+		{config->last_man_standing, "H1"},
+		{config->allow_downscale, "H2"},
+		{config->two_node, probed_node_count(values->cluster) == 2 ? "H3" : "H14"},
+		{config->given & VQ_KEY_EXPECTED_VOTES, "H13"},
+		{config->auto_tie_breaker, "H15"},
 	};
 	uint32_t count = 0;
 
