@@ -20,6 +20,8 @@ export interface Verdict {
   /** of a verdict about programs: their names, a stack, and the command that stops there in gdb */
   programs?: string[];
   stack?: string;
+  /** rows of an instance's name (only in its first), a time and an event */
+  instances?: string;
   debug?: string;
   /** of probe: another verdict stands for this finding; how many more runs have it */
   duplicate?: true;

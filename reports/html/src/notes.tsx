@@ -5,6 +5,7 @@ import { callbackPairs } from "./callbacks";
 import { Command } from "./command";
 import { textOf, type Verdict } from "./data";
 import { plural, ranges } from "./format";
+import { Instances } from "./instances";
 import type { Run } from "./run";
 import { classOf, groupBy, headOf, oneLine } from "./verdicts";
 import { why } from "./why";
@@ -60,6 +61,7 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
         "pre",
       )}
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
+      {row("instances", verdict.instances && <Instances table={verdict.instances} />)}
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}
       {row("then", verdict.then, "pre")}
       {row(verdict.warning ? "fix" : "why", text.why)}
