@@ -416,10 +416,11 @@ mutants-real-core:  ## faulty builds of corosync's votequorum, against the libra
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.faulty_builds.real_core $(MUTANTS)
 
-sensitivity:  ## faulty builds of the whole daemon, against swarm --real; fails below the stored minimum (slow)
+sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and faulty clients against probe; fails below the stored minimum (slow)
 	@harness/setup.sh run test corosync
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.sensitivity --check
+	$(PYTHON) -m harness.mutation.cluster_daemons
 
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; continues after an interruption (root, hours)
 	@$(PYTHON) -m harness.tools.release_check

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from harness.bench import release_ratio
 from harness.bench.release_ratio import VERSION_1_2_0
+from harness.mutation.cluster_daemons import Variant
 from harness.support import ROOT
 
 CLIENTS = ("scenarios/programs/poll.c", "harness/tests/data/clients/exits.c", "harness/tests/data/clients/backoff.c")
@@ -39,6 +40,19 @@ def peak_megabytes(command: list[str], directory: str) -> float:
     return peak / 1000
 
 
+def cluster_figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
+    """Like figures(). All surveys count as a cost of the cluster scenarios."""
+    for variant in Variant("rank"), Variant("sticky"):
+        with tempfile.TemporaryDirectory() as directory:
+            start, end = [program, "probe", "-q", "-j2", *variant.options], ["--", variant.build(Path(directory))]
+            cluster, whole = (functools.partial(release_ratio.cpu_seconds, [*start, "--only", only, *end], directory) for only in ("cluster-*", "*"))
+            seconds, share = release_ratio.side_by_side(cluster, whole, times)
+            megabytes = peak_megabytes(start + end, directory)
+        ratio = share / (1 - share)
+        yield f"cluster scenarios of {variant.daemon}.c, CPU", f"{seconds:.2f} s, {ratio:.2f} times the others'", "<= 1 times", start + end, ratio
+        yield f"probe of {variant.daemon}.c as a cluster, memory", f"{megabytes:.0f} MB", "<= 200 MB", start + end, megabytes
+
+
 def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
     """What, measured, target, command, value. Raises CalledProcessError, ValueError."""
     released = release_ratio.baseline_program(VERSION_1_2_0)
@@ -53,3 +67,4 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
             megabytes = peak_megabytes(command, directory)
         yield f"probe of {source.name}, CPU", f"{seconds:.2f} s, {ratio:.2f} times {VERSION_1_2_0}'s", "<= 1.5 times", command, ratio
         yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
+    yield from cluster_figures(program, times)
