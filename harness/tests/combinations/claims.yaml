@@ -26,12 +26,22 @@ keys:
       with: {programs: {p: {node: 1, run: echo serving; sleep 999}}}
       steps: [run: p, stop: 1, {wait: 9s, expect: {exit: {p: running}}}]
       value: {program: p, from: serving, within: 5s}
+    agree:
+      needs: programs
+      with: {programs: {p: {node: [1, 2], run: echo view $(hostname); sleep 999}}}
+      steps: [run: p, {wait: 9s, expect: {exit: {p: running}}}]
+      value: {program: p, output: view, within: 5s}
     progress:
       needs: programs
       with: {programs: {p: {node: [1, 2], run: echo acquired; sleep 999}}}
       steps: [run: p, {wait: 9s, expect: {exit: {p: running}}}]
       value: {output: {p: [acquired]}, every: 5s}
   program:
+    check_exits:
+      needs: programs
+      with: {programs: {p: {node: 2, run: sleep 5}}, tags: [cannot-fail, unchecked-callbacks]}
+      steps: [run: p, stop: 2, {wait: 9s, expect: {exit: {p: 0}}}]
+      value: true
     client_rules:
       needs: programs
       with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999}}, tags: [cannot-fail]}

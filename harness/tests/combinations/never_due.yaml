@@ -24,6 +24,20 @@ resumes: &resumes
   steps: [run: p, stop: 3, wait: 6s]
   due: [run: p, wait: 7s, stop: [2, 3], wait: 6s]
 resumes without a loss: {<<: *resumes, steps: [run: p, wait: 7s, stop: [2, 3], wait: 4s]}
+holders:
+  needs: programs
+  with:
+    programs: {p: {node: 1, run: echo serving; sleep 10; echo suspended; sleep 99}}
+    needs_quorum: {program: p, from: serving, until: suspended, within: 5s, holders: one}
+  steps: [run: p, wait: 4s, stop: 3, wait: 3s, stop: 2, wait: 6s]
+  due: [run: p, wait: 7s, stop: [2, 3], wait: 6s]
+agree:
+  needs: programs
+  with:
+    programs: {p: {node: [1, 2], run: echo view 1; sleep 99}}
+    agree: {program: p, output: view, within: 5s}
+  steps: [run: p, wait: 4s, stop: 3, wait: 4s]
+  due: [run: p, wait: 6s]
 progress:
   needs: programs
   with:

@@ -58,6 +58,23 @@ needs_quorum/restart:
   faulty: remembers-role
   fails: no quorum since corosync restarted
 resumes: {with: {needs_quorum: {<<: *role, within: 3s, resumes: true}}, steps: *outage, faulty: stalls, fails: no-resume}
+holders:
+  program: {node: all}
+  with: {needs_quorum: {<<: *role, within: 3s, holders: one}}
+  steps: [wait: 2s, stop: 1, wait: 5s]
+  sound: elects
+  faulty: elects stalls
+  fails: no-holder
+holders/all: {program: {node: all}, with: {needs_quorum: {<<: *role, within: 3s, holders: all}}, steps: [stop: 3, wait: 5s], faulty: stalls, fails: no-holder}
+agree: {program: {node: all}, with: {agree: {program: app, output: "members:", within: 3s}}, steps: [stop: 3, wait: 5s], faulty: stalls, fails: disagree}
+check_exits:  # a pipeline and a supervisor have a status of their own
+  program: {client_rules: 3s, check_exits: true}
+  with: {tags: [unchecked-callbacks]}
+  steps: [stop: 3, wait: 6s, kill: 1, wait: 3s]
+  sound: exits-with-1
+  faulty: exits-with-0
+  fails: exit-zero
+  starts: [foreground, forked]
 client_rules: &rules
   program: {client_rules: 3s}
   steps: [stop: 3, wait: 6s]

@@ -12,6 +12,6 @@ def build_client(directory: Path, name: str, defect: str = "SOUND", sources: Pat
     """Returns its path, relative to the directory."""
     package = {"glib_loop": "glib-2.0", "qb_loop": "libqb"}.get(name)
     flags = subprocess.check_output(["pkg-config", "--cflags", "--libs", package], text=True).split() if package else []
-    flags += ["-lquorum", "-lvotequorum", "-lcmap", "-lcpg"]
+    flags += ["-lquorum", "-lvotequorum", "-lcmap", "-lcpg", "-lcfg"]
     subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", *flags, "-o", directory / name], check=True)
     return f"./{name}"

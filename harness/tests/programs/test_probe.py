@@ -118,6 +118,7 @@ def test_a_short_grace_period_causes_no_warning(program, tmp_path):
 @pytest.mark.parametrize("arguments, words", [
     ([], "requires a program after --"),
     (["--inactive", "x", "--", "true"], "requires --active"),
+    (["--holders", "one", "--", "true"], "--holders requires --active"),
     (["--active", " ", "--", "true"], "a part of one line"),
     (["--grace", "10", "--", "true"], "a duration from 1s to 1h"),
     (["--", "sh", "-c", "${app}"], "write $NAME"),
