@@ -331,7 +331,8 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 {
 	for (uint32_t i = 0; i < results->count; i++)
 		probe_evidence_add(&probe->evidence, &results->runs[i]);
-probe->evidence.is_interrupted |= !probe->only && !probe->evidence.has_runaway && results->count < probe->scenarios.count;
+	probe->evidence.is_interrupted |=
+		!probe->only && !probe->evidence.has_runaway && results->count < probe->scenarios.count;
 	probe_findings_merge(&probe->findings, results);
 }
 
