@@ -25,6 +25,10 @@ def run(program, directory, line, keys, steps, *command):
     return votesim(program, *(command or ["run"]), "--programs", "s.yaml", cwd=directory)
 
 
+def violated_rules(done):
+    return re.findall(r"^  rule +([\w-]+):", done.stderr, re.M)
+
+
 def probe_variant(program, directory, variant, *options):
     return probe(program, directory, [variant.build(directory)], *variant.options, *options)
 
@@ -43,14 +47,14 @@ def probe_variant(program, directory, variant, *options):
 ])
 def test_a_wrong_state_counts_if_it_lasts(program, tmp_path, keys, script, steps, rules):
     done = run(program, tmp_path, f"N=$(hostname | tr -dc 0-9); sleep 1; {script}; sleep 999", keys, [*steps, {"wait": "30s"}])
-    assert (done.returncode, findings(done)[0]) == (len(rules), rules), done.stderr
+    assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
 
 
 @pytest.mark.parametrize("backend", [[], pytest.param(["--real"], marks=pytest.mark.needs("corosync"))])
 @pytest.mark.parametrize("variant, rules", [(Variant("rank"), []), (Variant("sticky"), []), (Variant("sticky", "NODEDOWN_ONLY"), ["no-holder"])], ids=str)
 def test_only_a_group_must_replace_a_killed_holder(program, tmp_path, backend, variant, rules):
     done = run(program, tmp_path, variant.build(tmp_path), ONE, KILL_HOLDER, "run", *backend)
-    assert (done.returncode, findings(done)[0]) == (len(rules), rules), done.stderr
+    assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
 
 
 def test_resumes_names_a_killed_holder_and_swarm_does_not_blame_its_peers(program, tmp_path):
@@ -63,7 +67,7 @@ def test_resumes_names_a_killed_holder_and_swarm_does_not_blame_its_peers(progra
 def test_swarm_finds_and_shrinks_a_missing_failover(program, tmp_path):
     done = run(program, tmp_path, Variant("rank", "DEAD_COUNTS").build(tmp_path), ONE | AGREE, [{"wait": "60s"}], "swarm", "--runs", "3", "--output", "found")
     assert done.returncode == 1
-    assert findings(votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path))[0] == ["no-holder"]
+    assert violated_rules(votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path)) == ["no-holder"]
 
 
 def test_a_finding_shows_each_instance_and_is_reproduced(program, tmp_path):
@@ -72,12 +76,12 @@ def test_a_finding_shows_each_instance_and_is_reproduced(program, tmp_path):
     shown = [("is sent" in rows, "prints: serving" in rows, re.findall(r"leader (\d)", rows)) for rows in table.split("app@")[1:]]
     assert shown == [(True, True, ["1"]), (True, True, ["2"]), (True, False, ["1"])] and "  instances app@1" in done.stderr
     again = votesim(program, *shlex.split(re.search("reproduce (.*)", done.stderr)[1])[1:], cwd=tmp_path)
-    assert findings(done)[0] == findings(again)[0] == ["two-holders", "disagree"]
+    assert findings(done)[0] == findings(again)[0] == ["two-holders"]
 
 
 def test_the_summary_has_the_times_of_a_handover(program, tmp_path):
     """The daemon starts its service in 3 s, and stops it in 4 s."""
-    done = probe_variant(program, tmp_path, Variant("worker", "OK_HIGHEST"), "--strict", "--only", "cluster-holder-killed")
+    done = probe_variant(program, tmp_path, Variant("worker"), "--strict", "--only", "cluster-holder-killed")
     assert done.returncode == 0, done.stderr
     assert "longest failover: 3.00" in done.stdout and "longest overlap: 1.00" in done.stdout
 

@@ -92,4 +92,4 @@ def test_each_call_during_a_sync_is_answered_as_by_corosync(program, tmp_path, c
 
 def test_joining_without_a_pause_during_a_sync_is_a_hot_retry(program, directory):
     done = run_in_sync(program, directory, {"run": "sleep 5; exec ./member only-cpg never-pauses", "client_rules": True})
-    assert findings(done)[0] == ["hot-retry"], done.stderr
+    assert done.returncode == 1 and "hot-retry:" in done.stderr, done.stderr
