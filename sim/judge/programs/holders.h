@@ -5,7 +5,7 @@
 #include "sim/judge/checkers.h"
 
 size_t holders_size(const struct scenario *scenario);
-/* Before lifecycle_observe(). */
+/* It checks the time that has passed, so it precedes needs_quorum_observe(), which changes the holders. */
 void holders_observe(const struct judge *judge);
 bool holders_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 
