@@ -187,7 +187,7 @@ def test_the_example_finds_and_shrinks_the_defect_of_its_daemon(tmp_path):
     shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*"))
     output = run_pytest(tmp_path, "-n2", "--runxfail", "test_elections.py", environment=SOURCE_TREE)
     steps = re.findall(r"^E +state\.(isolate|heal|wait)\(", output, re.M)
-    assert "1 failed, 1 passed" in output and steps == ["isolate", "heal"] and "elector on node 2" in output, output
+    assert "1 failed, 1 passed" in output and steps == ["isolate", "heal", "wait"] and "elector on node 2" in output, output
 
 
 def check_installation(directory, environment, python=sys.executable):

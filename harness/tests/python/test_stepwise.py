@@ -57,7 +57,7 @@ def feed(path, scenario, saved, **keys):
             return None
         raise
     done = subprocess.run([word for word in shlex.split(cluster.save(saved)) if word != "-v"], capture_output=True, text=True, cwd=saved.parent)
-    assert (cluster._live.hash in done.stdout, done.returncode) == (True, bool(cluster.failures)), (path, done.stdout, done.stderr, cluster.failures)
+    assert (cluster._live.hash in done.stdout, done.returncode != 0) == (True, bool(cluster.failures)), (path, done.stderr, cluster.failures)
     return cluster
 
 
