@@ -75,7 +75,7 @@ static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 	if (!uses_transport(step->fault_call))
 		warn_of_unused(judge, fault, "this call does not use the transport",
 			       "inject it into another call, or remove it");
-	else if (step->fault_library == LIBRARY_CPG && step->fault_call == VERB_NONE && !fault_fails_multicasts(step))
+	else if (step->fault_library == LIBRARY_CPG && !fault_call_name(step) && !fault_fails_multicasts(step))
 		warn_of_unused(judge, fault, "the program made no further matching call, other than multicasts",
 			       "to make cpg_mcast_joined() fail, write 'error: TRY_AGAIN, for: 2s'");
 	else if (step->fault_programs.count)

@@ -128,23 +128,22 @@ static const struct moment {
 			   JOIN("$voters"), LOSE, true, false},
 };
 
-/* "library: cmap, nth: 3", in the `round`th attempt of a program that starts over. A call's name survives more changes. */
-static char *request_keys(const struct surveyed_request *request, uint32_t round)
+/* "library: cmap, call: get, nth: 2" */
+static char *request_keys(const struct surveyed_request *request)
 {
-	const char *library = client_library_name(request->event.library);
+	const char *library = client_library_name(request->event.library), *call = request_call_name(&request->event);
 
-	if (request->event.call == VERB_NONE)
-		return text_format("library: %s, nth: %u", library, round * request->nth_of_library);
-	return text_format(round * request->nth_of_call > 1 ? "library: %s, call: %s, nth: %u"
-							    : "library: %s, call: %s",
-			   library, verb_name(request->event.call), round * request->nth_of_call);
+	if (!call)
+		return text_format("library: %s, nth: %u", library, request->nth_of_library);
+	return text_format(request->nth_of_call > 1 ? "library: %s, call: %s, nth: %u" : "library: %s, call: %s",
+			   library, call, request->nth_of_call);
 }
 
 static void add_gap(struct client_writer *writer, const struct moment *moment, const struct surveyed_request *request,
 		    bool restarts)
 {
 	const char *change = restarts ? "restart" : moment->has_quorum ? "loss" : "gain";
-	char *keys = request_keys(request, 1), number[16] = "";
+	char *keys = request_keys(request), number[16] = "";
 
 	if (request->nth_of_function > 1)
 		(void)snprintf(number, sizeof number, "-%u", request->nth_of_function);
@@ -333,15 +332,12 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 		error == VQ_ERR_TRY_AGAIN && request_is_flow_controlled(event)
 			? IN_SYNC
 			: program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
+	char *keys = request_keys(request);
 	struct text_stream steps;
 
-	fputs(moment->before, text_open(&steps));
-	for (uint32_t round = 1; round <= times; round++) {
-		char *keys = request_keys(request, round);
-
-		fprintf(steps.file, "fault: {program: $app, %s, error: %s}; ", keys, vq_error_name(error));
-		free(keys);
-	}
+	fprintf(text_open(&steps), "%sfault: {program: $app, %s, error: %s", moment->before, keys, vq_error_name(error));
+	fprintf(steps.file, times > 1 ? ", times: %u}; " : "}; ", times);
+	free(keys);
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
 		silence_s(writer, request->after_ns, times > 1), moment->quorum_change);
 	add_derived(writer,

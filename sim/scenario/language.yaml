@@ -2050,9 +2050,9 @@ mappings:
           .Cm nth ,
           they fail from the end of the previous request on.
       call:
-        value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'set_extra_info' | 'get_extra_info' | 'getquorate'"
+        value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'set_extra_info' | 'get_extra_info' | 'getquorate' | 'set' | 'delete' | 'get' | 'inc' | 'iter_init' | 'iter_next' | 'iter_finalize' | 'track_add' | 'track_delete' | 'initialize_map' | 'ring_status_get' | 'ring_reenable' | 'kill_node' | 'try_shutdown' | 'replyto_shutdown' | 'get_node_addrs' | 'local_get' | 'reload_config' | 'reopen_log_files' | 'node_status_get' | 'join' | 'leave' | 'membership_get' | 'iteration_initialize' | 'iteration_next' | 'iteration_finalize' | 'zcb_alloc' | 'zcb_free'"
         label: a library call | any
-        description: The library call that fails.
+        description: "The function that fails or waits, without its prefix. A function of libcmap, libcfg or libcpg needs `library`, as in `library: cmap, call: iter_init`. `get` and `set` include their typed variants."
         examples: [getinfo]
         default: any
       times:
@@ -2074,7 +2074,7 @@ mappings:
       library:
         value: "'votequorum' | 'quorum' | 'cmap' | 'cfg' | 'cpg'"
         read: text
-        description: "The library whose calls match. Only a `program` has the last three. For these, `call` is `initialize` or `dispatch`, and `nth` chooses any other request."
+        description: "The library whose calls match. Only a `program` has the last three."
         examples: [quorum]
       delay:
         value: duration

@@ -7,6 +7,17 @@ const int documented_errors[DOCUMENTED_ERROR_COUNT] = {
 	VQ_ERR_INTERRUPT, VQ_ERR_NOT_SUPPORTED, VQ_ERR_MESSAGE_ERROR, VQ_ERR_NO_MEMORY,
 };
 
+const char *const request_functions[PROGRAM_LIBRARY_COUNT][REQUEST_IDS] = {
+	[LIBRARY_QUORUM] = {[3] = "initialize", "initialize"}, /* it asks for the provider's type */
+	[LIBRARY_CMAP] = {"set", "delete", "get", "inc", "iter_init", "iter_next", "iter_finalize", "track_add",
+			  "track_delete", "initialize_map"},
+	[LIBRARY_CFG] = {"ring_status_get", "ring_reenable", "kill_node", "try_shutdown", "replyto_shutdown",
+			 "get_node_addrs", "local_get", "reload_config", "reopen_log_files", "node_status_get",
+			 "trackstart", "trackstop"},
+	[LIBRARY_CPG] = {"join", "leave", NULL, "membership_get", "local_get", "iteration_initialize",
+			 "iteration_next", "iteration_finalize", "finalize", "zcb_alloc", "zcb_free"},
+};
+
 static bool sends_message(enum verb call)
 {
 	return call == VERB_SETEXPECTED || call == VERB_SETVOTES ||

@@ -10,6 +10,19 @@
 #define DOCUMENTED_ERROR_COUNT 8u
 extern const int documented_errors[DOCUMENTED_ERROR_COUNT];
 
+/*
+ * The functions that are no verbs, without their library's prefix, by the id of their request on the wire. Multicasts are
+ * left out, because a client does not wait for them.
+ */
+#define REQUEST_IDS 13u
+extern const char *const request_functions[PROGRAM_LIBRARY_COUNT][REQUEST_IDS];
+
+/* The value of its key `call`; NULL: any. */
+static inline const char *fault_call_name(const struct step *fault)
+{
+	return fault->fault_call == VERB_NONE ? fault->fault_function : verb_name(fault->fault_call);
+}
+
 /* Why the unmodified libraries cannot be made to return this error; NULL if they can. VERB_NONE: any call. */
 const char *program_fault_obstacle(enum verb call, int error);
 
@@ -35,7 +48,7 @@ static inline bool fault_is_only_for_programs(const struct step *fault)
 
 static inline bool fault_fails_multicasts(const struct step *fault)
 {
-	return fault->fault_programs.count && fault->fault_library == LIBRARY_CPG && fault->fault_call == VERB_NONE &&
+	return fault->fault_programs.count && fault->fault_library == LIBRARY_CPG && !fault_call_name(fault) &&
 	       fault->fault_error == VQ_ERR_TRY_AGAIN && fault->fault_for_ns;
 }
 

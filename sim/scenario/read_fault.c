@@ -7,19 +7,58 @@
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_programs.h"
 
-static enum verb read_fault_call(struct reader *reader, const struct tree *tree)
+static const char *find_function(enum client_library library, const char *name)
 {
-	const char *words[VERB_COUNT], *text = read_text(reader, tree, "call");
-	enum verb verb = verb_by_name(text);
+	for (uint32_t id = 0; id < REQUEST_IDS && library >= CLIENT_LIBRARY_COUNT; id++)
+		if (request_functions[library][id] && strcmp(request_functions[library][id], name) == 0)
+			return request_functions[library][id];
+	return NULL;
+}
+
+static _Noreturn void reject_function(struct reader *reader, const struct tree *tree, enum client_library library)
+{
+	const char *words[2 + REQUEST_IDS] = {verb_name(VERB_INITIALIZE), verb_name(VERB_DISPATCH)};
+	uint32_t count = 2;
+
+	for (uint32_t id = 0; id < REQUEST_IDS; id++)
+		if (request_functions[library][id])
+			words[count++] = request_functions[library][id];
+	mistake_word(&reader->reading, tree->at,
+		     take_format(&reader->reading, "lib%s call", client_library_name(library)), tree->text, words, count);
+}
+
+static _Noreturn void reject_fault_call(struct reader *reader, const struct tree *tree)
+{
+	const char *words[VERB_COUNT];
 	uint32_t count = 0;
 
-	if (strcmp(text, "any") == 0)
-		return VERB_NONE;
-	if (verb != VERB_COUNT && verb_is_call(verb))
-		return verb;
+	for (enum client_library library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
+		if (find_function(library, tree->text))
+			mistake(&reader->reading, tree->at, "call: %s needs its library: write 'program: NAME, library: %s'",
+				tree->text, client_library_name(library));
 	for (uint32_t i = VERB_INITIALIZE; i <= VERB_GETQUORATE; i++)
 		words[count++] = verb_name((enum verb)i);
-	mistake_word(&reader->reading, tree->at, "library call", text, words, count);
+	mistake_word(&reader->reading, tree->at, "library call", tree->text, words, count);
+}
+
+static void read_fault_call(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	const struct tree *tree = field(fields, "call")->tree;
+	const char *text = read_text(reader, tree, "call");
+	const enum verb verb = verb_by_name(text);
+	const bool is_call = verb != VERB_COUNT && verb_is_call(verb);
+
+	step->fault_function = find_function(step->fault_library, text);
+	if (step->fault_function || strcmp(text, "any") == 0)
+		return;
+	if (step->fault_library >= CLIENT_LIBRARY_COUNT && !(is_call && library_has(step->fault_library, verb)))
+		reject_function(reader, tree, step->fault_library);
+	if (!is_call)
+		reject_fault_call(reader, tree);
+	if (step->fault_has_library && !library_has(step->fault_library, verb))
+		mistake(&reader->reading, field(fields, "library")->tree->at,
+			"library: lib%s has no function %s: remove 'library'", client_library_name(step->fault_library), text);
+	step->fault_call = verb;
 }
 
 /* Whatever a connection may bring, and NO_RESOURCES of totem's full queue. */
@@ -58,22 +97,13 @@ static void read_fault_extent(struct reader *reader, const struct fields *fields
 	step->fault_for_ns = lasts != NULL ? lasts->number : 0;
 }
 
-static enum client_library read_program_library(struct reader *reader, const struct tree *tree, enum verb call)
+static enum client_library read_program_library(struct reader *reader, const struct tree *tree)
 {
 	const char *names[PROGRAM_LIBRARY_COUNT];
-	enum client_library library;
 
-	for (library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
+	for (enum client_library library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
 		names[library] = client_library_name(library);
-	library = (enum client_library)read_word(reader, tree, "library", names, PROGRAM_LIBRARY_COUNT);
-	if (call == VERB_NONE || library_has(library, call))
-		return library;
-	if (library >= CLIENT_LIBRARY_COUNT)
-		mistake(&reader->reading, tree->at,
-			"library: for lib%s, 'call' is initialize or dispatch: choose any other request with 'nth'",
-			names[library]);
-	mistake(&reader->reading, tree->at, "library: lib%s has no function %s: remove 'library'", names[library],
-		verb_name(call));
+	return (enum client_library)read_word(reader, tree, "library", names, PROGRAM_LIBRARY_COUNT);
 }
 
 static void read_fault_effect(struct reader *reader, const struct fields *fields, struct step *step)
@@ -123,7 +153,7 @@ static void read_fault_programs(struct reader *reader, const struct fields *fiel
 			quoted(&reader->reading, name->text, name->size));
 	step->fault_has_library = library != NULL;
 	if (library != NULL)
-		step->fault_library = read_program_library(reader, library->tree, step->fault_call);
+		step->fault_library = read_program_library(reader, library->tree);
 	step->fault_programs = programs;
 }
 
@@ -134,13 +164,13 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 
 	fields_read(reader, &words_fault, value, &fields);
 	step->fault_call = VERB_NONE;
-	if (field(&fields, "call") != NULL)
-		step->fault_call = read_fault_call(reader, field(&fields, "call")->tree);
 	if (field(&fields, "program") != NULL)
 		read_fault_programs(reader, &fields, step);
-	else if (field(&fields, "node") != NULL)
+	if (field(&fields, "call") != NULL)
+		read_fault_call(reader, &fields, step);
+	if (field(&fields, "node") != NULL)
 		step->client = client_use(reader, &fields, step->fault_call);
-	else
+	else if (field(&fields, "program") == NULL)
 		mistake(&reader->reading, fields.map->at,
 			"fault: missing key 'node' or 'program': add one, as in 'node: all'");
 	read_fault_effect(reader, &fields, step);
@@ -150,7 +180,7 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 	if (obstacle != NULL && fault_is_only_for_programs(step))
 		mistake(&reader->reading, fields.map->at, "fault: cannot inject %s into %s of a real program: %s",
 			vq_error_name(step->fault_error),
-			step->fault_call == VERB_NONE ? "any call" : verb_name(step->fault_call), obstacle);
+			fault_call_name(step) ? fault_call_name(step) : "any call", obstacle);
 }
 
 void read_delayed(struct reader *reader, const struct tree *tree, struct step *step)

@@ -3,6 +3,7 @@
 
 #include "sim/scenario/ipc_step.h"
 #include "sim/scenario/machine_keys.h"
+#include "sim/scenario/program_faults.h"
 #include "sim/scenario/read_inject.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
@@ -285,8 +286,8 @@ static void write_fault(struct scenario_writer *writer, const struct step *step)
 	if (step->verb == VERB_FAULT) {
 		if (step->fault_has_library)
 			yaml_word(&writer->yaml, "library", client_library_name(step->fault_library));
-		if (step->fault_call != VERB_NONE)
-			yaml_word(&writer->yaml, "call", verb_name(step->fault_call));
+		if (fault_call_name(step))
+			yaml_word(&writer->yaml, "call", fault_call_name(step));
 		if (step->fault_delay_ns)
 			yaml_duration(&writer->yaml, "delay", step->fault_delay_ns);
 		else

@@ -29,7 +29,7 @@ enum request_phase {
 struct request_event {
 	enum request_phase phase;
 	enum client_library library;
-	enum verb call;                     /* VERB_NONE: a fault cannot name it */
+	enum verb call;                     /* VERB_NONE: it is no verb */
 	uint32_t step;                      /* of the fault */
 	char function[FUNCTION_NAME_BYTES]; /* "cmap_get" */
 	uint32_t connection;
@@ -37,6 +37,8 @@ struct request_event {
 	uint32_t members[CONFCHG_MEMBERS_MAX]; /* the node indexes of the first ones */
 };
 
+/* As the key `call` of a fault names it: "iter_init". NULL: only `nth` can select it. */
+const char *request_call_name(const struct request_event *request);
 /* Does corosync refuse this function during a sync? */
 bool request_is_flow_controlled(const struct request_event *request);
 

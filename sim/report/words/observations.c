@@ -12,6 +12,7 @@
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/scenario/program_faults.h"
 #include "sim/world/outside.h"
 #include "sim/scenario/extra_info_key.h"
 #include "sim/world/real/totem_event.h"
@@ -114,7 +115,7 @@ static void put_fault(const struct step *step, FILE *to)
 {
 	char delay[FACT_SECONDS_MAX];
 
-	fprintf(to, " %s", step->fault_call == VERB_NONE ? "next call" : verb_name(step->fault_call));
+	fprintf(to, " %s", fault_call_name(step) ? fault_call_name(step) : "next call");
 	if (step->fault_programs.count && step->fault_has_library)
 		fprintf(to, " of lib%s", client_library_name(step->fault_library));
 	if (step->fault_delay_ns)

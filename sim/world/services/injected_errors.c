@@ -1,4 +1,6 @@
 /* The `fault` steps that apply to real programs: which call gets which error or delay. */
+#include <string.h>
+
 #include "sim/scenario/program_faults.h"
 #include "sim/world/services/services.h"
 
@@ -74,6 +76,8 @@ static bool matches_request(const struct step *step, const struct request_event 
 	    (step->fault_has_library ? step->fault_library != request->library
 				     : !delays && request->library >= CLIENT_LIBRARY_COUNT))
 		return false;
+	if (step->fault_function)
+		return strcmp(step->fault_function, request_call_name(request)) == 0;
 	return step->fault_call == request->call || (step->fault_call == VERB_NONE && request->call != VERB_DISPATCH);
 }
 

@@ -2,21 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/scenario/program_faults.h"
 #include "sim/world/services/services.h"
-
-#define REQUEST_IDS 13u
-
-/* By the id on the wire. Multicasts are left out, because a client does not wait for them. */
-static const char *const functions[PROGRAM_LIBRARY_COUNT][REQUEST_IDS] = {
-	[LIBRARY_QUORUM] = {[3] = "initialize", "initialize"}, /* it asks for the provider's type */
-	[LIBRARY_CMAP] = {"set", "delete", "get", "inc", "iter_init", "iter_next", "iter_finalize", "track_add",
-			  "track_delete", "initialize_map"},
-	[LIBRARY_CFG] = {"ring_status_get", "ring_reenable", "kill_node", "try_shutdown", "replyto_shutdown",
-			 "get_node_addrs", "local_get", "reload_config", "reopen_log_files", "node_status_get",
-			 "trackstart", "trackstop"},
-	[LIBRARY_CPG] = {"join", "leave", NULL, "membership_get", "local_get", "iteration_initialize",
-			 "iteration_next", "iteration_finalize", "finalize", "zcb_alloc", "zcb_free"},
-};
 
 static struct request_event named(enum client_library library, enum verb call, const char *function)
 {
@@ -42,7 +29,16 @@ struct request_event request_of_id(const struct connection *connection, uint32_t
 		return request_of_call(connection, (enum verb)(VERB_GETINFO + id));
 	if (library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls)
 		return request_of_call(connection, quorum_calls[id]);
-	return named(library, VERB_NONE, id < REQUEST_IDS ? functions[library][id] : NULL);
+	return named(library, VERB_NONE, id < REQUEST_IDS ? request_functions[library][id] : NULL);
+}
+
+const char *request_call_name(const struct request_event *request)
+{
+	const char *library = client_library_name(request->library);
+
+	if (!*request->function || (request->call == VERB_NONE && request->library < CLIENT_LIBRARY_COUNT))
+		return NULL;
+	return strstr(request->function, library) + strlen(library) + strlen("_");
 }
 
 bool request_is_flow_controlled(const struct request_event *request)
@@ -54,7 +50,7 @@ bool request_is_flow_controlled(const struct request_event *request)
 
 	for (uint32_t id = 0; id < REQUEST_IDS; id++)
 		if (ids >> id & 1u &&
-		    strcmp(named(library, VERB_NONE, functions[library][id]).function, request->function) == 0)
+		    strcmp(named(library, VERB_NONE, request_functions[library][id]).function, request->function) == 0)
 			return true;
 	return false;
 }
