@@ -8,21 +8,27 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
-#include "sim/base/elf_file.h"
 #include "sim/counters/host_tool.h"
+#include "sim/programs/instrumented/debug_info.h"
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct texts questions;
 static char **answers; /* by question */
 
-/* In a stripped file addr2line names the nearest exported function, which is often the wrong one. */
-static bool has_symbols(const char *module)
+static bool is_named_like(const char *module, const char *const *prefixes)
 {
-	struct elf_file elf;
-	bool found = elf_open(&elf, module) && elf_section(&elf, ".symtab");
+	while (*prefixes && strncmp(basename(module), *prefixes, strlen(*prefixes)) != 0)
+		prefixes++;
+	return *prefixes != NULL;
+}
 
-	elf_close(&elf);
-	return found;
+/* A frame with a source line counts as the program's own, so the installed debug files of these are not used. */
+static bool is_platform_module(const char *module)
+{
+	static const char *const prefixes[] = {"libqb.",   "libquorum.", "libvotequorum.",      "libcpg.",
+					       "libcmap.", "libcfg.",    "libcorosync_common.", NULL};
+
+	return is_runtime_module(module) || is_named_like(module, prefixes);
 }
 
 static bool find_tool(char path[PATH_MAX])
@@ -37,15 +43,54 @@ bool symbolizer_is_installed(void)
 	return find_tool(path);
 }
 
-static char *ask_tool(const char *module, uint64_t offset)
+static char *run_tool(const char *module, uint64_t offset)
 {
-	char tool[PATH_MAX], address[24], why[8], *answer = NULL;
+	char tool[PATH_MAX], address[24], why[8];
 
 	(void)snprintf(address, sizeof address, "0x%" PRIx64, offset);
-	if (has_symbols(module) && find_tool(tool))
-		answer = host_tool_run((const char *const[]){tool, "-f", "-i", "-C", "-e", module, address, NULL},
-				       why, sizeof why);
-	return answer ? answer : text_copy("??\n??:0\n");
+	if (!find_tool(tool))
+		return NULL;
+	return host_tool_run((const char *const[]){tool, "-f", "-i", "-C", "-e", module, address, NULL}, why,
+			     sizeof why);
+}
+
+/*
+ * If a unit of DWARF 5 begins with code from a header, addr2line 2.40 names the unit's main file for that code. So the
+ * innermost location comes from libdw. NULL: the answer has no source line.
+ */
+static char *with_true_source(const char *answer, const char *debug_file, uint64_t offset)
+{
+	char *lines = text_copy(answer), *rest = lines, *function = strsep(&rest, "\n"),
+	     *source = strsep(&rest, "\n");
+	char *corrected = NULL;
+
+	if (rest && trim_source_line(source)) {
+		char *true_source = debug_source_line(debug_file, offset);
+
+		corrected = text_format("%s\n%s\n%s", function, true_source ? true_source : source, rest);
+		free(true_source);
+	}
+	free(lines);
+	return corrected;
+}
+
+static char *ask_tool(const char *module, uint64_t offset)
+{
+	struct elf_file elf;
+	const bool is_elf = elf_open(&elf, module), has_symbols = is_elf && elf_section(&elf, ".symtab");
+	char *separate = is_elf && !elf_section(&elf, ".debug_line") && !is_platform_module(module)
+				 ? debug_file_find(&elf, module)
+				 : NULL;
+	char *raw = has_symbols || separate ? run_tool(module, offset) : NULL;
+	char *answer = raw ? with_true_source(raw, separate ? separate : module, offset) : NULL;
+
+	/* In a stripped file addr2line names the nearest exported function, which is often the wrong one. */
+	if (!answer)
+		answer = text_copy(raw && has_symbols ? raw : "??\n??:0\n");
+	elf_close(&elf);
+	free(separate);
+	free(raw);
+	return answer;
 }
 
 char *symbolize(const char *module, uint64_t offset)
@@ -83,10 +128,7 @@ bool is_runtime_module(const char *module)
 {
 	static const char *const prefixes[] = {"libasan.", "libubsan.", "libtsan.",   "libclang_rt.",
 					       "libc.so",  "libc-",     "libpthread", "libstdc++.",
-					       "ld-linux", "turns.so",  "clock.so"};
+					       "ld-linux", "turns.so",  "clock.so",   NULL};
 
-	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-		if (strncmp(basename(module), prefixes[i], strlen(prefixes[i])) == 0)
-			return true;
-	return false;
+	return is_named_like(module, prefixes);
 }

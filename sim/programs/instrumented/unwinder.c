@@ -9,8 +9,8 @@
 #include <sys/wait.h>
 
 #include "sim/base/text.h"
+#include "sim/programs/instrumented/debug_info.h"
 
-#define LIBDW "libdw.so.1"
 #define UNWOUND_MAX 64u /* a damaged stack can be endless */
 
 struct libdw_callbacks {
