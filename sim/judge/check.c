@@ -245,6 +245,8 @@ static void judge_observation(void *ctx, const struct world_view *view, const st
 		twins_observe(judge);
 	else if (observation->kind == OBSERVE_LOG)
 		route_log(judge);
+	else if (observation->program_plus_one && judge->scenario->daemons)
+		route(judge, wanting & rows.by_event[EVENT_INSTANCE_LOG]); /* only the checkers of programs */
 	else
 		route(judge, wanting);
 }

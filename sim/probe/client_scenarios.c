@@ -335,7 +335,8 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 	char *keys = request_keys(request);
 	struct text_stream steps;
 
-	fprintf(text_open(&steps), "%sfault: {program: $app, %s, error: %s", moment->before, keys, vq_error_name(error));
+	fprintf(text_open(&steps), "%sfault: {program: $app, %s, error: %s", moment->before, keys,
+		vq_error_name(error));
 	fprintf(steps.file, times > 1 ? ", times: %u}; " : "}; ", times);
 	free(keys);
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,

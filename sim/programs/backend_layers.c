@@ -11,6 +11,7 @@
 #include "sim/programs/corosync/daemon_packets.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/corosync/ipc.h"
+#include "sim/programs/corosync/program_tap.h"
 #include "sim/programs/pacemaker/pacemaker.h"
 
 static bool runs_programs(const struct backend *backend, uint32_t node)
@@ -200,6 +201,7 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 					why, why_size);
 	if (!backend->daemons)
 		return false;
+	program_tap_open(backend->engine, backend->cluster);
 	watch = daemon_packets_watch(daemons_packets(backend->daemons));
 	watch.kill = kill_daemon;
 	watch.faults_left = backend->plan.packet_faults_max;
@@ -244,6 +246,8 @@ static bool send_to_real(struct backend *backend, const struct outgoing *outgoin
 {
 	const struct real_command *command = outgoing->data;
 
+	if (outgoing->kind == OUT_RELEASE)
+		program_tap_release(backend->engine, outgoing);
 	if (outgoing->kind != OUT_COMMAND)
 		return false;
 	if (outgoing->client == CLIENT_MONITOR && command->kind == REAL_CMD_AWAIT_DELIVERY)
@@ -253,9 +257,16 @@ static bool send_to_real(struct backend *backend, const struct outgoing *outgoin
 	return true;
 }
 
+static void collect_tapped(struct backend *backend)
+{
+	program_tap_collect_past(backend->engine, backend_emit, backend);
+}
+
 static bool collect_real(struct backend *backend, bool has_activity)
 {
-	if ((has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons))
+	const bool has_woken = program_tap_collect_waiting(backend->engine, backend_emit, backend);
+
+	if ((has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons) || has_woken)
 		return true;
 	/* Any other input may make the world withdraw its request. */
 	return backend->first_input || daemon_packets_check_delivery(daemons_packets(backend->daemons));
@@ -274,6 +285,7 @@ const struct layer_ops real_corosync_layer = {
 	.node_killed = real_node_killed,
 	.step_begins = real_step_begins,
 	.send = send_to_real,
+	.collect_reads = collect_tapped,
 	.collect = collect_real,
 	.next_ns = next_real_ns,
 };

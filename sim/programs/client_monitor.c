@@ -11,6 +11,7 @@
 #include "sim/programs/backend_private.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/program_event.h"
 #include "sim/world/request_event.h"
 
 #define WINDOW_NS (100 * SCENARIO_MS)
@@ -25,6 +26,7 @@ struct monitored_client {
 	uint32_t calls, failures; /* in it */
 	uint32_t refusals;        /* shared_client.refusals, as far as `failures` includes them */
 	bool has_called;
+	bool is_observed;     /* the world has seen one of its requests */
 	uint64_t starting_ns; /* when it was last seen not to have called */
 };
 
@@ -120,6 +122,7 @@ static void count_request(struct client_monitor *monitor, uint32_t program, cons
 {
 	const bool has_failed = request->phase == REQUEST_FAILED || request->phase == REQUEST_REFUSED;
 
+	monitor->clients[program].is_observed = true;
 	if (request->library == LIBRARY_CPG && (has_failed || request->phase == REQUEST_CONNECTED))
 		count_call(monitor, program, has_failed, !has_failed);
 }
@@ -139,12 +142,26 @@ static void note_ring(struct client_monitor *monitor, const struct observation *
 	}
 }
 
+/* A file of probe is there to confirm a finding, so a warning would not be enough. */
+static void refuse_if_untapped(struct client_monitor *monitor, uint32_t program, const struct program_event *event)
+{
+	const struct scenario *scenario = monitor->backend->scenario;
+
+	if (scenario->daemons && is_monitored(monitor->backend, program) && !monitor->clients[program].is_observed &&
+	    (event->has_reached_quorum || event->has_reached_cpg) && scenario_has_tag(scenario, "probe"))
+		backend_fail(monitor->backend, LOST_ERROR,
+			     "the program's calls to real daemons cannot be observed: link it with the shared libqb, "
+			     "or run without --real");
+}
+
 void client_monitor_observe(struct client_monitor *monitor, const struct observation *observation)
 {
 	if (!monitor)
 		return;
 	if (observation->kind == OBSERVE_PROGRAM_STARTED)
 		monitor->clients[observation->context].has_called = false;
+	else if (is_about_instance(observation))
+		refuse_if_untapped(monitor, (uint32_t)observation->context, observation->data);
 	else if (observation->kind == OBSERVE_RING)
 		note_ring(monitor, observation);
 	else if (observation->kind == OBSERVE_REQUEST)

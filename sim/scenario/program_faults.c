@@ -80,3 +80,13 @@ bool fault_reaches_node_programs(const struct scenario *scenario, const struct s
 			return false;
 	return true;
 }
+
+bool program_is_tapped(const struct scenario *scenario, uint32_t program)
+{
+	if (scenario->programs[program].node == SERVER_INDEX)
+		return false;
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (range_has_program(scenario->steps[i].fault_programs, program))
+			return true;
+	return scenario->programs[program].grace_ns != 0;
+}

@@ -24,7 +24,8 @@ static _Noreturn void reject_function(struct reader *reader, const struct tree *
 		if (request_functions[library][id])
 			words[count++] = request_functions[library][id];
 	mistake_word(&reader->reading, tree->at,
-		     take_format(&reader->reading, "lib%s call", client_library_name(library)), tree->text, words, count);
+		     take_format(&reader->reading, "lib%s call", client_library_name(library)), tree->text, words,
+		     count);
 }
 
 static _Noreturn void reject_fault_call(struct reader *reader, const struct tree *tree)
@@ -34,8 +35,9 @@ static _Noreturn void reject_fault_call(struct reader *reader, const struct tree
 
 	for (enum client_library library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
 		if (find_function(library, tree->text))
-			mistake(&reader->reading, tree->at, "call: %s needs its library: write 'program: NAME, library: %s'",
-				tree->text, client_library_name(library));
+			mistake(&reader->reading, tree->at,
+				"call: %s needs its library: write 'program: NAME, library: %s'", tree->text,
+				client_library_name(library));
 	for (uint32_t i = VERB_INITIALIZE; i <= VERB_GETQUORATE; i++)
 		words[count++] = verb_name((enum verb)i);
 	mistake_word(&reader->reading, tree->at, "library call", tree->text, words, count);
@@ -57,7 +59,8 @@ static void read_fault_call(struct reader *reader, const struct fields *fields, 
 		reject_fault_call(reader, tree);
 	if (step->fault_has_library && !library_has(step->fault_library, verb))
 		mistake(&reader->reading, field(fields, "library")->tree->at,
-			"library: lib%s has no function %s: remove 'library'", client_library_name(step->fault_library), text);
+			"library: lib%s has no function %s: remove 'library'",
+			client_library_name(step->fault_library), text);
 	step->fault_call = verb;
 }
 
@@ -179,8 +182,8 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 	obstacle = program_fault_obstacle(step->fault_call, step->fault_error);
 	if (obstacle != NULL && fault_is_only_for_programs(step))
 		mistake(&reader->reading, fields.map->at, "fault: cannot inject %s into %s of a real program: %s",
-			vq_error_name(step->fault_error),
-			fault_call_name(step) ? fault_call_name(step) : "any call", obstacle);
+			vq_error_name(step->fault_error), fault_call_name(step) ? fault_call_name(step) : "any call",
+			obstacle);
 }
 
 void read_delayed(struct reader *reader, const struct tree *tree, struct step *step)

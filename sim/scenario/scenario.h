@@ -529,9 +529,9 @@ struct step {
 	bool fault_has_library;              /* false: libvotequorum and libquorum; for a delay, any */
 	enum client_library fault_library;
 	const char *fault_function; /* one of request_functions, instead of fault_call; or NULL */
-	uint32_t fault_nth;      /* the first matching call that fails, from 1; 0: not given */
-	uint64_t fault_for_ns;   /* instead of `times`; 0: not given */
-	uint64_t fault_delay_ns; /* instead of an error; 0: not given */
+	uint32_t fault_nth;         /* the first matching call that fails, from 1; 0: not given */
+	uint64_t fault_for_ns;      /* instead of `times`; 0: not given */
+	uint64_t fault_delay_ns;    /* instead of an error; 0: not given */
 
 	const struct ipc_step *ipc; /* on the node that nodes names */
 

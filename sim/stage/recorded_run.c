@@ -166,6 +166,8 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_CLIENT_MESSAGE:
 		return is_of_node &&
 		       (incoming->client < scenario->client_count || incoming->client >= CLIENT_WORKLOAD);
+	case IN_TAPPED:
+		return is_of_node && incoming->program < scenario->program_count;
 	case IN_CONF:
 		return is_of_node && incoming->conf_state <= CONF_UNSIMULATED;
 	case IN_UIDGID:

@@ -66,6 +66,8 @@ enum incoming_kind {
 	/* a node's files, for the simulated corosync */
 	IN_CONF,   /* node, conf_state; data: the text of its corosync.conf, if that is CONF_EDITED */
 	IN_UIDGID, /* node, is_initial; data: whom its files admit, as in "uid.1 gid.107 " */
+	/* real daemons, continued */
+	IN_TAPPED, /* node, program, service, connection: unique in the run; tapped_action, data: real/tapped_call.h */
 };
 
 /* A recording stores each union as one column, named after the union's first member. */
@@ -93,6 +95,7 @@ struct incoming {
 		uint32_t
 			is_of_program; /* 1 + its process; 0: it is no program of the scenario, or the recording does not say */
 		uint32_t read_count;
+		uint32_t tapped_action;
 		uint32_t is_notable; /* not 0: worth showing to the user; see log_flags.h */
 		uint32_t is_initial; /* the daemon has started with it */
 		enum conf_state conf_state;
@@ -119,6 +122,7 @@ enum outgoing_kind {
 	OUT_DROP,       /* node, service, connection: hang up; IN_CLOSE follows */
 	OUT_BAD_CONF,   /* node: its daemon reads a file that is CONF_UNSIMULATED; IN_LOST follows */
 	OUT_THROTTLE,   /* node, service, is_held: multicasts fail, but other requests are served */
+	OUT_RELEASE,    /* node, connection: the call that IN_TAPPED has announced may proceed */
 };
 
 struct outgoing {

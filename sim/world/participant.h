@@ -45,6 +45,7 @@ enum participant_place {
 	PLACE_REAL_DAEMONS,
 	PLACE_REAL_ADMIN,
 	PLACE_REAL_WORKLOAD,
+	PLACE_TAPPED_CONNECTIONS,
 	PLACE_PLAYBACK,
 	PLACE_COUNT
 };
@@ -103,6 +104,7 @@ extern const struct participant real_daemons;
 extern const struct participant real_devices;
 extern const struct participant real_admin;
 extern const struct participant real_workload;
+extern const struct participant tapped_connections;
 extern const struct participant playback;
 
 /* What its join() has kept; NULL: it has no part in this scenario. */

@@ -12,6 +12,7 @@ enum request_phase {
 	REQUEST_DELAYED,  /* at once, by a fault */
 	REQUEST_RELEASED, /* its delay or its connection has ended; only `library` is valid */
 	REQUEST_FAILED,   /* by a fault. A dispatch has only this phase. */
+	REQUEST_UNSERVED, /* it connects while its real daemon is down; no other member is valid */
 	/* Only of libcmap, libcfg and libcpg, whose connections have no other observations. */
 	REQUEST_CONNECTED,
 	REQUEST_CLOSED,  /* by the program, or by a fault; not by an exit of corosync */

@@ -29,7 +29,6 @@ delayed:
   with: *watched
   faulty: asks-once
   fails: is delayed
-  unchecked: {real: fault}
 never: {steps: *leaves, with: *watched, faulty: complains, fails: "never: app"}
 sometimes: {steps: *leaves, with: {sometimes: {output: {app: ["members: 2"]}}}, faulty: asks-once, fails: sometimes}
 progress:
@@ -80,6 +79,5 @@ client_rules: &rules
   steps: [stop: 3, wait: 6s]
   faulty: asks-once
   fails: deaf
-  unchecked: {real: client_rules could not check}
 client_rules/crash: {<<: *rules, faulty: aborts, fails: was killed by SIGABRT}
 client_rules/exit: {<<: *rules, faulty: quits, fails: null, warns: early-exit}

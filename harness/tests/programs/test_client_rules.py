@@ -85,12 +85,6 @@ def test_a_program_that_never_connects_is_no_evidence(program, tmp_path):
     assert check(program, tmp_path, "sleep 99", [], "--time", "running").returncode == 2
 
 
-@pytest.mark.needs("corosync")
-def test_real_daemons_leave_rules_unchecked_also_if_it_has_tried_to_connect(program, tmp_path):
-    done = check(program, tmp_path, [build_client(tmp_path, "backoff")], RESTART, "--real", tags=["cannot-fail"])
-    assert done.returncode == 0 and "could not check whether app is deaf" in done.stdout, done.stderr
-
-
 def test_a_tag_makes_a_violation_a_warning(program, tmp_path):
     client = [build_client(tmp_path, "daemon", "ASSERTS")]
     steps = [{"fault": {"program": "app", "call": "trackstart", "error": "ACCESS"}}, *RESTART]

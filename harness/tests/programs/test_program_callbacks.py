@@ -73,4 +73,4 @@ def test_a_shrunk_scenario_and_a_recording_keep_the_name(run, program, tmp_path)
 def test_real_daemons_refuse_it(run):
     need(COROSYNC, "corosync")
     done = run("callbacks: {app@1: []}", "run", "--real")
-    assert done.returncode == 2 and "are not observed" in done.stderr
+    assert done.returncode == 2 and "are not checked" in done.stderr

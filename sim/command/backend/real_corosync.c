@@ -84,14 +84,14 @@ static const char *step_obstacle(const struct scenario *scenario, const struct s
 {
 	for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
 		if (scenario->clients[step->expect.callbacks[i].client].is_program)
-			return "a program's callbacks from real daemons are not observed: expect its output, or run "
+			return "a program's callbacks from real daemons are not checked: expect its output, or run "
 			       "without --real";
 	if (step->verb == VERB_INJECT)
 		return "real daemons cannot send injected messages: remove this step, or run without --real";
 	if (step->verb == VERB_IPC)
 		return "an ipc step is only simulated: remove this step, or run without --real";
-	if (step->verb == VERB_FAULT)
-		return "faults cannot be injected into the real client library: kill or pause its corosync instead";
+	if (step->verb == VERB_FAULT && !step->fault_delay_ns)
+		return "errors cannot be injected into the real client library: kill or pause its corosync instead";
 	if (step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN)
 		return "a reload that corosync refuses is only simulated: remove this step, or run without --real";
 	if (verb_is_of_extra_info(step->verb) && scenario->version != VQ_VERSION_NEXT)

@@ -45,6 +45,7 @@ struct client_event {
 
 struct library_use {
 	uint64_t behind_since_ns;
+	uint64_t asked_ns; /* its latest successful query */
 	uint32_t is_behind;
 	uint32_t wants_tracking;
 };
@@ -353,6 +354,9 @@ static void fall_behind(const struct judge *judge, uint32_t program)
 
 		if (library->is_behind || find_tracker(judge, program, i))
 			continue;
+		/* A real daemon may have answered it before the checker hears of the change. */
+		if (judge->scenario->daemons && library->asked_ns && library->asked_ns == judge->seen->time_ns)
+			continue;
 		library->is_behind = 1;
 		library->behind_since_ns = judge->seen->time_ns;
 	}
@@ -440,6 +444,7 @@ static void note_reply(const struct judge *judge, struct watched_connection *con
 	}
 	if ((seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE) && seen->number == VQ_OK) {
 		library->is_behind = 0;
+		library->asked_ns = seen->time_ns;
 		instance->has_listened = connection->has_asked = 1;
 	}
 }
@@ -634,17 +639,17 @@ static void warn_of_real_daemons(const struct judge *judge, uint32_t program)
 	const struct scenario_program *declared = &judge->scenario->programs[program];
 	struct verdict verdict;
 
-	if (!judge->scenario->daemons || !judge->view->has_programs(judge->view->world) ||
+	if (instance_calls_are_observed(judge, program) || !judge->view->has_programs(judge->view->world) ||
 	    !judge_warning(judge, &verdict, WARNING_UNCHECKED_CALLBACKS, declared->at))
 		return;
 	verdict.step = NOBODY;
-	say(verdict.came, UNCHECKED_RULES "its calls to real daemons are not observed", declared->name);
+	say(verdict.came, UNCHECKED_RULES "none of its calls to real daemons was observed", declared->name);
 	warning_report(judge, &verdict, "run it without --real too");
 }
 
 uint32_t client_rules_count(const struct scenario *scenario)
 {
-	return scenario->daemons ? 0 : scenario->program_count;
+	return scenario->program_count;
 }
 
 /* One instance of a program is enough: a scenario may well stop the others. */
@@ -664,7 +669,7 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 {
 	const struct scenario_program *declared = &judge->scenario->programs[number];
 
-	if (!declared->grace_ns)
+	if (!declared->grace_ns || !instance_calls_are_observed(judge, number))
 		return true;
 	claim->at = declared->at;
 	if (!instance_of(judge, number)->has_called) {
@@ -718,7 +723,7 @@ static void follow_program(const struct judge *judge, uint32_t program)
 		instance->group.complete_ns = seen->time_ns;
 	if (!can_reach_corosync(judge, program)) {
 		instance->excused_ns = seen->time_ns;
-	} else if (judge->check->sees_messages && !programs_are_ending(judge)) {
+	} else if (instance_calls_are_observed(judge, program) && !programs_are_ending(judge)) {
 		instance->was_due |= instance->changed_ns && !record->is_terminated &&
 				     is_overdue(judge, program, instance->changed_ns);
 		if (instance_lacks_clients(record)) { /* a process that connects later starts afresh */

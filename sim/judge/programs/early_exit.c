@@ -25,9 +25,7 @@ struct exit_watch {
 
 size_t early_exit_size(const struct scenario *scenario)
 {
-	return scenario_has_client_rules(scenario) && !scenario->daemons
-		       ? scenario->program_count * sizeof(struct exit_watch)
-		       : 0;
+	return scenario_has_client_rules(scenario) ? scenario->program_count * sizeof(struct exit_watch) : 0;
 }
 
 static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
@@ -128,6 +126,8 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 	program_say_last_lines(watch->warning, judge, program);
 	if (kind == RESETS_NODE && would_keep_quorum(judge, record->node))
 		report_exit(judge, program, watch);
+	if (judge->scenario->daemons) /* the checker may hear of its reason later in this instant */
+		watch->sync_ns = judge->seen->time_ns;
 	follow_sync(judge, program, watch);
 }
 
@@ -136,7 +136,7 @@ static void follow_errors(const struct judge *judge, uint32_t program, struct ex
 	const char *error = uncaught_error_follow(&watch->error, judge->seen);
 	char what[512] = "";
 
-	if (!error || has_met_error(judge, program, watch))
+	if (!error || !instance_calls_are_observed(judge, program) || has_met_error(judge, program, watch))
 		return;
 	say(what,
 	    "%s had %s, although corosync ran, and no call had failed:", judge->scenario->programs[program].name,

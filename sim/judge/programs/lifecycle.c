@@ -60,6 +60,11 @@ uint64_t instance_held_ns(const struct judge *judge, uint32_t program)
 	return instance_is_held(judge, program) || until_ns > now_ns ? now_ns : until_ns;
 }
 
+bool instance_calls_are_observed(const struct judge *judge, uint32_t program)
+{
+	return !judge->scenario->daemons || instance_record(judge, program)->has_requested;
+}
+
 bool any_instance_lives(const struct judge *judge)
 {
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
@@ -103,6 +108,7 @@ static void note_start(const struct judge *judge, struct instance_record *record
 					   .has_violation = record->has_violation,
 					   .groups = record->groups,
 					   .has_joined = record->has_joined,
+					   .has_requested = record->has_requested,
 					   .is_throttled = record->is_throttled,
 					   .phase = INSTANCE_RUNNING,
 					   .started_ns = judge->seen->time_ns,
@@ -250,8 +256,9 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 			     is_first_process(record, event->process) && !event->was_handled, event->name);
 		break;
 	case PROGRAM_CONNECTS:
-		/* Requests to real daemons are not observed, so a connection stands for a join. */
-		record->has_joined |= event->has_reached_cpg && judge->scenario->daemons;
+		/* Where requests are not observed, a connection stands for a join. */
+		record->has_joined |=
+			event->has_reached_cpg && !instance_calls_are_observed(judge, (uint32_t)judge->seen->context);
 		record->connected_ns = judge->seen->time_ns;
 		record->is_gone = 0;
 		break;
@@ -345,6 +352,7 @@ static void note_group(struct instance_record *record, enum request_phase phase)
 
 static void note_request(struct instance_record *record, const struct request_event *request, uint64_t now_ns)
 {
+	record->has_requested = 1;
 	if (request->library == LIBRARY_CPG)
 		note_group(record, request->phase);
 	if (request->phase == REQUEST_SENT) {

@@ -57,7 +57,7 @@ struct instance_record {
 	struct process_tree tree;
 	uint64_t injected_ns;         /* the latest injected error, or the end of the latest delay */
 	uint32_t delays, connections; /* in progress; open to libvotequorum, libquorum and libcpg */
-	uint16_t has_violation;
+	uint8_t has_violation, has_requested;
 	uint16_t libraries; /* a bit for each of the first two that it has used */
 	uint32_t groups;    /* of libcpg, of which it is a member */
 	uint16_t has_joined, is_throttled;
@@ -93,6 +93,8 @@ static inline bool instance_lives(const struct instance_record *record)
 }
 
 bool any_instance_lives(const struct judge *judge);
+/* With real daemons, not if it has libqb linked in, or the run is a recording of version 1.3 or earlier. */
+bool instance_calls_are_observed(const struct judge *judge, uint32_t program);
 
 /* It has had clients of corosync, and no child has inherited a connection from them. */
 static inline bool instance_lacks_clients(const struct instance_record *record)

@@ -42,5 +42,7 @@ static inline const void *dynamic_address(const struct link_map *object, Elf64_S
 
 /* In lock_loops.c. 0: the object does not define it. */
 uintptr_t object_function(const struct link_map *object, const char *name);
+/* Likewise: the definition that the program would have got without this library. */
+uintptr_t find_next_function(const char *name);
 
 #endif

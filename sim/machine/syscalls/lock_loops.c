@@ -79,7 +79,6 @@ uintptr_t object_function(const struct link_map *object, const char *name)
 	return index ? object->l_addr + ((const Elf64_Sym *)dynamic_address(object, DT_SYMTAB))[index].st_value : 0;
 }
 
-/* The definition that the program would have got without this library. */
 __attribute__((used, visibility("hidden"))) uintptr_t find_next_function(const char *name)
 {
 	bool is_after_us = false;
@@ -91,7 +90,7 @@ __attribute__((used, visibility("hidden"))) uintptr_t find_next_function(const c
 			return function;
 		is_after_us |= object->l_ld == _DYNAMIC;
 	}
-	die("the program calls a function for locks that none of its libraries defines");
+	die("the program calls a function that none of its libraries defines");
 }
 
 /* ---- sampling ---- */

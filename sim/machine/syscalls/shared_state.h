@@ -15,6 +15,7 @@
 #include "sim/machine/preload/program_reports.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/disk_protocol.h"
+#include "sim/machine/syscalls/ipc_tap.h"
 #include "sim/machine/syscalls/memory_protocol.h"
 #include "sim/machine/syscalls/network_calls.h"
 
@@ -264,6 +265,8 @@ struct shared {
 	struct shared_crash crash;
 	struct shared_client clients[SHARED_CLIENTS]; /* by program */
 	struct report_ring reports;
+	struct shared_ipc_tap ipc_tap;
+	struct tapped_thread tapped_threads[SHARED_THREADS]; /* by slot */
 	struct shared_file files[SHARED_FILES];
 	struct shared_network network;
 	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */

@@ -677,6 +677,8 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 {
 	struct coverage_watch *watch = ctx;
 
+	if (seen->program_plus_one && watch->scenario->daemons) /* only some programs are observed there */
+		return;
 	flag_observe(watch->flags, view, seen);
 	if (seen->program_plus_one)
 		program_observe(watch->programs, &flag_observer_nodes(watch->flags)[seen->node], seen);

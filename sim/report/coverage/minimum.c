@@ -130,7 +130,7 @@ static const char *why_unmeasured(const struct coverage_total *total, uint32_t m
 		return "the inputs have only code coverage: add a directory of votesim run --coverage";
 	if (measure == COVERAGE_PROGRAM)
 		return total->programs.has_real_daemons
-			       ? "calls to real daemons are not observed: run without --real"
+			       ? "calls to real daemons are not counted: run without --real"
 			       : "no program connected to libvotequorum or libquorum: use votesim probe, or "
 				 "--programs and a scenario that runs yours";
 	if (coverage_share(total, COVERAGE_LINES).all)

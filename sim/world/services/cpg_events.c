@@ -81,6 +81,21 @@ static void observe_confchg(struct world *world, uint32_t node, const struct cpg
 			connection_observe_phase(world, i, event);
 }
 
+bool cpg_decode_confchg(const struct world *world, const unsigned char *bytes, struct request_event *event)
+{
+	if (wire_u32(bytes, 0) != CHANGE)
+		return false;
+	event->count = wire_u32(bytes, 160);
+	for (size_t i = 0; i < event->count && i < CONFCHG_MEMBERS_MAX; i++) {
+		const int node = scenario_node_index(world->scenario, wire_u32(bytes, 184 + i * CPG_PROCESS_SIZE));
+
+		if (node < 0)
+			return false;
+		event->members[i] = (uint32_t)node;
+	}
+	return true;
+}
+
 /* Clients that asked for an initial ring event get it after the first confchg since their join. */
 static void after_confchg(struct world *world, uint32_t node, const struct cpg_group *group)
 {

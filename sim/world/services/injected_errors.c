@@ -38,9 +38,8 @@ size_t injected_errors_size(const struct scenario *scenario)
 	return sizeof(struct armed_faults) + count * sizeof(struct armed_fault);
 }
 
-void injected_errors_arm(struct world *world, const struct step *step)
+void armed_faults_add(const struct world *world, struct armed_faults *faults, const struct step *step)
 {
-	struct armed_faults *faults = injected_errors_state(world);
 	const uint32_t count = count_targets(world->scenario, step);
 
 	for (uint32_t i = 0; i < count; i++)
@@ -49,7 +48,12 @@ void injected_errors_arm(struct world *world, const struct step *step)
 			.program_plus_one = step->fault_programs.count ? step->fault_programs.first + i + 1 : 0,
 			.since_ns = state_of(world)->now_ns,
 		};
-	for (uint32_t node = 0; node < world->node_count && count; node++)
+}
+
+void injected_errors_arm(struct world *world, const struct step *step)
+{
+	armed_faults_add(world, injected_errors_state(world), step);
+	for (uint32_t node = 0; node < world->node_count && count_targets(world->scenario, step); node++)
 		EACH_CONNECTION(i, world, SERVICE_CPG, node)
 			injected_throttle_begin(world, i);
 }
@@ -81,19 +85,16 @@ static bool matches_request(const struct step *step, const struct request_event 
 	return step->fault_call == request->call || (step->fault_call == VERB_NONE && request->call != VERB_DISPATCH);
 }
 
-static const struct step *take_fault(struct world *world, uint32_t number, struct request_event request,
-				     enum request_phase effect)
+const struct step *armed_faults_take(const struct world *world, struct armed_faults *faults,
+				     const struct connection *connection, struct request_event *request)
 {
-	struct armed_faults *faults = injected_errors_state(world);
-	const struct connection *connection = connection_of(world, number);
 	const struct step *oldest = NULL;
 
-	request.phase = effect;
-	for (uint32_t i = 0; i < faults->count && *request.function && !connection->is_dropped; i++) {
+	for (uint32_t i = 0; i < faults->count && *request->function && !connection->is_dropped; i++) {
 		struct armed_fault *fault = &faults->list[i];
 		const struct step *step = &world->scenario->steps[fault->step];
 
-		if (!is_in_force(world, fault, connection) || !matches_request(step, &request))
+		if (!is_in_force(world, fault, connection) || !matches_request(step, request))
 			continue;
 		if (++fault->calls <= step->fault_nth)
 			fault->since_ns = state_of(world)->now_ns;
@@ -102,11 +103,21 @@ static const struct step *take_fault(struct world *world, uint32_t number, struc
 		fault->failures++;
 		fault->failed_ns = state_of(world)->now_ns;
 		oldest = step;
-		request.step = fault->step;
+		request->step = fault->step;
 	}
-	if (oldest)
-		connection_observe_request(world, number, &request);
 	return oldest;
+}
+
+static const struct step *take_fault(struct world *world, uint32_t number, struct request_event request,
+				     enum request_phase effect)
+{
+	const struct step *fault;
+
+	request.phase = effect;
+	fault = armed_faults_take(world, injected_errors_state(world), connection_of(world, number), &request);
+	if (fault)
+		connection_observe_request(world, number, &request);
+	return fault;
 }
 
 const struct step *injected_error_take(struct world *world, uint32_t number, enum verb call)

@@ -113,6 +113,48 @@ static void send_nodelist(struct world *world, uint32_t connection, bool with_ch
 	send_event(world, connection, list, bytes);
 }
 
+/* Gives `state` to the entries of a list of ids, and `if_new` too to those that it adds. Returns the offset after it. */
+static size_t read_ids(const unsigned char *bytes, size_t count_at, size_t at, struct vq_notification *event,
+		       uint32_t state, uint32_t if_new)
+{
+	struct vq_entry *entries = (struct vq_entry *)(uintptr_t)event->entries;
+
+	for (uint32_t i = 0; i < wire_count(bytes, count_at, DECODED_ENTRIES_MAX); i++, at += sizeof(uint32_t)) {
+		uint32_t k = 0;
+
+		while (k < event->count && entries[k].nodeid != wire_u32(bytes, at))
+			k++;
+		if (k < event->count)
+			entries[k].state |= state;
+		else if (k < DECODED_ENTRIES_MAX)
+			entries[event->count++] = (struct vq_entry){wire_u32(bytes, at), state | if_new};
+	}
+	return at;
+}
+
+struct vq_notification quorum_decode_event(const unsigned char *bytes, struct vq_entry *entries, uint32_t *model)
+{
+	const uint32_t id = wire_u32(bytes, 0);
+	struct vq_notification event = {.entries = entries};
+
+	*model = id != QUORUM_MODEL_0;
+	if (id == NODELIST) {
+		size_t at = read_ids(bytes, 40, 60, &event, 0, 0);
+
+		at = read_ids(bytes, 48, at, &event, ENTRY_JOINED, 0);
+		(void)read_ids(bytes, 56, at, &event, ENTRY_LEFT, ENTRY_GONE);
+		event.kind = VQ_NODELIST;
+		event.ring = (struct vq_ring_id){.nodeid = wire_u32(bytes, 24), .seq = wire_u64(bytes, 32)};
+	} else if (id == QUORUM_MODEL_0 || id == QUORUM_MODEL_1) {
+		(void)read_ids(bytes, *model ? 48 : 40, *model ? 52 : 44, &event, VQ_STATE_MEMBER, 0);
+		event.kind = VQ_QUORUM;
+		event.quorate = wire_u32(bytes, 24) != 0;
+		event.ring = (struct vq_ring_id){.nodeid = *model ? wire_u32(bytes, 32) : 0,
+						 .seq = wire_u64(bytes, *model ? 40 : 32)};
+	}
+	return event;
+}
+
 static void quorum_requests_sync(struct world *world, enum sync_news change, uint32_t node)
 {
 	if (change != SYNC_TURN)

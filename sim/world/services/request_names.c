@@ -49,8 +49,8 @@ bool request_is_flow_controlled(const struct request_event *request)
 						      : 0;
 
 	for (uint32_t id = 0; id < REQUEST_IDS; id++)
-		if (ids >> id & 1u &&
-		    strcmp(named(library, VERB_NONE, request_functions[library][id]).function, request->function) == 0)
+		if (ids >> id & 1u && strcmp(named(library, VERB_NONE, request_functions[library][id]).function,
+					     request->function) == 0)
 			return true;
 	return false;
 }

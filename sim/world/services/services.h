@@ -114,6 +114,12 @@ struct request_event request_of_id(const struct connection *connection, uint32_t
 
 /* ---- injected_errors.c ---- */
 size_t injected_errors_size(const struct scenario *scenario);
+/* So many zeroed bytes. These two functions also serve connections to real daemons. */
+struct armed_faults;
+void armed_faults_add(const struct world *world, struct armed_faults *faults, const struct step *step);
+/* Counts a request whose phase is REQUEST_DELAYED or REQUEST_FAILED. Returns its fault and sets its step; or NULL. */
+const struct step *armed_faults_take(const struct world *world, struct armed_faults *faults,
+				     const struct connection *connection, struct request_event *request);
 /* At the start of every step. */
 void injected_errors_arm(struct world *world, const struct step *step);
 /* Counts a call. Returns the step of the fault that it gets, or NULL. */
@@ -141,6 +147,16 @@ void stats_connection(struct world *world, uint32_t connection, bool opens);
 /* ---- votequorum_requests.c: from a node's core to a connection ---- */
 void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification);
 void votequorum_deferred_reply(struct world *world, uint32_t client, const struct vq_reply *reply);
+
+/* ---- decoding, for the messages of real daemons: the bytes are followed by REQUEST_PADDING zeros ---- */
+#define DECODED_ENTRIES_MAX 65u /* the most real daemons, and a quorum device */
+void votequorum_decode_request(const unsigned char *bytes, struct vq_request *request);
+void votequorum_decode_info(const unsigned char *bytes, struct vq_info *info);
+/* The result's kind is 0 for an unknown event. `entries` has space for DECODED_ENTRIES_MAX, and is zeroed. */
+struct vq_notification votequorum_decode_event(const unsigned char *bytes, struct vq_entry *entries);
+struct vq_notification quorum_decode_event(const unsigned char *bytes, struct vq_entry *entries, uint32_t *model);
+/* Sets count and members. False: it is another event. */
+bool cpg_decode_confchg(const struct world *world, const unsigned char *bytes, struct request_event *event);
 
 /* ---- services.c ---- */
 struct connection *connection_of(const struct world *world, uint32_t connection);

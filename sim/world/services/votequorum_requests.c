@@ -57,7 +57,7 @@ static void read_name(const unsigned char *bytes, size_t at, char name[VQ_NAME_M
 	memcpy(name, bytes + at, strnlen((const char *)bytes + at, VQ_NAME_MAX - 1));
 }
 
-static void read_request(const unsigned char *bytes, struct vq_request *request)
+void votequorum_decode_request(const unsigned char *bytes, struct vq_request *request)
 {
 	request->op = wire_u32(bytes, 0) + 1;
 	switch (request->op) {
@@ -89,6 +89,14 @@ static void read_request(const unsigned char *bytes, struct vq_request *request)
 	} else if (request->op == VQ_OP_QDEVICE_MASTER_WINS) {
 		request->allow = wire_u32(bytes, 272);
 	}
+}
+
+void votequorum_decode_info(const unsigned char *bytes, struct vq_info *info)
+{
+	const size_t name_at = offsetof(struct vq_info, qdevice_name);
+
+	memcpy(info, bytes + WIRE_RESPONSE_SIZE, name_at);
+	read_name(bytes, WIRE_RESPONSE_SIZE + name_at, info->qdevice_name);
 }
 
 static void respond(struct world *world, uint32_t connection, enum verb verb, const struct vq_reply *reply)
@@ -176,7 +184,7 @@ static void votequorum_request(struct world *world, uint32_t connection, const u
 		serve_extra_info(world, connection, bytes, size);
 		return;
 	}
-	read_request(bytes, &request);
+	votequorum_decode_request(bytes, &request);
 	if (ask_core(world, connection, &request, &reply))
 		respond(world, connection, verb_of(request.op), &reply);
 	else
@@ -242,6 +250,29 @@ static void send_extra_info(struct world *world, uint32_t connection, const stru
 	wire_set_u32(bytes, 40, info.size);
 	memcpy(bytes + EXTRA_EVENT_BYTES, info.bytes, info.size);
 	connection_send_event(world, connection, bytes, EXTRA_EVENT_BYTES + info.size);
+}
+
+struct vq_notification votequorum_decode_event(const unsigned char *bytes, struct vq_entry *entries)
+{
+	struct vq_notification event = {.context = wire_u64(bytes, 24), .entries = entries};
+
+	if (wire_u32(bytes, 0) == EVENT_QUORUM) {
+		event.kind = VQ_QUORUM;
+		event.quorate = wire_u32(bytes, 24) != 0;
+		event.context = wire_u64(bytes, 32);
+		event.count = wire_count(bytes, 40, DECODED_ENTRIES_MAX);
+		memcpy(entries, bytes + QUORUM_BYTES, event.count * sizeof *entries);
+	} else if (wire_u32(bytes, 0) == EVENT_NODELIST) {
+		event.kind = VQ_NODELIST;
+		event.ring = (struct vq_ring_id){.nodeid = wire_u32(bytes, 32), .seq = wire_u64(bytes, 40)};
+		event.count = wire_count(bytes, 48, DECODED_ENTRIES_MAX);
+		for (uint32_t i = 0; i < event.count; i++)
+			entries[i].nodeid = wire_u32(bytes, NODELIST_BYTES + i * sizeof(uint32_t));
+	} else if (wire_u32(bytes, 0) == EVENT_EXPECTED_VOTES) {
+		event.kind = VQ_EXPECTED_VOTES;
+		event.expected_votes = wire_u32(bytes, 32);
+	}
+	return event;
 }
 
 void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification)

@@ -24,6 +24,11 @@ static inline uint64_t wire_u64(const void *bytes, size_t at)
 	return value;
 }
 
+static inline uint32_t wire_count(const void *bytes, size_t at, uint32_t max)
+{
+	return wire_u32(bytes, at) < max ? wire_u32(bytes, at) : max;
+}
+
 static inline void wire_set_u32(void *bytes, size_t at, uint32_t value)
 {
 	memcpy((unsigned char *)bytes + at, &value, sizeof value);
