@@ -58,12 +58,22 @@ def test_an_error_reaches_another_library_only_by_its_name(program, tmp_path, li
         assert ("unused-fault" in done.stdout) == (not keys)
 
 
+@pytest.mark.parametrize("library, call, command", [("cmap", "iter_init", "corosync-cmapctl"), ("cfg", "reload_config", "corosync-cfgtool -R"),
+                                                    ("cpg", "iteration_next", "corosync-cpgtool")])
+def test_a_fault_names_its_function(program, tmp_path, library, call, command):
+    fault = {"library": library, "call": call, "error": "LIBRARY", "times": 3}
+    run(program, tmp_path, f"for i in 1 2 3 4; do {command}; done >/dev/null; true", fault, [{"run": "app"}, {"wait": "1s"}], "--record", "r")
+    hit = re.findall(r"meets an injected LIBRARY in (?:corosync_)?(\w+)", votesim(program, "run", "-v", "r", cwd=tmp_path).stdout)
+    assert hit == [f"{library}_{call}"] * 3
+
+
 @pytest.mark.parametrize("fault, words", [
     ({}, "or 'delay: 2s'"),
     ({"delay": "2s", "error": "LIBRARY"}, "write a step for each"),
     ({"delay": "0s"}, "above 0"),
     ({"delay": "2s", "call": "dispatch"}, "sends no request"),
-    ({"error": "LIBRARY", "library": "cmap", "call": "trackstart"}, "choose any other request with 'nth'"),
+    ({"error": "LIBRARY", "library": "cmap", "call": "trackstart"}, "libcmap call"),
+    ({"error": "LIBRARY", "call": "iter_init"}, "library: cmap"),
 ])
 def test_bad_faults(program, tmp_path, fault, words):
     done = run(program, tmp_path, "true", fault, [AWAIT])
