@@ -24,6 +24,11 @@ static struct shared_client *my_client(void)
 	return program < SHARED_CLIENTS && shared->clients[program].is_watched ? &shared->clients[program] : NULL;
 }
 
+bool client_watch_has_rules(void)
+{
+	return my_client() != NULL;
+}
+
 static bool is_scenario_program(void)
 {
 	return my_slot()->program_plus_one - 1 < shared->crash.program_count;

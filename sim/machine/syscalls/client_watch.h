@@ -18,5 +18,7 @@ void client_watch_wrap_action(int number, struct kernel_sigaction *action);
 void client_watch_unwrap_action(struct kernel_sigaction *action);
 /* After a connect() to that socket of corosync. May yield the turn. */
 void client_watch_note_connect(const char *service, long result);
+/* Does the caller's program have `client_rules`? */
+bool client_watch_has_rules(void);
 
 #endif

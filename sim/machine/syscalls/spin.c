@@ -2,6 +2,8 @@
 
 #include <errno.h>
 
+#include "sim/machine/syscalls/client_watch.h"
+
 #define CALLS_PER_TURN 500u /* then the thread must yield */
 #define FREE_CALLS 300000u  /* by one thread, or by all at one virtual time; further calls take CALL_NS each */
 #define CALL_NS 1000u
@@ -12,6 +14,8 @@
 /* A program may try each of its descriptors once before it blocks. */
 #define FREE_RETRIES 1024u
 #define RETRIES_PER_DELAY 64u
+#define FREE_DEAD_PEER_CALLS 2048u
+#define DEAD_PEER_CALLS_PER_DELAY 4u
 #define FREE_EXPIRED_TIMERS 16u
 /* Creating, renaming or removing a file costs the host far more than other calls. */
 #define FREE_NAME_CHANGES 20000ull
@@ -83,6 +87,24 @@ void spin_count_name_change(void)
 	data->name_changes_paid_ns += NAME_CHANGE_NS;
 }
 
+/*
+ * The best-known spin of a client: it retries a peer that is gone. That is no burst of work, so it need not use up
+ * FREE_CALLS, which takes seconds if each attempt is logged.
+ */
+static void count_dead_peer(struct thread_data *data)
+{
+	const struct shared_thread *thread = my_slot();
+	const bool is_spinning = thread->spin && now_ns() <= thread->spin_until_ns;
+
+	if (now_ns() != data->dead_peer_ns && !is_spinning)
+		data->dead_peer_calls = 0;
+	data->dead_peer_ns = now_ns();
+	if (++data->dead_peer_calls <= FREE_DEAD_PEER_CALLS)
+		return;
+	data->dead_peer_calls -= DEAD_PEER_CALLS_PER_DELAY;
+	delay(is_spinning ? thread->spin : SPIN_IDLE, POLL_DELAY_NS, POLL_DELAY_DIVISOR, WAIT_TIME);
+}
+
 /* A loop of non-blocking calls, such as PostgreSQL's WAL sender makes at the end of a timeline. */
 void spin_count_result(long result)
 {
@@ -90,6 +112,8 @@ void spin_count_result(long result)
 
 	if (data->name_changes_paid_ns > now_ns() + FREE_NAME_CHANGES * NAME_CHANGE_NS)
 		delay(SPIN_IDLE, NAME_CHANGES_PER_DELAY * NAME_CHANGE_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
+	if ((result == -ECONNREFUSED || result == -EPIPE) && client_watch_has_rules())
+		count_dead_peer(data);
 	data->retries = result == -EAGAIN ? data->retries + 1 : 0;
 	if (data->retries <= FREE_RETRIES)
 		return;

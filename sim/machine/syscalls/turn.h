@@ -41,8 +41,10 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t retries;            /* consecutive calls that failed with EAGAIN */
 	uint32_t expired_timers;     /* set to a time in the past, all at expired_timer_ns */
 	uint64_t expired_timer_ns;
-	uint32_t empty_polls; /* consecutive polls with a zero timeout and no event */
-	uint32_t ready_polls; /* consecutive polls with an event, and no other call between them */
+	uint64_t dead_peer_ns;    /* the latest of dead_peer_calls */
+	uint32_t dead_peer_calls; /* that have found no peer, since it last slept */
+	uint32_t empty_polls;     /* consecutive polls with a zero timeout and no event */
+	uint32_t ready_polls;     /* consecutive polls with an event, and no other call between them */
 	uint32_t calls_since_poll, unpaid_calls;
 	uint64_t last_call_ns;
 	uint64_t name_changes_paid_ns; /* when virtual time will have paid for its changes of directories */
