@@ -606,6 +606,20 @@ bool program_failure_is_expected(const struct judge *judge, uint32_t program)
 	return pattern && pattern->status == failure->status;
 }
 
+/* probe stops the corosync of the other programs too, and does not know which of them then exit. */
+static bool is_exit_caused_by_probe(const struct judge *judge, uint32_t program, uint32_t status)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	if (warning_of_status(status) != WARNING_PROGRAM_FAILED || !scenario_has_tag(judge->scenario, "probe"))
+		return false;
+	for (uint32_t i = record->step_plus_one; i <= judge->check->step && judge_step(judge, i); i++)
+		if (judge_step(judge, i)->verb == VERB_STOP &&
+		    index_list_has(&judge_step(judge, i)->nodes, record->node))
+			return true;
+	return false;
+}
+
 /* Of a process whose status `exit` does not show. With `client_rules`, those decide about crashes and exits. */
 static void warn_of_other_process(const struct judge *judge, uint32_t program)
 {
@@ -617,6 +631,7 @@ static void warn_of_other_process(const struct judge *judge, uint32_t program)
 	struct verdict verdict;
 
 	if (programs_are_ending(judge) || status == 128 + record->signal ||
+	    is_exit_caused_by_probe(judge, program, status) ||
 	    (expected && expected->status && expected->status != STATUS_RUNNING) ||
 	    (judge->scenario->programs[program].grace_ns && (!is_unknown || record->has_violation)) ||
 	    !begin_warning(judge, &verdict, warning_of_status(status), program))
@@ -649,7 +664,8 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 
 	if (!record->first_status || !record->step_plus_one || programs_are_ending(judge) ||
 	    is_exec_program(judge, program) || next_exit_expected(judge, program) ||
-	    judge->scenario->programs[program].grace_ns)
+	    judge->scenario->programs[program].grace_ns ||
+	    is_exit_caused_by_probe(judge, program, record->first_status))
 		return;
 	if (is_killed &&
 	    (record->first_status == 128 + record->signal ||
