@@ -200,6 +200,8 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 		obstacle = survey_moment(probe, moment, options);
 	if (obstacle.reason || survey->has_runaway || !wants_cluster(probe))
 		return obstacle;
+	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(probe->only))
+		return obstacle;
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
 	if (probe->client.has_default_cluster)
 		survey_cluster(probe, CLUSTER_OF_FIVE, options);
@@ -302,15 +304,14 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 	collection->files = allocate(written->count, sizeof *collection->files);
 	collection->runs = allocate(written->count, sizeof(const struct scenario *));
 	for (struct client_scenario *each = written->list; each < written->list + written->count; each++) {
-		const bool is_selected = !probe->only || fnmatch(probe->only, each->name, 0) == 0 ||
-					 fnmatch(probe->only, each->name + strlen(PROBE_PREFIX), 0) == 0;
+		const bool is_selected = probe_selects(probe->only, each->name);
 
 		if ((is_selected || probe->directory) && !format_text(probe, each, collection))
 			return false;
 		if (is_selected)
 			add_run(probe, options, each, collection);
 	}
-	if (!collection->run_count && probe->survey.cluster.obstacle && strstr(probe->only, "cluster"))
+	if (!collection->run_count && probe->survey.cluster.obstacle && probe_selects_cluster(probe->only))
 		return refuse(probe, collection,
 			      (struct probe_obstacle){text_format("it cannot run as several instances: %s",
 								  probe->survey.cluster.obstacle),

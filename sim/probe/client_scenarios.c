@@ -5,6 +5,8 @@
  */
 #include "sim/probe/client_scenarios.h"
 
+#include <fnmatch.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/probe/scenario_template.h"
@@ -161,6 +163,12 @@ static void add_gap(struct client_writer *writer, const struct moment *moment, c
 	free(keys);
 }
 
+static bool repeats_start(const struct client_survey *survey, const struct surveyed_request *request)
+{
+	return survey->respawns && request->follows_respawn &&
+	       survey_find_function(&survey->moments[MOMENT_START], request->event.function);
+}
+
 /* Before its very first request, a program has seen nothing that could change. */
 static void add_gaps(struct client_writer *writer, uint32_t nth)
 {
@@ -168,10 +176,11 @@ static void add_gaps(struct client_writer *writer, uint32_t nth)
 		for (uint32_t k = i <= MOMENT_START_ALONE; k < writer->survey->moments[i].count; k++) {
 			const struct surveyed_request *request = &writer->survey->moments[i].list[k];
 
-			if (request->nth_of_call != nth)
+			if (request->nth_of_call != nth || repeats_start(writer->survey, request))
 				continue;
-			add_gap(writer, &moments[i], request, false);
-			if (moments[i].restarts)
+			if (!request->repeats_gap)
+				add_gap(writer, &moments[i], request, false);
+			if (moments[i].restarts && !request->is_in_loop)
 				add_gap(writer, &moments[i], request, true);
 		}
 }
@@ -249,6 +258,20 @@ static unsigned long long silence_s(const struct client_writer *writer, uint64_t
 	return (call_ns + writer->client->program.grace_ns) / (1000 * SCENARIO_MS) + (repeats ? 22u : 7u);
 }
 
+/* From a fault to the next change. A change cannot wake a loop around a tool, so one grace period after it is enough. */
+static unsigned long long pause_s(const struct client_writer *writer, uint64_t call_ns, bool repeats)
+{
+	if (writer->survey->polls_with_tools && !repeats)
+		return call_ns / (1000 * SCENARIO_MS) + 2;
+	return silence_s(writer, call_ns, repeats);
+}
+
+/* A script learns only where such a tool has failed, and not with which error. */
+static bool uses_only_corosync_tools(const struct client_writer *writer)
+{
+	return writer->survey->polls_with_tools && !writer->survey->has_own_client && !writer->client->is_repeated;
+}
+
 /* LIBRARY ends the connection, and a program may well reconnect at once, so it comes just often enough to show a leak. */
 static void add_injection(struct client_writer *writer, const struct injection *injection,
 			  const struct request_event *call, int error, bool repeats)
@@ -262,9 +285,13 @@ static void add_injection(struct client_writer *writer, const struct injection *
 			      (injection->phase == SURVEY_CHANGES && !writer->client->has_default_cluster);
 	char end[128] = "";
 
-	if (!injection->is_about_role)
-		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE,
+	/* A script that has its role back after the silence is known to poll. */
+	if (!injection->is_about_role && writer->survey->polls_with_tools && writer->client->active)
+		(void)snprintf(end, sizeof end, "; wait: %llus",
 			       silence_s(writer, writer->survey->busy_ns[injection->phase], repeats));
+	else if (!injection->is_about_role)
+		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE,
+			       pause_s(writer, writer->survey->busy_ns[injection->phase], repeats));
 	add_derived(writer,
 		    text_format("%s-%s%s%s", call->function, vq_error_name(error), repeats ? "-repeatedly" : "",
 				injection->suffix),
@@ -294,13 +321,22 @@ static void add_errors_of_call(struct client_writer *writer, const struct inject
 			       enum client_library library, enum verb verb)
 {
 	struct request_event call = {.library = library, .call = verb};
+	const struct client_survey *survey = writer->survey;
+	const bool starts_again = injection->phase == SURVEY_RESTART
+					  ? survey->respawns
+					  : injection->phase == SURVEY_CHANGES && survey->polls_with_tools;
+	const bool is_repetition =
+		starts_again && !injection->is_about_role && survey->calls[SURVEY_STARTUP][library] >> verb & 1;
+	const bool tries_one = is_repetition || uses_only_corosync_tools(writer);
 
 	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(library), verb_name(verb));
 	for (int error = VQ_ERR_LIBRARY; error <= VQ_ERR_MESSAGE_ERROR; error++) {
-		if (!is_tried(injection, verb, error))
+		if (!is_tried(injection, verb, error) ||
+		    (tries_one && error != (injection->is_about_role ? VQ_ERR_TRY_AGAIN : VQ_ERR_LIBRARY)))
 			continue;
 		add_injection(writer, injection, &call, error, false);
-		if (!injection->is_about_role && (error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_LIBRARY))
+		if (!injection->is_about_role && !is_repetition &&
+		    (error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_LIBRARY))
 			add_injection(writer, injection, &call, error, true);
 	}
 }
@@ -323,6 +359,7 @@ static void add_injections(struct client_writer *writer, const struct injection 
 /* ---- errors of the other requests: to cmap, cfg and cpg, and those that only a change of quorum causes ---- */
 
 #define IN_SYNC "corosync is in a sync"
+#define REPEATED_ERRORS 5u
 
 static void add_request_error(struct client_writer *writer, const struct moment *moment,
 			      const struct surveyed_request *request, int error, uint32_t times)
@@ -340,12 +377,37 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 	fprintf(steps.file, times > 1 ? ", times: %u}; " : "}; ", times);
 	free(keys);
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
-		silence_s(writer, request->after_ns, times > 1), moment->quorum_change);
+		pause_s(writer, request->after_ns, times > 1), moment->quorum_change);
 	add_derived(writer,
 		    text_format("%s-%s%s-%s", event->function, vq_error_name(error), times > 1 ? "-repeatedly" : "",
 				moment->name),
 		    describe_error(event, error, times > 1, moment->words, cause), text_close(&steps),
 		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
+}
+
+/* A program with several connections to a library may get an answer on one that it has failed to get on another. */
+static void add_scattered_errors(struct client_writer *writer, const struct surveyed_request *first)
+{
+	const struct moment_requests *requests = &writer->survey->moments[MOMENT_START];
+	const char *library = client_library_name(first->event.library);
+	const struct moment *moment = &moments[MOMENT_START];
+	struct text_stream steps;
+	uint32_t connections = 0;
+
+	for (const struct surveyed_request *each = requests->list; each < requests->list + requests->count; each++)
+		connections += each->event.library == first->event.library && each->event.call == VERB_INITIALIZE;
+	if (connections < 2 || first->event.call != VERB_NONE)
+		return;
+	fputs(moment->before, text_open(&steps));
+	for (uint32_t round = 1; round <= REPEATED_ERRORS; round++)
+		fprintf(steps.file, "fault: {program: $app, library: %s, nth: %u, error: LIBRARY}; ", library,
+			round * first->nth_of_library);
+	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
+		silence_s(writer, first->after_ns, true), moment->quorum_change);
+	add_derived(writer, text_format("%s-library-every-%u-requests", library, first->nth_of_library),
+		    text_format("One in %u requests to lib%s, of any function, returns CS_ERR_LIBRARY at start-up.",
+				first->nth_of_library, library),
+		    text_close(&steps), MAY_LEAVE_FAULT);
 }
 
 /* Starting, a node's leaving and reconnecting each have their own error handling. The other moments share it. */
@@ -376,14 +438,18 @@ static void add_request_errors(struct client_writer *writer, enum survey_moment 
 			1,
 			1,
 			1,
-			each->after_ns};
+			.after_ns = each->after_ns};
 
 		if (each->nth_of_function > 1 || has_had_errors(writer->survey, moment, &each->event))
 			continue;
 		add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, 1);
+		if (uses_only_corosync_tools(writer) || repeats_start(writer->survey, each))
+			continue;
 		add_request_error(writer, &moments[moment], each, VQ_ERR_TRY_AGAIN, 1);
-		if (moment == MOMENT_START)
-			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, 5);
+		if (moment == MOMENT_START) {
+			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, REPEATED_ERRORS);
+			add_scattered_errors(writer, each);
+		}
 		if (strcmp(each->event.function, "cpg_join") == 0 &&
 		    writer->survey->reads_group) /* an event always follows */
 			add_request_error(writer, &moments[moment], &dispatch, VQ_ERR_LIBRARY, 1);
@@ -411,6 +477,11 @@ static void add_multicast_error(struct client_writer *writer, enum survey_moment
 }
 
 /* ---- entry points ---- */
+
+bool probe_selects(const char *only, const char *name)
+{
+	return !only || fnmatch(only, name, 0) == 0 || fnmatch(only, name + strlen(PROBE_PREFIX), 0) == 0;
+}
 
 struct client_scenarios client_scenarios_survey(const struct probed_client *client,
 						const struct client_survey *survey, enum survey_moment moment)

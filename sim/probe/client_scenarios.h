@@ -43,6 +43,9 @@ struct client_scenarios client_scenarios_survey(const struct probed_client *clie
 struct client_scenarios cluster_scenarios_survey(const struct probed_client *client,
 						 const struct client_survey *survey, enum cluster_size size,
 						 enum cluster_phase phase);
+/* Does the pattern of --only match this name, which has the prefix; or any cluster scenario? NULL matches all. */
+bool probe_selects(const char *only, const char *name);
+bool probe_selects_cluster(const char *only);
 /* All that apply to the program, the simplest and most telling first. */
 struct client_scenarios client_scenarios_write(const struct probed_client *client,
 					       const struct client_survey *survey);

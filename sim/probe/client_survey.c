@@ -8,6 +8,7 @@
 #include "sim/judge/rules.h"
 
 #define NO_TIME UINT64_MAX
+#define TOOL_LIFE_NS (100 * SCENARIO_MS)
 
 struct surveyor {
 	struct client_survey *survey;
@@ -16,22 +17,59 @@ struct surveyor {
 	uint32_t moment_step;
 	uint32_t request_counts[PROGRAM_LIBRARY_COUNT];
 	uint64_t moment_ns, step_ns;
+	struct request_event previous;       /* of the moment */
+	struct surveyed_request *repetition; /* that request, if it is listed and has followed the same function */
+	uint64_t gap_ns;    /* the latest listed request, if the program has learned nothing since; or NO_TIME */
+	uint64_t respawned; /* a bit for each process that has executed a program since corosync stopped */
+	bool has_stopped, has_respawned_client, has_surviving_client;
 	bool is_informed, has_multicast;
 	bool is_over; /* the last step has ended */
 	/* Only in the first survey. */
 	struct survey_symptoms symptoms;
 	enum survey_phase phase;
 	uint64_t phase_ns;
+	uint32_t tool_exits;
+	bool has_lasting_client;
 	uint64_t claimed_ns; /* when it took the role with quorum; NO_TIME: it has not, or has exited at once */
 };
 
 /* ---- the requests of a moment ---- */
 
+/* Its result and its effect are the same before and after a change of membership. */
+static bool ignores_cluster(const struct request_event *event)
+{
+	static const char *const functions[] = {"cmap_initialize",
+						"cmap_initialize_map",
+						"cmap_get",
+						"cmap_iter_init",
+						"cmap_iter_next",
+						"cmap_iter_finalize",
+						"corosync_cfg_initialize",
+						"corosync_cfg_local_get",
+						"corosync_cfg_get_node_addrs",
+						"corosync_cfg_trackstart",
+						"cpg_initialize",
+						"cpg_local_get",
+						NULL};
+
+	return !event->reads_live_key && text_is_in(event->function, functions);
+}
+
+const struct surveyed_request *survey_find_function(const struct moment_requests *requests, const char *function)
+{
+	for (uint32_t i = 0; i < requests->count; i++)
+		if (strcmp(requests->list[i].event.function, function) == 0)
+			return &requests->list[i];
+	return NULL;
+}
+
 static void note_request(struct surveyor *surveyor, const struct request_event *event, uint64_t now_ns)
 {
 	struct moment_requests *requests = &surveyor->survey->moments[surveyor->moment];
 	struct surveyed_request added = {*event, ++surveyor->request_counts[event->library], 1, 1,
-					 now_ns - surveyor->moment_ns};
+					 .after_ns = now_ns - surveyor->moment_ns};
+	const bool is_repetition = event->call != VERB_INITIALIZE && event->call == surveyor->previous.call &&
+				   strcmp(event->function, surveyor->previous.function) == 0;
 
 	for (uint32_t i = 0; i < requests->count; i++) {
 		const bool is_same = strcmp(requests->list[i].event.function, event->function) == 0;
@@ -39,10 +77,37 @@ static void note_request(struct surveyor *surveyor, const struct request_event *
 		added.nth_of_function += is_same;
 		added.nth_of_call += is_same && requests->list[i].event.call == event->call;
 	}
-	if (added.nth_of_call > REQUESTS_OF_A_KIND)
-		return;
-	ALWAYS(requests->count < MOMENT_REQUESTS_MAX);
-	requests->list[requests->count++] = added;
+	if (is_repetition && surveyor->repetition)
+		surveyor->repetition->is_in_loop = true;
+	surveyor->previous = *event;
+	surveyor->repetition = NULL;
+	if (added.nth_of_call <= REQUESTS_OF_A_KIND) {
+		ALWAYS(requests->count < MOMENT_REQUESTS_MAX);
+		added.follows_respawn = surveyor->has_respawned_client;
+		added.repeats_gap = surveyor->gap_ns == now_ns && ignores_cluster(event);
+		surveyor->repetition = is_repetition ? &requests->list[requests->count] : NULL;
+		surveyor->gap_ns = now_ns;
+		requests->list[requests->count++] = added;
+	}
+	if (!ignores_cluster(event))
+		surveyor->gap_ns = NO_TIME;
+}
+
+/* A tool knows no other moment than its start, and each further start repeats the requests of the first. */
+static void drop_repeated_starts(struct client_survey *survey, enum survey_moment moment)
+{
+	struct moment_requests *requests = &survey->moments[moment];
+	const uint32_t count = requests->count;
+
+	requests->count = 0;
+	for (const struct surveyed_request *each = requests->list; each < requests->list + count; each++) {
+		const struct surveyed_request *first = survey_find_function(requests, each->event.function);
+
+		if (first ? each->after_ns <= first->after_ns + TOOL_LIFE_NS
+			  : moment <= MOMENT_START_ALONE ||
+				    !survey_find_function(&survey->moments[MOMENT_START], each->event.function))
+			requests->list[requests->count++] = *each;
+	}
 }
 
 static void note_group_use(struct surveyor *surveyor, const struct request_event *request)
@@ -103,11 +168,14 @@ static void follow_moment(struct surveyor *surveyor, const struct observation *s
 
 	if (seen->kind == OBSERVE_STEP_BEGIN)
 		surveyor->step_ns = seen->time_ns;
+	surveyor->has_stopped |= seen->kind == OBSERVE_NODE_DOWN;
 	if (seen->step == surveyor->moment_step)
 		surveyor->moment_ns = surveyor->step_ns;
 	if (seen->kind == OBSERVE_STEP_END && seen->step == surveyor->moment_step &&
 	    seen->time_ns - surveyor->step_ns > *longest_ns)
 		*longest_ns = seen->time_ns - surveyor->step_ns;
+	if (seen->kind == OBSERVE_READ || (seen->kind == OBSERVE_REQUEST && request->phase == REQUEST_READ))
+		surveyor->gap_ns = NO_TIME;
 	if (seen->kind != OBSERVE_REQUEST || seen->context != PROBED_PROGRAM)
 		return;
 	if (request->library == LIBRARY_CPG)
@@ -145,6 +213,41 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 	surveyor->survey->role_ns = surveyor->phase == SURVEY_STARTUP ? seen->time_ns - surveyor->phase_ns : 0;
 }
 
+static void note_clients(struct surveyor *surveyor, const struct instance_record *record,
+			 const struct program_event *event, uint64_t now_ns)
+{
+	static const char *const corosync_tools[] = {"corosync-quorum", "corosync-cpgtoo",
+						     NULL}; /* as the kernel cuts them */
+	const struct process_tree *tree = &record->tree;
+
+	if (event->kind == PROGRAM_CONNECTS)
+		surveyor->survey->has_own_client |= !text_is_in(tree->processes[event->process].name, corosync_tools);
+	if (surveyor->phase != SURVEY_STARTUP)
+		return;
+	surveyor->tool_exits += (record->changes & LIFE_LOSES_CLIENTS) != 0;
+	for (uint64_t left = tree->clients & tree->living; left; left &= left - 1)
+		surveyor->has_lasting_client |=
+			now_ns > tree->processes[__builtin_ctzll(left)].started_ns + TOOL_LIFE_NS;
+	if (record->changes & LIFE_LOSES_CLIENTS)
+		surveyor->has_lasting_client |= now_ns > record->gone_from_ns + TOOL_LIFE_NS;
+	surveyor->survey->polls_with_tools =
+		surveyor->tool_exits > 1 && !surveyor->has_lasting_client && record->is_gone;
+}
+
+static void note_respawns(struct surveyor *surveyor, const struct program_event *event)
+{
+	const uint64_t process = process_mask(event->process);
+
+	if (event->kind == PROGRAM_FORKS)
+		surveyor->respawned &= ~process;
+	if (event->kind == PROGRAM_EXECUTES)
+		surveyor->respawned |= process;
+	if (event->kind != PROGRAM_CONNECTS || !(event->has_reached_quorum || event->has_reached_cpg))
+		return;
+	*(surveyor->respawned & process ? &surveyor->has_respawned_client : &surveyor->has_surviving_client) = true;
+	surveyor->survey->respawns = !surveyor->has_surviving_client;
+}
+
 static void note_life(void *ctx, const struct judge *judge)
 {
 	struct surveyor *surveyor = ctx;
@@ -156,10 +259,14 @@ static void note_life(void *ctx, const struct judge *judge)
 		return;
 	if (surveyor->moment == MOMENT_START_ALONE || surveyor->moment == MOMENT_LOSS)
 		surveyor->survey->exits_without_quorum |= (record->changes & LIFE_ENDS) != 0;
+	if (surveyor->has_stopped &&
+	    (surveyor->moment == MOMENT_RECONNECT || surveyor->moment == MOMENT_RECONNECT_ALONE))
+		note_respawns(surveyor, event);
 	if (surveyor->moment != MOMENT_START)
 		return;
 	if (event->kind == PROGRAM_CONNECTS && !*surveyor->survey->name)
 		(void)snprintf(surveyor->survey->name, sizeof surveyor->survey->name, "%s", event->name);
+	note_clients(surveyor, record, event, judge->seen->time_ns);
 	symptoms->status = record->status == PROCESS_STATUS_UNKNOWN ? record->first_status : record->status;
 	symptoms->is_mute = record->is_mute;
 	symptoms->has_detached = record->has_detached;
@@ -223,7 +330,7 @@ static void *begin_survey(const struct scenario *scenario, const void *settings)
 	struct surveyor *surveyor = memcpy(allocate(1, sizeof *surveyor), settings, sizeof *surveyor);
 
 	surveyor->scenario = scenario;
-	surveyor->claimed_ns = NO_TIME;
+	surveyor->claimed_ns = surveyor->gap_ns = NO_TIME;
 	return surveyor;
 }
 
@@ -273,6 +380,8 @@ static void run_surveyed(const struct scenario *scenario, const struct run_optio
 {
 	survey_run_watched(scenario, options, &survey_watcher, start, result);
 	start->survey->has_runaway |= run_has_runaway(result);
+	if (start->survey->polls_with_tools)
+		drop_repeated_starts(start->survey, start->moment);
 }
 
 struct probe_obstacle client_survey_run(const struct scenario *scenario, const struct run_options *options,

@@ -32,6 +32,9 @@ struct surveyed_request {
 	struct request_event event;
 	uint32_t nth_of_library, nth_of_call, nth_of_function; /* from 1 */
 	uint64_t after_ns;                                     /* since the moment's step began */
+	bool repeats_gap; /* it cannot tell a change of quorum before this request from one before an earlier request */
+	bool follows_respawn; /* see client_survey.respawns; the first new client has connected */
+	bool is_in_loop;      /* the same function precedes and follows it */
 };
 
 struct moment_requests {
@@ -55,11 +58,14 @@ struct client_survey {
 	bool lacks_role; /* nothing else is wrong, but a lone instance has not printed the line of its role */
 	bool exits_without_quorum;
 	bool joins_group, reads_group;
-	bool queries_group; /* after a multicast, by a request that corosync never refuses */
-	bool is_broken;     /* it has crashed or looped before anything failed */
-	bool is_incomplete; /* a crash, a loop or an early exit has hidden some of its calls */
-	bool is_tool;       /* it has connected, and exited with 0 before anything happened */
-	bool has_runaway;   /* a run took seconds, because it looped without system calls */
+	bool queries_group;    /* after a multicast, by a request that corosync never refuses */
+	bool is_broken;        /* it has crashed or looped before anything failed */
+	bool is_incomplete;    /* a crash, a loop or an early exit has hidden some of its calls */
+	bool is_tool;          /* it has connected, and exited with 0 before anything happened */
+	bool polls_with_tools; /* it connects only through processes that ask once, and starts them again and again */
+	bool respawns;         /* after an outage it executes its clients anew, which repeat their start */
+	bool has_own_client;   /* a process that has connected is none of corosync's tools */
+	bool has_runaway;      /* a run took seconds, because it looped without system calls */
 };
 
 static inline bool survey_has_client(const struct client_survey *survey)
@@ -91,6 +97,8 @@ void client_survey_moment(const struct scenario *scenario, const struct run_opti
 /* With none of the reports and policies of `options`. */
 void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
 			const struct watcher *watcher, const void *settings, struct run_result *result);
+/* Its first request; NULL: there is none. */
+const struct surveyed_request *survey_find_function(const struct moment_requests *requests, const char *function);
 bool run_has_runaway(const struct run_result *result);
 
 /* ---- probe_obstacles.c ---- */

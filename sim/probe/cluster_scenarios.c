@@ -178,3 +178,16 @@ void cluster_scenarios_add(struct client_writer *writer)
 			writer->scenarios.need_more_nodes++;
 	}
 }
+
+bool probe_selects_cluster(const char *only)
+{
+	bool is_selected = false;
+
+	for (size_t i = 0; i < sizeof cluster_situations / sizeof *cluster_situations && !is_selected; i++) {
+		char *name = text_format(PROBE_PREFIX "cluster-%s", cluster_situations[i].situation.name);
+
+		is_selected = probe_selects(only, name);
+		free(name);
+	}
+	return is_selected;
+}

@@ -84,6 +84,9 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 	else
 		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
 			evidence->runs == 1 ? "" : "s");
+	if (survey->polls_with_tools && !client->is_repeated)
+		fputs("  it starts a tool again and again; later starts were treated as repetitions of the first\n",
+		      to);
 	if (!client->program.checks_exits && !client->is_repeated) {
 		print_exits(to, "after a single CS_ERR_TRY_AGAIN", evidence->runs_giving_up);
 		print_exits(to, "with status 0 after an error", evidence->runs_exiting_zero);

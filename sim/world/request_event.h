@@ -34,7 +34,8 @@ struct request_event {
 	uint32_t step;                      /* of the fault */
 	char function[FUNCTION_NAME_BYTES]; /* "cmap_get" */
 	uint32_t connection;
-	uint32_t count; /* of the members of a confchg; of the events that are left after a read */
+	uint32_t reads_live_key; /* a REQUEST_SENT to the simulated cmap, about a key that corosync itself changes */
+	uint32_t count;          /* of the members of a confchg; of the events that are left after a read */
 	uint32_t members[CONFCHG_MEMBERS_MAX]; /* the node indexes of the first ones */
 };
 

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/program_faults.h"
 #include "sim/world/services/services.h"
+#include "sim/world/services/wire.h"
 
 static struct request_event named(enum client_library library, enum verb call, const char *function)
 {
@@ -30,6 +31,19 @@ struct request_event request_of_id(const struct connection *connection, uint32_t
 	if (library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls)
 		return request_of_call(connection, quorum_calls[id]);
 	return named(library, VERB_NONE, id < REQUEST_IDS ? request_functions[library][id] : NULL);
+}
+
+struct request_event request_of_bytes(const struct connection *connection, const unsigned char *bytes)
+{
+	struct request_event request = request_of_id(connection, wire_u32(bytes, 0));
+	char key[WIRE_KEY_SIZE];
+
+	if (strcmp(request.function, "cmap_get") != 0 && strcmp(request.function, "cmap_iter_init") != 0)
+		return request;
+	wire_key(bytes, WIRE_REQUEST_SIZE, key);
+	request.reads_live_key = !*key || strncmp(key, "runtime", strlen("runtime")) == 0 ||
+				 strncmp(key, "stats", strlen("stats")) == 0;
+	return request;
 }
 
 const char *request_call_name(const struct request_event *request)

@@ -390,7 +390,7 @@ static void receive_request(struct world *world, const struct incoming *input)
 	request = copy_request(input->data, input->size);
 	if (connection->program_plus_one)
 		begin_delay(world, input->connection,
-			    request_of_id(connection, wire_u32((const unsigned char *)(request + 1), 0)));
+			    request_of_bytes(connection, (const unsigned char *)(request + 1)));
 	connection = connection_of(world, input->connection); /* the block may have moved */
 	if (!connection->queue_first && may_serve(world, connection) && !delay_hot_retry(world, input->connection))
 		serve_request(world, input->connection, request);

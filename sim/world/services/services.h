@@ -111,6 +111,8 @@ void connection_observe_phase(struct world *world, uint32_t connection, struct r
 struct request_event request_of_call(const struct connection *connection, enum verb call);
 /* Its function is empty if no fault can apply to it. */
 struct request_event request_of_id(const struct connection *connection, uint32_t id);
+/* The same for a whole request, which is followed by REQUEST_PADDING zeros. */
+struct request_event request_of_bytes(const struct connection *connection, const unsigned char *bytes);
 
 /* ---- injected_errors.c ---- */
 size_t injected_errors_size(const struct scenario *scenario);
