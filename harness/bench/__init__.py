@@ -51,7 +51,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "program_runs", "live_sessions", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
+         "probe_loop", "probe_pacemaker", "program_runs", "live_sessions", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -258,8 +258,18 @@ def programs(times: int) -> list[dict]:
 
 
 def probe(times: int) -> list[dict]:
-    """votesim probe on small C clients, beside version 1.2.0."""
-    return [row(*figure) for figure in probe_cost.figures(os.path.join(ROOT, PROGRAM), times)]
+    """votesim probe on small C clients, beside version 1.3.0."""
+    return [row(*figure) for figure in probe_cost.client_figures(os.path.join(ROOT, PROGRAM), times)]
+
+
+def probe_loop(_times: int) -> list[dict]:
+    """votesim probe on a shell loop around corosync-quorumtool, beside version 1.3.0; measured once."""
+    return [row(*probe_cost.loop_figure(os.path.join(ROOT, PROGRAM)))]
+
+
+def probe_pacemaker(_times: int) -> list[dict]:
+    """votesim probe on pacemakerd, without the cluster scenarios, beside version 1.3.0; measured once."""
+    return [row(*probe_cost.pacemaker_figure(os.path.join(ROOT, PROGRAM)))]
 
 
 def idle_ratio(times: int) -> list[dict]:

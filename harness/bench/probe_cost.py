@@ -1,4 +1,4 @@
-"""`votesim probe` on small C clients: its CPU time beside version 1.2.0, and its memory."""
+"""`votesim probe`: its CPU time beside version 1.3.0, and its memory."""
 
 import contextlib
 import functools
@@ -10,12 +10,16 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from harness.bench import release_ratio
-from harness.bench.release_ratio import VERSION_1_2_0
+from harness.bench.release_ratio import VERSION_1_3_0
 from harness.mutation.cluster_daemons import Variant
 from harness.support import ROOT
 
 CLIENTS = ("scenarios/programs/poll.c", "harness/tests/data/clients/exits.c", "harness/tests/data/clients/backoff.c")
-ARGUMENTS = ["probe", "-q", "-j2", "--", "./client"]
+LOOP = "while :; do if corosync-quorumtool -s >/dev/null; then echo OK; else echo CRITICAL; fi; sleep 10; done"
+PROBE = ["probe", "-q", "-j2"]
+WITHOUT_CLUSTER = ["--only", "probe-??[!u]*"]  # only probe-cluster-* has a u there
+
+Figure = tuple[str, str, str, list[str], float]  # what, measured, target, command, value
 
 
 def tree_kilobytes(pid: str) -> int:
@@ -40,8 +44,8 @@ def peak_megabytes(command: list[str], directory: str) -> float:
     return peak / 1000
 
 
-def cluster_figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
-    """Like figures(). All surveys count as a cost of the cluster scenarios."""
+def cluster_figures(program: str, times: int) -> Iterator[Figure]:
+    """All surveys count as a cost of the cluster scenarios."""
     for variant in Variant("rank"), Variant("sticky"):
         with tempfile.TemporaryDirectory() as directory:
             start, end = [program, "probe", "-q", "-j2", *variant.options], ["--", variant.build(Path(directory))]
@@ -53,18 +57,33 @@ def cluster_figures(program: str, times: int) -> Iterator[tuple[str, str, str, l
         yield f"probe of {variant.daemon}.c as a cluster, memory", f"{megabytes:.0f} MB", "<= 200 MB", start + end, megabytes
 
 
-def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
-    """What, measured, target, command, value. Raises CalledProcessError, ValueError."""
-    released = release_ratio.baseline_program(VERSION_1_2_0)
+def cpu_figure(what: str, target: float, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
+    released = release_ratio.baseline_program(VERSION_1_3_0)
     if not released:
-        raise ValueError(f"there is no commit {VERSION_1_2_0} here")
-    command = [program, *ARGUMENTS]
+        raise ValueError(f"there is no commit {VERSION_1_3_0} here")
+    ours, theirs = (functools.partial(release_ratio.cpu_seconds, [each, *command[1:]], directory, status) for each in (command[0], released))
+    seconds, ratio = release_ratio.side_by_side(ours, theirs, times)
+    return f"probe of {what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times {VERSION_1_3_0}'s", f"<= {target} times", command, ratio
+
+
+def client_figures(program: str, times: int) -> Iterator[Figure]:
+    """Raises CalledProcessError and ValueError, as do the next two."""
+    command = [program, *PROBE, "--", "./client"]
     for source in (Path(ROOT, client) for client in CLIENTS):
         with tempfile.TemporaryDirectory() as directory:
             subprocess.run(["cc", source, "-Wl,--as-needed", "-lvotequorum", "-lquorum", "-o", f"{directory}/client"], check=True)
-            ours, theirs = (functools.partial(release_ratio.cpu_seconds, [each, *ARGUMENTS], directory) for each in (program, released))
-            seconds, ratio = release_ratio.side_by_side(ours, theirs, times)
+            yield cpu_figure(source.name, 1.0, command, directory, times)
             megabytes = peak_megabytes(command, directory)
-        yield f"probe of {source.name}, CPU", f"{seconds:.2f} s, {ratio:.2f} times {VERSION_1_2_0}'s", "<= 1.5 times", command, ratio
         yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
     yield from cluster_figures(program, times)
+
+
+def loop_figure(program: str) -> Figure:
+    command = [program, *PROBE, "--active", "OK", "--inactive", "CRITICAL", "--", "sh", "-c", LOOP]
+    with tempfile.TemporaryDirectory() as directory:
+        return cpu_figure("a loop around corosync-quorumtool", 0.25, command, directory, times=1)
+
+
+def pacemaker_figure(program: str) -> Figure:
+    with tempfile.TemporaryDirectory() as directory:
+        return cpu_figure("pacemakerd", 0.5, [program, *PROBE, *WITHOUT_CLUSTER, "--", "pacemakerd"], directory, times=1, status=1)

@@ -15,7 +15,7 @@ BASELINE = "da89496a"
 LAST_RELEASE = "692dd24e"
 VERSION_1_0_1 = "aa79283a"
 VERSION_1_1_0 = "e726a623"
-VERSION_1_2_0 = "c94c8844"
+VERSION_1_3_0 = "10145622"
 
 
 @functools.cache
@@ -49,14 +49,16 @@ def side_by_side(one: Callable[[], float], other: Callable[[], float], times: in
     return statistics.median(first for first, _ in pairs), statistics.median(first / second for first, second in pairs)
 
 
-def cpu_seconds(command: list[str], directory: str) -> float:
+def cpu_seconds(command: list[str], directory: str, status: int = 0) -> float:
     """The CPU time of a command and all its descendants. getrusage() would miss those that die with their node.
 
     Raises CalledProcessError, and ValueError if perf cannot count.
     """
     if not shutil.which("perf"):
         raise ValueError("perf is not installed (apt-get install linux-perf)")
-    done = subprocess.run(["perf", "stat", "-x,", "-e", "task-clock", *command], cwd=directory, capture_output=True, text=True, check=True)
+    done = subprocess.run(["perf", "stat", "-x,", "-e", "task-clock", *command], cwd=directory, capture_output=True, text=True, check=False)
+    if done.returncode != status:
+        raise subprocess.CalledProcessError(done.returncode, command, done.stdout, done.stderr)
     for line in done.stderr.splitlines():
         if ",msec,task-clock" in line:
             return float(line.split(",")[0]) / 1e3
