@@ -7,6 +7,7 @@
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/live_setup.h"
+#include "sim/scenario/program_faults.h"
 #include "sim/scenario/stepwise.h"
 
 /* What backend_open() prepares only if some step needs it. */
@@ -55,6 +56,10 @@ static const char *find_lack(void *ctx, const struct scenario *scenario)
 		return texts[__builtin_ctz(lacking)];
 	if (scenario->node_count != growing->scenario.node_count)
 		return "more nodes";
+	for (uint32_t i = 0; i < scenario->program_count && scenario->daemons; i++)
+		if (program_is_tapped(scenario, i) &&
+		    !(i < growing->scenario.program_count && program_is_tapped(&growing->scenario, i)))
+			return "a program whose calls can be delayed";
 	for (uint32_t i = growing->scenario.program_count; i < scenario->program_count && !nodes_isolation_warning();
 	     i++)
 		if (scenario->programs[i].directory && shared_directories_lack(scenario->programs[i].directory))

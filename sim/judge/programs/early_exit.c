@@ -124,7 +124,7 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 		say(watch->warning, "%s exited with status %u", name, record->status);
 	say(watch->warning, ", although corosync ran, its node had quorum, and no call had failed");
 	program_say_last_lines(watch->warning, judge, program);
-	if (kind == RESETS_NODE && would_keep_quorum(judge, record->node))
+	if (kind == RESETS_NODE && !judge->scenario->daemons && would_keep_quorum(judge, record->node))
 		report_exit(judge, program, watch);
 	if (judge->scenario->daemons) /* the checker may hear of its reason later in this instant */
 		watch->sync_ns = judge->seen->time_ns;

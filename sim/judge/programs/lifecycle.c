@@ -135,7 +135,7 @@ static bool has_just_failed(const struct judge *judge, const struct instance_rec
 static void note_failure(const struct judge *judge, struct instance_record *record, uint32_t status, bool is_of_first,
 			 const char *name)
 {
-		const struct program_event *event = judge->seen->data;
+	const struct program_event *event = judge->seen->data;
 	const bool is_crash =
 		event->kind == PROGRAM_CRASHES ? crash_signal_name(status - 128) != NULL : status == 128 + SIGSEGV;
 

@@ -292,7 +292,8 @@ static int by_entry_id(const void *one, const void *other)
 /* "; members 2, 3; dead 1" */
 static void put_states(const struct scenario *scenario, const struct vq_notification *notification, FILE *to)
 {
-	static const char *const labels[] = {[VQ_STATE_MEMBER] = "; members ", "; dead ", "; leaving ", "; no state "};
+	static const char *const labels[] = {
+		[VQ_STATE_MEMBER] = "; members ", "; dead ", "; leaving ", "; no state "};
 	struct vq_entry *some = allocate(notification->count + 1, sizeof *some);
 
 	for (uint32_t state = VQ_STATE_MEMBER; state < sizeof labels / sizeof *labels; state++) {
