@@ -22,7 +22,7 @@ struct surveyor {
 	uint64_t gap_ns;    /* the latest listed request, if the program has learned nothing since; or NO_TIME */
 	uint64_t respawned; /* a bit for each process that has executed a program since corosync stopped */
 	bool has_stopped, has_respawned_client, has_surviving_client;
-	bool is_informed, has_multicast;
+	bool is_informed, has_role, has_multicast;
 	bool is_over; /* the last step has ended */
 	/* Only in the first survey. */
 	struct survey_symptoms symptoms;
@@ -155,10 +155,12 @@ static void time_role(struct surveyor *surveyor, const struct world_view *view, 
 		surveyor->is_informed = true;
 		moment->informed_ns = seen->time_ns - surveyor->moment_ns;
 	}
-	if (surveyor->is_informed && !moment->role_ns &&
+	if (surveyor->is_informed && !surveyor->has_role &&
 	    program_event_of(seen, PROBED_PROGRAM)->kind == PROGRAM_PRINTS &&
-	    role_change_of(&surveyor->scenario->quorum_needs->role, seen->text) == ROLE_BEGINS)
+	    role_change_of(&surveyor->scenario->quorum_needs->role, seen->text) == ROLE_BEGINS) {
+		surveyor->has_role = true;
 		moment->role_ns = seen->time_ns - surveyor->moment_ns;
+	}
 }
 
 static void follow_moment(struct surveyor *surveyor, const struct observation *seen)
@@ -216,12 +218,11 @@ static void note_line(struct surveyor *surveyor, const struct world_view *view, 
 static void note_clients(struct surveyor *surveyor, const struct instance_record *record,
 			 const struct program_event *event, uint64_t now_ns)
 {
-	static const char *const corosync_tools[] = {"corosync-quorum", "corosync-cpgtoo",
-						     NULL}; /* as the kernel cuts them */
+	static const char *const corosync_tools[] = {"corosync-quorumtool", "corosync-cpgtool", NULL};
 	const struct process_tree *tree = &record->tree;
 
 	if (event->kind == PROGRAM_CONNECTS)
-		surveyor->survey->has_own_client |= !text_is_in(tree->processes[event->process].name, corosync_tools);
+		surveyor->survey->has_own_client |= !text_is_in(event->name, corosync_tools);
 	if (surveyor->phase != SURVEY_STARTUP)
 		return;
 	surveyor->tool_exits += (record->changes & LIFE_LOSES_CLIENTS) != 0;
