@@ -96,6 +96,7 @@ OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every
 OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
 OPTION(CHECK_EXITS, "check-exits", 0, NOTHING, 8, PROBE, "fail if it exits after a single CS_ERR_TRY_AGAIN, or with status 0 after an error")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
+OPTION(PROBE_LOG, "log", 0, TEXT("FILE"), 8, PROBE, "the lines that the program writes to this file are its output too; may be repeated")
 OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every scenario, for votesim run --programs DIR")
 OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenarios that probe wrote there before")
 OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")

@@ -320,10 +320,20 @@ static int check_built(const char *dashes, const char *name)
 /* Each of these adds to what it was given before, or refuses a second value. */
 static bool is_repeatable(enum command command, enum option_id option)
 {
-	static const enum option_id options[] = {
-		OPTION_SKIP_TAG, OPTION_TAG,      OPTION_RUN_SEEDS,       OPTION_COVERAGE_MIN, OPTION_SHARE,
-		OPTION_KNOWN,    OPTION_IGNORE,   OPTION_FAULT,           OPTION_CONF,         OPTION_TRY,
-		OPTION_TELL,     OPTION_COMMANDS, OPTION_COVERAGE_EXCLUDE};
+	static const enum option_id options[] = {OPTION_SKIP_TAG,
+						 OPTION_TAG,
+						 OPTION_RUN_SEEDS,
+						 OPTION_COVERAGE_MIN,
+						 OPTION_SHARE,
+						 OPTION_KNOWN,
+						 OPTION_IGNORE,
+						 OPTION_FAULT,
+						 OPTION_CONF,
+						 OPTION_TRY,
+						 OPTION_TELL,
+						 OPTION_COMMANDS,
+						 OPTION_COVERAGE_EXCLUDE,
+						 OPTION_PROBE_LOG};
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
 		if (options[i] == option)

@@ -398,9 +398,11 @@ static void flush_line(struct process_output *output, uint32_t stream, process_l
 	output->size = 0;
 }
 
-static void split_lines(struct process_output *output, uint32_t stream, const char *bytes, size_t count,
-			process_line_fn *on_line, void *ctx)
+void process_split_lines(struct process_output *output, uint32_t stream, const char *bytes, size_t count,
+			 process_line_fn *on_line, void *ctx)
 {
+	if (!output->line)
+		output->line = allocate(1, PROCESS_LINE_MAX);
 	for (size_t i = 0; i < count; i++) {
 		if (bytes[i] == '\n') {
 			flush_line(output, stream, on_line, ctx);
@@ -430,9 +432,7 @@ static size_t read_stream(struct process *process, uint32_t stream, size_t max, 
 		}
 		if (count <= 0)
 			break;
-		if (!output->line)
-			output->line = allocate(1, PROCESS_LINE_MAX);
-		split_lines(output, stream, bytes, (size_t)count, on_line, ctx);
+		process_split_lines(output, stream, bytes, (size_t)count, on_line, ctx);
 		done += (size_t)count;
 	}
 	return done;

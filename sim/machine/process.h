@@ -65,6 +65,9 @@ void process_watch_output(int fd);
 bool process_any_activity(void);
 /* False: at the last such call, this one certainly had no unread output, and had not exited. */
 bool process_had_activity(const struct process *process);
+/* Adds bytes to the incomplete line, and passes on each line that they complete. */
+void process_split_lines(struct process_output *output, uint32_t stream, const char *bytes, size_t count,
+			 process_line_fn *on_line, void *ctx);
 /* Reads the available output without blocking. True: there was some. */
 bool process_read(struct process *process, process_line_fn *on_line, void *ctx);
 /* Reads what was in this pipe when it held `level` bytes, if the process has that pipe. True: there was something new. */

@@ -251,6 +251,10 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	if (probe->client.program.checks_exits)
 		fputs(" --check-exits", to);
 	known_ids_print(options->known, to);
+	for (const char *const *log = probe->client.program.logs; log && *log; log++) {
+		fputs(" --log ", to);
+		put_shell_word(to, *log);
+	}
 	for (size_t i = 0; i < sizeof given / sizeof *given; i++)
 		if (given[i][1]) {
 			fputs(given[i][0], to);

@@ -73,9 +73,9 @@ static char *explain_missing_role(const struct survey_symptoms *symptoms, const 
 			text);
 	if (symptoms->is_mute)
 		return text_copy("it has closed its output, so --active cannot be checked. Keep it in the "
-				 "foreground, or let it log to syslog");
+				 "foreground, let it log to syslog, or name its log file with --log");
 	return text_format("it never printed a line with \"%s\". Compare --active with its output, and let it flush "
-			   "each line; if it is slow, raise --grace",
+			   "each line; if it logs to a file, name that with --log; if it is slow, raise --grace",
 			   text);
 }
 

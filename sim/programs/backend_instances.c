@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/log_files.h"
 #include "sim/programs/program_log.h"
 #include "sim/scenario/command_line.h"
 #include "sim/world/log_flags.h"
@@ -93,12 +94,14 @@ void backend_emit_log(const struct backend_program *program, uint32_t flags, con
 							  .size = strlen(text)});
 }
 
-/* ---- syslog and the journal ---- */
+/* ---- syslog, the journal and log files ---- */
 
 static void close_log(struct backend_program *program)
 {
 	program_log_close(program->log);
 	program->log = NULL;
+	log_files_close(program->log_files);
+	program->log_files = NULL;
 }
 
 bool backend_open_log(struct backend_program *program, struct process_plan *plan, char *why, size_t why_size)
@@ -109,7 +112,10 @@ bool backend_open_log(struct backend_program *program, struct process_plan *plan
 	if (!program->log)
 		return fail_with_errno(why, why_size, "cannot create a socket for syslog");
 	plan->log_socket = program_log_name(program->log);
-	return true;
+	if (!declaration_of(program)->logs || program->log_files)
+		return true;
+	program->log_files = log_files_open(declaration_of(program)->logs, plan);
+	return program->log_files || fail_with_errno(why, why_size, "cannot follow the files of 'log'");
 }
 
 static struct program_log *log_of_sender(void *ctx, pid_t sender)
@@ -177,6 +183,7 @@ static bool reap_first(struct backend_program *program, bool is_node_killed)
 	(void)receive_dev_logs(program->backend);
 	read_output(program);
 	process_flush_output(&program->process, backend_emit_line, program);
+	log_files_flush(program->log_files, backend_emit_line, program);
 	memory_limit_note_exit(program->backend->memory);
 	program->lingers = !is_node_killed && declaration_of(program)->name && has_processes(program);
 	if (!declaration_of(program)->name && !has_processes(program))
@@ -197,6 +204,7 @@ void backend_end_lingering(struct backend_program *program)
 	if (!program->lingers)
 		return;
 	read_output(program);
+	log_files_flush(program->log_files, backend_emit_line, program);
 	program->lingers = false;
 	processes_forget(program);
 	(void)snprintf(text, sizeof text, LAST_EXIT_TEXT " with status %u", program->last_status);
@@ -211,7 +219,7 @@ static void report_closed_output(struct backend_program *program)
 
 	if (program->is_mute || !backend_program_lives(program) || backend->engine->clock_runs ||
 	    index_of(program) == backend->plan.foreground_program || has_output(program) || !has_processes(program) ||
-	    program_log_is_used(program->log))
+	    program_log_is_used(program->log) || log_files_are_used(program->log_files))
 		return;
 	program->is_mute = true;
 	backend_emit_log(program, LOG_MUTE, "votesim: the program has closed its output");

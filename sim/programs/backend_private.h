@@ -46,11 +46,12 @@ struct backend_program {
 	struct process process;  /* its first; the pipes stay open for as long as others write to them */
 	struct process *earlier; /* the pipes of earlier starts that were still open at the next */
 	uint32_t earlier_count;
-	struct program_log *log; /* NULL: nothing of it runs */
-	pid_t first_pid;         /* also after it has exited */
-	bool lingers;            /* its first process has exited, but not its last */
-	uint32_t last_status;    /* of its process that has ended last */
-	bool is_mute;            /* it has closed its output, and that was reported */
+	struct program_log *log;     /* NULL: nothing of it runs */
+	struct log_files *log_files; /* NULL: the same, or it has no key `log` */
+	pid_t first_pid;             /* also after it has exited */
+	bool lingers;                /* its first process has exited, but not its last */
+	uint32_t last_status;        /* of its process that has ended last */
+	bool is_mute;                /* it has closed its output, and that was reported */
 	uint32_t node;
 	uint64_t output_bytes;
 	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */

@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/log_files.h"
 #include "sim/programs/program_log.h"
 #include "sim/world/program_event.h"
 
@@ -76,7 +77,9 @@ static bool read_reported(struct backend_program *program, const struct process_
 	if (report->action != ACTION_FINDS_OUTPUT)
 		program->activity.origin = processes_find_origin(program, report->pid);
 	has_read = report->action == ACTION_LOGS && program->log && program_log_receive(program->log);
-	for (uint32_t i = 0; report->action != ACTION_LOGS && i <= program->earlier_count; i++)
+	has_read |=
+		report->action == ACTION_SPOOLS && log_files_receive(program->log_files, activity_add_line, program);
+	for (uint32_t i = 0; report->action < ACTION_SPOOLS && i <= program->earlier_count; i++)
 		has_read |= process_read_level(pipes_of(program, i), report->output, report->value, activity_add_line,
 					       program);
 	program->activity.origin = (struct line_origin){0};
@@ -95,6 +98,8 @@ static bool read_unreported(struct backend_program *program)
 			process_close_output(pipes, activity_add_line, program);
 	}
 	while (program->log && program_log_receive(program->log))
+		has_read = true;
+	while (log_files_receive(program->log_files, activity_add_line, program))
 		has_read = true;
 	return has_read;
 }
@@ -119,7 +124,7 @@ static bool is_second_copy(const struct backend_program *program, const struct b
 
 	if (line->has_copy)
 		return is_message;
-	return line->stream && program->log &&
+	return (is_message || line->stream == STANDARD_ERROR) && program->log &&
 	       program_log_has_had(program->log, line->text, is_message, engine_now_ns(engine),
 				   engine->clock_runs ? RUNNING_CLOCK_TOLERANCE_NS : 0);
 }

@@ -2139,6 +2139,12 @@ mappings:
         description: The program's working directory.
         examples: [agents]
         default: the directory of the scenario file
+      log:
+        value: "text | [text] 1..8"
+        label: path or list of paths
+        description: The lines that the program writes to these files are its output too. A relative path starts at its working directory.
+        examples: [/var/log/agent.log]
+        default: none
       user:
         value: userName
         description: The user that the program runs as on its node.

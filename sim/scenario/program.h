@@ -18,6 +18,8 @@ enum program_trigger {
 	PROGRAM_WITH_STEP, /* when step number `step` starts */
 };
 
+#define PROGRAM_LOGS_MAX 8u
+
 struct scenario_program {
 	const char *name;        /* NULL: the command of a single step, which exits by itself */
 	const char *instance_of; /* "app" if it is app@2, an instance of a program on several nodes; else NULL */
@@ -29,6 +31,7 @@ struct scenario_program {
 	const char *const *arguments; /* argv, NULL-terminated */
 	const char *const *variables; /* additional NAME=VALUE pairs, NULL-terminated */
 	const char *directory;        /* working directory; NULL: that of the scenario file */
+	const char *const *logs;      /* files whose lines are its output too, NULL-terminated; NULL: none */
 	const char *user;             /* user name on its node; NULL: the default */
 	uint64_t timeout_ns;          /* of a command, in virtual time; 0: COMMAND_TIMEOUT_NS */
 	bool boots;                   /* it also starts whenever its node boots */

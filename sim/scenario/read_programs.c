@@ -163,6 +163,24 @@ static void add_instances(struct reader *reader, const struct scenario_program *
 	reader->server_named = false;
 }
 
+static const char *const *read_logs(struct reader *reader, const struct tree *tree)
+{
+	const uint32_t count = tree->kind == TREE_LIST ? tree->count : 1;
+	const char **paths = take(&reader->reading, count + 1, sizeof(*paths));
+
+	if (count == 0 || count > PROGRAM_LOGS_MAX)
+		mistake(&reader->reading, tree->at, "log: the list has %u files: write 1 to %u", count,
+			PROGRAM_LOGS_MAX);
+	for (uint32_t i = 0; i < count; i++) {
+		const struct tree *item = tree->kind == TREE_LIST ? tree->items[i] : tree;
+
+		paths[i] = read_one_line(reader, item, "log");
+		if (!*basename(paths[i]))
+			expected(reader, item, "log", "the path of a file, such as /var/log/app.log");
+	}
+	return paths;
+}
+
 struct program_key {
 	struct reader *reader;
 	const struct fields *fields;
@@ -179,6 +197,8 @@ static void read_program_key(void *context)
 		key->program->arguments = read_arguments(key->reader, given->tree, "run");
 	else if (same_key(key->name, "env") && given != NULL)
 		key->program->variables = read_variables(key->reader, given->tree);
+	else if (same_key(key->name, "log") && given != NULL)
+		key->program->logs = read_logs(key->reader, given->tree);
 	else if (same_key(key->name, "user"))
 		key->program->user = read_user(key->reader, given);
 	else if (same_key(key->name, "client_rules"))

@@ -73,6 +73,8 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 		write_variables(yaml, program->variables);
 	if (program->directory)
 		yaml_text(yaml, "folder", program->directory);
+	if (program->logs)
+		write_texts(yaml, "log", program->logs);
 	if (program->user)
 		yaml_text(yaml, "user", program->user);
 	if (program->boots)
@@ -216,6 +218,8 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 			dump_texts(json, "run", program->arguments);
 			dump_texts(json, "env", program->variables);
 			json_text(json, "folder", program->directory);
+			if (program->logs)
+				dump_texts(json, "log", program->logs);
 			if (program->user != NULL)
 				json_text(json, "user", program->user);
 			if (program->timeout_ns)

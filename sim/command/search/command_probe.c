@@ -25,6 +25,8 @@
 struct probe_command {
 	struct client_probe probe;
 	bool is_forced;
+	const char *logs[PROGRAM_LOGS_MAX + 1];
+	uint32_t log_count;
 	struct scenario_set cluster;
 	struct absolute_scenario relocated; /* the cluster, with paths that are valid where the scenarios are */
 };
@@ -37,6 +39,17 @@ static int parse_text(const struct option_given *given, const char **text)
 	return 0;
 }
 
+static int add_log(struct probe_command *command, const struct option_given *given)
+{
+	if (!*basename(given->text) || strchr(given->text, '\n'))
+		return bad_value(given, "the path of a file, such as /var/log/app.log");
+	if (command->log_count == PROGRAM_LOGS_MAX)
+		return usage_error("--log may be given at most %u times", PROGRAM_LOGS_MAX);
+	command->logs[command->log_count++] = given->text;
+	command->probe.client.program.logs = command->logs;
+	return 0;
+}
+
 static int parse_probe_option(void *ctx, const struct option_given *given)
 {
 	struct probe_command *command = ctx;
@@ -44,6 +57,8 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	uint64_t *grace_ns = &probe->client.program.grace_ns;
 
 	switch (given->option) {
+	case OPTION_PROBE_LOG:
+		return add_log(command, given);
 	case OPTION_ACTIVE:
 		return parse_text(given, &probe->client.active);
 	case OPTION_INACTIVE:

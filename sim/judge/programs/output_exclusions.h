@@ -4,7 +4,8 @@
 
 #include "sim/judge/judge.h"
 
-#define CLOSED_OUTPUT_ADVICE "keep it in the foreground, or let it log to standard error or syslog"
+#define CLOSED_OUTPUT_ADVICE \
+	"keep it in the foreground, let it log to standard error or syslog, or name its file with 'log'"
 
 size_t output_exclusions_size(const struct scenario *scenario);
 void output_exclusions_observe(const struct judge *judge);

@@ -68,6 +68,18 @@ void report_message(void)
 	errno = error;
 }
 
+void report_spooled(void)
+{
+	const int error = errno;
+
+	if (!is_reporting())
+		return;
+	if (page->has_turns)
+		report_other_pipes(0);
+	push_own_report(&(struct process_report){.action = ACTION_SPOOLS});
+	errno = error;
+}
+
 void report_write(int fd)
 {
 	const int error = errno;

@@ -14,6 +14,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_log_files.h"
 #include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_signals.h"
 #include "sim/machine/preload/preload_spin.h"
@@ -410,6 +411,7 @@ __attribute__((constructor)) static void init_process(void)
 		install_timeout_handler();
 		line_buffer_stdout();
 		save_environment();
+		watch_log_files();
 		register_fork_handlers();
 		attach_file_journal();
 		watch_process();

@@ -8,6 +8,7 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include "sim/machine/preload/preload_log_files.h"
 #include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_spin.h"
 #include "sim/machine/preload/preload_thread.h"
@@ -124,11 +125,15 @@ EXPORT int pthread_rwlock_wrlock(pthread_rwlock_t *lock)
 
 EXPORT ssize_t write(int fd, const void *bytes, size_t size)
 {
-	return spin_count_transfer("write", THEN_REACQUIRE_TURN(report_if_written(fd, REAL(write)(fd, bytes, size))));
+	const ssize_t written =
+		copy_if_logged(fd, &(struct iovec){(void *)bytes, size}, REAL(write)(fd, bytes, size));
+
+	return spin_count_transfer("write", THEN_REACQUIRE_TURN(report_if_written(fd, written)));
 }
 
 EXPORT ssize_t writev(int fd, const struct iovec *iov, int count)
 {
-	return spin_count_transfer("writev",
-				   THEN_REACQUIRE_TURN(report_if_written(fd, REAL(writev)(fd, iov, count))));
+	const ssize_t written = copy_if_logged(fd, iov, REAL(writev)(fd, iov, count));
+
+	return spin_count_transfer("writev", THEN_REACQUIRE_TURN(report_if_written(fd, written)));
 }

@@ -8,6 +8,7 @@
 
 #include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/log_calls.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/dispatch.h"
@@ -198,6 +199,8 @@ SYSCALL_HANDLER(sys_change_content)
 
 	if (result >= 0)
 		descriptor_written((int)args[number == SYS_copy_file_range ? 2 : 0]);
+	if (result > 0)
+		log_copy_write(number, args, (size_t)result);
 	return result;
 }
 

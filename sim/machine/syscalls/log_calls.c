@@ -7,8 +7,12 @@
 #include <errno.h>
 
 #include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
+
+#define SPOOL_CALL K
+#include "sim/machine/preload/log_spool_writer.h"
 
 bool names_log_socket(const void *name, size_t size)
 {
@@ -62,4 +66,27 @@ void log_report_message(long fd, const struct msghdr *message)
 	if (my_slot()->program_plus_one &&
 	    (names_log_socket(message->msg_name, message->msg_namelen) || is_connected_to_log(fd)))
 		report_action(ACTION_LOGS, 0);
+}
+
+static void report_spooled(void)
+{
+	report_action(ACTION_SPOOLS, 0);
+}
+
+void log_copy_write(long number, const long args[6], size_t size)
+{
+	static struct log_spool_writer writer;
+	const char *end = writer.path + sizeof writer.path;
+
+	if (!my_slot()->program_plus_one)
+		return;
+	if (!*writer.path) {
+		text_append_number(writer.path + text_length(run_directory_path(writer.path, end, LOG_SPOOL_NAME)),
+				   end, my_slot()->program_plus_one - 1);
+		log_spool_load(&writer);
+	}
+	if (number == SYS_write || number == SYS_pwrite64)
+		log_spool_copy(&writer, (int)args[0], &(struct iovec){(void *)args[1], size}, size, report_spooled);
+	else if (number != SYS_copy_file_range)
+		log_spool_copy(&writer, (int)args[0], (const struct iovec *)args[1], size, report_spooled);
 }

@@ -12,5 +12,7 @@ long log_send(long fd, const struct msghdr *message, long flags);
 
 /* After each message that a native socket has sent. */
 void log_report_message(long fd, const struct msghdr *message);
+/* After a call that has changed a file: copies what it has written, if the file is a `log` of the program. */
+void log_copy_write(long number, const long args[6], size_t size);
 
 #endif
