@@ -107,7 +107,7 @@ int main(void) {
     struct timespec fine, coarse, standard;
     struct timeval day;
     struct timeb old;
-    sleep(100);
+    sleep(1);
     clock_gettime(CLOCK_REALTIME, &fine), clock_gettime(CLOCK_REALTIME_COARSE, &coarse), timespec_get(&standard, TIME_UTC);
     gettimeofday(&day, 0), ftime(&old);
     printf("%ld %ld %ld %ld %ld %ld\n", fine.tv_sec, coarse.tv_sec, standard.tv_sec, day.tv_sec, old.time, time(0));
@@ -115,9 +115,12 @@ int main(void) {
 """
 
 
-def test_libfaketime_gives_one_time_from_every_function(program, tmp_path):
+@pytest.mark.parametrize("options", [[], pytest.param(["--time=running"], marks=pytest.mark.full)])
+def test_libfaketime_gives_one_time_from_every_function(program, tmp_path, options):
     library, *_ = glob.glob("/usr/lib/*/faketime/libfaketime.so.1") or missing("libfaketime", "libfaketime")
     compile_c(tmp_path, "dates", DATES, "-w")
     steps = [command(f"TZ=UTC LD_PRELOAD={library} FAKETIME='{time}' ./dates") for time in ("@2040-01-01 00:00:00", "+365d")] + [command("./dates")]
-    (absolute,), (relative,), (plain,) = (set(map(int, line.split())) for line in run(program, tmp_path, steps))
-    assert absolute == 2208988800 + 100 and abs(relative + 100 - plain - 365 * 86400) <= 1
+    lines = run(program, tmp_path, steps, *options)
+    for line, start in zip(lines, (2208988800, 1893456000 + 365 * 86400, 1893456000), strict=True):
+        times = [int(time) - start for time in line.split()]
+        assert 1 <= min(times) < 30 and max(times) - min(times) <= len(options)

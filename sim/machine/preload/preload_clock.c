@@ -1,12 +1,43 @@
 /* Makes libc's clock functions return virtual time. */
 #include "sim/machine/preload/preload_thread.h"
 
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/timeb.h>
 #include <sys/times.h>
 #include <unistd.h>
 
 #include "sim/machine/preload/preload_spin.h"
+
+static uint64_t epoch_ns = VIRTUAL_EPOCH_NS;
+static bool has_faketime; /* then REAL(clock_gettime) is its function */
+
+void read_host_clock(clockid_t clock, struct timespec *time)
+{
+	if (has_faketime)
+		REAL(syscall)(SYS_clock_gettime, clock, time);
+	else
+		REAL(clock_gettime)(clock, time);
+}
+
+/* This library hides libfaketime's functions, which read the host's clock. Whole seconds are the same in every run. */
+void adopt_faked_time(void)
+{
+	const char *preloaded = getenv("LD_PRELOAD"), *setting = getenv("FAKETIME");
+	struct timespec faked, host;
+
+	has_faketime = preloaded && strstr(preloaded, "libfaketime");
+	if (!has_faketime || !setting || REAL(clock_gettime)(CLOCK_REALTIME, &faked) != 0)
+		return;
+	read_host_clock(CLOCK_REALTIME, &host);
+	if (*setting == '+' || *setting == '-')
+		epoch_ns = (epoch_ns + timespec_to_ns(&faked) - timespec_to_ns(&host) + SECOND_NS / 2) / SECOND_NS *
+			   SECOND_NS;
+	else
+		epoch_ns = (uint64_t)faked.tv_sec * SECOND_NS - virtual_now_ns();
+}
 
 static uint64_t read_clock(void)
 {
@@ -22,7 +53,7 @@ static uint64_t clock_base_ns(clockid_t clock)
 	case CLOCK_REALTIME_COARSE:
 	case CLOCK_REALTIME_ALARM:
 	case CLOCK_TAI:
-		return VIRTUAL_EPOCH_NS;
+		return epoch_ns;
 	case CLOCK_MONOTONIC:
 	case CLOCK_MONOTONIC_RAW:
 	case CLOCK_MONOTONIC_COARSE:
@@ -58,7 +89,7 @@ EXPORT int timespec_get(struct timespec *time, int base)
 {
 	if (!page || base != TIME_UTC)
 		return REAL(timespec_get)(time, base);
-	timespec_from_ns(VIRTUAL_EPOCH_NS + read_clock(), time);
+	timespec_from_ns(epoch_ns + read_clock(), time);
 	return base;
 }
 
@@ -68,7 +99,7 @@ EXPORT int gettimeofday(struct timeval *restrict time, void *restrict zone)
 
 	if (!page)
 		return REAL(gettimeofday)(time, zone);
-	timespec_from_ns(VIRTUAL_EPOCH_NS + read_clock(), &now);
+	timespec_from_ns(epoch_ns + read_clock(), &now);
 	time->tv_sec = now.tv_sec;
 	time->tv_usec = now.tv_nsec / 1000;
 	return 0;
@@ -80,7 +111,7 @@ EXPORT time_t time(time_t *seconds)
 
 	if (!page)
 		return REAL(time)(seconds);
-	now = (time_t)((VIRTUAL_EPOCH_NS + read_clock()) / SECOND_NS);
+	now = (time_t)((epoch_ns + read_clock()) / SECOND_NS);
 	if (seconds)
 		*seconds = now;
 	return now;

@@ -61,7 +61,7 @@ static uint64_t real_now_ns(void)
 {
 	struct timespec now;
 
-	REAL(clock_gettime)(CLOCK_MONOTONIC, &now);
+	read_host_clock(CLOCK_MONOTONIC, &now);
 	return timespec_to_ns(&now);
 }
 
@@ -407,6 +407,7 @@ __attribute__((constructor)) static void init_process(void)
 
 		if (program)
 			my_program = (uint32_t)strtoul(program, NULL, 10);
+		adopt_faked_time();
 		drop_timers();
 		install_timeout_handler();
 		line_buffer_stdout();

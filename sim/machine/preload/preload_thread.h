@@ -42,6 +42,10 @@ struct shared_client *my_client(void);
 /* Waits until votesim has read the stack of this thread, which is about to be killed by that signal. */
 void offer_stack(int number);
 
+/* preload_clock.c. At program start: moves the time of day to that of libfaketime, if that is loaded. */
+void adopt_faked_time(void);
+void read_host_clock(clockid_t clock, struct timespec *time);
+
 uint64_t virtual_now_ns(void);
 /* The deadline `ns` from now; PRELOAD_NEVER if that would overflow. */
 uint64_t virtual_after_ns(uint64_t ns);
