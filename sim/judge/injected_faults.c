@@ -2,6 +2,7 @@
 
 #include "sim/judge/warnings.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/scenario/read_clients.h"
 #include "sim/world/request_event.h"
 
 static void warn_of_unused(const struct judge *judge, struct queued_fault fault, const char *reason, const char *fix)
@@ -65,6 +66,35 @@ static bool uses_transport(enum verb call)
 	return call != VERB_FINALIZE && call != VERB_CONTEXT_GET && call != VERB_CONTEXT_SET;
 }
 
+bool fault_lacks_client(const struct scenario *scenario, const struct step *fault, const struct step *call)
+{
+	return fault->fault_is_shared && !fault_is_only_for_programs(fault) && verb_is_call(call->verb) &&
+	       (fault->fault_call == VERB_NONE || fault->fault_call == call->verb ||
+		fault->fault_call == VERB_INITIALIZE || fault->fault_call == VERB_DISPATCH) &&
+	       scenario->clients[call->client].node == scenario->clients[fault->client].node &&
+	       fault_sharer(scenario, call->client) != fault->client;
+}
+
+/* False: it is not meant for another client. A later call is the likelier target, but a dispatch needs no step. */
+static bool warn_of_missing_client(const struct judge *judge, struct queued_fault fault)
+{
+	const struct scenario *scenario = judge->scenario;
+	char fix[512] = "";
+
+	for (uint32_t i = 1; !fault.used && i < scenario->step_count; i++) {
+		const struct step *call = &scenario->steps[(fault.step + i) % scenario->step_count];
+
+		if (!fault_lacks_client(scenario, &scenario->steps[fault.step], call))
+			continue;
+		say(fix, "add 'client: %s' to the fault", scenario->clients[call->client].name);
+		warn_of_unused(judge, fault,
+			       "without 'client', it waits for a call of the client named '" CLIENT_DEFAULT_NAME "'",
+			       fix);
+		return true;
+	}
+	return false;
+}
+
 static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 {
 	const struct step *step = judge_step(judge, fault.step);
@@ -87,6 +117,8 @@ static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 		warn_of_unused(
 			judge, fault, "no program on the node made a further matching call",
 			"'for' and 'nth' apply only to real programs: for a client of the scenario, use 'times'");
+	else if (warn_of_missing_client(judge, fault))
+		return;
 	else if (step->fault_is_shared && judge->scenario->program_count &&
 		 !fault_reaches_node_programs(judge->scenario, step))
 		warn_of_unused(judge, fault, "no client of the scenario made a further matching call",
@@ -117,4 +149,18 @@ const struct step *injected_fault_for(const struct judge *judge, enum verb call)
 	};
 
 	return fault_for_call(judge->scenario, faulty);
+}
+
+const struct step *injected_fault_waiting(const struct judge *judge, int error)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	for (uint32_t client = 0; error && client < judge->check->client_count; client++) {
+		const struct fault_queue *queue = &judge_client(judge, client)->faults;
+
+		for (uint32_t i = 0; i < queue->count; i++)
+			if (scenario->steps[queue->faults[i].step].fault_error == error)
+				return &scenario->steps[queue->faults[i].step];
+	}
+	return NULL;
 }

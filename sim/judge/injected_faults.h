@@ -12,5 +12,9 @@ void injected_faults_run_end(const struct judge *judge);
 
 /* The fault that such a call of the observed client would get now, or NULL. */
 const struct step *injected_fault_for(const struct judge *judge, enum verb call);
+/* A fault that still waits to inject this error, or NULL. */
+const struct step *injected_fault_waiting(const struct judge *judge, int error);
+/* Does the fault wait for the default client, although it could have failed this call of another one? */
+bool fault_lacks_client(const struct scenario *scenario, const struct step *fault, const struct step *call);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/judge/callback_text.h"
+#include "sim/judge/injected_faults.h"
 #include "sim/judge/twin_comparison.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
@@ -485,6 +486,13 @@ static void explain_setexpected(const struct judge *judge, const struct step *st
 			   quorum, info.total_votes);
 }
 
+static bool has_invalid_flags(const struct step *trackstart)
+{
+	const uint32_t defined = VQ_TRACK_CURRENT | TRACKS_CHANGES;
+
+	return !trackstart->request.flags || trackstart->request.flags & ~defined;
+}
+
 /* What votequorum itself answers. */
 static void explain_answer(const struct judge *judge, const struct step *step, int error, char why[WHY_MAX])
 {
@@ -492,6 +500,9 @@ static void explain_answer(const struct judge *judge, const struct step *step, i
 
 	if (step->verb == VERB_TRACKSTART && error == VQ_ERR_EXIST && tracked != NOBODY)
 		blame(judge, step->client, "has been tracking since", tracked, why);
+	else if (step->verb == VERB_TRACKSTART && error == VQ_OK && has_invalid_flags(step))
+		why_append(why, "corosync %s, although the man page requires one or more of the three flags",
+			   step->request.flags ? "ignores undefined bits of the flags" : "accepts 0 as flags");
 	else if (step->verb == VERB_TRACKSTOP && error == VQ_OK && tracked != NOBODY)
 		blame(judge, step->client, "had been tracking since", tracked, why);
 	else if (step->verb == VERB_TRACKSTOP && error == VQ_ERR_NOT_EXIST)
@@ -506,6 +517,7 @@ void why_reply(const struct judge *judge, const struct step *step, int error, ch
 {
 	const uint32_t client = step->client, fault = last_of_client(judge, client, DID_FAULT);
 	const uint32_t finalized = judge_client(judge, client)->last[DID_FINALIZE] - 1; /* not in this step */
+	const struct step *waiting = injected_fault_waiting(judge, step->expect.reply.error);
 
 	if (!error) {
 		(void)why_state(judge, (struct wanted_state){.node = node_of(judge, client), .kind = WANTS_ANSWER},
@@ -513,6 +525,10 @@ void why_reply(const struct judge *judge, const struct step *step, int error, ch
 	} else if (fault != NOBODY && fault + 1 == judge->check->step &&
 		   judge->scenario->steps[fault].fault_error == error) {
 		blame(judge, client, "had this error injected in", fault, why);
+	} else if (waiting && error != waiting->fault_error && fault_lacks_client(judge->scenario, waiting, step)) {
+		why_append_step(judge, why, (uint32_t)(waiting - judge->scenario->steps), NOBODY);
+		why_append(why, " waits for the client named '%s': add 'client: %s' to it",
+			   name_of(judge, waiting->client), name_of(judge, client));
 	} else if (error == VQ_ERR_BAD_HANDLE && finalized != NOBODY) {
 		blame(judge, client, "closed its handle in", finalized, why);
 	} else if (error == VQ_OK && step->verb == VERB_DISPATCH) {

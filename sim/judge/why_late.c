@@ -1,7 +1,34 @@
 #include "sim/judge/why_late.h"
 
+#include <string.h>
+
 #include "sim/judge/blamed_step.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/run_properties.h"
+
+static const char may_be_late[] =
+	"the step has not waited for the program; if that needs more time, add 'within', as in 'within: 10s'";
+
+void why_within(const struct judge *judge, uint32_t program, struct verdict *verdict)
+{
+	const struct step *step = judge_step(judge, judge->check->step);
+	const struct instance_record *record = instance_record(judge, program);
+	const bool is_command = !judge->scenario->programs[program].name;
+
+	if (is_command && step->expect.within_at.line && record->phase == INSTANCE_ENDED)
+		why_append(verdict->why,
+			   "the command ran only once, because 'within' does not repeat it; to poll, write 'until "
+			   "COMMAND%s; do sleep 1; done'",
+			   verdict->expectation == EXPECTED_OUTPUT ? " | grep TEXT" : "");
+	else if (!is_command && !step->expect.within_at.line &&
+		 (verdict->expectation == EXPECTED_OUTPUT ? instance_lives(record)
+							  : record->phase == INSTANCE_RUNNING))
+		why_append(verdict->why, "%s",
+			   verdict->expectation == EXPECTED_OUTPUT && record->is_mute
+				   ? "the program has closed its output; if it logs to a file, name that with 'log'; "
+				     "if it needs more time, add 'within'"
+				   : may_be_late);
+}
 
 static bool is_awaited(const struct expectation *expect, const struct verdict *verdict,
 		       const struct observation *seen)
@@ -41,11 +68,13 @@ void why_late(const struct scenario *scenario, const struct observation *seen, s
 		const uint64_t late_ms = (seen->time_ns - verdict->time_ns + SCENARIO_MS - 1) / SCENARIO_MS;
 		const struct expectation *expect;
 
-		if (*verdict->why || verdict->step >= scenario->step_count || !late_ms)
+		if ((*verdict->why && strcmp(verdict->why, may_be_late) != 0) ||
+		    verdict->step >= scenario->step_count || !late_ms)
 			continue;
 		expect = &scenario->steps[verdict->step].expect;
 		if (!is_awaited(expect, verdict, seen) || !only_time_has_passed(scenario, verdict->step, seen->step))
 			continue;
+		*verdict->why = '\0';
 		why_append(verdict->why, "%s %llu.%03u s after the step had ended; %s",
 			   seen->kind == OBSERVE_PROGRAM_LINE ? "the line came" : "it exited",
 			   (unsigned long long)(late_ms / 1000), (uint32_t)(late_ms % 1000),

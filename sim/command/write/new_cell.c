@@ -31,6 +31,18 @@ int new_flags(const char *text, uint32_t *flags)
 	return *flags ? 0 : usage_error("--flags expects a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY");
 }
 
+/* The man pages write CS_ERR_ACCESS, CS_DISPATCH_ALL and votequorum_trackstart. */
+static int find_word(const struct coverage_axis *axis, const char *text)
+{
+	static const char *const prefixes[] = {"", "CS_", "CS_ERR_", "CS_DISPATCH_", "votequorum_"};
+	int word = -1;
+
+	for (size_t i = 0; word < 0 && i < sizeof prefixes / sizeof *prefixes; i++)
+		if (strncmp(text, prefixes[i], strlen(prefixes[i])) == 0)
+			word = coverage_word(axis, text + strlen(prefixes[i]));
+	return word;
+}
+
 static int take_word(const char *option, const struct coverage_axis *axis, const char *text, uint32_t *place)
 {
 	const char **names;
@@ -38,7 +50,7 @@ static int take_word(const char *option, const struct coverage_axis *axis, const
 
 	if (!text)
 		return usage_error("--%s is missing", option);
-	word = coverage_word(axis, text);
+	word = find_word(axis, text);
 	if (word >= 0) {
 		*place = (uint32_t)word;
 		return 0;

@@ -12,6 +12,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/run_properties.h"
+#include "sim/judge/why_late.h"
 #include "sim/scenario/command_line.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/world/observe.h"
@@ -279,7 +280,8 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 	if (matched)
 		say(verdict.expected, " after one with \"%s\"", output->lines[matched - 1]);
 	append_last_lines(&verdict, judge, output->program);
-	(void)explain_by_cluster(judge, output->program, &verdict);
+	if (!explain_by_cluster(judge, output->program, &verdict))
+		why_within(judge, output->program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -319,7 +321,8 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 		say(verdict.came, "; ");
 		append_last_lines(&verdict, judge, pattern->program);
 	}
-	(void)explain_by_cluster(judge, pattern->program, &verdict);
+	if (!explain_by_cluster(judge, pattern->program, &verdict))
+		why_within(judge, pattern->program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
