@@ -419,6 +419,27 @@ static bool fill_key(struct file_rewrite *rewrite, struct value_slot slot, const
 	return slot.node->anchor || !is_blank(slot.node);
 }
 
+static void collect_last(struct value_tree *clients, const struct subject_fact *place)
+{
+	for (; place; place = place->next)
+		if (place->needs_last && !place->last->unknown)
+			value_put(clients, place->written->key, place->last)->has_text_key = place->written->has_text_key;
+}
+
+/* Adds `callbacks_last` to `keys`, for the clients whose `callbacks` in this slot it replaces. */
+static void add_last_callbacks(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *keys)
+{
+	struct value_tree *clients = value_new(&rewrite->reading.arena, VALUE_FIELDS);
+
+	if (is_blank(slot.node))
+		collect_last(clients, place_of(rewrite, slot));
+	for (uint32_t i = 0; slot.node->kind == NODE_MAP && i < slot.node->count; i++)
+		if (is_empty(inner_slot(rewrite, slot, i).node))
+			collect_last(clients, place_of(rewrite, inner_slot(rewrite, slot, i)));
+	if (clients->count)
+		(void)value_put(keys, expect_key_name(EXPECT_CALLBACKS_LAST), clients);
+}
+
 static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	const struct subject_fact *place;
@@ -426,6 +447,8 @@ static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
 	if (!expect_key_is_updated(rewrite->key))
 		return true;
+	if (rewrite->key == EXPECT_CALLBACKS && !value_named(slot.parent, expect_key_name(EXPECT_CALLBACKS_LAST)))
+		add_last_callbacks(rewrite, slot, slot.siblings);
 	if (slot.node->kind == NODE_MAP && slot.node->count && rewrite->key != EXPECT_REPLY)
 		return correct_pairs(rewrite, slot, correct_entry, 1);
 	place = place_of(rewrite, slot);
@@ -454,6 +477,8 @@ static bool correct_expect(struct file_rewrite *rewrite, struct value_slot slot)
 		if (place && (place->next || !place->is_idle))
 			(void)value_put(keys, expect_key_name(rewrite->key),
 					whole_value(place, rewrite->key, &rewrite->words));
+		if (rewrite->key == EXPECT_CALLBACKS)
+			add_last_callbacks(rewrite, slot, keys);
 	}
 	return !keys->count || fill(rewrite, slot, keys);
 }

@@ -33,6 +33,7 @@ static struct subject_fact *fact_of(struct observed *observed, struct subject_fa
 	*link = value_memory(&observed->arena, 1, sizeof **link);
 	**link = (struct subject_fact){.written = value_copy(&observed->arena, shown.written),
 				       .seen = value_copy(&observed->arena, shown.seen),
+				       .last = shown.last ? value_copy(&observed->arena, shown.last) : NULL,
 				       .group = shown.group,
 				       .is_idle = true,
 				       .variant = observed->variant,
@@ -58,6 +59,8 @@ void observed_add(struct observed *observed, uint32_t step, enum expect_key key,
 		fact->simulated = value_copy(&observed->arena, shown.seen);
 	value_intersect(observed->is_simulation ? fact->simulated : fact->seen, shown.seen,
 			reason_of_difference(observed, fact));
+	if (fact->last)
+		value_intersect(fact->last, shown.last, reason_of_difference(observed, fact));
 	if (observed->is_simulation)
 		value_mask(fact->seen, fact->simulated, observed_race);
 	if (observed->is_trial || observed->is_simulation)

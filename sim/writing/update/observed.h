@@ -13,6 +13,8 @@ struct subject_fact {
 	bool is_wrong;                     /* in a run that the user has asked for */
 	bool is_idle;                      /* in each such run, there was nothing to check */
 	bool is_restarted;                 /* its node, by the step, in some such run */
+	struct value_tree *last; /* for empty `callbacks`: what `callbacks_last` would show; else NULL */
+	bool needs_last; /* that replaces the list, which is unknown */
 	uint32_t count;                    /* of times that it was seen in such runs */
 	uint32_t variant, run;             /* of the first time */
 	struct value_tree *simulated;      /* with real daemons: what the simulator shows */
@@ -37,7 +39,7 @@ struct observed { /* all zero: empty */
 
 extern const char observed_race[]; /* a reason why a value is unknown */
 
-/* Adds what a step has shown once: the first six members of `shown`. It copies the values. */
+/* Adds what a step has shown once: the first seven members of `shown`. It copies the values. */
 void observed_add(struct observed *observed, uint32_t step, enum expect_key key, struct position at,
 		  struct subject_fact shown);
 /* NULL: no run has shown anything there. */

@@ -5,6 +5,7 @@
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
 #include "sim/judge/fenced_nodes.h"
+#include "sim/judge/injected_faults.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/scenario/expect_values.h"
 #include "sim/writing/update/value_match.h"
@@ -218,6 +219,8 @@ static bool see_callbacks(const struct step_recorder *recorder, const struct cal
 	}
 	if (expected->key != EXPECT_CALLBACKS)
 		fact->seen = some_events(fact->written, fact->seen);
+	else if (!expected->count && step->expect.has_empty_values)
+		fact->last = some_events(fact->written, latest_callbacks(recorder, expected));
 	fact->is_restarted = verb == VERB_RESTART && index_list_has(&step->nodes, client->node);
 	fact->is_idle = !fact->seen->count && (expected->key != EXPECT_CALLBACKS ||
 					       !client_could_listen(recorder->judge, expected->client) ||
@@ -333,6 +336,8 @@ static struct value_tree *seen_reply(const struct step_recorder *recorder, const
 	struct reply_pattern reply = step->expect.reply;
 	const bool is_empty = !check_compares_reply(&reply), is_ok = seen->number == VQ_OK;
 
+	if (reply.error != (int)seen->number && injected_fault_waiting(recorder->judge, reply.error))
+		return unknown_value(recorder, VALUE_FIELDS, "the fault that injects this error has not been used");
 	reply.error = is_empty || reply.error ? (int)seen->number : 0;
 	reply.has_context |= is_empty && is_ok && step->verb == VERB_CONTEXT_GET;
 	reply.context = seen->context;

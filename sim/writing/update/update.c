@@ -9,6 +9,7 @@
 #include "sim/writing/fmt/fmt.h"
 #include "sim/writing/update/bad_run.h"
 #include "sim/writing/update/corrections.h"
+#include "sim/writing/update/kept_claims.h"
 #include "sim/writing/update/step_recorder.h"
 
 #define PASSES_MAX 8u
@@ -78,6 +79,8 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 		refuse_file(update, scenario, text_copy("does not finish"));
 	if (!is_simulation)
 		refuse_file(update, scenario, why_run_is_bad(&result, &crash));
+	if (!is_simulation && !is_trial && !update->refusal)
+		keep_late_lines(&update->observed, &result, &options);
 	update->sometimes |= is_simulation || is_trial ? 0 : result.sometimes;
 	update->has_hazard |= result.hazards > 0;
 	run_result_free(&result);
@@ -118,6 +121,8 @@ static void mark_doubted(struct update *update, const struct scenario *scenario,
 
 		if (is_state ? doubts.at_end : doubts.during && expect_key_is(use->key, RACE_DURING))
 			use->fact->seen->unknown = observed_race;
+		if (use->fact->last && doubts.at_end)
+			use->fact->last->unknown = observed_race;
 	}
 }
 
@@ -136,6 +141,7 @@ static void observe_races(struct update *update, struct scenario scenario, struc
 		untried_step = observe_outcomes(update, scenario, options);
 	if (update->races.step_count)
 		mark_doubted(update, &scenario, untried_step);
+	cover_unknown_callbacks(&update->observed);
 	update->observed.is_simulation = false;
 	update->observed.use_count = 0;
 	free(update->races.steps);
