@@ -10,6 +10,7 @@
 
 #include "sim/judge/waivers.h"
 #include "sim/judge/warnings.h"
+#include "sim/scenario/line_text.h"
 #include "sim/world/observe.h"
 
 enum rule_kind { RULE_ALWAYS, RULE_SOMETIMES, RULE_EVENTUALLY };
@@ -230,12 +231,6 @@ struct client_evidence {             /* what a run has shown of its client progr
 struct client_evidence check_client_evidence(const struct check *check);
 /* The conditions of `sometimes` that have been true so far, as a bit mask. */
 uint64_t check_sometimes(const struct check *check);
-/* Substring search in which any run of blanks matches any other: how a scenario matches a program's lines. */
-bool line_contains(const char *line, const char *text);
-/* What follows the first match; NULL: there is none. */
-const char *line_after(const char *line, const char *text);
-/* The longest of these texts that the line contains; NULL: it has none. */
-const char *line_longest_text(const char *line, struct text_list list);
 
 /* How many things does a step's `expect` compare? */
 uint32_t check_compares(const struct expectation *expect);

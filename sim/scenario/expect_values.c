@@ -213,7 +213,7 @@ static struct value_tree *lines_value(struct value_maker maker, const char *cons
 	struct value_tree *list = value_new(maker.arena, VALUE_LIST);
 
 	for (uint32_t i = 0; i < count; i++)
-		(void)value_put(list, NULL, value_word(maker.arena, VALUE_TEXT, lines[i]));
+		(void)value_put(list, NULL, value_word(maker.arena, VALUE_LINE, lines[i]));
 	return list;
 }
 

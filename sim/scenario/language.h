@@ -399,6 +399,8 @@ VOCABULARY(words_agree, "agree",
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},
 	{"every", WORD_DURATION, REQUIRED});
+VOCABULARY(words_regex, "a regular expression",
+	{"regex", WORD_TEXT, REQUIRED});
 VOCABULARY(words_never, "never",
 	{"output", WORD_OTHER, REQUIRED});
 VOCABULARY(words_sometimes, "sometimes",
@@ -749,6 +751,7 @@ static const struct alias aliases[] = {
 	{"needs_quorum", &words_needs_quorum}, \
 	{"agree", &words_agree}, \
 	{"progress", &words_progress}, \
+	{"regex", &words_regex}, \
 	{"never", &words_never}, \
 	{"sometimes", &words_sometimes}, \
 	{"info", &words_info}, \

@@ -2459,13 +2459,13 @@ mappings:
           An empty list means no lines.
           votequorum logs such lines when it disables a setting, rejects a reload, or cannot store its expected votes.
       output:
-        value: "{name: [text]} | [text] | null"
+        value: "{name: [text | regex]} | [text | regex] | null"
         label: mapping of programs to lists of texts, or a list
         description: "By program: substrings of lines that it has printed since the step started, in this order. Other lines may occur in between, and runs of spaces count as one. A `wait` step also sees the lines of the previous step, if that step expects none. A bare list refers to the step's own command."
         examples: [{agent: [quorum lost]}, ["Quorate: Yes"]]
         group: Real programs
       output_exclude:
-        value: "{name: [text]} | [text]"
+        value: "{name: [text | regex]} | [text | regex]"
         label: mapping of programs to lists of texts, or a list
         description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees. The list of name@node replaces that of name on this node: repeat the texts that both need. A bare list refers to the step's own command."
         examples: [{agent: [panic]}]
@@ -2586,13 +2586,13 @@ mappings:
         description: The programs whose instances compete for the role.
         examples: [agent]
       from:
-        value: "text | [text] 1.."
+        value: "text | regex | [text | regex] 1.."
         label: text or list of texts
         required: true
         description: An instance takes the role when it prints a line with such a text.
         examples: [became leader]
       until:
-        value: "text | [text] 1.."
+        value: "text | regex | [text | regex] 1.."
         label: text or list of texts
         description: It gives up the role when it prints a line with such a text, exits, or its node loses power.
         examples: [[stepped down, FAULT]]
@@ -2614,13 +2614,13 @@ mappings:
         description: The programs whose instances take the role.
         examples: [agent]
       from:
-        value: "text | [text] 1.."
+        value: "text | regex | [text | regex] 1.."
         label: text or list of texts
         required: true
         description: An instance takes the role when it prints a line with such a text.
         examples: [serving]
       until:
-        value: "text | [text] 1.."
+        value: "text | regex | [text | regex] 1.."
         label: text or list of texts
         description: It gives up the role when it prints a line with such a text, exits, or its node loses power.
         examples: [suspended]
@@ -2667,7 +2667,7 @@ mappings:
     description: What must keep happening while a settled, quorate partition has a majority of the instances, and no fault has touched them for `every`.
     keys:
       output:
-        value: "{name: [text] 1..} 1.."
+        value: "{name: [text | regex] 1..} 1.."
         label: mapping of programs to lists of texts
         required: true
         description: "By program: texts, any of which counts as progress in a line of any instance."
@@ -2678,12 +2678,22 @@ mappings:
         description: The longest time without such a line.
         examples: [20s]
 
+  regex:
+    title: a regular expression
+    description: It may stand for any text of `output`, `output_exclude`, `never`, `sometimes`, `progress`, `from` and `until`.
+    keys:
+      regex:
+        value: text
+        required: true
+        description: A POSIX extended regular expression, matched on the bytes of one line. Without `^` and `$`, it matches any part of the line.
+        examples: ["^state: active$"]
+
   never:
     title: never
     description: What must not happen at any time.
     keys:
       output:
-        value: "{name: [text] 1..} 1.."
+        value: "{name: [text | regex] 1..} 1.."
         label: mapping of programs to lists of texts
         required: true
         description: "By program: texts that none of its lines may contain."
@@ -2696,7 +2706,7 @@ mappings:
     rules: {minProperties: 1}
     keys:
       output:
-        value: "{name: [text] 1..} 1.."
+        value: "{name: [text | regex] 1..} 1.."
         label: mapping of programs to lists of texts
         description: "By program: texts that must each be in a line of some instance, before the last step ends."
         examples: [{agent: [took over]}]

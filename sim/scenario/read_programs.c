@@ -1,3 +1,4 @@
+#include "sim/scenario/line_text.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_programs.h"
 
@@ -727,9 +728,14 @@ static void require_command_step(struct reader *reader, const struct tree *tree,
 	mistake(&reader->reading, tree->at, "%s: missing program name: write {%s: %s}", key, name, value);
 }
 
+static bool is_one_text(const struct tree *value)
+{
+	return value->kind == TREE_SCALAR || (value->kind == TREE_MAP && tree_get(value, "regex"));
+}
+
 static const char *as_lines(struct reader *reader, const struct tree *value)
 {
-	return take_format(&reader->reading, value->kind == TREE_SCALAR ? "[%s]" : "%s", flow(reader, value));
+	return take_format(&reader->reading, is_one_text(value) ? "[%s]" : "%s", flow(reader, value));
 }
 
 /* `app: {1: ready}`, `app: {contains: ready}` */
@@ -781,7 +787,7 @@ static void read_lines(struct reader *reader, const struct tree *tree, const cha
 {
 	const char **lines;
 
-	if (tree->kind == TREE_SCALAR && !tree_is_null(tree))
+	if (is_one_text(tree) && !tree_is_null(tree))
 		mistake_repaired(&reader->reading, tree->at,
 				 "%s: expected a list of substrings of output lines: write %s", key,
 				 as_lines(reader, tree));
@@ -789,7 +795,7 @@ static void read_lines(struct reader *reader, const struct tree *tree, const cha
 		expect_list(reader, tree, key, "substrings of output lines");
 	lines = take(&reader->reading, tree->count + 1, sizeof(*lines));
 	for (uint32_t i = 0; i < tree->count; i++)
-		lines[i] = read_one_line(reader, tree->items[i], key);
+		lines[i] = read_line_text(reader, tree->items[i], key);
 	output->at = tree->at;
 	output->count = tree->count;
 	output->lines = lines;
@@ -809,7 +815,8 @@ static const struct output_pattern *read_output_patterns(struct reader *reader, 
 	outputs = take(&reader->reading, *count + 1, sizeof(*outputs));
 	for (uint32_t i = 0; i < *count; i++) {
 		outputs[i].program = entries[i].program;
-		if (entries[i].value->kind == TREE_MAP && entries[i].value->count > 0)
+		if (entries[i].value->kind == TREE_MAP && entries[i].value->count > 0 &&
+		    !is_one_text(entries[i].value))
 			reject_lines_by_node(reader, entries[i].key, entries[i].value, key);
 		read_lines(reader, entries[i].value, key, &outputs[i]);
 	}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/line_text.h"
 #include "sim/scenario/read_programs.h"
 #include "sim/scenario/short_forms.h"
 #include "sim/scenario/tree_text.h"
@@ -27,7 +28,7 @@ static const struct tree *item_at(const struct tree *tree, uint32_t index)
 
 static const char *read_substring(struct reader *reader, const struct tree *tree, const char *key)
 {
-	const char *text = read_one_line(reader, tree, key);
+	const char *text = read_line_text(reader, tree, key);
 
 	if (text[strspn(text, " ")] == '\0')
 		mistake(&reader->reading, tree->at, "%s: the text is empty: write a part of the line", key);
@@ -246,8 +247,9 @@ static struct sometimes_condition line_condition(struct reader *reader, const st
 {
 	return (struct sometimes_condition){
 		.at = line->at,
-		.description = take_format(&reader->reading, "%s prints a line with \"%s\"",
-					   range_name(reader->scenario->programs, line->programs), line->text),
+		.description = take_format(&reader->reading, "%s prints a line with " LINE_TEXT,
+					   range_name(reader->scenario->programs, line->programs),
+					   LINE_TEXT_ARGUMENTS(line->text)),
 		.line = *line,
 	};
 }

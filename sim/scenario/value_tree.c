@@ -8,6 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/json_text.h"
 #include "sim/base/yaml_text.h"
+#include "sim/scenario/line_text.h"
 
 void *value_memory(struct arena *arena, size_t count, size_t size)
 {
@@ -182,6 +183,10 @@ void value_print(FILE *to, const struct value_tree *value, struct value_style st
 		(void)fprintf(to, "%" PRIu64, value->number);
 	} else if (value->kind == VALUE_WORD && is_json_literal(value)) {
 		(void)fputs(value->text, to);
+	} else if (value->kind == VALUE_LINE && style.is_json) {
+		dump_line_text(&(struct json){.to = to}, NULL, value->text);
+	} else if (value->kind == VALUE_LINE) {
+		write_line_text(&(struct yaml){.to = to}, NULL, value->text);
 	} else if (value->kind == VALUE_WORD || value->kind == VALUE_TEXT) {
 		print_text(to, value->text, value->kind == VALUE_WORD, style);
 	} else {

@@ -11,6 +11,7 @@
 enum value_kind {
 	VALUE_WORD,
 	VALUE_TEXT,   /* a word that may need quotes */
+	VALUE_LINE,   /* a substring or a regex: see line_text.h */
 	VALUE_FIELDS, /* a mapping, of which a file has some keys */
 	VALUE_SET,    /* a list or a mapping, in any order */
 	VALUE_LIST,   /* a callback is an item with a key and fields */

@@ -48,11 +48,11 @@ struct alias { /* another spelling of a key */
 
 extern const struct vocabulary words_scenario, words_cluster, words_node, words_quorum, words_device, words_net,
 	words_heuristics, words_totem, words_network, words_choices, words_repeat, words_start, words_stop,
-	words_crash, words_restart, words_link, words_reload, words_program, words_run, words_fail, words_pacemaker,
-	words_exclusive, words_never, words_sometimes, words_away, words_fault, words_kill, words_inject,
-	words_expect, words_always, words_info, words_reply, words_nodelist_callback, words_quorum_callback,
-	words_expected_votes_callback, words_extra_info_callback, words_ring, words_outcome, words_workload,
-	words_disk, words_clock, words_overrides, words_uidgid;
+	words_crash, words_restart, words_link, words_reload, words_program, words_regex, words_run, words_fail,
+	words_pacemaker, words_exclusive, words_never, words_sometimes, words_away, words_fault, words_kill,
+	words_inject, words_expect, words_always, words_info, words_reply, words_nodelist_callback,
+	words_quorum_callback, words_expected_votes_callback, words_extra_info_callback, words_ring, words_outcome,
+	words_workload, words_disk, words_clock, words_overrides, words_uidgid;
 extern const struct vocabulary words_outage, words_isolate, words_partition, words_qdevice_stop, words_ipc,
 	words_needs_quorum, words_agree, words_progress;
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/write_properties.h"
 
+#include "sim/scenario/line_text.h"
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/write_programs.h"
 
@@ -22,7 +23,7 @@ static void write_texts(struct yaml *yaml, const char *key, struct text_list lis
 	if (list.count > 1)
 		yaml_open(yaml, key, '[');
 	for (uint32_t i = 0; i < list.count; i++)
-		yaml_text(yaml, list.count > 1 ? NULL : key, list.texts[i]);
+		write_line_text(yaml, list.count > 1 ? NULL : key, list.texts[i]);
 	if (list.count > 1)
 		yaml_close(yaml, ']');
 }
@@ -114,7 +115,7 @@ static void write_line_patterns(struct yaml *yaml, const struct scenario *scenar
 		open_named(yaml, range_name(scenario->programs, patterns[i].programs), '[');
 		for (uint32_t k = i; k < count; k++)
 			if (has_same_key(&patterns[k], &patterns[i]))
-				yaml_text(yaml, NULL, patterns[k].text);
+				write_line_text(yaml, NULL, patterns[k].text);
 		yaml_close(yaml, ']');
 	}
 	yaml_close(yaml, '}');
@@ -174,7 +175,7 @@ void dump_line_pattern(struct json *json, const struct line_pattern *pattern)
 	json_open(json, "programs", '[');
 	dump_range(json, pattern->programs);
 	json_close(json, ']');
-	json_text(json, "text", pattern->text);
+	dump_line_text(json, "text", pattern->text);
 }
 
 static void dump_line_patterns(struct json *json, const char *key, const struct line_pattern *patterns,
@@ -193,12 +194,12 @@ static void dump_line_patterns(struct json *json, const char *key, const struct 
 static void dump_texts(struct json *json, const char *key, struct text_list list)
 {
 	if (list.count <= 1) {
-		json_text(json, key, list.count ? list.texts[0] : NULL);
+		dump_line_text(json, key, list.count ? list.texts[0] : NULL);
 		return;
 	}
 	json_open(json, key, '[');
 	for (uint32_t i = 0; i < list.count; i++)
-		json_text(json, NULL, list.texts[i]);
+		dump_line_text(json, NULL, list.texts[i]);
 	json_close(json, ']');
 }
 

@@ -108,6 +108,7 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 			       ? "treats a failed query, and any error of dispatch but CS_ERR_TRY_AGAIN, as the loss "
 				 "of quorum"
 			       : "acts only while the latest quorum callback or query says that its node is quorate");
+	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
 
@@ -313,6 +314,7 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "a correct client learns the state after each connection, and repeats a failed call: no "
 		       "further change may come");
+	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
 

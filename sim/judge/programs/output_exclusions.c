@@ -53,7 +53,8 @@ static void check_excluded_line(const struct judge *judge, uint32_t step, const 
 	verdict.step = step;
 	verdict.programs[0] = excluded->program + 1;
 	verdict_add_text(&verdict, text);
-	say(verdict.expected, "%s prints no line with \"%s\"", label_of(judge, excluded->program), text);
+	say(verdict.expected, "%s prints no line with " LINE_TEXT, label_of(judge, excluded->program),
+	    LINE_TEXT_ARGUMENTS(text));
 	say(verdict.came, "it printed \"%s\"", judge->seen->text);
 	if (step != judge->check->step)
 		say(verdict.came, " in step %s, whose lines this step also sees",

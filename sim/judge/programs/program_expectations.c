@@ -73,40 +73,6 @@ static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t n
 
 /* ---- lines ---- */
 
-const char *line_after(const char *line, const char *text)
-{
-	for (; *line; line++) {
-		const char *at = line, *wanted = text;
-
-		for (; *wanted; wanted++, at++) {
-			if (*wanted == ' ' && (*at == ' ' || *at == '\t')) {
-				at += strspn(at, " \t") - 1;
-				wanted += strspn(wanted, " ") - 1;
-			} else if (*wanted != *at) {
-				break;
-			}
-		}
-		if (!*wanted)
-			return at;
-	}
-	return *text ? NULL : line;
-}
-
-bool line_contains(const char *line, const char *text)
-{
-	return line_after(line, text) != NULL;
-}
-
-const char *line_longest_text(const char *line, struct text_list list)
-{
-	const char *longest = NULL;
-
-	for (uint32_t i = 0; i < list.count; i++)
-		if ((!longest || strlen(list.texts[i]) > strlen(longest)) && line_contains(line, list.texts[i]))
-			longest = list.texts[i];
-	return longest;
-}
-
 /* The step that the lines of this one can be left to: the next, unless that is injected and a later one spans it. */
 static uint32_t next_for_output(const struct scenario *scenario, uint32_t step)
 {
@@ -275,10 +241,10 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 	verdict.programs[0] = output->program + 1;
 	verdict.awaited[0] = output->program;
 	verdict.awaited[1] = matched;
-	say(verdict.expected, "%s prints a line with \"%s\"", name_of(judge, output->program),
-	    output->lines[matched]);
+	say(verdict.expected, "%s prints a line with " LINE_TEXT, name_of(judge, output->program),
+	    LINE_TEXT_ARGUMENTS(output->lines[matched]));
 	if (matched)
-		say(verdict.expected, " after one with \"%s\"", output->lines[matched - 1]);
+		say(verdict.expected, " after one with " LINE_TEXT, LINE_TEXT_ARGUMENTS(output->lines[matched - 1]));
 	append_last_lines(&verdict, judge, output->program);
 	if (!explain_by_cluster(judge, output->program, &verdict))
 		why_within(judge, output->program, &verdict);

@@ -125,8 +125,9 @@ static void end_silence(const struct judge *judge)
 	say(verdict.expected, "progress: at least every ");
 	say_seconds(verdict.expected, progress->every_ns / SCENARIO_MS);
 	for (uint32_t i = 0; i < progress->count; i++)
-		say(verdict.expected, ", %s%s prints a line with \"%s\"", i ? "or " : "",
-		    range_name(scenario->programs, progress->lines[i].programs), progress->lines[i].text);
+		say(verdict.expected, ", %s%s prints a line with " LINE_TEXT, i ? "or " : "",
+		    range_name(scenario->programs, progress->lines[i].programs),
+		    LINE_TEXT_ARGUMENTS(progress->lines[i].text));
 	say(verdict.came, "none from ");
 	say_seconds(verdict.came, silent_since_ns(watch) / SCENARIO_MS);
 	say(verdict.came, " to ");

@@ -3,8 +3,22 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
+
+/* Then the longer one is meant to count. */
+static bool is_one_part_of_other(const char *line, const char *from, const char *until)
+{
+	struct text_span one, other;
+
+	if (!line_text_regex(from) && !line_text_regex(until))
+		return line_contains(until, from) || line_contains(from, until);
+	ALWAYS(line_find(line, from, &one) && line_find(line, until, &other));
+	if (one.start == other.start || one.end == other.end)
+		return one.start != other.start || one.end != other.end;
+	return (one.start < other.start) == (one.end > other.end);
+}
 
 static void warn_of_both_texts(const struct judge *judge, struct position at, const char *from, const char *until,
 			       bool steps_down)
@@ -12,11 +26,12 @@ static void warn_of_both_texts(const struct judge *judge, struct position at, co
 	struct verdict verdict;
 	char quote[ROLE_QUOTE_BYTES];
 
-	if (line_contains(until, from) || line_contains(from, until) ||
+	if (is_one_part_of_other(judge->seen->text, from, until) ||
 	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, at))
 		return;
-	say(verdict.came, "a line has both \"%s\" and \"%s\", and counts as %s the role: ", from, until,
-	    steps_down ? "giving up" : "taking");
+	say(verdict.came,
+	    "a line has both " LINE_TEXT " and " LINE_TEXT ", and counts as %s the role: ", LINE_TEXT_ARGUMENTS(from),
+	    LINE_TEXT_ARGUMENTS(until), steps_down ? "giving up" : "taking");
 	copy_quote(quote, sizeof quote, judge->seen->text, from);
 	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
 	warning_report(judge, &verdict, "lengthen 'from' and 'until', so that each line has only one of them");
@@ -27,9 +42,40 @@ enum role_change role_change_of(const struct exclusive_role *role, const char *l
 {
 	const char *from = line_longest_text(line, role->from), *until = line_longest_text(line, role->until);
 
-	if (until && (!from || strlen(until) >= strlen(from)))
+	if (until && (!from || line_text_length(line, until) >= line_text_length(line, from)))
 		return ROLE_ENDS;
 	return from ? ROLE_BEGINS : ROLE_STAYS;
+}
+
+static void note_longer_word(const struct judge *judge, const char *text)
+{
+	struct instance_record *record = instance_record(judge, (uint32_t)judge->seen->context);
+	struct text_span span;
+	char *word;
+
+	if (*record->longer_word || !line_has_only_inside_word(judge->seen->text, text, &span))
+		return;
+	word = text_format("%.*s", (int)(span.end - span.start), judge->seen->text + span.start);
+	copy_quote(record->longer_word, sizeof record->longer_word, word, text);
+	free(word);
+}
+
+void role_explain_longer_word(const struct judge *judge, const struct exclusive_role *role, struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		const char *word = instance_record(judge, i)->longer_word;
+		const char *text =
+			line_longest_text(word, role_change_of(role, word) == ROLE_ENDS ? role->until : role->from);
+
+		if (!text || !role_has_program(role, i) ||
+		    !line_has_only_inside_word(word, text, &(struct text_span){0}))
+			continue;
+		(void)snprintf(verdict->why, sizeof verdict->why,
+			       "\"%s\" has matched inside a longer word, \"%s\": if that is not meant, use a longer "
+			       "text, or a regex in a scenario",
+			       text, word);
+		return;
+	}
 }
 
 enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text)
@@ -42,6 +88,8 @@ enum role_change role_change_of_line(const struct judge *judge, const struct exc
 	if (from && until)
 		warn_of_both_texts(judge, role->at, from, until, change == ROLE_ENDS);
 	*text = change == ROLE_ENDS ? until : from;
+	if (*text)
+		note_longer_word(judge, *text);
 	return change;
 }
 

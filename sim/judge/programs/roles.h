@@ -19,6 +19,8 @@ struct role_hold {           /* of one role, by one instance */
 enum role_change role_change_of(const struct exclusive_role *role, const char *line);
 /* The same for the observed line, and by which text. It warns if the line is ambiguous. */
 enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text);
+/* For a finding about the role: replaces its `why` if one of its texts has matched inside a longer word. */
+void role_explain_longer_word(const struct judge *judge, const struct exclusive_role *role, struct verdict *verdict);
 /* By the observed line. */
 void role_take(const struct judge *judge, struct role_hold *hold, const char *text);
 

@@ -114,7 +114,8 @@ bool properties_name_program(const struct scenario *scenario, uint32_t program)
 
 void copy_quote(char *quote, size_t size, const char *line, const char *text)
 {
-	const size_t whole = strlen(line), at = strstr(line, text) ? (size_t)(strstr(line, text) - line) : 0;
+	struct text_span match;
+	const size_t whole = strlen(line), at = line_find(line, text, &match) ? match.start : 0;
 	const size_t first = whole >= size && at > size / 2 ? utf8_cut(line, whole, at - ROLE_QUOTE_BYTES / 4) : 0;
 	const size_t room = size - (first ? 3 : 0), length = whole - first;
 	const size_t kept = length < room ? length : utf8_cut(line + first, length, room - 4);
@@ -145,7 +146,7 @@ void append_quote(char text[512], const struct judge *judge, uint32_t number, ui
 void append_texts(char text[512], struct text_list list)
 {
 	for (uint32_t i = 0; i < list.count; i++)
-		say(text, "%s\"%s\"", i ? " or " : "", list.texts[i]);
+		say(text, "%s" LINE_TEXT, i ? " or " : "", LINE_TEXT_ARGUMENTS(list.texts[i]));
 }
 
 /* ---- exclusive ---- */
@@ -221,6 +222,7 @@ static void report_violation(const struct judge *judge, struct role_watch *watch
 		append_time(verdict.came, end_ns - verdict.time_ns);
 	}
 	say(verdict.came, ":%s", watch->verdict.came);
+	role_explain_longer_word(judge, &judge->scenario->roles[watch - properties_of(judge)->roles], &verdict);
 	judge_tell(judge, &verdict);
 	watch->phase = ROLE_REPORTED;
 }
@@ -432,8 +434,8 @@ static void report_forbidden_line(const struct judge *judge, const struct line_p
 
 	judge_expectation(judge, &verdict, EXPECTED_NEVER, pattern->at, judge->seen->node, NOBODY);
 	verdict.programs[0] = (uint32_t)judge->seen->context + 1;
-	say(verdict.expected, "never: %s prints no line with \"%s\"",
-	    range_name(judge->scenario->programs, pattern->programs), pattern->text);
+	say(verdict.expected, "never: %s prints no line with " LINE_TEXT,
+	    range_name(judge->scenario->programs, pattern->programs), LINE_TEXT_ARGUMENTS(pattern->text));
 	copy_quote(quote, sizeof quote, judge->seen->text, pattern->text);
 	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
 	judge_tell(judge, &verdict);

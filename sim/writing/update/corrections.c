@@ -302,7 +302,7 @@ static bool correct_items(struct file_rewrite *rewrite, struct value_slot slot)
 		is_paired[pairs[i]] = true;
 		if (slot.node->kind == NODE_MAP) /* a node's state */
 			(void)correct_to(rewrite, item, slot.written->items[i], seen->items[pairs[i]]);
-		else if (item.node->kind == NODE_MAP &&
+		else if (item.node->kind == NODE_MAP && seen->items[pairs[i]]->kind != VALUE_LINE &&
 			 !is_empty(resolved(item.node->items[1]))) /* a callback's fields */
 			(void)correct_to(rewrite, inner_slot(rewrite, item, 0), slot.written->items[i],
 					 seen->items[pairs[i]]);

@@ -243,7 +243,7 @@ static void put_line(struct value_tree *lines, const char *line, const struct va
 	       (length = utf8_decode(line + size, strlen(line + size), &character)) && !is_control(character))
 		size += length;
 	if (text || size)
-		value_put(lines, NULL, value_new(lines->arena, VALUE_TEXT))->text =
+		value_put(lines, NULL, value_new(lines->arena, VALUE_LINE))->text =
 			text ? text : value_format(lines->arena, "%.*s", (int)size, line);
 }
 
