@@ -14,7 +14,7 @@ from harness.tests.reports.test_coverage_sum import counts
 pytestmark = pytest.mark.full("CMake, lcov and a browser")
 
 LCOV = "lcov -q --rc lcov_branch_coverage=1"
-PROBE = "-- ../build/warden"
+PROBE = "--log /var/log/warden.log --active active --inactive inactive -- ../build/warden"
 
 
 def shell(command, directory):
@@ -35,7 +35,8 @@ def results(program, tmp_path_factory):
 
 
 def test_the_sum_equals_that_of_lcov(results):
-    shell(f"{LCOV} -a unit.info -a probe/coverage/lcov.info -a built-in/coverage/lcov.info -o ../reference.info", results)
+    shell(f"{LCOV} -a unit.info -a probe/coverage/lcov.info -a built-in/coverage/lcov.info -o ../all.info", results)
+    shell(f"{LCOV} -r ../all.info '*/third_party/*' -o ../reference.info", results)
     assert counts(results / "coverage/lcov.info") == counts(results / "../reference.info")
 
 

@@ -5,7 +5,7 @@ inputs:
     description: Files and directories to run. If it and `probe` are empty, votesim is only installed, for the steps that follow.
     default: scenarios
   options:
-    description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the whole job.
+    description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the sum.
     default: ""
   strict:
     description: Whether a warning fails a run on the built-in core.

@@ -118,7 +118,7 @@ summary_of() {
 		!skips' "$1"
 }
 
-# Moves each --coverage-exclude from the array $1 to the array `exclusions`, which holds for the whole job.
+# Moves each --coverage-exclude from the array $1 to the array `exclusions`, which applies to the sum.
 extract_exclusions() {
 	local -n words=$1
 
@@ -161,7 +161,7 @@ run_on() {
 }
 
 run_scenarios() {
-	local patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}")
+	local patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}" "${exclusions[@]}")
 
 	[ "$has_sum" = false ] || built_in=(--coverage "$results/built-in/coverage")
 	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
@@ -171,16 +171,17 @@ run_scenarios() {
 	done
 	[ "$programs" = false ] || options+=(--programs)
 	[ "$strict" = false ] || built_in+=(--strict)
-	run_on built-in "the built-in core" run "${built_in[@]}" "${exclusions[@]}" "${options[@]}" "${paths[@]}"
+	run_on built-in "the built-in core" run "${built_in[@]}" "${options[@]}" "${paths[@]}"
 	# Without --strict, which would fail each scenario that only the built-in core can perform.
 	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" run --real-core "${options[@]}" "${paths[@]}"
 }
 
 run_probe() {
-	local options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage" "${exclusions[@]}")
+	local arguments options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage")
 
+	split arguments "$VOTESIM_CI_PROBE"
 	[ "$strict" = false ] || options+=(--strict)
-	run_on probe "your program, with votesim probe" probe "${options[@]}" "${probe_arguments[@]}"
+	run_on probe "your program, with votesim probe" probe "${options[@]}" "${arguments[@]}"
 }
 
 # Earlier steps of the job can leave theirs here too.

@@ -1,9 +1,9 @@
 scenario: an-isolated-node-becomes-inactive
 cluster: {nodes: 3}
 programs:
-  app: {node: all, boot: true, run: ../../build/warden 3s}
+  app: {node: all, boot: true, run: ../../build/warden 3s, log: /var/log/warden.log}
 steps:
   - start: all
-  - wait: 5s
+    expect: {within: 10s, output: {app: [{regex: "^state: active$"}]}}
   - isolate: 1
-    expect: {quorate: {1: false}}
+    expect: {output: {app@1: [inactive]}}
