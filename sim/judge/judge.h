@@ -434,7 +434,7 @@ void within_end(const struct judge *judge, const struct step *step);
 struct expect_sizes {
 	uint32_t streams, callbacks, entries;
 	bool is_timed;     /* there is an `always`, a `within` or a `sometimes` */
-	bool keeps_latest; /* for callbacks_last */
+	bool keeps_latest; /* for callbacks_last, which --update may also add */
 };
 struct expect_sizes expect_measure(const struct scenario *scenario);
 void expect_begin(const struct judge *judge);

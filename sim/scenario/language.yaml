@@ -2652,7 +2652,7 @@ mappings:
         description: The program whose instances are compared.
         examples: [agent]
       output:
-        value: text
+        value: text | regex
         required: true
         description: The state of an instance is what follows this text, in its last line that has the text.
         examples: ["view:"]

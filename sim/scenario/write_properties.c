@@ -87,7 +87,7 @@ static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 		if (is_list)
 			yaml_open(yaml, NULL, '{');
 		yaml_text(yaml, "program", range_name(scenario->programs, scenario->agreements[i].programs));
-		yaml_text(yaml, "output", scenario->agreements[i].text);
+		write_line_text(yaml, "output", scenario->agreements[i].text);
 		yaml_duration(yaml, "within", scenario->agreements[i].within_ns);
 		if (is_list)
 			yaml_close(yaml, '}');

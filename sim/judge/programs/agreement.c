@@ -90,8 +90,9 @@ static void report_difference(const struct judge *judge, const struct agreement 
 	judge_begin_breach(judge, &verdict, RULE_DISAGREE, programs[pair[1]].node);
 	verdict.at = agreement->at;
 	verdict.programs[1] = pair[1] + 1;
-	say(verdict.expected, "the instances of %s in a quorate partition agree on what follows \"%s\" within ",
-	    range_name(programs, agreement->programs), agreement->text);
+	say(verdict.expected,
+	    "the instances of %s in a quorate partition agree on what follows " LINE_TEXT " within ",
+	    range_name(programs, agreement->programs), LINE_TEXT_ARGUMENTS(agreement->text));
 	say_seconds(verdict.expected, agreement->within_ns / SCENARIO_MS);
 	say(verdict.came, "they have differed");
 	append_wrong_period(verdict.came, judge, partition, agreement_clock(judge, agreement, partition->node));
@@ -167,7 +168,8 @@ bool agreement_was_tested(const struct judge *judge, uint32_t number, struct unt
 
 	claim->at = agreement->at;
 	if (!watch->has_line) {
-		say(claim->reason, "agree checked nothing: no instance printed a line with \"%s\"", agreement->text);
+		say(claim->reason, "agree checked nothing: no instance printed a line with " LINE_TEXT,
+		    LINE_TEXT_ARGUMENTS(agreement->text));
 		claim->fix = "compare 'output' with the output that -v shows, and let the program flush each line";
 		return false;
 	}

@@ -85,6 +85,7 @@ static void report_many(const struct judge *judge, const struct quorum_need *nee
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "a correct holder decides again at each change of membership, also during a hand-over, and "
 		       "steps down if another is chosen");
+	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, holders[0], &verdict);
 }
 
@@ -105,6 +106,7 @@ static void report_none(const struct judge *judge, const struct quorum_need *nee
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "a correct client decides again at each change of quorum or membership, and restarts an "
 		       "election or a transfer that a change has interrupted");
+	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
 
