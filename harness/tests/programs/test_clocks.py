@@ -119,7 +119,7 @@ int main(void) {
 def test_libfaketime_gives_one_time_from_every_function(program, tmp_path, options):
     library, *_ = glob.glob("/usr/lib/*/faketime/libfaketime.so.1") or missing("libfaketime", "libfaketime")
     compile_c(tmp_path, "dates", DATES, "-w")
-    steps = [command(f"TZ=UTC LD_PRELOAD={library} FAKETIME='{time}' ./dates") for time in ("@2040-01-01 00:00:00", "+365d")] + [command("./dates")]
+    steps = [command(f"TZ=UTC LD_PRELOAD=$LD_PRELOAD:{library} FAKETIME='{time}' ./dates") for time in ("@2040-01-01 00:00:00", "+365d")] + [command("./dates")]
     lines = run(program, tmp_path, steps, *options)
     for line, start in zip(lines, (2208988800, 1893456000 + 365 * 86400, 1893456000), strict=True):
         times = [int(time) - start for time in line.split()]

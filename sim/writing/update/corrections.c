@@ -423,7 +423,8 @@ static void collect_last(struct value_tree *clients, const struct subject_fact *
 {
 	for (; place; place = place->next)
 		if (place->needs_last && !place->last->unknown)
-			value_put(clients, place->written->key, place->last)->has_text_key = place->written->has_text_key;
+			value_put(clients, place->written->key, place->last)->has_text_key =
+				place->written->has_text_key;
 }
 
 /* Adds `callbacks_last` to `keys`, for the clients whose `callbacks` in this slot it replaces. */

@@ -9,7 +9,8 @@
 
 static bool misses_line(const struct verdict *verdict, uint32_t step)
 {
-	return verdict->kind == VERDICT_EXPECTATION && verdict->expectation == EXPECTED_OUTPUT && verdict->step == step;
+	return verdict->kind == VERDICT_EXPECTATION && verdict->expectation == EXPECTED_OUTPUT &&
+	       verdict->step == step;
 }
 
 static bool misses_same_line(const struct run_result *result, const struct verdict *missed)
@@ -26,11 +27,13 @@ static void mark_late(struct observed *observed, uint32_t step, const char *prog
 	for (const struct fact_use *use = observed->uses; use < observed->uses + observed->use_count; use++)
 		if (use->step == step && use->key == EXPECT_OUTPUT && use->fact->written->key &&
 		    strcmp(use->fact->written->key, program) == 0)
-			use->fact->seen->unknown = "a line comes only after the step has ended: wait for it with 'within'";
+			use->fact->seen->unknown =
+				"a line comes only after the step has ended: wait for it with 'within'";
 }
 
 /* NULL: the verdict is about something else, or about a command, which has ended. */
-static const char *program_with_missing_line(const struct scenario *scenario, const struct verdict *verdict, uint32_t step)
+static const char *program_with_missing_line(const struct scenario *scenario, const struct verdict *verdict,
+					     uint32_t step)
 {
 	return misses_line(verdict, step) ? scenario->programs[verdict->awaited[0]].name : NULL;
 }
@@ -39,7 +42,8 @@ static void retry_with_patience(struct observed *observed, const struct run_resu
 				const struct run_options *options)
 {
 	struct scenario patient = *result->scenario;
-	struct step *steps = memcpy(allocate(patient.step_count, sizeof *steps), patient.steps, patient.step_count * sizeof *steps);
+	struct step *steps = memcpy(allocate(patient.step_count, sizeof *steps), patient.steps,
+				    patient.step_count * sizeof *steps);
 	struct run_result retried;
 	struct run *run;
 
@@ -78,8 +82,10 @@ void keep_late_lines(struct observed *observed, const struct run_result *result,
 /* The next expectation about the same client in the same run; NULL: there is none. */
 static const struct fact_use *next_use_of_client(const struct observed *observed, const struct fact_use *use)
 {
-	for (const struct fact_use *next = use + 1; next < observed->uses + observed->use_count && next->step >= next[-1].step; next++)
-		if (expect_key_is(next->key, ABOUT_CLIENT) && strcmp(next->fact->written->key, use->fact->written->key) == 0)
+	for (const struct fact_use *next = use + 1;
+	     next < observed->uses + observed->use_count && next->step >= next[-1].step; next++)
+		if (expect_key_is(next->key, ABOUT_CLIENT) &&
+		    strcmp(next->fact->written->key, use->fact->written->key) == 0)
 			return next;
 	return NULL;
 }
@@ -88,7 +94,8 @@ void cover_unknown_callbacks(struct observed *observed)
 {
 	for (uint32_t i = 0; i < observed->use_count; i++) {
 		struct subject_fact *fact = observed->uses[i].fact;
-		const struct fact_use *next = fact->last && fact->seen->unknown ? next_use_of_client(observed, &observed->uses[i]) : NULL;
+		const struct fact_use *next =
+			fact->last && fact->seen->unknown ? next_use_of_client(observed, &observed->uses[i]) : NULL;
 
 		if (!next || next->key != EXPECT_CALLBACKS || next->fact->seen->unknown)
 			continue;

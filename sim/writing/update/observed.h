@@ -13,8 +13,8 @@ struct subject_fact {
 	bool is_wrong;                     /* in a run that the user has asked for */
 	bool is_idle;                      /* in each such run, there was nothing to check */
 	bool is_restarted;                 /* its node, by the step, in some such run */
-	struct value_tree *last; /* for empty `callbacks`: what `callbacks_last` would show; else NULL */
-	bool needs_last; /* that replaces the list, which is unknown */
+	struct value_tree *last;           /* for empty `callbacks`: what `callbacks_last` would show; else NULL */
+	bool needs_last;                   /* that replaces the list, which is unknown */
 	uint32_t count;                    /* of times that it was seen in such runs */
 	uint32_t variant, run;             /* of the first time */
 	struct value_tree *simulated;      /* with real daemons: what the simulator shows */
