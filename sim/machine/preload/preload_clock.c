@@ -137,3 +137,12 @@ EXPORT clock_t times(struct tms *used)
 		REAL(times)(used);
 	return now;
 }
+
+EXPORT int ftime(struct timeb *time)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	*time = (struct timeb){.time = now.tv_sec, .millitm = (unsigned short)(now.tv_nsec / 1000000)};
+	return 0;
+}
