@@ -106,9 +106,11 @@ int take_known_finding(const struct option_given *given, struct known_ids *known
 	if (!strchr(given->text, ':'))
 		return take_known(given, known);
 	if (!finding_id_is_valid(given->text))
-		return usage_error("--known: no finding can have the id '%s': copy it from the line 'accept'", given->text);
+		return usage_error("--known: no finding can have the id '%s': copy it from the line 'accept'",
+				   given->text);
 	if (known->finding_count == KNOWN_FINDINGS_MAX)
-		return usage_error("--known: at most %u findings can be named: accept a whole rule", KNOWN_FINDINGS_MAX);
+		return usage_error("--known: at most %u findings can be named: accept a whole rule",
+				   KNOWN_FINDINGS_MAX);
 	known->findings[known->finding_count++] = given->text;
 	return 0;
 }
@@ -118,7 +120,8 @@ int take_known(const struct option_given *given, struct known_ids *known)
 	const char *nearest;
 
 	if (finding_id_is_valid(given->text))
-		return usage_error("--known %s names a finding of probe: a search accepts only a whole rule", given->text);
+		return usage_error("--known %s names a finding of probe: a search accepts only a whole rule",
+				   given->text);
 	if (known_ids_add(known, given->text, &nearest))
 		return 0;
 	if (nearest)

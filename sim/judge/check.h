@@ -221,9 +221,9 @@ uint64_t check_expectations(const struct check *check);
 struct client_evidence {             /* what a run has shown of its client programs */
 	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
 	uint64_t longest_failover_ns, longest_overlap_ns; /* with `holders: one` */
-	uint32_t losses;        /* of quorum or corosync, that met a holder and lasted for `within` */
-	uint32_t quorum_losses; /* those of them in which corosync kept running */
-	uint32_t exits;         /* of programs with `client_rules`, before the last step had ended */
+	uint32_t losses;               /* of quorum or corosync, that met a holder and lasted for `within` */
+	uint32_t quorum_losses;        /* those of them in which corosync kept running */
+	uint32_t exits;                /* of programs with `client_rules`, before the last step had ended */
 	uint32_t kept_roles, reserved; /* losses after which it still had the role */
 	uint8_t holders_were_due, agree_was_due;
 	uint8_t has_given_up, has_exited_zero; /* also without `check_exits` */

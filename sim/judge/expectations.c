@@ -703,8 +703,8 @@ static void reply_end(const struct judge *judge, const struct step *step)
 	judge_expectation(judge, &verdict, EXPECTED_REPLY, pattern->at, judge->scenario->clients[step->client].node,
 			  step->client);
 	say(verdict.expected, "%s of %s %s returns%s", verb_name(step->verb),
-	    client_noun(&judge->scenario->clients[step->client]),
-	    judge->scenario->clients[step->client].name, answer->came || pattern->error ? " " : "");
+	    client_noun(&judge->scenario->clients[step->client]), judge->scenario->clients[step->client].name,
+	    answer->came || pattern->error ? " " : "");
 	if (answer->came) {
 		say(verdict.came, "it returned ");
 		(void)say_reply_differences(pattern, answer, &verdict);

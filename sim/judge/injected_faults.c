@@ -2,7 +2,6 @@
 
 #include "sim/judge/warnings.h"
 #include "sim/scenario/program_faults.h"
-#include "sim/scenario/read_clients.h"
 #include "sim/world/request_event.h"
 
 static void warn_of_unused(const struct judge *judge, struct queued_fault fault, const char *reason, const char *fix)
@@ -87,8 +86,7 @@ static bool warn_of_missing_client(const struct judge *judge, struct queued_faul
 		if (!fault_lacks_client(scenario, &scenario->steps[fault.step], call))
 			continue;
 		say(fix, "add 'client: %s' to the fault", scenario->clients[call->client].name);
-		warn_of_unused(judge, fault,
-			       "without 'client', it waits for a call of the client named '" CLIENT_DEFAULT_NAME "'",
+		warn_of_unused(judge, fault, "without that key, it waits for a call of the client named 'client'",
 			       fix);
 		return true;
 	}

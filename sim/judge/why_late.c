@@ -20,14 +20,14 @@ void why_within(const struct judge *judge, uint32_t program, struct verdict *ver
 			   "the command ran only once, because 'within' does not repeat it; to poll, write 'until "
 			   "COMMAND%s; do sleep 1; done'",
 			   verdict->expectation == EXPECTED_OUTPUT ? " | grep TEXT" : "");
-	else if (!is_command && !step->expect.within_at.line &&
-		 (verdict->expectation == EXPECTED_OUTPUT ? instance_lives(record)
-							  : record->phase == INSTANCE_RUNNING))
-		why_append(verdict->why, "%s",
-			   verdict->expectation == EXPECTED_OUTPUT && record->is_mute
-				   ? "the program has closed its output; if it logs to a file, name that with 'log'; "
-				     "if it needs more time, add 'within'"
-				   : may_be_late);
+	if (is_command || step->expect.within_at.line || verdict->expectation != EXPECTED_OUTPUT ||
+	    !instance_lives(record))
+		return;
+	if (record->is_mute)
+		why_append(verdict->why, "the program has closed its output; if it logs to a file, name that with "
+					 "'log'; if it needs more time, add 'within'");
+	else
+		why_append(verdict->why, "%s", may_be_late);
 }
 
 static bool is_awaited(const struct expectation *expect, const struct verdict *verdict,

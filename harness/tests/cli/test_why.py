@@ -254,7 +254,7 @@ def test_a_call_that_failed_has_no_fields(program, tmp_path):
     ("output: {p: [done]}", "wait: 5s", r"the line came [12]\.\d+ s after the step had ended; add 'within' to wait for it"),
     ("exit: {p: 0}", "wait: 5s", r"it exited [12]\.\d+ s after the step had ended; add 'within' to wait for it"),
     ("exit: {p: 1}", "wait: 5s", ""),
-    ("output: {p: [done]}", "crash: 2", ""),
+    ("output: {p: [done]}", "crash: 2", "the step has not waited for the program; if that needs more time, add 'within'.*"),
 ])
 def test_a_late_program_is_explained(program, tmp_path, expect, then, why):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nprograms: {p: {node: 1, run: 'sleep 2; echo done'}}\n"

@@ -99,10 +99,10 @@ def parent_of(mapping):
     for parent, definition in MAPPINGS.items():
         for key, about in definition.get("keys", {}).items():
             value = LANGUAGE["types"].get(about["value"], {}).get("value", about["value"]) if about["value"] != mapping else mapping
-            if match := re.search(rf"(?:^|\| )(?:\{{(\w+): (?:[^{{}}]*\| )?)??(\[)?{mapping}\b(?!:)", value):
+            if match := re.search(rf"(?:^|\| )(?:\{{(\w+): (?:[^{{}}\[]*\| |[^{{}}]*\] \| )?)??(\[(?:text \| )?)?{mapping}\b(?!:)", value):
                 def wrap(fields, by=match[1], is_list=match[2]):
                     inner = [fields] if is_list else fields
-                    return {{"name": "agent" if mapping == "program" else "a"}.get(by, "1"): inner} if by else inner
+                    return {{"name": "agent" if mapping in ("program", "regex") else "a"}.get(by, "1"): inner} if by else inner
                 return parent, "callbacks_include" if mapping == "callback" else key, wrap
     raise AssertionError(f"no key has the value {mapping}")
 

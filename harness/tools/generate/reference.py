@@ -31,6 +31,7 @@ SECTIONS = [
     ("Heuristics result", "outcome", "For the `heuristics` step."),
     ("totem", "totem", "The corosync.conf section."),
     ("Real program", "program", "Under `programs`, by name."),
+    ("regex", "regex", "In place of a text that matches [a program's line](programs.md#expect-a-line)."),
     ("pacemaker", "pacemaker", ""),
     ("network", "network", ""),
     ("workload", "workload", "[workload.md](workload.md) describes this mapping."),
