@@ -428,6 +428,7 @@ release-check:  ## everything that a release must pass, in one fresh clone of HE
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.virtual_time --knet && $(PYTHON) -m harness.conform.callbacks)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.outage_margin)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)

@@ -1,11 +1,12 @@
 """Runs scenarios on the installed corosync in virtual time (`votesim run --real`), and compares them with the simulator.
 
 usage: python3 -m harness.conform.virtual_time [SCENARIO…] [-k NAME] [-j CLUSTERS] [-v] [--corosync PATH] [--variants N] [--seconds N]
-                                          [--limit N] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
+                                          [--limit N] [--knet] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
 
 SCENARIO defaults to scenarios/. The verdicts are those of harness/conform/real_time.py: same, explained, settled, different, skipped.
 Needs corosync, but not root. A run that exceeds --limit (120) seconds of wall-clock time is stopped and counts as different.
 In a scenario with a quorum server, real and simulated devices must both meet the scenario's expectations.
+--knet takes only the scenarios that name no transport and have no quorum server, and runs them with knet on both backends.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
 Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or the daemon does not exist.
@@ -48,6 +49,7 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     """Parses the command line."""
     parser = real_time.common_options(__doc__ or "", JOBS)
     parser.add_argument("--limit", type=float, default=120, help="wall-clock time limit for each run, in seconds")
+    parser.add_argument("--knet", action="store_true")
     parser.set_defaults(seconds=5, token=0, speed=1)  # keep the scenario's timeouts
     return parser.parse_args(arguments)
 
@@ -89,7 +91,7 @@ def run_real(program: str, run: Line, options: argparse.Namespace, searches: rea
     real = "--real" if options.corosync == "corosync" else f"--real={Build(options.corosync).path}"
     with tempfile.TemporaryDirectory() as directory:
         path, which = run["path"], ["--only", expanded.title(run)]
-        if "seed" in run:  # with the seed, real daemons would lose single packets, unlike simulated ones
+        if options.knet or "seed" in run:  # with the seed, real daemons would lose single packets, unlike simulated ones
             path, which = f"{directory}/run.yaml", []
             with open(path, "w", encoding="utf-8") as file:
                 file.write(expanded.scenario(run))
@@ -141,6 +143,11 @@ def compare_run(program: str, run: Line, options: argparse.Namespace, searches: 
     return real_time.judge(program, run, recorded, real_time.FOLDER, options.seconds, searches), seconds
 
 
+def with_knet(runs: list[Line]) -> list[Line]:
+    """With a quorum server only the scenario's expectations are checked, and those are for its own transport."""
+    return [{**run, "totem": {**run["totem"], "transport": "knet"}} for run in runs if "transport" not in run["totem"] and "qnetd" not in run["cluster"]]
+
+
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:
     """Yields each run's result as it finishes."""
     searches, pool = real_time.Searches(), ThreadPoolExecutor(options.jobs)
@@ -170,6 +177,8 @@ def main(arguments: list[str] | None = None) -> int:
     except ValueError as error:
         print(error, file=sys.stderr)
         return 2
+    if options.knet:
+        runs = with_knet(runs)
     progress, finished = results.Progress(len(runs)), []
     for result in compare_all(runs, program, options):
         finished.append(result)

@@ -1,6 +1,7 @@
 """The generator of random scenarios. A seed always gives the same one. A profile supplies the cluster and the faults:
 
 link_faults     cuts, latency, outages and qnetd, for harness.conform.links
+tracked_changes joins, leaves, partitions, votes and reloads, for harness.conform.callbacks
 client_calls    every votequorum feature and library call, for harness.conform.wild
 large_timeouts  link faults with expectations, for harness.bench.compare.release
 """

@@ -92,7 +92,7 @@ def why_not(scenario: dict) -> str | None:
     if why_not_compared(scenario):
         return why_not_compared(scenario)
     if cluster.get("corosync") == "next":
-        return "corosync: next needs the development branch"
+        return "it needs corosync 3.2.0"
     for step in steps:
         if unplayed := unplayed_key(step):
             return f"'{unplayed}': the real-time backend does not have it"
