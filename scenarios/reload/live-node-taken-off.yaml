@@ -1,4 +1,4 @@
-# Daemon defect: a running node that a reload removes from the nodelist drops out of totem and is
+# Defect with udpu: a running node that a reload removes from the nodelist drops out of totem and is
 # never notified. It keeps reporting that it is quorate, with the full membership.
 scenario: reload-takes-a-live-node-off
 description: A reload removes a running node from the nodelist. The others drop it and stay quorate. It gets no callback, and no later reload reaches it until it restarts.
@@ -7,6 +7,7 @@ matrix: {wait_for_all: [0, 1]}
 cluster:
   nodes: 3
   quorum: {wait_for_all: "${wait_for_all}"}
+totem: {transport: udpu}
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

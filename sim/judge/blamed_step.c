@@ -424,6 +424,9 @@ static void tell_still_member(const struct judge *judge, uint32_t node, uint32_t
 				   judge_id(judge, other), judge_id(judge, node));
 	} else if (set_has(judge_ring(judge, node), other)) {
 		why_silent(judge, other, why);
+		if (!*why && (judge_node(judge, node)->is_unlisted || judge_node(judge, other)->is_unlisted))
+			why_append(why, "a reload has removed node " NODE_ID " from the nodelist",
+				   judge_id(judge, judge_node(judge, node)->is_unlisted ? node : other));
 		if (!*why)
 			why_append(why, "the network between nodes " NODE_ID " and " NODE_ID " is cut",
 				   judge_id(judge, node), judge_id(judge, other));

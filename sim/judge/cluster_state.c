@@ -51,6 +51,9 @@ static void read_file(const struct judge *judge)
 
 	if (!config)
 		return;
+	node->is_unlisted = judge->seen->kind == OBSERVE_RELOADED && config->node_count;
+	for (uint32_t i = 0; node->is_unlisted && i < config->node_count; i++)
+		node->is_unlisted = config->nodes[i].nodeid != judge_id(judge, judge->seen->node);
 	file = judge_file(config, judge->scenario->nodes[judge->seen->node].nodeid);
 	if (file.expected_votes || !node->up)
 		node->file = file;

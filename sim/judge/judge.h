@@ -44,15 +44,15 @@ struct seen_node {
 	uint32_t rings;                   /* installed since boot */
 	uint32_t last[NODE_ACTION_COUNT]; /* for step_history.c */
 	uint8_t up, paused, in_sync;
-	uint8_t held;       /* its device holds the sync */
-	uint8_t wiped;      /* its disk will be, when it ends */
-	uint8_t out;        /* judge_is_out(), while the cluster at rest is judged; 0 otherwise */
-	uint8_t refusal;    /* enum vq_refusal: why it did not start; VQ_REFUSAL_COUNT: its file is refused before */
-	uint8_t quorate;    /* as it last reported */
-	uint8_t is_started; /* and not stopped, by the steps so far; kept only for `always` */
-	uint8_t reserved;
-	uint8_t found;              /* of the lines that the step expects of a real daemon's log */
-	uint8_t logged;             /* lines since the step began */
+	uint8_t held;        /* its device holds the sync */
+	uint8_t wiped;       /* its disk will be, when it ends */
+	uint8_t out;         /* judge_is_out(), while the cluster at rest is judged; 0 otherwise */
+	uint8_t refusal;     /* enum vq_refusal: why it did not start; VQ_REFUSAL_COUNT: its file is refused before */
+	uint8_t quorate;     /* as it last reported */
+	uint8_t is_started;  /* and not stopped, by the steps so far; kept only for `always` */
+	uint8_t is_unlisted; /* the nodelist that it has read last lacks it */
+	uint8_t found;       /* of the lines that the step expects of a real daemon's log */
+	uint8_t logged;      /* lines since the step began */
 	uint8_t log[LOG_LINES_MAX]; /* the first of them: enum vq_notice */
 };
 
@@ -106,7 +106,8 @@ struct seen_client {
 	uint8_t lost;              /* a notification's place in the stream is not known any more */
 	uint8_t lingers;           /* finalized: a dispatch that waits has the connection still */
 	uint8_t given_up;          /* a call met LIBRARY: the next connection ends this one */
-	uint8_t reserved[7];
+	uint8_t has_known_crash;   /* a known defect has killed it, which explains its failed expectations */
+	uint8_t reserved[6];
 };
 
 struct seen_callback { /* for the words of a failed expectation */

@@ -39,7 +39,7 @@ BY_WORDS bool find_active(const struct world *world, uint32_t words, uint64_t *a
 		if (!node_active(world, node))
 			continue;
 		active[node / 64] |= 1ull << node % 64;
-		alike &= file == NONE || file == own;
+		alike &= (file == NONE || file == own) && node_of(world, node)->off_list != UNLISTED;
 		file = own;
 	}
 	return alike || (!world->links_at && !world->lossy && daemons_agree_on_nodelist(world));
@@ -448,13 +448,19 @@ static bool share_ring(const struct world *world, uint32_t words, const uint64_t
 	return true;
 }
 
-/* Are they on one ring, whose token the cut stops? Otherwise a ring has to form across a cut that was there before. */
-static bool stops_token(const struct world *world, uint32_t words, const uint64_t *part)
+/* Does each node reach its successor? Then real daemons may agree on a ring of all, despite the cut. */
+static bool has_token_path(const struct world *world, uint32_t words, const uint64_t *part)
 {
 	EACH_IN(words, part, node)
 	if (!set_has(heard_by(world, words, node), next_round(words, part, node + 1)))
-		return share_ring(world, words, part);
-	return false;
+		return false;
+	return true;
+}
+
+/* Are they on one ring, whose token the cut stops? Otherwise a ring has to form across a cut that was there before. */
+static bool stops_token(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	return !has_token_path(world, words, part) && share_ring(world, words, part);
 }
 
 static enum cut_kind kind_of_cut(const struct world *world, uint32_t words, const uint64_t *part, uint32_t unheard)
@@ -494,7 +500,8 @@ static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *p
 		return;
 	count = list_callers(world, words, part, callers);
 	/* When rings meet across the cut, a sync can also stall for so long that the quorum devices time out. */
-	if (count > DIVISIONS_MAX || (world->server_links_at && !share_ring(world, words, part)))
+	if (count > DIVISIONS_MAX || has_token_path(world, words, part) ||
+	    (world->server_links_at && !share_ring(world, words, part)))
 		node_of(world, callers[0])->cut.kind = CUT_TANGLED;
 	count = count < DIVISIONS_MAX ? count : DIVISIONS_MAX;
 	divided = (slip_loses_device(world, callers[0], slipped_pace(world, words, part)) ? 4 : 2) * count;

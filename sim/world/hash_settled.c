@@ -74,7 +74,7 @@ struct settled_node { /* what counts of a node */
 /* Paused, off its nodelist, what refused reloads have left, and which file its daemon has read. */
 static uint32_t condition_of(const struct node_state *node)
 {
-	return node->paused + 2u * node->off_list + 8u * node->map + 32u * node->running_config;
+	return node->paused + 2u * node->off_list + 16u * node->map + 64u * node->running_config;
 }
 
 /* 0: it is down; else which keys its daemon's map has lost, from 1 on. */

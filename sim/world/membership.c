@@ -486,6 +486,19 @@ static void form_first(struct world *world, uint32_t component)
 	}
 }
 
+/* The members of each ring in the component form a ring by themselves. */
+static void form_apart(struct world *world, uint32_t component)
+{
+	const uint32_t generation = state_of(world)->ring_generation;
+
+	for (uint32_t node = component; node < world->node_count; node++) {
+		const uint32_t slot = node_of(world, node)->ring;
+
+		if (world->component[node] == component && ring_of(world, slot)->generation <= generation)
+			ring_install(world, world->list, gather_members(world, component, slot, NONE));
+	}
+}
+
 /* The k-th node (from 1) of a component that is not on the ring, NONE: there is none. */
 static uint32_t nth_other(const struct world *world, uint32_t component, uint32_t ring, uint32_t k)
 {
@@ -662,6 +675,8 @@ static void form_component(struct world *world, uint32_t component)
 		return;
 	if (goes_alone_first(world, &found))
 		form_first(world, component);
+	else if (state_of(world)->races.forms_apart && found.has_lost && found.rings > 1)
+		form_apart(world, component);
 	else
 		choose_movers(world, component, &found);
 }

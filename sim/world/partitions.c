@@ -92,11 +92,14 @@ struct network_way way_between_nodes(const struct world *world, uint32_t from, u
 }
 
 /* With transport udpu a daemon sends to those on its nodelist, and drops what comes from others (recording
- * new-node-that-others-do-not-know). Whom a reload took off while it ran is out of totem in another way: daemon.c. */
+ * new-node-that-others-do-not-know). A node that a reload has removed keeps its old peers: daemon_file.c. */
 bool nodes_list_each_other(const struct world *world, uint32_t node, uint32_t other)
 {
 	const struct node_state *a = node_of(world, node), *b = node_of(world, other);
 
+	if (a->off_list == UNLISTED || b->off_list == UNLISTED)
+		return (a->off_list || daemon_lists(world, node, other)) &&
+		       (b->off_list || daemon_lists(world, other, node));
 	if (a->running_config == b->running_config || a->off_list || b->off_list)
 		return true;
 	return daemon_lists(world, node, other) && daemon_lists(world, other, node);

@@ -36,7 +36,7 @@ void race_may_drop_until(struct world *world, enum doubt doubt, uint64_t until_n
 	struct races *races = &state_of(world)->races;
 
 	race_may_drop(world, doubt, ANY_NODE, may_be_spared);
-	races->late_doubt = doubt;
+	races->late_doubt = (uint16_t)doubt;
 	races->late_until_ns = later_of(races->late_until_ns, until_ns);
 }
 
@@ -67,11 +67,16 @@ static bool ask_drop(struct world *world)
 
 	races->open = (struct open_drop){0};
 	count = races->dropped ? 0 : list_candidates(world, open.node);
-	if (!count)
+	if (!count && !open.may_form_apart)
 		return false;
-	answer = race_ask(world, (enum doubt)open.doubt, CHOOSE_OUTAGE, 1 + count + open.may_be_spared);
+	answer = race_ask(world, (enum doubt)open.doubt, CHOOSE_OUTAGE,
+			  1 + count + open.may_be_spared + open.may_form_apart);
 	if (answer == 0)
 		return false;
+	if (answer > count + open.may_be_spared) {
+		races->forms_apart = true;
+		return false;
+	}
 	races->late_until_ns = 0;
 	if (answer > count) {
 		knet_links_catch_up(world);
@@ -142,6 +147,14 @@ bool race_for_token(struct world *world, const struct totem_times *times, uint64
 
 /* ---- the script ---- */
 
+static bool is_partitioned(const struct world *world)
+{
+	for (uint32_t node = 1; node < world->node_count; node++)
+		if (node_of(world, node)->group != node_of(world, 0)->group)
+			return true;
+	return false;
+}
+
 /* Is it cut off from a member of its ring, and connected to a node that it did not reach? */
 static bool changes_sides(const struct world *world, const struct index_list *group, uint32_t node)
 {
@@ -158,15 +171,22 @@ static bool changes_sides(const struct world *world, const struct index_list *gr
 	return meets_others && staying < ring_of(world, own->ring)->here;
 }
 
-/* Such a node may give up its ring before the links to its new partition are up. */
+/*
+ * While such a node waits for its lost members, it and its new partition often give each other up. Both then form rings
+ * of their own, and merge. With knet, it may also give up its whole ring before its new links are up.
+ */
 static void find_changed_sides(struct world *world, const struct step *partition)
 {
 	for (uint32_t i = 0; i < partition->group_count; i++)
 		for (uint32_t k = 0; k < partition->groups[i].count; k++) {
 			const uint32_t node = partition->groups[i].index[k];
 
-			if (node_active(world, node) && changes_sides(world, &partition->groups[i], node))
-				race_may_drop(world, DOUBT_CHANGED_SIDES, node, false);
+			if (!node_active(world, node) || !changes_sides(world, &partition->groups[i], node))
+				continue;
+			race_may_drop(world, DOUBT_CHANGED_SIDES, world->knet ? node : NONE, false);
+			state_of(world)->races.open.may_form_apart = true;
+			if (!world->knet)
+				return;
 		}
 }
 
@@ -174,7 +194,7 @@ void races_before_action(struct world *world, const struct step *action)
 {
 	if (world->race_watcher.step_ended)
 		doubts_before_action(world, action);
-	if (world->knet && !world->lossy && action->verb == VERB_PARTITION)
+	if (action->verb == VERB_PARTITION && !world->lossy && is_partitioned(world))
 		find_changed_sides(world, action);
 	race_for_device_order(world, action);
 }
@@ -197,6 +217,8 @@ void races_step_begins(struct world *world)
 {
 	struct races *races = &state_of(world)->races;
 
+	if (races->forms_apart && world_at_rest(world))
+		races->forms_apart = false;
 	if (state_of(world)->now_ns < races->late_until_ns)
 		race_may_drop(world, (enum doubt)races->late_doubt, ANY_NODE, false);
 }

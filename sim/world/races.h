@@ -12,7 +12,7 @@
 /* Returns the answer, below `count`. */
 uint32_t race_ask(struct world *world, enum doubt doubt, enum choice_kind kind, uint32_t count);
 
-/* Real daemons may now drop `node`, or ANY_NODE, for a moment. may_be_spared: or knet's links may work again at once. */
+/* Real daemons may now drop `node`, ANY_NODE or NONE for a moment. may_be_spared: or knet's links may work again at once. */
 void race_may_drop(struct world *world, enum doubt doubt, uint32_t node, bool may_be_spared);
 /* The same for any node. Real daemons seem settled meanwhile, so it may also happen in a step that begins before until_ns. */
 void race_may_drop_until(struct world *world, enum doubt doubt, uint64_t until_ns, bool may_be_spared);

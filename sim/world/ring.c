@@ -445,7 +445,7 @@ void ring_order(struct world *world, uint32_t slot, uint32_t generation)
 	    !first_ready(world, ring, &before))
 		return;
 	reference = find_next(world, slot, &before);
-	if (node_of(world, message_at(world, reference)->sender)->off_list) {
+	if (is_out_of_totem(node_of(world, message_at(world, reference)->sender))) {
 		ring_of(world, slot)->flags |= RING_NO_TOKEN;
 		return;
 	}
@@ -498,7 +498,7 @@ static bool may_deliver(const struct world *world, uint32_t slot, uint32_t node,
 {
 	const struct node_state *state = node_of(world, node);
 
-	return state->ring == slot && state->up && !state->paused && !state->off_list &&
+	return state->ring == slot && state->up && !state->paused && !is_out_of_totem(state) &&
 	       state->delivered + 1 == number;
 }
 
@@ -573,10 +573,10 @@ void ring_lose_dropped(struct world *world, uint32_t slot, uint32_t caller)
 	const struct ring_state *ring = ring_of(world, slot);
 	uint32_t next = ring_members(world, slot)[(place_of(world, slot, caller) + 1) % ring->member_count];
 
-	if (!node_of(world, caller)->off_list && !node_of(world, next)->off_list)
+	if (!is_out_of_totem(node_of(world, caller)) && !is_out_of_totem(node_of(world, next)))
 		return;
 	ring_of(world, slot)->flags |= RING_NO_TOKEN;
-	if (next != caller && !node_of(world, caller)->off_list)
+	if (next != caller && !is_out_of_totem(node_of(world, caller)))
 		hear_itself(world, slot, next);
 }
 
@@ -637,7 +637,8 @@ static void recover(struct world *world, const uint32_t *members, uint32_t count
 	uint32_t reference = ring_of(world, slot)->log_first;
 
 	mark_movers(world, members, count, slot);
-	kept = count_losable(world, slot, had);
+	/* The others have sent nothing to a node since they removed it. */
+	kept = node_of(world, members[0])->off_list == UNLISTED ? 0 : count_losable(world, slot, had);
 	kept -= world_pick(world, kept + 1, CHOOSE_RECOVER);
 	for (; reference; reference = message_at(world, reference)->next) {
 		bool losable = may_be_lost(world, message_at(world, reference), had);

@@ -63,8 +63,14 @@ struct node_timer {
 
 enum leaving { STAYS, LEAVES, LEFT }; /* LEFT: said goodbye before it went down */
 
-/* A reload took a running node off its own nodelist: totem keeps nothing of it any more. */
-enum off_list { ON_LIST, DEAF, UNMISSED, DROPPED };
+/* The stages of a running node that a reload has removed from its own nodelist. */
+enum off_list {
+	ON_LIST,
+	DEAF,
+	UNMISSED,
+	DROPPED,  /* with udpu: its totem has stopped for good */
+	UNLISTED, /* with knet: it keeps its links, and reaches the nodes that keep theirs */
+};
 
 /* What refused reloads leave behind in the daemon's map, until one is taken. */
 enum map_flag {
@@ -281,7 +287,7 @@ struct lasting_faults { /* what the first steps have left in force: temporary_fa
 
 struct open_drop { /* a question of CHOOSE_OUTAGE that is about to be asked */
 	uint32_t node;
-	uint8_t is_open, doubt, may_be_spared, reserved;
+	uint8_t is_open, doubt, may_be_spared, may_form_apart;
 };
 
 struct races {
@@ -291,7 +297,8 @@ struct races {
 	uint64_t ignored_until_ns; /* so long, real peers may ignore a daemon that has restarted too quickly */
 	struct open_drop open;
 	uint32_t dropped;          /* 1 + the node that reaches nobody for a moment; 0: none */
-	uint32_t late_doubt;       /* enum doubt */
+	uint16_t late_doubt;       /* enum doubt */
+	uint16_t forms_apart;      /* what is left of each ring forms a ring by itself before they merge */
 	uint32_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
@@ -469,6 +476,11 @@ static inline struct message *message_at(const struct world *world, uint32_t ref
 static inline struct note *note_at(const struct world *world, uint32_t reference)
 {
 	return pool_at(world, reference);
+}
+
+static inline bool is_out_of_totem(const struct node_state *state)
+{
+	return state->off_list != ON_LIST && state->off_list != UNLISTED;
 }
 
 static inline bool node_active(const struct world *world, uint32_t node)

@@ -45,6 +45,13 @@ static void admin_hash(const struct world *world, XXH3_state_t *hash)
 
 /* ---- operations ---- */
 
+/* Nodes that this reload introduces to each other do not share its request. */
+static bool is_on_other_ring(const struct world *world, uint32_t node, uint32_t other)
+{
+	return world->scenario->steps[state_of(world)->script.step].settle &&
+	       real_daemon_ring(world, node).nodeid != real_daemon_ring(world, other).nodeid;
+}
+
 /* Runs corosync-cfgtool -R on one node of each partition, which makes all daemons there read their files. */
 void real_admin_reload(struct world *world, uint32_t node, uint32_t file)
 {
@@ -56,9 +63,12 @@ void real_admin_reload(struct world *world, uint32_t node, uint32_t file)
 	node_of(world, node)->running_config = file;
 	real_daemon_observe_file(world, OBSERVE_RELOADED, node);
 	for (uint32_t i = 0; is_first && callers->index[i] != node; i++)
-		is_first = !nodes_reach(world, node, callers->index[i]);
+		is_first = !nodes_reach(world, node, callers->index[i]) ||
+			   is_on_other_ring(world, node, callers->index[i]);
 	if (is_first)
 		participants_hear(world, NODE_RELOADS, node);
+	if (node_of(world, node)->off_list == UNLISTED && daemon_lists(world, node, node))
+		node_of(world, node)->off_list = ON_LIST;
 	if (!daemon_lists(world, node, node)) /* 1 ns later, so that the events of this instant still reach it */
 		event_push(world, state_of(world)->now_ns + 1,
 			   (struct event){.kind = EVENT_DROP, .a = node, .b = node_of(world, node)->boots});
