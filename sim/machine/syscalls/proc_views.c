@@ -3,8 +3,10 @@
  * Monitoring tools keep such a file open and rewind it, which renews the text.
  */
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <unistd.h>
 
 #include "sim/machine/syscalls/descriptors.h"
@@ -56,16 +58,35 @@ static void replace_with_view(long fd, long flags)
 	K(close, view);
 }
 
+static bool is_process_list(long fd, const char *name)
+{
+	struct statfs mount = {0};
+
+	return (!*name || text_equals(name, "proc") || text_equals(name, ".")) && K(fstatfs, fd, &mount) == 0 &&
+	       mount.f_type == PROC_SUPER_MAGIC;
+}
+
+static void announce_lookup(void)
+{
+	const uint64_t mask = block_signals();
+
+	shared->lookup.slot = caller_slot_index();
+	await_scheduler(&shared->lookup.is_pending);
+	restore_signals(mask);
+}
+
 void proc_view_opened(long fd, const char *path, long flags)
 {
 	const char *name = path;
 
-	if ((flags & O_ACCMODE) != O_RDONLY || flags & O_DIRECTORY)
+	if ((flags & O_ACCMODE) != O_RDONLY)
 		return;
 	for (; *path; path++)
 		if (*path == '/')
 			name = path + 1;
-	if (proc_text_may_apply(name))
+	if (shared->lookup.is_used && (text_equals(name, "corosync.pid") || is_process_list(fd, name)))
+		announce_lookup();
+	if (!(flags & O_DIRECTORY) && proc_text_may_apply(name))
 		replace_with_view(fd, flags);
 }
 

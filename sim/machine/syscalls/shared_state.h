@@ -255,6 +255,10 @@ struct shared {
 	uint32_t sender;    /* not 0: a TCP socket may have been written to or closed */
 	struct shared_disks disks;
 	struct shared_memory memory;
+	struct { /* a thread is about to look for corosync among its node's processes */
+		_Atomic uint32_t is_pending;
+		uint32_t slot, is_used;
+	} lookup;
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];
