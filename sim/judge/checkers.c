@@ -67,7 +67,7 @@ const struct checker checkers[] = {
 	{ON(FENCED), .observe = cluster_fenced},
 	{ON(LOG), .observe = sanitizer_rules_observe},
 	{ON_INSTANCE, properties_observe, STATE(properties)},
-	{ON_PROGRAMS, programs_observe, STATE(programs)},
+	{ON_PROGRAMS | ON(REQUEST), programs_observe, STATE(programs)},
 	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
 	{ON_INSTANCE, line_order_observe, STATE(line_order), .size = line_order_size},
 	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},

@@ -12,6 +12,7 @@
 #include "sim/judge/fenced_nodes.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/programs/library_fields.h"
+#include "sim/judge/real_only.h"
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
@@ -909,6 +910,9 @@ static void log_end(const struct judge *judge, const struct log_pattern *pattern
 	else
 		say_text(verdict.came, node->logged ? "" : " nothing");
 	why_silent(judge, pattern->node, verdict.why);
+	for (uint32_t i = 0; i < pattern->count && !judge->scenario->daemons; i++)
+		if (!log_is_of_a_notice(pattern->lines[i]))
+			(void)snprintf(verdict.why, sizeof verdict.why, "%s", real_only_hint(REAL_ONLY_LOG));
 	judge_tell(judge, &verdict);
 }
 

@@ -19,10 +19,11 @@
 struct node_conf {        /* as the world knows it */
 	uint32_t version; /* node_files_conf_version() */
 	char *text;       /* NULL: unreadable, or not touched */
-	char *drop_ins;   /* uidgid.d; NULL: not touched */
+	char *drop_ins;   /* uidgid.d; NULL: not read yet */
 	char *ids;        /* of the last IN_UIDGID */
 	char *obstacle;   /* why it is CONF_UNSIMULATED */
 	enum conf_state state;
+	bool is_touched;
 };
 
 static bool texts_equal(const char *one, const char *other)
@@ -59,6 +60,30 @@ static const char *print_ids(FILE *to, const struct conf *conf, const struct con
 	return unknown;
 }
 
+static bool has_other_section(const struct conf *conf)
+{
+	for (uint32_t i = 0; i < conf->map.room; i++)
+		if (conf->map.slots[i].path &&
+		    strncmp(conf->map.slots[i].path, UIDGID_PREFIX, strlen(UIDGID_PREFIX)) != 0)
+			return true;
+	return false;
+}
+
+/* True: they have changed. */
+static bool reread_drop_ins(struct backend *backend, uint32_t node)
+{
+	struct node_conf *known = &backend->confs[node];
+	char *text;
+	bool has_changed;
+
+	if (!backend->machines[node].init_pid)
+		return false;
+	text = edited_conf_read_uidgid(backend->machines[node].init_pid);
+	has_changed = strcmp(text, known->drop_ins ? known->drop_ins : "") != 0;
+	replace_owned(&known->drop_ins, text);
+	return has_changed;
+}
+
 /* Returns an obstacle, or NULL. */
 static char *report_ids(struct backend *backend, uint32_t node, const struct conf *conf, const struct conf *original,
 			bool is_initial)
@@ -71,6 +96,8 @@ static char *report_ids(struct backend *backend, uint32_t node, const struct con
 
 	if (!drop_ins || conf_has_syntax_error(&drop_ins->conf))
 		obstacle = text_copy("a file in uidgid.d has a syntax error");
+	else if (has_other_section(&drop_ins->conf))
+		obstacle = text_copy("a file in uidgid.d has another section than uidgid");
 	else if (unknown || (unknown = print_ids(ids.file, &drop_ins->conf, original)))
 		obstacle = text_format("its uidgid names '%s', which this host does not know", unknown);
 	if (strcmp(text_close(&ids), known->ids ? known->ids : "") != 0)
@@ -134,7 +161,7 @@ static void report_conf(struct backend *backend, uint32_t node)
 	struct node_conf *known = &backend->confs[node];
 	const enum conf_state before = known->state;
 	struct parsed_conf *original = parse_original(backend, node);
-	const bool is_edited = known->drop_ins && !texts_equal(known->text, original->conf.text);
+	const bool is_edited = known->is_touched && !texts_equal(known->text, original->conf.text);
 	struct parsed_conf *edited = is_edited && known->text ? conf_parse(known->text, VQ_PROCESSORS_MAX) : NULL;
 	char *obstacle = report_ids(backend, node, &(edited ? edited : original)->conf, &original->conf, false);
 
@@ -152,16 +179,17 @@ static void report_conf(struct backend *backend, uint32_t node)
 }
 
 /* Contents are compared, because two writes within a tick of the kernel leave the same time stamp. */
-static bool reread_conf(struct node_conf *known, uint32_t node)
+static bool reread_conf(struct backend *backend, uint32_t node)
 {
+	struct node_conf *known = &backend->confs[node];
 	const bool is_touched = edited_conf_is_touched(node);
 	char *text = is_touched ? edited_conf_read(node) : NULL;
-	char *drop_ins = is_touched ? edited_conf_read_uidgid(node) : NULL;
-	const bool has_changed = !texts_equal(text, known->text) || !texts_equal(drop_ins, known->drop_ins) ||
+	const bool has_changed = (is_touched && reread_drop_ins(backend, node)) || is_touched != known->is_touched ||
+				 !texts_equal(text, known->text) ||
 				 (is_touched && known->version != node_files_conf_version(node));
 
 	replace_owned(&known->text, text);
-	replace_owned(&known->drop_ins, drop_ins);
+	known->is_touched = is_touched;
 	known->version = node_files_conf_version(node);
 	return has_changed;
 }
@@ -170,7 +198,7 @@ bool backend_report_confs(struct backend *backend)
 {
 	for (uint32_t node = 0; backend->confs && backend->may_have_edits && node < backend->cluster->node_count;
 	     node++)
-		if (reread_conf(&backend->confs[node], node))
+		if (reread_conf(backend, node))
 			report_conf(backend, node);
 	backend->may_have_edits = false;
 	return backend->first_input != NULL;
@@ -179,10 +207,12 @@ bool backend_report_confs(struct backend *backend)
 void backend_report_first_uidgid(struct backend *backend, uint32_t node)
 {
 	const struct scenario *scenario = backend->cluster;
+	const bool has_ids =
+		scenario->uidgid || (scenario->conf && conf_map_has_key_with(&scenario->conf->map, UIDGID_PREFIX));
 	struct parsed_conf *original;
 
-	if (backend->confs[node].ids ||
-	    (!scenario->uidgid && !(scenario->conf && conf_map_has_key_with(&scenario->conf->map, UIDGID_PREFIX))))
+	if (backend->confs[node].is_touched ||
+	    (!reread_drop_ins(backend, node) && (backend->confs[node].ids || !has_ids)))
 		return;
 	original = parse_original(backend, node);
 	free(report_ids(backend, node, &original->conf, &original->conf, true));

@@ -11,6 +11,7 @@
 #include "sim/programs/corosync/daemon_packets.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/corosync/ipc.h"
+#include "sim/programs/corosync/placeholder.h"
 #include "sim/programs/corosync/program_tap.h"
 #include "sim/programs/pacemaker/pacemaker.h"
 
@@ -42,6 +43,7 @@ static bool open_simulated(struct backend *backend, char *why, size_t why_size)
 	(void)why, (void)why_size;
 	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
 	backend_open_confs(backend);
+	backend->placeholders = placeholders_open(backend->engine, backend->machines, backend->scenario->node_count);
 	return true;
 }
 
@@ -49,6 +51,7 @@ static void close_simulated(struct backend *backend)
 {
 	ipc_destroy(backend->ipc);
 	backend_close_confs(backend);
+	free(backend->placeholders);
 	for (struct queued_output *output; (output = backend->outputs); free(output))
 		backend->outputs = output->next;
 }
@@ -60,15 +63,37 @@ static void simulated_node_event(struct backend *backend, enum node_news event, 
 
 	if (event == NODE_LOSES_POWER)
 		backend_lose_power(backend, node);
+	if (event == NODE_STOPS)
+		placeholder_note_stop(backend->placeholders, node);
+	if (event == NODE_DIES)
+		placeholder_remove(backend->placeholders, node);
 	if (event != NODE_BOOTS || !runs_programs(backend, node) || !backend_boot(backend, node))
 		return;
 	if (!backend->ipc || node >= backend->cluster->node_count)
 		return;
 	backend_report_first_uidgid(backend, node);
+	placeholder_add(backend->placeholders, node);
 	machine_network_enter(machine);
 	if (!ipc_open(backend->ipc, node, machine_socket_prefix(machine, prefix, sizeof prefix), why, sizeof why))
 		backend_fail(backend, LOST_ERROR, why);
 	machine_network_leave();
+}
+
+static void simulated_node_killed(struct backend *backend, uint32_t node)
+{
+	placeholder_remove(backend->placeholders, node);
+}
+
+static void refuse_signals(struct backend *backend)
+{
+	for (uint32_t node = 0; node < backend->cluster->node_count; node++) {
+		if (!placeholder_was_signalled(backend->placeholders, node))
+			continue;
+		placeholder_remove(backend->placeholders, node);
+		backend_fail(backend, LOST_ERROR,
+			     "a program has sent a signal to the simulated corosync: use the step 'stop', 'kill' or "
+			     "'pause', or run the scenario with --real");
+	}
 }
 
 static void disconnect_simulated(struct backend *backend, uint32_t node)
@@ -151,7 +176,8 @@ static bool collect_simulated(struct backend *backend, bool has_activity)
 	struct incoming incoming;
 	bool found = false;
 
-	(void)has_activity;
+	if (has_activity)
+		refuse_signals(backend);
 	backend->may_have_edits = true;
 	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true) {
 		if (incoming.kind == IN_CONNECT)
@@ -165,6 +191,7 @@ const struct layer_ops simulated_corosync_layer = {
 	.open = open_simulated,
 	.close = close_simulated,
 	.node_event = simulated_node_event,
+	.node_killed = simulated_node_killed,
 	.disconnect = disconnect_simulated,
 	.send = queue_output,
 	.deliver = deliver_to_one_node,

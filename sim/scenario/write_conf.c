@@ -245,8 +245,6 @@ static void write_overrides(struct conf_writer *writer, const struct scenario *s
 char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload, size_t *size)
 {
 	const struct corosync_conf conf = scenario_conf(scenario, node, reload);
-	bool has_udpu = scenario->daemons ? scenario_transport(scenario) == TRANSPORT_UDPU
-					  : scenario->totem.transport == TRANSPORT_UDPU;
 	const uint32_t file_links = reload ? scenario->steps[reload - 1].file_links : 0;
 	struct conf_writer writer = {.links = file_links ? file_links : network_links(scenario)};
 	char *text = NULL;
@@ -264,7 +262,7 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 			write_key(&writer, "totem.cluster_name", "votesim");
 		}
 		if (scenario->conf == NULL || scenario->totem.transport)
-			write_key(&writer, "totem.transport", has_udpu ? "udpu" : "knet");
+			write_key(&writer, "totem.transport", totem_transport_names[scenario_transport(scenario)]);
 		write_timeouts(&writer, conf.totem, &TOTEM_DEFAULTS);
 		write_totem_options(&writer, scenario, *conf.totem);
 		write_quorum(&writer, &conf);

@@ -33,6 +33,8 @@ struct request_event {
 	enum verb call;                     /* VERB_NONE: it is no verb */
 	uint32_t step;                      /* of the fault */
 	char function[FUNCTION_NAME_BYTES]; /* "cmap_get" */
+	bool forces_gather;                 /* it sets cmap's runtime.force_gather */
+	bool opens_statistics;              /* it selects cmap's map of statistics */
 	uint32_t connection;
 	uint32_t reads_live_key; /* a REQUEST_SENT to the simulated cmap, about a key that corosync itself changes */
 	uint32_t count;          /* of the members of a confchg; of the events that are left after a read */

@@ -12,6 +12,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/run_properties.h"
+#include "sim/judge/real_only.h"
 #include "sim/judge/why_late.h"
 #include "sim/scenario/command_line.h"
 #include "sim/scenario/stepwise.h"
@@ -26,13 +27,15 @@ struct seen_program {
 	uint32_t lines_before;             /* of these, before the step started */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
 	uint32_t was_explained;            /* the same, of any of its starts */
-	char denied[24];                   /* UID:GID of a connection that its node's corosync denied while it ran */
+	uint32_t real_only;                /* enum real_only: the last that it has used */
+	char denied[28];                   /* UID:GID of a connection that its node's corosync denied while it ran */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
 };
 
 struct programs {
 	uint32_t first_output; /* index of the current step's first `output` among all steps' */
+	uint32_t noted;        /* a bit for each enum real_only */
 };
 
 /* ---- state ---- */
@@ -198,22 +201,22 @@ static void append_waits(struct verdict *verdict, const struct judge *judge, uin
 	say(verdict->came, ": %s", waits);
 }
 
-static bool mentions(const struct scenario_program *program, const char *word)
+static enum real_only find_real_only(const struct judge *judge, uint32_t program)
 {
-	for (const char *const *argument = program->arguments; *argument; argument++)
-		if (strstr(*argument, word))
-			return true;
-	return false;
+	const struct seen_program *seen = program_of(judge, program);
+	enum real_only found = (enum real_only)seen->real_only;
+
+	for (const char *const *argument = judge->scenario->programs[program].arguments; *argument && !found;
+	     argument++)
+		found = real_only_mentioned(judge->scenario, *argument);
+	return found || !seen->lines ? found : real_only_mentioned(judge->scenario, last_line(seen));
 }
 
 /* Sets `why` if the cluster is a likely cause of the program's failure. */
 static bool explain_by_cluster(const struct judge *judge, uint32_t program, struct verdict *verdict)
 {
-	const struct scenario *scenario = judge->scenario;
 	const struct seen_program *seen = program_of(judge, program);
-	const bool asks_device = mentions(&scenario->programs[program], "corosync-qdevice-tool") ||
-				 mentions(&scenario->programs[program], "corosync-qnetd-tool") ||
-				 (seen->lines && strstr(last_line(seen), "is QDevice running?"));
+	const enum real_only feature = find_real_only(judge, program);
 
 	if (*seen->denied)
 		(void)snprintf(verdict->why, sizeof verdict->why,
@@ -221,10 +224,8 @@ static bool explain_by_cluster(const struct judge *judge, uint32_t program, stru
 			       "root, and "
 			       "the users and groups of the cluster's 'uidgid', may connect",
 			       seen->denied);
-	else if (asks_device && scenario_is_served(scenario) && !scenario->daemons)
-		(void)snprintf(verdict->why, sizeof verdict->why,
-			       "the simulated corosync-qdevice and corosync-qnetd have no sockets for their tools: "
-			       "run the scenario with --real");
+	else if (feature)
+		(void)snprintf(verdict->why, sizeof verdict->why, "%s", real_only_hint(feature));
 	else
 		return false;
 	return true;
@@ -747,6 +748,19 @@ static void note_denial(const struct judge *judge)
 	}
 }
 
+/* A program may hide the error and pass, so the run gets a note too. */
+static void note_real_only(const struct judge *judge, uint32_t program)
+{
+	const enum real_only feature = real_only_observed(judge);
+
+	if (!feature || program >= judge->scenario->program_count)
+		return;
+	program_of(judge, program)->real_only = feature;
+	if (!(programs_of(judge)->noted >> feature & 1))
+		judge_note(judge, VERDICT_REMARK, judge->check->step, "", real_only_hint(feature));
+	programs_of(judge)->noted |= 1u << feature;
+}
+
 bool programs_failed_to_execute(const struct judge *judge)
 {
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
@@ -781,6 +795,7 @@ void programs_observe(const struct judge *judge)
 {
 	uint32_t program = (uint32_t)judge->seen->context;
 
+	note_real_only(judge, program);
 	if (observed_life_changes(judge) & (LIFE_CRASHES | LIFE_FAILS) &&
 	    !instance_record(judge, program)->failure.is_of_first)
 		warn_of_other_process(judge, program);

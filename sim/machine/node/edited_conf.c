@@ -10,6 +10,7 @@
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_files.h"
 
+#define UIDGID_DIRECTORY "/etc/corosync/uidgid.d"
 #define CONF_BYTES_MAX (1 << 20)
 
 bool edited_conf_is_touched(uint32_t node)
@@ -21,7 +22,7 @@ bool edited_conf_is_touched(uint32_t node)
 		return false;
 	if (lstat(path, &status) != 0 || !keep_is_generated(&status))
 		return true;
-	return node_disk_path(node, "/etc/corosync/uidgid.d", path) && lstat(path, &status) == 0;
+	return node_disk_path(node, UIDGID_DIRECTORY, path) && lstat(path, &status) == 0;
 }
 
 /* Closes `parent`. */
@@ -41,9 +42,9 @@ static int open_conf_directory(uint32_t node)
 	return node_disk_path(node, "/etc", path) ? descend(descend(AT_FDCWD, path), "corosync") : -1;
 }
 
-static char *read_regular_file(int directory, const char *name)
+/* Closes `fd`. */
+static char *read_regular_file(int fd)
 {
-	const int fd = openat(directory, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOATIME | O_CLOEXEC);
 	struct stat status;
 	char *text = NULL;
 
@@ -64,31 +65,52 @@ char *edited_conf_read(uint32_t node)
 
 	if (directory < 0)
 		return NULL;
-	text = read_regular_file(directory, "corosync.conf");
+	text = read_regular_file(
+		openat(directory, "corosync.conf", O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOATIME | O_CLOEXEC));
 	close(directory);
 	return text;
 }
 
-char *edited_conf_read_uidgid(uint32_t node)
+/* Links are resolved as on the node, and cannot lead out of it. */
+static int open_on_node(int root, const char *path, uint64_t flags)
 {
-	const int directory = descend(open_conf_directory(node), "uidgid.d");
-	struct dirent **entries = NULL;
-	struct text_stream joined;
-	int count;
+	enum { OPENAT2 = 437, NO_MAGIC_LINKS = 0x02, IN_ROOT = 0x10 }; /* older headers lack them */
+	const uint64_t how[] = {flags | O_CLOEXEC, 0, IN_ROOT | NO_MAGIC_LINKS};
 
-	if (directory < 0)
-		return text_copy("");
-	count = scandirat(directory, ".", &entries, NULL, versionsort);
+	return (int)syscall(OPENAT2, root, path, how, sizeof how);
+}
+
+static void print_drop_in(FILE *to, int root, const char *name)
+{
+	char *path = text_format(UIDGID_DIRECTORY "/%s", name);
+	char *text = read_regular_file(open_on_node(root, path, O_RDONLY | O_NONBLOCK | O_NOCTTY));
+
+	if (text)
+		(void)fprintf(to, "%s\n", text);
+	free(text);
+	free(path);
+}
+
+char *edited_conf_read_uidgid(pid_t init_pid)
+{
+	char *path = text_format("/proc/%d/root", (int)init_pid);
+	const int root = open(path, O_PATH | O_CLOEXEC);
+	const int directory = open_on_node(root, UIDGID_DIRECTORY, O_PATH | O_DIRECTORY);
+	struct dirent **entries = NULL;
+	const int count = scandirat(directory, ".", &entries, NULL, versionsort);
+	struct text_stream joined;
+
 	text_open(&joined);
 	for (int i = 0; i < count; i++) {
-		char *text = read_regular_file(directory, entries[i]->d_name);
-
-		if (text)
-			(void)fprintf(joined.file, "%s\n", text);
-		free(text);
+		if (entries[i]->d_type != DT_DIR)
+			print_drop_in(joined.file, root, entries[i]->d_name);
 		free(entries[i]);
 	}
 	free(entries);
-	close(directory);
+	free(path);
+	if (directory >= 0)
+		close(directory);
+	if (root >= 0)
+		close(root);
 	return text_close(&joined);
 }

@@ -218,6 +218,19 @@ static void choose_map(struct world *world, uint32_t connection, uint32_t map)
 	connection_respond_status(world, connection, RESPONSE_CHOOSE_MAP, map <= 1 ? VQ_OK : VQ_ERR_NOT_EXIST);
 }
 
+void cmap_describe_request(const unsigned char *bytes, struct request_event *request)
+{
+	const uint32_t id = wire_u32(bytes, 0);
+	char key[KEY_SIZE];
+
+	wire_key(bytes, WIRE_REQUEST_SIZE, key);
+	request->opens_statistics = id == CHOOSE_MAP && wire_u32(bytes, WIRE_REQUEST_SIZE) == 1;
+	request->forces_gather = id == SET && strcmp(key, "runtime.force_gather") == 0;
+	if (strcmp(request->function, "cmap_get") == 0 || strcmp(request->function, "cmap_iter_init") == 0)
+		request->reads_live_key = !*key || strncmp(key, "runtime", strlen("runtime")) == 0 ||
+					  strncmp(key, "stats", strlen("stats")) == 0;
+}
+
 static void cmap_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	uint32_t id = wire_u32(bytes, 0);
@@ -322,6 +335,8 @@ static void count_joins(struct world *world, uint32_t node)
 			joins[i] &= ~1u;
 		else if (!(joins[i] & 1))
 			joins[i] += 3;
+		else if (i != node && !quorum_has_same_previous_ring(world, node, i))
+			joins[i] += 2;
 		if (joins[i] & 1)
 			cmap_link_joins(world, node, i);
 	}

@@ -46,12 +46,7 @@ static bool pings_pass(const struct world *world, struct link_end end)
 
 bool cmap_has_knet(const struct world *world)
 {
-	const struct conf *conf = world->scenario->conf;
-	const char *transport = conf ? conf_map_text(&conf->map, "totem.transport", "knet") : "knet";
-
-	if (world->scenario->totem.transport)
-		return world->scenario->totem.transport == TRANSPORT_KNET;
-	return strcmp(transport, "udp") != 0 && strcmp(transport, "udpu") != 0;
+	return scenario_has_knet(world->scenario);
 }
 
 static void set_link_state(struct cmap_link *link, bool up)

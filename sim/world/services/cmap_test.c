@@ -139,7 +139,7 @@ static void tracker_sees_a_link_go_down(void **state)
 	uint32_t map;
 
 	(void)state;
-	open_one(&programs, STEP("start: all") STEP("crash: 3") STEP("wait: 2s"));
+	open_one(&programs, STEP("start: all") STEP("crash: 3") STEP("wait: 2s") "totem: {transport: knet}\n");
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	assert_response(send_request(&programs, map, CHOOSE, NULL, 24, 1), 10, 24, VQ_OK);
 	assert_response(send_request(&programs, map, TRACK, "stats.knet.node3.link0.connected", 296, CHANGE_MODIFY),

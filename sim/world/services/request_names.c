@@ -36,13 +36,9 @@ struct request_event request_of_id(const struct connection *connection, uint32_t
 struct request_event request_of_bytes(const struct connection *connection, const unsigned char *bytes)
 {
 	struct request_event request = request_of_id(connection, wire_u32(bytes, 0));
-	char key[WIRE_KEY_SIZE];
 
-	if (strcmp(request.function, "cmap_get") != 0 && strcmp(request.function, "cmap_iter_init") != 0)
-		return request;
-	wire_key(bytes, WIRE_REQUEST_SIZE, key);
-	request.reads_live_key = !*key || strncmp(key, "runtime", strlen("runtime")) == 0 ||
-				 strncmp(key, "stats", strlen("stats")) == 0;
+	if (request.library == LIBRARY_CMAP)
+		cmap_describe_request(bytes, &request);
 	return request;
 }
 

@@ -113,6 +113,8 @@ struct request_event request_of_call(const struct connection *connection, enum v
 struct request_event request_of_id(const struct connection *connection, uint32_t id);
 /* The same for a whole request, which is followed by REQUEST_PADDING zeros. */
 struct request_event request_of_bytes(const struct connection *connection, const unsigned char *bytes);
+/* Adds what only the arguments show. */
+void cmap_describe_request(const unsigned char *bytes, struct request_event *request);
 
 /* ---- injected_errors.c ---- */
 size_t injected_errors_size(const struct scenario *scenario);

@@ -220,7 +220,7 @@ def scenario(transcript: list[Action], conf: str | None) -> tuple[str, dict[int,
             now = [yaml.safe_load(text), {"wait": f"{SETTLE_S}s"}]
         of_step |= {len(steps) + i: number for i in range(len(now))}
         steps += now
-    cluster: dict[str, Any] = {"cluster": {"corosync_conf": conf}} if conf else {"cluster": {"nodes": 3}, "totem": {"token": TOKEN_MS}}
+    cluster: dict[str, Any] = {"cluster": {"corosync_conf": conf}} if conf else {"cluster": {"nodes": 3}, "totem": {"token": TOKEN_MS, "transport": "knet"}}
     document = {"scenario": "tools", **cluster, "programs": programs, "steps": steps}
     return json.dumps(document if programs else {key: value for key, value in document.items() if key != "programs"}), of_step
 

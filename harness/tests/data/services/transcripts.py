@@ -78,7 +78,7 @@ scenario: served
 description: Real programs talk to its nodes.
 tags: [program-not-started]  # the test starts them
 cluster: {{nodes: {nodes}}}
-totem: {{token: 600ms}}
+totem: {{token: 600ms, transport: knet}}
 programs:
 {programs}
 steps:
