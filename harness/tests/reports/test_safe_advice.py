@@ -174,6 +174,12 @@ def test_a_sound_or_doubtful_file_gets_no_recommendation(program, tmp_path, text
     assert "Summary" in report and not re.search("Recommended|Caution|two_node", report)
 
 
+def test_a_recommendation_adds_no_warning(program, tmp_path):
+    report = explore(program, tmp_path, conf("wait_for_all: 1\nlast_man_standing: 1", (1, 2, 3))).stdout
+    change = words(section(report, "Recommended change"))
+    assert "wait_for_all: 1" in change and "last_man_standing: 1" in change
+
+
 def test_a_change_that_was_not_searched_is_not_recommended(program, tmp_path):
     assert "Recommended" not in explore(program, tmp_path, conf("two_node: 1"), "--states", "2").stdout
 

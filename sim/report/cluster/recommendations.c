@@ -33,6 +33,8 @@ static const uint32_t candidates[] = {
 	REMOVE_TIE_BREAKER,
 	REMOVE_TWO_NODE,
 	REMOVE_WAIT_FOR_ALL, /* after auto_tie_breaker, which this can disable as a side effect */
+	REMOVE_WAIT_FOR_ALL | REMOVE_LAST_MAN,
+	REMOVE_WAIT_FOR_ALL | REMOVE_LAST_MAN | REMOVE_TIE_BREAKER,
 	REMOVE_OPTIONS,
 	REMOVE_OPTIONS | REMOVE_DEVICE,
 	REMOVE_OPTIONS | REMOVE_DEVICE | SET_ONE_VOTE,
@@ -145,12 +147,23 @@ static bool adds_split_brain(const struct conclusions *before, const struct conc
 	       (after->split_steps && (!before->split_steps || after->split_steps < before->split_steps));
 }
 
+/* A tie is left to cured_by(), which accepts it only as the price of curing a split brain. */
+static bool adds_warning(const struct page_settings *before, const struct page_settings *after)
+{
+	for (uint32_t i = 0; i < after->warning_count; i++)
+		if (!settings_warning(before, after->warnings[i].id) &&
+		    strcmp(after->warnings[i].id, "even-votes") != 0)
+			return true;
+	return false;
+}
+
 /* The problems for which the change is worth recommending. Before the search, this errs only towards more. */
 static uint32_t cured_by(const struct recommender *recommender, const struct page *changed)
 {
 	uint32_t left, cured, accepted = recommender->problems;
 
-	if (changed->refusal || changed->device.refusal || !changed->settings.starts_quorate)
+	if (changed->refusal || changed->device.refusal || !changed->settings.starts_quorate ||
+	    adds_warning(&recommender->page->settings, &changed->settings))
 		return 0;
 	left = problems_of(changed);
 	cured = recommender->uncured & ~left;
