@@ -32,6 +32,8 @@ static void tell_setting(struct lint *lint, const struct scenario *scenario, con
 	char all[sizeof lint->warnings->what] = "";
 	size_t size = 0;
 
+	if (!probe_getinfo(probe, 0, &(struct vq_info){0})) /* it has exited, as with an old config_version */
+		return;
 	device_read(&device, scenario);
 	classes_make(&classes, scenario, probe);
 	settings_make(&settings, scenario, probe);
