@@ -45,7 +45,7 @@ struct run {
 	char why_not[RUN_WORDS_MAX];         /* why they could not be; "": they were */
 	struct verdict_policy policy;
 	bool *shown; /* by rule: findings that have come */
-	bool ends_at_storm, has_storm;
+	bool ends_at_storm, is_ended_by_storm;
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
 	struct race_log races;
@@ -71,14 +71,28 @@ static void append_verdict(struct run_result *result, const struct verdict *verd
 	result->verdicts[result->verdict_count++] = *verdict;
 }
 
+/* Each further second of a storm takes many real ones. The owner of a session decides when that ends. */
+static void note_storm(struct run *run, struct verdict *storm)
+{
+	const size_t used = strlen(storm->came);
+
+	if (run->ends_at_storm) {
+		run->is_ended_by_storm = true;
+	} else if (verdict_fails(storm) && !run->scenario->is_open) {
+		run->is_ended_by_storm = true;
+		(void)snprintf(storm->came + used, sizeof storm->came - used, "; the run ends here");
+	}
+}
+
 static void keep_verdict(void *ctx, const struct verdict *given)
 {
 	struct run *run = ctx;
 	struct run_result *result = run->result;
 	struct verdict verdict = *given;
 
-	run->has_storm = run->has_storm || (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM);
 	result->failures += verdict_decide(&run->policy, &verdict);
+	if (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM)
+		note_storm(run, &verdict);
 	if (verdict.kind == VERDICT_FINDING) {
 		run->shown[verdict.rule] = true;
 		run->has_accepted = run->has_accepted || known_ids_accept(run->policy.known, given);
@@ -448,7 +462,7 @@ bool run_advance(struct run *run)
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
 		if (run->watching[i].watcher->sample)
 			run->watching[i].watcher->sample(run->watching[i].ctx, &run->stage.judge);
-	return !run->why_not[0] && !(run->has_storm && run->ends_at_storm) && stage_advance(&run->stage);
+	return !run->why_not[0] && !run->is_ended_by_storm && stage_advance(&run->stage);
 }
 
 struct stage *run_stage(struct run *run)

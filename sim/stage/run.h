@@ -49,7 +49,7 @@ struct run_options {
 	uint32_t
 		first_spared_packet; /* of real daemons: the seed omits this packet fault, from 1, and all later ones */
 	const atomic_int *stop;      /* the run is interrupted when this is not 0; NULL: never */
-	bool ends_at_storm;          /* a violation of no-storm ends the run: the rest would take minutes */
+	bool ends_at_storm;          /* even an accepted violation of no-storm ends the run */
 	bool label;                  /* name the scenario in each line of the trace */
 	struct real_core_build *core;        /* as in stage_plan */
 	const struct run_programs *programs; /* NULL: no program is started */
