@@ -31,6 +31,7 @@ struct node_settings {
 	uint32_t reported, checked;       /* bits by setting */
 	uint32_t pong_count;
 	uint32_t previous_token_ms; /* of the file before its last reload; 0: the ping timers do not depend on it */
+	char reload_errors[320];    /* what it has logged since its last reload began */
 	uint8_t uses_knet;
 	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
 	uint8_t was_in_doubt;  /* that was not so at some time since its start */

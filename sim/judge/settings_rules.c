@@ -158,9 +158,19 @@ static void note_step(const struct judge *judge)
 		doubt_files(judge);
 }
 
+static void note_logged_error(const struct judge *judge, struct node_settings *settings)
+{
+	const size_t used = strlen(settings->reload_errors);
+
+	if (judge->logged->error)
+		(void)snprintf(settings->reload_errors + used, sizeof settings->reload_errors - used, "\n%s",
+			       judge->logged->error);
+}
+
 static void check_admin_reply(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
+	const char *errors = real_check_node(judge, seen->node)->settings.reload_errors;
 	struct verdict verdict;
 
 	if (seen->number == VQ_PENDING || check_is_waived(judge, CHECK_ADMIN_REPLY))
@@ -173,6 +183,8 @@ static void check_admin_reply(const struct judge *judge)
 		verdict.check = CHECK_ADMIN_REPLY;
 		say(verdict.expected, "%s returns OK", verb_name(seen->verb));
 		say_text(verdict.came, say_error((int)seen->number));
+		if (seen->verb == VERB_RELOAD && *errors)
+			say(verdict.came, "; the daemon logged:%s", errors);
 		judge_tell(judge, &verdict);
 	}
 	doubt_files(judge);
@@ -382,6 +394,7 @@ void settings_rules_observe(const struct judge *judge)
 		memcpy(settings->in_force, settings->due, sizeof settings->in_force);
 	} else if (seen->kind == OBSERVE_RELOADED) {
 		settings->has_reloaded = settings->awaits_reload = 1;
+		*settings->reload_errors = '\0';
 		settings->previous_token_ms = settings->due[SETTING_TOKEN];
 		settings->file_is_known = real_checks(judge)->reload_is_safe;
 		read_settings(judge, settings);
@@ -392,6 +405,7 @@ void settings_rules_observe(const struct judge *judge)
 	} else if (seen->kind == OBSERVE_LOG) {
 		settings->awaits_reload &= judge->logged->kind != DAEMON_LOG_RELOAD;
 		real_check_node(judge, seen->node)->blames_file |= judge->logged->kind == DAEMON_LOG_OLD_FILE;
+		note_logged_error(judge, settings);
 		note_first_ring(judge);
 		check_token_warning(judge, settings);
 	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {

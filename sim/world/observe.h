@@ -263,4 +263,11 @@ struct observer {
 	bool is_passive; /* it only reports: nothing that it asks of its view changes the run */
 };
 
+/* Of an OBSERVE_ADMIN_CALL. TRY_AGAIN and LIBRARY say nothing about the file. */
+static inline bool is_refused_reload(const struct observation *call)
+{
+	return call->verb == VERB_RELOAD && call->number != VQ_PENDING && call->number != VQ_OK &&
+	       call->number != VQ_ERR_TRY_AGAIN && call->number != VQ_ERR_LIBRARY;
+}
+
 #endif

@@ -105,6 +105,15 @@ def test_a_build_that_clears_the_wrong_statistics(program: str, tmp_path: Path, 
     assert broken_rules(done) == {"call-result"} and "clears the statistics of totem" in words_of(done), done.stderr
 
 
+def test_a_refused_reload_quotes_the_daemon(program: str, tmp_path: Path) -> None:
+    """This daemon reads a copy of its file, which gets an invalid timeout after the start."""
+    spoil = "(sleep 1; printf 'totem {\\njoin: 5\\n}\\n' >> /run/copy) > /dev/null 2>&1 &"
+    build = wrapped_build(tmp_path, COROSYNC, f'if [ "$1" = -f ]; then cp /etc/corosync/corosync.conf /run/copy; set -- "$@" -c /run/copy; {spoil} fi')
+    done = run(program, tmp_path, HEAD.replace("nodes: 3", "nodes: 1") + "  - wait: 2s\n  - reload: {}\n", f"--real={build}", "-v")
+    assert "INVALID_PARAM; the daemon logged:" in words_of(done) and "join timeout" in words_of(done), done.stderr
+    assert "node 1 has refused the file" in done.stdout and "has reloaded" not in done.stdout
+
+
 def test_a_reload_removes_and_adds_a_link(program: str, tmp_path: Path) -> None:
     text = TWO_LINKS + ("  - reload: {links: 1}\n  - restart: 2\n  - reload: {}\n    expect: {log: {2: 'Configuring link 1'}}\n  - wait: 2s\n"
                         "  - link: {between: [1, 2], number: 0, up: false}\n  - wait: 3s\n    expect: {members: {all: [1, 2]}}\n")

@@ -477,6 +477,8 @@ static bool is_told(const struct scenario *scenario, const struct observation *o
 	case OBSERVE_RESOURCE:
 	case OBSERVE_FENCED:
 		return true;
+	case OBSERVE_ADMIN_CALL:
+		return is_refused_reload(observation);
 	case OBSERVE_LOG: /* what people want to know of it */
 		return observation->number & (LOG_NOTABLE | LOG_SANITIZER);
 	case OBSERVE_DEVICE:

@@ -402,6 +402,10 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 	char id[NODE_ROOM];
 
 	fprintf(to, "node %s ", node_called(scenario, observation->node, id));
+	if (observation->kind == OBSERVE_RELOADED && scenario->daemons) {
+		fputs("is asked to reload its configuration", to);
+		return;
+	}
 	if (phrases[observation->kind]) {
 		fputs(phrases[observation->kind], to);
 		return;
@@ -581,8 +585,12 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 	case OBSERVE_SETTING:
 	case OBSERVE_PACKET_FAULT:
 	case OBSERVE_SPIN:
-	case OBSERVE_ADMIN_CALL:
 		return false;
+	case OBSERVE_ADMIN_CALL:
+		if (!is_refused_reload(observation))
+			return false;
+		fprintf(to, "node %s has refused the file", node_called(scenario, observation->node, id));
+		return true;
 	case OBSERVE_DEVICE:
 		if (observation->node != UINT32_MAX)
 			fprintf(to, "the device of node %s ", node_called(scenario, observation->node, id));

@@ -76,6 +76,7 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		if (rest && strstr(rest, messages[i].later_text))
 			parsed.kind = messages[i].kind;
 	}
+	parsed.error = text_after(line, " error   ");
 	if (parsed.kind == DAEMON_LOG_STARTING)
 		parse_version(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NEW_RING)

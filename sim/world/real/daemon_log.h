@@ -37,6 +37,7 @@ struct daemon_log_line {
 	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
 	struct vq_ring_id ring;
 	const char *detail;        /* FIXED_KEY: the line from the key on; PROTOCOL_ERROR: from the subsystem on */
+	const char *error;         /* a line of that level, from the subsystem on; else NULL */
 	const char *joined, *left; /* NEW_RING: lists for daemon_log_next_id(); they point into the line */
 };
 
