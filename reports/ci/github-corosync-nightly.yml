@@ -7,8 +7,8 @@ on:
     - cron: "17 2 * * *"
   workflow_dispatch:
 env:
-  # Defects of corosync that the searches with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
-  KNOWN: --known join-storm --known false-pause --known cpg-ghost
+  # Defects of corosync that runs with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
+  KNOWN: --known join-storm --known false-pause --known cpg-ghost --known null-callbacks
   RUNS: "300" # of each search
 jobs:
   search:
@@ -53,7 +53,8 @@ jobs:
       - name: run the scenario library
         id: library
         run: |
-          votesim run -j auto -q --real=. --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
+          # shellcheck disable=SC2086 # KNOWN is a list of options
+          votesim run -j auto -q --real=. $KNOWN --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
       - name: run big clusters on votequorum alone
         if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
         run: |

@@ -51,18 +51,30 @@ jobs:
         run: |
           # shellcheck disable=SC2086
           votesim swarm -j auto --real-core=../previous --against=. $KNOWN --runs "$RUNS" --seed "$GITHUB_SHA" -o votesim-out
-      # This adds totem, libvotequorum, libquorum and timing. The nightly job runs big clusters and the rest of the library.
+      # This adds totem, cpg, cmap, cfg, the client libraries and timing. The nightly job runs big clusters and the rest of the library.
       - name: compare whole daemons and their client libraries
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           # shellcheck disable=SC2086
-          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/flags" "$SCENARIOS/errors" "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes"
-      # The workload adds libcpg, libcmap and libcfg.
-      - name: compare whole daemons in random runs
+          votesim run -j auto --real=../previous --against=. $KNOWN "$SCENARIOS/flags" "$SCENARIOS/errors" "$SCENARIOS/clients" "$SCENARIOS/hazards" "$SCENARIOS/recipes" "$SCENARIOS/daemons"
+      # Only real daemons can reload links, so the library does not have this scenario.
+      - name: compare whole daemons in random runs, and in a reload of links
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           # shellcheck disable=SC2086
           votesim swarm -j auto --real=../previous --against=. $KNOWN --runs "$DAEMON_RUNS" --seed "$GITHUB_SHA" -o votesim-out/daemons
+          cat > reloaded-links.yaml <<END
+          scenario: a-reload-removes-and-adds-a-link
+          cluster: {nodes: 2, links: 2}
+          steps:
+            - start: all
+            - reload: {links: 1}
+            - restart: 2
+            - reload: {links: 2}
+              expect: {members: [1, 2]}
+          END
+          # shellcheck disable=SC2086
+          votesim run --real=../previous --against=. $KNOWN reloaded-links.yaml
       - uses: actions/upload-artifact@v6
         if: failure()
         with:

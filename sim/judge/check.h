@@ -43,6 +43,7 @@ struct corosync_defect {
 	const char *expiry;    /* NULL: it tests only the present state */
 	uint32_t last_version; /* that has the defect; 0: no fix is known */
 	bool is_simulated;     /* the simulated daemons have it too */
+	bool is_regression;    /* older releases do not have it */
 };
 /* A verdict names one by index; the first entry is empty. */
 extern const struct corosync_defect corosync_defects[];

@@ -90,5 +90,6 @@ struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint6
 
 bool verdict_is_in_every_corosync(const struct verdict *verdict)
 {
-	return verdict->defect && !corosync_defects[verdict->defect].last_version;
+	return verdict->defect && !corosync_defects[verdict->defect].last_version &&
+	       !corosync_defects[verdict->defect].is_regression;
 }

@@ -14,7 +14,7 @@ PRELUDE = """#define _GNU_SOURCE
 #include <corosync/%s.h>
 #define REAL(name) ((__typeof__(name) *)dlsym(dlopen("%s", RTLD_NOW), #name))
 """
-FILES = {"votequorum": "libvotequorum.so.8", "quorum": "libquorum.so.5", "cpg": "libcpg.so.4"}
+FILES = {"votequorum": "libvotequorum.so.8", "quorum": "libquorum.so.5", "cpg": "libcpg.so.4", "cmap": "libcmap.so.4"}
 
 
 class Defect(NamedTuple):
@@ -55,6 +55,9 @@ DEFECTS = {
         { return REAL(votequorum_trackstart)(h, context, flags == CS_TRACK_CHANGES_ONLY ? CS_TRACK_CHANGES : flags); }"""),
     "current-is-dropped": Defect("quorum", "quorum_trackstart", """
         cs_error_t quorum_trackstart(uint64_t h, unsigned flags) { return REAL(quorum_trackstart)(h, flags & ~CS_TRACK_CURRENT); }"""),
+    "master-always-wins": Defect("votequorum", "votequorum_qdevice_master_wins", """
+        cs_error_t votequorum_qdevice_master_wins(uint64_t h, const char *name, unsigned allow)
+        { return REAL(votequorum_qdevice_master_wins)(h, name, 1); }"""),
     # errors
     "trackstop-hides-error": Defect("votequorum", "votequorum_trackstop", """
         cs_error_t votequorum_trackstop(uint64_t h)
@@ -84,6 +87,16 @@ DEFECTS = {
             if (v1 && v1->nodelist_notify_fn && v1->nodelist_notify_fn != swap)
                 notify = v1->nodelist_notify_fn, v1->nodelist_notify_fn = swap;
             return REAL(quorum_model_initialize)(h, model, data, type, context);
+        }"""),
+    "old-value-is-empty": Defect("cmap", "old value", """
+        static cmap_notify_fn_t notify;
+        static void forget(uint64_t h, uint64_t track, int32_t event, const char *key, struct cmap_notify_value value, struct cmap_notify_value old, void *data)
+        { old.len = 0; notify(h, track, event, key, value, old, data); }
+        cs_error_t cmap_track_add(uint64_t h, const char *key, int32_t events, cmap_notify_fn_t callback, void *data, uint64_t *track)
+        {
+            if (key && !__builtin_strcmp(key, "votesim.workload."))
+                notify = callback, callback = forget;
+            return REAL(cmap_track_add)(h, key, events, callback, data, track);
         }"""),
     # dispatch types
     "one-takes-all": Defect("votequorum", "votequorum_dispatch", """

@@ -127,6 +127,8 @@ SHOWN_BY = {
     "one-takes-all": "flags-queued-before-trackstop",
     "nonblocking-is-always-ok": "quorum-calls-and-their-answers*=0]",
     "refusal-keeps-reference": "finalize-after-refusals",
+    "master-always-wins": "every-argument-of-a-device",
+    "old-value-is-empty": "busy-services*mix=3]",
     "null-callbacks-crash": "client-with-null-callbacks",
 }
 
@@ -136,6 +138,25 @@ def test_a_faulty_client_library_fails_and_its_call_is_named(program, tmp_path, 
     job = Job(program, tmp_path, executable, unchanged, libraries.DEFECTS[name].write)
     done = job.step(DAEMON_STEP.rstrip() + ' --only "$ONLY"', SCENARIOS=LIBRARY, ONLY=SHOWN_BY[name])
     assert done.returncode == 1 and re.search(rf"^new \w+: .*\b{libraries.DEFECTS[name].named}", done.stdout, re.M), done.stdout
+    assert f"Libraries that differ: {libraries.FILES[libraries.DEFECTS[name].library]}.\n" in done.stdout
+
+
+def test_the_crash_with_null_callbacks_has_its_own_id(program, tmp_path, executable):
+    tree = Job(program, tmp_path, executable, unchanged, libraries.DEFECTS["null-callbacks-crash"].write).tree
+    path = f"{LIBRARY}/clients/null-callbacks.yaml"
+    done = votesim(program, "run", f"--real={tree}", *jobs.job_file("github-corosync-nightly.yml")["env"]["KNOWN"].split(), path)
+    assert done.returncode == 0, done.stderr
+    assert f"  crash in {path}\n" in votesim(program, "run", f"--real={tree}", f"--against={tree}", path).stdout
+    done = votesim(program, "run", f"--real-core={COROSYNC}", f"--against={tree}", path)
+    assert "libvotequorum.so.8. Only --real runs them." in done.stdout and "rebuilt" not in done.stdout
+
+
+def test_that_id_accepts_no_other_crash(program, tmp_path, executable):
+    crash = libraries.Defect("votequorum", "", "cs_error_t votequorum_trackstop(uint64_t h) { __builtin_trap(); }")
+    tree = Job(program, tmp_path, executable, unchanged, crash.write).tree
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, trackstop: {node: 1, callbacks: []}]\n")
+    done = votesim(program, "run", f"--real={tree}", "--known", "null-callbacks", tmp_path / "s.yaml")
+    assert done.returncode == 1 and "crashed in trackstop" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("parent, status, words", [

@@ -5,11 +5,24 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
+#include "sim/base/xxhash.h"
 #include "sim/command/backend/corosync_features.h"
 #include "sim/conf/totem_options.h"
 #include "sim/programs/corosync/daemon_process.h"
 
 #define CALLS_NAMED_MAX 3u
+
+static const struct client_library_file {
+	const char *name, *prefix; /* of its functions */
+} client_libraries[] = {
+	{"libvotequorum.so.8", "votequorum_"},
+	{"libquorum.so.5", "quorum_"},
+	{"libcpg.so.4", "cpg_"},
+	{"libcmap.so.4", "cmap_"},
+	{"libcfg.so.7", "corosync_cfg_"},
+	{"libcorosync_common.so.4", NULL},
+	{0},
+};
 
 struct build_offer {
 	const char *role;
@@ -31,18 +44,22 @@ static void add_calls(struct texts *calls, const struct daemon_build *build, con
 	elf_close(&library);
 }
 
-static struct build_offer offer_of(const char *role, const char *program)
+static struct daemon_build *find_build(const char *program)
 {
 	struct daemon_build *build = allocate(1, sizeof *build);
-	struct build_offer offer = {.role = role, .features = corosync_features(program) ^ DAEMON_RESTRICTIONS};
 
 	daemon_build_find(build, &(struct daemons_plan){.scenario = &(struct scenario){.daemons = program}});
+	return build;
+}
+
+static struct build_offer offer_of(const char *role, const char *program)
+{
+	struct daemon_build *build = find_build(program);
+	struct build_offer offer = {.role = role, .features = corosync_features(program) ^ DAEMON_RESTRICTIONS};
+
 	offer.has_client_libraries = daemon_build_has_client_libraries(build);
-	add_calls(&offer.calls, build, "libvotequorum.so.8", "votequorum_");
-	add_calls(&offer.calls, build, "libquorum.so.5", "quorum_");
-	add_calls(&offer.calls, build, "libcpg.so.4", "cpg_");
-	add_calls(&offer.calls, build, "libcmap.so.4", "cmap_");
-	add_calls(&offer.calls, build, "libcfg.so.7", "corosync_cfg_");
+	for (const struct client_library_file *file = client_libraries; file->prefix; file++)
+		add_calls(&offer.calls, build, file->name, file->prefix);
 	free(build);
 	return offer;
 }
@@ -92,5 +109,40 @@ char *uncompared_features(const char *base, const char *changed)
 	print_surplus(to, &offers[1], &offers[0], true);
 	texts_free(&offers[0].calls);
 	texts_free(&offers[1].calls);
+	return text_close(&text);
+}
+
+/* Debug information and the build id differ between two trees with the same source. */
+static uint64_t digest_code(const struct daemon_build *build, const char *name)
+{
+	static const char *const sections[] = {".text", ".rodata", ".data"};
+	struct elf_file library = {0};
+	uint64_t digest = 0;
+
+	if (!daemon_build_open_library(build, name, &library))
+		return 0;
+	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+		const Elf64_Shdr *section = elf_section(&library, sections[i]);
+		const char *bytes = section ? elf_section_bytes(&library, section) : NULL;
+
+		if (bytes)
+			digest = XXH3_64bits_withSeed(bytes, (size_t)section->sh_size, digest);
+	}
+	elf_close(&library);
+	return digest;
+}
+
+char *differing_libraries(const char *base, const char *changed)
+{
+	struct daemon_build *one = find_build(base), *other = find_build(changed);
+	struct text_stream text;
+	FILE *to = text_open(&text);
+	uint32_t items = 0;
+
+	for (const struct client_library_file *file = client_libraries; file->name; file++)
+		if (digest_code(one, file->name) != digest_code(other, file->name))
+			fprintf(to, "%s%s", item_separator(to, &items), file->name);
+	free(one);
+	free(other);
 	return text_close(&text);
 }

@@ -4,5 +4,7 @@
 
 /* A list on one line, or "". The caller frees it. */
 char *uncompared_features(const char *base, const char *changed);
+/* The client libraries whose code differs, separated by commas; or "". The caller frees it. */
+char *differing_libraries(const char *base, const char *changed);
 
 #endif

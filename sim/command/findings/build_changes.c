@@ -327,13 +327,19 @@ static void print_summary(const struct build_changes *changes, const char *exten
 {
 	uint32_t counts[STATE_COUNT][2] = {{0}}, parts = 0;
 	char *uncompared = uncompared_text(changes);
+	char *libraries = differing_libraries(build_path(changes, BASE_BUILD), build_path(changes, CHANGED_BUILD));
 
 	print_build(changes, "Base build: ", BASE_BUILD);
 	print_build(changes, "; changed build: ", CHANGED_BUILD);
 	if (are_builds_identical(changes))
-		fputs(changes->daemons[BASE_BUILD] ? ". Their executables are identical."
-						   : ". The builds are identical: was the changed one rebuilt?",
+		fputs(changes->daemons[BASE_BUILD] || *libraries
+			      ? ". Their executables are identical."
+			      : ". The builds are identical: was the changed one rebuilt?",
 		      stdout);
+	if (*libraries)
+		printf("\nLibraries that differ: %s.%s", libraries,
+		       changes->daemons[BASE_BUILD] ? "" : " Only --real runs them.");
+	free(libraries);
 	printf("\nIn %s: ", extent);
 	for (uint32_t i = 0; i < changes->count; i++)
 		counts[state_of(&changes->list[i])][changes->list[i].is_behaviour]++;

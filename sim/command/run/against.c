@@ -12,12 +12,14 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/base/text_set.h"
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/stage/core_choice.h"
 #include "sim/judge/verdict_policy.h"
 #include "sim/report/words/verdicts.h"
 
+#define EXCUSES_MAX 4u
 #define RUNS_PER_JOB 8u /* that one build makes before the next follows */
 
 /* The built-in core decides about a failure that both builds have: if it passes, that is a trait of their branch. */
@@ -38,7 +40,8 @@ struct build_comparison {
 	struct build_changes changes;
 	uint32_t compared, reordered, with_warning, excused;
 	bool has_ring;
-	char *error; /* why the first run that was not compared was not; owned */
+	struct texts excuses; /* "RULE in FILE" of the excused runs */
+	char *error;          /* why the first run that was not compared was not; owned */
 };
 
 /* A failed expectation is taken for the consequence of an earlier entry of its run, unless it weighs more. */
@@ -225,6 +228,20 @@ static void add_results(struct compared_run runs[2], char *errors[2])
 		add_timing(&runs[CHANGED_BUILD]);
 }
 
+static void note_excused(struct build_comparison *comparison, const struct run_result *result)
+{
+	const struct verdict *worst =
+		worst_violation(comparison->changes.known, result->verdicts, result->verdict_count);
+	const char *cause = worst           ? check_rules[worst->rule].id
+			    : result->stuck ? "an unfinished run"
+					    : "an expectation";
+	char *text = text_format("%s in %s", cause, result->scenario->path);
+
+	comparison->excused++;
+	(void)texts_number(&comparison->excuses, text, strlen(text));
+	free(text);
+}
+
 static void compare_results(struct build_comparison *comparison, uint32_t index)
 {
 	struct comparison_side *sides = comparison->sides;
@@ -241,7 +258,8 @@ static void compare_results(struct build_comparison *comparison, uint32_t index)
 	    !is_error(comparison, changed, errors[1], errors[0])) {
 		add_results(runs, errors);
 		comparison->compared++;
-		comparison->excused += runs[CHANGED_BUILD].heaviest[false] == ENTRY_ACCEPTED;
+		if (runs[CHANGED_BUILD].heaviest[false] == ENTRY_ACCEPTED)
+			note_excused(comparison, changed);
 		comparison->with_warning += !changed->strict && (changed->warnings || changed->hazards);
 		comparison->has_ring |= changed->exercised && changed->exercised[RULE_I8];
 		for (int i = 0; i < 2; i++)
@@ -341,6 +359,20 @@ static void print_runs(uint32_t count, const char *text)
 		printf("%u run%s %s\n", count, count == 1 ? "" : "s", text);
 }
 
+static void print_excuses(const struct build_comparison *comparison)
+{
+	for (uint32_t i = 0; i < comparison->excuses.count; i++) {
+		size_t size;
+		const char *text = texts_get(&comparison->excuses, i, &size);
+
+		if (i == EXCUSES_MAX && !comparison->against->verbose) {
+			printf("  and %u more, which -v lists\n", comparison->excuses.count - i);
+			return;
+		}
+		print_escaped_line(stdout, "  %.*s", (int)size, text);
+	}
+}
+
 static int report_comparison(struct build_comparison *comparison, uint32_t count)
 {
 	char extent[32];
@@ -351,6 +383,7 @@ static int report_comparison(struct build_comparison *comparison, uint32_t count
 	if (comparison->compared)
 		(void)build_changes_print(&comparison->changes, extent);
 	print_runs(comparison->excused, "failed with both builds, but not on the built-in core.");
+	print_excuses(comparison);
 	print_runs(comparison->reordered, "with other callback timing or order, within the margin.");
 	print_runs(comparison->with_warning, "with a warning or a hazard: run without --against to see them.");
 	if (count && comparison->compared == count && !comparison->error)
@@ -389,6 +422,7 @@ int run_against(const struct against *against, const struct collection *collecti
 	}
 	status = report_comparison(&comparison, count);
 	build_changes_free(&comparison.changes);
+	texts_free(&comparison.excuses);
 	free(comparison.error);
 	return status;
 }

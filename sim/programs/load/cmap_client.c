@@ -27,7 +27,7 @@ static struct own_key {
 	int type; /* 0: it does not exist */
 	size_t size;
 	unsigned char value[300];
-} own_keys[OWN_KEYS];
+} own_keys[OWN_KEYS], replaced_value;
 
 static struct client_connection configuration, stats;
 static library_handle own_track, stats_track /* 0: none */;
@@ -57,12 +57,14 @@ static bool is_value_of(const struct own_key *key, int type, const void *value, 
 static void on_own_change(library_handle handle, library_handle track, int32_t event, const char *name,
 			  struct libcmap_value new_value, struct libcmap_value old_value, void *context)
 {
-	(void)handle, (void)old_value;
+	(void)handle;
 	if (event != due_event || strcmp(name, own_name(due_key)) != 0 || track != own_track || context != own_keys)
 		report_wrong("notifies a tracker once of each change that it asked for",
 			     "another notification: event %d", event);
 	if (event != TRACK_DELETE && !is_value_of(&own_keys[due_key], new_value.type, new_value.data, new_value.size))
 		report_wrong("notifies a tracker of the new value", "another value");
+	if (event != TRACK_ADD && !is_value_of(&replaced_value, old_value.type, old_value.data, old_value.size))
+		report_wrong("notifies a tracker of the old value", "another value");
 	due_event = 0;
 }
 
@@ -140,6 +142,7 @@ static void set_own_key(uint32_t key)
 		return;
 	MUST("cmap_set", libcmap.set(configuration.handle, own_name(key), drawn.value,
 				     drawn.size - (drawn.type == TYPE_STRING), drawn.type));
+	replaced_value = own_keys[key];
 	own_keys[key] = drawn;
 	expect_notification(key, event);
 }
@@ -150,6 +153,7 @@ static void delete_own_key(uint32_t key)
 
 	expect_result(RETRY("cmap_delete", libcmap.delete(configuration.handle, own_name(key))),
 		      exists ? VQ_OK : VQ_ERR_NOT_EXIST);
+	replaced_value = own_keys[key];
 	own_keys[key].type = 0;
 	expect_notification(key, exists ? TRACK_DELETE : 0);
 }
@@ -164,6 +168,7 @@ static void adjust_own_key(uint32_t key)
 		return;
 	MUST(increments ? "cmap_inc" : "cmap_dec",
 	     (increments ? libcmap.inc : libcmap.dec)(configuration.handle, own_name(key)));
+	replaced_value = own_keys[key];
 	memcpy(&number, own_keys[key].value, own_keys[key].size);
 	number = increments ? number + 1 : number - 1;
 	memcpy(own_keys[key].value, &number, own_keys[key].size);
