@@ -35,7 +35,7 @@ extern "C" {
 #define VQ_PROCESSORS_MAX 384u /* of a corosync cluster; how many there are is the host's choice */
 #define VQ_MESSAGE_MAX 532u    /* bytes of the largest message; without a name it has 20 */
 
-/* Which corosync an instance behaves as. NEXT is its development branch: it adds a device's extra information. */
+/* Which corosync an instance behaves as. NEXT is 3.2.0: it adds a device's extra information. */
 enum vq_version { VQ_VERSION_3_1_7, VQ_VERSION_NEXT };
 #define VQ_EXTRA_INFO_MAX 4096u /* bytes */
 #define VQ_MESSAGE_HEAD 20u     /* bytes of a message before its names or its extra information */

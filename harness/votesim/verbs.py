@@ -267,9 +267,9 @@ class Verbs(abc.ABC):
         return self._call("qdevice_master_wins", node, client, keys, name=name, allow=allow)
 
     def set_extra_info(self, node: Nodes, info: str | bytes = b"", *, client: str | Client | None = None, **keys: Any) -> Error | None:
-        """Needs corosync="next"."""
+        """Needs corosync="3.2.0"."""
         return self._call("set_extra_info", node, client, keys, **extra_info_keys(info))
 
     def get_extra_info(self, node: Node, of: Node, *, client: str | Client | None = None, **keys: Any) -> bytes | MaybeNone:
-        """Needs corosync="next"."""
+        """Needs corosync="3.2.0"."""
         return self._call("get_extra_info", node, client, keys, of=of)

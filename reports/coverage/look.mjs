@@ -13,7 +13,7 @@ await shot(desktop, "library");
 assert.match(await desktop.locator("main h2").first().textContent(), /^Flag coverage: 100\.0 % \((\d+) of \1 documented flag behaviours exercised\)$/);
 assert.deepEqual((await desktop.locator(".group summary b").allTextContents()).slice(0, 3), ["CURRENT", "CHANGES", "CHANGES_ONLY"]);
 assert.equal(await desktop.locator(tracking).isVisible(), false);
-assert.match(await desktop.locator("#next summary").textContent(), /^corosync: next(\d+) of \1/);
+assert.match(await desktop.locator("#next summary").textContent(), /^corosync: 3\.2\.0(\d+) of \1/);
 await desktop.locator("#next summary").click();
 await desktop.getByRole("button", { name: /^show all/ }).click();
 await desktop.getByRole("button", { name: /^changes-only-no-snapshot:/ }).click();

@@ -1,7 +1,7 @@
 scenario: extra-info-calls
 description: Only a node with a registered device can set extra information. Node id 0 is the device, which has none.
 tags: [errors, qdevice]
-cluster: {nodes: 3, corosync: next, quorum: {device: {votes: 1}}}
+cluster: {nodes: 3, corosync: 3.2.0, quorum: {device: {votes: 1}}}
 steps:
   - start: [1, 2]
   - set_extra_info: {node: 1, client: device, info: hello}
@@ -29,7 +29,7 @@ steps:
 scenario: extra-info-after-a-restart
 description: A node answers with the extra information of another only while that one has its flag set.
 tags: [errors, qdevice]
-cluster: {nodes: 2, corosync: next, quorum: {device: {votes: 1}}}
+cluster: {nodes: 2, corosync: 3.2.0, quorum: {device: {votes: 1}}}
 steps:
   - start: all
   - qdevice_register: {node: 1, client: device, name: disk}

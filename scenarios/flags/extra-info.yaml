@@ -3,7 +3,7 @@ description: >
   In the next corosync, a snapshot ends with the extra information of each node that has any, the own node last.
   CHANGES and CHANGES_ONLY deliver each later change.
 tags: [flags, qdevice]
-cluster: {nodes: 3, corosync: next, quorum: {device: {votes: 1}}}
+cluster: {nodes: 3, corosync: 3.2.0, quorum: {device: {votes: 1}}}
 steps:
   - start: all
   - qdevice_register: {node: 1, client: device1, name: disk}
@@ -39,7 +39,7 @@ steps:
 scenario: extra-info-at-each-ring
 description: Each ring repeats the information, so a node that joins learns it. Unregistering clears it.
 tags: [flags, qdevice]
-cluster: {nodes: 3, corosync: next, quorum: {device: {votes: 1}}}
+cluster: {nodes: 3, corosync: 3.2.0, quorum: {device: {votes: 1}}}
 steps:
   - start: [1, 2]
   - qdevice_register: {node: 1, client: device, name: disk}

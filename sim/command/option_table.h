@@ -190,7 +190,7 @@ OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE
 /* ---- files ---- */
 
 OPTION(CHECK_JSON, "json", 0, NOTHING, 2, CHECK, "print the parsed files, one JSON object per line")
-OPTION(CHECK_COROSYNC, "corosync", 0, TEXT("VERSION"), 2, CHECK, "check for 3.1.7, 3.1.9, 3.1.10 or next")
+OPTION(CHECK_COROSYNC, "corosync", 0, TEXT("VERSION"), 2, CHECK, "check for 3.1.7, 3.1.9, 3.1.10 or 3.2.0")
 OPTION(LINT_JSON, "json", 0, NOTHING, 1, LINT, "print one JSON object per line")
 OPTION(LINT_GITHUB, "github", 0, MAYBE_TEXT("FILE"), 4, CHECK | LINT,
 	"also write errors and warnings as GitHub annotations (default: to standard output)")

@@ -12,6 +12,7 @@
 #include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/text_file.h"
+#include "sim/conf/conf_upgrade.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
 
@@ -21,12 +22,12 @@
 
 uint32_t corosync_by_name(const char *name)
 {
-	static const char *const names[COROSYNC_COUNT] = {"3.1.7", "3.1.9", "3.1.10", "next"};
+	static const char *const names[COROSYNC_COUNT] = {"3.1.7", "3.1.9", "3.1.10", "3.2.0"};
 
 	for (uint32_t i = 0; i < COROSYNC_COUNT; i++)
 		if (strcmp(name, names[i]) == 0)
 			return 1u << i;
-	return 0;
+	return strcmp(name, "next") == 0 ? 1u << COROSYNC_3_2_0 : 0;
 }
 
 const char *corosync_names(uint32_t versions)
@@ -40,14 +41,14 @@ const char *corosync_names(uint32_t versions)
 		"3.1.7 and 3.1.10",
 		"3.1.9 and 3.1.10",
 		"3.1.7 to 3.1.10",
-		"next",
-		"3.1.7 and next",
-		"3.1.9 and next",
-		"3.1.7, 3.1.9 and next",
-		"3.1.10 and next",
-		"3.1.7, 3.1.10 and next",
-		"3.1.9 to next",
-		"3.1.7 to next",
+		"3.2.0",
+		"3.1.7 and 3.2.0",
+		"3.1.9 and 3.2.0",
+		"3.1.7, 3.1.9 and 3.2.0",
+		"3.1.10 and 3.2.0",
+		"3.1.7, 3.1.10 and 3.2.0",
+		"3.1.9 to 3.2.0",
+		"3.1.7 to 3.2.0",
 	};
 
 	return names[versions & ((1u << COROSYNC_COUNT) - 1)];
@@ -384,13 +385,9 @@ static void note_switches(struct conf_file *file)
 	}
 }
 
-/* The next version encrypts where the file says nothing of it. */
 static void note_encryption(struct conf_file *file)
 {
-	const struct conf_map *map = &file->map;
-
-	if (file->version == COROSYNC_NEXT && conf_map_get(map, "totem.secauth") == NULL &&
-	    conf_map_get(map, "totem.crypto_cipher") == NULL && conf_map_get(map, "totem.crypto_hash") == NULL)
+	if (file->version == COROSYNC_3_2_0 && conf_omits_encryption(&file->map))
 		conf_note(file, 0,
 			  "This version encrypts by default: it does not start without the same "
 			  "/etc/corosync/authkey on every node.");
@@ -610,7 +607,7 @@ void conf_ask_text(struct reading *reading, const char *text, size_t size, struc
 	bool first = true;
 
 	if (conf->versions == 0)
-		conf->versions = COROSYNC_RELEASED;
+		conf->versions = COROSYNC_ALL_3_1;
 	for (uint32_t version = 0; version < COROSYNC_COUNT; version++) {
 		if (!(conf->versions >> version & 1))
 			continue;
@@ -722,7 +719,7 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 
 uint32_t conf_starting_versions(const struct conf *conf)
 {
-	uint32_t versions = conf->versions ? conf->versions : COROSYNC_RELEASED;
+	uint32_t versions = conf->versions ? conf->versions : COROSYNC_ALL_3_1;
 
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		versions &= ~conf->refusals[i].versions;
@@ -747,7 +744,7 @@ static const char *refusal_message(struct reading *reading, const struct conf *c
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		refusing |= conf->refusals[i].versions;
 	taking = conf->versions & ~refusing;
-	if (refusing != COROSYNC_RELEASED)
+	if (refusing != COROSYNC_ALL_3_1)
 		who = take_format(reading, " %s", corosync_names(refusing));
 	if (refusal->instead != NULL)
 		instead = take_format(reading, " (%s)", refusal->instead);

@@ -13,15 +13,15 @@
 
 #define NODES_MAX 4096u /* whatever the capacity */
 
-enum corosync { COROSYNC_3_1_7, COROSYNC_3_1_9, COROSYNC_3_1_10, COROSYNC_NEXT, COROSYNC_COUNT };
+enum corosync { COROSYNC_3_1_7, COROSYNC_3_1_9, COROSYNC_3_1_10, COROSYNC_3_2_0, COROSYNC_COUNT };
 
 #define COROSYNC_SIMULATED (1u << COROSYNC_3_1_7)
-#define COROSYNC_RELEASED (1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9 | 1u << COROSYNC_3_1_10)
-#define COROSYNC_NAMES "3.1.7, 3.1.9, 3.1.10 or next"
+#define COROSYNC_ALL_3_1 (1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9 | 1u << COROSYNC_3_1_10)
+#define COROSYNC_NAMES "3.1.7, 3.1.9, 3.1.10 or 3.2.0"
 
 /* The set of the one version that is called so, as in --corosync 3.1.9; 0: none is. */
 uint32_t corosync_by_name(const char *name);
-/* "3.1.7", "3.1.7 to 3.1.10", "3.1.10 and next" */
+/* "3.1.7", "3.1.7 to 3.1.10", "3.1.10 and 3.2.0" */
 const char *corosync_names(uint32_t versions);
 
 struct conf_refusal {
@@ -88,7 +88,7 @@ struct conf_device {
 struct conf {
 	/* given by the caller */
 	uint32_t capacity;   /* nodes it may have */
-	uint32_t versions;   /* who is asked; 0: COROSYNC_RELEASED */
+	uint32_t versions;   /* who is asked; 0: COROSYNC_ALL_3_1 */
 	struct totem totem;  /* what holds for keys that are not given */
 	bool test_algorithm; /* corosync-qdevice is started with -S net_test_algorithm_enabled=on */
 	const char *given;   /* the text of the file, which is then not opened; NULL: it is */

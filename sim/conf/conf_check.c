@@ -293,13 +293,13 @@ static void check_transport(struct conf_check *check)
 		conf_refuse(check->file, CONF_MAIN, line_of(checked_value(check, "totem.transport")),
 			    "remove the line, or write 'transport: knet'",
 			    "Invalid transport type. Should be udpu, udp or knet");
-	else if (check->file->version == COROSYNC_NEXT && !is_knet(check))
+	else if (check->file->version == COROSYNC_3_2_0 && !is_knet(check))
 		conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, "totem.transport")),
 			    "write 'transport: knet'", "its default build does not include the %s transport",
 			    check->transport);
 }
 
-/* Since the next version a cluster is encrypted, unless corosync is built otherwise. */
+/* Since 3.2.0 a cluster is encrypted, unless corosync is built otherwise. */
 static void check_encrypted(struct conf_check *check)
 {
 	static const struct {
@@ -841,7 +841,7 @@ void conf_check(struct conf_file *file)
 		conf_refuse(file, CONF_MAIN, folder->line, "remove the line",
 			    "Cannot chdir to state directory . No such file or directory");
 	check_transport(&check);
-	if (file->version == COROSYNC_NEXT)
+	if (file->version == COROSYNC_3_2_0)
 		check_encrypted(&check);
 	crypto = check_crypto(&check);
 	check_dscp(&check);

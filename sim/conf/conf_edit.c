@@ -24,6 +24,11 @@ static void run_parse_job(void *context)
 
 struct parsed_conf *conf_parse(const char *text, uint32_t capacity)
 {
+	return conf_parse_as(text, capacity, COROSYNC_3_1_7);
+}
+
+struct parsed_conf *conf_parse_as(const char *text, uint32_t capacity, enum corosync version)
+{
 	struct parsed_conf *parsed = allocate(1, sizeof *parsed);
 	char message[256];
 	struct edit_parse_job job = {.reading = {.path = "corosync.conf",
@@ -34,7 +39,7 @@ struct parsed_conf *conf_parse(const char *text, uint32_t capacity)
 				     .text = text};
 	bool is_parsed;
 
-	parsed->conf = (struct conf){.capacity = capacity, .versions = COROSYNC_SIMULATED, .totem = TOTEM_DEFAULTS};
+	parsed->conf = (struct conf){.capacity = capacity, .versions = 1u << version, .totem = TOTEM_DEFAULTS};
 	is_parsed = attempt(&job.reading, run_parse_job, &job);
 	parsed->arena = job.reading.arena;
 	if (is_parsed)

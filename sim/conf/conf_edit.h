@@ -11,6 +11,7 @@ struct parsed_conf {
 
 /* As the simulated corosync parses it. NULL: it has too many nodes. */
 struct parsed_conf *conf_parse(const char *text, uint32_t capacity);
+struct parsed_conf *conf_parse_as(const char *text, uint32_t capacity, enum corosync version);
 void conf_parsed_free(struct parsed_conf *parsed);
 
 bool conf_has_syntax_error(const struct conf *conf);

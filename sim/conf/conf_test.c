@@ -17,7 +17,7 @@
 #define NODE(id) "node {\nring0_addr: 10.0.0." #id "\nnodeid: " #id "\n}\n"
 #define NODES "nodelist {\n" NODE(1) NODE(2) "}\n"
 #define QUORUM(keys) "quorum {\nprovider: corosync_votequorum\n" keys "}\n"
-#define ALL_VERSIONS (COROSYNC_RELEASED | 1u << COROSYNC_NEXT)
+#define ALL_VERSIONS (COROSYNC_ALL_3_1 | 1u << COROSYNC_3_2_0)
 
 struct input {
 	struct reading reading;
@@ -254,7 +254,7 @@ static void a_refusal_has_corosync_s_words_and_the_line(void **state)
 
 		assert_true(asked(&input, refusals[i].text, strlen(refusals[i].text), 0));
 		assert_int_equal(input.conf.refusal_count, 1);
-		assert_int_equal(refusal->versions, COROSYNC_RELEASED);
+		assert_int_equal(refusal->versions, COROSYNC_ALL_3_1);
 		assert_int_equal(refusal->line, refusals[i].line);
 		assert_string_equal(refusal->words, refusals[i].words);
 		assert_string_equal(refusal->logged, refusals[i].logged);
@@ -292,17 +292,17 @@ static void versions_differ(void **state)
 		{TOTEM NODES "totem {\nconfig_version: x\n}\n", ALL_VERSIONS},
 		{TOTEM NODES "logging {\nlogger_subsys {\nsubsys: A\nfoo {\n}\n}\n}\n",
 		 1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9},
-		{TOTEM NODES "uidgid {\nfoo {\nuid: 5\n}\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_NEXT},
-		{TOTEM NODES "foo {\n:1\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_NEXT},
+		{TOTEM NODES "uidgid {\nfoo {\nuid: 5\n}\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_3_2_0},
+		{TOTEM NODES "foo {\n:1\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_3_2_0},
 		{TOTEM NODES "foo {\n :1\n}\n", 0},
 		{TOTEM NODES "totem {\nrrp_token_expired_timeout: x\n}\n",
 		 1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9},
-		{TOTEM NODES "totem {\nip_dscp: 64\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_NEXT},
+		{TOTEM NODES "totem {\nip_dscp: 64\n}\n", 1u << COROSYNC_3_1_10 | 1u << COROSYNC_3_2_0},
 		{TOTEM NODES "totem {\nip_dscp: 0x2e\n}\n", 0},
 		{TOTEM NODES "totem {\nip_dscp: af43\n}\n", 0},
-		{UDPU("") NODES, 1u << COROSYNC_NEXT},
-		{TOTEM NODES "totem {\nsecauth: off\n}\n", 1u << COROSYNC_NEXT},
-		{TOTEM NODES "totem {\ncrypto_hash: none\n}\n", 1u << COROSYNC_NEXT},
+		{UDPU("") NODES, 1u << COROSYNC_3_2_0},
+		{TOTEM NODES "totem {\nsecauth: off\n}\n", 1u << COROSYNC_3_2_0},
+		{TOTEM NODES "totem {\ncrypto_hash: none\n}\n", 1u << COROSYNC_3_2_0},
 	};
 	struct input input;
 

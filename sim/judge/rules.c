@@ -143,10 +143,10 @@ const struct rule check_rules[] = {
 			       "included in the quorum calculation"},
 	[RULE_EXTRA_INFO] =
 		{"extra-info", RULE_ALWAYS,
-		 "With corosync: next, a device's extra information reaches every tracker when it is set or "
+		 "With corosync: 3.2.0, a device's extra information reaches every tracker when it is set or "
 		 "cleared, at each new ring, and at the end of a snapshot. What was set can be read on every member "
 		 "of the ring.",
-		 "corosync's development branch: votequorum_set_qdevice_extra_info"},
+		 "corosync 3.2.0: votequorum_set_qdevice_extra_info"},
 	[RULE_MASTER_WINS] =
 		{"master-wins", RULE_ALWAYS,
 		 "With master_wins a node is quorate exactly when a member has a device that votes and wins.",
@@ -234,7 +234,7 @@ const struct rule check_rules[] = {
 				     "completed"},
 	[RULE_ANSWERED] = {"answered", RULE_EVENTUALLY,
 			   "A running daemon answers each library call of a live client.",
-			   "votequorum_*(3): RETURN VALUE"},
+			   "the manual page of the function, or corosync-cfgtool(8)"},
 	[RULE_TRACKER_TOLD] = {"tracker-told", RULE_SOMETIMES, "At least one client gets a callback.",
 			       MAN_START "enable callbacks notification"},
 	[RULE_PROCESS_GROUP] =
@@ -395,7 +395,9 @@ const struct hazard check_hazards[HAZARD_COUNT] = {
 	[HAZARD_FILES_DIFFER] = {"the nodes' configurations differ",
 				 MAN_5 "it is very important that those values are consistent across all the nodes"},
 	[HAZARD_ADMINISTRATOR] =
-		{"expected votes were lowered, votes set or wait_for_all cancelled on one side",
+		{"expected votes were lowered, votes set or wait_for_all cancelled on one side, or a running node "
+		 "was "
+		 "removed",
 		 "votequorum_setexpected(3): it should normally be the total number of votes that will "
 		 "exist when all the expected nodes are joined"},
 	[HAZARD_STORED] = {"a stored value larger than the cluster that is left",

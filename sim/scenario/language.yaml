@@ -417,9 +417,9 @@ mappings:
           The run time of a membership change grows with the cube of the node count: with 1000 nodes it takes seconds.
         default: 384, as in corosync
       corosync:
-        value: "'3.1.7' | 'next'"
-        description: The version of votequorum. `next` is corosync's development branch, which adds a device's extra information.
-        examples: [next]
+        value: "'3.1.7' | '3.2.0' | 'next'"
+        description: The version of votequorum. 3.2.0 adds a device's extra information, and is also written `next`.
+        examples: [next, 3.2.0]
         default: 3.1.7
       nodelist:
         value: boolean
@@ -1561,12 +1561,12 @@ mappings:
       set_extra_info:
         group: Quorum device calls
         value: set_extra_info
-        description: "votequorum_set_qdevice_extra_info: publish up to 4096 bytes to all nodes. Needs `corosync: next`."
+        description: "votequorum_set_qdevice_extra_info: publish up to 4096 bytes to all nodes. Needs `corosync: 3.2.0`."
         examples: [{node: 1, client: q, info: hello}]
       get_extra_info:
         group: Quorum device calls
         value: get_extra_info
-        description: "votequorum_get_qdevice_extra_info: read what a node has published. Needs `corosync: next`."
+        description: "votequorum_get_qdevice_extra_info: read what a node has published. Needs `corosync: 3.2.0`."
         examples: [{node: 1, client: q, of: 1}]
 
   repeat:
@@ -2900,7 +2900,7 @@ mappings:
 
   extra_info_callback:
     title: extra_info
-    description: "An extra_info callback. Needs `corosync: next`."
+    description: "An extra_info callback. Needs `corosync: 3.2.0`."
     keys:
       context:
         value: number64

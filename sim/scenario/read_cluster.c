@@ -591,11 +591,12 @@ static void set_up(struct reader *reader, struct file_change *change, const stru
 
 static uint32_t read_version(struct reader *reader, const struct field *given)
 {
-	static const char *const names[] = {[VQ_VERSION_3_1_7] = "3.1.7", [VQ_VERSION_NEXT] = "next"};
+	static const char *const names[] = {[VQ_VERSION_3_1_7] = "3.1.7", [VQ_VERSION_NEXT] = "3.2.0"};
 
 	if (given == NULL)
 		return VQ_VERSION_3_1_7;
-	(void)read_text(reader, given->tree, "corosync");
+	if (strcmp(read_text(reader, given->tree, "corosync"), "next") == 0)
+		return VQ_VERSION_NEXT;
 	return read_word(reader, given->tree, "corosync version", names, 2);
 }
 

@@ -416,7 +416,7 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 			pattern->kind == VQ_NODELIST ? " in model 0: create the client with 'model: 1'" : "");
 	if (!(scenario_callbacks(reader->scenario) & 1u << pattern->kind))
 		mistake(&reader->reading, kind->at,
-			"callbacks: corosync 3.1.7 has no %s callback: add 'corosync: next' to the cluster",
+			"callbacks: corosync 3.1.7 has no %s callback: add 'corosync: 3.2.0' to the cluster",
 			kind->text);
 	if (value == NULL || tree_is_null(value))
 		return;

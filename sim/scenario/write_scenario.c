@@ -377,7 +377,7 @@ static void write_cluster(struct scenario_writer *writing)
 	files = files_of(writing, config, NULL);
 	fputs("cluster:\n  ", to);
 	if (scenario->version == VQ_VERSION_NEXT)
-		fputs("corosync: next\n  ", to);
+		fputs("corosync: 3.2.0\n  ", to);
 	writing->yaml.comma = false;
 	if (writing->conf_path) {
 		yaml_text(&writing->yaml, "corosync_conf", writing->conf_path);

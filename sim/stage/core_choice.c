@@ -96,7 +96,8 @@ const char *core_obstacle(const struct real_core_build *build, const struct scen
 	    ~(1u << VQ_QUIRK_DISPATCH_OUTLIVES_FINALIZE)) /* that one is the client library's */
 		return "'quirks' and 'profile' change only the built-in core: remove them, or run on that core";
 	if (scenario->version == VQ_VERSION_NEXT && !real_core_has_extra_info(build))
-		return "'corosync: next' needs a build that has extra information: remove it, or run on the built-in "
+		return "'corosync: 3.2.0' needs a build that has extra information: remove it, or run on the "
+		       "built-in "
 		       "core";
 	if (scenario->node_count > VQ_PROCESSORS_MAX)
 		return "corosync has at most 384 nodes: use fewer, or run on the built-in core";
@@ -107,7 +108,7 @@ const char *core_obstacle(const struct real_core_build *build, const struct scen
 			continue;
 		*at = scenario->steps[i].at;
 		if (verb != VERB_INJECT)
-			return "extra information needs 'corosync: next': add that to the cluster, or run on the "
+			return "extra information needs 'corosync: 3.2.0': add that to the cluster, or run on the "
 			       "built-in core";
 		return "'inject' tests the built-in core's own message format: remove this step, or run on that core";
 	}

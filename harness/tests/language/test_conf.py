@@ -89,9 +89,20 @@ def test_the_rejecting_versions_are_named(program, tmp_path):
     assert check(program, tmp_path, BY_VERSION, "--corosync", "3.1.7").returncode == 2
     assert check(program, tmp_path, BY_VERSION, "--corosync", "3.1.9").returncode == 0
     udpu = conf("transport: udpu")
-    assert "the next version of corosync will not start with it: line 3" in check(program, tmp_path, udpu).stdout
+    assert check(program, tmp_path, udpu, "--corosync", "3.2.0").returncode == 2
     assert check(program, tmp_path, udpu, "--corosync", "next").returncode == 2
-    assert "--corosync expects 3.1.7, 3.1.9, 3.1.10 or next, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
+    assert "--corosync expects 3.1.7, 3.1.9, 3.1.10 or 3.2.0, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
+
+
+@pytest.mark.parametrize("totem, words", [
+    ("transport: udpu", "does not start: its default build does not include the udpu transport (line 3)"),
+    ("secauth: off", "does not start: its default build does not support unencrypted clusters (line 3)"),
+    ("token: 3000", "an upgraded node needs an authkey, and cannot join the older nodes"),
+    ("secauth: on", ""),
+])
+def test_what_an_upgrade_does(program, tmp_path, totem, words):
+    for done in check(program, tmp_path, conf(totem)), votesim(program, "explore", "--depth", "1", tmp_path / "corosync.conf"):
+        assert done.returncode == 0 and words in " ".join(done.stdout.split()) and ("3.2.0" in done.stdout) == bool(words), done.stdout
 
 
 def test_votequorum_errors_are_reported_too(program, tmp_path):

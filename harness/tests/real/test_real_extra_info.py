@@ -91,7 +91,7 @@ def test_each_build_needs_the_calls(run, build):
 
 def test_the_calls_need_the_next_version(run, build):
     done = run(HEAD.replace("corosync: next, ", "") + "  - set_extra_info: {client: disk, info: hello}\n", f"--real={build}")
-    assert done.returncode == 2 and "s.yaml:6:" in done.stderr and "needs 'corosync: next'" in done.stderr, done.stderr
+    assert done.returncode == 2 and "s.yaml:6:" in done.stderr and "needs 'corosync: 3.2.0'" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("options, status", [([], 0), (["-DFORGETS"], 1)], ids=["sound", "forgets"])

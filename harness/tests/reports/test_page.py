@@ -732,7 +732,7 @@ def test_where_a_setting_stands_is_no_difference(program, tmp_path):
 def test_one_version_of_corosync_can_be_asked(program, desk):
     page = votesim(program, "explore", "--corosync", "3.1.9", "three.conf", cwd=desk)
     assert in_short(page).startswith("corosync 3.1.9 starts with this file. ")
-    assert "expects 3.1.7, 3.1.9, 3.1.10 or next" in votesim(program, "explore", "--corosync", "2", "three.conf", cwd=desk).stderr
+    assert "expects 3.1.7, 3.1.9, 3.1.10 or 3.2.0" in votesim(program, "explore", "--corosync", "2", "three.conf", cwd=desk).stderr
 
 
 def test_a_configuration_compared_with_itself(program, desk):

@@ -120,7 +120,7 @@ def test_a_wrong_expectation_fails(program: str, tmp_path: pathlib.Path, more: s
 
 def test_the_callback_cannot_be_expected_of_the_default_version(program: str, tmp_path: pathlib.Path) -> None:
     done = run_text(program, tmp_path, PUBLISHED.replace("corosync: next, ", "") + "    expect: {callbacks: {app: [extra_info]}}\n")
-    assert done.returncode == 2 and "add 'corosync: next'" in done.stderr
+    assert done.returncode == 2 and "add 'corosync: 3.2.0'" in done.stderr
 
 
 @pytest.mark.needs("corosync")
@@ -128,7 +128,7 @@ def test_the_callback_cannot_be_expected_of_the_default_version(program: str, tm
 def test_real_backends_leave_the_next_version_out(program: str, option: str) -> None:
     need("corosync", "corosync")
     done = votesim(program, "run", option, FLAGS)
-    assert done.returncode == 2 and f"not with {option}: " in done.stderr and "'corosync: next' " in done.stderr
+    assert done.returncode == 2 and f"not with {option}: " in done.stderr and "'corosync: 3.2.0' " in done.stderr
 
 
 def test_flag_coverage_counts_only_the_behaviours_that_were_exercised(program: str, tmp_path: pathlib.Path) -> None:

@@ -232,7 +232,7 @@ class Reference:
     def callbacks(self) -> list[str]:
         keys = [(word, name, key) for word, name in CALLBACKS.items() for key in self.keys(name)]
         return ["## Callbacks", "", "A callback's name alone, such as `nodelist`, matches any callback of that kind. "
-                "`quorum: {quorate: true}` also compares the given fields. `extra_info` needs `corosync: next`.", ""] + self.shared_table("callback", keys)
+                "`quorum: {quorate: true}` also compares the given fields. `extra_info` needs `corosync: 3.2.0`.", ""] + self.shared_table("callback", keys)
 
     def types(self) -> list[str]:
         rows = []

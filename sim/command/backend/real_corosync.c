@@ -95,7 +95,7 @@ static const char *step_obstacle(const struct scenario *scenario, const struct s
 	if (step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN)
 		return "a reload that corosync refuses is only simulated: remove this step, or run without --real";
 	if (verb_is_of_extra_info(step->verb) && scenario->version != VQ_VERSION_NEXT)
-		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
+		return "extra information needs 'corosync: 3.2.0': add that to the cluster, or run without --real";
 	if (link_is_to_self(step) && scenario_transport(scenario) == TRANSPORT_KNET)
 		return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
 	return NULL;
@@ -110,7 +110,7 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 	if (scenario->node_count > REAL_NODES_MAX)
 		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
 	if (scenario->version == VQ_VERSION_NEXT && !(scenario->daemon_features & DAEMON_HAS_EXTRA_INFO))
-		return "'corosync: next' needs a build whose libvotequorum has extra information: remove it, or run "
+		return "'corosync: 3.2.0' needs a build whose libvotequorum has extra information: remove it, or run "
 		       "without --real";
 	if (scenario->quirks_off)
 		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "

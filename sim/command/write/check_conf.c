@@ -12,6 +12,7 @@
 #include "sim/command/commands.h"
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
+#include "sim/conf/conf_upgrade.h"
 #include "sim/conf/conf_values.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
@@ -260,20 +261,13 @@ static void put_remarks(const struct conf_asked *asked, FILE *to)
 			fprintf(to, "  corosync logs: %s\n", vq_notice_message((enum vq_notice)i));
 }
 
-/* What a version will say that is not asked yet. */
-static void put_later(const struct conf_asked *asked, FILE *to)
+static void print_upgrade_warning(const struct conf_asked *asked, FILE *to)
 {
-	for (uint32_t i = 0; i < asked->conf.refusal_count; i++) {
-		const struct conf_refusal *refusal = &asked->conf.refusals[i];
+	char *warning = asked->judged >> COROSYNC_3_2_0 ? NULL : conf_upgrade_warning(&asked->conf);
 
-		if (refusal->versions & asked->judged)
-			continue;
-		fputs("  the next version of corosync will not start with it: ", to);
-		if (refusal->line != 0)
-			fprintf(to, "line %u: ", refusal->line);
-		put_printable(to, refusal->words);
-		putc('\n', to);
-	}
+	if (warning)
+		put_line(to, 0, warning);
+	free(warning);
 }
 
 static void put_corosync2(const struct conf *conf, FILE *to)
@@ -301,17 +295,18 @@ static void put_words(const struct conf_asked *asked)
 		put_corosync2(asked->conf.as_corosync2, to);
 	put_remarks(asked, to);
 	if (!is_refused(asked))
-		put_later(asked, to);
+		print_upgrade_warning(asked, to);
 }
 
 /* ---- JSON ---- */
 
+/* The released format calls 3.2.0 "next". */
 static void put_versions(struct json *json, uint32_t versions)
 {
 	json_open(json, "corosync", '[');
 	for (uint32_t i = 0; i < COROSYNC_COUNT; i++)
 		if (versions >> i & 1)
-			json_text(json, NULL, corosync_names(1u << i));
+			json_text(json, NULL, i == COROSYNC_3_2_0 ? "next" : corosync_names(1u << i));
 	json_close(json, ']');
 }
 
@@ -436,11 +431,11 @@ int check_conf(const struct conf_question *question, const char *path, const cha
 		.size = size,
 		.reading = {.path = path, .variant = "", .message = message, .message_size = sizeof message},
 		.conf = {.capacity = VQ_PROCESSORS_MAX, .totem = TOTEM_DEFAULTS},
-		.judged = question->versions ? question->versions : COROSYNC_RELEASED,
+		.judged = question->versions ? question->versions : COROSYNC_ALL_3_1,
 	};
 	int status = EXIT_USAGE;
 
-	asked.conf.versions = question->versions ? question->versions : COROSYNC_RELEASED | 1u << COROSYNC_NEXT;
+	asked.conf.versions = question->versions ? question->versions : COROSYNC_ALL_3_1 | 1u << COROSYNC_3_2_0;
 	if (!attempt(&asked.reading, ask_conf, &asked)) {
 		put_printable_first(stderr, message);
 		putc('\n', stderr);

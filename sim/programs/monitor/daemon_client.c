@@ -4,7 +4,7 @@
  *
  * usage: client monitor NODEID...                            the daemon's monitor; queries are about these nodes
  *        client client CALLBACKS MANUAL SLOW_NS IN_CALLBACK  a client of the scenario: struct scenario_client, as numbers
- *        client next CALLBACKS MANUAL SLOW_NS IN_CALLBACK    the same in a scenario with `corosync: next`
+ *        client next CALLBACKS MANUAL SLOW_NS IN_CALLBACK    the same in a scenario with `corosync: 3.2.0`
  *        client quorum0 ..., client quorum1 ...              the same with libquorum, and that model
  *        client shutdown FORCE                               corosync-cfgtool -H; exits with 0 if that is granted
  */

@@ -11,6 +11,7 @@
 #include "sim/search/survey/needs.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
+#include "sim/conf/conf_upgrade.h"
 
 /* After "the cluster". */
 static const char *says_survived(const struct page *page, const struct tolerance *tolerance,
@@ -285,10 +286,13 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
 	const uint32_t versions = conf_starting_versions(conf);
+	char *upgrade = versions >> COROSYNC_3_2_0 || conf->refusal_count ? NULL : conf_upgrade_warning(conf);
 
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with %s%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", conf->paste_refusal ? "the cleaned copy" : "this file",
 		      page->served ? ", and so does corosync-qdevice" : "");
+	if (upgrade)
+		doc_paragraph(section, DOC_PLAIN, "%s", page_keep(page, upgrade));
 	if (conf_may_be_corosync2(conf) && page->limits.is_known)
 		put_times_of_corosync2(page, section);
 	for (uint32_t i = 0; i < conf->refusal_count; i++)

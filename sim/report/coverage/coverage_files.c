@@ -148,7 +148,7 @@ static void put_never(struct json *json, const struct coverage_never *never)
 static void put_nevers(struct json *json, const struct coverage_total *total, enum coverage_kind kind)
 {
 	struct coverage_never of_version = {
-		COVERAGE_RULES, {0}, "no scenario has 'corosync: next'", "reports/manual/flags.md"};
+		COVERAGE_RULES, {0}, "no scenario has 'corosync: 3.2.0'", "reports/manual/flags.md"};
 
 	json_open(json, "impossible", '[');
 	for (uint32_t i = 0; i < coverage_never_count; i++)

@@ -115,7 +115,7 @@ const struct flag_behaviour flag_behaviours[] = {
 };
 _Static_assert(sizeof flag_behaviours / sizeof *flag_behaviours == FLAG_BEHAVIOUR_COUNT, "the count is up to date");
 
-#define NEXT "corosync's development branch"
+#define NEXT "corosync 3.2.0"
 
 const struct flag_behaviour next_behaviours[] = {
 	{"current-extra-info-snapshot", CURRENT, OUTCOME_EXTRA_SNAPSHOT,

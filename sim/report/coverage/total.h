@@ -27,14 +27,14 @@ struct coverage_total {
 		uint32_t *sources; /* ascending; owned */
 		uint32_t source_count;
 	} * cells;     /* owned */
-	bool has_next; /* some run had `corosync: next` */
+	bool has_next; /* some run had `corosync: 3.2.0` */
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 	struct program_coverage programs;
 	const struct source_coverage *code;     /* of instrumented programs; NULL until it has been read */
 	const struct coverage_minimum *minimum; /* the thresholds, which the reports show */
 };
 
-/* A rule that needs `corosync: next` lowers no figure of those who do not use that version. */
+/* A rule that needs `corosync: 3.2.0` lowers no figure of those who do not use that version. */
 bool coverage_needs_other_version(const struct coverage_total *total, uint32_t cell);
 bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell);
 

@@ -103,7 +103,7 @@ static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **state
 
 static void extra_information_is_set_and_read_only_on_builds_that_have_it(void **state)
 {
-	static const char *const words[] = {"corosync: next", "set_extra_info", "get_extra_info", NULL};
+	static const char *const words[] = {"corosync: 3.2.0", "set_extra_info", "get_extra_info", NULL};
 	uint32_t counts[3] = {0}, without[3] = {0};
 
 	(void)state;

@@ -108,7 +108,7 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 	yaml_put_text(sketch->name, to);
 	fprintf(to, "\ndescription: \"%s\"\ncluster:\n  nodes: %s\n", plan->description, plan->nodes);
 	if (plan->version == VQ_VERSION_NEXT)
-		fputs("  corosync: next # its development branch\n", to);
+		fputs("  corosync: 3.2.0\n", to);
 	if (plan->quorum[0])
 		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)
