@@ -5,6 +5,7 @@ usage: python3 -m harness.conform.callbacks [-n COUNT] [--seed FIRST] [--write D
 Each seed gives one scenario, with knet or udpu, and a tracker on each node. `run --update` fills in each step's expectations. A scenario is
   answered      if --update has left nothing out, and it then passes --strict;
   contradicted  if real daemons, in virtual time, fail what --update has written with two of three seeds.
+--update refuses a run in which the drawn votes cause a split brain or a known defect. Such seeds are counted, and replaced by later ones.
 --write DIR saves the contradicted scenarios. -v also lists the unanswered ones.
 Exit status: 0; 1 if a scenario is contradicted, or fewer than 85 % are answered; 2 if a run could not be made.
 """
@@ -30,7 +31,6 @@ ANSWERED_PERCENT_MIN = 85
 class Result(NamedTuple):
     """Of one scenario."""
     seed: int
-    is_compared: bool  # --update refuses a run with a split brain
     is_strict_pass: bool
     unanswered: str  # why
     failures: list[str]  # one for each seed that fails on real daemons
@@ -65,29 +65,37 @@ def real_failures(command: list[str], path: Path) -> list[str]:
     return failures + real_failure(command, path, 3) if len(failures) == 1 else failures
 
 
-def check(seed: int, programs: tuple[list[str], list[str]], saved: Path | None) -> Result:
-    """Runs one scenario on both backends."""
+def check(seed: int, programs: tuple[list[str], list[str]], saved: Path | None) -> Result | None:
+    """Runs one scenario on both backends. None: --update refuses it."""
     scenario = draw_scenario(seed)
     with tempfile.TemporaryDirectory() as name:
         path = write_scenario(Path(name), {**scenario, "steps": [{**step, "expect": {}} for step in scenario["steps"]]}, "")
         blank = path.read_bytes()
         notes = run(programs[0], "--update", path).stderr.replace(str(path), "").splitlines()
         if path.read_bytes() == blank:
-            return Result(seed, False, False, "--update has refused the run", [])
+            return None
         strict = run(programs[0], "--strict", path)
         reasons = [note.partition(" ")[2] for note in notes if "left out" in note] + ["it fails --strict"] * strict.returncode
-        result = Result(seed, True, strict.returncode == 0, "".join(reasons[:1]), real_failures(programs[1], path))
+        result = Result(seed, strict.returncode == 0, "".join(reasons[:1]), real_failures(programs[1], path))
         if saved and result.is_contradicted():
             saved.mkdir(parents=True, exist_ok=True)
             shutil.copy(path, saved / f"{seed}.yaml")
     return result
 
 
-def summarize(results: list[Result]) -> int:
+def report(result: Result, is_verbose: bool) -> None:
+    """Prints the first failure on real daemons."""
+    if result.failures:
+        print(f"{'CONTRADICTED' if result.is_contradicted() else 'one seed':13}seed {result.seed}, {result.failures[0]}", flush=True)
+    if is_verbose and result.unanswered:
+        print(f"{'unanswered':13}seed {result.seed}, {result.unanswered}", flush=True)
+
+
+def summarize(results: list[Result], refused: int = 0) -> int:
     """Prints the totals. Returns the exit status."""
     answered = sum(not result.unanswered for result in results)
     contradicted = [result for result in results if result.is_contradicted()]
-    print(f"{sum(result.is_compared for result in results)} of {len(results)} scenarios compared\n"
+    print(f"{len(results)} scenarios compared; --update has refused {refused} more\n"
           f"{answered} pass --strict with all their callbacks\n"
           f"{len(contradicted)} are contradicted by real daemons; {sum(result.is_strict_pass for result in contradicted)} of them pass --strict\n"
           f"{sum(len(result.failures) == 1 for result in results)} more fail with one seed of three")
@@ -107,20 +115,23 @@ def main() -> int:
         parser.error("-n must be at least 1")
     if not (programs := commands(options)):
         return 0
-    results = []
+    results: list[Result] = []
+    drawn = 0
     with ThreadPoolExecutor(options.j) as pool:
         try:
-            for result in pool.map(partial(check, programs=programs, saved=options.write), range(options.seed, options.seed + options.n)):
-                results.append(result)
-                if result.failures:
-                    print(f"{'CONTRADICTED' if result.is_contradicted() else 'one seed':13}seed {result.seed}, {result.failures[0]}", flush=True)
-                if options.v and result.unanswered:
-                    print(f"{'unanswered':13}seed {result.seed}, {result.unanswered}", flush=True)
+            while missing := options.n - len(results):
+                if drawn > 2 * options.n + 10:
+                    raise ValueError("--update refuses most scenarios")
+                seeds = range(options.seed + drawn, options.seed + drawn + missing)
+                drawn += missing
+                for result in filter(None, pool.map(partial(check, programs=programs, saved=options.write), seeds)):
+                    report(result, options.v)
+                    results.append(result)
         except ValueError as error:
             pool.shutdown(cancel_futures=True)
             print(error, file=sys.stderr)
             return 2
-    return summarize(results)
+    return summarize(results, drawn - len(results))
 
 
 if __name__ == "__main__":

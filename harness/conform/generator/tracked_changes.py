@@ -107,5 +107,6 @@ def draw_scenario(seed: int) -> dict[str, Any]:
                               ("two_node",) if len(nodes) == 2 else ("last_man_standing", "wait_for_all")))
     draw = TrackedDraw(chance, nodes, dict.fromkeys(features, 1), token_ms=chance.choice((1000, 3000)), votes=dict.fromkeys(nodes, 1))
     draw_steps(draw, PROFILE)
-    return {"scenario": f"callbacks-{seed}", "cluster": {"nodes": len(nodes), "quorum": draw.quorum},
+    # A reload of votes may disable a feature, which the tag accepts.
+    return {"scenario": f"callbacks-{seed}", "tags": ["setting"], "cluster": {"nodes": len(nodes), "quorum": draw.quorum},
             "totem": {"token": draw.token_ms, "transport": "knet" if seed % 2 else "udpu"}, "steps": draw.steps}
