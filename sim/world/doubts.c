@@ -54,6 +54,9 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 			     "any node can be refused the vote for a moment"},
 	[DOUBT_QUICK_RESTART] = {"quick-restart", "a daemon dies just after it has joined, and starts again at once",
 				 "its peers can ignore it for several rounds of timeouts"},
+	[DOUBT_RELISTED_NODE] = {"relisted-node",
+				 "a running node was removed in another partition, and is listed again",
+				 "it may rejoin, or make the others form a new ring"},
 };
 
 static bool node_info(const struct world *world, uint32_t node, struct vq_info *info)
@@ -222,6 +225,30 @@ static bool is_any_up(const struct world *world)
 	return false;
 }
 
+static bool is_on_ring_of(const struct world *world, uint32_t member, uint32_t node)
+{
+	const uint32_t slot = node_of(world, node)->ring;
+
+	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++)
+		if (ring_members(world, slot)[i] == member)
+			return true;
+	return false;
+}
+
+/* With udpu, a removed node still reacts to nodes that were not on its last ring. */
+static bool has_relisted_node(const struct world *world)
+{
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!node_of(world, node)->up || node_of(world, node)->off_list != DROPPED)
+			continue;
+		for (uint32_t other = 0; other < world->node_count; other++)
+			if (node_active(world, other) && link_up(world, other, node) &&
+			    daemon_lists(world, other, node) && !is_on_ring_of(world, other, node))
+				return true;
+	}
+	return false;
+}
+
 /* Those whose condition holds now. */
 static uint32_t standing_doubts(const struct world *world)
 {
@@ -237,6 +264,8 @@ static uint32_t standing_doubts(const struct world *world)
 		doubts |= BIT(DOUBT_TANGLED_CUT);
 	if (state_of(world)->now_ns < races->ignored_until_ns)
 		doubts |= BIT(DOUBT_QUICK_RESTART);
+	if (has_relisted_node(world))
+		doubts |= BIT(DOUBT_RELISTED_NODE);
 	if (cuts && !world->knet && devices(world))
 		doubts |= BIT(DOUBT_VOTE_IN_SYNC);
 	if (races->lasting & BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&

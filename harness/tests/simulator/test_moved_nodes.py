@@ -61,6 +61,13 @@ def test_with_udpu_a_failure_names_the_removal(program, tmp_path):
     assert done.returncode == 1 and "a reload has removed node 3" in done.stderr, done.stderr
 
 
+@pytest.mark.parametrize("transport, members, status", [("udpu", [1, 2], 1), ("knet", [1, 2, 3], 0)])
+def test_a_node_that_was_removed_in_another_partition_is_listed_again(program, tmp_path, transport, members, status):
+    steps = ["isolate: 3", "reload: {nodes: [1, 2]}", "heal: all", f"{{reload: {{nodes: 3}}, expect: {{members: {{1: {members}}}}}}}"]
+    done = run(program, tmp_path, transport, steps, "--strict")
+    assert (done.returncode, "relisted-node" in done.stderr) == (status, bool(status)), done.stderr
+
+
 @pytest.mark.needs("corosync")
 def test_the_comparison_of_callbacks_notices_a_difference(program):
     simulated = [program, "run"]
