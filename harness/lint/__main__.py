@@ -3,7 +3,7 @@
 usage: python3 -m harness.lint [FILE...]      (make lint) default: all files that are not in older.txt
        python3 -m harness.lint --update [REV] updates older.txt to the current file names; with REV, adds all C files of that revision
 
-Exits with status 1 if there is any finding.
+clang-tidy skips a file that has passed with the same content and headers. Exits with status 1 if there is any finding.
 """
 
 import argparse
@@ -12,9 +12,12 @@ import glob
 import os
 import subprocess
 import sys
+from collections.abc import Container
+from pathlib import Path
 
 from ..support import ROOT
 from .older import is_c, new_files, update
+from .passed_files import PassedFiles
 
 CONFIG_DIR = "harness/lint"
 TIDY_FILES = 20
@@ -36,12 +39,19 @@ def tidy(paths: list[str], *options: str) -> list[list[str]]:
             for first in range(0, len(paths), TIDY_FILES)]
 
 
-def checks(new: list[str]) -> list[list[str]]:
+def passed_tidy() -> PassedFiles:
+    version = subprocess.run(["clang-tidy", "--version"], capture_output=True, check=True).stdout
+    settings = version + Path(ROOT, CONFIG_DIR, "clang-tidy.yml").read_bytes() + Path(__file__).read_bytes()
+    return PassedFiles(Path(ROOT), [flag[2:] for flag in C_FLAGS if flag.startswith("-I")], settings)
+
+
+def checks(new: list[str], passed: Container[str] = ()) -> list[list[str]]:
     """All commands to run. The static analyzer is the slowest part, and headers have few functions for it."""
     python = [path for path in new if path.endswith(".py")]
     typed = [path for path in python if not is_test(path)]
     c = list(filter(is_c, new))
-    found = tidy([path for path in c if path.endswith(".c")]) + tidy([path for path in c if path.endswith(".h")], "--checks=-clang-analyzer-*")
+    due = [path for path in c if path not in passed]
+    found = tidy([path for path in due if path.endswith(".c")]) + tidy([path for path in due if path.endswith(".h")], "--checks=-clang-analyzer-*")
     if c:
         found.append(["clang-format", "--dry-run", "--Werror", "--style=file:.clang-format", *c])
     if python:
@@ -54,7 +64,7 @@ def checks(new: list[str]) -> list[list[str]]:
 def run_check(command: list[str]) -> str:
     """Runs a check and returns its findings, or "" if it passes."""
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
-    return "" if done.returncode == 0 else done.stdout or done.stderr
+    return "" if done.returncode == 0 else done.stdout or done.stderr or f"{command[0]} ended with status {done.returncode}\n"
 
 
 def main() -> int:
@@ -66,11 +76,16 @@ def main() -> int:
         update(ROOT, options.update)
         return 0
     new = options.files or new_files(ROOT)
+    passed = passed_tidy()
+    commands = checks(new, passed)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = False
-        for text in filter(None, pool.map(run_check, checks(new))):
-            found = True
+        for command, text in zip(commands, pool.map(run_check, commands)):
+            found |= bool(text)
             print(text, end="", file=sys.stderr, flush=True)
+            if command[0] == "clang-tidy" and not text:
+                for path in filter(is_c, command):
+                    passed.add(path)
     print(f"lint: {len(new)} new file{'s' * (len(new) != 1)}, {'errors' if found else 'no errors'} found")
     return 1 if found else 0
 
