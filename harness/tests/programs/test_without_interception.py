@@ -7,6 +7,7 @@ import pytest
 from harness.support import ROOT
 
 from . import test_client_rules as rules
+from . import test_log_files as log_files
 from . import test_probe_verdicts as verdicts
 from .client_programs import CLIENTS, build_client
 from .test_probe import ROLE, findings, probe
@@ -84,3 +85,8 @@ def test_a_role_is_read_from_syslog(preloading, tmp_path):
     for defect, expected in ("SOUND", []), ("IGNORES_LOSS", ["needs_quorum"]):
         done = probe(preloading, tmp_path, ["sh", "-c", f"{build_client(tmp_path, 'backoff', defect)} | logger"], *ROLE, "--only", "quorum-lost")
         assert (done.returncode, findings(done)[0]) == (len(expected), expected), done.stderr
+
+
+def test_log_files(preloading, tmp_path):
+    log_files.test_lines_keep_their_order_and_the_file_is_written(preloading, tmp_path, "still")
+    log_files.test_a_log_may_be_truncated_and_rotated(preloading, tmp_path)

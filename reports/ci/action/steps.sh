@@ -224,12 +224,12 @@ merge_code_quality() {
 }
 
 run() {
-	local status=0 annotations=() thresholds=() exclusions=() has_sum=false options probe_arguments minimums minimum
+	local status=0 annotations=() thresholds=() exclusions=() has_sum=false options arguments minimums minimum
 
 	split options "${VOTESIM_CI_OPTIONS:-}"
-	split probe_arguments "${VOTESIM_CI_PROBE:-}"
+	split arguments "${VOTESIM_CI_PROBE:-}"
 	extract_exclusions options
-	extract_exclusions probe_arguments
+	extract_exclusions arguments
 	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
 	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
 	for minimum in "${minimums[@]}"; do

@@ -88,14 +88,16 @@ static inline void log_spool_copy(struct log_spool_writer *writer, long fd, cons
 
 	if (spool < 0)
 		return;
-	for (; size; parts++) {
+	for (;; parts++) {
 		struct log_spool_record record = {(uint32_t)file,
 						  (uint32_t)(parts->iov_len < size ? parts->iov_len : size)};
 		const struct iovec whole[] = {{&record, sizeof record}, {parts->iov_base, record.size}};
 
 		if (SPOOL_CALL(writev, spool, whole, 2) > 0)
 			report_record();
-		size -= record.size;
+		if (parts->iov_len >= size)
+			break;
+		size -= parts->iov_len;
 	}
 	SPOOL_CALL(close, spool);
 }

@@ -31,8 +31,9 @@ ssize_t copy_if_logged(int fd, const struct iovec *parts, ssize_t result)
 
 static ssize_t write_and_copy(FILE *file, const void *bytes, ssize_t size)
 {
-	return copy_if_logged(file->_fileno, &(struct iovec){(void *)bytes, (size_t)size},
-			      libc_stream_write(file, bytes, size));
+	const ssize_t written = libc_stream_write(file, bytes, size);
+
+	return copy_if_logged(file->_fileno, &(struct iovec){(void *)bytes, (size_t)written}, written);
 }
 
 /* glibc's streams write by an internal call. Only their table of methods leads to the bytes. */
