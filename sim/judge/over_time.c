@@ -390,7 +390,7 @@ void within_end(const struct judge *judge, const struct step *step)
 	wrapped.report = report_never_true;
 	wrapped.ctx = &missed;
 	expect_report(&wrapped, step);
-	if (missed.count || took_ns <= step->expect.within_ns)
+	if (missed.count || took_ns <= step->expect.within_ns || programs_failed_to_execute(judge))
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, step->expect.within_at, NOBODY, NOBODY);
 	verdict_add_value(&verdict, step->expect.within_ns);

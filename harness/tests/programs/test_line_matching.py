@@ -65,6 +65,11 @@ def test_a_missing_line_of_a_running_program_suggests_within(run, script, has_hi
     assert status == 1 and ("add 'within'" in output) == has_hint
 
 
+def test_a_program_that_cannot_start_is_not_also_called_slow(run):
+    status, output = run("./missing", [{"expect": LINES | {"within": "1s"}}])
+    assert status == 1 and "127" in output and "it took" not in output
+
+
 def test_a_command_runs_once_and_the_suggested_loop_polls(run):
     script = "echo inactive > /run/state; sleep 2; echo active > /run/state"
     assert "the command ran only once" in run(script, [command("cat /run/state", within="10s", output=[ACTIVE])])[1]
