@@ -135,6 +135,11 @@ entries:
     why: the files are outside the source tree, and the whole library takes minutes
     prints: '(?m)^all +1 +0 +0 +0$'
     tier: full
+  - commands: ['^votesim coverage -o total out unit.info$']
+    setup: |
+      votesim run -q --coverage out scenarios/partitions/minority-loses-quorum.yaml
+      printf 'SF:a.c\nDA:1,1\nend_of_record\n' > unit.info
+    writes: [total/coverage.html, total/lcov.info]
   - commands: ['--real=TREE --coverage out DIR$']
     setup: mkdir DIR && cp scenarios/partitions/minority-loses-quorum.yaml DIR
   - commands: ['--real=\. --coverage /tmp/coverage']
