@@ -60,6 +60,7 @@ def figures(directory):
 
 
 @pytest.mark.parametrize("pattern", ["flags/[a-e]*.yaml", pytest.param("*/", marks=pytest.mark.full)])
+@pytest.mark.needs("time")
 def test_four_shards_give_the_figures_of_one_run_in_any_order(program, add, tmp_path, pattern):
     files = [path for path in sorted(glob.glob(f"{ROOT}/scenarios/{pattern}")) if path.endswith(".yaml") or glob.glob(f"{path}*.yaml")]
     for name, part in {"whole": files, **{str(i): files[i::4] for i in range(4)}}.items():
@@ -69,6 +70,7 @@ def test_four_shards_give_the_figures_of_one_run_in_any_order(program, add, tmp_
     assert figures(tmp_path / "total") == figures(tmp_path / "whole") and report(tmp_path / "total") == report(tmp_path / "other")
 
 
+@pytest.mark.needs("time")
 def test_directories_of_1_3_0_add_up(add, tmp_path):
     with tarfile.open(f"{ROOT}/harness/tests/data/formats/coverage-6.tar.gz") as archive:
         archive.extractall(tmp_path)
@@ -91,6 +93,7 @@ def test_directories_of_1_3_0_add_up(add, tmp_path):
     ("/one/src/a.c /one/lib/b.c", "/one/copy/src/a.c", {"src/a.c": 2, "lib/b.c": 1}),
     ("/one/a.c /b1/gen.c /opt/x.h", "/two/a.c /b2/gen.c /opt/x.h", {"one/a.c": 2, "b1/gen.c": 2, "opt/x.h": 2}),
 ])
+@pytest.mark.needs("time")
 def test_checkouts_add_up_and_namesakes_stay_apart(add, tmp_path, first, second, hits):
     write(tmp_path, {name: "".join(record(path, "DA:1,1") for path in paths.split()) for name, paths in {"a": first, "b": second}.items()})
     add("b", "a")
@@ -138,6 +141,7 @@ def test_versions_in_tracefiles(add, tmp_path, one, other, status, message):
     ("coverage.json", '"tables.*', ""), ("coverage.json", '"runs": 0', '"runs": -1'), ("coverage.json", ".+", "{}"), ("coverage.json", None, None),
     ("coverage.json", r'"covered": \[', '"covered": [{"at": [99]}'), ("coverage.json", '"format": ', '"format": 9'), ("code/sources.json", "digest", "x"),
 ])
+@pytest.mark.needs("time")
 def test_a_damaged_input_is_named_and_nothing_is_written(add, tmp_path, name, pattern, replacement):
     write(tmp_path, {"a": record("/p/a.c", "DA:1,1") + record("/p/b.c", "DA:1,1")})
     add("a", output="part")
