@@ -133,7 +133,7 @@ keys:
 not_claims:
   scenario: [scenario, description, tags, simulated_only, matrix, seed, choices, preempt, inherit_env, cluster, totem, network, requires, workload,
              programs, pacemaker, steps, always, never, sometimes]
-  program: [node, run, env, folder, user, boot, ready_after]
+  program: [node, run, env, folder, user, log, boot, ready_after]
   expect: [info, reply, always]
 
 # These get `strict: true`. They must fail, and pass with the warning's id as a tag.

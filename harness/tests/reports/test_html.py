@@ -279,7 +279,7 @@ def test_it_has_the_leading_coverage_and_a_link_to_its_report(program, folder, p
     assert votesim(program, "run", "--report", "a/runs", "--coverage", "a/covered", "calm", cwd=folder).returncode == 0
     _, data = read(folder / "a/runs/index.html")
     flags = json.loads((folder / "a/covered/coverage.json").read_text())["flags"]
-    assert [figure["name"] for figure in data["coverage"]] == ["flags", "CURRENT", "CHANGES", "CHANGES_ONLY", "rules", "errors", "failures"]
+    assert [figure["name"] for figure in data["coverage"]] == ["flags", "CURRENT", "CHANGES", "CHANGES_ONLY", "rules", "return codes", "fault types"]
     assert (data["coverage"][0]["covered"], data["coverage_link"]) == (flags["filled"], "../covered/coverage.html")
 
 
