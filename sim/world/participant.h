@@ -136,10 +136,10 @@ void participants_act(struct world *world, struct event event);
 bool participants_event_is_stale(const struct world *world, struct event event);
 /* Whose client it is; NULL: the scenario's. */
 const struct participant *participant_of_client(const struct world *world, uint32_t client);
-
-/* ---- program_runs.c ---- */
 /* The input's data as a string, which the caller frees. */
 char *input_text(const struct incoming *input);
+
+/* ---- program_runs.c ---- */
 /* The node that has the resource now, the lowest of several; NONE: there is none. */
 uint32_t programs_locate(const struct world *world, const struct located *located);
 

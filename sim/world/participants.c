@@ -1,6 +1,8 @@
 /* Who takes part, and what they are told. */
 #include "sim/world/participant.h"
 
+#include <string.h>
+
 #include "sim/base/ensure.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/real/playback.h"
@@ -186,4 +188,16 @@ const struct participant *participant_of_client(const struct world *world, uint3
 	if (all[i]->owns(world, client))
 		return all[i];
 	return NULL;
+}
+
+char *input_text(const struct incoming *input)
+{
+	static const char nul[] = "\\x00"; /* as other control characters are printed; it must not end a line */
+	const char *data = input->data;
+	const bool escapes = input->kind == IN_LINE && input->size && memchr(data, 0, input->size);
+	char *text = allocate(input->size + 1, escapes ? strlen(nul) : 1), *at = text;
+
+	for (size_t i = 0; i < input->size; i++)
+		at = escapes && !data[i] ? stpcpy(at, nul) : mempcpy(at, &data[i], 1);
+	return text;
 }

@@ -445,18 +445,6 @@ const char *resource_deed_name(enum resource_deed event)
 	return names[event];
 }
 
-char *input_text(const struct incoming *input)
-{
-	static const char nul[] = "\\x00"; /* as other control characters are printed; it must not end a line */
-	const char *data = input->data;
-	const bool escapes = input->kind == IN_LINE && input->size && memchr(data, 0, input->size);
-	char *text = allocate(input->size + 1, escapes ? strlen(nul) : 1), *at = text;
-
-	for (size_t i = 0; i < input->size; i++)
-		at = escapes && !data[i] ? stpcpy(at, nul) : mempcpy(at, &data[i], 1);
-	return text;
-}
-
 static void observe_input(struct world *world, enum observation_kind kind, const struct incoming *input)
 {
 	char *text = input_text(input);
