@@ -165,7 +165,7 @@ static void add_gap(struct client_writer *writer, const struct moment *moment, c
 
 static bool repeats_start(const struct client_survey *survey, const struct surveyed_request *request)
 {
-	return survey->respawns && request->follows_respawn &&
+	return request->is_of_respawned &&
 	       survey_find_function(&survey->moments[MOMENT_START], request->event.function);
 }
 

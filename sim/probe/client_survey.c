@@ -21,7 +21,7 @@ struct surveyor {
 	struct surveyed_request *repetition; /* that request, if it is listed and has followed the same function */
 	uint64_t gap_ns;    /* the latest listed request, if the program has learned nothing since; or NO_TIME */
 	uint64_t respawned; /* a bit for each process that has executed a program since corosync stopped */
-	bool has_stopped, has_respawned_client, has_surviving_client;
+	bool has_stopped, is_caller_respawned, has_surviving_client;
 	bool is_informed, has_role, has_multicast;
 	bool is_over; /* the last step has ended */
 	/* Only in the first survey. */
@@ -83,7 +83,7 @@ static void note_request(struct surveyor *surveyor, const struct request_event *
 	surveyor->repetition = NULL;
 	if (added.nth_of_call <= REQUESTS_OF_A_KIND) {
 		ALWAYS(requests->count < MOMENT_REQUESTS_MAX);
-		added.follows_respawn = surveyor->has_respawned_client;
+		added.is_of_respawned = surveyor->is_caller_respawned;
 		added.repeats_gap = surveyor->gap_ns == now_ns && ignores_cluster(event);
 		surveyor->repetition = is_repetition ? &requests->list[requests->count] : NULL;
 		surveyor->gap_ns = now_ns;
@@ -180,6 +180,7 @@ static void follow_moment(struct surveyor *surveyor, const struct observation *s
 		surveyor->gap_ns = NO_TIME;
 	if (seen->kind != OBSERVE_REQUEST || seen->context != PROBED_PROGRAM)
 		return;
+	surveyor->is_caller_respawned = seen->process && surveyor->respawned & process_mask(seen->process);
 	if (request->library == LIBRARY_CPG)
 		note_group_use(surveyor, request);
 	if (seen->step - surveyor->moment_step <= 1 && surveyor->moment != MOMENT_REGAIN)
@@ -243,9 +244,9 @@ static void note_respawns(struct surveyor *surveyor, const struct program_event 
 		surveyor->respawned &= ~process;
 	if (event->kind == PROGRAM_EXECUTES)
 		surveyor->respawned |= process;
-	if (event->kind != PROGRAM_CONNECTS || !(event->has_reached_quorum || event->has_reached_cpg))
+	if (event->kind != PROGRAM_CONNECTS || !event->has_reached_quorum)
 		return;
-	*(surveyor->respawned & process ? &surveyor->has_respawned_client : &surveyor->has_surviving_client) = true;
+	surveyor->has_surviving_client |= !(surveyor->respawned & process);
 	surveyor->survey->respawns = !surveyor->has_surviving_client;
 }
 

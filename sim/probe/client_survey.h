@@ -33,7 +33,7 @@ struct surveyed_request {
 	uint32_t nth_of_library, nth_of_call, nth_of_function; /* from 1 */
 	uint64_t after_ns;                                     /* since the moment's step began */
 	bool repeats_gap; /* it cannot tell a change of quorum before this request from one before an earlier request */
-	bool follows_respawn; /* see client_survey.respawns; the first new client has connected */
+	bool is_of_respawned; /* its process was executed after the outage had begun */
 	bool is_in_loop;      /* the same function precedes and follows it */
 };
 
@@ -63,7 +63,7 @@ struct client_survey {
 	bool is_incomplete;    /* a crash, a loop or an early exit has hidden some of its calls */
 	bool is_tool;          /* it has connected, and exited with 0 before anything happened */
 	bool polls_with_tools; /* it connects only through processes that ask once, and starts them again and again */
-	bool respawns;         /* after an outage it executes its clients anew, which repeat their start */
+	bool respawns;         /* after an outage it executes its clients of quorum anew, which repeat their start */
 	bool has_own_client;   /* a process that has connected is none of corosync's tools */
 	bool has_runaway;      /* a run took seconds, because it looped without system calls */
 };

@@ -55,6 +55,13 @@ def test_a_daemon_that_a_script_starts_after_its_tools_is_no_repetition(program,
     assert "loss-before-votequorum-getinfo-after-leave" in derived(program, tmp_path, ["sh", "-c", script])
 
 
+@pytest.mark.parametrize("client, is_respawned", [("exits", True), ("variants", False)])
+def test_a_respawned_client_repeats_its_start(program, tmp_path, client, is_respawned):
+    names = derived(program, tmp_path, ["sh", "-c", f"while :; do {build_client(tmp_path, client)}; sleep 1; done"])
+    repetitions = {"loss-before-votequorum-trackstart-at-reconnect", "votequorum-trackstart-no-memory-after-restart"}
+    assert "votequorum-trackstart-library-after-restart" in names and names & repetitions == (set() if is_respawned else repetitions)
+
+
 @pytest.mark.parametrize("keys, kept", [
     (["totem.version"] * 3, set()),
     (["totem.version"] * 2, {"restart-before-cmap-get-2"}),
