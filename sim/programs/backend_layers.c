@@ -14,6 +14,7 @@
 #include "sim/programs/corosync/placeholder.h"
 #include "sim/programs/corosync/program_tap.h"
 #include "sim/programs/pacemaker/pacemaker.h"
+#include "sim/world/real/tapped_call.h"
 
 static bool runs_programs(const struct backend *backend, uint32_t node)
 {
@@ -289,9 +290,23 @@ static void collect_tapped(struct backend *backend)
 	program_tap_collect_past(backend->engine, backend_emit, backend);
 }
 
+static void emit_with_process(void *ctx, const struct incoming *input)
+{
+	struct backend *backend = ctx;
+	struct incoming named = *input;
+	uint32_t process;
+
+	if (input->tapped_action == TAPPED_CONNECTS) {
+		memcpy(&process, input->data, sizeof process);
+		process = processes_number_of(&backend->programs[input->program], process);
+		named.data = &process;
+	}
+	backend_emit(backend, &named);
+}
+
 static bool collect_real(struct backend *backend, bool has_activity)
 {
-	const bool has_woken = program_tap_collect_waiting(backend->engine, backend_emit, backend);
+	const bool has_woken = program_tap_collect_waiting(backend->engine, emit_with_process, backend);
 
 	if ((has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons) || has_woken)
 		return true;

@@ -157,7 +157,7 @@ WRAPPER void *qb_ipcc_connect(const char *name, size_t size_max)
 	if (connection.program >= SHARED_CLIENTS || !shared->ipc_tap.is_tapped[connection.program])
 		return WRAPPED(qb_ipcc_connect)(name, size_max);
 	connection.serial = ++shared->ipc_tap.serials;
-	report_bytes(connection, TAPPED_CONNECTS, NULL, 0);
+	report_bytes(connection, TAPPED_CONNECTS, &my_slot()->host_pid, sizeof(uint32_t));
 	my_tapped_thread()->opening = connection;
 	handle = WRAPPED(qb_ipcc_connect)(name, size_max);
 	my_tapped_thread()->opening.serial = 0;

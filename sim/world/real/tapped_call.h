@@ -8,7 +8,7 @@
 
 /* Recordings store these values. */
 enum tapped_action {
-	TAPPED_CONNECTS,
+	TAPPED_CONNECTS,  /* data: its process, as in program_event.h; the library reports the pid */
 	TAPPED_CONNECTED, /* data: 0 or an errno */
 	TAPPED_REQUESTS,  /* data: the request */
 	TAPPED_RESPONSE,  /* data: the response */

@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/world/program_event.h"
 #include "sim/world/real/tapped_call.h"
 #include "sim/world/services/cpg_requests.h"
 #include "sim/world/services/services.h"
@@ -54,6 +55,7 @@ static struct real_connection *find_tapped(const struct world *world, uint32_t s
 static void observe_as_client(struct world *world, const struct real_connection *connection, struct observation seen)
 {
 	seen.node = connection->base.node;
+	seen.process = connection->base.process;
 	seen.client = connection->base.client;
 	seen.program_plus_one = connection->base.program_plus_one;
 	if (seen.client != NONE)
@@ -79,6 +81,7 @@ static void observe_phase(struct world *world, const struct real_connection *con
 						     .node = connection->base.node,
 						     .client = NONE,
 						     .context = connection->base.program_plus_one - 1,
+						     .process = connection->base.process,
 						     .data = &request});
 }
 
@@ -293,6 +296,7 @@ static void follow_action(struct world *world, struct real_connection *connectio
 		memcpy(bytes, input->data, input->size < TAPPED_BYTES_MAX ? input->size : TAPPED_BYTES_MAX);
 	switch (input->tapped_action) {
 	case TAPPED_CONNECTS:
+		connection->base.process = (uint8_t)(wire_u32(bytes, 0) % INSTANCE_PROCESSES);
 		delay_if_due(world, connection, request_of_call(&connection->base, VERB_INITIALIZE));
 		break;
 	case TAPPED_CONNECTED:
