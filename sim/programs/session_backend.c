@@ -16,6 +16,7 @@ enum machine_need { NEED_DISKS, NEED_SERVER, NEED_HEURISTICS, NEED_LINKS, NEED_I
 struct growing_backend {
 	struct backend *backend;
 	const struct live_settings *settings;
+	const struct scenario *first;
 	struct scenario scenario;          /* the first one, with the steps, clients and programs of the latest */
 	struct scenario_program *programs; /* of backend->scenario, where the quorum server is a node */
 	uint32_t needs;                    /* of the first scenario; bits of enum machine_need */
@@ -40,6 +41,7 @@ static uint32_t needs_of(const struct backend *backend, const struct scenario *s
 	return needs;
 }
 
+/* The steps of growing->scenario may have moved since the last follow(). */
 static const char *find_lack(void *ctx, const struct scenario *scenario)
 {
 	static const char *const texts[] = {
@@ -58,7 +60,7 @@ static const char *find_lack(void *ctx, const struct scenario *scenario)
 		return "more nodes";
 	for (uint32_t i = 0; i < scenario->program_count && scenario->daemons; i++)
 		if (program_is_tapped(scenario, i) &&
-		    !(i < growing->scenario.program_count && program_is_tapped(&growing->scenario, i)))
+		    !(i < growing->first->program_count && program_is_tapped(growing->first, i)))
 			return "a program whose calls can be delayed";
 	for (uint32_t i = growing->scenario.program_count; i < scenario->program_count && !nodes_isolation_warning();
 	     i++)
@@ -149,6 +151,7 @@ bool session_backend_open(struct session_backend *opened, const struct scenario 
 
 	live_prepare_process();
 	growing->settings = settings;
+	growing->first = first;
 	growing->scenario = *first;
 	growing->scenario.is_open = true;
 	growing->backend = backend_open(&growing->scenario, &plan, why, why_size);
