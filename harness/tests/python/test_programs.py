@@ -199,6 +199,17 @@ def test_a_property_is_checked_during_polls(key):
     assert cluster.failures and (cluster.scenario.count("wait:") < 15 or key in ("exclusive", "progress", "sometimes"))  # those wait for the end
 
 
+def test_log_files_patterns_and_holders_work_as_in_a_file():
+    programs = {"app": {"node": "all", "boot": True, "log": "/run/app.log", "run": "sleep 5; echo state: active >> /run/app.log; exec sleep 999"}}
+    role = {"program": "app", "from": {"regex": "^state: active$"}, "until": "standby", "within": "5s", "holders": "one"}
+    with pytest.raises(CheckFailed, match="two-holders"), Cluster(nodes=2, programs=programs, needs_quorum=role, tags="cannot-fail") as cluster:
+        cluster.start()
+        cluster.expect(output={"app": [{"regex": r"^state: (in)?active$"}]}, within="10s")
+        assert cluster.run(node=1, command="cat /run/app.log").stdout == "state: active\n"
+        cluster.wait(30)
+    assert cluster.output("app") == [Line(node, "state: active") for node in (1, 2)] and "wait: 30s" in cluster.scenario
+
+
 def test_each_property_is_a_keyword():
     rows = set(re.findall(r"^\tPROPERTY\((\w+),", pathlib.Path(support.ROOT, "sim/scenario/scenario.h").read_text(), re.M))
     assert rows == PROPERTIES.keys() and rows < set(PROGRAM_KEYS)

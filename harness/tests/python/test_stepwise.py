@@ -1,6 +1,8 @@
 """The scenario library, fed to a cluster one step at a time, gives the hash and the verdict of the saved file."""
 
 import contextlib
+import hashlib
+import itertools
 import pathlib
 import shlex
 import subprocess
@@ -61,15 +63,16 @@ def feed(path, scenario, saved, **keys):
     return cluster
 
 
-@pytest.mark.parametrize("stride", small_and_large(70, 5))
+@pytest.mark.parametrize("count", small_and_large(2, 40))
 @pytest.mark.parametrize("backend", BACKENDS)
-def test_scenarios_without_programs_of_their_own(tmp_path, backend, stride):
+def test_scenarios_without_programs_of_their_own(tmp_path, backend, count):
     support.need("corosync", "corosync")
     paths = sorted(path for path in LIBRARY.rglob("*.yaml") if not str(path.relative_to(support.ROOT)).startswith(support.WITH_PROGRAMS))
-    runs = [(path, scenario) for path in paths[list(BACKENDS).index(backend)::stride] for scenario in scenarios_of(path)[:2]]
-    clusters = [feed(path, without_expectations(scenario) if number % 2 else scenario, tmp_path / f"{number}.yaml", **BACKENDS[backend])
-                for number, (path, scenario) in enumerate(runs)]
-    assert sum(cluster is not None for cluster in clusters) > len(runs) / 2
+    paths.sort(key=lambda path: hashlib.sha256(f"{backend} {path.name}".encode()).digest())  # a new file hardly changes the sample
+    runs = ((path, scenario) for path in paths for scenario in scenarios_of(path)[:1])
+    clusters = (feed(path, without_expectations(scenario) if number % 2 else scenario, tmp_path / f"{number}.yaml", **BACKENDS[backend])
+                for number, (path, scenario) in enumerate(runs))
+    assert len(list(itertools.islice(filter(None, clusters), count))) == count
 
 
 @pytest.mark.parametrize("name", ["programs/clients.yaml", pytest.param("pacemaker/two-nodes.yaml", marks=pytest.mark.full("Pacemaker"))])
