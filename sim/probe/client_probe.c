@@ -217,7 +217,8 @@ static bool run_surveys(struct client_probe *probe, const struct run_options *op
 	if (!survey->is_broken && (!first.reason || (survey->lacks_role && wants_cluster(probe))))
 		later = survey_rest(probe, options);
 	probe->uses_shared_files = file_watch_close(watch);
-	if (later.reason || survey->cluster.has_holder || survey->cluster.is_broken || survey->cluster.obstacle) {
+	if (later.reason || survey->cluster.has_holder || survey->cluster.disagrees || survey->cluster.is_broken ||
+	    survey->cluster.obstacle) {
 		clear_obstacle(&first);
 		first = later;
 	} else if (survey->lacks_role && !survey->cluster.has_run) {

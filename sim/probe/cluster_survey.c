@@ -161,6 +161,7 @@ static void conclude_start(const struct cluster_surveyor *surveyor, const struct
 	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
 		is_broken |= each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_HOT_RETRY &&
 			     each->time_ns <= surveyor->now_ns;
+		survey->disagrees |= each->rule == RULE_DISAGREE && surveyor->state_changed_ns < each->time_ns;
 		survey->never_agrees |=
 			each->rule == RULE_DISAGREE && all_have_state && surveyor->state_changed_ns >= each->time_ns;
 	}

@@ -22,6 +22,7 @@ struct cluster_survey {
 	bool has_holder;
 	bool has_multicast;
 	bool is_limited_to_three; /* it has an obstacle only on five nodes */
+	bool disagrees;           /* before anything failed, which can explain why there is no holder */
 	bool never_agrees;        /* the lines of `agree` keep changing, and are never equal */
 	bool is_broken;           /* an instance has crashed or looped before anything failed */
 	char *obstacle;           /* why the program cannot run as several instances; owned; NULL: it can */

@@ -91,6 +91,13 @@ def test_a_lone_instance_runs_where_it_leads(program, tmp_path):
     assert done.returncode == 0 and "ran on the last node" in done.stdout and "one instance; --holders" in done.stdout, done.stderr
 
 
+@pytest.mark.parametrize("macro, role, status", [("FIRST_ENTRY", "serving", 1), ("SOUND", "misspelt", 2)])
+def test_a_role_that_nobody_takes_is_a_finding_only_if_the_instances_disagree(program, tmp_path, macro, role, status):
+    options = ["--active", role, "--holders", "one", "--agree", "view:", "--only", "cluster-start"]
+    done = probe(program, tmp_path, [Variant("rank", macro).build(tmp_path)], *options)
+    assert done.returncode == status, done.stderr
+
+
 def test_a_split_of_two_nodes_is_not_blamed_on_the_program(program, tmp_path):
     (tmp_path / "s.yaml").write_text("{scenario: s, cluster: {nodes: 2, quorum: {two_node: 1}}, programs: {peer: {node: 2, boot: true, run: ./app}},"
                                      " never: {output: {peer: [view]}}, steps: [start: all]}")
