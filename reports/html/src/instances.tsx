@@ -7,17 +7,17 @@ export function Instances({ table }: { table: string }) {
     if (time) columns[columns.length - 1].events.push([time, event]);
   }
   return (
-    <ul class="instances">
+    <div class="instances">
       {columns.map(({ name, events }) => (
-        <li key={name}>
+        <div key={name}>
           <b>{name}</b>
           {events.map(([time, event]) => (
             <div key={event}>
               <small>{time}</small> {event}
             </div>
           ))}
-        </li>
+        </div>
       ))}
-    </ul>
+    </div>
   );
 }
