@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/rules.h"
 #include "sim/world/real/client_protocol.h"
 
 #define SHRINK_RUNS_MAX 128u
@@ -197,7 +198,8 @@ void seed_blame_packets(const struct run_options *options, struct run_result *re
 		failure++;
 	if (failure == end || !packet_fault(inputs, 1, &message))
 		return;
-	if (options->inputs || packet_fault(inputs, PACKET_FAULTS_MAX, &message)) {
+	/* Each repetition of a storm takes seconds. */
+	if (options->inputs || failure->rule == RULE_NO_STORM || packet_fault(inputs, PACKET_FAULTS_MAX, &message)) {
 		add_reason(failure, "under this seed, some packets were dropped, delayed or duplicated");
 		return;
 	}
