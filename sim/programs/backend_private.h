@@ -88,7 +88,7 @@ struct backend {
 	uint32_t output_node;          /* the node that got the last of them */
 	struct node_conf *confs;       /* by node; NULL with real daemons */
 	bool may_have_edits;           /* programs or steps have run since those were read */
-	struct placeholders *placeholders;
+	struct placeholder_set *placeholders;
 	struct daemons *daemons;
 	struct pacemaker *pacemaker;
 	bool (*mount)(void *pacemaker, uint32_t node, char *why, size_t why_size); /* see machine_boot() */

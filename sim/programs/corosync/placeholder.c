@@ -19,7 +19,7 @@
 #define PID_FILE "/run/corosync.pid"
 #define UNUSED_PID 4194304 /* above every pid_max */
 
-struct placeholders {
+struct placeholder_set {
 	struct engine *engine;
 	const struct machine *machines;
 	uint32_t count;
@@ -74,7 +74,7 @@ static void run_placeholder(void *report)
 		pause();
 }
 
-static void start_placeholder(struct placeholders *all, uint32_t node)
+static void start_placeholder(struct placeholder_set *all, uint32_t node)
 {
 	pid_t pid_on_node = UNUSED_PID;
 	int report[2];
@@ -91,7 +91,7 @@ static void start_placeholder(struct placeholders *all, uint32_t node)
 
 static void serve_lookup(void *ctx)
 {
-	struct placeholders *all = ctx;
+	struct placeholder_set *all = ctx;
 	const struct shared *shared = turns_shared_state(all->engine);
 	const uint32_t node = shared->threads[shared->lookup.slot % SHARED_THREADS].node;
 
@@ -99,17 +99,17 @@ static void serve_lookup(void *ctx)
 		start_placeholder(all, node);
 }
 
-struct placeholders *placeholders_open(struct engine *engine, const struct machine *machines, uint32_t count)
+struct placeholder_set *placeholders_open(struct engine *engine, const struct machine *machines, uint32_t count)
 {
-	struct placeholders *all = allocate(1, sizeof *all + count * sizeof *all->nodes);
+	struct placeholder_set *all = allocate(1, sizeof *all + count * sizeof *all->nodes);
 
-	*all = (struct placeholders){engine, machines, count};
+	*all = (struct placeholder_set){engine, machines, count};
 	if (engine->intercepts_calls)
 		turns_attach_lookup(engine, serve_lookup, all);
 	return all;
 }
 
-void placeholder_add(struct placeholders *all, uint32_t node)
+void placeholder_add(struct placeholder_set *all, uint32_t node)
 {
 	ALWAYS(node < all->count);
 	if (!all->machines[node].init_pid || all->nodes[node].is_up)
@@ -121,12 +121,12 @@ void placeholder_add(struct placeholders *all, uint32_t node)
 		start_placeholder(all, node);
 }
 
-void placeholder_note_stop(struct placeholders *all, uint32_t node)
+void placeholder_note_stop(struct placeholder_set *all, uint32_t node)
 {
 	all->nodes[node].is_stopping = all->nodes[node].is_up;
 }
 
-void placeholder_remove(struct placeholders *all, uint32_t node)
+void placeholder_remove(struct placeholder_set *all, uint32_t node)
 {
 	const struct placeholder removed = all->nodes[node];
 
@@ -143,7 +143,7 @@ void placeholder_remove(struct placeholders *all, uint32_t node)
 	}
 }
 
-bool placeholder_was_signalled(const struct placeholders *all, uint32_t node)
+bool placeholder_was_signalled(const struct placeholder_set *all, uint32_t node)
 {
 	static const char label[] = "\nShdPnd:";
 	char path[32], status[4096] = "";

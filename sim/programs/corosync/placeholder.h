@@ -8,16 +8,16 @@
 #include "sim/machine/engine.h"
 #include "sim/machine/node_namespaces.h"
 
-struct placeholders;
+struct placeholder_set;
 
 /* The caller frees the result, after it has removed each placeholder. */
-struct placeholders *placeholders_open(struct engine *engine, const struct machine *machines, uint32_t count);
+struct placeholder_set *placeholders_open(struct engine *engine, const struct machine *machines, uint32_t count);
 /* The node's daemon has started. */
-void placeholder_add(struct placeholders *all, uint32_t node);
+void placeholder_add(struct placeholder_set *all, uint32_t node);
 /* A clean stop begins. Only that removes the pid file. */
-void placeholder_note_stop(struct placeholders *all, uint32_t node);
-void placeholder_remove(struct placeholders *all, uint32_t node);
+void placeholder_note_stop(struct placeholder_set *all, uint32_t node);
+void placeholder_remove(struct placeholder_set *all, uint32_t node);
 /* Has a program sent it a signal? */
-bool placeholder_was_signalled(const struct placeholders *all, uint32_t node);
+bool placeholder_was_signalled(const struct placeholder_set *all, uint32_t node);
 
 #endif
