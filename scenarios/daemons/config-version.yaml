@@ -12,7 +12,7 @@ steps:
 ---
 scenario: config-version-after-a-reload
 description: A node that has missed a reload cannot join, and the others stay.
-tags: [daemons]
+tags: [daemons, setting]
 cluster: {nodes: 3}
 totem: {token: 1s, config_version: 4}
 steps:

@@ -818,7 +818,7 @@ static void a_corosync_conf_alone(void **state)
 	scenario_free(&set);
 	path = write_file(folder, "corosync.conf", UDPU("") NODES);
 	is_no_cluster(path, corosync_by_name("next"),
-		      ":3: corosync next refuses this file: its default build does not include the udpu transport "
+		      ":3: corosync 3.2.0 refuses this file: its default build does not include the udpu transport "
 		      "(write 'transport: knet')");
 	assert_int_equal(unlink(path), 0);
 	is_no_cluster(path, 0, ": no such file");

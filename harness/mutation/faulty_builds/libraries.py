@@ -18,7 +18,7 @@ FILES = {"votequorum": "libvotequorum.so.8", "quorum": "libquorum.so.5", "cpg": 
 
 
 class Defect(NamedTuple):
-    """`named` is the call or callback that a report has to mention."""
+    """`named` is the call, callback or value that a report has to mention."""
     library: str
     named: str
     code: str
@@ -55,7 +55,7 @@ DEFECTS = {
         { return REAL(votequorum_trackstart)(h, context, flags == CS_TRACK_CHANGES_ONLY ? CS_TRACK_CHANGES : flags); }"""),
     "current-is-dropped": Defect("quorum", "quorum_trackstart", """
         cs_error_t quorum_trackstart(uint64_t h, unsigned flags) { return REAL(quorum_trackstart)(h, flags & ~CS_TRACK_CURRENT); }"""),
-    "master-always-wins": Defect("votequorum", "votequorum_qdevice_master_wins", """
+    "master-always-wins": Defect("votequorum", "QDEVICE_MASTER_WINS", """
         cs_error_t votequorum_qdevice_master_wins(uint64_t h, const char *name, unsigned allow)
         { return REAL(votequorum_qdevice_master_wins)(h, name, 1); }"""),
     # errors

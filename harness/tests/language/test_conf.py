@@ -7,7 +7,7 @@ import pytest
 
 from harness.conform.conf import real_corosync, verdicts
 from harness.conform.conf.generate import cases, conf
-from harness.support import in_real_time
+from harness.support import in_real_time, votesim
 
 
 @pytest.fixture(scope="module")
@@ -69,7 +69,9 @@ def check(program, tmp_path, text, *options, stdin=False):
 def test_a_file_that_corosync_accepts(program, tmp_path):
     done = check(program, tmp_path, PLAIN)
     assert (done.returncode, done.stderr) == (0, "")
-    assert done.stdout.splitlines() == ["corosync.conf: corosync 3.1.7 to 3.1.10 start with this file", "  2 nodes: 1 (anna), 2 (bert)"]
+    assert done.stdout.splitlines() == [
+        "corosync.conf: corosync 3.1.7 to 3.1.10 start with this file", "  2 nodes: 1 (anna), 2 (bert)",
+        "  The default build of corosync 3.2.0 turns encryption on: an upgraded node needs an authkey, and cannot join the older nodes."]
     assert check(program, tmp_path, PLAIN, stdin=True).stdout.startswith("-: corosync 3.1.7 to 3.1.10 start with this file\n")
 
 

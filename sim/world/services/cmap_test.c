@@ -197,7 +197,7 @@ static void cfg_reports_addresses_and_links(void **state)
 	uint32_t cfg;
 
 	(void)state;
-	open_one(&programs, STEP("start: all") STEP("wait: 1s"));
+	open_one(&programs, STEP("start: all") STEP("wait: 1s") "totem: {transport: knet}\n");
 	cfg = programs_connect(&programs, 1, SERVICE_CFG);
 	response = send_cfg_request(&programs, cfg, 6, 0);
 	assert_response(response, 12, 32, VQ_OK);
