@@ -14,6 +14,7 @@
 #include "sim/base/proc_stat.h"
 #include "sim/base/process_signals.h"
 #include "sim/machine/node/keep_files.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 
 #define PID_FILE "/run/corosync.pid"
