@@ -118,7 +118,7 @@ def test_the_quorum_device_is_not_one_of_your_clients(call):
     faults = "  - partition: [[1], [2]]\n  - heal: all\n  - crash: 2\n"
     out = call(DEVICE + faults, "run", "-v", "--coverage", "out").stdout
     assert "no client was subscribed" in out
-    assert re.findall(r"^  (errors|pairs|tracking) +0\.0 %  0 of", out, re.M) == ["errors", "pairs", "tracking"]
+    assert re.findall(r"^  (return codes|pairs|tracking) +0\.0 %  0 of", out, re.M) == ["return codes", "pairs", "tracking"]
     assert "your clients saw: quorum lost" in call(DEVICE + "  - trackstart: {node: 2}\n" + faults, "run", "--coverage", "out").stdout
 
 

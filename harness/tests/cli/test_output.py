@@ -108,8 +108,8 @@ def test_callbacks_that_come_late_have_their_time(program, tmp_path):
     """A client that reads after 30 s: the line above says 8.58 s."""
     lines = table(program, tmp_path, "  - trackstart: {node: 1, client: a, slow: 30s}\n  - crash: 3\n    settle: false\n  - wait: 60s\n")
     told = [i for i, line in enumerate(lines) if "client a receives" in line]
-    assert lines[told[0]].startswith("   30.550700 client a receives nodelist")
-    assert lines[told[1]].startswith("             client a receives quorate")  # at the same time
+    assert lines[told[0]].startswith("   30.550700 client a receives a nodelist callback")
+    assert lines[told[1]].startswith("             client a receives a quorum callback: quorate")  # at the same time
     assert re.match(r"    8\.58\d+ C Q     C Q     down", lines[told[0] - 1])
 
 

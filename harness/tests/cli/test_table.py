@@ -75,14 +75,14 @@ def test_a_column_for_each_node_and_a_line_for_each_change(program, tmp_path):
     assert "             ring B is 1.13: 1 2" in lines
     after = lines.index("step 2 crash 3")
     told = [line.strip() for line in lines[after:] if " receives " in line]
-    assert told[0] == "client a receives nodelist of ring 1.13: 1 2" and told[1].startswith("client a receives quorate: ")
+    assert told[0] == "client a receives a nodelist callback: ring 1.13; members 1, 2" and told[1].startswith("client a receives a quorum callback: quorate; ")
 
 
 def test_where_columns_do_not_fit_rings_are_listed(program, tmp_path):
     lines = table(program, tmp_path, 40)
     assert any(re.fullmatch(r" +0\.0[0-9]+ alone -: 1\.\.40", line) for line in lines)
     assert any(line.endswith(" B Q: 1..39; down: 40") for line in lines)
-    assert "             client a receives quorate: 2..40 member, 1 member" in lines
+    assert "             client a receives a quorum callback: quorate; members 1..40" in lines
     assert all(len(line) <= 100 for line in lines[:-2])
 
 

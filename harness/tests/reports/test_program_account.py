@@ -14,7 +14,7 @@ from harness.tests.reports.test_html import events, read
 
 pytestmark = pytest.mark.needs("a compiler, and corosync's client libraries")
 
-LOSS = "elect@1 is sent not quorate: 2 dead, 3 dead, 1 member"
+LOSS = "elect@1 is sent a quorum callback: not quorate; members 1; dead 2, 3"
 FORMATS = "junit", "tap", "markdown", "github", "gitlab", "json"
 
 
@@ -46,7 +46,7 @@ def test_the_table_and_replay_have_the_same_account(program, directory):
 
 
 @pytest.mark.parametrize("bug, parts", [
-    ("counts-dead", ["elect@2 is sent quorate: 1 dead", "elect@2 reads", "elect@2 prints: follows"]),
+    ("counts-dead", ["elect@2 is sent a quorum callback: quorate; members 2, 3; dead 1", "elect@2 reads", "elect@2 prints: follows"]),
     ("two-leaders", [LOSS, "elect@1 reads", "elect@1 prints: leads"]),
     ("misses-change", [LOSS, "elect@1 prints: job"]),
     ("crashes", [LOSS, "elect@1 reads", f"#0 greet_peer at {place_of('crashes')}", "#2 on_quorum at", "main at"]),

@@ -32,9 +32,9 @@ async function visitAllRuns() {
   return { wrong, splits, runs: runs.length };
 }
 
-const LOSS = "is sent not quorate: 2 dead, 3 dead, 1 member";
+const LOSS = "is sent a quorum callback: not quorate; members 1; dead 2, 3";
 const BUGS: [bug: string, callback: string, explanation: RegExp, redRoles: boolean][] = [
-  ["counts-dead", "is sent quorate: 1 dead", /elect@2follows/, false],
+  ["counts-dead", "is sent a quorum callback: quorate; members 2, 3; dead 1", /elect@2follows/, false],
   ["two-leaders", LOSS, /elect@1leads/, true],
   ["misses-change", LOSS, /job \d+ is done/, true],
   ["crashes", LOSS, /#0 greet_peer at elect.c:\d+/, false],
