@@ -12,12 +12,13 @@ steps:
 ---
 scenario: config-version-after-a-reload
 description: A node that has missed a reload cannot join, and the others stay.
-tags: [daemons, setting]
+tags: [daemons]
 cluster: {nodes: 3}
 totem: {token: 1s, config_version: 4}
 steps:
   - start: [1, 2]
   - reload: {on: [1, 2], totem: {token: 1s, config_version: 5}}
   - start: 3
+    expect: {within: 5s, members: {1: [1, 2]}}
   - wait: 5s
     expect: {members: {1: [1, 2], 2: [1, 2]}}

@@ -144,7 +144,7 @@ static void lint_overrides(struct lint *lint, const struct scenario *scenario)
 	}
 }
 
-/* versions: of each node's file at this step. */
+/* versions: of each node's file at this step. A step that expects `members` says what it intends. */
 static void lint_start_with_old_file(struct lint *lint, const struct scenario *scenario, const struct step *step,
 				     const uint64_t *versions)
 {
@@ -154,7 +154,7 @@ static void lint_start_with_old_file(struct lint *lint, const struct scenario *s
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		highest = versions[node] > highest ? versions[node] : highest;
 	for (const uint32_t *node = step->nodes.index; node < step->nodes.index + step->nodes.count; node++)
-		if (versions[*node] && versions[*node] < highest)
+		if (versions[*node] && versions[*node] < highest && !step->expect.members_count)
 			lint_add(lint, LINT_SETTING, step->at,
 				 "unless that is intended, give it the new file first: list it in a reload's 'on'",
 				 "node %s starts with config_version %llu, and exits when it meets a node with %llu",
