@@ -30,8 +30,8 @@ class PassedFiles:
             reached.extend(header for header in self.read(each)[1] if header not in reached)
         return self.directory / hashlib.sha256(self.settings + b"".join(self.read(each)[0] for each in reached)).hexdigest()
 
-    def __contains__(self, path: str) -> bool:
-        return (self.root / path).is_file() and self.marker(path).exists()
+    def __contains__(self, path: object) -> bool:
+        return isinstance(path, str) and (self.root / path).is_file() and self.marker(path).exists()
 
     def add(self, path: str) -> None:
         self.directory.mkdir(parents=True, exist_ok=True)

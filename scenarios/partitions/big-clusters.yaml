@@ -38,7 +38,7 @@ steps:
 # corosync supports at most 384 nodes.
 scenario: partition-384-nodes
 description: In the largest cluster that corosync allows, 384 nodes, half of the nodes are inquorate, and half plus one are quorate.
-tags: [partitions, big]
+tags: [partitions, big, undecided]
 cluster:
   nodes: 384
 steps:

@@ -2,6 +2,8 @@
 #ifndef SIM_SCENARIO_PROPERTIES_H
 #define SIM_SCENARIO_PROPERTIES_H
 
+#include <stddef.h>
+
 #include "sim/scenario/program.h"
 
 #define SOMETIMES_MAX 64u /* a run reports its conditions as a bit mask */

@@ -21,7 +21,7 @@ def test_the_page_links_to_each_file_or_shows_it_as_it_is():
             continue
         with open(path, encoding="utf-8") as file:
             assert shown.pop(os.path.basename(path)) == file.read()
-    assert not shown
+    assert list(shown) == ["systemctl.yaml"]  # it needs programs, and test_readme.py runs it
 
 
 @pytest.mark.parametrize("path", FILES, ids=os.path.basename)

@@ -15,7 +15,8 @@ KEYS = {"quorate", "members", "info", "callbacks", "callbacks_include", "callbac
 CALLBACKS = {"nodelist", "quorum", "expected_votes", "extra_info"}
 OTHER_WORD = {"true": "false", "false": "true", "member": "dead", "dead": "member", "leaving": "member", "OK": "EXIST", "CS_OK": "CS_ERR_EXIST"}
 # An expectation that declares a violation, or one outcome of a race, is not one that --update may write.
-DECLARES = re.compile(r"split_brain: true|^tags:.*\bundecided\b", re.M)
+# After a direct move, a damaged list of members is such an outcome.
+DECLARES = re.compile(r"split_brain: true|^tags:.*\b(undecided|direct-move)\b", re.M)
 ANCHOR = re.compile(r": &\w")
 DECLARED_HAZARD = "(as the scenario expects)"
 

@@ -154,7 +154,7 @@ steps:
 def test_names_in_one_domain_are_short(workspace):
     """Consecutively numbered names are also printed as a range."""
     run = workspace.run(DOMAIN % "berlin.example.com, paris.example.com, rome.example.com", "-v", status=1)
-    assert "ring B is 1.13: berlin paris rome\n" in run.stdout and "paris member, rome member, berlin member" in run.stdout
+    assert "ring B is 1.13: berlin paris rome\n" in run.stdout and "quorate; members berlin, paris, rome" in run.stdout
     assert "expected  node rome is not quorate" in run.stderr
     assert "there is no node 'berlin'" in workspace.run(DOMAIN % "berlin.example.com, paris, rome", status=2).stderr
     many = "scenario: s\ncluster: {nodes: [%s]}\nsteps:\n  - start: all\n" % ", ".join(f"pve{i}.lan" for i in range(1, 13))

@@ -13,7 +13,7 @@ from .client_programs import build_client
 
 # The supervisor restarts its daemon too late for any scenario.
 STARTS = {"foreground": "./lives {}", "forked": "./lives detaches {}", "piped": "./lives {} 2>&1 | cat", "supervised": "sh supervise.sh ./lives {}"}
-BACKENDS = {"built-in": [], "real-core": ["--real-core"], "real": ["--real"], "preload": []}
+BACKENDS: dict[str, list[str]] = {"built-in": [], "real-core": ["--real-core"], "real": ["--real"], "preload": []}
 ROLE = {"program": "app", "from": "serving", "until": "suspended"}
 
 
@@ -46,7 +46,7 @@ def scenario_of(line: str, steps: list[Any], program: dict[str, Any] | None = No
 
 def outcome_of(program: str, directory: Path, scenario: dict[str, Any], backend: str = "built-in", *options: str) -> Outcome:
     (directory / "s.yaml").write_text(json.dumps(scenario, indent=1))
-    command = [str(directory / "refuse"), "filter", program] if backend == "preload" else program
+    command: str | list[str] = [str(directory / "refuse"), "filter", program] if backend == "preload" else program
     done = votesim(command, "run", "--programs", "--json=-", *BACKENDS[backend], *options, "s.yaml", cwd=directory)
     if done.returncode == 2:
         return Outcome(2, done.stderr, {})

@@ -142,7 +142,8 @@ def weighted(text, *votes):
 
 
 @pytest.mark.parametrize("text, first", [
-    (weighted(conf("two_node: 1\nwait_for_all: 0"), 1, 3), r"Remove two_node: 1 \(line \d+\)\."),
+    # Removing two_node alone would add a warning about the weights.
+    (weighted(conf("two_node: 1\nwait_for_all: 0"), 1, 3), r"Remove two_node: 1 .* Set quorum_votes: 1 for each node\. Add a quorum device .*"),
     (conf("two_node: 1\nwait_for_all: 0"), r"Remove two_node: 1 .* Add a quorum device .*"),
     (conf("auto_tie_breaker: 1", (1, 2, 3, 4)), r"Remove auto_tie_breaker: 1 \(line \d+\)\."),
     (pve(3, "  token: 30000\n", "  two_node: 1\n"), r"Remove two_node: 1 \(line \d+\)\."),

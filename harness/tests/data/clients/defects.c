@@ -56,7 +56,8 @@ int main(int argc, char **argv)
 		signal(SIGABRT, on_abort);
 	for (;; sleep(1)) {
 		quorum_handle_t handle;
-		const cs_error_t result = quorum_initialize(&handle, &(quorum_callbacks_t){on_quorum}, &(uint32_t){0});
+		const cs_error_t result =
+			quorum_initialize(&handle, &(quorum_callbacks_t){on_quorum}, &(uint32_t){0});
 
 		if (result == CS_ERR_ACCESS && has("waits-if-denied"))
 			pause();

@@ -14,7 +14,7 @@ import unittest.mock
 def main() -> int:
     process = ctypes.CDLL(None)
     process.votesim_open.restype = ctypes.c_void_p
-    scenario, *scheduled = sys.argv[2:] or ["{cluster: {nodes: 3}, totem: {token: 600ms}, steps: [start: all]}"]
+    scenario, *scheduled = sys.argv[2:] or ["{cluster: {nodes: 3}, totem: {token: 600ms, transport: knet}, steps: [start: all]}"]
     session = ctypes.c_void_p(process.votesim_open(scenario.encode()))
     if any(process.votesim_begin(session, steps.encode()) for steps in scheduled):
         return 2
