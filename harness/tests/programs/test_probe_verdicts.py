@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from harness.support import votesim
+
 from .client_programs import build_client
 from .test_probe import ROLE, findings, in_full_run, probe
 
@@ -99,3 +101,10 @@ def test_a_loop_without_system_calls_is_the_last_run(program, directory):
     done = probe(program, directory, command_of("computes-alone"), "-j1")
     assert findings(done) == (["spin"], []) and "without any system call" in done.stderr
     assert "no later scenario was run" in done.stdout and re.search("^2 scenarios", done.stdout, re.M)
+
+
+def test_run_accepts_a_service_that_lives_in_the_background(program, directory, tmp_path):
+    (tmp_path / "s.yaml").write_text(f"""{{scenario: s, cluster: {{nodes: 3}}, steps: [start: all, wait: 5s, run: app],
+        programs: {{app: {{node: 1, boot: true, client_rules: true, run: [{directory}/variants, forks]}}}}}}""")
+    done = votesim(program, "run", "-v", "--programs", "s.yaml", cwd=tmp_path)
+    assert (done.returncode, done.stdout.count("app on node 1 begins")) == (0, 1), done.stderr

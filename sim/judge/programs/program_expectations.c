@@ -400,6 +400,8 @@ static void check_started(const struct judge *judge, const struct step *step, ui
 	if (!judge->view->has_programs(judge->view->world) || record->phase == INSTANCE_RUNNING ||
 	    record->step_plus_one == 1 + judge->check->step)
 		return;
+	if (program_is_service(declared) && instance_lives(record)) /* it gets no second copy */
+		return;
 	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, step->at, node_of(judge, number), NOBODY);
 	verdict_add_mode(&verdict, record->is_frozen);
 	say(verdict.expected, "%s starts", name_of(judge, number));
