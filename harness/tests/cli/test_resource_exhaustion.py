@@ -106,7 +106,7 @@ def test_runs_that_fit_in_memory_only_one_at_a_time_pass(program, directory):
     assert run.returncode == 0 and run.stdout.startswith("8 runs of 1 file: all passed"), run.stderr
 
 
-@pytest.mark.parametrize("jobs", ["1", "3"])
+@pytest.mark.parametrize("jobs", [pytest.param("1", marks=pytest.mark.full("the same with one thread")), "3"])
 def test_a_search_that_exhausts_memory_reports_its_findings(program, directory, jobs):
     """Raises the limit step by step, until the search finds something."""
     (directory / "c.conf").write_text(conf(5, last_man_standing=1, wait_for_all=1))

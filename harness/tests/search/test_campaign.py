@@ -51,7 +51,7 @@ def test_findings_files_are_merged(program, tmp_path):
     assert refused.returncode == 2 and refused.stdout == "" and "half:" in refused.stderr
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
+@pytest.mark.parametrize("number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.full("like SIGINT")), signal.SIGKILL])
 def test_a_stopped_campaign_resumes(program, tmp_path, single, number):
     """It is stopped when it has some results, but is not finished."""
     command = [os.path.abspath(program), "campaign", f"--runs={single['runs']}", "--jobs=1"]

@@ -39,7 +39,8 @@ def wanted(name: str) -> str:
     return STATUS.get(name, "explained")
 
 
-@pytest.mark.parametrize("name", sorted(name for name in RECORDINGS if wanted(name) != "unsayable"))
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name == "explored-token-lms-five.4"))
+                                  for name in sorted(RECORDINGS) if wanted(name) != "unsayable"])
 def test_a_recording_is_given_by_some_interleaving(name, program):
     differences = truth_status.plain_differences(RECORDINGS[name], program)
     assert differences is not None, "the scenario is no longer accepted"
