@@ -13,6 +13,7 @@
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/proc_text.h"
+#include "sim/machine/syscalls/signals.h"
 
 #define VIEW_PATH_BYTES 64
 #define OPEN_VIEWS 16u /* beyond this number, the oldest is no longer renewed */
