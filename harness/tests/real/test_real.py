@@ -238,7 +238,7 @@ def test_choices_set_the_fate_of_packets(run):
 @pytest.mark.parametrize("text, output", [
     (THREE + "  - inject: {node: 1, kind: nodeinfo, about: 2, votes: 7}\n", "s.yaml:5:5: not with --real: real daemons cannot send injected messages"),
     (THREE + "  - trackstart: {node: 1, client: app}\n  - fault: {node: 1, client: app, call: getinfo, error: TRY_AGAIN}\n",
-     "s.yaml:6:5: not with --real: faults cannot be injected"),
+     "s.yaml:6:5: not with --real: errors cannot be injected"),
     (THREE.replace("3}", "3, quirks: {record-order: false}}"), "s.yaml:1:1: not with --real: the quirks of a real daemon cannot be turned off"),
 ], ids=["inject", "fault", "quirks"])
 def test_unsupported_scenarios_are_skipped_with_a_reason(run, program, tmp_path, text, output):

@@ -266,14 +266,15 @@ NONE_FOUND = "split brain (two partitions quorate at the same time) was found"
 def test_in_short(pages):
     """What somebody reads who reads no further."""
     short = {name: in_short(pages(name)) for name in ("two", "three", "six", "sixteen", "votes", "two-device")}
+    starts = f"{STARTS}. The default build of corosync 3.2.0 turns encryption on: an upgraded node needs an authkey, and cannot join the older nodes."
     clean = f"No {NONE_FOUND} in any sequence of"
     outages = "A node stays a member through a network outage of up to {} s, and a pause of up to {} s (with unlucky timing, {} s and {} s)."
-    assert short["three"] == (f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. "
+    assert short["three"] == (f"{starts} The cluster stays quorate if any 1 of its 3 nodes fails. "
                               f"{outages.format(4.5, 5.5, 3.6, 4.4)} {clean} failures and recoveries.")
-    assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. "
+    assert short["two"].startswith(f"{starts} The cluster stays quorate as long as one of its 2 nodes is up. "
                                    f"After a power outage, quorum needs both nodes (two_node, wait_for_all). "
                                    f"{outages.format(3.7, 4.5, 2.9, 3.6)} SPLIT BRAIN IS POSSIBLE")
-    assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
+    assert short["six"] == (f"{starts} The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
                             f"{outages.format(7.3, 8.7, 5.8, 6.9)} No {NONE_FOUND} after any single failure.")
     assert short["sixteen"].endswith(" after the single failures that were tested (not exhaustive).")
     assert "The cluster loses quorum if node 10.0.0.1 fails, but not if only one of nodes 10.0.0.2 10.0.0.3 10.0.0.4 fails." in short["votes"]

@@ -286,7 +286,8 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
 	const uint32_t versions = conf_starting_versions(conf);
-	char *upgrade = versions >> COROSYNC_3_2_0 || conf->refusal_count ? NULL : conf_upgrade_warning(conf);
+	const bool has_error = conf->refusal_count || page->device.refusal; /* which matters more than an upgrade */
+	char *upgrade = versions >> COROSYNC_3_2_0 || has_error ? NULL : conf_upgrade_warning(conf);
 
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with %s%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", conf->paste_refusal ? "the cleaned copy" : "this file",
