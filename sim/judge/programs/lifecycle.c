@@ -170,7 +170,8 @@ static void lose_clients(const struct judge *judge, struct instance_record *reco
  * 1. A daemon has forked into the background. That is an orphan, and either the oldest process or a client of corosync.
  * 2. A daemon writes to a pipe, and the shell reports the status of the reader. This counts if the instance ends with it.
  *
- * A process that ends as soon as it has started is a tool, whose status is an answer.
+ * A process that ends as soon as it has started is a tool, whose status is an answer. One that is terminated as
+ * another exits is a helper, as in `sleep 99 & ./daemon; kill $!`.
  */
 static void note_process_end(const struct judge *judge, struct instance_record *record,
 			     const struct program_event *event)
@@ -183,12 +184,16 @@ static void note_process_end(const struct judge *judge, struct instance_record *
 		event->status == PROCESS_STATUS_UNKNOWN && was_signalled ? 128 + record->signal : event->status;
 	const bool is_named = judge->scenario->programs[judge->seen->context].name != NULL;
 	const bool is_tool = judge->seen->time_ns - ended->started_ns <= PIPELINE_LAG_NS;
-	const bool is_detached = is_named && !ended->parent &&
+	const bool is_helper = (status == 128 + SIGTERM || event->status == PROCESS_STATUS_UNKNOWN) && !is_tool &&
+			       status != 128 + record->signal && !(tree->clients & own) &&
+			       judge->seen->time_ns - record->process_ended_ns <= PIPELINE_LAG_NS;
+	const bool is_detached = is_named && !ended->parent && !is_helper &&
 				 (process_tree_oldest(tree, tree->living | own) == event->process ||
 				  (tree->clients & own && !is_tool));
 	const bool is_piped = is_named && event->feeds_pipe && !is_tool && status != 128 + SIGPIPE &&
 			      status != PROCESS_STATUS_UNKNOWN;
 
+	record->process_ended_ns = judge->seen->time_ns;
 	if (tree->clients & own && tree->living && !(tree->clients & tree->living))
 		lose_clients(judge, record);
 	if (!status || is_first_process(record, event->process) || record->has_lost_power)

@@ -65,6 +65,7 @@ struct instance_record {
 
 	uint32_t phase; /* enum instance_phase */
 	uint64_t started_ns, ended_ns;
+	uint64_t process_ended_ns;      /* the latest exit of any of its processes */
 	uint64_t blocked_until_ns;      /* in a delayed call, after corosync has exited */
 	struct process_failure failure; /* the latest */
 	uint64_t connected_ns;          /* since when it has had a process that has connected */
