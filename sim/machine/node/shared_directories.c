@@ -1,5 +1,6 @@
 #include "sim/machine/node/shared_directories.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -16,6 +17,7 @@
 
 #define TMP "/tmp"
 #define UNMAPPED_ID 65534u
+#define SCANNED_LEVELS 2u /* each run pays for the scan */
 
 enum sharing {
 	SHARING_WRITABLE,
@@ -239,13 +241,41 @@ static bool bind_shared(const struct shared_directory *shared, const char *root,
 	return make_target(shared, root, target) && mount(shared->staged, target, NULL, MS_BIND | MS_REC, NULL) == 0;
 }
 
-/* overlayfs cannot copy a file of an unmapped id into the layer, and such a directory is probably full of them. */
+static bool has_unmapped_owner(const struct stat *status)
+{
+	return status->st_uid == UNMAPPED_ID || status->st_gid == UNMAPPED_ID;
+}
+
+static bool holds_writable_unmapped(int parent, const char *name, uint32_t levels)
+{
+	DIR *entries = fdopendir(openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+	bool is_found = false;
+	struct stat status;
+
+	if (!entries)
+		return false;
+	for (const struct dirent *entry; !is_found && (entry = readdir(entries));) {
+		if (*entry->d_name == '.' ||
+		    fstatat(dirfd(entries), entry->d_name, &status, AT_SYMLINK_NOFOLLOW) != 0)
+			continue;
+		is_found = (S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)) && has_unmapped_owner(&status) &&
+			   faccessat(dirfd(entries), entry->d_name, W_OK, 0) == 0;
+		if (!is_found && S_ISDIR(status.st_mode) && levels > 1)
+			is_found = holds_writable_unmapped(dirfd(entries), entry->d_name, levels - 1);
+	}
+	closedir(entries);
+	return is_found;
+}
+
+/* overlayfs cannot copy a file of an unmapped id into the layer. Those in a directory like /tmp are of other users. */
 static bool may_get_layers(const struct shared_directory *shared, const struct stat *status)
 {
-	const bool is_foreign = (status->st_uid == UNMAPPED_ID || status->st_gid == UNMAPPED_ID) &&
-				!(status->st_mode & S_ISVTX) && !host_has_other_ids();
-
-	return !shared->lacks_layers && !is_foreign && !host_has_mounts_below(shared->path);
+	if (shared->has_layers || shared->lacks_layers)
+		return shared->has_layers;
+	if (!(status->st_mode & S_ISVTX) && !host_has_other_ids() &&
+	    (has_unmapped_owner(status) || holds_writable_unmapped(AT_FDCWD, shared->staged, SCANNED_LEVELS)))
+		return false;
+	return !host_has_mounts_below(shared->path);
 }
 
 static bool mount_private(struct shared_directory *shared, const char *store, const char *root, const char *work)
