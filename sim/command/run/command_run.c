@@ -785,8 +785,8 @@ static int run_files(struct run_command *command, char **paths, int count, bool 
 
 	(void)clock_gettime(CLOCK_REALTIME, &command->read_at);
 	verdicts_init(&command->verdicts, command->quiet);
-	command->verdicts.only_seed = command->seeds.count == 1 ? command->seeds.seeds[0] : 0;
 	command->verdicts.verbose = command->verbose;
+	command->verdicts.only_seed = command->seeds.count == 1 ? command->seeds.seeds[0] : 0;
 	command->verdicts.daemons = command->programs.corosync ? corosync_version(command->programs.corosync) : NULL;
 	if (count == 1 && recorded_run_detect(paths[0]))
 		return run_recorded(command, paths[0]);
@@ -864,6 +864,7 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	if (status)
 		return status;
 	verdicts_init(&command.verdicts, command.quiet);
+	command.verdicts.verbose = command.verbose;
 	command.verdicts.are_deferred = command.programs.live.programs_allowed = true;
 	enable_programs(&command.programs, &command.options);
 	command.options.stop = interrupt_stops();
