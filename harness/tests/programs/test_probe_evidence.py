@@ -38,7 +38,7 @@ def test_buffered_output_is_no_evidence(program, tmp_path, client):
 def test_a_role_that_never_meets_a_loss_is_no_evidence(program, tmp_path, client):
     done = probe(program, tmp_path, [client, "traps"], *ROLE, "--known", "crash", "--junit", "r.xml")
     assert done.returncode == 2 and "not checked: whether it gives up its role" in done.stdout
-    assert "never tested" in done.stdout and "never tested" in (tmp_path / "r.xml").read_text()
+    assert all("a known finding kept the other scenarios" in text for text in (done.stdout, (tmp_path / "r.xml").read_text()))
 
 
 def test_a_finding_is_reproduced_by_one_run_under_the_name_of_the_executable(program, tmp_path, client):
@@ -46,7 +46,7 @@ def test_a_finding_is_reproduced_by_one_run_under_the_name_of_the_executable(pro
     done = probe(program, tmp_path, ["sh", "-c", "'./a rather long name' asks-once; exit"], "--grace", "20s", "--only", "corosync-*")
     assert "a-rather-long-name learns of each change" in done.stderr
     again = votesim(program, *shlex.split(re.search("reproduce (.*)", done.stderr)[1])[1:], cwd=tmp_path)
-    assert again.returncode == 1 and "for 20 s" in again.stderr and "\n1 run" in again.stdout
+    assert again.returncode == 1 and "for 20 s" in again.stderr and "\n1 scenario:" in again.stdout
 
 
 def test_an_unknown_scenario_is_an_error(program, tmp_path, client):
