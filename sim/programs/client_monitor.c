@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/warnings.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
 #include "sim/programs/backend_private.h"
