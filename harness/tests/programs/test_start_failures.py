@@ -42,6 +42,7 @@ def test_a_denied_connection_names_uidgid(program, tmp_path):
 
 
 @pytest.mark.parametrize("child", ["sleep 1; exit 3", "exit 3", "sleep 1; true & exit 3"])
-def test_the_status_of_the_last_process_is_logged(program, tmp_path, child):
-    run(program, tmp_path, [{"wait": "2s"}], "--record", "r", programs={"app": {"node": 1, "boot": True, "run": f"({child}) &"}})
-    assert b"last process has exited with status 3" in (tmp_path / "r").read_bytes()
+def test_the_status_of_a_process_in_the_background_is_reported(program, tmp_path, child):
+    write_scenario(tmp_path, [{"wait": "2s"}], programs={"app": {"node": 1, "boot": True, "run": f"({child}) &"}})
+    for arguments in ["--programs", "--record", "r", "s.yaml"], ["r"]:
+        assert "its process 'sh' failed with exit status 3" in votesim(program, "run", *arguments, cwd=tmp_path).stdout

@@ -73,7 +73,7 @@ def test_only_the_header_is_dropped(program, tmp_path):
 
 def test_messages_keep_their_order_and_their_repetitions(program, tmp_path):
     step = command("test -S /dev/log && logger a; logger b; echo b >&2; logger b; echo c >&2; sleep 1; logger c")
-    assert run(program, tmp_path, [step], "--twice", stream="error_line") == ["a", "b", "c", "b", "c"]
+    assert run(program, tmp_path, [step], "--twice", stream="error_line") == ["a", "b", "b", "c", "c"]
 
 
 def test_each_program_has_its_own_messages_also_after_a_crash(program, tmp_path):

@@ -81,7 +81,7 @@ static void on_nodelist(votequorum_handle_t h, uint64_t context, votequorum_ring
 	has_new_ring = 1;
 	if ((has("never-follows") && own.node_id > ids[0]) || (has("has-32-slots") && count > 32))
 		abort();
-	if (has("counts-members") && 2 * count <= own.highest_expected)
+	if (has("counts-members") && 2 * (count + own.qdevice_votes) <= own.highest_expected)
 		exit(1);
 	if (has("trusts-nodelist") && count > 1)
 		act(1);
