@@ -14,8 +14,9 @@ struct watcher {
 	void (*observe)(void *ctx, const struct world_view *view, const struct observation *observation);
 	void (*judged)(void *ctx, const struct verdict *verdict); /* of the last observation; may be NULL */
 	void (*sample)(void *ctx, const struct judge *judge);     /* between any two events; may be NULL */
-	void (*follow)(void *ctx, const struct judge *judge);     /* after the checker has seen an event of a program; may be NULL */
-	void *(*end)(void *ctx);                                  /* ctx is gone; what stays, for run_left() */
+	void (*follow)(void *ctx,
+		       const struct judge *judge); /* after the checker has seen an event of a program; may be NULL */
+	void *(*end)(void *ctx);                   /* ctx is gone; what stays, for run_left() */
 	void (*free)(void *left);
 };
 

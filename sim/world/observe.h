@@ -203,8 +203,8 @@ struct observation {
 	uint64_t number;
 	uint64_t context;
 	enum verb verb;
-	bool automatic; /* OBSERVE_CALL, OBSERVE_REPLY: not asked for by a step */
-	bool inside;    /* the same: made from inside a callback */
+	bool automatic;  /* OBSERVE_CALL, OBSERVE_REPLY: not asked for by a step */
+	bool inside;     /* the same: made from inside a callback */
 	uint8_t process; /* of a real program, as in program_event.h; 0: not known */
 	uint32_t count;
 	uint32_t program_plus_one; /* of a real client: 1 + the program that has this connection; 0: unknown */

@@ -189,7 +189,8 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 	}
 	/* During an outage, a script's tool may fail before it tries to connect. */
 	if (record->is_gone && instance_has_lost_clients(judge, program) &&
-	    seen->time_ns > (record->gone_ns > watch->error_ns ? record->gone_ns : watch->error_ns) + declared->grace_ns + RETRY_SLACK_NS)
+	    seen->time_ns > (record->gone_ns > watch->error_ns ? record->gone_ns : watch->error_ns) +
+				    declared->grace_ns + RETRY_SLACK_NS)
 		end_watch(judge, program, watch, LOSES_CLIENTS,
 			  watch->is_gone_early && !instance_is_held(judge, program));
 	else if (seen->kind == OBSERVE_FENCED && seen->node == declared->node && seen->number != POWER_ON)

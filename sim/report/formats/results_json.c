@@ -99,7 +99,8 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 	if (verdict->why[0])
 		put(json, "why", verdict->why);
 	if (*verdict->id)
-		json_text(json, "id", verdict->cause_plus_one ? result->verdicts[verdict->cause_plus_one - 1].id : verdict->id);
+		json_text(json, "id",
+			  verdict->cause_plus_one ? result->verdicts[verdict->cause_plus_one - 1].id : verdict->id);
 	if (verdict->is_duplicate)
 		json_bool(json, "duplicate", true);
 	if (verdict->other_runs)

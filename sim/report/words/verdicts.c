@@ -301,7 +301,8 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 		put_hazard(file, verdict->hazard);
 		put_where(file, result->scenario, verdict);
 	}
-	if (fails || *verdict->id || (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
+	if (fails || *verdict->id ||
+	    (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
 		put_reproduce(file, verdicts, result);
 }
 
@@ -434,7 +435,8 @@ static void note_matches(struct verdicts *verdicts, const struct run_result *res
 	verdicts->known = result->known ? result->known : verdicts->known;
 	for (uint32_t i = 0; result->known && i < result->known->finding_count; i++)
 		for (uint32_t k = 0; k < result->verdict_count; k++)
-			verdicts->has_matched[i] |= finding_id_covers(result->known->findings[i], &result->verdicts[k]);
+			verdicts->has_matched[i] |=
+				finding_id_covers(result->known->findings[i], &result->verdicts[k]);
 }
 
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result)

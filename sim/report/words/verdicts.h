@@ -37,8 +37,8 @@ struct verdicts {
 	struct repeated_causes repeats; /* on a real core */
 	const struct known_ids *known;
 	bool has_matched[KNOWN_FINDINGS_MAX]; /* by finding of `known` */
-	const struct verdict *first_printed; /* of the current run */
-	char *titles[VERDICTS_TITLES];       /* of the first runs that failed; owned until verdicts_end */
+	const struct verdict *first_printed;  /* of the current run */
+	char *titles[VERDICTS_TITLES];        /* of the first runs that failed; owned until verdicts_end */
 };
 
 void verdicts_init(struct verdicts *verdicts, bool quiet);
