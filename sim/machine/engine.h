@@ -44,6 +44,7 @@ struct engine {
 	void *crash_ctx;
 	bool intercepts_calls; /* it is the system call engine, so turns.h applies */
 	bool clock_runs;       /* the clock advances by itself, with real time */
+	bool has_run_thread;   /* set by the system call engine for each turn; the caller resets it */
 	pid_t runaway;         /* the process that last lost its turn for computing too long; the caller resets it */
 };
 

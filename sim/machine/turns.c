@@ -674,6 +674,7 @@ static bool run_turns(struct engine *engine, uint64_t limit_ns)
 
 	if (!thread)
 		return false;
+	engine->has_run_thread = true;
 	pinning_before_turn(&turns->pinning);
 	tsc_match_programs();
 	shared->handoff.clock_limit_ns = limit_ns;
@@ -762,6 +763,7 @@ static bool run_until_idle(struct engine *engine)
 	while (!engine_is_interrupted() && run_turns(engine, 0));
 	if (engine_is_interrupted())
 		return true;
+	engine->has_run_thread |= turns->has_preempted;
 	turns->has_preempted = turns->has_preempted && any_preempted_still_runs(turns->shared);
 	return !turns->has_preempted;
 }

@@ -244,6 +244,7 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->send && backend->layers[i]->send(backend, outgoing))
 			return;
+	backend->is_drained = false;
 	switch (outgoing->kind) {
 	case OUT_NODE:
 		handle_node_event(backend, (enum node_news)outgoing->node_event, outgoing->node);
@@ -282,6 +283,7 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);
 		backend->may_have_edits = true;
+		backend->is_drained = false;
 		backend_apply_faults(backend, step);
 		backend_expect_exits(backend, step);
 	}

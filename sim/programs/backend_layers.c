@@ -177,6 +177,8 @@ static bool collect_simulated(struct backend *backend, bool has_activity)
 	struct incoming incoming;
 	bool found = false;
 
+	if (backend->is_drained)
+		return false;
 	if (has_activity)
 		refuse_signals(backend);
 	backend->may_have_edits = true;

@@ -97,6 +97,7 @@ struct backend {
 	uint64_t last_input_ns; /* no later input may have an earlier time */
 	uint64_t kill_ns;       /* when the remaining programs get SIGKILL; 0: not scheduled */
 	bool is_idle;           /* all threads are blocked, and nothing has been sent to them since */
+	bool is_drained;        /* no pipe, socket or process has anything to report, unless a thread has run since */
 	bool must_collect;      /* a daemon was killed: collect even if no process shows activity */
 	bool reported_deadlock, reported_interrupt, reported_preemption;
 	uint32_t reported_refusals;

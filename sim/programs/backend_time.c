@@ -86,23 +86,36 @@ static bool collect_self_reset(struct backend *backend)
 	return true;
 }
 
+/* Then the kernel need not be asked again between a request and its reply, which saves a third of the system calls. */
+static bool changes_only_in_turns(const struct backend *backend)
+{
+	return backend->ipc && backend->layer_count == 1 && backend->engine->intercepts_calls &&
+	       backend->plan.time == TIME_MODE_STILL;
+}
+
 /* Turns what the programs have done into inputs. True: there was something, and they may be runnable again. */
 static bool collect(struct backend *backend)
 {
-	bool has_activity = process_any_activity() || backend->must_collect;
-	bool found;
+	bool has_activity, is_quiet, found;
+
+	backend->is_drained &= !backend->engine->has_run_thread;
+	has_activity = (!backend->is_drained && process_any_activity()) || backend->must_collect;
 
 	if (backend->layers[0]->collect_reads)
 		backend->layers[0]->collect_reads(backend);
-	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
+	if (!backend->is_drained)
+		sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
 	backend_warn_of_refusals(backend);
 	found = backend_warn_of_memory(backend);
 	found |= client_monitor_collect(backend->clients);
 	found |= backend_collect_programs(backend, has_activity);
+	is_quiet = !has_activity && !found;
+	backend->is_drained &= is_quiet;
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)
 			found |= backend->layers[i]->collect(backend, has_activity);
-	backend->must_collect = false;
+	backend->must_collect = backend->engine->has_run_thread = false;
+	backend->is_drained = is_quiet && changes_only_in_turns(backend);
 	return collect_self_reset(backend) || found;
 }
 
@@ -111,7 +124,7 @@ static bool deliver_outputs(struct backend *backend)
 {
 	if (!backend->layers[0]->deliver || !backend->layers[0]->deliver(backend))
 		return false;
-	backend->is_idle = false;
+	backend->is_idle = backend->is_drained = false;
 	return true;
 }
 
@@ -120,7 +133,7 @@ static bool fire_due_event(struct backend *backend, uint64_t limit_ns)
 {
 	uint64_t now_ns = engine_now_ns(backend->engine);
 
-	backend->is_idle = false;
+	backend->is_idle = backend->is_drained = false;
 	if (!backend->engine->intercepts_calls)
 		proc_set_time(now_ns);
 	if (backend->network && network_deliver(backend->network))

@@ -68,7 +68,8 @@ struct watched_instance {
 	struct descriptor_counts at_reconnections, at_changes;
 	uint32_t is_reconnecting;     /* it has had a setback since its descriptors were counted */
 	uint32_t reported;            /* a bit for each rule, from RULE_CLIENT_CRASH on */
-	uint32_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
+	uint16_t may_have_unread;     /* an event was queued since all its connections were last read */
+	uint16_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
 	uint16_t has_called, was_due; /* in this or an earlier start of it */
 };
 
@@ -329,11 +330,18 @@ static bool has_it_from_elsewhere(const struct judge *judge, const struct watche
 
 static void check_unread(const struct judge *judge, uint32_t program)
 {
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (!instance->may_have_unread)
+		return;
+	instance->may_have_unread = 0;
 	for (uint32_t i = 0; i < judge->check->client_count; i++) {
 		struct watched_connection *connection = watched_connection_of(judge, i);
 		const uint32_t unread = connection->queued - connection->read;
 		char what[512];
 
+		if (connection->program_plus_one == program + 1 && connection->read < connection->needed)
+			instance->may_have_unread = 1;
 		if (!is_tracker_of(connection, program))
 			continue;
 		if (connection->read >= connection->needed || has_it_from_elsewhere(judge, connection))
@@ -477,6 +485,7 @@ static void follow_connection(const struct judge *judge)
 		note_reply(judge, connection);
 	} else if (seen->kind == OBSERVE_QUEUED) {
 		note_queued(connection, seen->notification->kind, seen->time_ns);
+		instance_of(judge, seen->program_plus_one - 1)->may_have_unread = 1;
 	} else if (seen->kind == OBSERVE_READ) {
 		connection->read += seen->count;
 		connection->progress_ns = seen->time_ns;

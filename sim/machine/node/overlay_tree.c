@@ -72,21 +72,18 @@ static bool is_dots(const char *name)
 
 bool tree_make_directories(const char *path, mode_t mode)
 {
-	char prefix[TREE_PATH_MAX];
+	const char *slash = strrchr(path, '/');
+	char *parent;
+	bool has_parent;
 
-	if (snprintf(prefix, sizeof prefix, "%s/", path) >= (int)sizeof prefix) {
-		errno = ENAMETOOLONG;
-		return false;
-	}
-	if (mkdir(path, mode) == 0 || errno == EEXIST) /* its parent usually exists */
+	if (mkdir(path, mode) == 0 || errno == EEXIST)
 		return true;
-	for (char *slash = strchr(prefix + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-		*slash = '\0';
-		if (mkdir(prefix, mode) != 0 && errno != EEXIST)
-			return false;
-		*slash = '/';
-	}
-	return true;
+	if (errno != ENOENT || !slash || slash == path)
+		return false;
+	parent = text_format("%.*s", (int)(slash - path), path);
+	has_parent = tree_make_directories(parent, mode);
+	free(parent);
+	return has_parent && (mkdir(path, mode) == 0 || errno == EEXIST);
 }
 
 bool tree_make_parents(const char *path)

@@ -227,6 +227,8 @@ static bool can_be_direct(greg_t number)
 	case SYS_fcntl:
 	case SYS_close:
 	case SYS_openat:
+	case SYS_ftruncate:
+	case SYS_unlinkat:
 	case SYS_rt_sigprocmask:
 		return true;
 	default:
