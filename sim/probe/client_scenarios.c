@@ -76,8 +76,10 @@ static const struct situation situations[] = {
 	{"large-ids", "The nodes have large ids.", STARTUP FINAL_CHANGE, NEEDS_DEFAULT_CLUSTER, LARGE_IDS},
 	{"large-ids-last-node", "The nodes have large ids, and the program runs on the last.", FOLLOW,
 	 NEEDS_DEFAULT_CLUSTER | AS_FOLLOWER | IF_FIRST_LEADS, LARGE_IDS},
+	/* It keeps quorum for a minute and a half after the crash, which is the silence after the join. */
 	{"64-nodes", "The cluster has 64 nodes with large ids.",
-	 JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace", NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
+	 JOIN("all") "; " RUN "stop: $peer; wait: 5s; start: $peer; wait: 5s; crash: $voters; wait: $grace",
+	 NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
 	{"quorum-device", "The cluster has a quorum device.", STARTUP FINAL_CHANGE "; crash: $voters; wait: $grace",
 	 NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE},
 	/* A pause that doubles without a limit may happen to end soon after one of them, but not after both. */
@@ -303,8 +305,11 @@ static void add_injection(struct client_writer *writer, const struct injection *
 			    (strstr(injection->after, "setexpected") ? MAY_REFUSE_CALL : 0u));
 }
 
-/* Programs tell TRY_AGAIN and LIBRARY from the rest, so where the moment matters, NO_MEMORY stands for the rest. */
-static bool is_tried(const struct injection *injection, enum verb call, int error)
+/*
+ * Programs tell TRY_AGAIN and LIBRARY from the rest, so where the moment matters, NO_MEMORY stands for the rest. For a
+ * call that has had each error at start-up, it stands for those that corosync does not send.
+ */
+static bool is_tried(const struct injection *injection, enum verb call, int error, bool has_had_all)
 {
 	bool is_documented = false;
 
@@ -314,6 +319,8 @@ static bool is_tried(const struct injection *injection, enum verb call, int erro
 		return false;
 	if (injection->is_about_role)
 		return error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_NO_MEMORY;
+	if (has_had_all && error != VQ_ERR_TRY_AGAIN && error != VQ_ERR_NO_MEMORY)
+		return program_fault_cause(call, error);
 	return is_documented || program_fault_cause(call, error);
 }
 
@@ -325,13 +332,14 @@ static void add_errors_of_call(struct client_writer *writer, const struct inject
 	const bool starts_again = injection->phase == SURVEY_RESTART
 					  ? survey->respawns
 					  : injection->phase == SURVEY_CHANGES && survey->polls_with_tools;
-	const bool is_repetition =
-		starts_again && !injection->is_about_role && survey->calls[SURVEY_STARTUP][library] >> verb & 1;
+	const bool has_had_all =
+		injection->phase != SURVEY_STARTUP && survey->calls[SURVEY_STARTUP][library] >> verb & 1;
+	const bool is_repetition = starts_again && !injection->is_about_role && has_had_all;
 	const bool tries_one = is_repetition || uses_only_corosync_tools(writer);
 
 	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(library), verb_name(verb));
 	for (int error = VQ_ERR_LIBRARY; error <= VQ_ERR_MESSAGE_ERROR; error++) {
-		if (!is_tried(injection, verb, error) ||
+		if (!is_tried(injection, verb, error, has_had_all) ||
 		    (tries_one && error != (injection->is_about_role ? VQ_ERR_TRY_AGAIN : VQ_ERR_LIBRARY)))
 			continue;
 		add_injection(writer, injection, &call, error, false);
