@@ -361,10 +361,6 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML repo
 	@harness/make/npm.sh $(REPORT)
 	@cd $(REPORT) && npm run --silent lint
 
-check-format:  ## check the formatting of all C files with clang-format
-	@harness/setup.sh format
-	clang-format --dry-run --Werror $(ALL_SOURCES) $(ALL_HEADERS) $(sort $(wildcard harness/conform/live/*.[ch]))
-
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
 	@harness/setup.sh npm
@@ -555,7 +551,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
-# usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, format, bench,
+# usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, bench,
 # deb, wheel, corosync, systems, arm64, live, stacks, report, npm, screenshots)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
@@ -27,7 +27,6 @@ packages_of() {
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;
 	clang) echo clang libclang-rt-dev llvm ;;
 	coverage) echo gcovr lcov ;;
-	format) echo clang-format ;;
 	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
 	bench) echo corosync corosync-vqsim spin libvotequorum-dev pacemaker linux-perf ;;
 	deb) echo build-essential debhelper lintian ;;

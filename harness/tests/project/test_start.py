@@ -27,7 +27,7 @@ def test_sudo_asks_for_the_password_at_a_terminal(user, tmp_path):
     pid, terminal = pty.fork()
     if pid == 0:
         os.chdir(ROOT)
-        os.execve("/bin/sh", ["sh", "harness/setup.sh", "format"], user)
+        os.execve("/bin/sh", ["sh", "harness/setup.sh", "screenshots"], user)
     output = b""
     try:
         while part := os.read(terminal, 4096):
@@ -35,15 +35,15 @@ def test_sudo_asks_for_the_password_at_a_terminal(user, tmp_path):
     except OSError:  # end of output
         pass
     assert os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) == 0
-    assert b"sudo asks for your password, to install clang-format" in output
+    assert b"sudo asks for your password, to install pngquant" in output
     asked = (tmp_path / "asked").read_text().splitlines()
-    assert asked[:2] == ["-n true", "-v"] and asked[2].endswith("--no-install-recommends -o DPkg::Lock::Timeout=300 clang-format")
+    assert asked[:2] == ["-n true", "-v"] and asked[2].endswith("--no-install-recommends -o DPkg::Lock::Timeout=300 pngquant")
 
 
 def test_without_a_terminal_setup_prints_what_to_install(user):
-    done = subprocess.run(["setsid", "sh", "harness/setup.sh", "format"], cwd=ROOT, env=user, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    done = subprocess.run(["setsid", "sh", "harness/setup.sh", "screenshots"], cwd=ROOT, env=user, stdin=subprocess.DEVNULL, capture_output=True, text=True)
     assert done.returncode == 2
-    assert done.stderr == "setup: sudo needs a password, but there is no terminal; install by hand: apt-get install clang-format\n"
+    assert done.stderr == "setup: sudo needs a password, but there is no terminal; install by hand: apt-get install pngquant\n"
 
 
 @pytest.mark.parametrize("installed, is_missing", [("libdw1", False), ("libdw1t64", False), ("libelf1t64", True)])
