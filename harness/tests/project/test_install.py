@@ -104,12 +104,13 @@ def dead_links(folder: pathlib.Path) -> list[tuple[str, str]]:
     return [(str(page), link) for page in sorted(folder.rglob("*.md")) for link in links(page) if not (page.parent / link).exists()]
 
 
-def test_pages_that_installed_pages_link_to_are_installed(stage):
+def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
-    wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.endswith(".md")}
+    wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.startswith("reports/")}
     assert wanted and [link for link in wanted if not (folder / link).is_file()] == []
     assert links(folder / "scenarios" / "GUIDE.md") == ["../reports/manual/guide.md"]  # a path of earlier releases
     assert dead_links(folder) == []
+    assert [name for name in (".github", "harness/README.md", "harness/conform", "sim/README.md", "sim/machine") if (folder / name).exists()] == []
     assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
     assert "Yann Collet" in (folder / "licenses/libxxhash").read_text() and "==== preact" in (folder / "licenses/html-report").read_text()
 
