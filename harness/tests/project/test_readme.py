@@ -40,15 +40,15 @@ def desk(program, document, tmp_path_factory):
 
 
 def test_every_block_is_of_a_kind_that_is_tested(document):
-    python = {"python"} if document == "reports/manual/pytest.md" else set()  # test_plugin.py runs those
-    assert {language for language, _, _ in blocks(document)} <= {"yaml", "conf", "c", "text", "console", "sh"} | python
-    assert all(name for language, name, _ in blocks(document) if language in ("yaml", "conf", "c", "text"))
+    unnamed = {"console", "sh"} | ({"python"} if document == "reports/manual/pytest.md" else set())  # test_plugin.py runs those
+    for language, name, _ in blocks(document):
+        assert language in ({"yaml", "conf", "c", "python", "text"} if name else unnamed)
 
 
 def test_every_example_is_used(document):
     """A file that no command of its document names shows nothing."""
-    commands = "".join(command for language, _, text in blocks(document) if language in ("console", "sh")
-                       for command, _ in (console_commands(text) if language == "console" else [(text, "")]))
+    commands = " ".join([command for command, _ in console(document)] +
+                        [line.text for example in find.page_examples(document) for line in example.lines])
     files = {name: text for _, name, text in blocks(document) if name}
     for name in files:
         assert name in commands or any(name in text for other, text in files.items() if other in commands), name

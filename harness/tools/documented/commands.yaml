@@ -186,6 +186,10 @@ entries:
     why: there is no terminal
     prints: 'Quorate: +Yes'
     tier: full
+  - commands: [' pytest test_leader\.py$']
+    allow: true
+    setup: ln -s "$ROOT/build" . && cc scenarios/programs/leader.c -lvotequorum -o leader
+    prints: ' 1 passed in '
   - commands: ['\bpytest( -m partition)?$']
     allow: true
     setup: ln -sf "$ROOT/build" . && rm scenarios core && cd "$ROOT/harness/examples/pytest" && cp pytest.ini store.py test_store.py test_partitions.yaml "$V"

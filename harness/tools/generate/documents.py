@@ -2,7 +2,7 @@
 
 usage: python3 -m harness.tools.generate.documents [DOCUMENT...]     regenerates the output in the console blocks; review the diff afterwards
 
-A block's first line gives its kind: ```yaml NAME, ```conf NAME, ```c NAME or ```text NAME is a file, ```console is commands with their output,
+A block's first line gives its kind: ```yaml NAME is a file, as with conf, c, python and text; ```console is commands with their output,
 and ```sh or an indented block is commands only, which harness/tools/documented runs.
 """
 
