@@ -53,6 +53,11 @@ bool scenario_has_tag(const struct scenario *scenario, const char *tag)
 	return false;
 }
 
+bool scenario_is_from_probe(const struct scenario *scenario)
+{
+	return scenario_has_tag(scenario, "probe");
+}
+
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)
 {
 	return scenario_has_tag(scenario, warning_id(warning));

@@ -78,19 +78,18 @@ static struct verdict verdict_of_end(const struct run_result *result)
 	return unfinished;
 }
 
-static void add_verdicts_of_rank(struct probe_findings *findings, struct run_result *result, uint32_t rank)
+/* Lowers *next to the first higher rank that the run has. */
+static void add_verdicts_of_rank(struct probe_findings *findings, struct run_result *result, uint32_t rank,
+				 uint32_t *next)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
+		const uint32_t own = *verdict->id ? finding_id_rank(verdict->id) : 0;
 
-		if (is_merged(verdict) && !verdict->cause_plus_one &&
-		    rank == (*verdict->id ? finding_id_rank(verdict->id) : 0))
+		if (is_merged(verdict) && !verdict->cause_plus_one && own == rank)
 			add_verdict(findings, result, verdict, verdict);
-	}
-	if (rank == NO_SITUATION && has_not_ended(result)) {
-		const struct verdict unfinished = verdict_of_end(result);
-
-		add_verdict(findings, result, &unfinished, NULL);
+		if (own > rank && own < *next)
+			*next = own;
 	}
 }
 
@@ -134,9 +133,17 @@ static void mark_duplicates(const struct probe_findings *findings, struct run_re
 
 void probe_findings_merge(struct probe_findings *findings, struct results *results)
 {
-	for (uint32_t rank = 0; rank <= NO_SITUATION; rank++)
+	for (uint32_t rank = 0, next; rank != UINT32_MAX; rank = next) {
+		next = UINT32_MAX;
 		for (uint32_t i = 0; i < results->count; i++)
-			add_verdicts_of_rank(findings, &results->runs[i], rank);
+			add_verdicts_of_rank(findings, &results->runs[i], rank, &next);
+	}
+	for (uint32_t i = 0; i < results->count; i++)
+		if (has_not_ended(&results->runs[i])) {
+			const struct verdict unfinished = verdict_of_end(&results->runs[i]);
+
+			add_verdict(findings, &results->runs[i], &unfinished, NULL);
+		}
 	for (uint32_t i = 0; i < results->count; i++)
 		mark_duplicates(findings, &results->runs[i]);
 	for (uint32_t i = 0; i < findings->count; i++) {

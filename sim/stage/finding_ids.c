@@ -43,20 +43,46 @@ static const char *last_part(const char *id)
 	return (slash ? slash : strchr(id, ':')) + 1;
 }
 
+/* A program that violates one of these also violates the later ones, in a scenario that tests them. */
+static const enum rule_number implying_rules[] = {RULE_CLIENT_UNREAD, RULE_CLIENT_DEAF, RULE_NO_RESUME,
+						  RULE_NO_HOLDER};
+#define OTHER_RULE ((uint32_t)(sizeof implying_rules / sizeof *implying_rules))
+
+/* Its index in implying_rules, or OTHER_RULE. */
+static uint32_t rule_order(const char *id)
+{
+	const size_t length = strcspn(id, ":");
+
+	for (uint32_t i = 0; i < OTHER_RULE; i++)
+		if (strlen(check_rules[implying_rules[i]].id) == length &&
+		    strncmp(id, check_rules[implying_rules[i]].id, length) == 0)
+			return i;
+	return OTHER_RULE;
+}
+
+static bool rule_covers(const char *id, const char *other)
+{
+	return strncmp(id, other, strcspn(id, ":") + 1) == 0 ||
+	       (rule_order(id) < rule_order(other) && rule_order(other) != OTHER_RULE);
+}
+
 uint32_t finding_id_rank(const char *id)
 {
-	return situation_number(last_part(id));
+	return situation_number(last_part(id)) * (OTHER_RULE + 1) + rule_order(id);
 }
 
 bool finding_id_covers(const char *id, const struct verdict *verdict)
 {
-	const uint32_t rank = finding_id_rank(id);
-	const size_t length = (size_t)(last_part(id) - id);
+	const uint32_t situation = situation_number(last_part(id));
+	const char *place = strchr(id, ':'), *other = strchr(verdict->id, ':');
+	const size_t length = (size_t)(last_part(id) - place);
 
-	if (rank == NO_SITUATION || !*verdict->id)
-		return strcmp(id, verdict->id) == 0;
-	return verdict->situations >> rank & 1 && last_part(verdict->id) == verdict->id + length &&
-	       strncmp(id, verdict->id, length) == 0;
+	if (!other || !rule_covers(id, verdict->id))
+		return false;
+	if (situation == NO_SITUATION)
+		return strcmp(place, other) == 0;
+	return verdict->situations >> situation & 1 && last_part(verdict->id) == other + length &&
+	       strncmp(place, other, length) == 0;
 }
 
 /* ---- what follows from what ---- */
@@ -106,7 +132,8 @@ static bool is_cause_of(const struct run_result *result, const struct verdict *c
 		return cause->node == effect->node && cause->time_ns <= effect->time_ns; /* it ends the process */
 	if (stage_of(cause) >= stage_of(effect) || stage_of(effect) == STAGE_NONE)
 		return false;
-	return stage_of(effect) == STAGE_UNTESTED || cause->time_ns <= effect->time_ns + delay_ns;
+	return stage_of(effect) == STAGE_UNTESTED || cause->time_ns <= effect->time_ns + delay_ns ||
+	       finding_id_covers(cause->id, effect);
 }
 
 /* NULL: it follows from none. */
@@ -144,7 +171,7 @@ static bool is_known_finding(const struct known_ids *known, const struct verdict
 void finding_ids_assign(struct run_result *result)
 {
 	if (!result->scenario->program_count || result->scenario->is_open ||
-	    !scenario_has_tag(result->scenario, "probe"))
+	    !scenario_is_from_probe(result->scenario))
 		return;
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];

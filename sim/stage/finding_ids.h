@@ -9,7 +9,7 @@
 
 /* At the end of a run: sets the ids and causes of its verdicts, and accepts those that are known. */
 void finding_ids_assign(struct run_result *result);
-/* Is it the verdict's id, or that of the same defect in a simpler situation, which this run has had too? */
+/* Is it the verdict's id, that of its cause, or one of these in a simpler situation, which this run has had too? */
 bool finding_id_covers(const char *id, const struct verdict *verdict);
 /* An id covers others only of a higher rank. */
 uint32_t finding_id_rank(const char *id);

@@ -67,8 +67,15 @@ static void append_to_id(struct verdict *verdict, const char *text)
 struct place_trigger {
 	uint32_t situations;
 	const char *function; /* the first that a fault has hit */
-	bool has_failed;      /* a call on an open connection */
+	uint32_t if_closed; /* the situations that it is in if it gives up a connection on which a call has failed */
+	bool is_connecting; /* in a call that is delayed */
 };
+
+static bool sets_up_connection(const struct request_event *request)
+{
+	return request->call == VERB_INITIALIZE || request->call == VERB_TRACKSTART ||
+	       strcmp(request->function, "cpg_join") == 0;
+}
 
 static void note_fault(struct place_trigger *trigger, const struct scenario *scenario,
 		       const struct request_event *request)
@@ -76,9 +83,14 @@ static void note_fault(struct place_trigger *trigger, const struct scenario *sce
 	if (!trigger->function && (request->phase == REQUEST_FAILED || request->phase == REQUEST_DELAYED ||
 				   request->phase == REQUEST_THROTTLED))
 		trigger->function = request->function;
+	if (request->phase == REQUEST_DELAYED)
+		trigger->is_connecting = sets_up_connection(request);
 	if (request->phase != REQUEST_FAILED)
 		return;
-	trigger->has_failed |= request->call != VERB_INITIALIZE;
+	if (request->call != VERB_INITIALIZE)
+		trigger->if_closed |= 1u << LOST_CONNECTION;
+	if (sets_up_connection(request))
+		trigger->if_closed |= 1u << FAILED_CONNECT;
 	if (request->call == VERB_INITIALIZE)
 		trigger->situations |= 1u << FAILED_CONNECT;
 	else if (scenario->steps[request->step].fault_error == VQ_ERR_LIBRARY)
@@ -96,10 +108,20 @@ static void note_trigger(struct place_trigger *trigger, const struct scenario *s
 		trigger->situations |= 1u << START_WITHOUT_QUORUM;
 	else if (event->kind == OBSERVE_LOG && event->number & LOG_REFUSED)
 		trigger->situations |= 1u << FAILED_CONNECT;
-	else if (event->kind == OBSERVE_NODE_DOWN ||
-		 (event->kind == OBSERVE_REPLY && trigger->has_failed &&
-		  (event->verb == VERB_FINALIZE || event->verb == VERB_INITIALIZE)))
-		trigger->situations |= 1u << LOST_CONNECTION;
+	else if (event->kind == OBSERVE_NODE_DOWN)
+		trigger->situations |= 1u << LOST_CONNECTION | (uint32_t)trigger->is_connecting << FAILED_CONNECT;
+	else if (event->kind == OBSERVE_REPLY && (event->verb == VERB_FINALIZE || event->verb == VERB_INITIALIZE))
+		trigger->situations |= trigger->if_closed;
+}
+
+/* Would a program that fails so after a plain loss of quorum have failed in these situations too? */
+static bool implies_quorum_loss(const struct verdict *verdict, uint32_t situations)
+{
+	if (verdict->rule == RULE_CLIENT_UNREAD) /* it gets the same callback */
+		return situations & 1u << START_WITHOUT_QUORUM;
+	if (verdict->rule == RULE_NO_RESUME) /* it has had to give its role up */
+		return situations & (1u << START_WITHOUT_QUORUM | 1u << LOST_CONNECTION);
+	return verdict->expectation == EXPECTED_NEEDS_QUORUM;
 }
 
 static void add_trigger(const struct run_result *result, struct verdict *verdict)
@@ -117,8 +139,7 @@ static void add_trigger(const struct run_result *result, struct verdict *verdict
 		    (event->program == program || event->kind == OBSERVE_REQUEST))
 			note_trigger(&trigger, scenario, event);
 	}
-	/* A program that ignores a plain loss of quorum holds its role wrongly in any situation. */
-	verdict->situations = trigger.situations | (uint32_t)(verdict->expectation == EXPECTED_NEEDS_QUORUM)
+	verdict->situations = trigger.situations | (uint32_t)implies_quorum_loss(verdict, trigger.situations)
 							   << QUORUM_LOSS;
 	append_to_id(verdict, trigger.function ? trigger.function
 					       : place_situations[31 - __builtin_clz(verdict->situations)].name);
