@@ -8,7 +8,6 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/judge/known_ids.h"
-#include "sim/machine/node/shared_directories.h"
 #include "sim/probe/file_watch.h"
 #include "sim/probe/portable_command.h"
 #include "sim/probe/probe_files.h"
@@ -134,8 +133,6 @@ static struct file_watch *watch_shared_directories(const struct client_probe *pr
 	file_watch_add(watch, ".");
 	if (probe->directory)
 		file_watch_add(watch, probe->directory);
-	for (uint32_t i = 0; shared_directories_given(i); i++)
-		file_watch_add(watch, shared_directories_given(i));
 	for (uint32_t i = 0; i < cluster->program_count; i++) {
 		const char *own = cluster->programs[i].directory;
 		char *path = own ? text_format("%s/%s", *own == '/' ? "" : base, own) : NULL;
@@ -269,35 +266,41 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	return text_close(&text);
 }
 
-static bool format_text(const struct client_probe *probe, struct client_scenario *written,
-			struct collection *collection)
+static void format_text(const struct client_probe *probe, struct client_scenario *written)
 {
-	char *path = probe_file_path(probe->directory, written->name), error[ERROR_BYTES], *text;
-	size_t size;
-	const bool is_valid =
-		fmt_text(written->text, strlen(written->text), path, &text, &size, error, sizeof error) == FMT_DONE;
+	char *text = fmt_layout(written->text);
 
-	free(path);
-	if (!is_valid) /* the cluster does not allow one of its steps */
-		return refuse(probe, collection, (struct probe_obstacle){text_copy(error), NULL});
+	if (!text) /* the parser reports why */
+		return;
 	free(written->text);
 	written->text = probe->directory ? text_format(PROBE_FILE_HEADER "%s", written->name, text) : text_copy(text);
 	free(text);
-	return true;
 }
 
-static void add_run(const struct client_probe *probe, const struct run_options *options,
+/* One that --only leaves out is only checked, because -o writes it. */
+static bool add_run(const struct client_probe *probe, const struct run_options *options,
 		    struct client_scenario *written, struct collection *collection)
 {
-	struct scenario_set *set = &collection->sets[collection->set_count++];
+	struct scenario_set *set = &collection->sets[collection->set_count];
 	char *path = probe_file_path(probe->directory, written->name), error[ERROR_BYTES];
 
-	collection->files[collection->file_count++] = path;
+	format_text(probe, written);
+	if (scenario_parse(written->text, strlen(written->text), path, set, error, sizeof error)) {
+		free(path); /* the cluster does not allow one of its steps */
+		return refuse(probe, collection, (struct probe_obstacle){text_copy(error), NULL});
+	}
+	if (!probe_selects(probe->only, written->name)) {
+		scenario_free(set);
+		free(path);
+		return true;
+	}
 	written->command = probe->directory ? NULL : reproducing_command(probe, options, written->name);
 	written->generated = (struct generated_scenario){written->text, written->command};
-	ALWAYS_GETS(scenario_parse(written->text, strlen(written->text), path, set, error, sizeof error) == 0);
 	set->scenarios->generated = &written->generated;
+	collection->set_count++;
+	collection->files[collection->file_count++] = path;
 	collection->runs[collection->run_count++] = set->scenarios;
+	return true;
 }
 
 static bool add_runs(struct client_probe *probe, const struct run_options *options, struct collection *collection)
@@ -308,14 +311,10 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 	collection->sets = allocate(written->count, sizeof *collection->sets);
 	collection->files = allocate(written->count, sizeof *collection->files);
 	collection->runs = allocate(written->count, sizeof(const struct scenario *));
-	for (struct client_scenario *each = written->list; each < written->list + written->count; each++) {
-		const bool is_selected = probe_selects(probe->only, each->name);
-
-		if ((is_selected || probe->directory) && !format_text(probe, each, collection))
+	for (struct client_scenario *each = written->list; each < written->list + written->count; each++)
+		if ((probe->directory || probe_selects(probe->only, each->name)) &&
+		    !add_run(probe, options, each, collection))
 			return false;
-		if (is_selected)
-			add_run(probe, options, each, collection);
-	}
 	if (!collection->run_count && probe->survey.cluster.obstacle && probe_selects_cluster(probe->only))
 		return refuse(probe, collection,
 			      (struct probe_obstacle){text_format("it cannot run as several instances: %s",
