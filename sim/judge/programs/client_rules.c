@@ -177,7 +177,7 @@ static const struct {
 	{"reads the events that it tracks",
 	 "a correct client dispatches with CS_DISPATCH_ALL whenever the descriptor of a handle is readable: one "
 	 "change can queue several events"},
-	{"releases its old connection before it opens a new one",
+	{"closes the connections and files that it no longer uses",
 	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone, "
 	 "and closes what it has opened for a connection or a callback"},
 	{"exits within 90 s after SIGTERM",

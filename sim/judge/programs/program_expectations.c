@@ -583,7 +583,7 @@ static bool is_exit_caused_by_probe(const struct judge *judge, uint32_t program,
 {
 	const struct instance_record *record = instance_record(judge, program);
 
-	if (warning_of_status(status) != WARNING_PROGRAM_FAILED || !scenario_has_tag(judge->scenario, "probe"))
+	if (warning_of_status(status) != WARNING_PROGRAM_FAILED || !scenario_is_from_probe(judge->scenario))
 		return false;
 	for (uint32_t i = record->step_plus_one; i <= judge->check->step && judge_step(judge, i); i++)
 		if (judge_step(judge, i)->verb == VERB_STOP &&

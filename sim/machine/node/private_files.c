@@ -23,7 +23,7 @@ bool scenario_has_private_files(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].grace_ns)
-			return scenario_has_tag(scenario, "probe");
+			return scenario_is_from_probe(scenario);
 	return false;
 }
 

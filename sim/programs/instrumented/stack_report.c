@@ -14,9 +14,9 @@
 
 struct taken_stack {
 	FILE *to;
-	bool has_own_frame, is_in_wrapper; /* of a signal handler, in the library of an engine */
-	char *runtime_frame;               /* the outermost of the C library's frames since the last of the program */
-	char function[200];                /* the innermost one outside the system's libraries */
+	bool may_be_in_handler, is_in_wrapper; /* of a signal handler, in the library of an engine */
+	char *runtime_frame; /* the outermost of the C library's frames since the last of the program */
+	char function[200];  /* the innermost one outside the system's libraries */
 };
 
 static bool is_system_library(const char *module)
@@ -32,14 +32,16 @@ static void take_frame(void *ctx, const struct unwound_frame *frame)
 				 frame->symbol, frame->module);
 
 	if (is_runtime_module(frame->module)) {
-		stack->is_in_wrapper |= stack->has_own_frame && (strcmp(basename(frame->module), "turns.so") == 0 ||
-								 strstr(frame->symbol, "call_crash_handler"));
+		stack->is_in_wrapper |=
+			stack->may_be_in_handler && (strcmp(basename(frame->module), "turns.so") == 0 ||
+						     strstr(frame->symbol, "call_crash_handler"));
 		free(stack->runtime_frame);
 		stack->runtime_frame = strcmp(basename(frame->module), "turns.so") == 0 ? NULL : text_copy(line);
 	} else {
 		if (stack->is_in_wrapper)
 			(void)fputs("\n" LOG_HANDLER_PART, stack->to);
-		stack->has_own_frame = true;
+		stack->may_be_in_handler =
+			strncmp(basename(frame->module), "libqb.", strlen("libqb.")) != 0; /* turns.so wraps it */
 		stack->is_in_wrapper = false;
 		(void)fprintf(stack->to, "%s%s", stack->runtime_frame ? stack->runtime_frame : "", line);
 		free(stack->runtime_frame);

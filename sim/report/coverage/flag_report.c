@@ -73,7 +73,7 @@ static uint32_t count_next(const struct coverage_total *total)
 
 static void print_next(FILE *to, const struct coverage_total *total, bool is_brief)
 {
-	fprintf(to, "flag coverage of corosync next: %u of %u further behaviours exercised\n", count_next(total),
+	fprintf(to, "flag coverage of corosync 3.2.0: %u of %u further behaviours exercised\n", count_next(total),
 		NEXT_BEHAVIOUR_COUNT);
 	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT && !is_brief; i++)
 		if (!total->next_counts[i])

@@ -70,7 +70,7 @@ static void print_result(const struct scenario *scenario, const struct observati
 	wording_reply_values(reply, to);
 	if (reply->verb == VERB_GETINFO && reply->number == VQ_OK &&
 	    wording_node_state(reply->reply->info.node_state))
-		(void)fprintf(to, "; %s %s", nodeid_called(scenario, reply->reply->info.node_id, id),
+		(void)fprintf(to, "; node %s: %s", nodeid_called(scenario, reply->reply->info.node_id, id),
 			      wording_node_state(reply->reply->info.node_state));
 }
 
