@@ -14,9 +14,12 @@ from pathlib import Path
 
 from harness.support import BUILD, ROOT
 
+# Outside the clone, because git would find the repository above it.
+IN_ARCHIVE = """tree=$(mktemp -d); trap 'rm -rf "$tree"' EXIT; git archive HEAD | tar -x -C "$tree"; cd "$tree"; make run; make test"""
 # The gate comes first, so that it meets a tree in which nothing is built.
 CHECKS = {
     "gate": ["bash", ".ci/run"],
+    "source-archive": ["bash", "-ec", IN_ARCHIVE],
     "links": [sys.executable, "-m", "harness.conform.links"],
     # The gate has run the rest. A failing test writes test-all.failed at once.
     "test-all": ["make", "test-all", "MARKS=full", "PASSED=../test-all.tests"],

@@ -82,6 +82,14 @@ def test_a_failed_first_check_is_repeated_in_a_fresh_clone_and_named_as_flaky(tr
     assert "it is flaky" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("run, test, status", [("touch ran", "test -e ran", 0), ("false", "true", 1), ("true", "git rev-parse HEAD", 1)])
+def test_the_source_archive_must_build_and_pass_without_git(tree, tmp_path, run, test, status):
+    (tree / "Makefile").write_text(f"run:; {run}\ntest:; {test}\n")
+    git(tree, "add", "Makefile")
+    commit(tree)
+    assert check(tree, tmp_path / "out", {"source-archive": CHECKS["source-archive"]}) == status
+
+
 def test_uncommitted_changes_are_refused(tree, tmp_path):
     (tree / "new").write_text("")
     assert check(tree, tmp_path / "out", {"any": ["true"]}) == 2 and not (tmp_path / "out").exists()
