@@ -124,6 +124,7 @@ struct verdict {
 	/* Only in the scenarios of probe: see sim/stage/finding_ids.h. */
 	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
 	uint32_t situations;       /* all that have preceded it */
+	bool has_late_role;        /* it has learned of quorum, and has taken its role only after the loss */
 	uint32_t cause_plus_one;   /* the verdict of its run from which it follows */
 	/* Set by probe, which reports each finding once, by its best example. */
 	uint32_t is_duplicate; /* another verdict is that example, or the cause of this one */

@@ -19,14 +19,14 @@ static const struct {
 	[START_WITHOUT_QUORUM] = {"start-without-quorum", NULL},
 	[FAILED_CONNECT] = {"failed-connect", NULL},
 	[LOST_CONNECTION] = {"lost-connection", NULL},
-	{"corosync-pause", "*-corosync-paused*"},
+	{"corosync-pause", "*-@(corosync-paused|frozen)*"},
 	{"vote-change", "*-@(expected-votes|quorum-alone|reload|by-votes)*"},
 	{"long-outage", "*-long-outages"},
 	{"pending-role", "*-@(in-delay|takeover|return)-*"},
 	{"as-follower", "*-@(last-node|lowest-node|cluster-)*"},
 	{"with-peers", "probe-cluster-*"},
 	{"peer-failure", "probe-cluster-!(start)"},
-	{"slow-peer", "*-slow-peer*"},
+	{"slow-peer", "*-@(slow-peer|multicasts-fail)*"},
 	{"clock-jump", "*-clock-back"},
 	{"large-ids", "*-@(large-ids|64-nodes)*"},
 	{"many-nodes", "*-64-nodes"},
@@ -124,19 +124,26 @@ static bool implies_quorum_loss(const struct verdict *verdict, uint32_t situatio
 	return verdict->expectation == EXPECTED_NEEDS_QUORUM;
 }
 
+/* Any instance may be the one that should hold the role. */
+static bool is_about_event(const struct verdict *verdict, const struct account_event *event)
+{
+	return event->program == (verdict->programs[0] ? verdict->programs[0] - 1 : 0) ||
+	       event->kind == OBSERVE_REQUEST || verdict->rule == RULE_NO_HOLDER;
+}
+
 static void add_trigger(const struct run_result *result, struct verdict *verdict)
 {
 	const struct scenario *scenario = result->scenario;
-	const uint32_t program = verdict->programs[0] ? verdict->programs[0] - 1 : 0;
 	struct place_trigger trigger = {0};
 
 	for (uint32_t i = 0; i < SITUATION_COUNT; i++)
 		trigger.situations |= (uint32_t)matches_pattern(place_situations[i].scenarios, scenario->name) << i;
+	trigger.situations |= (uint32_t)verdict->has_late_role << situation_number("pending-role");
 	for (uint32_t i = 0; i < result->accounts.count; i++) {
 		const struct account_event *event = &result->accounts.events[i];
 
 		if (event->time_ns <= verdict->time_ns && event->step <= verdict->step &&
-		    (event->program == program || event->kind == OBSERVE_REQUEST))
+		    is_about_event(verdict, event))
 			note_trigger(&trigger, scenario, event);
 	}
 	verdict->situations = trigger.situations | (uint32_t)implies_quorum_loss(verdict, trigger.situations)
