@@ -92,7 +92,7 @@ steps:
 # "It is essential to enable WFA when using LMS." Recording lms-wfa-5.
 scenario: feature-last-man-standing-with-wait-for-all
 description: With wait_for_all, a cluster shrunk by last_man_standing grows again as nodes rejoin. A node that loses all the others at once waits for them.
-tags: [features, last-man-standing, wait-for-all, manual, unchecked-callbacks]
+tags: [features, last-man-standing, wait-for-all, manual, unchecked-callbacks, undecided]
 cluster:
   nodes: 5
   quorum: {last_man_standing: 1, last_man_standing_window: 2000, wait_for_all: 1}

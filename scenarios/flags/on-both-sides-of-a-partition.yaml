@@ -1,6 +1,6 @@
 scenario: flags-on-both-sides-of-a-partition
 description: During a partition, each tracker sees only its own side, whatever its flags. The minority is notified that it lost quorum, the majority that it stays quorate.
-tags: [flags, partition, changes]
+tags: [flags, partition, changes, undecided]
 cluster:
   nodes: 5
 steps:

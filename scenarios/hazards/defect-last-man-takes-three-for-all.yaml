@@ -1,6 +1,6 @@
 scenario: defect-last-man-takes-three-for-all
 description: Confirmed on real daemons (3.1.7). With last_man_standing and wait_for_all, as votequorum(5) requires, five nodes shrink to three. One of the three is isolated and then merges with the other two. It takes these three votes for the whole cluster and becomes quorate, as are the two nodes it left. No known hazard covers this; it violates I1 and I2.
-tags: [defect, I1, I2, last_man_standing, wait_for_all]
+tags: [defect, I1, I2, last_man_standing, wait_for_all, undecided]
 cluster: {nodes: 5, quorum: {last_man_standing: 1, last_man_standing_window: 2s, wait_for_all: 1}}
 totem: {token: 500ms, token_coefficient: 0ms}
 steps:

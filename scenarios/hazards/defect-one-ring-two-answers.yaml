@@ -1,6 +1,6 @@
 scenario: defect-restarted-node-is-quorate-alone
 description: Confirmed on real daemons (3.1.7). An administrator raises expected votes to 5, two of three nodes crash, and one restarts with the configured 3. On the same ring, the old node stays inquorate (2 of 5) and the new one quorate (2 of 3). No known hazard covers this; it violates I2.
-tags: [defect, I2, setexpected, unchecked-callbacks]
+tags: [defect, I2, setexpected, unchecked-callbacks, undecided]
 cluster: {nodes: 3}
 steps:
   - start: all

@@ -1,7 +1,7 @@
 # Recording setexpected-inquorate-high. The inquorate side's value must not spread.
 scenario: partition-expected-votes-differ-by-side
 description: When two partitions merge, expected votes set on the inquorate side are replaced by those of the quorate side, whether they were higher or lower.
-tags: [partitions, setexpected, merge]
+tags: [partitions, setexpected, merge, undecided]
 matrix:
   votes: [4, 9]
 cluster:

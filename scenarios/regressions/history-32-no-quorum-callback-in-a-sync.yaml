@@ -1,6 +1,6 @@
 scenario: history-32-no-quorum-callback-in-a-sync
 description: Rings change in quick succession. No quorum callback is sent during a sync, and a superseded sync leaves a nodelist callback without one (in 2013 callbacks were sent in mid-transition).
-tags: [regression, sync]
+tags: [regression, sync, undecided]
 simulated_only: the second crash comes 1110 ms after the first, a moment that only the simulator's sync has
 cluster: {nodes: 5}
 totem: {token: 500ms, token_coefficient: 0ms}

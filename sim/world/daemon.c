@@ -570,7 +570,7 @@ static void take_turn(struct world *world, uint32_t node)
 	uint64_t latency_ns = world->scenario->network.latency_ns, round_ns = 2 * latency_ns + 1;
 	uint32_t generation = ring_of(world, node_of(world, node)->ring)->generation;
 
-	if (world_pick(world, 2, CHOOSE_TURN) == 0)
+	if (!race_for_turn(world, node))
 		daemon_turn(world, node, generation);
 	else
 		event_push(world, state_of(world)->now_ns + round_ns + ring_place(world, node) * (latency_ns + 1),

@@ -39,6 +39,8 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 			      "a node that loses quorum first may adopt another's total"},
 	[DOUBT_SHORT_RING] = {"short-ring", "a short-lived ring waits for a device that has no server",
 			      "its sync may or may not end before the next ring"},
+	[DOUBT_SYNC_ORDER] = {"sync-order", "nodes that expect different totals form a ring",
+			      "the number and order of expected_votes callbacks vary"},
 	[DOUBT_TANGLED_CUT] = {"tangled-cut",
 			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
@@ -279,7 +281,7 @@ static uint32_t remembered_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
-	const uint32_t doubts = races->lasting | races->passing;
+	const uint32_t doubts = (races->lasting | races->passing) & ~BIT(DOUBT_SYNC_ORDER);
 
 	if (!doubts || is_one_ring_of_all(world))
 		return 0;

@@ -27,6 +27,7 @@ enum doubt {
 	DOUBT_SERVER_RETURNS,
 	DOUBT_VOTE_ORDER,
 	DOUBT_SHORT_RING,
+	DOUBT_SYNC_ORDER,
 	/* The other outcomes are not simulated. */
 	DOUBT_TANGLED_CUT,
 	DOUBT_OUTAGE_AT_LIMIT,

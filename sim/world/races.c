@@ -145,6 +145,53 @@ bool race_for_token(struct world *world, const struct totem_times *times, uint64
 	       race_ask(world, DOUBT_OUTAGE_NEAR_TOKEN, CHOOSE_OUTAGE, 2);
 }
 
+/* ---- the order of a sync ---- */
+
+uint32_t node_expected_votes(const struct world *world, uint32_t node)
+{
+	struct vq_info info;
+
+	return world->passive_view.getinfo(world, node, 0, &info) == VQ_OK ? info.node_expected_votes : 0;
+}
+
+bool ring_expects_different_totals(const struct world *world, uint32_t ring)
+{
+	const uint32_t *members = ring_members(world, ring);
+
+	for (uint32_t i = 1; i < ring_of(world, ring)->member_count; i++)
+		if (node_expected_votes(world, members[i]) != node_expected_votes(world, members[0]))
+			return true;
+	return false;
+}
+
+/* A bare `expect` looks back at the step before it. */
+static bool step_expects_callbacks(const struct world *world)
+{
+	const struct scenario *scenario = world->scenario;
+	const uint32_t first = state_of(world)->script.step;
+
+	for (uint32_t i = first; i < scenario->step_count && (i == first || scenario->steps[i].verb == VERB_NONE);
+	     i++)
+		if (scenario->steps[i].expect.callbacks_count)
+			return true;
+	return false;
+}
+
+/*
+ * A late node has heard the others' totals before it sends its own, so trackers get other callbacks. One late node in
+ * a step shows that, whereas each further one would double the trials.
+ */
+bool race_for_turn(struct world *world, uint32_t node)
+{
+	struct races *races = &state_of(world)->races;
+
+	if (!world->race_watcher.step_ended || races->has_late_turn || !step_expects_callbacks(world) ||
+	    !ring_expects_different_totals(world, node_of(world, node)->ring))
+		return world_pick(world, 2, CHOOSE_TURN);
+	races->has_late_turn = race_ask(world, DOUBT_SYNC_ORDER, CHOOSE_TURN, 2) != 0;
+	return races->has_late_turn;
+}
+
 /* ---- the script ---- */
 
 static bool is_partitioned(const struct world *world)
@@ -217,6 +264,7 @@ void races_step_begins(struct world *world)
 {
 	struct races *races = &state_of(world)->races;
 
+	races->has_late_turn = false;
 	if (races->forms_apart && world_at_rest(world))
 		races->forms_apart = false;
 	if (state_of(world)->now_ns < races->late_until_ns)

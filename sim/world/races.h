@@ -24,6 +24,11 @@ void race_end_drop(struct world *world);
 /* All members of the ring are back, so long after its token was last seen. True: invert whether they form a new ring. */
 bool race_for_token(struct world *world, const struct totem_times *times, uint64_t missed_ns);
 
+uint32_t node_expected_votes(const struct world *world, uint32_t node);
+bool ring_expects_different_totals(const struct world *world, uint32_t ring);
+/* Asks CHOOSE_TURN. True: the node runs its part of the sync one token rotation later. */
+bool race_for_turn(struct world *world, uint32_t node);
+
 /* Around each action of the script, including those that undo a `for`. */
 void races_before_action(struct world *world, const struct step *action);
 void races_after_action(struct world *world, const struct step *action);

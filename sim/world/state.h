@@ -298,7 +298,8 @@ struct races {
 	struct open_drop open;
 	uint32_t dropped;          /* 1 + the node that reaches nobody for a moment; 0: none */
 	uint16_t late_doubt;       /* enum doubt */
-	uint16_t forms_apart;      /* what is left of each ring forms a ring by itself before they merge */
+	uint8_t has_late_turn;     /* in this step: see race_for_turn() */
+	uint8_t forms_apart;       /* what is left of each ring forms a ring by itself before they merge */
 	uint32_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */

@@ -68,6 +68,17 @@ def test_a_node_that_was_removed_in_another_partition_is_listed_again(program, t
     assert (done.returncode, "relisted-node" in done.stderr) == (status, bool(status)), done.stderr
 
 
+@pytest.mark.parametrize("votes, expected, status", [
+    (2, "callbacks: {a: [nodelist, expected_votes, quorum]}", 1),
+    (2, "callbacks_include: {a: [nodelist, quorum]}", 0),
+    (3, "callbacks: {a: [nodelist, quorum]}", 0),
+])
+def test_callbacks_race_when_a_node_joins_with_other_expected_votes(program, tmp_path, votes, expected, status):
+    steps = ["stop: 3", f"setexpected: {{node: 1, votes: {votes}}}", "trackstart: {node: 1, client: a}", f"{{start: 3, expect: {{{expected}}}}}"]
+    done = run(program, tmp_path, "udpu", steps, "--strict")
+    assert (done.returncode, "In another outcome this fails" in done.stderr) == (status, bool(status)), done.stderr
+
+
 @pytest.mark.needs("corosync")
 def test_the_comparison_of_callbacks_notices_a_difference(program):
     simulated = [program, "run"]

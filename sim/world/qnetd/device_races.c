@@ -10,13 +10,6 @@ static bool device_runs(const struct world *world, uint32_t node)
 	return node_active(world, node) && device_of(world, node)->knows_ring && !device_hangs(world, node);
 }
 
-static uint32_t expected_votes(const struct world *world, uint32_t node)
-{
-	struct vq_info info;
-
-	return world->passive_view.getinfo(world, node, 0, &info) == VQ_OK ? info.node_expected_votes : 0;
-}
-
 /*
  * Among the devices in world->list; DOUBT_COUNT: it does not matter.
  * - A node that has lost quorum adopts the expected votes of one that has not noticed the loss yet.
@@ -30,7 +23,7 @@ static enum doubt why_order_matters(const struct world *world, uint32_t count, b
 			const struct ring_state *own = ring_of(world, node_of(world, node)->ring),
 						*theirs = ring_of(world, node_of(world, other)->ring);
 
-			if (own == theirs && expected_votes(world, node) != expected_votes(world, other))
+			if (own == theirs && node_expected_votes(world, node) != node_expected_votes(world, other))
 				return DOUBT_VOTE_ORDER;
 			if (own == theirs)
 				break;
@@ -82,10 +75,8 @@ bool race_for_token_order(struct world *world, uint32_t ring)
 	const uint32_t *members = ring_members(world, ring), count = ring_of(world, ring)->member_count;
 
 	if (world->race_watcher.step_ended && devices(world) && count < world->node_count &&
-	    world->pace[world->component[members[0]]] == PACE_NONE)
-		for (uint32_t i = 1; i < count; i++)
-			if (expected_votes(world, members[i]) != expected_votes(world, members[0]))
-				return race_ask(world, DOUBT_VOTE_ORDER, CHOOSE_TOKEN, 2);
+	    world->pace[world->component[members[0]]] == PACE_NONE && ring_expects_different_totals(world, ring))
+		return race_ask(world, DOUBT_VOTE_ORDER, CHOOSE_TOKEN, 2);
 	return world_pick(world, 2, CHOOSE_TOKEN);
 }
 
