@@ -5,9 +5,8 @@ usage: python3 -m harness.conform.callbacks [-n COUNT] [--seed FIRST] [--write D
 Each seed gives one scenario, with knet or udpu, and a tracker on each node. `run --update` fills in each step's expectations. A scenario is
   answered      if --update has left nothing out, and it then passes --strict;
   contradicted  if real daemons, in virtual time, fail what --update has written with two of three seeds.
-A seed also drops and delays packets, which the scenario does not. A run that passes without these faults is counted, and gets another seed.
 --update refuses a run in which the drawn votes cause a split brain or a known defect. Such seeds are counted, and replaced by later ones.
---write DIR saves the contradicted scenarios. -v also lists the unanswered ones, and those with replaced runs.
+--write DIR saves the contradicted scenarios. -v also lists the unanswered ones.
 Exit status: 0; 1 if a scenario is contradicted, or fewer than 85 % are answered; 2 if a run could not be made.
 """
 
@@ -27,7 +26,6 @@ from harness.conform.links import LIMIT_S, write_scenario
 from harness.conform.outages import add_program_options, commands
 
 ANSWERED_PERCENT_MIN = 85
-REPLACED_RUNS_MAX = 4  # of a scenario; further ones count as failures
 
 
 class Result(NamedTuple):
@@ -36,7 +34,6 @@ class Result(NamedTuple):
     is_strict_pass: bool
     unanswered: str  # why
     failures: list[str]  # one for each seed that fails on real daemons
-    replaced_runs: int  # they fail only because their seed injects packet faults
 
     def is_contradicted(self) -> bool:
         """One failing seed is a rare order of events, which --update does not cover without --seeds."""
@@ -51,33 +48,21 @@ def run(command: list[str], *arguments: str | Path) -> subprocess.CompletedProce
     return done
 
 
-def real_failure(command: list[str], path: Path, seed: int) -> tuple[str, bool]:
-    """The first failed expectation or "", and whether injected packet faults cause it. Violated rules are the subject of `swarm --real`."""
+def real_failure(command: list[str], path: Path, seed: int) -> list[str]:
+    """The first failed expectation, if any. Violated rules are the subject of `swarm --real`."""
     results = path.with_suffix(".json")
     run(command, "--seed", str(seed), "--json", results, path)
     result, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     if result["stuck"]:
-        return f"did not finish: {result['stuck']}", False
-    for verdict in result["verdicts"]:
-        if verdict["kind"] == "expectation":
-            return (f"step {verdict['step']}: expected {verdict['expected']}; got {verdict['came']}",
-                    "packet faults, the check passes" in (verdict["why"] or ""))
-    return "", False
+        return [f"did not finish: {result['stuck']}"]
+    return [f"step {verdict['step']}: expected {verdict['expected']}; got {verdict['came']}"
+            for verdict in result["verdicts"] if verdict["kind"] == "expectation"][:1]
 
 
-def real_failures(command: list[str], path: Path) -> tuple[list[str], int]:
-    """The failures, and the number of replaced runs. The third seed runs only if the first two disagree."""
-    failures: list[str] = []
-    passed = replaced = 0
-    while max(passed, len(failures)) < 2:
-        failure, is_injected = real_failure(command, path, 1 + passed + len(failures) + replaced)
-        if is_injected and replaced < REPLACED_RUNS_MAX:
-            replaced += 1
-        elif failure:
-            failures.append(failure)
-        else:
-            passed += 1
-    return failures, replaced
+def real_failures(command: list[str], path: Path) -> list[str]:
+    """The third seed runs only if the first two disagree."""
+    failures = real_failure(command, path, 1) + real_failure(command, path, 2)
+    return failures + real_failure(command, path, 3) if len(failures) == 1 else failures
 
 
 def check(seed: int, programs: tuple[list[str], list[str]], saved: Path | None) -> Result | None:
@@ -91,7 +76,7 @@ def check(seed: int, programs: tuple[list[str], list[str]], saved: Path | None) 
             return None
         strict = run(programs[0], "--strict", path)
         reasons = [note.partition(" ")[2] for note in notes if "left out" in note] + ["it fails --strict"] * strict.returncode
-        result = Result(seed, strict.returncode == 0, "".join(reasons[:1]), *real_failures(programs[1], path))
+        result = Result(seed, strict.returncode == 0, "".join(reasons[:1]), real_failures(programs[1], path))
         if saved and result.is_contradicted():
             saved.mkdir(parents=True, exist_ok=True)
             shutil.copy(path, saved / f"{seed}.yaml")
@@ -102,8 +87,6 @@ def report(result: Result, is_verbose: bool) -> None:
     """Prints the first failure on real daemons."""
     if result.failures:
         print(f"{'CONTRADICTED' if result.is_contradicted() else 'one seed':13}seed {result.seed}, {result.failures[0]}", flush=True)
-    if is_verbose and result.replaced_runs:
-        print(f"{'replaced':13}seed {result.seed}, {result.replaced_runs} of its runs", flush=True)
     if is_verbose and result.unanswered:
         print(f"{'unanswered':13}seed {result.seed}, {result.unanswered}", flush=True)
 
@@ -115,8 +98,7 @@ def summarize(results: list[Result], refused: int = 0) -> int:
     print(f"{len(results)} scenarios compared; --update has refused {refused} more\n"
           f"{answered} pass --strict with all their callbacks\n"
           f"{len(contradicted)} are contradicted by real daemons; {sum(result.is_strict_pass for result in contradicted)} of them pass --strict\n"
-          f"{sum(len(result.failures) == 1 for result in results)} more fail with one seed of three\n"
-          f"{sum(result.replaced_runs for result in results)} runs failed only by injected packet faults, and got another seed")
+          f"{sum(len(result.failures) == 1 for result in results)} more fail with one seed of three")
     return int(bool(contradicted) or 100 * answered < ANSWERED_PERCENT_MIN * len(results))
 
 
