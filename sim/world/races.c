@@ -177,6 +177,13 @@ static bool step_expects_callbacks(const struct world *world)
 	return false;
 }
 
+void races_ring_begins(struct world *world, uint32_t ring)
+{
+	if (world->race_watcher.step_ended && step_expects_callbacks(world) &&
+	    ring_expects_different_totals(world, ring))
+		ring_of(world, ring)->flags |= RING_TURNS_RACE;
+}
+
 /*
  * A late node has heard the others' totals before it sends its own, so trackers get other callbacks. One late node in
  * a step shows that, whereas each further one would double the trials.
@@ -185,8 +192,7 @@ bool race_for_turn(struct world *world, uint32_t node)
 {
 	struct races *races = &state_of(world)->races;
 
-	if (!world->race_watcher.step_ended || races->has_late_turn || !step_expects_callbacks(world) ||
-	    !ring_expects_different_totals(world, node_of(world, node)->ring))
+	if (!(ring_of(world, node_of(world, node)->ring)->flags & RING_TURNS_RACE) || races->has_late_turn)
 		return world_pick(world, 2, CHOOSE_TURN);
 	races->has_late_turn = race_ask(world, DOUBT_SYNC_ORDER, CHOOSE_TURN, 2) != 0;
 	return races->has_late_turn;

@@ -26,6 +26,7 @@ bool race_for_token(struct world *world, const struct totem_times *times, uint64
 
 uint32_t node_expected_votes(const struct world *world, uint32_t node);
 bool ring_expects_different_totals(const struct world *world, uint32_t ring);
+void races_ring_begins(struct world *world, uint32_t ring);
 /* Asks CHOOSE_TURN. True: the node runs its part of the sync one token rotation later. */
 bool race_for_turn(struct world *world, uint32_t node);
 

@@ -11,6 +11,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/qnetd/device_races.h"
+#include "sim/world/races.h"
 
 /* totem's ring sequence moves in steps of 4, and by one more at a restart
  * (recording two-node: 5, 9, 13, ... and 26 after 21). */
@@ -774,6 +775,7 @@ void ring_begin(struct world *world, uint32_t slot)
 
 	ring->strictly = !world->token_order && count > 1 && race_for_token_order(world, slot);
 	ring->by_token = ring->strictly || world->token_order;
+	races_ring_begins(world, slot);
 	if (world->lossy)
 		token_begins(world, slot);
 	for (uint32_t i = 0; i < count; i++)

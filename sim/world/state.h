@@ -146,6 +146,7 @@ enum ring_flag {
 	RING_STALLED = 2048,  /* its token was lost on the way, and is sent again */
 	RING_SLEPT = 4096,    /* of a node that was paused, and waits for some that went meanwhile */
 	RING_UNSYNCED = 8192, /* a node that it has left out breaks it before votequorum's turn, again and again */
+	RING_TURNS_RACE = 16384, /* see race_for_turn() */
 };
 
 struct ring_state {
