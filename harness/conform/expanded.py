@@ -150,6 +150,8 @@ def scenario(run: dict, began: list[int] | None = None) -> str:
             entry["at"] = moment
         elif "after_ns" in step:
             entry["after"] = f"{step['after_ns']}ns"
+        if refused := step.get("expect", {}).get("refused"):  # or --real takes a cluster that cannot start for an error
+            entry["expect"] = {"refused": refused}
         steps.append({**entry, "settle": step["settle"]})
     network = run["network"]
     stored = {str(node["nodeid"]): node["stored_expected_votes"] for node in run["cluster"]["nodes"] if "stored_expected_votes" in node}
