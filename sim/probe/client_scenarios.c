@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/programs/roles.h"
 #include "sim/probe/scenario_template.h"
 
 #define COUNT_OF(array) (sizeof(array) / sizeof *(array))
@@ -37,7 +38,7 @@
 static const struct situation situations[] = {
 	{"leave-and-join", "Another node leaves, and joins again.", STARTUP FINAL_CHANGE, .flags = IS_PLAIN},
 	{"quorum-lost", "All other nodes crash, and come back later.",
-	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = MAY_CUT_LONG},
+	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = 0},
 	{"first-node", "The program starts before the other nodes.",
 	 "start: $own; run: $app; wait: $grace; start: $others; wait: $grace", .flags = 0},
 	{"flapping", "The other nodes leave and join in quick succession.", STARTUP FLAP FLAP FLAP "wait: $grace",
@@ -52,14 +53,14 @@ static const struct situation situations[] = {
 	 .flags = MAY_REFUSE_CALL},
 	{"corosync-stopped", "corosync stops for good.", STARTUP "stop: $own; wait: $grace", .flags = 0},
 	{"corosync-killed", "corosync is killed, and starts again.",
-	 STARTUP "kill: $own; wait: 1s; start: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
+	 STARTUP "kill: $own; wait: 1s; start: $own; wait: $grace; " FINAL_CHANGE, .flags = 0},
 	{"corosync-away", "corosync stops, and starts much later.",
-	 STARTUP "stop: $own; wait: $long; start: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
+	 STARTUP "stop: $own; wait: $long; start: $own; wait: $grace; " FINAL_CHANGE, .flags = 0},
 	{"corosync-paused", "corosync does not answer for a while.",
-	 STARTUP "pause: $own; wait: $long; resume: $own; wait: $grace; " FINAL_CHANGE, .flags = MAY_CUT_LONG},
+	 STARTUP "pause: $own; wait: $long; resume: $own; wait: $grace; " FINAL_CHANGE, .flags = 0},
 	/* One more than the rule `leak` needs. */
 	{"corosync-restarts", "corosync restarts again and again.",
-	 STARTUP RESTART "; " RESTART "; " RESTART "; " RESTART, .flags = MAY_CUT_LONG},
+	 STARTUP RESTART "; " RESTART "; " RESTART "; " RESTART, .flags = 0},
 	{"corosync-back-alone", "The other nodes crash while corosync is stopped, so it comes back without quorum.",
 	 STARTUP "stop: $own; crash: $voters; start: $own; wait: $grace", .flags = 0},
 	{"corosync-late", "The program starts before corosync.",
@@ -68,11 +69,11 @@ static const struct situation situations[] = {
 	{"reload-takes-quorum", "A reload adds so many nodes that quorum is lost without a change of membership.",
 	 STARTUP "reload: {nodes: 7}; wait: $grace", .flags = NEEDS_DEFAULT_CLUSTER},
 	{"last-node", "The program runs on the last node. The lowest leaves and returns, and then quorum is lost.",
-	 FOLLOW, .flags = AS_FOLLOWER | IF_FIRST_LEADS | MAY_CUT_LONG},
+	 FOLLOW, .flags = AS_FOLLOWER | IF_FIRST_LEADS},
 	{"last-node-first", "The program runs on the last node, which starts before the others.",
 	 STARTUP_ALONE "start: $others; wait: $grace", .flags = AS_FOLLOWER | IF_FIRST_LEADS},
 	{"lowest-node", "The program runs on the lowest node. The last leaves and returns, and then quorum is lost.",
-	 FOLLOW, .flags = AS_FOLLOWER | IF_LAST_LEADS | MAY_CUT_LONG},
+	 FOLLOW, .flags = AS_FOLLOWER | IF_LAST_LEADS},
 	{"large-ids", "The nodes have large ids.", STARTUP FINAL_CHANGE, NEEDS_DEFAULT_CLUSTER, LARGE_IDS},
 	{"large-ids-last-node", "The nodes have large ids, and the program runs on the last.", FOLLOW,
 	 NEEDS_DEFAULT_CLUSTER | AS_FOLLOWER | IF_FIRST_LEADS, LARGE_IDS},
@@ -86,7 +87,7 @@ static const struct situation situations[] = {
 	{"long-outages", "corosync is away for many grace periods, twice.",
 	 STARTUP "stop: $own; wait: $outage; start: $own; wait: $grace; stop: $own; wait: $shorter; start: $own; "
 		 "wait: $grace",
-	 .flags = MAY_CUT_LONG},
+	 .flags = 0},
 	{"repeated-changes", "Another node leaves and joins again and again.",
 	 STARTUP FOUR_TIMES("stop: $peer; wait: 1s; start: $peer; ") "stop: $peer; wait: 1s", .flags = 0},
 	{"repeated-losses", "Quorum is lost and gained again and again.",
@@ -189,8 +190,6 @@ static void add_gaps(struct client_writer *writer, uint32_t nth)
 
 /* ---- a change during the program's own timers ---- */
 
-#define TIMER_MIN_NS (10 * SCENARIO_MS)
-
 /* A delay may have stages, such as a hold-down timer and then a start script, so the change comes early and late. */
 static void add_timer_changes(struct client_writer *writer, enum survey_moment number)
 {
@@ -204,7 +203,7 @@ static void add_timer_changes(struct client_writer *writer, enum survey_moment n
 	const struct moment_requests *seen = &writer->survey->moments[number];
 	const struct moment *moment = &moments[number];
 
-	if (!moment->has_quorum || seen->role_ns < seen->informed_ns + TIMER_MIN_NS)
+	if (!moment->has_quorum || seen->role_ns < seen->informed_ns + ROLE_TIMER_MIN_NS)
 		return;
 	for (size_t i = 0; i < COUNT_OF(changes); i++)
 		for (size_t k = 0; k < COUNT_OF(points); k++) {

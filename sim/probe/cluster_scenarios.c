@@ -138,7 +138,7 @@ static void add_for_cluster(struct client_writer *writer, struct situation situa
 	char *name = text_format("cluster-%s", situation.name);
 
 	situation.name = name;
-	situation.flags |= ON_ALL_NODES | MAY_CUT_LONG | (size == CLUSTER_OF_FIVE ? HAS_FIVE_NODES : 0u);
+	situation.flags |= ON_ALL_NODES | (size == CLUSTER_OF_FIVE ? HAS_FIVE_NODES : 0u);
 	if (size == CLUSTER_OF_FIVE)
 		situation.cluster = FIVE_NODES;
 	situation_add(writer, &situation);

@@ -248,7 +248,7 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		const char *tag;
 	} all[] = {
 		{true, "probe"},
-		{flags & MAY_CUT_LONG, warning_id(WARNING_LONG_CUT)},
+		{true, warning_id(WARNING_LONG_CUT)}, /* its advice is for the author of a scenario */
 		{flags & MAY_REFUSE_CALL, warning_id(WARNING_REFUSED_CALL)},
 		{flags & MAY_LEAVE_FAULT, warning_id(WARNING_UNUSED_FAULT)},
 		{flags & HAS_UNLIKELY_ERROR || (flags & FAILS_MULTICASTS && values->survey->queries_group),

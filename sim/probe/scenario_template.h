@@ -12,7 +12,6 @@ enum situation_flag {
 	NEEDS_DEFAULT_CLUSTER = 2,
 	IS_PLAIN = 4, /* nothing fails, so the checks must come due, and other programs must not fail */
 	/* Warnings that the situation itself can cause. */
-	MAY_CUT_LONG = 8,
 	MAY_REFUSE_CALL = 16,
 	MAY_LEAVE_FAULT = 32,
 	HAS_UNLIKELY_ERROR = 64,

@@ -115,8 +115,7 @@ static enum failure_stage stage_of(const struct verdict *verdict)
 	if (verdict->rule == RULE_DISAGREE)
 		return STAGE_DISAGREES;
 	if (verdict->warning == WARNING_CANNOT_FAIL || verdict->warning == WARNING_UNUSED_FAULT ||
-	    verdict->warning == WARNING_LONG_CUT || verdict->expectation == EXPECTED_OUTPUT ||
-	    verdict->expectation == EXPECTED_DELAYED)
+	    verdict->expectation == EXPECTED_OUTPUT || verdict->expectation == EXPECTED_DELAYED)
 		return STAGE_UNTESTED;
 	return STAGE_NONE;
 }

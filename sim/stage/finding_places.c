@@ -69,12 +69,12 @@ struct place_trigger {
 	const char *function; /* the first that a fault has hit */
 	uint32_t if_closed; /* the situations that it is in if it gives up a connection on which a call has failed */
 	bool is_connecting; /* in a call that is delayed */
+	bool has_quorum;
 };
 
 static bool sets_up_connection(const struct request_event *request)
 {
-	return request->call == VERB_INITIALIZE || request->call == VERB_TRACKSTART ||
-	       strcmp(request->function, "cpg_join") == 0;
+	return matches_pattern("@(*_initialize|*_trackstart|cpg_join)", request->function);
 }
 
 static void note_fault(struct place_trigger *trigger, const struct scenario *scenario,
@@ -119,37 +119,60 @@ static bool implies_quorum_loss(const struct verdict *verdict, uint32_t situatio
 {
 	if (verdict->rule == RULE_CLIENT_UNREAD) /* it gets the same callback */
 		return situations & 1u << START_WITHOUT_QUORUM;
-	if (verdict->rule == RULE_NO_RESUME) /* it has had to give its role up */
-		return situations & (1u << START_WITHOUT_QUORUM | 1u << LOST_CONNECTION);
+	if (verdict->rule == RULE_NO_RESUME || verdict->rule == RULE_NO_HOLDER) /* it has had to give its role up */
+		return situations & 1u << LOST_CONNECTION ||
+		       (verdict->rule == RULE_NO_RESUME && situations & 1u << START_WITHOUT_QUORUM);
 	return verdict->expectation == EXPECTED_NEEDS_QUORUM;
 }
 
-/* Any instance may be the one that should hold the role. */
-static bool is_about_event(const struct verdict *verdict, const struct account_event *event)
+/* What an instance has been through since its latest start, and the faults of all. */
+static struct place_trigger trigger_of(const struct run_result *result, const struct verdict *verdict,
+				       uint32_t program)
 {
-	return event->program == (verdict->programs[0] ? verdict->programs[0] - 1 : 0) ||
-	       event->kind == OBSERVE_REQUEST || verdict->rule == RULE_NO_HOLDER;
+	struct place_trigger trigger = {0};
+
+	for (uint32_t i = 0; i < result->accounts.count; i++) {
+		const struct account_event *event = &result->accounts.events[i];
+
+		if (event->time_ns > verdict->time_ns || event->step > verdict->step ||
+		    (event->program != program && event->kind != OBSERVE_REQUEST))
+			continue;
+		if (event->kind == OBSERVE_PROGRAM_STARTED)
+			trigger.situations = 0;
+		if (event->kind == OBSERVE_PROGRAM_STARTED || event->kind == OBSERVE_PRIMARY ||
+		    event->kind == OBSERVE_NODE_DOWN)
+			trigger.has_quorum = event->kind != OBSERVE_NODE_DOWN && event->number;
+		note_trigger(&trigger, result->scenario, event);
+	}
+	return trigger;
+}
+
+/* Any instance with quorum may be the one that should hold the role. What the others have met is no cause. */
+static uint32_t situations_of_candidates(const struct run_result *result, const struct verdict *verdict)
+{
+	uint32_t situations = 0;
+
+	for (uint32_t i = 0; i < result->scenario->program_count; i++) {
+		const struct place_trigger trigger = trigger_of(result, verdict, i);
+
+		situations |= trigger.has_quorum ? trigger.situations : 0;
+	}
+	return situations;
 }
 
 static void add_trigger(const struct run_result *result, struct verdict *verdict)
 {
-	const struct scenario *scenario = result->scenario;
-	struct place_trigger trigger = {0};
+	const struct place_trigger trigger =
+		trigger_of(result, verdict, verdict->programs[0] ? verdict->programs[0] - 1 : 0);
+	uint32_t situations =
+		verdict->rule == RULE_NO_HOLDER ? situations_of_candidates(result, verdict) : trigger.situations;
 
 	for (uint32_t i = 0; i < SITUATION_COUNT; i++)
-		trigger.situations |= (uint32_t)matches_pattern(place_situations[i].scenarios, scenario->name) << i;
-	trigger.situations |= (uint32_t)verdict->has_late_role << situation_number("pending-role");
-	for (uint32_t i = 0; i < result->accounts.count; i++) {
-		const struct account_event *event = &result->accounts.events[i];
-
-		if (event->time_ns <= verdict->time_ns && event->step <= verdict->step &&
-		    is_about_event(verdict, event))
-			note_trigger(&trigger, scenario, event);
-	}
-	verdict->situations = trigger.situations | (uint32_t)implies_quorum_loss(verdict, trigger.situations)
-							   << QUORUM_LOSS;
-	append_to_id(verdict, trigger.function ? trigger.function
-					       : place_situations[31 - __builtin_clz(verdict->situations)].name);
+		situations |= (uint32_t)matches_pattern(place_situations[i].scenarios, result->scenario->name) << i;
+	situations |= (uint32_t)implies_quorum_loss(verdict, situations) << QUORUM_LOSS;
+	append_to_id(verdict,
+		     trigger.function ? trigger.function : place_situations[31 - __builtin_clz(situations)].name);
+	verdict->situations = situations | (uint32_t)verdict->has_late_role << situation_number("pending-role");
 }
 
 /* ---- stacks ---- */

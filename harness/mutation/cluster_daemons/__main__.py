@@ -16,8 +16,8 @@ def is_probed_correctly(votesim: Path, variant: Variant) -> bool:
         command = [str(votesim), "probe", "-q", *variant.options, "--", variant.build(Path(directory))]
         done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
     is_correct = done.returncode == int(variant.is_harmful)
-    scenarios = dict.fromkeys(re.findall(r"^FAILED .*?(probe-\S+)", done.stderr, re.MULTILINE))
-    print("ok   " if is_correct else "WRONG", f"{variant}: status {done.returncode}", *scenarios, flush=True)
+    findings = re.findall(r"^  accept +--known (\S+)", done.stderr + done.stdout, re.MULTILINE)
+    print("ok   " if is_correct else "WRONG", f"{variant}: status {done.returncode}", *findings, flush=True)
     return is_correct
 
 

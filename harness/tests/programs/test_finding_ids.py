@@ -104,3 +104,8 @@ def test_the_summary_names_an_interruption(program, tmp_path, client):
 def test_a_wrong_id(program, command, given, words):
     done = votesim(program, command, "--known", given, "s.yaml")
     assert done.returncode == 2 and words in done.stderr
+
+
+def test_a_reset_gets_no_advice_on_the_steps_of_probe(program, tmp_path):
+    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "resets"], "--only=expected-votes")
+    assert "1 scenario:" in done.stdout and "long-cut" not in done.stdout + done.stderr

@@ -120,3 +120,9 @@ def test_a_sound_daemon_passes_with_real_corosync(program, tmp_path, daemon):
     assert probe_variant(program, tmp_path, Variant(daemon), "--strict", "--only", "cluster-*", "-o", "out").returncode == 0
     done = votesim(program, "run", "-q", "--programs", "--real", "--only", "probe-cluster-*", "out", cwd=tmp_path, timeout=900)
     assert done.returncode == 0 and re.search(r"^32 .*all passed", done.stdout, re.M), done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("defect, scenario, status", [("STALE_CACHE", "holder-corosync-stopped", 0), ("DEAD_COUNTS", "holder-crashed", 1)])
+def test_an_id_of_one_instance_accepts_its_defect_in_the_cluster_but_no_missing_failover(program, tmp_path, defect, scenario, status):
+    done = probe_variant(program, tmp_path, Variant("rank", defect), f"--only=cluster-{scenario}", "--known=no-resume:lost-connection")
+    assert (done.returncode, "1 known" in done.stdout) == (status, not status), done.stderr

@@ -89,7 +89,8 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 	holder->is_reported = 1;
 	judge_expectation(judge, &verdict, EXPECTED_NEEDS_QUORUM, need->role.at, node, NOBODY);
 	verdict_add_mode(&verdict, failure);
-	verdict.has_late_role = holder->could_see_quorum && holder->hold.claimed_ns > holder->lost_ns;
+	verdict.has_late_role =
+		holder->could_see_quorum && holder->hold.claimed_ns > holder->lost_ns + ROLE_TIMER_MIN_NS;
 	say(verdict.expected, "needs_quorum: %s ", judge->scenario->programs[program].name);
 	if (failure == TAKES_BEFORE_QUORUM) {
 		say(verdict.expected, "waits for quorum before it prints ");

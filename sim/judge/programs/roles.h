@@ -4,6 +4,8 @@
 
 #include "sim/judge/programs/run_properties.h"
 
+#define ROLE_TIMER_MIN_NS (10 * SCENARIO_MS) /* a role that is taken sooner is a direct reaction to an event */
+
 enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
 
 struct role_hold {           /* of one role, by one instance */
