@@ -49,8 +49,8 @@ HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/b
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
-COLD = $(addprefix sim/,cib command judge/programs judge/workload library probe programs replay report search/outage search/shrink \
-	world/real world/services writing)
+COLD = $(addprefix sim/,cib command judge/programs judge/workload library logs/diagnose machine/node probe programs replay report \
+	search/outage search/shrink world/real world/services writing)
 OPT = $(WARM_OPT)
 WARM_OPT = -Og
 HOT_OPT = -O2
