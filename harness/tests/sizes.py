@@ -10,5 +10,10 @@ def small_and_large(small: Any, large: Any) -> list[Any]:
     return [pytest.param(small, id="small"), pytest.param(large, id="large", marks=pytest.mark.full("a large input"))]
 
 
+def sampled(values: list[Any], stride: int) -> list[Any]:
+    """The values for `pytest.mark.parametrize`: one in `stride` for every change, and all for `make test-all`."""
+    return [pytest.param(value, marks=[pytest.mark.full("a repetition")] if number % stride else []) for number, value in enumerate(values)]
+
+
 # For a slice of a long list, such as the scenario library: `files[::stride]`.
 with_stride = pytest.mark.parametrize("stride", small_and_large(5, 1))

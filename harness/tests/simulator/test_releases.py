@@ -9,6 +9,7 @@ import pytest
 from harness.tests.data.recordings import releases
 from harness.tests.data.recordings.releases import TIMINGS, with_timing
 from harness.support import ROOT, votesim
+from harness.tests.sizes import sampled
 
 RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in releases.STORED.glob("*.tar.xz"))
 WITH_RECORDINGS = [name for name in RELEASES if name != "bf28378"]  # it ran no programs
@@ -52,7 +53,7 @@ def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp
     assert not different, "\n".join(f"{name}: {what}" for name, what in different.items())
 
 
-@pytest.mark.parametrize("release", WITH_RECORDINGS)
+@pytest.mark.parametrize("release", sampled(WITH_RECORDINGS, 3))
 def test_replay_steps_forward_and_back_through_recordings(program, unpacked, release):
     directory, results = unpacked[release]
     for name in results["recordings"]:
