@@ -63,5 +63,5 @@ def test_what_cannot_be_checked_does_not_pass(program, tmp_path):
     for path, words in (file, "cannot be observed"), ("out/probe-votequorum-initialize-library.yaml", "errors cannot be injected"):
         done = votesim(program, "run", "--programs", "--real", path, cwd=tmp_path)
         assert done.returncode == 2 and words in done.stderr, done.stderr
-    (tmp_path / file).write_text((tmp_path / file).read_text().replace("tags: [probe]", "tags: [own]"))
+    (tmp_path / file).write_text((tmp_path / file).read_text().replace("tags: [probe,", "tags: [own,"))
     assert verdicts_of(program, tmp_path, "--programs", "--real", file) == ["unchecked-callbacks"]
