@@ -2,6 +2,8 @@
 # `// NOLINT(name): why` on its line.
 Checks: >
   -*,
+  clang-diagnostic-implicit-function-declaration,
+  clang-diagnostic-shadow,
   clang-analyzer-core.DivideZero,
   clang-analyzer-core.StackAddressEscape,
   clang-analyzer-core.UndefinedBinaryOperatorResult,
@@ -20,4 +22,4 @@ Checks: >
 WarningsAsErrors: '*'
 # Going through a function ends after this many states. A tenth of what is usual takes a fifth of the time, and missed
 # nothing when calls of free() were taken out of functions to see which are noticed.
-ExtraArgs: ['-Xclang', '-analyzer-config', '-Xclang', 'max-nodes=20000']
+ExtraArgs: ['-Xclang', '-analyzer-config', '-Xclang', 'max-nodes=20000', '-Wshadow']

@@ -13,6 +13,7 @@ import subprocess
 
 import pytest
 
+from harness.lint.older import older
 from harness.support import ROOT, units
 
 WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": ""}
@@ -118,12 +119,14 @@ def test_changed_flags_recompile_everything(built):
 
 
 @pytest.mark.needs("time")
-def test_each_file_of_a_unit_compiles_alone(tmp_path):
+@pytest.mark.parametrize("is_linted", [False, pytest.param(True, marks=pytest.mark.full("clang-tidy compiles them alone too"))])
+def test_each_file_of_a_unit_compiles_alone(tmp_path, is_linted):
     """In a unit, a file can use what another one includes or declares, and -Wshadow is off."""
+    exempt = older(ROOT)
     lines = compiles(f"BUILD={tmp_path}", "UNIT_FILES=1", "test-programs")
     assert len(units()) > 800 and units().keys() <= lines.keys()
     by_command = collections.defaultdict(list)
-    for source in units():
+    for source in (source for source in units() if (source not in exempt) == is_linted):
         by_command[lines[source].split(" -MMD ")[0].replace(" -Wno-shadow", "")].append(source)
     for command, sources in by_command.items():
         assert "-Wshadow" in command

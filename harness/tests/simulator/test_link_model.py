@@ -8,6 +8,7 @@ import pytest
 from harness.conform import links
 from harness.conform.generator import section
 from harness.support import votesim
+from harness.tests.sizes import small_and_large
 
 BACKENDS = [pytest.param((), id="simulated"), pytest.param(("--real",), marks=pytest.mark.needs("corosync"), id="real")]
 STAYS = "{wait: 30s, expect: {always: {members: {1: [1, 2, 3]}}}}"
@@ -162,10 +163,11 @@ def test_the_check_includes_another_outcome_of_a_race_and_no_invented_one(progra
 
 
 @pytest.mark.needs("corosync")
-def test_random_scenarios_agree_with_real_daemons(program):
+@pytest.mark.parametrize("count", small_and_large(10, 25))
+def test_random_scenarios_agree_with_real_daemons(program, count):
     """make conform runs 500."""
-    done = votesim([sys.executable, "-m", "harness.conform.links"], "-n", "25", "-j", "1", "--votesim", program, timeout=900)
-    assert done.returncode == 0 and "25 of 25 scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
+    done = votesim([sys.executable, "-m", "harness.conform.links"], "-n", str(count), "-j", "1", "--votesim", program, timeout=900)
+    assert done.returncode == 0 and f"{count} of {count} scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("members, differs", [("1", False), ("1 2", True)])
