@@ -177,9 +177,14 @@ class Verbs(abc.ABC):
 
     # ---- faults ----
 
-    def fault(self, node: Nodes, error: int | str, call: str | None = None, *, client: str | Client | None = None, **keys: Any) -> None:
-        """Makes a client's next call, or the next one of this name, fail with a transport error. Key: times."""
-        self._call("fault", node, "libquorum" if client is None and call == "getquorate" else client, keys, error=error, call=call)
+    def fault(self, node: Nodes | None = None, error: int | str | None = None, call: str | None = None, *, client: str | Client | None = None,
+              **keys: Any) -> None:
+        """Makes the next call of a client or a `program`, or the next one of this name, fail or wait. Keys: times, library, nth, delay, for_."""
+        arguments = {"error": error, "call": call, "for": keys.pop("for_", None)}  # here `for` is no key of the step
+        if node is None:
+            self._with_keys("fault", keys, client=client, **arguments)
+        else:
+            self._call("fault", node, "libquorum" if client is None and call == "getquorate" else client, keys, **arguments)
 
     def inject(self, node: Node, kind: str | int, *, name: str | None = None, **keys: Any) -> None:
         """Sends a message that no votequorum would send. `name` is that of a quorum device."""

@@ -411,3 +411,13 @@ def test_the_example_passes_as_an_ordinary_user_also_without_namespaces(user, en
                           cwd=directory, env=support.CLEAN | ONLY_THIS_PLUGIN | environment, capture_output=True, text=True)
     assert " 2 passed" in done.stdout and ("namespaces" in done.stdout) == bool(engine), done.stdout + done.stderr
     assert not list(directory.glob("votesim-*"))
+
+
+@pytest.mark.parametrize("fault", [{"error": "LIBRARY"}, {"error": "LIBRARY", "for_": "20s"}, {"delay": "20s"}], ids=str)
+def test_a_fault_reaches_one_instance(fault):
+    loop = "while sleep 5; do corosync-quorumtool -s >/dev/null 2>&1 && echo quorate; done"
+    with Cluster(nodes=2, programs={"app": {"node": "all", "boot": True, "run": loop}}) as cluster:
+        cluster.start()
+        cluster.fault(program="app@2", library="quorum", call="getquorate", **fault)
+        cluster.wait("7s")
+        assert [len(cluster.output("app", node=node)) for node in (1, 2)] == [1, 0]
