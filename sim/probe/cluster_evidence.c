@@ -1,11 +1,20 @@
 #include "sim/probe/cluster_evidence.h"
 
 #include "sim/base/printable.h"
+#include "sim/judge/rules.h"
 
 static void keep_longest(struct longest_time *longest, uint64_t ns, const struct scenario *scenario)
 {
 	if (ns > longest->ns)
 		*longest = (struct longest_time){ns, scenario->name};
+}
+
+static bool lacks_holder(const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (result->verdicts[i].rule == RULE_NO_HOLDER)
+			return true;
+	return false;
 }
 
 void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_result *result)
@@ -15,6 +24,7 @@ void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_re
 	if (!result->scenario->programs[PROBED_PROGRAM].instance_of)
 		return;
 	evidence->runs++;
+	evidence->runs_without_holder += lacks_holder(result);
 	evidence->runs_with_holders += shown->holders_were_due;
 	evidence->runs_with_agree += shown->agree_was_due;
 	keep_longest(&evidence->failover, shown->longest_failover_ns, result->scenario);
@@ -57,7 +67,11 @@ static void print_checks(FILE *to, const struct cluster_evidence *evidence, cons
 		      : ", because it joins a process group; --holders and --agree compare its instances\n",
 	      to);
 	if (client->holders == HOLDERS_ONE) {
-		print_longest(to, "failover", &evidence->failover, "");
+		if (evidence->runs_without_holder)
+			fprintf(to, "  longest failover: over the grace period, in %u run%s\n",
+				evidence->runs_without_holder, evidence->runs_without_holder == 1 ? "" : "s");
+		else
+			print_longest(to, "failover", &evidence->failover, "");
 		print_longest(to, "overlap", &evidence->overlap, "; the property 'exclusive' forbids any");
 	}
 	if (survey->never_agrees)

@@ -12,6 +12,7 @@ struct longest_time {
 struct cluster_evidence {
 	uint32_t runs;
 	uint32_t runs_with_holders, runs_with_agree; /* in which these were due */
+	uint32_t runs_without_holder;
 	struct longest_time failover, overlap;
 };
 

@@ -129,6 +129,8 @@ static bool is_cause_of(const struct run_result *result, const struct verdict *c
 		return false;
 	if (cause->rule == RULE_ASAN && effect->rule != RULE_ASAN && stage_of(effect) == STAGE_DEAD)
 		return cause->node == effect->node && cause->time_ns <= effect->time_ns; /* it ends the process */
+	if (effect->rule == RULE_CLIENT_UNREAD && verdict_is_callback_deadlock(result, cause))
+		return cause->node == effect->node; /* it is reported only at the end */
 	if (stage_of(cause) >= stage_of(effect) || stage_of(effect) == STAGE_NONE)
 		return false;
 	return stage_of(effect) == STAGE_UNTESTED || cause->time_ns <= effect->time_ns + delay_ns ||
@@ -179,6 +181,9 @@ void finding_ids_assign(struct run_result *result)
 			continue;
 		(void)snprintf(verdict->id, sizeof verdict->id, "%s:", rule_of(verdict));
 		finding_place_add(result, verdict);
+		if (verdict_is_callback_deadlock(result, verdict))
+			(void)snprintf(verdict->why, sizeof verdict->why,
+				       "a deadlock: its callback waits for a lock that is never released");
 		ALWAYS(finding_id_is_valid(verdict->id) && finding_id_covers(verdict->id, verdict));
 		if (is_known_finding(result->known, verdict))
 			accept_verdict(result, verdict);

@@ -23,6 +23,8 @@ bool finding_id_is_valid(const char *id);
 
 /* Appends the place to the verdict's id, and sets its situations. */
 void finding_place_add(const struct run_result *result, struct verdict *verdict);
+/* Does its stack show a callback that waits for a lock? */
+bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict);
 /* Its bit in verdict.situations, the simplest first; or NO_SITUATION. */
 uint32_t situation_number(const char *name);
 

@@ -233,6 +233,26 @@ static struct named_frame find_own_frame(const char *stack)
 	return (struct named_frame){0};
 }
 
+/* "": it has none. */
+static const char *stack_of(const struct run_result *result, const struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < result->accounts.count; i++) {
+		const struct account_event *event = &result->accounts.events[i];
+
+		if (event->kind == OBSERVE_LOG && event->number & LOG_STACK &&
+		    event->program + 1 == verdict->programs[0] && event->time_ns == verdict->time_ns)
+			return event->payload;
+	}
+	return "";
+}
+
+bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict)
+{
+	return verdict->rule == RULE_CLIENT_STUCK &&
+	       matches_pattern("*#0 *pthread_@(mutex_|rwlock_rd|rwlock_wr)lock *@(quorum|cpg)_dispatch *",
+			       stack_of(result, verdict));
+}
+
 static struct named_frame frame_of(const struct run_result *result, const struct verdict *verdict)
 {
 	const char *place = verdict->came + strcspn(verdict->came, "\n");
@@ -244,15 +264,8 @@ static struct named_frame frame_of(const struct run_result *result, const struct
 			       ? parse_named_frame(function + strlen(" in"))
 			       : (struct named_frame){0};
 	}
-	for (uint32_t i = 0;
-	     i < result->accounts.count && (verdict->rule == RULE_CLIENT_CRASH || verdict->rule == RULE_CLIENT_SPIN);
-	     i++) {
-		const struct account_event *event = &result->accounts.events[i];
-
-		if (event->kind == OBSERVE_LOG && event->number & LOG_STACK &&
-		    event->program + 1 == verdict->programs[0] && event->time_ns == verdict->time_ns)
-			return find_own_frame(event->payload);
-	}
+	if (verdict->rule == RULE_CLIENT_CRASH || verdict->rule == RULE_CLIENT_SPIN)
+		return find_own_frame(stack_of(result, verdict));
 	return (struct named_frame){0};
 }
 

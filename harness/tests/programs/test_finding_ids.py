@@ -109,3 +109,9 @@ def test_a_wrong_id(program, command, given, words):
 def test_a_reset_gets_no_advice_on_the_steps_of_probe(program, tmp_path):
     done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "resets"], "--only=expected-votes")
     assert "1 scenario:" in done.stdout and "long-cut" not in done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("defect, expected", [("deadlocks", ["stuck:quorum-loss"]), ("never-tracks", ["deaf:quorum-loss", "stuck:quorum-loss"])])
+def test_a_deadlock_in_a_callback_is_one_finding_with_its_stack(program, tmp_path, client, defect, expected):
+    done = probe(program, tmp_path, [client, "ignores-term", defect], "--only=quorum-lost")
+    assert (ids(done), "a deadlock" in done.stderr) == (expected, defect == "deadlocks"), done.stderr

@@ -126,3 +126,4 @@ def test_a_sound_daemon_passes_with_real_corosync(program, tmp_path, daemon):
 def test_an_id_of_one_instance_accepts_its_defect_in_the_cluster_but_no_missing_failover(program, tmp_path, defect, scenario, status):
     done = probe_variant(program, tmp_path, Variant("rank", defect), f"--only=cluster-{scenario}", "--known=no-resume:lost-connection")
     assert (done.returncode, "1 known" in done.stdout) == (status, not status), done.stderr
+    assert "longest failover: over the grace period, in 1 run\n" in done.stdout

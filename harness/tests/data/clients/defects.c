@@ -1,5 +1,6 @@
 /* A sound client of libquorum. Each argument adds one defect, and two of them violate each rule. EDITED changes nothing of that. */
 #include <corosync/quorum.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -8,6 +9,7 @@
 #include <unistd.h>
 
 static char **defects;
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
 static bool has(const char *defect)
 {
@@ -24,6 +26,8 @@ static void on_quorum(quorum_handle_t handle, uint32_t quorate, uint64_t ring, u
 #endif
 	if ((!quorate && has("crashes-at-loss")) || (count == 2 && has("crashes-at-leave")))
 		abort();
+	while (!quorate && has("deadlocks"))
+		pthread_mutex_lock(&lock);
 	puts(quorate ? "serving" : "suspended");
 }
 
@@ -54,6 +58,8 @@ int main(int argc, char **argv)
 	defects = argv + 1;
 	if (has("handles"))
 		signal(SIGABRT, on_abort);
+	if (has("ignores-term"))
+		signal(SIGTERM, SIG_IGN);
 	for (;; sleep(1)) {
 		quorum_handle_t handle;
 		const cs_error_t result =
