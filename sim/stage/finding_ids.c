@@ -60,10 +60,12 @@ static uint32_t rule_order(const char *id)
 	return OTHER_RULE;
 }
 
+/* A program may never read one of its connections, and work. Accepting that must not accept the later rules everywhere. */
 static bool rule_covers(const char *id, const char *other)
 {
 	return strncmp(id, other, strcspn(id, ":") + 1) == 0 ||
-	       (rule_order(id) < rule_order(other) && rule_order(other) != OTHER_RULE);
+	       (rule_order(id) < rule_order(other) && rule_order(other) != OTHER_RULE &&
+		strcmp(id, "unread:no-fault") != 0);
 }
 
 uint32_t finding_id_rank(const char *id)

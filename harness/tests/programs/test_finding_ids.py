@@ -115,3 +115,8 @@ def test_a_reset_gets_no_advice_on_the_steps_of_probe(program, tmp_path):
 def test_a_deadlock_in_a_callback_is_one_finding_with_its_stack(program, tmp_path, client, defect, expected):
     done = probe(program, tmp_path, [client, "ignores-term", defect], "--only=quorum-lost")
     assert (ids(done), "a deadlock" in done.stderr) == (expected, defect == "deadlocks"), done.stderr
+
+
+@pytest.mark.parametrize("known, status", [("unread:no-fault", 1), ("unread:quorum-loss", 0)])
+def test_a_connection_that_is_never_read_excuses_no_other_rule(program, tmp_path, client, known, status):
+    assert probe(program, tmp_path, [client, "never-tracks"], "--only=quorum-lost", "--known", known).returncode == status

@@ -166,7 +166,7 @@ def test_sound_clients(program, tmp_path, client):
     ("glib_loop", "TRACKS_ONCE", ["deaf"], []),
     ("glib_loop", "ASSUMES_QUORUM", ["deaf", "needs_quorum"], []),
     ("glib_loop", "ONE_ATTEMPT", ["deaf"], []),
-    ("qb_loop", "WATCHES_ONE", ["unread"], []),
+    ("qb_loop", "WATCHES_ONE", ["unread", "deaf"], []),
     ("qb_loop", "DROPS_WATCH", ["deaf"], []),
     ("asks", "LEAKS_ON_ERROR", ["leak"], []),
     ("asks", "LEAKS_QUERIES", ["leak"], []),
