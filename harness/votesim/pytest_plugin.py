@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import fnmatch
+import itertools
 import os
 import pathlib
 import re
@@ -228,6 +229,15 @@ def _save_directory(item: pytest.Item) -> pathlib.Path:
             directory = parent / f"{name}-{number}"
 
 
+def _without_repeated_lines(scenario: str) -> list[str]:
+    """wait_until() adds a step for each poll."""
+    lines: list[str] = []
+    for line, group in itertools.groupby(scenario.splitlines()):
+        count = len(list(group))
+        lines += [line] * count if count <= 2 else [line, f"  # ... {count - 1} more times"]
+    return lines
+
+
 def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     """The verdict of the final checks, what the programs did last, the scenario, and the command that reproduces it."""
     verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
@@ -239,7 +249,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     programs, death = (cluster._live.describe_programs(), cluster._live.death) if cluster._live else ("", "")
     if death:
         verdict = f"the final checks were not run: {death}"
-    lines = cluster._scenario_if_kept().splitlines()
+    lines = _without_repeated_lines(cluster._scenario_if_kept())
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
         lines[half:-half] = [f"  # ... {len(lines) - REPORTED_LINES} more lines"]

@@ -230,3 +230,9 @@ def test_each_row_of_a_matrix_is_a_test(tmp_path):
                                              "steps: [{start: '${case.up}', expect: {quorate: '${case.quorate}'}}]\n")
     output = run_pytest(tmp_path)
     assert re.search(r"PASSED test_rows.yaml::rows ?\[case.up=\[1,2\]\]", output) and "1 failed, 1 passed" in output, output
+
+
+def test_a_failure_shows_repeated_steps_once(tmp_path):
+    (tmp_path / "test_poll.py").write_text("def test_it(votesim_cluster):\n    cluster = votesim_cluster(nodes=1)\n    cluster.start()\n"
+                                           "    for _ in range(20):\n        cluster.wait('1s')\n    assert False\n")
+    assert "  - wait: 1s\n  # ... 19 more times\n" in run_pytest(tmp_path)
