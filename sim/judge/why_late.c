@@ -20,10 +20,9 @@ void why_within(const struct judge *judge, uint32_t program, struct verdict *ver
 			   "the command ran only once, because 'within' does not repeat it; to poll, write 'until "
 			   "COMMAND%s; do sleep 1; done'",
 			   verdict->expectation == EXPECTED_OUTPUT ? " | grep TEXT" : "");
-	if (is_command || step->expect.within_at.line || verdict->expectation != EXPECTED_OUTPUT ||
-	    !instance_lives(record))
+	if (is_command || step->expect.within_at.line || !instance_lives(record))
 		return;
-	if (record->is_mute)
+	if (record->is_mute && verdict->expectation == EXPECTED_OUTPUT)
 		why_append(verdict->why, "the program has closed its output; if it logs to a file, name that with "
 					 "'log'; if it needs more time, add 'within'");
 	else

@@ -222,3 +222,15 @@ def test_the_time_inside_a_delayed_call_is_no_grace_period(run):
     outcomes = [run(scenario_of(line, steps, needs_quorum=ROLE | {"within": "1s", "resumes": True}))
                 for line in ("./lives", "HOOK='[ -e /run/once ] || echo serving; : >/run/once' ./lives")]
     assert [(each.status, "no-resume" in each.failures) for each in outcomes] == [(0, False), (1, True)]
+
+
+@pytest.mark.parametrize("pause, status", [(0, 0), (1, 1)])
+def test_asyncio_reacts_within_the_step_unless_it_sleeps(program, tmp_path, pause, status):
+    (tmp_path / "app.py").write_text("import asyncio\nasync def main():\n    stop = asyncio.Event()\n"
+                                     "    asyncio.get_running_loop().add_signal_handler(15, stop.set)\n"
+                                     f"    await stop.wait()\n    await asyncio.sleep({pause})\nasyncio.run(main())\n")
+    steps = [{"start": "all"}, {"run": "app"}, {"wait": "5s"}, {"signal": {"app": "TERM"}, "expect": {"exit": {"app": 0}}}]
+    app = {"node": 1, "run": ["/usr/bin/python3", "app.py"]}
+    (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 1}, "programs": {"app": app}, "steps": steps}))
+    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
+    assert (done.returncode, "'within" in done.stderr) == (status, bool(status)), done.stderr
