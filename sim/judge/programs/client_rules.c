@@ -181,8 +181,8 @@ static const struct {
 	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone, "
 	 "and closes what it has opened for a connection or a callback"},
 	{"exits within 90 s after SIGTERM",
-	 "a correct client checks for SIGTERM in each loop, and waits in poll(): a blocking dispatch does not return "
-	 "when a signal arrives"},
+	 "a correct client sets its handler of SIGTERM after any fork, and checks for the signal in each loop. "
+	 "CS_DISPATCH_BLOCKING does not return when a signal arrives"},
 };
 
 /* The advice on a crash or a spin is about error handling, so it needs an error. */
