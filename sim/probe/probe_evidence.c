@@ -24,8 +24,8 @@ static void print_role(FILE *to, const struct probe_evidence *evidence)
 	const unsigned long long ms = (evidence->slowest_release_ns + SCENARIO_MS - 1) / SCENARIO_MS;
 
 	if (!evidence->losses) {
-		fputs("  not checked: whether it gives up its role; it never held the role when quorum or corosync "
-		      "was lost\n",
+		fputs("  not checked: whether it gives up its role; it never held the role at a loss that outlasted "
+		      "the grace period\n",
 		      to);
 		return;
 	}

@@ -68,6 +68,27 @@ def test_a_script_keeps_the_role_that_a_helper_has_printed(run, engine, line, is
     assert ("it keeps the role" in outcome.failures, outcome.status) == (is_kept, is_kept), outcome
 
 
+@ENGINES
+@pytest.mark.parametrize("habit, worker, is_kept", [
+    ("exits-with-1", "exec sleep 99", True),
+    ("exits-with-1", "sleep 4", False),
+    ("keeps-role", "sleep 4; kill $$", False),
+    ("keeps-role", "sleep 4", True),
+])
+def test_a_worker_holds_the_role_without_its_client_and_until_it_is_killed(run, engine, habit, worker, is_kept):
+    outcome = run(scenario_of(f"WORKER='echo serving; {worker}' HOOK='sh -c \"$WORKER\" &' ./lives {habit}; sleep 99", LOSS, **NEEDS), engine)
+    assert ("it keeps the role" in outcome.failures, outcome.status) == (is_kept, is_kept), outcome
+
+
+@pytest.mark.parametrize("log, status", [("/var/log/app", 0), ("/var/log/mistyped", 1)])
+def test_a_standby_need_not_log_if_the_leader_does(program, tmp_path, log, status):
+    line = "(sleep 1; [ $(hostname) = node1 ] && echo serving >>/var/log/app; sleep 99) >/dev/null 2>&1 &"
+    (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 2}, **WATCHED, "steps": [{"start": "all"}, {"wait": "5s"}],
+                                                 "programs": {"app": {"node": "all", "boot": True, "run": line, "log": log}}}))
+    done = votesim(program, "run", "--strict", "--programs", "s.yaml", cwd=tmp_path)
+    assert (done.returncode, "has closed its output" in done.stderr) == (status, bool(status)), done.stderr
+
+
 def test_an_instance_that_starts_after_a_loss_has_no_grace_period(run):
     steps = [{"signal": {"app": "KILL"}}, {"stop": [2, 3]}, {"run": "app"}, {"wait": "6s"}]
     assert "no quorum since the program started" in run(scenario_of("echo serving; echo suspended; sleep 99", steps, **NEEDS)).failures

@@ -436,3 +436,19 @@ void lifecycle_observe(const struct judge *judge)
 			note_node(judge, record);
 	}
 }
+
+bool instance_lines_are_lost(const struct judge *judge, uint32_t program)
+{
+	const struct scenario_program *programs = judge->scenario->programs;
+	const struct instance_record *own = instance_record(judge, program);
+
+	for (uint32_t i = 0; own->is_mute && programs[program].instance_of && i < judge->scenario->program_count;
+	     i++) {
+		const struct instance_record *other = instance_record(judge, i);
+
+		if (programs[i].instance_of == programs[program].instance_of && instance_lives(other) &&
+		    !other->is_mute && other->has_detached == own->has_detached)
+			return false;
+	}
+	return own->is_mute;
+}

@@ -132,5 +132,7 @@ const char *crash_signal_name(uint32_t signal);
 /* The last step has ended, so the programs are being stopped. */
 void lifecycle_end_steps(const struct judge *judge);
 bool programs_are_ending(const struct judge *judge);
+/* It is mute, and no other instance shows that the program's log is collected. A standby may have nothing to log. */
+bool instance_lines_are_lost(const struct judge *judge, uint32_t program);
 
 #endif

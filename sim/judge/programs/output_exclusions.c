@@ -112,7 +112,7 @@ void output_exclusions_step_end(const struct judge *judge)
 		const struct output_pattern *excluded = &expect->output_excludes[i];
 		struct verdict verdict;
 
-		if (instance_record(judge, excluded->program)->is_mute) {
+		if (instance_lines_are_lost(judge, excluded->program)) {
 			warn_of_mute_exclusion(judge, excluded);
 		} else if (could_print(judge, expect, excluded->at)) {
 			warn_of_short_exclusion(judge, EXPECT_OUTPUT_EXCLUDE, excluded->at, excluded->program);

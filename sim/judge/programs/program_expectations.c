@@ -695,7 +695,7 @@ static void warn_of_closed_output(const struct judge *judge, uint32_t program)
 {
 	struct verdict verdict;
 
-	if (!instance_record(judge, program)->is_mute || !properties_name_program(judge->scenario, program) ||
+	if (!instance_lines_are_lost(judge, program) || !properties_name_program(judge->scenario, program) ||
 	    !begin_warning(judge, &verdict, WARNING_CANNOT_FAIL, program))
 		return;
 	say(verdict.came, " has closed its output and runs on, so the properties that name it see no more lines");

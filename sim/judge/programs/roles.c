@@ -118,15 +118,39 @@ static uint32_t find_taker(const struct process_tree *tree, uint32_t writer)
 	return clients ? process_tree_oldest(tree, clients) : writer;
 }
 
+static bool is_living_descendant(const struct process_tree *tree, uint32_t process, uint32_t ancestor)
+{
+	while (process && tree->living & process_mask(process))
+		if ((process = tree->processes[process].parent) == ancestor)
+			return ancestor != 0;
+	return false;
+}
+
 void role_confirm(const struct judge *judge, struct role_hold *hold)
 {
 	const uint32_t program = (uint32_t)judge->seen->context;
-	const uint32_t taker =
-		find_taker(&instance_record(judge, program)->tree, program_event_of(judge->seen, program)->process);
+	const struct process_tree *tree = &instance_record(judge, program)->tree;
+	const uint32_t writer = program_event_of(judge->seen, program)->process, taker = find_taker(tree, writer);
 
-	if (!hold->is_held || hold->process != taker)
+	if (!hold->is_held || hold->process != taker) {
 		hold->owned_ns = judge->seen->time_ns;
+		hold->is_orphaned = false;
+	}
+	/* Of several that print it, the end of one does not end the role. */
+	hold->has_other_writers = hold->is_held && (hold->has_other_writers || hold->worker != writer);
 	hold->process = taker;
+	hold->worker = (uint8_t)(is_living_descendant(tree, writer, taker) ? writer : 0);
+}
+
+/* A hook exits by itself, whereas a worker runs until it is killed. */
+static bool loses_worker(const struct process_tree *tree, struct role_hold *hold, uint64_t now_ns)
+{
+	const struct process_record *worker = &tree->processes[hold->worker];
+
+	if (!hold->worker || tree->living & process_mask(hold->worker))
+		return false;
+	hold->worker = 0;
+	return !hold->has_other_writers && worker->status > 128 && worker->started_ns < now_ns;
 }
 
 /*
@@ -152,10 +176,18 @@ bool role_loses_process(const struct judge *judge, struct role_hold *hold)
 
 	if (!hold->is_held || record->changes & LIFE_ENDS)
 		return hold->is_held;
+	if (loses_worker(&record->tree, hold, judge->seen->time_ns))
+		return true;
 	if (!hold->process || record->tree.living & process_mask(hold->process))
 		return false;
-	if (!owner->heir && !was_helper(&record->tree, hold, judge->seen->time_ns))
+	if (owner->heir || (!hold->is_orphaned && was_helper(&record->tree, hold, judge->seen->time_ns))) {
+		hold->process = owner->heir ? owner->heir : owner->parent;
+		return false;
+	}
+	if (!hold->worker)
 		return true;
-	hold->process = owner->heir ? owner->heir : owner->parent;
+	hold->process = hold->worker;
+	hold->worker = 0;
+	hold->is_orphaned = true;
 	return false;
 }

@@ -13,7 +13,9 @@ struct role_hold {           /* of one role, by one instance */
 	uint64_t owned_ns;   /* since when `process` has it */
 	uint32_t process;    /* with which it ends; 0: with the instance */
 	uint8_t is_held;
-	uint8_t reserved[3];
+	uint8_t worker;      /* the descendant of `process` that has printed the line, while it lives; 0: none */
+	uint8_t is_orphaned; /* `process` is such a worker, and has outlived its client */
+	uint8_t has_other_writers;
 	char line[ROLE_QUOTE_BYTES];
 };
 
