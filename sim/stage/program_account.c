@@ -91,11 +91,15 @@ static bool is_node_event(const struct judge *judge, const struct observation *s
 	       (seen->kind == OBSERVE_PRIMARY && is_quorate_node(judge, seen->node) != (seen->number != 0));
 }
 
-static char *name_process(const struct judge *judge, uint32_t program, uint32_t process)
+static char *name_process(const struct judge *judge, uint32_t program, const struct observation *seen)
 {
+	const uint32_t process = seen->process;
 	const struct process_tree *tree = &instance_record(judge, program)->tree;
 	const char *name = tree->processes[process].name;
 
+	/* A connection closes after its process has ended, whose number another may have by then. */
+	if (seen->kind == OBSERVE_REPLY && seen->verb == VERB_FINALIZE && !(tree->clients & process_mask(process)))
+		return NULL;
 	if (!*name || program_is_named(&judge->scenario->programs[program], name) ||
 	    strcmp(name, tree->processes[process_tree_oldest(tree, tree->living | process_mask(process))].name) == 0)
 		return NULL;
@@ -116,7 +120,7 @@ static void add_account_event(struct program_accounts *accounts, const struct ju
 		.count = observation->count,
 		.kind = observation->kind,
 		.verb = observation->verb,
-		.process = name_process(judge, program, observation->process),
+		.process = name_process(judge, program, observation),
 		.payload = copy_payload(observation),
 	};
 	accounts->count++;

@@ -120,3 +120,15 @@ def test_a_deadlock_in_a_callback_is_one_finding_with_its_stack(program, tmp_pat
 @pytest.mark.parametrize("known, status", [("unread:no-fault", 1), ("unread:quorum-loss", 0)])
 def test_a_connection_that_is_never_read_excuses_no_other_rule(program, tmp_path, client, known, status):
     assert probe(program, tmp_path, [client, "never-tracks"], "--only=quorum-lost", "--known", known).returncode == status
+
+
+def test_the_events_show_the_quorum_callback_of_a_reload(program, tmp_path):
+    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "needs-nodelist"], *ROLE, "--only=reload-takes-quorum")
+    assert "is sent a quorum callback: not quorate" in done.stderr
+
+
+def test_the_next_command_of_a_script_does_not_disconnect(program, tmp_path):
+    loop = "while :; do corosync-quorumtool -s >/dev/null 2>&1 && echo serving; sleep 99; done"
+    (tmp_path / "poll.sh").write_text(loop)
+    done = probe(program, tmp_path, ["sh", "poll.sh"], *ROLE, "--only=corosync-stopped")
+    assert " disconnects" in done.stderr and "[sleep] disconnects" not in done.stderr

@@ -76,6 +76,13 @@ static void quote(struct quotation *quotation, const struct account_event *event
 	quotation->count++;
 }
 
+/* A reload sends several callbacks of expected votes after the one that matters. */
+static bool is_state_callback(const struct account_event *event)
+{
+	return event->kind == OBSERVE_CALLBACK &&
+	       ((const struct vq_notification *)event->payload)->kind != VQ_EXPECTED_VOTES;
+}
+
 static void quote_program(struct quotation *quotation, uint32_t program, uint32_t wanted)
 {
 	const struct account_event *first = quotation->result->accounts.events, *event = quotation->end;
@@ -85,7 +92,7 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 	while (event != first && (wanted || !callback)) {
 		if ((--event)->program != program)
 			continue;
-		if (!callback && event->kind == OBSERVE_CALLBACK)
+		if (!callback && is_state_callback(event))
 			callback = event;
 		if (wanted && (callback || ++compared > REPEATS_SKIPPED_MAX || !is_repeat(quotation, event))) {
 			quote(quotation, event);
