@@ -100,7 +100,7 @@ class SuiteCoverage:
         selection = self._selection()
         if not any(self.saved.glob(PARTS)):
             if not selection:
-                raise VotesimError("--votesim-coverage: no test has used a cluster or run a scenario file")
+                raise VotesimError("--votesim-coverage: no test has used a cluster or run a scenario file, other than those with a failed check")
             return self._run([*run, f"--coverage={self.directory}", *minimums, *selection])
         try:
             if selection:
