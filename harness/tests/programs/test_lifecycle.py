@@ -255,3 +255,9 @@ def test_asyncio_reacts_within_the_step_unless_it_sleeps(program, tmp_path, paus
     (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 1}, "programs": {"app": app}, "steps": steps}))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert (done.returncode, "'within" in done.stderr) == (status, bool(status)), done.stderr
+
+
+@pytest.mark.parametrize("lock, warnings", [("mkdir -p", []), ("mkdir", ["early-exit"])])
+def test_a_daemon_must_start_again_after_it_was_killed(run, lock, warnings):
+    steps = [*LEAVE, {"signal": {"app": "KILL"}}, {"run": "app"}, {"wait": "3s"}]
+    assert list(run(scenario_of(f"{lock} /run/app.lock && exec ./lives", steps, RULES)).warnings) == warnings

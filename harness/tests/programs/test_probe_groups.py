@@ -93,3 +93,12 @@ def test_each_call_during_a_sync_is_answered_as_by_corosync(program, tmp_path, c
 def test_joining_without_a_pause_during_a_sync_is_a_hot_retry(program, directory):
     done = run_in_sync(program, directory, {"run": "sleep 5; exec ./member only-cpg never-pauses", "client_rules": True})
     assert done.returncode == 1 and "hot-retry:" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize("habit, status", [("", 0), ("leaks", 1)])
+def test_a_leak_is_found_between_two_memberships_that_both_last(program, directory, habit, status):
+    steps = [{"start": "all"}, {"run": "app"}, *[{"wait": "70s"}, {"stop": 3}, {"wait": "70s"}, {"start": 3}] * 4]
+    app = {"node": 1, "run": f"./member {habit}", "client_rules": True}
+    (directory / "leak.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 3}, "programs": {"app": app}, "steps": steps}))
+    done = votesim(program, "run", "-q", "--programs", "leak.yaml", cwd=directory)
+    assert (done.returncode, "descriptors have grown" in done.stderr) == (status, bool(status)), done.stderr

@@ -22,6 +22,7 @@
 #include "sim/scenario/program_faults.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
+#define SAMPLED_RINGS 4u
 #define LEAK_GROWTHS 3u /* in a row; fewer may be one-time allocations */
 
 enum client_event_kind {
@@ -55,6 +56,13 @@ struct descriptor_counts {
 	uint32_t growths;
 };
 
+/* Of the changes that have led to one membership. */
+struct ring_samples {
+	uint64_t digest; /* 0: unused */
+	struct descriptor_counts counts;
+	uint32_t reserved;
+};
+
 struct watched_instance {
 	struct client_event setback; /* the latest failure, or the latest that happened to its corosync */
 	struct client_event change, last_call;
@@ -62,10 +70,11 @@ struct watched_instance {
 	struct group_use group;
 	uint64_t crashes; /* a bit for each executable and signal, by their hash */
 	uint64_t excused_ns;
-	uint64_t changed_ns;   /* the first change since it has connected; 0: there was none */
-	uint64_t sampled_ns;   /* the latest of `at_reconnections` */
-	uint64_t sampled_ring; /* the digest of the membership to which each of `at_changes` has led */
-	struct descriptor_counts at_reconnections, at_changes;
+	uint64_t changed_ns; /* the first change since it has connected; 0: there was none */
+	uint64_t sampled_ns; /* the latest of `at_reconnections` */
+	struct ring_samples at_changes[SAMPLED_RINGS];
+	uint32_t sampled_rings; /* so far; a new one replaces the oldest */
+	struct descriptor_counts at_reconnections;
 	uint32_t is_reconnecting;     /* it has had a setback since its descriptors were counted */
 	uint32_t reported;            /* a bit for each rule, from RULE_CLIENT_CRASH on */
 	uint16_t may_have_unread;     /* an event was queued since all its connections were last read */
@@ -506,7 +515,7 @@ static void follow_node(const struct judge *judge, uint32_t program)
 				*watched_connection_of(judge, i) = (struct watched_connection){0};
 		event.kind = CLIENT_EVENT_DISCONNECTED;
 		instance->group.unread_plus_one = 0;
-		instance->sampled_ring = 0;
+		memset(instance->at_changes, 0, sizeof instance->at_changes);
 		note_setback(instance, event);
 		break;
 	case OBSERVE_NODE_PAUSED:
@@ -566,11 +575,15 @@ static void count_at_change(const struct judge *judge, uint32_t program, uint32_
 {
 	struct watched_instance *instance = instance_of(judge, program);
 	const uint64_t ring = judge_node(judge, home_of(judge, program))->ring_digest;
+	struct ring_samples *samples = instance->at_changes;
 
-	if (instance->sampled_ring != ring)
-		instance->at_changes = (struct descriptor_counts){0};
-	instance->sampled_ring = ring;
-	check_growth(judge, program, &instance->at_changes, count, "repetitions of a change of membership");
+	while (samples < instance->at_changes + SAMPLED_RINGS && samples->digest != ring)
+		samples++;
+	if (samples == instance->at_changes + SAMPLED_RINGS) {
+		samples = &instance->at_changes[instance->sampled_rings++ % SAMPLED_RINGS];
+		*samples = (struct ring_samples){.digest = ring};
+	}
+	check_growth(judge, program, &samples->counts, count, "repetitions of a change of membership");
 }
 
 static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)

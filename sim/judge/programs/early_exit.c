@@ -20,7 +20,8 @@ struct exit_watch {
 	uint8_t has_dead_handle; /* calls with it fail unobserved, however much later */
 	uint8_t is_gone_early; /* its connected processes have exited without a reason; a supervisor may start others */
 	uint8_t is_over;
-	uint8_t reserved[3];
+	uint8_t has_connected_before; /* in an earlier start, so it is known to be a daemon that can start */
+	uint8_t reserved[2];
 };
 
 size_t early_exit_size(const struct scenario *scenario)
@@ -45,7 +46,7 @@ static bool has_met_error(const struct judge *judge, uint32_t program, const str
 
 static bool has_reason_to_exit(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
 {
-	return !watch->has_connected || has_met_error(judge, program, watch) ||
+	return !(watch->has_connected || watch->has_connected_before) || has_met_error(judge, program, watch) ||
 	       !judge_node(judge, judge->scenario->programs[program].node)->quorate ||
 	       is_recent(judge, program, watch->reason_ns);
 }
@@ -67,9 +68,14 @@ static void warn_of_exit(const struct judge *judge, uint32_t program, const char
 static void report_exit(const struct judge *judge, uint32_t program, struct exit_watch *watch)
 {
 	if (*watch->warning)
-		warn_of_exit(judge, program, watch->warning,
-			     "nothing after this was tested: a correct client keeps running through a change of "
-			     "membership");
+		warn_of_exit(
+			judge, program, watch->warning,
+			!watch->has_connected
+				? "it has failed to start again: a correct daemon ignores the lock and pid files of "
+				  "an instance "
+				  "that was killed"
+				: "nothing after this was tested: a correct client keeps running through a change of "
+				  "membership");
 	*watch->warning = '\0';
 }
 
@@ -224,7 +230,8 @@ void early_exit_follow_instance(const struct judge *judge)
 	struct exit_watch *watch = exit_watch(judge, program);
 
 	if (watch && changes & LIFE_STARTS)
-		*watch = (struct exit_watch){0};
+		*watch = (struct exit_watch){.has_connected_before =
+						     watch->has_connected || watch->has_connected_before};
 	if (!watch || watch->is_over)
 		return;
 	follow_errors(judge, program, watch);
