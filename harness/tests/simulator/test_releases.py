@@ -72,7 +72,7 @@ def corrected_results():
             for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
 def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
     directory, results = unpacked[release]
     done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
