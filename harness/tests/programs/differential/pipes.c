@@ -203,7 +203,7 @@ CASE(splicing)
 CASE(a_full_terminal_makes_its_writer_wait)
 {
 	static char bytes[100000];
-	int master = posix_openpt(O_RDWR | O_NOCTTY), ends[2];
+	int master = posix_openpt(O_RDWR | O_NOCTTY);
 	struct termios mode;
 
 	unlockpt(master);
@@ -223,8 +223,6 @@ CASE(a_full_terminal_makes_its_writer_wait)
 
 CASE(only_files_can_be_flushed)
 {
-	int ends[2];
-
 	pipe(ends);
 	SHOW(fsync(CLOSED_FD));
 	SHOW(fsync(ends[1]));
