@@ -20,7 +20,8 @@ void why_within(const struct judge *judge, uint32_t program, struct verdict *ver
 			   "the command ran only once, because 'within' does not repeat it; to poll, write 'until "
 			   "COMMAND%s; do sleep 1; done'",
 			   verdict->expectation == EXPECTED_OUTPUT ? " | grep TEXT" : "");
-	if (is_command || step->expect.within_at.line || !instance_lives(record))
+	if (is_command || step->expect.within_at.line || !instance_lives(record) ||
+	    (verdict->expectation == EXPECTED_EXIT && record->phase >= INSTANCE_DETACHED))
 		return;
 	if (record->is_mute && verdict->expectation == EXPECTED_OUTPUT)
 		why_append(verdict->why, "the program has closed its output; if it logs to a file, name that with "
@@ -71,6 +72,10 @@ void why_late(const struct scenario *scenario, const struct observation *seen, s
 		    verdict->step >= scenario->step_count || !late_ms)
 			continue;
 		expect = &scenario->steps[verdict->step].expect;
+		if (verdict->expectation == EXPECTED_EXIT && seen->kind == OBSERVE_PROGRAM_ENDED &&
+		    seen->context == verdict->awaited[0] && seen->step > verdict->step &&
+		    only_time_has_passed(scenario, verdict->step, seen->step))
+			*verdict->why = '\0'; /* with another status, waiting would not help */
 		if (!is_awaited(expect, verdict, seen) || !only_time_has_passed(scenario, verdict->step, seen->step))
 			continue;
 		*verdict->why = '\0';
