@@ -245,12 +245,12 @@ def test_the_time_inside_a_delayed_call_is_no_grace_period(run):
     assert [(each.status, "no-resume" in each.failures) for each in outcomes] == [(0, False), (1, True)]
 
 
-@pytest.mark.parametrize("pause, status", [(0, 0), (1, 1)])
-def test_asyncio_reacts_within_the_step_unless_it_sleeps(program, tmp_path, pause, status):
+@pytest.mark.parametrize("within, status", [({"within": "5s"}, 0), ({}, 1)])
+def test_a_late_exit_in_the_last_step_gets_the_advice_to_wait(program, tmp_path, within, status):
     (tmp_path / "app.py").write_text("import asyncio\nasync def main():\n    stop = asyncio.Event()\n"
                                      "    asyncio.get_running_loop().add_signal_handler(15, stop.set)\n"
-                                     f"    await stop.wait()\n    await asyncio.sleep({pause})\nasyncio.run(main())\n")
-    steps = [{"start": "all"}, {"run": "app"}, {"wait": "5s"}, {"signal": {"app": "TERM"}, "expect": {"exit": {"app": 0}}}]
+                                     "    await stop.wait()\n    await asyncio.sleep(1)\nasyncio.run(main())\n")
+    steps = [{"start": "all"}, {"run": "app"}, {"wait": "5s"}, {"signal": {"app": "TERM"}, "expect": {"exit": {"app": 0}, **within}}]
     app = {"node": 1, "run": ["/usr/bin/python3", "app.py"]}
     (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 1}, "programs": {"app": app}, "steps": steps}))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)

@@ -8,8 +8,6 @@
 #define FREE_CALLS 300000u  /* by one thread, or by all at one virtual time; further calls take CALL_NS each */
 #define CALL_NS 1000u
 #define FREE_EMPTY_POLLS 3u
-/* asyncio polls once for each round of callbacks. A reaction that took time would miss the step that has caused it. */
-#define FREE_EMPTY_POLLS_AFTER_EVENT 100u
 /* An event loop with priorities polls a ready descriptor a few times before it serves it. */
 #define FREE_READY_POLLS 16u
 #define READY_POLLS_PER_DELAY 4u
@@ -136,11 +134,6 @@ void spin_count_expired_timer(void)
 	delay(SPIN_IDLE, CALL_NS, POLL_DELAY_DIVISOR, WAIT_TIME);
 }
 
-static uint32_t free_empty_polls(const struct thread_data *data)
-{
-	return data->last_wait_timed_out ? FREE_EMPTY_POLLS : FREE_EMPTY_POLLS_AFTER_EVENT;
-}
-
 bool spin_count_poll(long result, bool may_block)
 {
 	struct thread_data *data = thread_data();
@@ -152,13 +145,13 @@ bool spin_count_poll(long result, bool may_block)
 		data->last_wait_timed_out = !result;
 		return data->ready_polls > FREE_READY_POLLS;
 	}
-	return ++data->empty_polls > free_empty_polls(data);
+	return ++data->empty_polls > FREE_EMPTY_POLLS;
 }
 
 void spin_delay_poll(long result, enum wait_kind kind)
 {
 	struct thread_data *data = thread_data();
-	uint32_t doublings = data->empty_polls - free_empty_polls(data);
+	uint32_t doublings = data->empty_polls - FREE_EMPTY_POLLS;
 
 	if (result) {
 		data->ready_polls -= READY_POLLS_PER_DELAY;
