@@ -310,9 +310,9 @@ static void put_states(const struct scenario *scenario, const struct vq_notifica
 		}
 		qsort(some, count, sizeof *some, by_entry_id);
 		if (count == 1 && !some->nodeid && state > VQ_STATE_LEAVING)
- fputs("; the quorum device as node 0, without a state", to);
- else if (count)
- put_listed(scenario, labels[state], some, count, to);
+			fputs("; the quorum device as node 0, without a state", to);
+		else if (count)
+			put_listed(scenario, labels[state], some, count, to);
 	}
 	free(some);
 }
