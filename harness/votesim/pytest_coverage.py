@@ -62,10 +62,9 @@ class SuiteCoverage:
             file.write(text)
 
     def _save_cluster(self, cluster: Cluster) -> None:
-        if cluster.failures:  # a test may expect them
-            return
         if not cluster._live:
-            self._save("session-{}.yaml", cluster.scenario)
+            if not cluster.failures:  # a test may expect them, but they would fail the run that measures
+                self._save("session-{}.yaml", cluster.scenario)
         elif not cluster._live.death:
             if cluster not in self.parts:  # one that outlives its test comes here again
                 self.parts[cluster] = self._new_part(cluster.scenario)

@@ -399,6 +399,14 @@ def test_coverage_has_the_lines_and_branches_that_the_tests_ran(program, project
     assert set(os.listdir("out")) == {*os.listdir("file"), "sessions"} and sorted(os.listdir("out/code")) == sorted(os.listdir("file/code"))
 
 
+def test_a_test_with_a_failed_check_has_coverage_too(project):
+    build("--coverage")
+    (project / "test_it.py").write_text(COVERED.replace('cluster.run(node=1, command="echo once >> runs")', "cluster.expect(quorate=False)"))
+    output = run_pytest(project, "--votesim-coverage=out", "-k", "True")
+    assert "1 failed" in output and "DA:20,2" in (project / "out/lcov.info").read_text(), output
+    assert "program coverage: none" in output and "to close all" not in output, output
+
+
 @pytest.mark.parametrize("user", ["nobody"], indirect=True)
 @pytest.mark.parametrize("engine", [pytest.param(None, marks=pytest.mark.full("time")), "docker"])
 def test_the_example_passes_as_an_ordinary_user_also_without_namespaces(user, engine):

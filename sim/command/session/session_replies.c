@@ -174,6 +174,7 @@ void reply_coverage(struct json *json, const struct run_result *result, const st
 
 	coverage_total_init(&total, NULL);
 	coverage_total_add(&total, result);
+	total.has_counters = counters->module_count > 0;
 	coverage_write_json(text_open(&text), &total, &(struct coverage_places){0});
 	coverage_total_free(&total);
 	reply_stream(json, "coverage", &text);

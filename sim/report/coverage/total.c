@@ -290,7 +290,7 @@ bool coverage_flags_apply(const struct coverage_total *total)
 
 bool coverage_is_of_program(const struct coverage_total *total)
 {
-	const bool has_code = total->code && source_coverage_all_files(total->code);
+	const bool has_code = total->has_counters || (total->code && source_coverage_all_files(total->code));
 
 	return total->programs.count || (has_code && (total->programs.has_candidates || !total->runs));
 }

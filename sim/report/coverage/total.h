@@ -29,6 +29,7 @@ struct coverage_total {
 	} * cells;     /* owned */
 	bool has_next; /* some run had `corosync: 3.2.0` */
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
+	bool has_counters; /* of instrumented programs, which a later sum reads into `code` */
 	struct program_coverage programs;
 	const struct source_coverage *code;     /* of instrumented programs; NULL until it has been read */
 	const struct coverage_minimum *minimum; /* the thresholds, which the reports show */
