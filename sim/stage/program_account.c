@@ -126,6 +126,17 @@ static void add_account_event(struct program_accounts *accounts, const struct ju
 	accounts->count++;
 }
 
+static void add_signals(struct program_accounts *accounts, const struct judge *judge, struct observation begin)
+{
+	const struct step *step = judge_step(judge, begin.step);
+
+	for (uint32_t i = 0; step && step->verb == VERB_SIGNAL && i < step_programs(step).count; i++) {
+		begin.number = (uint64_t)step->signal;
+		if (instance_lives(instance_record(judge, step->program + i)))
+			add_account_event(accounts, judge, step->program + i, &begin);
+	}
+}
+
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
 		  uint32_t verdict_count)
 {
@@ -138,6 +149,8 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 		accounts->are_stopping = accounts->have_steps_ended;
 		accounts->have_steps_ended = is_end_of_steps(scenario, observation);
 	}
+	if (observation->kind == OBSERVE_STEP_BEGIN)
+		add_signals(accounts, judge, *observation);
 	if (program != NO_ACCOUNT)
 		add_account_event(accounts, judge, program, observation);
 	for (uint32_t i = 0; i < scenario->program_count && is_node_event(judge, observation); i++)

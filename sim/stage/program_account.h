@@ -20,7 +20,8 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
 
 /*
  * What is needed of an observation to word it after the run. An account also has the starts and exits of the program's
- * corosync, and its changes of quorum. The `number` of a program's start is 1 if its node had quorum.
+ * corosync, and its changes of quorum. The `number` of a program's start is 1 if its node had quorum. A step's signal
+ * is an OBSERVE_STEP_BEGIN with its `number`.
  */
 struct account_event {
 	uint64_t time_ns, number;
@@ -33,7 +34,7 @@ struct account_event {
 
 static inline bool account_event_is_of_node(const struct account_event *event)
 {
-	return event->kind <= OBSERVE_PRIMARY;
+	return event->kind == OBSERVE_NODE_UP || event->kind == OBSERVE_NODE_DOWN || event->kind == OBSERVE_PRIMARY;
 }
 
 struct program_accounts {

@@ -254,6 +254,7 @@ def test_a_late_exit_in_the_last_step_gets_the_advice_to_wait(program, tmp_path,
     app = {"node": 1, "run": ["/usr/bin/python3", "app.py"]}
     (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "cluster": {"nodes": 1}, "programs": {"app": app}, "steps": steps}))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
+    assert ("app is sent SIGTERM" in done.stderr) == bool(status)
     assert (done.returncode, "'within" in done.stderr) == (status, bool(status)), done.stderr
 
 

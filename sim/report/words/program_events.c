@@ -149,6 +149,9 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 	case OBSERVE_PROGRAM_STARTED:
 		(void)fputs("begins", to);
 		break;
+	case OBSERVE_STEP_BEGIN:
+		(void)fprintf(to, "is sent SIG%s", signal_name((int)event->number));
+		break;
 	case OBSERVE_NODE_UP:
 	case OBSERVE_NODE_DOWN:
 		(void)fputs(event->kind == OBSERVE_NODE_UP ? "corosync starts"
