@@ -158,8 +158,8 @@ void backend_refuse_conf(struct backend *backend, uint32_t node);
 
 /* backend_stacks.c */
 void backend_watch_crashes(struct backend *backend);
-/* Of its busiest thread. what: follows the program's name, such as "spins". */
-void backend_take_stack(struct backend *backend, uint32_t program, const char *what);
+/* Of its busiest thread, which loops. If it hangs instead, that thread may be harmless, so the main thread is added. */
+void backend_take_stack(struct backend *backend, uint32_t program, bool hangs);
 void backend_emit_stack(struct backend_program *program);
 
 /* backend_faults.c */

@@ -19,7 +19,7 @@ static bool is_debugged(const struct backend *backend, uint32_t program)
 	return name && strcmp(name, trace_program_name(backend->scenario, program)) == 0;
 }
 
-static void take_stack(struct backend *backend, struct program_thread thread, const char *what)
+static void take_stack(struct backend *backend, struct program_thread thread, const char *what, bool adds_main)
 {
 	const uint32_t index = thread.program;
 	struct backend_program *program;
@@ -29,7 +29,7 @@ static void take_stack(struct backend *backend, struct program_thread thread, co
 	program = &backend->programs[index];
 	if (program->stack || program->stack_count == STACKS_MAX)
 		return;
-	program->stack = stack_report_take(thread.pid, thread.tid, what, is_debugged(backend, index));
+	program->stack = stack_report_take(thread.pid, thread.tid, what, adds_main, is_debugged(backend, index));
 	program->stack_count++;
 }
 
@@ -40,7 +40,7 @@ static void take_crash_stack(void *ctx)
 	char what[64];
 
 	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)engine->crash->signal));
-	take_stack(backend, engine->programs->crashed_thread(engine), what);
+	take_stack(backend, engine->programs->crashed_thread(engine), what, false);
 }
 
 void backend_watch_crashes(struct backend *backend)
@@ -51,9 +51,10 @@ void backend_watch_crashes(struct backend *backend)
 	backend->engine->crash->admits_debugger = getenv(DEBUGGED_PROGRAM_VARIABLE) != NULL;
 }
 
-void backend_take_stack(struct backend *backend, uint32_t program, const char *what)
+void backend_take_stack(struct backend *backend, uint32_t program, bool hangs)
 {
-	take_stack(backend, backend->engine->programs->busiest_thread(backend->engine, program), what);
+	take_stack(backend, backend->engine->programs->busiest_thread(backend->engine, program),
+		   hangs ? "hangs" : "loops", hangs);
 }
 
 void backend_emit_stack(struct backend_program *program)

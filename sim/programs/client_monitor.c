@@ -174,7 +174,7 @@ void client_monitor_observe(struct client_monitor *monitor, const struct observa
 
 static void kill_looping(struct client_monitor *monitor, uint32_t program)
 {
-	backend_take_stack(monitor->backend, program, "loops");
+	backend_take_stack(monitor->backend, program, false);
 	backend_signal_processes(&monitor->backend->programs[program], SIGKILL);
 }
 
@@ -280,6 +280,6 @@ void client_monitor_report_survivors(struct client_monitor *monitor)
 	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
 		if (is_monitored(monitor->backend, i) && backend_program_lives(&monitor->backend->programs[i])) {
 			report_waits(monitor, i, LOG_STUCK, "it is still running");
-			backend_take_stack(monitor->backend, i, "hangs");
+			backend_take_stack(monitor->backend, i, true);
 		}
 }

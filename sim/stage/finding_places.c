@@ -248,9 +248,11 @@ static const char *stack_of(const struct run_result *result, const struct verdic
 
 bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict)
 {
-	return verdict->rule == RULE_CLIENT_STUCK &&
-	       matches_pattern("*#0 *pthread_@(mutex_|rwlock_rd|rwlock_wr)lock *@(quorum|cpg)_dispatch *",
-			       stack_of(result, verdict));
+	const char *stack = verdict->rule == RULE_CLIENT_STUCK ? stack_of(result, verdict) : "";
+	const char *second = strstr(stack, LOG_THREAD_PART);
+
+	return matches_pattern("*#0 *pthread_@(mutex_|rwlock_rd|rwlock_wr)lock *@(quorum|cpg)_dispatch *",
+			       second ? second : stack);
 }
 
 static struct named_frame frame_of(const struct run_result *result, const struct verdict *verdict)

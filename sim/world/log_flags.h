@@ -50,6 +50,7 @@ enum log_flag {
 #define LOG_DENIED_TEXT "Denied connection attempt from "
 
 #define LOG_PART_SEPARATOR " | "
+#define LOG_THREAD_PART "another thread:"          /* in a stack: the frames above it are those of the main thread */
 #define LOG_HANDLER_PART "<signal handler called>" /* in a stack: the frames above it are a handler of the crash */
 
 #endif

@@ -132,3 +132,23 @@ def test_the_next_command_of_a_script_does_not_disconnect(program, tmp_path):
     (tmp_path / "poll.sh").write_text(loop)
     done = probe(program, tmp_path, ["sh", "poll.sh"], *ROLE, "--only=corosync-stopped")
     assert " disconnects" in done.stderr and "[sleep] disconnects" not in done.stderr
+
+
+@pytest.mark.parametrize("source, defect, threads", [("threads", "JOINS", 2), ("daemon", "IGNORES_TERM", 1)])
+def test_a_hang_shows_the_main_thread_first(program, tmp_path, source, defect, threads):
+    done = probe(program, tmp_path, [build_client(tmp_path, source, defect)], "--only=flapping")
+    stacks = done.stderr.partition("\n  stack ")[2].split("another thread:")
+    assert [" main " in stack for stack in stacks] == [True, False][:threads], done.stderr
+
+
+@pytest.mark.parametrize("defects", [["IGNORES_HANGUP"], []])
+def test_a_program_that_is_killed_for_a_spin_has_neither_exited_nor_given_up_its_role(program, tmp_path, defects):
+    done = probe(program, tmp_path, [build_client(tmp_path, "backoff", *defects)], *ROLE, "--only=corosync-stopped")
+    assert "it exited in 0 of 1 run" in done.stdout and ("gave the role up" in done.stdout) == (not defects), done.stdout
+
+
+@pytest.mark.parametrize("defect, scenario, has_advice", [("resumes-never", "quorum-lost", False),
+                                                          ("waits-after-error", "votequorum-getinfo-try-again-later", True)])
+def test_a_missing_role_has_advice_only_after_an_error(program, tmp_path, defect, scenario, has_advice):
+    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), defect], *ROLE, "--strict", f"--only={scenario}")
+    assert ("no-resume:" in done.stderr, "a correct client" in done.stderr) == (True, has_advice)

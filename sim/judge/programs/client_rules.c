@@ -194,11 +194,21 @@ static const struct {
 	 "CS_DISPATCH_BLOCKING does not return when a signal arrives"},
 };
 
+static bool is_error_event(const struct client_event *setback)
+{
+	return setback->kind != CLIENT_EVENT_NONE && setback->kind != CLIENT_EVENT_PAUSED;
+}
+
+bool client_has_met_error(const struct judge *judge, uint32_t program)
+{
+	return judge->scenario->programs[program].grace_ns && is_error_event(&instance_of(judge, program)->setback);
+}
+
 /* The advice on a crash or a spin is about error handling, so it needs an error. */
 static void explain_violation(const struct watched_instance *instance, struct verdict *verdict)
 {
 	const struct client_event *setback = &instance->setback;
-	const bool has_met_error = setback->kind != CLIENT_EVENT_NONE && setback->kind != CLIENT_EVENT_PAUSED;
+	const bool has_met_error = is_error_event(setback);
 	const char *why = rule_words[verdict->rule - RULE_CLIENT_CRASH].advice;
 
 	if (verdict->rule == RULE_CLIENT_DEAF && setback->verb == VERB_INITIALIZE &&

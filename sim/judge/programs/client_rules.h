@@ -19,5 +19,7 @@ uint32_t client_rules_count(const struct scenario *scenario);
 bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);
 /* For OBSERVE_CLIENT_DIED: a client of the scenario has ended in this call. */
 void client_exit_report(const struct judge *judge, enum verb verb);
+/* Has a call of it failed, or has it lost corosync? Only `client_rules` follows that. */
+bool client_has_met_error(const struct judge *judge, uint32_t program);
 
 #endif

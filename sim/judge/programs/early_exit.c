@@ -72,8 +72,7 @@ static void report_exit(const struct judge *judge, uint32_t program, struct exit
 			judge, program, watch->warning,
 			!watch->has_connected
 				? "it has failed to start again: a correct daemon ignores the lock and pid files of "
-				  "an instance "
-				  "that was killed"
+				  "an instance that was killed"
 				: "nothing after this was tested: a correct client keeps running through a change of "
 				  "membership");
 	*watch->warning = '\0';
@@ -117,7 +116,7 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 
 	ALWAYS(!watch->is_over);
 	watch->is_over = 1;
-	judge->check->evidence.exits += !record->is_terminated;
+	judge->check->evidence.exits += !record->is_terminated && !record->has_looped;
 	if (!is_early)
 		return;
 	if (kind == LOSES_CLIENTS)

@@ -237,6 +237,10 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 	case PROGRAM_CLOSES_OUTPUT:
 		record->is_mute = event->kind == PROGRAM_CLOSES_OUTPUT;
 		break;
+	case PROGRAM_SPINS:
+	case PROGRAM_RETRIES_HOT:
+		record->has_looped = 1;
+		break;
 	case PROGRAM_DETACHES:
 		record->has_detached = 1;
 		break;

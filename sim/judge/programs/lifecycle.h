@@ -82,7 +82,8 @@ struct instance_record {
 	uint8_t is_gone;       /* all its processes that had connected have exited */
 	uint8_t is_terminated; /* a step has asked it to exit, or crashes its node */
 	uint8_t has_lost_power, is_stopped, is_frozen;
-	uint8_t is_mute; /* it has closed its output, and logged nothing since */
+	uint8_t has_looped; /* so votesim has killed it */
+	uint8_t is_mute;    /* it has closed its output, and logged nothing since */
 };
 
 size_t lifecycle_size(const struct scenario *scenario);

@@ -170,10 +170,11 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	}
 	if (!holder->node_had_quorum || now_ns <= deadline_ns || programs_are_ending(judge))
 		return;
+	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
+	holder->is_exposed &= !instance_record(judge, program)->has_looped;
 	judge->check->evidence.losses += holder->is_exposed;
 	judge->check->evidence.kept_roles += holder->is_exposed && holder->hold.is_held;
 	judge->check->evidence.quorum_losses += holder->is_exposed && node->up && node->boot == holder->quorate_boot;
-	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
 	holder->is_exposed = 0;
 	if (holder->hold.is_held)
 		report_need(judge, need, program, node->up ? KEEPS_WITHOUT_QUORUM : KEEPS_WITHOUT_COROSYNC);
@@ -313,9 +314,11 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	    judge->scenario->programs[program].name,
 	    holder->has_held ? "has given up the role" : "has never taken the role");
 	say_seconds(verdict.came, watch->disturbed_ns / SCENARIO_MS);
-	(void)snprintf(verdict.why, sizeof verdict.why,
-		       "a correct client learns the state after each connection, and repeats a failed call: no "
-		       "further change may come");
+	if (client_has_met_error(judge, program))
+		(void)snprintf(
+			verdict.why, sizeof verdict.why,
+			"a correct client learns the state after each connection, and repeats a failed call: no "
+			"further change may come");
 	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
@@ -380,7 +383,11 @@ void needs_quorum_follow_instance(const struct judge *judge)
 		struct need_holder *holder =
 			&need_watch(judge, &judge->scenario->quorum_needs[i])->holders[judge->seen->context];
 
-		if (role_loses_process(judge, &holder->hold))
+		if (!role_loses_process(judge, &holder->hold))
+			continue;
+		if (instance_record(judge, (uint32_t)judge->seen->context)->has_looped)
+			holder->hold.is_held = 0;
+		else
 			give_up(judge, holder, judge->seen->time_ns);
 	}
 }

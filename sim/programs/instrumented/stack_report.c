@@ -52,16 +52,27 @@ static void take_frame(void *ctx, const struct unwound_frame *frame)
 	free(line);
 }
 
-char *stack_report_take(pid_t process, pid_t thread, const char *what, bool starts_debugger)
+static void take_thread(struct taken_stack *stack, FILE *to, pid_t thread)
 {
-	struct text_stream text;
-	struct taken_stack stack = {.to = text_open(&text)};
 	char why[200];
 
-	(void)fputs(what, stack.to);
-	if (!unwind_thread(thread, take_frame, &stack, why, sizeof why))
-		(void)fprintf(stack.to, "\nnot available: %s", why);
-	free(stack.runtime_frame);
+	*stack = (struct taken_stack){.to = to};
+	if (!unwind_thread(thread, take_frame, stack, why, sizeof why))
+		(void)fprintf(to, "\nnot available: %s", why);
+	free(stack->runtime_frame);
+}
+
+char *stack_report_take(pid_t process, pid_t thread, const char *what, bool adds_main, bool starts_debugger)
+{
+	struct text_stream text;
+	struct taken_stack stack;
+
+	(void)fputs(what, text_open(&text));
+	if (adds_main && thread != process) {
+		take_thread(&stack, text.file, process);
+		(void)fputs("\n" LOG_THREAD_PART, text.file);
+	}
+	take_thread(&stack, text.file, thread);
 	if (starts_debugger)
 		debugger_attach(process, thread, stack.function);
 	return text_close(&text);
@@ -115,9 +126,13 @@ char *stack_report_symbolize(const char *taken)
 	char *lines = text_copy(taken), *rest = lines;
 
 	(void)fputs(strsep(&rest, "\n"), stack.to);
-	while (rest && !stack.is_complete) {
+	while (rest) {
 		char *line = strsep(&rest, "\n");
 
+		if (strcmp(line, LOG_THREAD_PART) == 0)
+			stack = (struct printed_stack){stack.to, .has_lines = stack.has_lines};
+		if (stack.is_complete)
+			continue;
 		if (*line == '#')
 			print_functions(&stack, line);
 		else

@@ -7,9 +7,9 @@
 
 /*
  * In the process that runs the programs. Returns `what` the thread does, and a line "#OFFSET SYMBOL MODULE" for each
- * frame. The caller frees it.
+ * frame. adds_main: those of the main thread come first. The caller frees it.
  */
-char *stack_report_take(pid_t process, pid_t thread, const char *what, bool starts_debugger);
+char *stack_report_take(pid_t process, pid_t thread, const char *what, bool adds_main, bool starts_debugger);
 /* In the parent process, which keeps the symbolizer's answers for all runs: the same with source lines. */
 char *stack_report_symbolize(const char *taken);
 
