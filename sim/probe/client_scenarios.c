@@ -77,10 +77,8 @@ static const struct situation situations[] = {
 	{"large-ids", "The nodes have large ids.", STARTUP FINAL_CHANGE, NEEDS_DEFAULT_CLUSTER, LARGE_IDS},
 	{"large-ids-last-node", "The nodes have large ids, and the program runs on the last.", FOLLOW,
 	 NEEDS_DEFAULT_CLUSTER | AS_FOLLOWER | IF_FIRST_LEADS, LARGE_IDS},
-	/* It keeps quorum for a minute and a half after the crash, which is the silence after the join. */
 	{"64-nodes", "The cluster has 64 nodes with large ids.",
-	 JOIN("all") "; " RUN "stop: $peer; wait: 5s; start: $peer; wait: 5s; crash: $voters; wait: $grace",
-	 NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
+	 JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace", NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
 	{"quorum-device", "The cluster has a quorum device.", STARTUP FINAL_CHANGE "; crash: $voters; wait: $grace",
 	 NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE},
 	/* A pause that doubles without a limit may happen to end soon after one of them, but not after both. */

@@ -52,6 +52,7 @@ FAULTY = [
     ("waits-after-error", ROLE, "votequorum-getinfo-try-again-later", "no-resume", "has given up the role"),
     ("resumes-never", ROLE, "quorum-lost", "no-resume", "has given up the role"),
     ("tires", ROLE, "leave-and-join", "no-resume", "has given up the role"),
+    ("tires", ROLE, "64-nodes", "no-resume", "has given up the role"),
     ("blinks", ROLE, "leave-and-join", "no-resume", "has given up the role"),
     ("has-short-ids", ROLE, "large-ids", "no-resume", "has never taken the role"),
     (SCRIPT.replace("echo suspended", ":"), ROLE, "quorum-lost", "needs_quorum", "keeps the role"),
