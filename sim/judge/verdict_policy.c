@@ -17,10 +17,19 @@ static bool is_named_finding(const struct scenario *scenario, const struct verdi
 	return false;
 }
 
+/* probe's steps avoid corosync's known defects, but a program may reach one, for example by resetting its node. */
+static bool is_beside_probe(const struct scenario *scenario, const struct verdict *verdict)
+{
+	return verdict->kind == VERDICT_BREACH && verdict->rule == RULE_I2 && verdict->defect && scenario &&
+	       scenario_is_from_probe(scenario);
+}
+
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict)
 {
 	if (is_named_finding(policy->scenario, verdict) || known_ids_accept(policy->known, verdict)) {
 		verdict->kind = VERDICT_FINDING;
+	} else if (is_beside_probe(policy->scenario, verdict)) {
+		verdict->kind = VERDICT_REMARK;
 	} else if (policy->strict && verdict->kind == VERDICT_WARNING) {
 		verdict->kind = VERDICT_EXPECTATION;
 		if (verdict->warning != WARNING_CLIENT_RULE) /* that says which rule */

@@ -106,8 +106,9 @@ def test_a_wrong_id(program, command, given, words):
     assert done.returncode == 2 and words in done.stderr
 
 
-def test_a_reset_gets_no_advice_on_the_steps_of_probe(program, tmp_path):
-    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "resets"], "--only=expected-votes")
+def test_a_reset_is_blamed_neither_for_the_steps_of_probe_nor_for_a_defect_of_corosync(program, tmp_path):
+    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "resets"], "--strict", "--only=expected-votes")
+    assert done.returncode == 0 and "a known defect of corosync" in " ".join(done.stdout.split()), done.stdout + done.stderr
     assert "1 scenario:" in done.stdout and "long-cut" not in done.stdout + done.stderr
 
 
