@@ -124,6 +124,8 @@ FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
 TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
 PRELOAD := $(call sources_in,sim/machine/preload sim/machine/preload/common)
 TURNS   := $(call sources_in,sim/machine/syscalls sim/machine/syscalls/common)
+# preload.so shares these with turns.so, whose other files need x86-64.
+JOURNAL := $(addprefix sim/machine/syscalls/common/,file_journal.c libc_free_text.c)
 PRODUCT := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) sim/command/main.c,$(SOURCES))
 WITH_MACHINE    := $(filter-out sim/no_machine/%,$(PRODUCT))
 WITHOUT_MACHINE := $(filter-out sim/machine/% sim/programs/%,$(PRODUCT))
@@ -225,7 +227,7 @@ $(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__ -U_FORTIFY
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE_PIC) -MMD -MP -c -o $@ $<
-JOURNAL_OBJECTS = $(call objects,$(addprefix sim/machine/syscalls/common/,file_journal.c libc_free_text.c),pic/)
+JOURNAL_OBJECTS = $(call objects,$(JOURNAL),pic/)
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) -lpthread -ldl
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
