@@ -43,7 +43,7 @@ SCENARIO = "scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s}\nsteps:\n  - st
 
 
 @pytest.mark.parametrize("fault, step, status, words", [
-    ("busy", "wait: 1h", 1, "keep making system calls without a pause"),
+    pytest.param("busy", "wait: 1h", 1, "keep making system calls without a pause", marks=pytest.mark.full("a repetition")),
     ("one-busy", "wait: 1h", 1, "keep making system calls without a pause"),
     ("mute", "{link: {from: 1, to: 2, up: false}, after: 0s}", 1, "has answered no call for 120 s"),
     ("slow", "{wait: 1s, expect: {quorate: true}}", 0, "all passed"),

@@ -13,6 +13,7 @@ import jsonschema
 import pytest
 
 from harness.tests.schemas import schema
+from harness.tests.sizes import sampled
 from harness.support import ROOT, votesim
 from .test_campaign import report
 from harness.tests.reports.test_page import conf
@@ -170,9 +171,10 @@ def test_an_input_that_changes_meanwhile_ends_the_campaign(program, here):
 
 
 @pytest.mark.needs("corosync")
-@pytest.mark.parametrize("option, binary", [("--real=exec/corosync", "exec/corosync"), ("--real", "exec/corosync"), ("--real=.", "exec/.libs/corosync")])
-def test_a_rebuilt_corosync_does_not_resume(program, here, option, binary):
+@pytest.mark.parametrize("build", sampled([("--real=.", "exec/.libs/corosync"), ("--real=exec/corosync", "exec/corosync"), ("--real", "exec/corosync")], 3))
+def test_a_rebuilt_corosync_does_not_resume(program, here, build):
     """Named by a relative path, installed, and behind libtool's script in a source tree."""
+    option, binary = build
     (here / binary).parent.mkdir(parents=True)
     shutil.copy("/usr/sbin/corosync", here / binary)
     if ".libs" in binary:

@@ -134,7 +134,7 @@ def test_a_clock_that_jumps(program, corpus, reference, tmp_path):
 
 
 @pytest.mark.needs("other locales")
-@pytest.mark.parametrize("name", ["tr_TR", "de_DE", "ar_EG"])
+@pytest.mark.parametrize("name", ["tr_TR", pytest.param("de_DE", marks=pytest.mark.full("tr_TR has its decimal comma")), "ar_EG"])
 def test_other_locales(name, program, corpus, reference):
     """A dotless i, a decimal comma, other digits. The locales are made in build/, the machine's are left alone."""
     folder = os.path.join(BUILD, "locale")

@@ -17,6 +17,7 @@ TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
 VALGRIND = ["valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--errors-for-leak-kinds=all", "--track-fds=no"]
 BRIEF = ["env", "TESTS_BRIEF=1"]
 SLOW = ["explore_test", "interleave_test", "ring_test", "session_replay_test", "write_scenario_test"]
+SLOW_WITH_SANITIZERS = ("/mistakes_test", "/session_replay_test")
 
 
 def execute(command: list[str], timeout: float = 300, good: tuple[int, ...] = (0,)) -> None:
@@ -38,7 +39,7 @@ def test_c_with_all_cases(test):
 
 
 @pytest.mark.builds("build-sanitized")
-@pytest.mark.parametrize("test", TESTS)
+@pytest.mark.parametrize("test", [pytest.param(test, marks=[pytest.mark.full("time")] * test.endswith(SLOW_WITH_SANITIZERS)) for test in TESTS])
 def test_c_with_sanitizers(test):
     execute([*BRIEF, f"build/fuzz/{test}"])
 

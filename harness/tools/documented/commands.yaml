@@ -245,7 +245,7 @@ entries:
   - commands: ['^votesim run .* --tag big ']
     page: github-corosync-nightly.yml
     variables: {SCENARIOS: scenarios}
-    tier: gate
+    tier: full
   - commands: ['^votesim run .* --real=']
     page: github-corosync-nightly.yml
     setup: mkdir -p few/partitions && cp scenarios/partitions/{minority-loses-quorum,pause-and-crash-of-another}.yaml few/partitions
