@@ -57,7 +57,7 @@ const struct checker checkers[] = {
 	{ON_INSTANCE, early_exit_follow_instance, STATE(early_exit)},
 	{ON_VISIBLE, exit_rules_observe, STATE(exit_rules), .size = exit_rules_size, .count_claims = exit_rules_count,
 	 .was_tested = exit_rules_were_tested},
-	{ON(REQUEST), injected_faults_use, STATE(instances)},
+	{ON(REQUEST) | ON_INSTANCE_LOG, injected_faults_use, STATE(instances)},
 	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
 	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},
 	{ON(CORE_ANSWER), .observe = replies_answer},

@@ -1,5 +1,6 @@
 #include "sim/judge/injected_faults.h"
 
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/warnings.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/request_event.h"
@@ -38,15 +39,27 @@ static void use_fault(const struct judge *judge, uint32_t step)
 		fault_queue_use(&judge_client(judge, fault->client)->faults, judge->scenario, step);
 }
 
+static void use_multicast_faults(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	for (uint32_t i = record->throttle_step; record->is_throttled && i < judge->scenario->step_count; i++)
+		if (fault_fails_multicasts(judge_step(judge, i)) &&
+		    range_has_program(judge_step(judge, i)->fault_programs, program))
+			use_fault(judge, i);
+}
+
 void injected_faults_use(const struct judge *judge)
 {
 	const struct request_event *request = judge->seen->data;
 
 	if (judge->seen->kind == OBSERVE_FAULT && !judge->seen->program_plus_one)
 		use_fault(judge, (uint32_t)judge->seen->context);
-	if (judge->seen->kind == OBSERVE_REQUEST && request_is_injected(request) &&
-	    request->phase != REQUEST_RELEASED && request->phase != REQUEST_UNTHROTTLED)
+	if (judge->seen->kind == OBSERVE_REQUEST &&
+	    (request->phase == REQUEST_FAILED || request->phase == REQUEST_DELAYED))
 		use_fault(judge, request->step);
+	if (program_event_of(judge->seen, (uint32_t)judge->seen->context)->kind == PROGRAM_FAILS_MULTICAST)
+		use_multicast_faults(judge, (uint32_t)judge->seen->context);
 }
 
 void injected_faults_client_died(const struct judge *judge)

@@ -478,7 +478,7 @@ static void add_multicast_error(struct client_writer *writer, enum survey_moment
 			       moment->words, IN_SYNC),
 		text_format("%sfault: {program: $app, library: cpg, error: TRY_AGAIN, %sfor: %llus}; %s; wait: %llus",
 			    moment->before, nth, seconds, moment->step, silence_s(writer, 2 * first->after_ns, true)),
-		FAILS_MULTICASTS);
+		FAILS_MULTICASTS | MAY_LEAVE_FAULT);
 }
 
 /* ---- entry points ---- */

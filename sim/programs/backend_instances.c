@@ -2,6 +2,7 @@
  * Follows the instances of programs: their output, their exit, and the processes that outlive the first one. An instance
  * "lingers" from the exit of its first process until that of its last.
  */
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -233,6 +234,8 @@ bool backend_collect_programs(struct backend *backend, bool has_activity)
 	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
 		struct backend_program *program = &backend->programs[i];
 
+		if (i < SHARED_CLIENTS && atomic_exchange(&backend->engine->clients[i].has_failed_multicast, 0))
+			backend_emit_log(program, LOG_FAILED_MULTICAST, "a multicast fails");
 		if ((has_activity || program->activity.report_count) && activity_collect(program)) {
 			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
 			found = true;

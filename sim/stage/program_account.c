@@ -35,7 +35,9 @@ uint32_t account_owner(const struct observation *observation)
 	case OBSERVE_PROGRAM_ENDED:
 		return (uint32_t)observation->context;
 	case OBSERVE_LOG:
-		return observation->number & (LOG_STACK | LOG_REFUSED) ? (uint32_t)observation->context : NO_ACCOUNT;
+		return observation->number & (LOG_STACK | LOG_REFUSED | LOG_FAILED_MULTICAST)
+			       ? (uint32_t)observation->context
+			       : NO_ACCOUNT;
 	case OBSERVE_CALL:
 		return has_arguments(observation) ? caller : NO_ACCOUNT;
 	case OBSERVE_REQUEST:

@@ -33,7 +33,7 @@ static inline bool trace_omits(const struct observation *observation)
 {
 	return observation->kind == OBSERVE_READ || observation->kind == OBSERVE_REQUEST ||
 	       (observation->kind == OBSERVE_LOG &&
-		observation->number & (LOG_STACK | LOG_IDLE_DESCRIPTORS | LOG_OF_PROCESSES));
+		observation->number & (LOG_STACK | LOG_FAILED_MULTICAST | LOG_IDLE_DESCRIPTORS | LOG_OF_PROCESSES));
 }
 
 void trace_init(struct trace *trace, const struct scenario *scenario, bool keep, bool all, bool label);

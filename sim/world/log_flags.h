@@ -35,6 +35,7 @@ enum log_flag {
 	LOG_UNORDERED = 1 << 23,
 	/* Where a thread crashes, spins or hangs, in parts: what it does, then its frames ("#0 ...") and any advice. */
 	LOG_STACK = 1 << 24,
+	LOG_FAILED_MULTICAST = 1 << 25,
 	LOG_TO_CPG = 1 << 26,           /* with LOG_CONNECTS */
 	LOG_IDLE_DESCRIPTORS = 1 << 27, /* like LOG_DESCRIPTORS, at the first ring after a whole grace period */
 	LOG_TO_QUORUM = 1 << 28,        /* with LOG_CONNECTS */

@@ -15,16 +15,17 @@ enum program_event_kind {
 	PROGRAM_PRINTS,      /* process: the one that has written the line, also through a pipe */
 	PROGRAM_MIXES_LINES, /* count: the order of so many last lines is not known */
 	PROGRAM_CLOSES_OUTPUT,
-	PROGRAM_DETACHES,      /* precedes the exit of its first process if others remain */
-	PROGRAM_FIRST_EXITS,   /* status */
-	PROGRAM_LAST_EXITS,    /* status: after it has detached */
-	PROGRAM_FORKS,         /* process: a new one; parent */
-	PROGRAM_EXECUTES,      /* process, name */
-	PROGRAM_CONNECTS,      /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name */
-	PROGRAM_CRASHES,       /* process, signal, name, was_handled */
-	PROGRAM_LOSES_PROCESS, /* process, status, feeds_pipe */
-	PROGRAM_LOSES_CLIENTS, /* in recordings without processes: the last that had connected has exited */
-			       /* Only with `client_rules`. The observation's text describes them. */
+	PROGRAM_DETACHES,        /* precedes the exit of its first process if others remain */
+	PROGRAM_FIRST_EXITS,     /* status */
+	PROGRAM_LAST_EXITS,      /* status: after it has detached */
+	PROGRAM_FORKS,           /* process: a new one; parent */
+	PROGRAM_EXECUTES,        /* process, name */
+	PROGRAM_CONNECTS,        /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name */
+	PROGRAM_CRASHES,         /* process, signal, name, was_handled */
+	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe */
+	PROGRAM_FAILS_MULTICAST, /* once or more, with CS_ERR_TRY_AGAIN */
+	PROGRAM_LOSES_CLIENTS,   /* in recordings without processes: the last that had connected has exited */
+				 /* Only with `client_rules`. The observation's text describes them. */
 	PROGRAM_IS_REFUSED,
 	PROGRAM_HAS_DESCRIPTORS, /* count */
 	PROGRAM_IDLED_WITH,      /* count: of descriptors */

@@ -18,7 +18,7 @@ enum request_phase {
 	REQUEST_CLOSED,  /* by the program, or by a fault; not by an exit of corosync */
 	REQUEST_REFUSED, /* corosync itself has answered CS_ERR_TRY_AGAIN */
 	/* Only of libcpg. */
-	REQUEST_THROTTLED, /* by a fault: its multicasts fail from now on, inside the library and unobserved */
+	REQUEST_THROTTLED, /* by a fault: its multicasts fail from now on, as PROGRAM_FAILS_MULTICAST */
 	REQUEST_UNTHROTTLED,
 	REQUEST_MULTICAST,
 	REQUEST_JOINED,

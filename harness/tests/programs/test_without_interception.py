@@ -90,3 +90,25 @@ def test_a_role_is_read_from_syslog(preloading, tmp_path):
 def test_log_files(preloading, tmp_path):
     log_files.test_lines_keep_their_order_and_the_file_is_written(preloading, tmp_path, "still")
     log_files.test_a_log_may_be_truncated_and_rotated(preloading, tmp_path)
+
+
+SENDER = """import ctypes as c, time
+cpg, handle = c.CDLL("libcpg.so.4"), c.c_uint64()
+cpg.cpg_initialize(c.byref(handle), None)
+cpg.cpg_join(handle, b"\\1\\0\\0\\0g" + bytes(127))
+time.sleep(10)
+print("result", cpg.cpg_mcast_joined(handle, 2, (c.c_size_t * 2)(c.addressof(handle), 8), 1), flush=True)
+time.sleep(99)
+"""
+
+
+@pytest.mark.parametrize("period, is_met", [("2s", False), ("20s", True)])
+def test_both_engines_know_whether_a_multicast_has_met_a_fault(program, preloading, tmp_path, period, is_met):
+    (tmp_path / "app.py").write_text(SENDER)
+    (tmp_path / "s.yaml").write_text(
+        "{scenario: s, cluster: {nodes: 1}, programs: {app: {node: 1, run: /usr/bin/python3 app.py}}, steps: [start: all, run: app, wait: 2s, "
+        f"fault: {{program: app, library: cpg, error: TRY_AGAIN, for: {period}}}, wait: 30s]}}")
+    for command in [program], preloading:
+        output = subprocess.run([*command, "run", "-v", "--programs", "s.yaml"], cwd=tmp_path, capture_output=True, text=True).stdout
+        assert f"result {6 if is_met else 1}" in output, output
+        assert ("from cpg_mcast_joined()" in output, "unused-fault" in output) == (is_met, not is_met), output

@@ -110,6 +110,7 @@ static void note_start(const struct judge *judge, struct instance_record *record
 					   .has_joined = record->has_joined,
 					   .has_requested = record->has_requested,
 					   .is_throttled = record->is_throttled,
+					   .throttle_step = record->throttle_step,
 					   .phase = INSTANCE_RUNNING,
 					   .started_ns = judge->seen->time_ns,
 					   .connected_ns = judge->seen->time_ns,
@@ -373,6 +374,8 @@ static void note_request(struct instance_record *record, const struct request_ev
 	if (!request_is_injected(request))
 		return;
 	record->injected_ns = now_ns;
+	if (request->phase == REQUEST_THROTTLED && !record->is_throttled)
+		record->throttle_step = request->step;
 	if (request->phase == REQUEST_THROTTLED || request->phase == REQUEST_UNTHROTTLED)
 		record->is_throttled = request->phase == REQUEST_THROTTLED;
 	if (request->phase == REQUEST_DELAYED && !record->delays++ && !record->gap.change)

@@ -61,7 +61,8 @@ struct instance_record {
 	uint16_t libraries; /* a bit for each of the first two that it has used */
 	uint32_t groups;    /* of libcpg, of which it is a member */
 	uint16_t has_joined, is_throttled;
-	char longer_word[64]; /* the first inside which a text of a role has matched */
+	uint32_t throttle_step; /* of the first fault since it could multicast */
+	char longer_word[64];   /* the first inside which a text of a role has matched */
 
 	uint32_t phase; /* enum instance_phase */
 	uint64_t started_ns, ended_ns;

@@ -5,6 +5,7 @@
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "sim/machine/preload/preload_syslog.h"
@@ -114,4 +115,30 @@ void report_process(enum process_action action, uint32_t value)
 	prctl(PR_GET_NAME, report.name);
 	push_own_report(&report);
 	errno = error;
+}
+
+static const char *file_of_code(const void *code)
+{
+	Dl_info info;
+
+	return dladdr(code, &info) && info.dli_fname ? info.dli_fname : "";
+}
+
+/* Flow control fails a multicast inside the library, so corosync does not learn of it. */
+EXPORT ssize_t qb_ipcc_sendv(void *handle, const struct iovec *parts, size_t count)
+{
+	static __typeof__(&qb_ipcc_sendv) real;
+	const void *caller = __builtin_return_address(0);
+	ssize_t sent;
+
+	if (!real) { /* RTLD_NEXT misses a libqb that ctypes has loaded. The open handle keeps it loaded. */
+		const void *next = dlsym(RTLD_NEXT, __func__);
+
+		real = (__typeof__(real))dlsym(dlopen(file_of_code(next ? next : caller), RTLD_LAZY | RTLD_NOLOAD),
+					       __func__);
+	}
+	sent = real(handle, parts, count);
+	if (sent == -EAGAIN && is_reporting() && strstr(file_of_code(caller), "libcpg.so"))
+		page->clients[my_program].has_failed_multicast = 1;
+	return sent;
 }

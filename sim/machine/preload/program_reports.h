@@ -22,6 +22,8 @@ struct shared_client {
 	uint64_t refused_ns;
 	uint32_t is_watched; /* it has `client_rules` */
 	uint32_t refusals;
+	_Atomic uint32_t has_failed_multicast; /* since votesim has last looked; of any program */
+	uint32_t reserved;
 };
 
 struct shared_crash { /* a thread that is about to be killed waits for votesim to read its stack */

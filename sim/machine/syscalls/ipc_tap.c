@@ -16,8 +16,11 @@
 #define TAPPED_HANDLES 1024u
 #define TAPPED_SERVICES 6u
 #define WRAPPER __attribute__((visibility("default")))
-/* Not cached, because a program may unload libqb. */
-#define WRAPPED(name) ((__typeof__(name) *)find_next_function(#name))
+#define WRAPPED(name)                                            \
+	({                                                       \
+		static struct cached_function cached;            \
+		(__typeof__(name) *)find_cached(&cached, #name); \
+	})
 
 extern long program_syscall(long number, ...) __asm__("syscall") __attribute__((weak));
 extern int *program_errno(void) __asm__("__errno_location") __attribute__((weak));
@@ -44,6 +47,33 @@ static struct tapped_handle {
 } tapped_handles[TAPPED_HANDLES];
 static uint32_t tapped_handles_used;
 static struct server_handlers daemon_handlers[TAPPED_SERVICES];
+
+struct cached_function {
+	uintptr_t address;
+	const void *dynamic_section; /* of its library, which a program may unload */
+};
+
+/* NULL: no object has it. The dynamic section follows the text. */
+static const struct link_map *object_of_code(uintptr_t address)
+{
+	const struct link_map *object = first_object();
+
+	while (object && (address < object->l_addr || address >= (uintptr_t)object->l_ld))
+		object = object->l_next;
+	return object;
+}
+
+static uintptr_t find_cached(struct cached_function *cached, const char *name)
+{
+	const struct link_map *object = object_of_code(cached->address);
+
+	if (!object || object->l_ld != cached->dynamic_section) {
+		cached->address = find_next_function(name);
+		object = object_of_code(cached->address);
+		cached->dynamic_section = object ? object->l_ld : NULL;
+	}
+	return cached->address;
+}
 
 /* corosync's id of the service; TAPPED_SERVICES: it is none, or nothing is tapped. */
 static uint32_t tapped_service(const char *name)
@@ -183,6 +213,26 @@ WRAPPER ssize_t qb_ipcc_sendv_recv(void *handle, const struct iovec *parts, uint
 	if (size == -ENOTCONN) /* a loop on a dead handle must not flood the run */
 		remove_handle(handle);
 	return size;
+}
+
+static bool is_in_libcpg(const void *code)
+{
+	const struct link_map *object = object_of_code((uintptr_t)code);
+
+	return object && object_has_name(object, "libcpg.so");
+}
+
+/* Flow control fails a multicast inside the library, so not even the simulated corosync learns of it. */
+WRAPPER ssize_t qb_ipcc_sendv(void *handle, const struct iovec *parts, size_t count)
+{
+	const ssize_t sent = WRAPPED(qb_ipcc_sendv)(handle, parts, count);
+
+	if (sent == -EAGAIN && shared && my_slot()->program_plus_one - 1 < SHARED_CLIENTS &&
+	    is_in_libcpg(__builtin_return_address(0))) {
+		shared->clients[my_slot()->program_plus_one - 1].has_failed_multicast = 1;
+		shared->handoff.clock_limit_ns = 0;
+	}
+	return sent;
 }
 
 WRAPPER ssize_t qb_ipcc_event_recv(void *handle, void *event, size_t size_max, int32_t timeout_ms)

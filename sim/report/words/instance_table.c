@@ -6,6 +6,7 @@
 #include "sim/judge/programs/roles.h"
 #include "sim/report/words/program_events.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
 
 #define INSTANCES_SHOWN 5u /* and those that the verdict names */
@@ -18,9 +19,10 @@ enum event_topic {
 	TOPIC_ROLE = 4,
 	TOPIC_STATE = 8,
 	TOPIC_LINE = 16,
-	TOPIC_EXIT = 32
+	TOPIC_EXIT = 32,
+	TOPIC_FAILED_MULTICAST = 64
 };
-#define TOPIC_COUNT 6u
+#define TOPIC_COUNT 7u
 
 static uint32_t topics_of_line(const struct scenario *scenario, const char *line)
 {
@@ -46,6 +48,8 @@ static uint32_t topics_of(const struct scenario *scenario, const struct account_
 		return ((const struct request_event *)event->payload)->phase == REQUEST_CONFCHG ? TOPIC_GROUP : 0;
 	case OBSERVE_PROGRAM_LINE:
 		return topics_of_line(scenario, event->payload);
+	case OBSERVE_LOG:
+		return event->number & LOG_FAILED_MULTICAST ? TOPIC_FAILED_MULTICAST : 0;
 	case OBSERVE_PROGRAM_ENDED:
 		return TOPIC_EXIT;
 	default:

@@ -189,6 +189,8 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 		ALWAYS(event->kind == OBSERVE_LOG);
 		if (event->number & LOG_STACK)
 			print_stack_summary(event->text, to);
+		else if (event->number & LOG_FAILED_MULTICAST)
+			(void)fputs("gets CS_ERR_TRY_AGAIN from cpg_mcast_joined()", to);
 		else
 			(void)fputs("tries to connect, but corosync is not running", to);
 	}
