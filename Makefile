@@ -294,7 +294,7 @@ $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 # Objects are rebuilt when the flags change or libqb's header appears; libraries when files are added or removed.
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
 STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(COLD_OPT) $(COLD) $(NODE_OPT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
-STAMP_members := $(strip $(UNIT_FILES) $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
+STAMP_members := $(strip $(UNIT_FILES) $(ALONE) $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
 STAMP_version := $(FULL_VERSION)
 STAMPS = flags members units version
 define check_stamp
