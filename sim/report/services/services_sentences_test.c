@@ -154,6 +154,20 @@ static void an_overlap_can_outlast_the_split(void **unused)
 	expect(&sample, true, "ip runs on a and b at the same time, even after the network heals");
 }
 
+static void the_node_after_an_overlap_is_chance(void **unused)
+{
+	struct sample sample = {SPLIT,
+				.placements = {{IP, A, S(10), S(122), false},
+					       {IP, B, S(70), S(122), false},
+					       {IP, B, S(127), END, false}},
+				.overlaps = {{IP, 3, S(70), S(122), false}},
+				.downtimes = {{IP, S(122), S(127), false}}};
+
+	(void)unused;
+	expect(&sample, true, "and the network heals down 5 s");
+	expect(&sample, false, "then on b");
+}
+
 static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
 {
 	struct sample sample = {CRASH, .nodes = 3,
@@ -903,6 +917,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_downtime_ends_with_its_fault_or_outlasts_it),
 		cmocka_unit_test(an_overlap_can_outlast_the_split),
+		cmocka_unit_test(the_node_after_an_overlap_is_chance),
 		cmocka_unit_test(a_node_that_fencing_has_rebooted_is_not_restarted),
 		cmocka_unit_test(a_reset_after_a_crash_is_not_blamed_on_the_network),
 		cmocka_unit_test(three_nodes_that_are_fenced_once_are_no_loop),

@@ -288,6 +288,8 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 	cell->runs++;
 	cell->from |= analysis_group_nodes(analysis, run, group, from_ns - 1);
 	cell->to |= analysis_group_nodes(analysis, run, group, until_ns - 1);
+	cell->resolves_overlap |= is_recovery && !selected->everywhere &&
+				  __builtin_popcount(analysis_group_nodes(analysis, run, group, from_ns - 1)) > 1;
 	cell->awaits_fencing |=
 		outage_group_has_dlm(analysis, selected) &&
 		(sequence->events[event].kind == OUTAGE_EVEN_SPLIT ||

@@ -46,6 +46,7 @@ struct impact_cell {
 	struct duration_range overlap;
 	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
 	uint32_t from, to;         /* nodes that ran the group before the failure, and afterwards */
+	bool resolves_overlap;     /* so a race decides on which of its nodes it restarts */
 	bool may_move;             /* the failure hits a clone on its node, so the question is whether it leaves */
 	bool leaves;               /* in some run it started on another node, if only for a while */
 };

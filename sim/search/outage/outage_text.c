@@ -254,7 +254,8 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 		return append_name(analysis, text, "does not move");
 	if (*text == '\0')
 		return "unaffected";
-	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
+	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to &&
+	    !cell->resolves_overlap)
 		text = analysis_format(analysis, "%s%s on %s", text, comes_back ? "" : ", then",
 				       describe_nodes(analysis, cell->to, "or"));
 	return text;
