@@ -23,7 +23,8 @@ NEVER_ACCEPTED = {
     ("record", "live"): "it follows the host's own corosync: test_live.py",
     ("record", "seconds"): "likewise",
     ("explore --cib", "pacemaker"): "it needs unpacked packages: the manual's command has them",
-    **{(form, "coverage"): "it needs an instrumented build: test_code_coverage.py" for form in ("exec", "explore", "swarm", "campaign")},
+    **{(form, name): "it needs an instrumented build: test_code_coverage.py"
+       for form in ("exec", "explore", "swarm", "campaign") for name in ("coverage", "coverage-exclude")},
 }
 
 
