@@ -91,7 +91,8 @@ static const char *step_obstacle(const struct scenario *scenario, const struct s
 	if (step->verb == VERB_IPC)
 		return "an ipc step is only simulated: remove this step, or run without --real";
 	if (step->verb == VERB_FAULT && !step->fault_delay_ns)
-		return "errors cannot be injected into the real client library: kill or pause its corosync instead";
+		return "errors cannot be injected into the real client library: give the fault a delay, or kill or "
+		       "pause its corosync";
 	if (step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN)
 		return "a reload that corosync refuses is only simulated: remove this step, or run without --real";
 	if (verb_is_of_extra_info(step->verb) && scenario->version != VQ_VERSION_NEXT)
