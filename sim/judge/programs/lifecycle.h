@@ -60,7 +60,7 @@ struct instance_record {
 	uint8_t has_violation, has_requested;
 	uint16_t libraries; /* a bit for each of the first two that it has used */
 	uint32_t groups;    /* of libcpg, of which it is a member */
-	uint16_t has_joined, is_throttled;
+	uint8_t has_joined, is_throttled, reserved[6];
 	uint32_t throttle_step; /* of the first fault since it could multicast */
 	char longer_word[64];   /* the first inside which a text of a role has matched */
 
@@ -85,6 +85,7 @@ struct instance_record {
 	uint8_t has_lost_power, is_stopped, is_frozen;
 	uint8_t has_looped; /* so votesim has killed it */
 	uint8_t is_mute;    /* it has closed its output, and logged nothing since */
+	uint8_t padding[7];
 };
 
 size_t lifecycle_size(const struct scenario *scenario);

@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/current_state.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
