@@ -19,7 +19,7 @@ def parts() -> list[str]:
     return sorted(folders, key=lambda path: (path.endswith("partitions"), path))
 
 
-@pytest.mark.parametrize("name", sampled(mutants.names(), 8))
+@pytest.mark.parametrize("name", sampled(mutants.names(), 16))
 def test_a_broken_core_makes_the_library_fail(name, parts, tmp_path):
     program = f"{mutants.build(name, tmp_path)}/votesim"
     for part in parts:
