@@ -107,7 +107,7 @@ def test_a_wrong_id(program, command, given, words):
 
 
 def test_a_reset_is_blamed_neither_for_the_steps_of_probe_nor_for_a_defect_of_corosync(program, tmp_path):
-    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "resets"], "--strict", "--only=expected-votes")
+    done = votesim(program, "probe", "--strict", "--only=expected-votes", "--", build_client(tmp_path, "variants"), "resets", cwd=tmp_path)
     assert done.returncode == 0 and "a known defect of corosync" in " ".join(done.stdout.split()), done.stdout + done.stderr
     assert "1 scenario:" in done.stdout and "long-cut" not in done.stdout + done.stderr
 
