@@ -47,10 +47,20 @@ static int bind_log_socket(const struct sockaddr_un *address, size_t name_size)
 	return fd;
 }
 
+/* Negative: there is none. Empty datagrams have no report, and are skipped. */
+static ssize_t next_message_size(int fd)
+{
+	ssize_t size;
+
+	while ((size = recv(fd, NULL, 0, MSG_PEEK | MSG_TRUNC)) == 0)
+		ALWAYS(recv(fd, NULL, 0, 0) == 0);
+	return size;
+}
+
 /* Returns its text, or NULL. The credentials fill the control buffer, so no descriptor is received. */
 static char *receive_log_message(int fd, pid_t *sender)
 {
-	const ssize_t size = recv(fd, NULL, 0, MSG_PEEK | MSG_TRUNC);
+	const ssize_t size = next_message_size(fd);
 	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(struct ucred))] = {0};
 	struct iovec data = {.iov_len = (size_t)size};
 	struct msghdr message = {

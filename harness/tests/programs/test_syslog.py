@@ -95,3 +95,11 @@ def test_exec_prints_the_messages(program, tmp_path):
     write_scenario(tmp_path, [{"wait": "1s"}])
     done = votesim(program, "exec", "s.yaml", "--node", "1", "--", "logger", "hello", cwd=tmp_path)
     assert (done.returncode, done.stderr) == (0, "hello\n")
+
+
+@pytest.mark.parametrize("log", ["syslog.syslog", "logging.error"])
+def test_a_full_queue_of_messages_keeps_the_order_without_interception(program, tmp_path, log):
+    """Without namespaces the queue has the host's length, often 10."""
+    script = PYTHON.rpartition("\n")[0] + f"\nimport os, syslog\nfor i in range(0, 600, 2): {log}(str(i)); os.write(2, b'%d\\n' % (i + 1))"
+    wrapper = [*with_mock_log(tmp_path), build("refuse", "cc", "-o", f"{BUILT}/refuse", "refuse.c"), "filter"]
+    assert run([*wrapper, program], tmp_path, [python(script)], stream="error_line") == list(map(str, range(600)))

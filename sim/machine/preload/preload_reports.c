@@ -49,7 +49,7 @@ static void report_other_pipes(uint32_t inode)
 		}
 }
 
-static bool is_log_socket(int fd)
+bool is_log_socket(int fd)
 {
 	struct sockaddr_un peer = {0};
 

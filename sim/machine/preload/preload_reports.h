@@ -11,6 +11,8 @@ void report_process(enum process_action action, uint32_t value);
 void report_write(int fd);
 /* After a message to the program's log socket. */
 void report_message(void);
+/* Is it connected to the program's log? */
+bool is_log_socket(int fd);
 /* After a record for the spool of its log files. */
 void report_spooled(void);
 

@@ -2,6 +2,7 @@
 #include "sim/machine/preload/preload_syslog.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,20 +23,38 @@ bool redirect_log(const void *name, socklen_t *size, struct sockaddr_un *own)
 	return true;
 }
 
+/*
+ * A send that blocks would complete while votesim reads the output, and its report would come too late. So an empty
+ * datagram, which votesim skips, waits for room in the queue.
+ */
+static ssize_t send_log_message(int fd, const struct msghdr *message, int flags)
+{
+	const struct msghdr empty = {.msg_name = message->msg_name, .msg_namelen = message->msg_namelen};
+	const bool waits = page && page->has_turns && !(flags & MSG_DONTWAIT) && !(fcntl(fd, F_GETFL) & O_NONBLOCK);
+	ssize_t result;
+
+	while ((result = REAL(sendmsg)(fd, message, waits ? flags | MSG_DONTWAIT : flags)) < 0 && errno == EAGAIN &&
+	       waits) {
+		struct preload_thread *thread = wait_begin(PRELOAD_NEVER);
+
+		(void)REAL(sendmsg)(fd, &empty, flags);
+		wait_end(thread);
+	}
+	if (result > 0)
+		report_message();
+	return result;
+}
+
 EXPORT ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 {
 	struct msghdr redirected = message ? *message : (struct msghdr){0};
 	struct sockaddr_un own;
-	ssize_t result;
 
-	if (!redirect_log(redirected.msg_name, &redirected.msg_namelen, &own))
+	if (redirect_log(redirected.msg_name, &redirected.msg_namelen, &own))
+		redirected.msg_name = &own;
+	else if (!message || message->msg_name || !is_log_socket(fd))
 		return report_if_written(fd, REAL(sendmsg)(fd, message, flags));
-	redirected.msg_name = &own;
-	result = REAL(sendmsg)(fd, &redirected, flags);
-	if (result >= 0)
-		report_message();
-	reacquire_turn();
-	return result;
+	return send_log_message(fd, &redirected, flags);
 }
 
 EXPORT ssize_t sendto(int fd, const void *bytes, size_t size, int flags, const struct sockaddr *name,
@@ -45,13 +64,17 @@ EXPORT ssize_t sendto(int fd, const void *bytes, size_t size, int flags, const s
 	const struct msghdr message = {
 		.msg_name = (void *)name, .msg_namelen = name_size, .msg_iov = &part, .msg_iovlen = 1};
 
-	return is_log_address(name, name_size)
+	return (name ? is_log_address(name, name_size) : is_log_socket(fd))
 		       ? sendmsg(fd, &message, flags)
 		       : report_if_written(fd, REAL(sendto)(fd, bytes, size, flags, name, name_size));
 }
 
 EXPORT ssize_t send(int fd, const void *bytes, size_t size, int flags)
 {
+	struct iovec part = {(void *)bytes, size};
+
+	if (is_log_socket(fd))
+		return send_log_message(fd, &(struct msghdr){.msg_iov = &part, .msg_iovlen = 1}, flags);
 	return report_if_written(fd, REAL(send)(fd, bytes, size, flags));
 }
 

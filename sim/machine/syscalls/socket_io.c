@@ -219,7 +219,8 @@ static long try_send_native(const struct socket_transfer *transfer, const struct
 
 	if (result < 0)
 		return result;
-	log_report_message(transfer->fd, message);
+	if (result > 0) /* votesim skips an empty one */
+		log_report_message(transfer->fd, message);
 	record_sent_descriptors(message);
 	if (message->msg_name)
 		wake_except_pipe_readers();
