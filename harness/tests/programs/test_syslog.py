@@ -97,9 +97,12 @@ def test_exec_prints_the_messages(program, tmp_path):
     assert (done.returncode, done.stderr) == (0, "hello\n")
 
 
-@pytest.mark.parametrize("log", ["syslog.syslog", "logging.error"])
+@pytest.mark.parametrize("log", ["syslog.syslog(line)", "logging.error(line)", "os.write(fd, line.encode())", "os.writev(fd, [line.encode()])"])
 def test_a_full_queue_of_messages_keeps_the_order_without_interception(program, tmp_path, log):
     """Without namespaces the queue has the host's length, often 10."""
-    script = PYTHON.rpartition("\n")[0] + f"\nimport os, syslog\nfor i in range(0, 600, 2): {log}(str(i)); os.write(2, b'%d\\n' % (i + 1))"
+    script = PYTHON.rpartition("\n")[0] + f"""
+import os, syslog
+fd = logging.root.handlers[0].socket.fileno()
+for i in range(0, 600, 2): line = str(i); {log}; os.write(2, b'%d\\n' % (i + 1))"""
     wrapper = [*with_mock_log(tmp_path), build("refuse", "cc", "-o", f"{BUILT}/refuse", "refuse.c"), "filter"]
     assert run([*wrapper, program], tmp_path, [python(script)], stream="error_line") == list(map(str, range(600)))

@@ -51,10 +51,13 @@ static void report_other_pipes(uint32_t inode)
 
 bool is_log_socket(int fd)
 {
+	const int error = errno;
 	struct sockaddr_un peer = {0};
 
-	return saved_log_socket() && getpeername(fd, (struct sockaddr *)&peer, &(socklen_t){sizeof peer - 1}) == 0 &&
-	       peer.sun_family == AF_UNIX && strcmp(peer.sun_path + 1, saved_log_socket()) == 0;
+	if (saved_log_socket())
+		(void)getpeername(fd, (struct sockaddr *)&peer, &(socklen_t){sizeof peer - 1});
+	errno = error;
+	return peer.sun_family == AF_UNIX && strcmp(peer.sun_path + 1, saved_log_socket()) == 0;
 }
 
 /* Without turns, votesim reads the pipes at any moment, so their levels mean nothing. */

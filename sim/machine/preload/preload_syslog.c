@@ -53,7 +53,7 @@ EXPORT ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 	if (redirect_log(redirected.msg_name, &redirected.msg_namelen, &own))
 		redirected.msg_name = &own;
 	else if (!message || message->msg_name || !is_log_socket(fd))
-		return report_if_written(fd, REAL(sendmsg)(fd, message, flags));
+		return REAL(sendmsg)(fd, message, flags);
 	return send_log_message(fd, &redirected, flags);
 }
 
@@ -66,16 +66,18 @@ EXPORT ssize_t sendto(int fd, const void *bytes, size_t size, int flags, const s
 
 	return (name ? is_log_address(name, name_size) : is_log_socket(fd))
 		       ? sendmsg(fd, &message, flags)
-		       : report_if_written(fd, REAL(sendto)(fd, bytes, size, flags, name, name_size));
+		       : REAL(sendto)(fd, bytes, size, flags, name, name_size);
 }
 
 EXPORT ssize_t send(int fd, const void *bytes, size_t size, int flags)
 {
-	struct iovec part = {(void *)bytes, size};
+	return sendto(fd, bytes, size, flags, NULL, 0);
+}
 
-	if (is_log_socket(fd))
-		return send_log_message(fd, &(struct msghdr){.msg_iov = &part, .msg_iovlen = 1}, flags);
-	return report_if_written(fd, REAL(send)(fd, bytes, size, flags));
+ssize_t write_log_message(int fd, const struct iovec *parts, int count)
+{
+	return send_log_message(fd, &(struct msghdr){.msg_iov = (struct iovec *)parts, .msg_iovlen = (size_t)count},
+				0);
 }
 
 static const char *log_tag; /* NULL: the program's name */

@@ -8,5 +8,7 @@
 const char *saved_log_socket(void);
 /* True: `own` replaces the name, and *size is its size. */
 bool redirect_log(const void *name, socklen_t *size, struct sockaddr_un *own);
+/* writev() for a socket that is connected to the log. */
+ssize_t write_log_message(int fd, const struct iovec *parts, int count);
 
 #endif

@@ -11,6 +11,7 @@
 #include "sim/machine/preload/preload_log_files.h"
 #include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_spin.h"
+#include "sim/machine/preload/preload_syslog.h"
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/syscalls/common/file_journal.h"
 
@@ -125,15 +126,19 @@ EXPORT int pthread_rwlock_wrlock(pthread_rwlock_t *lock)
 
 EXPORT ssize_t write(int fd, const void *bytes, size_t size)
 {
+	const struct iovec part = {(void *)bytes, size};
 	const ssize_t written =
-		copy_if_logged(fd, &(struct iovec){(void *)bytes, size}, REAL(write)(fd, bytes, size));
+		is_log_socket(fd) ? write_log_message(fd, &part, 1)
+				  : report_if_written(fd, copy_if_logged(fd, &part, REAL(write)(fd, bytes, size)));
 
-	return spin_count_transfer("write", THEN_REACQUIRE_TURN(report_if_written(fd, written)));
+	return spin_count_transfer("write", THEN_REACQUIRE_TURN(written));
 }
 
 EXPORT ssize_t writev(int fd, const struct iovec *iov, int count)
 {
-	const ssize_t written = copy_if_logged(fd, iov, REAL(writev)(fd, iov, count));
+	const ssize_t written =
+		is_log_socket(fd) ? write_log_message(fd, iov, count)
+				  : report_if_written(fd, copy_if_logged(fd, iov, REAL(writev)(fd, iov, count)));
 
-	return spin_count_transfer("writev", THEN_REACQUIRE_TURN(report_if_written(fd, written)));
+	return spin_count_transfer("writev", THEN_REACQUIRE_TURN(written));
 }
