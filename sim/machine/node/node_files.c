@@ -125,7 +125,7 @@ struct file_usage node_files_usage(uint32_t node)
 void node_files_booted(uint32_t node)
 {
 	if (files.nodes[node].boots == 1)
-		files.nodes[node].tmpfs.setup_bytes = node_files_usage(node).bytes;
+		files.nodes[node].tmpfs.setup_bytes = node_files_usage(node).bytes + node_tmpfs_pid_file_bytes();
 }
 
 uint32_t node_files_boots(uint32_t node)

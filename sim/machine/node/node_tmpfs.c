@@ -5,6 +5,7 @@
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
+#include <unistd.h>
 
 #define PAGE_BYTES 4096u
 #define INODE_BYTES 1024u /* of the kernel's memory, as tmpfs itself estimates */
@@ -56,6 +57,11 @@ bool node_tmpfs_add_inodes(struct node_tmpfs *tmpfs, const char *path)
 	tmpfs->inodes += BOOT_INODES;
 	(void)snprintf(options, sizeof options, "nr_inodes=%" PRIu64, tmpfs->inodes);
 	return mount(NULL, path, NULL, MS_REMOUNT | MS_NODEV, options) == 0;
+}
+
+uint64_t node_tmpfs_pid_file_bytes(void)
+{
+	return (uint64_t)getpagesize() + INODE_BYTES;
 }
 
 struct file_usage node_tmpfs_usage(const struct node_tmpfs *tmpfs, const char *path)

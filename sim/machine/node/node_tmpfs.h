@@ -7,7 +7,7 @@
 struct node_tmpfs { /* starts as zero */
 	bool is_mounted;
 	uint64_t inodes;
-	uint64_t setup_bytes; /* what the first boot has copied from the host */
+	uint64_t setup_bytes; /* what the first boot has copied from the host, and corosync's pid file */
 };
 
 struct file_usage {
@@ -17,6 +17,7 @@ struct file_usage {
 
 /* Its capacity, for a node with this limit. */
 uint64_t node_tmpfs_bytes(uint64_t limit_bytes, bool intercepts_calls);
+uint64_t node_tmpfs_pid_file_bytes(void);
 /* Creates the directory, and mounts it there. False: errno. */
 bool node_tmpfs_mount(struct node_tmpfs *tmpfs, const char *path, const struct scenario *scenario,
 		      bool intercepts_calls);
