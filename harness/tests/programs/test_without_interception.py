@@ -112,3 +112,16 @@ def test_both_engines_know_whether_a_multicast_has_met_a_fault(program, preloadi
         output = subprocess.run([*command, "run", "-v", "--programs", "s.yaml"], cwd=tmp_path, capture_output=True, text=True).stdout
         assert f"result {6 if is_met else 1}" in output, output
         assert ("from cpg_mcast_joined()" in output, "unused-fault" in output) == (is_met, not is_met), output
+
+
+@pytest.mark.parametrize("sends", [False, True])
+def test_an_exit_is_blamed_only_on_a_multicast_that_was_made(program, preloading, tmp_path, sends):
+    (tmp_path / "app.py").write_text(SENDER.partition("time.sleep(99)" if sends else 'print("result"')[0])
+    (tmp_path / "s.yaml").write_text(
+        "{scenario: s, cluster: {nodes: 1}, programs: {app: {node: 1, run: /usr/bin/python3 app.py, client_rules: 5s, check_exits: true}}, "
+        "steps: [start: all, run: app, wait: 2s, fault: {program: app, library: cpg, error: TRY_AGAIN, for: 20s}, wait: 30s]}")
+    for command in [program], preloading:
+        done = subprocess.run([*command, "run", "--programs", "s.yaml"], cwd=tmp_path, capture_output=True, text=True)
+        output = done.stdout + done.stderr
+        assert ("[early-exit]" in output) != sends, output
+        assert ("after cpg_mcast_joined()" in output, "check_exits was never due" in output) == (sends, not sends), output

@@ -164,6 +164,8 @@ static bool is_error(const struct judge *judge, uint32_t program)
 		return seen->context == program &&
 		       (request_is_injected(seen->data) ||
 			((const struct request_event *)seen->data)->phase == REQUEST_REFUSED);
+	if (program_event_of(seen, program)->kind == PROGRAM_FAILS_MULTICAST)
+		return instance_record(judge, program)->is_throttled;
 	if (seen->kind == OBSERVE_REPLY)
 		return seen->program_plus_one == program + 1 && is_call_failure((int)seen->number);
 	/* corosync may ask its clients before it stops. */

@@ -3,7 +3,7 @@
  *
  * 1. It has recovered once it has learned the state again, or has joined its group, after time has passed.
  * 2. It has not given up on a CS_ERR_TRY_AGAIN if it has repeated the call, or has learned something that may be its reason.
- * 3. A multicast fails unobserved. A program gives up on it if it exits without a pause after its last request or event.
+ * 3. Failed multicasts are not counted. A program gives up on one if it exits without a pause after its last request or event.
  */
 #include "sim/judge/programs/exit_rules.h"
 
@@ -25,7 +25,8 @@ struct last_failure {
 	char function[FUNCTION_NAME_BYTES]; /* "": the loss of corosync */
 	uint32_t error;                     /* 0: it has had none, or has recovered */
 	uint16_t is_single_try_again;
-	uint16_t was_due; /* in this or an earlier start */
+	uint8_t has_failed_multicast; /* during the current fault */
+	uint8_t was_due;              /* in this or an earlier start */
 };
 
 size_t exit_rules_size(const struct scenario *scenario)
@@ -64,10 +65,8 @@ static void follow_request(const struct judge *judge, struct last_failure *last,
 		note_failure(judge, last, request->function, VQ_ERR_TRY_AGAIN);
 	if (request->phase == REQUEST_JOINED)
 		note_progress(judge, last);
-	if (request->phase == REQUEST_THROTTLED || request->phase == REQUEST_READ) {
+	if (request->phase == REQUEST_THROTTLED || request->phase == REQUEST_READ)
 		last->active_ns = judge->seen->time_ns;
-		last->was_due |= request->phase == REQUEST_THROTTLED;
-	}
 }
 
 static void follow_call(const struct judge *judge, struct last_failure *last)
@@ -127,7 +126,7 @@ static void check_end(const struct judge *judge, uint32_t program)
 	if (record->is_terminated || record->has_lost_power || crash_signal_name(record->failure.status - 128) ||
 	    record->status == 128 + SIGKILL)
 		return;
-	if (record->is_throttled && !last->error && node->quorate) {
+	if (last->has_failed_multicast && !last->error && node->quorate) {
 		const bool has_paused = record->ended_ns >= last->active_ns + SHORTEST_PAUSE_NS;
 
 		note_failure(judge, last, "cpg_mcast_joined", VQ_ERR_TRY_AGAIN);
@@ -153,6 +152,10 @@ static void follow_failures(const struct judge *judge, uint32_t program)
 		check_end(judge, program);
 	if (!instance_lives(record) || record->is_terminated)
 		return;
+	if (!record->is_throttled)
+		last->has_failed_multicast = 0;
+	else if (program_event_of(seen, program)->kind == PROGRAM_FAILS_MULTICAST)
+		last->has_failed_multicast = last->was_due = 1;
 	if (seen->kind == OBSERVE_REQUEST && seen->context == program)
 		follow_request(judge, last, seen->data);
 	else if (seen->program_plus_one == program + 1)
