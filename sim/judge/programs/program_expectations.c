@@ -12,6 +12,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/run_properties.h"
+#include "sim/judge/programs/uncaught_errors.h"
 #include "sim/judge/real_only.h"
 #include "sim/judge/why_late.h"
 #include "sim/scenario/command_line.h"
@@ -27,7 +28,8 @@ struct seen_program {
 	uint32_t lines_before;             /* of these, before the step started */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
 	uint32_t was_explained;            /* the same, of any of its starts */
-	uint32_t real_only;                /* enum real_only: the last that it has used */
+	uint16_t real_only;                /* enum real_only: the last that it has used */
+	uint16_t is_in_go_stack;           /* whose lines are neither counted nor kept */
 	char denied[28];                   /* UID:GID of a connection that its node's corosync denied while it ran */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
@@ -117,16 +119,26 @@ uint32_t step_for_output(const struct scenario *scenario, uint32_t step, uint32_
 	return step;
 }
 
+static void keep_line(struct seen_program *seen, const char *line)
+{
+	char *kept = seen->last[seen->lines % LINES_KEPT];
+
+	seen->is_in_go_stack = is_go_stack_line(line, seen->is_in_go_stack);
+	if (seen->is_in_go_stack) /* it would displace the panic's message */
+		return;
+	seen->lines++;
+	memset(kept, 0, LINE_BYTES);
+	memcpy(kept, line, strnlen(line, LINE_BYTES - 1));
+}
+
 static void record_line(const struct judge *judge)
 {
 	uint32_t program = (uint32_t)judge->seen->context;
-	char *kept = program_of(judge, program)->last[program_of(judge, program)->lines++ % LINES_KEPT];
 	const bool in_step = judge->check->in_step && judge_step(judge, judge->check->step);
 	const uint32_t number = in_step ? step_for_output(judge->scenario, judge->check->step, program) : NOBODY;
 	const struct step *step = judge_step(judge, number);
 
-	memset(kept, 0, LINE_BYTES);
-	memcpy(kept, judge->seen->text, strnlen(judge->seen->text, LINE_BYTES - 1));
+	keep_line(program_of(judge, program), judge->seen->text);
 	for (uint32_t i = 0; step && i < step->expect.output_count; i++) {
 		const struct output_pattern *output = &step->expect.outputs[i];
 		uint32_t *matched = matched_of(judge, number, i);

@@ -70,3 +70,13 @@ const char *uncaught_error_follow(struct uncaught_error *error, const struct obs
 	error->form_plus_one = 0;
 	return form->is_traceback ? "an uncaught exception" : "a panic";
 }
+
+bool is_go_stack_line(const char *line, bool follows_stack)
+{
+	static const char *const frames[] = {"", "*(*)", "created by *", "*/*:[0-9]*"};
+
+	for (size_t i = 0; follows_stack && i < sizeof frames / sizeof *frames; i++)
+		if (fnmatch(frames[i], line, 0) == 0)
+			return true;
+	return *line == 'g' && fnmatch("goroutine [0-9]*]:", line, 0) == 0;
+}

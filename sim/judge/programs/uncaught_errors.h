@@ -16,5 +16,7 @@ struct uncaught_error {
 
 /* For each observation about the instance. Returns "an uncaught exception" or "a panic" once that is certain; else NULL. */
 const char *uncaught_error_follow(struct uncaught_error *error, const struct observation *seen);
+/* Does the line belong to the stacks that Go prints after a panic's message? `follows_stack`: the line before did. */
+bool is_go_stack_line(const char *line, bool follows_stack);
 
 #endif
