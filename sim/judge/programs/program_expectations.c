@@ -769,7 +769,7 @@ static void note_real_only(const struct judge *judge, uint32_t program)
 
 	if (!feature || program >= judge->scenario->program_count)
 		return;
-	program_of(judge, program)->real_only = feature;
+	program_of(judge, program)->real_only = (uint16_t)feature;
 	if (!(programs_of(judge)->noted >> feature & 1))
 		judge_note(judge, VERDICT_REMARK, judge->check->step, "", real_only_hint(feature));
 	programs_of(judge)->noted |= 1u << feature;
