@@ -3,6 +3,7 @@ scenario: reload-takes-a-node-off-and-its-device-waits
 description: qdevice_register never returns on a node that a reload removed from the nodelist, because its message reaches no node, not even the sender. Real daemons behave the same.
 tags: [reload, qdevice, hazard]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2}}}
+totem: {transport: udpu} # with knet, the removed node forms its own ring
 steps:
   - start: all
   - trackstart: {node: 3, client: tracker, flags: [CURRENT]}
