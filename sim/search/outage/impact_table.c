@@ -282,14 +282,15 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 	const struct outage_group *selected = &analysis->groups[group];
 	uint64_t from_ns = run->event_ns[event], until_ns = outage_event_end_ns(sequence, run, event);
 	const struct group_downtime downtime = downtime_of(selected, run, from_ns, until_ns);
+	const uint32_t before = analysis_group_nodes(analysis, run, group, from_ns - 1);
+	const uint32_t after = analysis_group_nodes(analysis, run, group, until_ns - 1);
 	bool is_recovery =
 		sequence->events[event].kind == OUTAGE_HEAL || sequence->events[event].kind == OUTAGE_RETURN;
 
 	cell->runs++;
-	cell->from |= analysis_group_nodes(analysis, run, group, from_ns - 1);
-	cell->to |= analysis_group_nodes(analysis, run, group, until_ns - 1);
-	cell->resolves_overlap |= is_recovery && !selected->everywhere &&
-				  __builtin_popcount(analysis_group_nodes(analysis, run, group, from_ns - 1)) > 1;
+	cell->from |= before;
+	cell->to |= after;
+	cell->resolves_overlap |= is_recovery && !selected->everywhere && __builtin_popcount(before) > 1;
 	cell->awaits_fencing |=
 		outage_group_has_dlm(analysis, selected) &&
 		(sequence->events[event].kind == OUTAGE_EVEN_SPLIT ||
@@ -310,9 +311,7 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 
 		if (waits_for_node(analysis, selected, run, node, from_ns, until_ns))
 			cell->without_failover++;
-		else if (!selected->everywhere &&
-			 analysis_group_nodes(analysis, run, group, from_ns - 1) >> node & 1 &&
-			 analysis_group_nodes(analysis, run, group, until_ns - 1) == 1u << node)
+		else if (!selected->everywhere && before >> node & 1 && after == 1u << node)
 			cell->failbacks++;
 	}
 	add_overlap(selected, run, from_ns, until_ns, cell);
