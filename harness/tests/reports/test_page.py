@@ -298,7 +298,7 @@ def test_in_short_says_why_the_status_is_1(pages, name):
 def test_in_short_tells_a_disagreement_in_plain_words(pages):
     page = pages("four-wait")
     plain = "Members of one partition can disagree about quorum"
-    assert f"{plain}, because of a defect in corosync: in one tested sequence, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
+    assert f"{plain}, because of a defect in corosync: in one run, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
     assert f"  {plain}.\n  1. DEFECT" in section(page.stdout, "Other rule violations")
 
 

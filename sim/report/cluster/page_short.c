@@ -222,7 +222,7 @@ static void put_other_defects(struct doc_node *section, const struct page *page)
 			if (rule == RULE_I1 || one.verdict->rule != rule || one.verdict->kind != VERDICT_BREACH ||
 			    one.is_split_brain_too)
 				continue;
-			doc_paragraph(section, DOC_BAD, "%s%s, because of %s: in one tested sequence, %s.",
+			doc_paragraph(section, DOC_BAD, "%s%s, because of %s: in one run, %s.",
 				      words_broken(rule),
 				      one.is_unserved ? " while the quorum device casts no vote" : "",
 				      cause_of(page, rule), words_verdict(page, one.verdict));
