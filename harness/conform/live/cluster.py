@@ -140,6 +140,7 @@ class Cluster:
         self.frozen: set[int] = set()
         self.listed = {}
         self.dropped = set()
+        self.has_knet = configuration.transport == "knet"  # a dropped node then has a ring of its own, and can reload
         try:
             self.client_program = client.build(self.folder)
             self.network = Network() if wire is None else Wire(self.folder, **wire)
@@ -209,7 +210,7 @@ class Cluster:
         """(The members of the ring that this node comes to, None: it is told of none; does it form that ring again and again?).
         `ring`: that on which it is."""
         if nodeid in self.dropped:
-            return None, False
+            return [nodeid] if self.has_knet else None, False
         return cuts.settled_ring(self.reachable(nodeid), self.cut, nodeid, ring)
 
     def start(self, nodeid: int) -> None:
@@ -322,7 +323,7 @@ class Cluster:
 
     def drop(self, ids: list[int]) -> None:
         """Take note that those of `ids` whose own file, which they have just read, does not list them are out of totem."""
-        self.dropped |= {nodeid for nodeid in ids if not self.stays(nodeid)}
+        self.dropped = self.dropped - set(ids) | {nodeid for nodeid in ids if not self.stays(nodeid)}
 
     def stays(self, nodeid: int) -> bool:
         """Does the node's own file list it, or nobody?"""

@@ -422,10 +422,10 @@ class Player(Ground):
         late = {nodeid: config for nodeid, config in step["configs"].items() if step["on"] and int(nodeid) not in step["on"]}
         self._files({nodeid: config for nodeid, config in step["configs"].items() if nodeid not in late}, refused)
         left = [nodeid for nodeid in step["on"]
-                if nodeid in self.cluster.running() and not self.cluster.nodes[nodeid].paused and nodeid not in self.cluster.dropped]
+                if nodeid in self.cluster.running() and not self.cluster.nodes[nodeid].paused and (self.cluster.has_knet or nodeid not in self.cluster.dropped)]
         answers = []
         while left:
-            together = self.cluster.reachable(left[0]) or [left[0]]
+            together = [left[0]] if left[0] in self.cluster.dropped else self.cluster.reachable(left[0]) or [left[0]]
             answers.append(self.cluster.reload(left[0]))
             if not refused:
                 for line in answers[-1].splitlines():
