@@ -7,7 +7,7 @@ SCENARIO defaults to scenarios/. The verdicts are those of harness/conform/real_
 Needs corosync, but not root. A run that exceeds --limit (120) seconds of wall-clock time is stopped and counts as different.
 In a scenario with a quorum server, real and simulated devices must both meet the scenario's expectations.
 --knet takes only the scenarios that name no transport and have no quorum server, and runs them with knet on both backends.
-The runs of knet_differences.txt are then reported as different, but do not change the exit status.
+With knet, the runs of knet_differences.txt are reported as different, but do not change the exit status.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
 Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or the daemon does not exist.
@@ -84,7 +84,9 @@ def output_of(command: list[str], limit_s: float, searches: real_time.Searches) 
 def as_recording(trace: list[Line]) -> Line:
     """Converts a trace with events to the form that harness.conform.live.player returns."""
     began = [line["t"] for line in trace if line.get("event") == "step_begin"]
-    return {"lines": [line for line in trace if "event" not in line], "began": began, "done": began, "speed": 1, "late_ms": 0, "complaints": [],
+    # An outdated daemon exits in its first sync. --real traces that as a refusal, if no client has connected before.
+    lines = [line for line in trace if "event" not in line and not line.get("refused", "").startswith("Received config version (")]
+    return {"lines": lines, "began": began, "done": began, "speed": 1, "late_ms": 0, "complaints": [],
             "died": [{"node": node} for node in sorted(real_time.aborted(trace))]}
 
 
@@ -150,11 +152,11 @@ def with_knet(runs: list[Line]) -> list[Line]:
     return [{**run, "totem": {**run["totem"], "transport": "knet"}} for run in runs if "transport" not in run["totem"] and "qnetd" not in run["cluster"]]
 
 
-def new_knet_differences(finished: list[Line]) -> list[str]:
-    """The titles of the different runs that knet_differences.txt lacks. A scenario's name there stands for all its variants."""
+def new_differences(finished: list[Line], knet_titles: set[str]) -> list[str]:
+    """The titles of the different runs, except those with knet in knet_differences.txt. A scenario's name there stands for all its variants."""
     known = Path(__file__).with_name("knet_differences.txt").read_text(encoding="utf-8").splitlines()
     titles = [result["title"] for result in finished if result["verdict"] == "different"]
-    return [title for title in titles if title not in known and title.partition(" [")[0] not in known]
+    return [title for title in titles if title not in knet_titles or (title not in known and title.partition(" [")[0] not in known)]
 
 
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:
@@ -196,11 +198,9 @@ def main(arguments: list[str] | None = None) -> int:
     order = {(run["path"], expanded.title(run)): number for number, run in enumerate(runs)}
     finished.sort(key=lambda result: order[result["path"], result["title"]])
     losses = [part for result in finished for part in result["losses"]]
-    status = results.tell_all(options, "conform", finished, results.versions(program, corosync=build.version()), timing.summary(losses))
-    if not options.knet:
-        return status
-    new = new_knet_differences(finished)
-    print(f"Differences that are not in knet_differences.txt: {', '.join(new) or 'none'}")
+    results.tell_all(options, "conform", finished, results.versions(program, corosync=build.version()), timing.summary(losses))
+    new = new_differences(finished, {expanded.title(run) for run in runs if run["totem"].get("transport") == "knet"})
+    print(f"New differences: {', '.join(new) or 'none'}")
     return int(bool(new))
 
 

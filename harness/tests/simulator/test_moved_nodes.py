@@ -90,4 +90,5 @@ def test_the_comparison_of_callbacks_notices_a_difference(program):
 def test_only_a_new_difference_fails_the_comparison_with_knet():
     verdicts = {"partition-crash-during-a-sync [after=0ms]": "different", "flags-whatever-the-feature [case.feature=none]": "different", "other": "same"}
     finished = [{"title": title, "verdict": verdict} for title, verdict in verdicts.items()]
-    assert virtual_time.new_knet_differences(finished) == ["flags-whatever-the-feature [case.feature=none]"]
+    assert virtual_time.new_differences(finished, {run["title"] for run in finished}) == ["flags-whatever-the-feature [case.feature=none]"]
+    assert virtual_time.new_differences(finished, set()) == [run["title"] for run in finished if run["verdict"] == "different"]
