@@ -90,5 +90,5 @@ def test_without_inherit_env_the_terminal_does_not_matter(program, tmp_path, mon
 @pytest.mark.parametrize("header, quoted", [("goroutine 5 [running]:", '"panic: no leader", "restarting"'), ("other", '"main.f(...)"')])
 def test_the_stacks_of_go_do_not_displace_a_panic_from_the_last_lines(program, tmp_path, header, quoted):
     (tmp_path / "out").write_text(f"panic: no leader\n{header}\nmain.f(...)\n\t/src/p.go:3 +0x2a\ncreated by main.main\nrestarting\n")
-    (tmp_path / "s.yaml").write_text("{scenario: s, cluster: {nodes: 1}, steps: [start: all, {run: {node: 1, command: cat out}, expect: {exit: 1}}]}")
+    write_scenario(tmp_path, [command("cat out", exit=1)])
     assert f"its last lines: {quoted}" in votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path).stderr
