@@ -13,6 +13,7 @@ jobs:
         with:
           scenarios: ""
           real-core: false
+          programs: true # for tests that run your daemon
           packages: gcc make libc6-dev pkg-config libvotequorum-dev libcmocka-dev python3-pytest python3-hypothesis
       - name: cmocka
         run: make -C tests/cmocka check

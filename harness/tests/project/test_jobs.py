@@ -68,8 +68,8 @@ def test_a_condition_that_cannot_be_translated_is_refused():
         jobs.condition("inputs.set == 'a' or 'b'", {"set": "a"})
 
 
-@pytest.mark.parametrize("name", FOR_COROSYNC)
-def test_a_job_for_corosync_gets_virtual_nodes_from_the_action(name):
+@pytest.mark.parametrize("name", [*FOR_COROSYNC, "github-programs.yml", "github-unit-tests.yml"])
+def test_a_job_that_runs_programs_gets_virtual_nodes_from_the_action(name):
     step, = (step for step in jobs.job(name)["steps"] if step.get("uses") == jobs.ACTION)
     assert jobs.action_inputs(step)["programs"] == "true"
 
