@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/counter_files.h"
 
 /* votesim reads the reports in this form. LeakSanitizer stops the process with ptrace(), which would hang. */
@@ -31,6 +32,18 @@ static bool collects_counters(void)
 	return exists;
 }
 
+/*
+ * Without GOMAXPROCS, many Go daemons look for the host's CPU quota in /proc/self/mountinfo. The ids there vary
+ * between runs, and parsing them changes the order of the daemon's maps.
+ */
+static void set_go_cpu_count(void)
+{
+	char *count = text_format("%u", NODE_CPU_COUNT);
+
+	setenv("GOMAXPROCS", count, 0);
+	free(count);
+}
+
 void runtime_options_set(uint32_t node, enum process_origin origin, bool is_intercepted)
 {
 	const bool is_corosync = origin != ORIGIN_PROGRAM;
@@ -49,4 +62,6 @@ void runtime_options_set(uint32_t node, enum process_origin origin, bool is_inte
 	setenv("GCOV_PREFIX", is_intercepted ? GCOV_SINK : gcov_scratch, overrides_user);
 	free(gcov_scratch);
 	setenv("LLVM_PROFILE_FILE", "/dev/null", overrides_user);
+	if (is_intercepted && !is_corosync)
+		set_go_cpu_count();
 }

@@ -1,4 +1,4 @@
-/* The environment variables that sanitizers and coverage runtimes need on a virtual node. Other programs ignore them. */
+/* The environment variables that sanitizers, coverage runtimes and Go need on a virtual node. */
 #ifndef SIM_MACHINE_RUNTIME_OPTIONS_H
 #define SIM_MACHINE_RUNTIME_OPTIONS_H
 

@@ -43,6 +43,19 @@ def test_an_example_passes_and_repeats(program, tmp_path, example):
 
 
 @pytest.mark.full("databases")
+def test_other_mounts_on_the_host_do_not_change_a_run_of_nats(program, tmp_path):
+    """Without GOMAXPROCS, nats-server parses /proc/self/mountinfo, whose ids all namespaces draw from one pool."""
+    arguments = ("run", "--programs", "--strict", str(STACKS / "nats/nats.yaml"))
+    alone = call(program, tmp_path, *arguments)
+    # Each recursive bind doubles the mounts, so later ids have four digits.
+    script = "mount -t tmpfs none $0; for i in $(seq 10); do mkdir $0/$i; mount --rbind $0 $0/$i; done; echo mounted; cat"
+    with subprocess.Popen(["unshare", "-rm", "sh", "-ec", script, tmp_path], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        assert holder.stdout.readline() == b"mounted\n"
+        crowded = call(program, tmp_path, *arguments)
+    assert (crowded.returncode, crowded.stdout) == (0, alone.stdout), crowded.stderr
+
+
+@pytest.mark.full("databases")
 def test_swarm_finds_that_redis_loses_writes(program, tmp_path):
     for seed in range(1, 9):
         done = call(program, tmp_path, "swarm", "--programs", f"--seed={seed}", "--runs", "4", "--output", "findings", str(STACKS / "redis/redis.yaml"))

@@ -74,6 +74,13 @@ def test_the_affinity_mask_has_the_nodes_cpus(program, tmp_path):
     assert done.stdout == "2 CPUs, on 0\n1 CPU, on 1\nEINVAL\nESRCH\nEFAULT\nCpus_allowed_list:\t1\n"
 
 
+def test_gomaxprocs_is_the_nodes_cpu_count_unless_the_user_sets_it(program, tmp_path, monkeypatch):
+    monkeypatch.delenv("GOMAXPROCS", raising=False)
+    assert shell(program, tmp_path, "echo $GOMAXPROCS $(nproc)").stdout == "2 2\n"
+    monkeypatch.setenv("GOMAXPROCS", "5")
+    assert shell(program, tmp_path, "echo $GOMAXPROCS").stdout == "5\n"
+
+
 def test_process_states_are_those_of_the_simulation(program, tmp_path):
     state = "read -r _ _ state _ < /proc/$!/stat; printf $state; "
     done = shell(program, tmp_path, f"sleep 9 & {state} sleep 1; {state} kill -STOP $!; {state} grep State /proc/$$/status")
