@@ -43,13 +43,14 @@ INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
 HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/base/xxhash \
-	$(addprefix sim/judge/,check cluster_state expectations grammar invariants twin twin_comparison twin_messages twin_quorum twin_records) \
+	$(addprefix sim/judge/,check cluster_state expectations grammar invariants) \
+	$(addprefix sim/judge/model/,twin twin_comparison twin_messages twin_quorum twin_records) \
 	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/api_session \
 	$(addprefix sim/world/,application choice component core_host daemon hash_settled knet_links membership participants partitions \
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
-COLD = $(addprefix sim/,cib command judge/programs judge/workload library logs/diagnose machine/node probe programs replay report \
+COLD = $(addprefix sim/,cib command judge/programs judge/real/workload library logs/diagnose machine/node probe programs replay report \
 	search/outage search/shrink world/real world/services writing)
 OPT = $(WARM_OPT)
 WARM_OPT = -Og

@@ -11,9 +11,9 @@
 #include "sim/search/explore/probe.h"
 #include "sim/conf/conf.h"
 #include "sim/base/json_text.h"
-#include "sim/scenario/file_kind.h"
+#include "sim/scenario/read/hints/file_kind.h"
 #include "sim/base/printable.h"
-#include "sim/stage/findings.h"
+#include "sim/stage/findings/findings.h"
 #include "sim/stage/referenced_files.h"
 
 #define MESSAGE_MAX 2048u

@@ -18,7 +18,7 @@
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
 #include "sim/programs/live_run.h"
-#include "sim/stage/finding_ids.h"
+#include "sim/stage/findings/finding_ids.h"
 
 /* ---- which option is meant ---- */
 

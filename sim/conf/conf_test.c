@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "sim/scenario/read_quorum.h"
+#include "sim/scenario/read/keys/read_quorum.h"
 
 #define TOTEM "totem {\nversion: 2\n}\n"
 #define NODE(id) "node {\nring0_addr: 10.0.0." #id "\nnodeid: " #id "\n}\n"

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/scenario/read_quorum.h"
+#include "sim/scenario/read/keys/read_quorum.h"
 
 struct input {
 	struct reading reading;

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/base/amount.h"
-#include "sim/judge/real_checks.h"
+#include "sim/judge/real/real_checks.h"
 #include "sim/conf/conf.h"
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
 
 void why_append(char why[WHY_MAX], const char *format, ...)
 {

@@ -5,8 +5,8 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/checkers.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/real_checks.h"
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
+#include "sim/judge/real/real_checks.h"
 #include "sim/world/log_flags.h"
 
 /* The table's columns as sets of rows, so that neither an observation nor a run has to scan it. */

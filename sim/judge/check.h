@@ -8,7 +8,7 @@
 #ifndef SIM_JUDGE_CHECK_H
 #define SIM_JUDGE_CHECK_H
 
-#include "sim/judge/waivers.h"
+#include "sim/judge/real/waivers.h"
 #include "sim/judge/warnings.h"
 #include "sim/scenario/line_text.h"
 #include "sim/world/observe.h"
@@ -57,7 +57,7 @@ enum verdict_kind {
 	VERDICT_EXPECTATION, /* what the scenario expected did not come */
 	VERDICT_INERT,       /* a fault that changed nothing; no failure */
 	VERDICT_VACUOUS,     /* nothing was expected, and no client was told anything; no failure */
-	VERDICT_FINDING, /* not the judge's: a breach of a rule that the scenario names, see sim/stage/findings.h */
+	VERDICT_FINDING, /* not the judge's: a breach of a rule that the scenario names, see sim/stage/findings/findings.h */
 	VERDICT_REMARK,  /* what a reader has to know, in `came`: real clusters do something else; no failure */
 	VERDICT_UNHEARD, /* beside VERDICT_VACUOUS: where to add a tracker; no failure */
 	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; a failure only with --strict */
@@ -121,7 +121,7 @@ struct verdict {
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
-	/* Only in the scenarios of probe: see sim/stage/finding_ids.h. */
+	/* Only in the scenarios of probe: see sim/stage/findings/finding_ids.h. */
 	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
 	uint32_t situations;       /* all that have preceded it */
 	bool has_late_role;        /* it has learned of quorum, and has taken its role only after the loss */

@@ -5,11 +5,13 @@
 #include "sim/judge/checkers.h"
 
 #include "sim/judge/cluster_state.h"
-#include "sim/judge/fenced_nodes.h"
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/latest_callbacks.h"
+#include "sim/judge/model/twin_comparison.h"
+#include "sim/judge/pacemaker/fenced_nodes.h"
+#include "sim/judge/pacemaker/resource_claims.h"
 #include "sim/judge/programs/agreement.h"
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/early_exit.h"
@@ -22,10 +24,8 @@
 #include "sim/judge/programs/progress.h"
 #include "sim/judge/programs/quorate_partitions.h"
 #include "sim/judge/programs/run_properties.h"
-#include "sim/judge/real_checks.h"
-#include "sim/judge/resource_claims.h"
+#include "sim/judge/real/real_checks.h"
 #include "sim/judge/sanitizer_rules.h"
-#include "sim/judge/twin_comparison.h"
 
 #define ON(kind) (UINT64_C(1) << OBSERVE_##kind)
 #define ON_RANGE(first, last) (2 * ON(last) - ON(first))

@@ -3,10 +3,10 @@
 #include <string.h>
 
 #include "sim/judge/programs/client_rules.h"
-#include "sim/judge/exemptions.h"
+#include "sim/judge/real/exemptions.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/real_checks.h"
+#include "sim/judge/real/real_checks.h"
 #include "sim/judge/warn_settings.h"
 
 bool judge_ask_out(const struct judge *judge, uint32_t node)

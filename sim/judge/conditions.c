@@ -7,8 +7,8 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/blamed_step.h"
 #include "sim/judge/callback_text.h"
-#include "sim/judge/real_checks.h"
-#include "sim/judge/twin.h"
+#include "sim/judge/real/real_checks.h"
+#include "sim/judge/model/twin.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/judge/current_state.h"
 

@@ -9,15 +9,15 @@
 
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
-#include "sim/judge/fenced_nodes.h"
+#include "sim/judge/pacemaker/fenced_nodes.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/programs/library_fields.h"
 #include "sim/judge/real_only.h"
-#include "sim/judge/twin.h"
+#include "sim/judge/model/twin.h"
 #include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/expect_keys.h"
-#include "sim/scenario/extra_info_key.h"
+#include "sim/scenario/read/keys/extra_info_key.h"
 #include "sim/scenario/program_clients.h"
 
 #define FULL_CALLBACKS_MAX 6u     /* of more, those before the first wrong one are only named, to leave room for it */

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
 
 static const char *const kind_names[] = {
 	[VQ_NODELIST] = "nodelist", [VQ_QUORUM] = "quorum", [VQ_EXPECTED_VOTES] = "expected votes"};

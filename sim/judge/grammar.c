@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-#include "sim/judge/exemptions.h"
 #include "sim/judge/injected_faults.h"
+#include "sim/judge/real/exemptions.h"
 
 static uint64_t digest_of_entries(const struct vq_notification *n)
 {

@@ -4,7 +4,7 @@
  */
 #include "sim/judge/hazards.h"
 
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
 
 /* ---- votes as configured ---- */
 

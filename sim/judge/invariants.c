@@ -3,7 +3,7 @@
  * each other.
  */
 #include "sim/judge/hazards.h"
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
 
 #include <string.h>
 

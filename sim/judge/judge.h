@@ -13,7 +13,7 @@
 #include "sim/judge/rules.h"
 #include "sim/judge/step_history.h"
 #include "sim/scenario/fault_queue.h"
-#include "sim/scenario/extra_info_key.h"
+#include "sim/scenario/read/keys/extra_info_key.h"
 
 #define NOBODY UINT32_MAX
 #define NEVER_NS UINT64_MAX

@@ -12,7 +12,7 @@
 #define KNOWN_FINDINGS_MAX 256u
 
 struct known_ids {
-	const char *findings[KNOWN_FINDINGS_MAX]; /* RULE:PLACE, which sim/stage/finding_ids.h applies */
+	const char *findings[KNOWN_FINDINGS_MAX]; /* RULE:PLACE, which sim/stage/findings/finding_ids.h applies */
 	uint32_t finding_count;
 	bool differences;
 	bool rules[RULE_COUNT];

@@ -3,8 +3,8 @@
  * and once the cluster has settled it copies the daemon's state from getinfo. The cluster-wide invariants can then be
  * checked as for simulated daemons.
  */
-#include "sim/judge/real_checks.h"
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
+#include "sim/judge/real/real_checks.h"
 
 /* ---- configuration and administrative calls ---- */
 

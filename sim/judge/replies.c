@@ -1,10 +1,10 @@
 /* What a library call answers: what the daemon has answered, unless the connection itself decides. */
-#include "sim/judge/real_checks.h"
+#include "sim/judge/real/real_checks.h"
 
 #include <string.h>
 
-#include "sim/judge/exemptions.h"
-#include "sim/judge/twin.h"
+#include "sim/judge/model/twin.h"
+#include "sim/judge/real/exemptions.h"
 
 static enum rule_number rule_of(enum verb verb)
 {

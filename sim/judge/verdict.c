@@ -1,8 +1,8 @@
 /* Verdicts: their words, and who has been told what already. */
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
-#include "sim/judge/exemptions.h"
-#include "sim/scenario/extra_info_key.h"
+#include "sim/judge/real/exemptions.h"
+#include "sim/scenario/read/keys/extra_info_key.h"
 #include "sim/scenario/program_clients.h"
 
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "sim/base/amount.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/injected_faults.h"
-#include "sim/judge/twin_comparison.h"
+#include "sim/judge/model/twin_comparison.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
 #define GETS_SNAPSHOT (VQ_TRACK_CURRENT | VQ_TRACK_CHANGES)

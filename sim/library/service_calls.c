@@ -4,7 +4,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/library/connection.h"
-#include "sim/scenario/ipc_step.h"
+#include "sim/scenario/read/keys/ipc_step.h"
 #include "sim/world/services/wire.h"
 #include "sim/world/stepping.h"
 

@@ -15,7 +15,7 @@
 #include "sim/base/text_set.h"
 #include "sim/base/whole_file.h"
 #include "sim/base/xxhash.h"
-#include "sim/scenario/open_scenario.h"
+#include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/file_guard.h"
 
 #define ATTRIBUTE "user.votesim.session"

@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/yaml_text.h"
 #include "sim/library/client_calls.h"
-#include "sim/scenario/extra_info_key.h"
+#include "sim/scenario/read/keys/extra_info_key.h"
 
 #define QUOTED_NAME_SIZE (4 * DEVICE_NAME_SIZE + 4)
 

@@ -14,7 +14,7 @@
 #include "sim/logs/pasted_lines.h"
 #include "sim/logs/statement.h"
 #include "sim/logs/warning_lines.h"
-#include "sim/scenario/file_kind.h"
+#include "sim/scenario/read/hints/file_kind.h"
 #include "sim/base/printable.h"
 
 #define YEAR_MS (366 * 86400000ll) /* between times without a year: the year they are put into is a leap year */

@@ -7,7 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/report/formats/notes.h"
-#include "sim/stage/finding_ids.h"
+#include "sim/stage/findings/finding_ids.h"
 
 struct probe_finding {
 	struct verdict verdict;   /* the best example */

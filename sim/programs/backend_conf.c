@@ -11,7 +11,7 @@
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/node/users.h"
 #include "sim/programs/backend_private.h"
-#include "sim/scenario/uidgid_key.h"
+#include "sim/scenario/read/keys/uidgid_key.h"
 #include "sim/scenario/write_conf.h"
 
 #define UIDGID_PREFIX "uidgid.config."

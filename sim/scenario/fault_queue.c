@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/scenario/program_faults.h"
-#include "sim/scenario/read_clients.h"
+#include "sim/scenario/read/keys/read_clients.h"
 
 bool fault_queue_add(struct fault_queue *queue, uint32_t step)
 {

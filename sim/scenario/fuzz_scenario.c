@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/scenario/dump.h"
+#include "sim/scenario/write/dump.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

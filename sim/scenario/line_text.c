@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 const char *read_line_text(struct reader *reader, const struct tree *tree, const char *key)
 {

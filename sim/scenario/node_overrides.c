@@ -4,8 +4,8 @@
 
 #include "sim/conf/conf.h"
 #include "sim/conf/totem_options.h"
-#include "sim/scenario/node_names.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/node_names.h"
+#include "sim/scenario/read/reader.h"
 
 #define WORD_LENGTH_MAX 64u
 

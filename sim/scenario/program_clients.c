@@ -1,6 +1,6 @@
 #include "sim/scenario/program_clients.h"
 
-#include "sim/scenario/read_clients.h"
+#include "sim/scenario/read/keys/read_clients.h"
 
 #include <string.h>
 

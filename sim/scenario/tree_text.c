@@ -5,7 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 #include "sim/scenario/scenario.h"
 
 static void write_scalar(FILE *to, const struct tree *scalar)

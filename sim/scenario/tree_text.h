@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 
 /* Paths and the directories of programs are made absolute, so that the text can be saved in any directory. */
 void tree_write(FILE *to, const struct tree *tree);

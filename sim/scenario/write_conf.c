@@ -7,7 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/network_address.h"
-#include "sim/scenario/uidgid_key.h"
+#include "sim/scenario/read/keys/uidgid_key.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/totem_options.h"

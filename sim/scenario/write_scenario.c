@@ -14,14 +14,14 @@
 #include "sim/conf/conf_values.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
-#include "sim/scenario/machine_keys.h"
-#include "sim/scenario/uidgid_key.h"
+#include "sim/scenario/read/keys/machine_keys.h"
+#include "sim/scenario/read/keys/uidgid_key.h"
 #include "sim/scenario/vocabulary.h"
-#include "sim/scenario/write_expect.h"
-#include "sim/scenario/workload_key.h"
-#include "sim/scenario/write_programs.h"
-#include "sim/scenario/write_properties.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/write_expect.h"
+#include "sim/scenario/read/keys/workload_key.h"
+#include "sim/scenario/write/write_programs.h"
+#include "sim/scenario/write/write_properties.h"
+#include "sim/scenario/write/writer.h"
 
 /* ---- corosync.conf ------------------------------------------------------------------- */
 

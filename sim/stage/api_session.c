@@ -13,7 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/warnings.h"
 #include "sim/scenario/expect_keys.h"
-#include "sim/scenario/step_schedule.h"
+#include "sim/scenario/session/step_schedule.h"
 #include "sim/stage/core_choice.h"
 #include "sim/stage/old_steps.h"
 #include "sim/stage/race_trials.h"

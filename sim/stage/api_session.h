@@ -5,7 +5,7 @@
 #ifndef SIM_STAGE_API_SESSION_H
 #define SIM_STAGE_API_SESSION_H
 
-#include "sim/scenario/open_scenario.h"
+#include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/run.h"
 #include "sim/stage/session_trace.h"
 

@@ -14,7 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
-#include "sim/stage/findings.h"
+#include "sim/stage/findings/findings.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/stage/selection.h"
 

@@ -11,7 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/utf16.h"
-#include "sim/scenario/file_kind.h"
+#include "sim/scenario/read/hints/file_kind.h"
 
 #define HEAD_BYTES (256u << 10)
 #define COUNT(array) (sizeof(array) / sizeof *(array))

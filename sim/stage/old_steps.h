@@ -2,7 +2,7 @@
 #ifndef SIM_STAGE_OLD_STEPS_H
 #define SIM_STAGE_OLD_STEPS_H
 
-#include "sim/scenario/open_scenario.h"
+#include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/run.h"
 
 /* The steps before `first` have begun. Returns the new index of that step. Snapshots of the stage become invalid. */

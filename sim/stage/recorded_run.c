@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/scenario/file_kind.h"
+#include "sim/scenario/read/hints/file_kind.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
 #include "sim/world/program_event.h"

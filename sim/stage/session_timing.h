@@ -2,7 +2,7 @@
 #ifndef SIM_STAGE_SESSION_TIMING_H
 #define SIM_STAGE_SESSION_TIMING_H
 
-#include "sim/scenario/open_scenario.h"
+#include "sim/scenario/session/open_scenario.h"
 
 struct session_clock {
 	uint64_t now_ns;

@@ -10,7 +10,7 @@
 #include "sim/base/utf16.h"
 #include "sim/base/whole_file.h"
 #include "sim/command/commands.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 #include "sim/stage/recorded_run.h"
 #include "sim/writing/fmt/difference.h"
 #include "sim/writing/update/update.h"

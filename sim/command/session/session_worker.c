@@ -10,7 +10,7 @@
 #include "sim/command/session/session_replies.h"
 #include "sim/programs/session_backend.h"
 #include "sim/report/coverage/cells_watch.h"
-#include "sim/stage/findings.h"
+#include "sim/stage/findings/findings.h"
 #include "sim/stage/session_nodes.h"
 
 struct session_worker {

@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_SESSION_SESSION_WORKER_H
 #define SIM_COMMAND_SESSION_SESSION_WORKER_H
 
-#include "sim/scenario/step_text.h"
+#include "sim/scenario/session/step_text.h"
 
 struct worker_plan {
 	int socket;

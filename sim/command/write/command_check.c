@@ -13,14 +13,14 @@
 #include "sim/base/ensure.h"
 #include "sim/writing/lint/lint.h"
 #include "sim/conf/conf.h"
-#include "sim/scenario/dump.h"
+#include "sim/scenario/write/dump.h"
 #include "sim/base/text_file.h"
-#include "sim/scenario/file_kind.h"
+#include "sim/scenario/read/hints/file_kind.h"
 #include "sim/base/printable.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 #include "sim/base/utf16.h"
 #include "sim/stage/collect.h"
-#include "sim/stage/findings.h"
+#include "sim/stage/findings/findings.h"
 
 struct check_command {
 	struct conf_question question;

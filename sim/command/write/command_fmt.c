@@ -17,7 +17,7 @@
 #include "sim/writing/fmt/fmt.h"
 #include "sim/base/text_file.h"
 #include "sim/base/printable.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 #include "sim/stage/collect.h"
 
 struct fmt_command {

@@ -10,7 +10,7 @@
 #include "sim/machine/memory/memory_usage.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/turns.h"
-#include "sim/scenario/machine_keys.h"
+#include "sim/scenario/read/keys/machine_keys.h"
 
 #define PAGE_BYTES 4096
 #define GRAIN_BYTES (1ll << 20) /* programs count in these, so that a stray page of stack changes no answer */

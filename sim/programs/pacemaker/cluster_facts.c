@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/cib/sbd_quorum.h"
-#include "sim/judge/data_copies.h"
+#include "sim/judge/pacemaker/data_copies.h"
 #include "sim/scenario/node_name.h"
 
 enum quorum { QUORUM_UNKNOWN, QUORUM_YES, QUORUM_NO };

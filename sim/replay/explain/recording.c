@@ -11,7 +11,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 #include "sim/base/text_file.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 
 #define RECORDING_BYTES_MAX (64u << 20)
 

@@ -25,7 +25,7 @@
 #include "sim/stage/collect.h"
 #include "sim/stage/core_choice.h"
 #include "sim/report/words/failure_details.h"
-#include "sim/stage/finding_ids.h"
+#include "sim/stage/findings/finding_ids.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"

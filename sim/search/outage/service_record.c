@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/data_copies.h"
+#include "sim/judge/pacemaker/data_copies.h"
 
 #define NONE UINT32_MAX
 #define SAME_FENCING_NS 5000000000u /* every node logs a fencing */

@@ -15,7 +15,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/writing/fmt/scalar.h"
-#include "sim/stage/findings.h"
+#include "sim/stage/findings/findings.h"
 
 /* ---- the same? --------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* Lines under way. */
 #include <string.h>
 
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 #include "sim/writing/fmt/lines.h"
 
 void text_put(struct text *text, const char *bytes, size_t size)

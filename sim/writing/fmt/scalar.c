@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "sim/base/printable.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 
 bool scalar_is_empty(const struct node *node)
 {

@@ -10,7 +10,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/writing/fmt/source.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 
 struct extent { /* in characters */
 	size_t start, end;

@@ -1,7 +1,7 @@
 /*
  * A scenario file as its author wrote it: what a formatter must keep.
  *
- * Other than the reader's tree (sim/scenario/yaml_tree.h) this has comments, anchors,
+ * Other than the reader's tree (sim/scenario/read/yaml_tree.h) this has comments, anchors,
  * aliases, tags, styles and the documents' markers, and says where each ends.
  */
 #ifndef SIM_WRITING_FMT_SOURCE_H

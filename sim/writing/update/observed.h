@@ -4,7 +4,7 @@
 
 #include "sim/base/text_set.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/value_tree.h"
+#include "sim/scenario/write/value_tree.h"
 
 /* A place is a list of these, because one key in the file, such as `all`, may be about several subjects. */
 struct subject_fact {

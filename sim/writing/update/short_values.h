@@ -2,7 +2,7 @@
 #ifndef SIM_WRITING_UPDATE_SHORT_VALUES_H
 #define SIM_WRITING_UPDATE_SHORT_VALUES_H
 
-#include "sim/scenario/value_tree.h"
+#include "sim/scenario/write/value_tree.h"
 
 struct node_words {                /* of one scenario */
 	struct value_tree *groups; /* sets of nodes, by name */

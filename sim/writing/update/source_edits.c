@@ -2,7 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/scenario/yaml_tree.h"
+#include "sim/scenario/read/yaml_tree.h"
 #include "sim/writing/fmt/layout.h"
 
 /* ---- offsets ---- */

@@ -7,7 +7,7 @@
 #define SIM_WRITING_UPDATE_SOURCE_EDITS_H
 
 #include "sim/base/text_set.h"
-#include "sim/scenario/value_tree.h"
+#include "sim/scenario/write/value_tree.h"
 #include "sim/writing/fmt/source.h"
 
 struct source_edit {

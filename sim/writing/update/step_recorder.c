@@ -4,10 +4,10 @@
 #include "sim/base/printable.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
-#include "sim/judge/fenced_nodes.h"
+#include "sim/judge/pacemaker/fenced_nodes.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/latest_callbacks.h"
-#include "sim/scenario/expect_values.h"
+#include "sim/scenario/write/expect_values.h"
 #include "sim/writing/update/value_match.h"
 #include "sim/scenario/program_clients.h"
 

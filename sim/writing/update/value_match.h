@@ -2,7 +2,7 @@
 #ifndef SIM_WRITING_UPDATE_VALUE_MATCH_H
 #define SIM_WRITING_UPDATE_VALUE_MATCH_H
 
-#include "sim/scenario/value_tree.h"
+#include "sim/scenario/write/value_tree.h"
 
 #define VALUE_UNPAIRED UINT32_MAX
 

@@ -1,0 +1,201 @@
+#include "sim/stage/findings/finding_ids.h"
+
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/judge/known_ids.h"
+
+#define NEEDS_QUORUM_ID "needs-quorum"
+#define EXPECTATION_ID "expectation"
+
+/* ---- ids ---- */
+
+static const char *rule_of(const struct verdict *verdict)
+{
+	if (verdict->expectation == EXPECTED_NEEDS_QUORUM)
+		return NEEDS_QUORUM_ID;
+	if (verdict->rule < check_rule_count)
+		return check_rules[verdict->rule].id;
+	return verdict->warning ? warning_id((enum warning_kind)verdict->warning) : EXPECTATION_ID;
+}
+
+bool finding_id_is_valid(const char *id)
+{
+	const size_t length = strcspn(id, ":");
+	char rule[FINDING_ID_BYTES];
+	bool is_rule;
+
+	(void)snprintf(rule, sizeof rule, "%.*s", (int)length, id);
+	is_rule = check_rule_find(rule) < check_rule_count || strcmp(rule, NEEDS_QUORUM_ID) == 0 ||
+		  strcmp(rule, EXPECTATION_ID) == 0;
+	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
+		is_rule |= strcmp(rule, warning_id(warning)) == 0;
+	return is_rule && id[length] && id[length + 1] &&
+	       !id[length + 1 + strspn(id + length + 1, PLACE_CHARACTERS "/")];
+}
+
+/* The part that may be a situation. */
+static const char *last_part(const char *id)
+{
+	const char *slash = strrchr(id, '/');
+
+	ALWAYS(strchr(id, ':'));
+	return (slash ? slash : strchr(id, ':')) + 1;
+}
+
+/* A program that violates one of these also violates the later ones, in a scenario that tests them. */
+static const enum rule_number implying_rules[] = {RULE_CLIENT_UNREAD, RULE_CLIENT_DEAF, RULE_NO_RESUME,
+						  RULE_NO_HOLDER};
+#define OTHER_RULE ((uint32_t)(sizeof implying_rules / sizeof *implying_rules))
+
+/* Its index in implying_rules, or OTHER_RULE. */
+static uint32_t rule_order(const char *id)
+{
+	const size_t length = strcspn(id, ":");
+
+	for (uint32_t i = 0; i < OTHER_RULE; i++)
+		if (strlen(check_rules[implying_rules[i]].id) == length &&
+		    strncmp(id, check_rules[implying_rules[i]].id, length) == 0)
+			return i;
+	return OTHER_RULE;
+}
+
+/* A program may never read one of its connections, and work. Accepting that must not accept the later rules everywhere. */
+static bool rule_covers(const char *id, const char *other)
+{
+	return strncmp(id, other, strcspn(id, ":") + 1) == 0 ||
+	       (rule_order(id) < rule_order(other) && rule_order(other) != OTHER_RULE &&
+		strcmp(id, "unread:no-fault") != 0);
+}
+
+uint32_t finding_id_rank(const char *id)
+{
+	return situation_number(last_part(id)) * (OTHER_RULE + 1) + rule_order(id);
+}
+
+bool finding_id_covers(const char *id, const struct verdict *verdict)
+{
+	const uint32_t situation = situation_number(last_part(id));
+	const char *place = strchr(id, ':'), *other = strchr(verdict->id, ':');
+	const size_t length = (size_t)(last_part(id) - place);
+
+	if (!other || !rule_covers(id, verdict->id))
+		return false;
+	if (situation == NO_SITUATION)
+		return strcmp(place, other) == 0;
+	return verdict->situations >> situation & 1 && last_part(verdict->id) == other + length &&
+	       strncmp(place, other, length) == 0;
+}
+
+/* ---- what follows from what ---- */
+
+/* A verdict follows from one of an earlier stage. */
+enum failure_stage {
+	STAGE_DEAD, /* the program has stopped working */
+	STAGE_UNREAD,
+	STAGE_DEAF,
+	STAGE_KEEPS_ROLE,
+	STAGE_WRONG_HOLDERS,
+	STAGE_DISAGREES,
+	STAGE_UNTESTED, /* so the scenario has not gone as planned */
+	STAGE_NONE,
+};
+
+static enum failure_stage stage_of(const struct verdict *verdict)
+{
+	if (rule_is_listed(RULE_LIST(RULE_CLIENT_CRASH, RULE_ASAN, RULE_CLIENT_SPIN, RULE_CLIENT_HOT_RETRY,
+				     RULE_GIVES_UP, RULE_EXIT_ZERO),
+			   verdict->rule) ||
+	    verdict->warning == WARNING_EARLY_EXIT || verdict->warning == WARNING_PROGRAM_KILLED)
+		return STAGE_DEAD;
+	if (verdict->rule == RULE_CLIENT_UNREAD || verdict->rule == RULE_CLIENT_DEAF)
+		return verdict->rule == RULE_CLIENT_UNREAD ? STAGE_UNREAD : STAGE_DEAF;
+	if (verdict->expectation == EXPECTED_NEEDS_QUORUM)
+		return STAGE_KEEPS_ROLE;
+	if (rule_is_listed(RULE_LIST(RULE_NO_RESUME, RULE_TWO_HOLDERS, RULE_NO_HOLDER), verdict->rule))
+		return STAGE_WRONG_HOLDERS;
+	if (verdict->rule == RULE_DISAGREE)
+		return STAGE_DISAGREES;
+	if (verdict->warning == WARNING_CANNOT_FAIL || verdict->warning == WARNING_UNUSED_FAULT ||
+	    verdict->expectation == EXPECTED_OUTPUT || verdict->expectation == EXPECTED_DELAYED)
+		return STAGE_UNTESTED;
+	return STAGE_NONE;
+}
+
+/* A deadline reports its cause late, but a crash explains nothing before it. A warning hides no failure. */
+static bool is_cause_of(const struct run_result *result, const struct verdict *cause, const struct verdict *effect)
+{
+	const uint64_t delay_ns = stage_of(cause) == STAGE_DEAD ? 0 : result->scenario->programs->grace_ns;
+
+	if (!*cause->id || cause == effect || (cause->kind == VERDICT_WARNING && verdict_fails(effect)))
+		return false;
+	if (cause->rule == RULE_ASAN && effect->rule != RULE_ASAN && stage_of(effect) == STAGE_DEAD)
+		return cause->node == effect->node && cause->time_ns <= effect->time_ns; /* it ends the process */
+	if (effect->rule == RULE_CLIENT_UNREAD && verdict_is_callback_deadlock(result, cause))
+		return cause->node == effect->node; /* it is reported only at the end */
+	if (stage_of(cause) >= stage_of(effect) || stage_of(effect) == STAGE_NONE)
+		return false;
+	return stage_of(effect) == STAGE_UNTESTED || cause->time_ns <= effect->time_ns + delay_ns ||
+	       finding_id_covers(cause->id, effect);
+}
+
+/* NULL: it follows from none. */
+static const struct verdict *find_first_cause(const struct run_result *result, const struct verdict *effect)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (is_cause_of(result, &result->verdicts[i], effect)) {
+			const struct verdict *earlier = find_first_cause(result, &result->verdicts[i]);
+
+			return earlier ? earlier : &result->verdicts[i];
+		}
+	return NULL;
+}
+
+/* ---- --known ---- */
+
+static void accept_verdict(struct run_result *result, struct verdict *verdict)
+{
+	if (verdict->kind == VERDICT_FINDING)
+		return;
+	result->failures -= verdict_fails(verdict);
+	result->warnings -= verdict->warning != WARNING_NONE;
+	result->findings++;
+	verdict->kind = VERDICT_FINDING;
+}
+
+static bool is_known_finding(const struct known_ids *known, const struct verdict *verdict)
+{
+	for (uint32_t i = 0; known && i < known->finding_count; i++)
+		if (finding_id_covers(known->findings[i], verdict))
+			return true;
+	return false;
+}
+
+void finding_ids_assign(struct run_result *result)
+{
+	if (!result->scenario->program_count || result->scenario->is_open ||
+	    !scenario_is_from_probe(result->scenario))
+		return;
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+
+		if (!verdict_fails(verdict) && verdict->kind != VERDICT_WARNING && verdict->kind != VERDICT_FINDING)
+			continue;
+		(void)snprintf(verdict->id, sizeof verdict->id, "%s:", rule_of(verdict));
+		finding_place_add(result, verdict);
+		if (verdict_is_callback_deadlock(result, verdict))
+			(void)snprintf(verdict->why, sizeof verdict->why,
+				       "a deadlock: its callback waits for a lock that is never released");
+		ALWAYS(finding_id_is_valid(verdict->id) && finding_id_covers(verdict->id, verdict));
+		if (is_known_finding(result->known, verdict))
+			accept_verdict(result, verdict);
+	}
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+		const struct verdict *cause = *verdict->id ? find_first_cause(result, verdict) : NULL;
+
+		verdict->cause_plus_one = cause ? (uint32_t)(cause - result->verdicts) + 1 : 0;
+		if (cause && cause->kind == VERDICT_FINDING)
+			accept_verdict(result, verdict);
+	}
+}
