@@ -30,9 +30,12 @@ include harness/make/release.mk
 # make-deb sets this for its copy of the tree.
 FULL_VERSION := $(or $(VOTESIM_FULL_VERSION),$(shell harness/make/version.sh $(VERSION)))
 
+ifneq ($(filter command,$(origin CONFIG)),)
+$(if $(filter-out release,$(CONFIG)),$(error CONFIG expects release, not '$(CONFIG)'; leave it out for the default build))
+endif
 # HOT has the directories and files in which searches spend their time.
 ifeq ($(CONFIG),release)
-# The build that is installed, packaged and benchmarked: link-time optimization.
+# The build that is packaged and benchmarked: link-time optimization.
 HOT = core sim/world sim/judge sim/stage
 NODE_OPT = -O2
 OPT = -O2
@@ -91,15 +94,20 @@ TRUTH = $(wildcard harness/conform/truth/*.jsonl)
 # make V=1 shows the commands.
 say = $(if $(V),,@echo '  $1	$@'; )
 quiet = $(if $(V),,@)
+# A target gets its name only when it is complete: a linker can outlive an interrupted make, and even run beside the next one.
+# Only the suffix differs, because gcov's files are named after the rest.
+partial = $(basename $@).partial$$$$
+finish = && mv -f $(partial) $@
+into_object = -MMD -MP -MT $@ -MF $(partial)d -c -o $(partial) $< && mv -f $(partial)d $(@:.o=.d) $(finish)
 
 # The same objects go into the program and into the shared library.
 PIC = -fPIC -fno-semantic-interposition
 COMPILE = $(CC) -std=c17 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
 COMPILE_PIC = $(CC) -pipe $(PIC_FLAGS) -D_GNU_SOURCE $(NODE_OPT) -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I.
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(ALL_CFLAGS) $(LDFLAGS)
-PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
-# QUICK=1 installs a build without link-time optimization and debug information, which take most of the time of a release build.
-RELEASE = $(BUILD)/$(if $(QUICK),quick,release)
+program_in = $(if $(filter build,$1),votesim,$1/votesim)
+PROGRAM = $(call program_in,$(BUILD))
+RELEASE = $(BUILD)/release
 # Builds targets on all CPUs (unless the caller passed -j), with a single progress line.
 PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
 BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
@@ -162,10 +170,10 @@ endif
 
 # The header has the same include path in the build tree as when installed.
 $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
-	@$(INSTALL) -D -m 644 $< $@
+	@$(INSTALL) -D -m 644 $< $(partial) $(finish)
 
 $(PROGRAM): $(BUILD)/sim/command/main.o $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $(partial) $^ $(LDLIBS) $(finish)
 
 $(BUILD)/sim/command/main.o: $(BUILD)/version
 $(BUILD)/sim/command/main.o: private override CPPFLAGS += -DVERSION='"$(FULL_VERSION)"'
@@ -174,32 +182,30 @@ $(BUILD)/sim/command/main.o: private override CPPFLAGS += -DVERSION='"$(FULL_VER
 SONAME = libvotesim.so.0
 library: $(BUILD)/lib/libvotesim.so $(BUILD)/lib/libvotesim.a $(BUILD)/include/votesim.h
 $(BUILD)/include/votesim.h: sim/library/votesim.h
-	@$(INSTALL) -D -m 644 $< $@
+	@$(INSTALL) -D -m 644 $< $(partial) $(finish)
 $(BUILD)/lib/$(SONAME): $(call objects,$(API)) $(LIBRARIES) sim/library/exports.map
 	@mkdir -p $(@D)
-	$(call say,LINK)$(LINK) -shared -Wl,-soname,$(SONAME),--version-script,sim/library/exports.map -o $@ $(filter %.o %.a,$^) $(LDLIBS)
+	$(call say,LINK)$(LINK) -shared -Wl,-soname,$(SONAME),--version-script,sim/library/exports.map -o $(partial) $(filter %.o %.a,$^) $(LDLIBS) $(finish)
 $(BUILD)/lib/libvotesim.so: $(BUILD)/lib/$(SONAME)
 	@ln -sf $(SONAME) $@
 $(BUILD)/lib/libvotesim.a: $(call objects,$(API)) $(LIBRARIES) sim/library/exports.map
 	@mkdir -p $(@D)
-	@rm -f $@
-	$(call say,LINK)$(CC) $(OPT) $(LTO) $(PIC) $(if $(LTO),-flinker-output=nolto-rel) -r -nostdlib -o $(@:.a=.o) $(filter %.o %.a,$^)
-	@$(OBJCOPY) --wildcard $$(sed -n 's/^\t\(\w.*\);/--keep-global-symbol=\1/p' sim/library/exports.map) $(@:.a=.o)
-	@$(AR) rcs $@ $(@:.a=.o)
+	$(call say,LINK)$(CC) $(OPT) $(LTO) $(PIC) $(if $(LTO),-flinker-output=nolto-rel) -r -nostdlib -o $(partial) $(filter %.o %.a,$^) && \
+		$(OBJCOPY) --wildcard $$(sed -n 's/^\t\(\w.*\);/--keep-global-symbol=\1/p' sim/library/exports.map) $(partial) && \
+		mv -f $(partial) $(@:.a=.o) && $(AR) rcs $(partial) $(@:.a=.o) $(finish)
 
 $(BUILD)/votesim-agent: $(call objects,$(AGENT) sim/cib/fence_devices.c)
-	$(call say,LINK)$(LINK) -o $@ $^
+	$(call say,LINK)$(LINK) -o $(partial) $^ $(finish)
 
 $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))
 $(BUILD)/libsim.a: $(call objects,$(SIM))
 $(BUILD)/libfakes.a: $(call objects,$(FAKES))
 $(BUILD)/%.a: $(BUILD)/members
-	@rm -f $@
-	$(call say,AR)$(if $(LTO),gcc-ar,$(AR)) rcs $@ $(filter %.o,$^)
+	$(call say,AR)rm -f $(partial) && $(if $(LTO),gcc-ar,$(AR)) rcs $(partial) $(filter %.o,$^) $(finish)
 
 $(BUILD)/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
-	$(call say,CC)$(COMPILE) -MMD -MP -c -o $@ $<
+	$(call say,CC)$(COMPILE) $(into_object)
 
 $(call objects,$(HOT_SOURCES)): private OPT := $(HOT_OPT)
 $(call objects,$(filter-out $(HOT_SOURCES),$(filter $(COLD:%=%/%),$(LIBRARY)))): private OPT := $(COLD_OPT)
@@ -212,7 +218,7 @@ $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-obje
 NOT_RULES = cib command library logs probe programs/agent replay report search/outage search/shrink search/survey writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(ALL_HEADERS))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
-	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
+	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $(partial) $(finish)
 $(call objects,$(KNOW_RULES)): $(BUILD)/rules.h
 $(call objects,$(KNOW_RULES)): private override CPPFLAGS += -include $(BUILD)/rules.h
 
@@ -227,10 +233,10 @@ PRELOAD_OBJECTS = $(call objects,$(PRELOAD),pic/)
 $(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
-	$(call say,CC)$(COMPILE_PIC) -MMD -MP -c -o $@ $<
+	$(call say,CC)$(COMPILE_PIC) $(into_object)
 JOURNAL_OBJECTS = $(call objects,$(JOURNAL),pic/)
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(BUILD)/members
-	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) -lpthread -ldl
+	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $(partial) $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) -lpthread -ldl $(finish)
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
 $(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
@@ -240,9 +246,9 @@ TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
 $(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
-	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $@ $(TURNS_OBJECTS),: > $@)
+	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $(partial) $(TURNS_OBJECTS),: > $(partial)) $(finish)
 $(BUILD)/turns-host: sim/machine/loader/static_loader.c $(BUILD)/flags
-	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $@ $<
+	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $(partial) $< $(finish)
 $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
 $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
@@ -251,20 +257,20 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h sim/programs/load/corosync_libraries.h sim/world/observe.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 
 # Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
 $(BUILD)/backend-driver: harness/tests/data/backend/driver.c $(LIBRARIES)
-	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $(partial) $^ $(LDLIBS) $(finish)
 
 # Two programs hold the C tests, and each test is a link to one. Nothing in core/ may need the simulator.
 CORE_TESTS = $(filter core/%,$(TESTS))
@@ -272,30 +278,30 @@ SIM_TESTS = $(filter sim/%,$(TESTS))
 $(BUILD)/core-tests: $(call objects,$(CORE_TESTS)) $(BUILD)/libfakes.a $(BUILD)/libvotequorum_core.a
 $(BUILD)/sim-tests: $(call objects,$(SIM_TESTS) $(API)) $(BUILD)/libfakes.a $(LIBRARIES)
 $(BUILD)/core-tests $(BUILD)/sim-tests: $(BUILD)/harness/make/test_main.o $(BUILD)/units
-	$(call say,LINK)$(LINK) -Wl,--export-dynamic-symbol='*_test_main' -o $@ $(filter %.o %.a,$^) -lcmocka $(LDLIBS)
+	$(call say,LINK)$(LINK) -Wl,--export-dynamic-symbol='*_test_main' -o $(partial) $(filter %.o %.a,$^) -lcmocka $(LDLIBS) $(finish)
 $(CORE_TESTS:%.c=$(BUILD)/%): $(BUILD)/core-tests
 $(SIM_TESTS:%.c=$(BUILD)/%): $(BUILD)/sim-tests
 $(TESTS:%.c=$(BUILD)/%):
 	@ln -sfr $< $@
 
 $(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/corosync/%.o $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $(partial) $^ $(LDLIBS) $(finish)
 
 $(BUILD)/bench_session: $(call objects,$(API))
 $(foreach bench,$(BENCHES:.c=),$(eval $(BUILD)/$(notdir $(bench)): $(BUILD)/$(bench).o))
 $(BENCH_PROGRAMS): $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $(filter %.o,$^) $(LIBRARIES) $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $(partial) $(filter %.o,$^) $(LIBRARIES) $(LDLIBS) $(finish)
 
 $(TOOL_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $(partial) $^ $(LDLIBS) $(finish)
 
 $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(LINK) -fsanitize=fuzzer -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -fsanitize=fuzzer -o $(partial) $^ $(LDLIBS) $(finish)
 
-# Objects are rebuilt when the flags change or libqb's header appears; libraries when files are added or removed.
+# Objects are rebuilt when the flags change or libqb's header appears; libraries and programs when what they link changes.
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
 STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(COLD_OPT) $(COLD) $(NODE_OPT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
-STAMP_members := $(strip $(UNIT_FILES) $(ALONE) $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
+STAMP_members := $(strip $(UNIT_FILES) $(ALONE) $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS) $(LDLIBS))
 STAMP_version := $(FULL_VERSION)
 STAMPS = flags members units version
 define check_stamp
@@ -313,8 +319,8 @@ test-programs: all unit-tests $(TOOL_PROGRAMS) $(BUILD)/backend-driver
 bench-programs: $(BENCH_PROGRAMS)
 fuzz-programs: $(FUZZ_PROGRAMS)
 
-MAKE_RELEASE = BUILD=$(RELEASE) $(if $(QUICK),DEBUG= STRICT=,CONFIG=release)
-release:  ## build the optimized version that is installed and packaged: build/release/votesim
+MAKE_RELEASE = BUILD=$(RELEASE) CONFIG=release
+release:  ## build the optimized version that is packaged: build/release/votesim
 	+@$(BUILD_QUIETLY) $(MAKE_RELEASE) all
 
 include harness/make/builds.mk
@@ -478,13 +484,18 @@ INSTALL = install -p
 # Only the compiler that wrote LTO sections can link them, so they are stripped from the installed library.
 OBJCOPY = objcopy
 to = $(DESTDIR)$(strip $1)
+TO_INSTALL = $(if $(filter release,$(CONFIG)),$(RELEASE),$(BUILD))
 
-install: release  ## install the program, library, documentation and scenarios; prefix (or PREFIX), DESTDIR
-	$(quiet)$(INSTALL) -D $(RELEASE)/votesim $(call to, $(bindir)/votesim)
-	$(if $(HAS_MACHINE),$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent))
+# With -j, it waits for other goals that build in the same directory.
+build-to-install: | $(filter all library run test release,$(MAKECMDGOALS))
+	+@$(BUILD_QUIETLY) BUILD=$(TO_INSTALL) STRICT= all
+
+install: build-to-install  ## install the program, library, documentation and scenarios; prefix (or PREFIX), DESTDIR; CONFIG=release: the optimized build
+	$(quiet)$(INSTALL) -D $(call program_in,$(TO_INSTALL)) $(call to, $(bindir)/votesim)
+	$(if $(HAS_MACHINE),$(quiet)$(INSTALL) -D $(TO_INSTALL)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent))
 	$(quiet)$(INSTALL) -d $(call to, $(libexecdir)/votesim/campaign)
 	$(quiet)$(INSTALL) -m 644 sim/search/campaign/*.py sim/search/campaign/*.html $(call to, $(libexecdir)/votesim/campaign)
-	$(quiet)$(INSTALL) -D -m 644 $(RELEASE)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)
+	$(quiet)$(INSTALL) -D -m 644 $(TO_INSTALL)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)
 	$(quiet)$(OBJCOPY) -pD -R '.gnu.lto_*' -R '.gnu.debuglto_*' $(call to, $(libdir)/libvotequorum_core.a)
 	$(quiet)$(INSTALL) -D -m 644 core/votequorum.h $(call to, $(includedir)/votequorum-core/votequorum.h)
 	$(quiet)$(INSTALL) -d $(call to, $(includedir)/votequorum-core/core)
@@ -505,7 +516,7 @@ install: release  ## install the program, library, documentation and scenarios; 
 	$(quiet)ln -sfn $(patsubst %,$(call relative,$(docdir)/scenarios,$(datadir)/votesim/scenarios)/%,$(sort $(foreach s,$(SCENARIOS),$(word 2,$(subst /, ,$s))))) \
 		$(call to, $(docdir)/scenarios)
 	$(quiet)$(PACKAGING)/install-pages $(call to, $(docdir)) README.md LICENSE
-	$(quiet)$(INSTALL) -m 644 $(RELEASE)/lib/$(SONAME) $(RELEASE)/lib/libvotesim.a $(call to, $(libdir))
+	$(quiet)$(INSTALL) -m 644 $(TO_INSTALL)/lib/$(SONAME) $(TO_INSTALL)/lib/libvotesim.a $(call to, $(libdir))
 	$(quiet)ln -sf $(SONAME) $(call to, $(libdir)/libvotesim.so)
 	$(quiet)$(INSTALL) -m 644 sim/library/votesim.h $(call to, $(includedir))
 	$(quiet)$(foreach e,$(EXAMPLES),$(INSTALL) -D -m 644 harness/$e $(call to, $(docdir))/$e &&) true
@@ -548,14 +559,14 @@ dist: deb  ## build what users download, with checksums, in build/dist/: an arch
 include harness/make/companions.mk harness/make/python.mk harness/make/coverage.mk
 
 clean:  ## remove all build output
-	rm -rf build votesim
+	rm -rf build votesim votesim.partial*
 
 help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
 .PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
-	unit-tests test-programs bench-programs fuzz-programs FORCE
+	build-to-install unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 
 -include $(patsubst %.o,%.d,$(call objects,$(SOURCES) $(AGENT)) $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(TURNS_OBJECTS))

@@ -44,17 +44,17 @@ $(BUILD)/apt/%/libyaml.a:
 # All of votesim as a shared library: a mutant is a small program that overrides some of its functions.
 test-programs: $(BUILD)/prelinked.so
 $(BUILD)/prelinked.so: $(BUILD)/sim/command/main.o $(LIBRARIES)
-	$(call say,LINK)$(LINK) -shared -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -shared -o $(partial) $^ $(LDLIBS) $(finish)
 
 # Checks that the code compiles on a host without libxml2's headers. gcovr cannot merge two compilations of a file.
 test-programs: $(BUILD)/without-libxml2.o
 $(BUILD)/without-libxml2.o: private XML_FLAGS =
 $(BUILD)/without-libxml2.o: sim/cib/xml.c $(BUILD)/sim/cib/xml.o
-	$(call say,CC)$(filter-out --coverage,$(COMPILE)) -c -o $@ $<
+	$(call say,CC)$(filter-out --coverage,$(COMPILE)) -c -o $(partial) $< $(finish)
 
 # What MACHINE=0 builds, from the objects that are already there. Without archives, every symbol must be defined.
 test-programs: $(BUILD)/votesim-without-machine
 $(BUILD)/votesim-without-machine: $(BUILD)/sim/command/main.o $(call objects,$(filter-out $(API),$(WITHOUT_MACHINE))) $(BUILD)/members
-	$(call say,LINK)$(LINK) -o $@ $(filter %.o,$^) $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $(partial) $(filter %.o,$^) $(LDLIBS) $(finish)
 
 .PHONY: build-sanitized build-fuzzers build-release build-bench build-clang $(CROSS_BUILDS)

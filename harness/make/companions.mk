@@ -9,16 +9,16 @@ $(COMPANION_OBJECTS): PIC_FLAGS = -std=c17 -g $(WARNINGS) -fexceptions $(USER_CF
 $(BUILD)/lib/libvotesim-services.so.0: $(filter $(BUILD)/pic/sim/library/services/%,$(COMPANION_OBJECTS))
 $(BUILD)/lib/libvotesim-time.so.0: $(filter $(BUILD)/pic/sim/library/time/%,$(COMPANION_OBJECTS)) sim/library/time/versions.map
 $(BUILD)/lib/libvotesim-%.so.0: $(BUILD)/lib/$(SONAME)
-	$(call say,LINK)$(CC) $(LDFLAGS) -shared -Wl,-soname,$(@F),-z,now,-rpath,'$$ORIGIN' -o $@ \
-		$(patsubst %,-Wl$(comma)--version-script=%,$(filter %.map,$^)) $(filter %.o,$^) $< -lpthread -ldl
+	$(call say,LINK)$(CC) $(LDFLAGS) -shared -Wl,-soname,$(@F),-z,now,-rpath,'$$ORIGIN' -o $(partial) \
+		$(patsubst %,-Wl$(comma)--version-script=%,$(filter %.map,$^)) $(filter %.o,$^) $< -lpthread -ldl $(finish)
 $(BUILD)/lib/libvotesim-%.so: $(BUILD)/lib/libvotesim-%.so.0
 	@ln -sf $(<F) $@
 
 install: install-companions
-install-companions: release
+install-companions: build-to-install
 	$(quiet)$(INSTALL) -d $(call to, $(pkgconfigdir))
 	$(quiet)for name in $(COMPANIONS:%=votesim-%); do \
-		$(INSTALL) -D -m 644 $(RELEASE)/lib/lib$$name.so.0 $(call to, $(libdir))/lib$$name.so.0 && \
+		$(INSTALL) -D -m 644 $(TO_INSTALL)/lib/lib$$name.so.0 $(call to, $(libdir))/lib$$name.so.0 && \
 		ln -sf lib$$name.so.0 $(call to, $(libdir))/lib$$name.so && \
 		$(FILL_IN) $(PACKAGING)/$$name.pc.in > $(call to, $(pkgconfigdir))/$$name.pc || exit; \
 	done

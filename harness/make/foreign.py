@@ -48,7 +48,7 @@ def unpack(architecture: str, folder: str) -> None:
         pass  # One list of several may be out of step; the package's own may be there all the same.
     apt(architecture, folder, "download", PACKAGE)
     subprocess.run(["dpkg", "-x", sorted(glob.glob(f"{folder}/{PACKAGE}_*.deb"))[-1], folder], check=True)
-    shutil.copy(glob.glob(f"{folder}/usr/lib/*/libyaml.a")[0], folder)
+    os.replace(shutil.copy(glob.glob(f"{folder}/usr/lib/*/libyaml.a")[0], f"{folder}/libyaml.partial"), f"{folder}/libyaml.a")
 
 
 if __name__ == "__main__":

@@ -16,11 +16,11 @@ write_locations = printf 'library=%s\nprogram=%s\n' $2/$(SONAME) $3/votesim > $1
 all: $(BUILD)/python/votesim/py.typed
 $(BUILD)/python/votesim/py.typed:
 	@mkdir -p $(BUILD)/python
-	@ln -sfnr harness/votesim $(@D)
 	@$(call write_dist_info,$(BUILD)/python)
+	@ln -sfnr harness/votesim $(@D)
 
 install: install-python
-install-python: release
+install-python: build-to-install
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim)
 	$(quiet)$(INSTALL) -d $(call to, $(pythondir)/votesim)
 	$(quiet)$(INSTALL) -m 644 harness/votesim/*.py harness/votesim/py.typed $(call to, $(pythondir)/votesim)
@@ -32,14 +32,12 @@ uninstall-python:
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
 
 # For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
-# They come from VOTESIM_ARCHIVE, an unpacked archive of `make dist`, or else from the quick build.
-bundled = $(if $(VOTESIM_ARCHIVE),$(VOTESIM_ARCHIVE)/$1,$(RELEASE)/$2)
-python-bundle: override QUICK = 1
-python-bundle:
-	+@$(if $(VOTESIM_ARCHIVE),:,$(BUILD_QUIETLY)) $(MAKE_RELEASE) $(addprefix $(RELEASE)/,votesim votesim-agent lib/$(SONAME))
-	$(quiet)$(INSTALL) -D -s $(call bundled,lib/$(SONAME),lib/$(SONAME)) '$(PACKAGE)/bundled/lib/$(SONAME)'
-	$(quiet)$(INSTALL) -D -s $(call bundled,bin/votesim,votesim) '$(PACKAGE)/bundled/bin/votesim'
-	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
+# They come from VOTESIM_ARCHIVE, an unpacked archive of `make dist`, or else from the build that `make install` uses.
+bundled = $(if $(VOTESIM_ARCHIVE),$(VOTESIM_ARCHIVE)/$1,$2)
+python-bundle: $(if $(VOTESIM_ARCHIVE),,build-to-install)
+	$(quiet)$(INSTALL) -D -s $(call bundled,lib/$(SONAME),$(TO_INSTALL)/lib/$(SONAME)) '$(PACKAGE)/bundled/lib/$(SONAME)'
+	$(quiet)$(INSTALL) -D -s $(call bundled,bin/votesim,$(call program_in,$(TO_INSTALL))) '$(PACKAGE)/bundled/bin/votesim'
+	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,$(TO_INSTALL)/votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/share/votesim/scenarios' scenarios/schema.json
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)

@@ -13,7 +13,7 @@ AWK = $(shell command -v mawk || echo awk)
 $(BUILD)/units.mk: harness/make/units.awk $(IN_UNITS) $(ALL_HEADERS) $(BUILD)/units
 	@mkdir -p $(addprefix $(BUILD)/,$(sort $(dir $(IN_UNITS))))
 	@LC_ALL=C $(AWK) -f $< -v build=$(BUILD) -v most=$(UNIT_FILES) -v hot='$(HOT_SOURCES)' $(IN_UNITS) > $@.$$$$ && mv $@.$$$$ $@
-ifneq ($(filter-out clean help uninstall% python-licenses python-version,$(or $(MAKECMDGOALS),all)),)
+ifneq ($(filter-out clean help release install% uninstall% python-%,$(or $(MAKECMDGOALS),all)),)
 include $(BUILD)/units.mk
 endif
 
@@ -24,7 +24,7 @@ units_of = $(sort $(foreach source,$1,$(UNIT_$(source))))
 IN_A_UNIT = -Wno-shadow -fmacro-prefix-map=./=
 
 $(patsubst %,$(BUILD)/%.o,$(call units_of,$(SOURCES) $(AGENT))): $(BUILD)/%.o: $(BUILD)/%.c $(BUILD)/flags
-	$(call say,CC)$(COMPILE) $(IN_A_UNIT) -MMD -MP -c -o $@ $<
+	$(call say,CC)$(COMPILE) $(IN_A_UNIT) $(into_object)
 $(patsubst %,$(BUILD)/pic/%.o,$(call units_of,$(filter-out $(SOURCES) $(AGENT),$(IN_UNITS)) $(PRELOAD) $(TURNS))): $(BUILD)/pic/%.o: $(BUILD)/%.c $(BUILD)/flags
 	@mkdir -p $(@D)
-	$(call say,CC)$(COMPILE_PIC) $(IN_A_UNIT) -MMD -MP -c -o $@ $<
+	$(call say,CC)$(COMPILE_PIC) $(IN_A_UNIT) $(into_object)

@@ -9,6 +9,7 @@ import pathlib
 import pty
 import re
 import shlex
+import signal
 import subprocess
 
 import pytest
@@ -66,7 +67,7 @@ def compiles(*arguments: str) -> dict[str, str]:
     """The command that compiles each C file, alone or in its unit."""
     def sources(path: str) -> list[str]:
         return re.findall(r'^#include "(.*)"', pathlib.Path(ROOT, path).read_text(), re.M) if "/unit-" in path else [path]
-    return {source: line for line in commands(*arguments) if " -c -o " in line for source in sources(line.split()[-1])}
+    return {source: line for line in commands(*arguments) if " -c -o " in line for source in sources(line.partition(" && ")[0].split()[-1])}
 
 
 def test_only_the_release_build_has_lto(tmp_path):
@@ -112,6 +113,39 @@ def test_an_edit_compiles_its_unit_and_the_files_that_embed_it(built, source, al
     lines = compiles(built, f"--what-if={source}")
     unit = [other for other in lines if lines[other] == lines[source]]
     assert len(unit) <= 12 and sorted(lines) == sorted([*unit, *also])
+
+
+@pytest.mark.parametrize("variables, compiles_again", [([], False), (["QUICK=1"], False), (["CONFIG=release"], True)])
+def test_install_uses_what_is_built(built, variables, compiles_again):
+    assert bool(compiles(built, "install", *variables)) == compiles_again
+    assert compiles(built) == {}
+
+
+def test_other_libraries_are_linked_again(built):
+    assert any("/votesim.partial" in line and "-lother" in line for line in commands(built, "LDLIBS=-lother"))
+
+
+def test_no_tool_writes_to_its_target(tmp_path):
+    outputs = re.findall(r" (?:-o|-MF|rcs) (\S+)", "\n".join(commands(f"BUILD={tmp_path}", "test-programs", "bench-programs", "fuzz-programs")))
+    assert len(outputs) > 300 and [path for path in outputs if ".partial$$" not in path] == []
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
+def test_a_linker_that_outlives_make_leaves_no_target(tmp_path, number):
+    (tmp_path / "cc").write_text("""
+        case "$*" in *" -o "*) ;; *) exec gcc "$@" ;; esac
+        until [ "$1" = -o ]; do shift; done
+        [ -n "$INTERRUPTED" ] || { echo whole >"$2"; exit; }
+        (echo linking >&2; read -r _; : >"$2"); exit 1""")
+    target = tmp_path / "build/turns-host"
+    command = ["make", f"CC=sh {tmp_path}/cc", f"BUILD={target.parent}", target]
+    with subprocess.Popen(command, cwd=ROOT, env=WITHOUT_MAKEFLAGS | {"INTERRUPTED": "1"}, stdin=subprocess.PIPE, stderr=subprocess.PIPE) as make:
+        assert make.stderr.readline() == b"linking\n"
+        make.send_signal(number)
+        make.wait()
+        make.communicate()
+    subprocess.run(command, cwd=ROOT, env=WITHOUT_MAKEFLAGS, check=True)
+    assert target.read_text() == "whole\n"
 
 
 def test_changed_flags_recompile_everything(built):

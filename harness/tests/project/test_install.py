@@ -18,7 +18,7 @@ from harness.support import BUILD, ROOT, votesim
 from harness.tests.simulator.test_c_companions import EXAMPLES, OWN_FAKES, need_header
 from harness.tests.simulator.test_c_library import exported, public_names
 
-pytestmark = [pytest.mark.full("an installation"), pytest.mark.builds("build-release")]
+pytestmark = pytest.mark.full("an installation")
 
 HOST = """
 #include <stdio.h>
@@ -81,12 +81,19 @@ def sections(path) -> list[str]:
     return re.findall(r"\] (\.\S+)", subprocess.run(["readelf", "-SW", path], capture_output=True, text=True, check=True).stdout)
 
 
-def test_what_is_installed_is_the_release_build(stage):
+def test_what_is_installed_is_the_default_build(stage):
+    assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(ROOT, "votesim").read_bytes()
+
+
+@pytest.mark.builds("build-release")
+def test_one_variable_installs_the_release_build(tmp_path):
+    """Its library has object code, and nothing that only one compiler can link."""
+    stage = tmp_path / "stage"
+    make("install", "CONFIG=release", f"DESTDIR={stage}", "prefix=/opt/votesim")
     assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(BUILD, "release/votesim").read_bytes()
     assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/command/main.o"))
-
-
-def test_the_installed_library_has_object_code_and_nothing_for_one_compiler(stage, tmp_path):
+    for name in ("libvotesim.so", "libvotesim.a"):
+        assert exported(str(stage / "opt/votesim/lib" / name)) == public_names()
     library = stage / "opt/votesim/lib/libvotequorum_core.a"
     assert [name for name in sections(library) if "lto_" in name] == []
     (tmp_path / "host.c").write_text(HOST)

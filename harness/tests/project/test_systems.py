@@ -33,7 +33,7 @@ def test_flags_come_from_the_environment(tmp_path):
     for line in compiles:
         assert line.startswith("cc ") and {"-Wp,-D_FORTIFY_SOURCE=2", "-DMINE", "-Wall"} <= set(line.split())
         assert not {"-O0", "-Werror", "-flto=auto"} & set(line.split())
-    assert ["-Wl,-z,relro" in line for line in lines if f"-o {tmp_path}/build/votesim " in line] == [True]
+    assert ["-Wl,-z,relro" in line for line in lines if f"-o {tmp_path}/build/votesim.partial" in line] == [True]
 
 
 def test_old_kernel_headers_leave_out_virtual_nodes(tmp_path):

@@ -200,8 +200,7 @@ def check_installation(directory, environment, python=sys.executable):
     assert [path.startswith(str(directory.parent)) for path in found] == [True, True]
 
 
-@pytest.mark.full("the release build")
-@pytest.mark.builds("release")
+@pytest.mark.full("an installation")
 def test_make_install_with_destdir_and_a_multiarch_libdir(tmp_path):
     subprocess.run(["make", "install", f"DESTDIR={tmp_path}", "prefix=/usr", "libdir=/usr/lib/multiarch"], cwd=support.ROOT,
                    env={**os.environ, "MAKEFLAGS": ""}, check=True, capture_output=True)

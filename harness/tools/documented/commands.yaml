@@ -57,7 +57,10 @@ entries:
   - commands: ['^make (run|all)$']
     test: project/test_start.py::test_the_output_of_make_run_fits_on_a_screen
     calls: '["make", "run"]'
-  - commands: ['^(sudo )?make install$', '^make release$']
+  - commands: ['^make install CONFIG=release$', '^make release$']
+    test: project/test_install.py::test_one_variable_installs_the_release_build
+    calls: make("install", "CONFIG=release"
+  - commands: ['^(sudo )?make install$']
     test: project/test_install.py::test_installing_says_one_line
     calls: make("install"
   - commands: ['^make uninstall$']

@@ -98,7 +98,7 @@ build() {
 	unset CC AR CFLAGS CPPFLAGS LDFLAGS # the job has set them for its own code
 	objects=$(mktemp -d)
 	trap 'rm -rf "$objects"' EXIT
-	make --no-print-directory install QUICK=1 PORTABLE=1 MACHINE=$machine BUILD="$objects" prefix="$VOTESIM_PREFIX"
+	make --no-print-directory install DEBUG= PORTABLE=1 MACHINE=$machine BUILD="$objects" prefix="$VOTESIM_PREFIX"
 	[ "$real_core" = false ] || harness/make/get_corosync.sh "$VOTESIM_PREFIX/bin/votesim" "$VOTESIM_PREFIX/libexec/votesim/corosync" ||
 		fail "install corosync, or set real-core (VOTESIM_CI_REAL_CORE) to false"
 }
