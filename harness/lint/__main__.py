@@ -3,7 +3,8 @@
 usage: python3 -m harness.lint [FILE...]      (make lint) default: all files that are not in older.txt
        python3 -m harness.lint --update [REV] updates older.txt to the current file names; with REV, adds all C files of that revision
 
-clang-tidy skips a file that has passed with the same content and headers. Exits with status 1 if there is any finding.
+clang-tidy skips a file that has passed with the same content and headers, here or at the base commit (base.py).
+Exits with status 1 if there is any finding.
 """
 
 import argparse
@@ -16,11 +17,13 @@ from collections.abc import Container
 from pathlib import Path
 
 from ..support import ROOT
+from .base import changed_since, known_base
 from .older import is_c, new_files, update
 from .passed_files import PassedFiles
 
 CONFIG_DIR = "harness/lint"
 TIDY_FILES = 20
+TIDY_SETTINGS = (f"{CONFIG_DIR}/clang-tidy.yml", f"{CONFIG_DIR}/__main__.py")
 C_FLAGS = ["-x", "c", "-std=c17", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-I.", "-Isim/library", "-isystem", "/usr/include/libxml2",
            '-DPRELOAD_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
            '-DWORKLOAD_PROGRAM_FILE=""',
@@ -39,10 +42,13 @@ def tidy(paths: list[str], *options: str) -> list[list[str]]:
             for first in range(0, len(paths), TIDY_FILES)]
 
 
-def passed_tidy() -> PassedFiles:
+def passed_tidy(base: str) -> PassedFiles:
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, check=True).stdout
-    settings = version + Path(ROOT, CONFIG_DIR, "clang-tidy.yml").read_bytes() + Path(__file__).read_bytes()
-    return PassedFiles(Path(ROOT), [flag[2:] for flag in C_FLAGS if flag.startswith("-I")], settings)
+    settings = version + b"".join(Path(ROOT, path).read_bytes() for path in TIDY_SETTINGS)
+    changed = changed_since(ROOT, base) if base else None
+    if changed and changed.intersection(TIDY_SETTINGS):
+        changed = None
+    return PassedFiles(Path(ROOT), [flag[2:] for flag in C_FLAGS if flag.startswith("-I")], settings, changed)
 
 
 def checks(new: list[str], passed: Container[str] = ()) -> list[list[str]]:
@@ -76,8 +82,12 @@ def main() -> int:
         update(ROOT, options.update)
         return 0
     new = options.files or new_files(ROOT)
-    passed = passed_tidy()
+    base = "" if options.files else known_base(ROOT)
+    passed = passed_tidy(base)
     commands = checks(new, passed)
+    if not options.files:
+        due = sum(is_c(word) for command in commands if command[0] == "clang-tidy" for word in command)
+        print(f"lint: clang-tidy reads {due} of {sum(map(is_c, new))} C files; base commit: {base[:12] or 'none'}", flush=True)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = False
         for command, text in zip(commands, pool.map(run_check, commands)):
