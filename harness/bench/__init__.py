@@ -2,7 +2,8 @@
 
 usage: python3 -m harness.bench [--times N] [--json FILE] [PART...]
 
-This only reports: no test depends on a time. The column `target` has the goal for each figure. The reference rates of 94 and 45
+Exit status: 1 if a ratio of the part `previous_release` is above its limit; 2 if a part was not measured.
+The other entries of the column `target` are aims, most of which depend on the host. The reference rates of 94 and 45
 membership changes per second are those of corosync-vqsim 3.1.7 with 3 and 32 nodes, on the host where they were measured.
 
 votesim explore runs the complete votequorum of every node, with rings, messages and the checker. It is compared with SPIN on a
@@ -28,8 +29,8 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import cluster_report, first_builds, large_journal, probe_cost, program_search, python_programs, python_sessions
-from harness.bench import real_core, real_search, release_ratio
+from harness.bench import cluster_report, first_builds, large_journal, probe_cost, python_programs, python_sessions
+from harness.bench import real_core, real_search, release_ratio, slowdown
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -42,16 +43,9 @@ steps:
   - partition: [[1, 2], [3]]
     expect: {quorate: {1: true, 3: false}}
 """
-IDLE = """\
-scenario: idle
-cluster: {corosync_conf: knet.conf}
-steps:
-  - start: all
-  - wait: 60s
-"""
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "probe_loop", "probe_pacemaker", "program_runs", "live_sessions", "idle_ratio", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
+         "probe_loop", "probe_pacemaker", "previous_release", "live_sessions", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -123,12 +117,7 @@ def sessions(times: int) -> list[dict]:
     os.environ["VOTESIM_LIBRARY"] = f"{RELEASE}/lib/libvotesim.so.0"
     python, module = python_sessions.measure(), ["python3", "-m", "harness.bench.python_sessions"]
     python_ms, python_ratio = 1000 * python["three-node test"], python["10,000 steps"] / python["1,000 steps"]
-    compared = []
-    if released := release_ratio.baseline_program(release_ratio.VERSION_1_0_1):
-        old = [release_ratio.built_beside(released, "build/bench_session")]
-        _, ratio = release_ratio.side_by_side(lambda: median_of(command, "test_ms", 1), lambda: median_of(old, "test_ms", 1), 4 * times)
-        compared = [row(f"three-node test against {release_ratio.VERSION_1_0_1}", f"{ratio:.3f} times", "<= 1.05 times", command, ratio)]
-    return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms), *compared,
+    return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms),
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
             row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
             row("10,000 steps against 1,000, from Python", f"{python_ratio:.1f} times, {python['10,000 steps']:.2f} s", "10 times", module, python_ratio)]
@@ -158,13 +147,13 @@ def library(times: int) -> list[dict]:
 
 
 def cores(times: int) -> list[dict]:
-    """--real-core beside corosync-vqsim and the built-in core, and that beside the last release's."""
+    """--real-core beside corosync-vqsim and the built-in core."""
     return [row(*figure) for figure in real_core.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
-def builds(times: int) -> list[dict]:
-    """`make run` and `make install QUICK=1` from nothing."""
-    return [row(*figure) for figure in first_builds.figures(times)]
+def builds(_times: int) -> list[dict]:
+    """`make run` from nothing, and `make install` after it."""
+    return [row(*figure) for figure in first_builds.figures()]
 
 
 def cluster_reports(times: int) -> list[dict]:
@@ -172,13 +161,13 @@ def cluster_reports(times: int) -> list[dict]:
     return [row(*figure) for figure in cluster_report.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
-def program_runs(times: int) -> list[dict]:
-    """Searches of programs beside those of version 1.1.0."""
-    return [row(*figure) for figure in program_search.figures(os.path.join(ROOT, PROGRAM), times)]
+def previous_release(times: int) -> list[dict]:
+    """Commands that take seconds, beside the previous release."""
+    return [row(*figure) | {"limit": slowdown.LIMIT} for figure in slowdown.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def real_runs(times: int) -> list[dict]:
-    """Searches of real daemons beside those of version 1.0.1."""
+    """Searches of real daemons beside those of the previous release."""
     return [row(*figure) for figure in real_search.figures(os.path.join(ROOT, PROGRAM), 2 * times)]
 
 
@@ -215,14 +204,6 @@ def conf_of_daemons(transport: str) -> str:
     return f"totem {{\n    version: 2\n    transport: {transport}\n}}\nnodelist {{\n{nodes}}}\nquorum {{\n    provider: corosync_votequorum\n}}\n"
 
 
-def processor_s(command: list[str], folder: str) -> float | None:
-    """User and system time of a command and all that it starts, killed ones too; None where perf cannot tell."""
-    try:
-        return release_ratio.cpu_seconds(command, folder)
-    except (ValueError, subprocess.CalledProcessError):
-        return None
-
-
 def node_starts(nodes: int) -> str:
     """A scenario that does little but start its nodes."""
     return f"scenario: s\ncluster: {{nodes: {nodes}}}\nsteps:\n  - start: all\n" + "".join(
@@ -230,70 +211,54 @@ def node_starts(nodes: int) -> str:
 
 
 def programs(times: int) -> list[dict]:
-    """Real programs on virtual nodes, on all cores; nothing where corosync's client library or Pacemaker is not to be had."""
+    """Real programs on virtual nodes, on all cores."""
     rows = []
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["cc", "-O2", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True, capture_output=True)
         cases = [("a client", clients(3, 1), "< 0.02 s", "--programs"), ("128 clients on 16 nodes", clients(16, 128), "", "--programs"),
                  ("16 nodes that run /bin/true", node_starts(16), "", "--programs")]
-        if os.path.exists("/usr/sbin/corosync"):
-            for transport, asked in (("udpu", "< 0.3 s"), ("knet", "< 1 s")):
-                with open(f"{folder}/{transport}.conf", "w", encoding="utf-8") as file:
-                    file.write(conf_of_daemons(transport))
-                cases.append((f"3 real corosyncs, {transport}", daemons(transport), asked, "--real"))
-        if os.path.exists("/usr/sbin/pacemakerd"):
-            cases += [("3 nodes with Pacemaker", pacemakers(3), "< 3.5 s", "--programs"), ("8 nodes with Pacemaker", pacemakers(8), "< 15 s", "--programs")]
+        for transport, asked in (("udpu", "< 0.3 s"), ("knet", "< 1 s")):
+            with open(f"{folder}/{transport}.conf", "w", encoding="utf-8") as file:
+                file.write(conf_of_daemons(transport))
+            cases.append((f"3 real corosyncs, {transport}", daemons(transport), asked, "--real"))
+        cases += [("3 nodes with Pacemaker", pacemakers(3), "< 3.5 s", "--programs"), ("8 nodes with Pacemaker", pacemakers(8), "< 15 s", "--programs")]
         for what, text, asked, how in cases:
             with open(f"{folder}/s.yaml", "w", encoding="utf-8") as file:
                 file.write(text)
             command = [os.path.join(ROOT, PROGRAM), "run", how, "s.yaml"]
-            seconds, ratio = release_ratio.compare(release_ratio.wall_seconds, command[0], command[1:], folder, times)
+            seconds = statistics.median(release_ratio.wall_seconds(command, folder) for _ in range(times))
             subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, check=True, capture_output=True)
             with open(f"{folder}/trace", encoding="utf-8") as trace:
                 story_s = json.loads(trace.readlines()[-1])["t"] / 1e9
-            used = processor_s(command, folder)
-            measured = f"{seconds:.3g} s for {story_s:.0f} s of virtual time, {ratio}"
-            rows.append(row(what, measured + (f"; CPU {used:.3g} s" if used else ""), asked, [PROGRAM, *command[1:]], seconds))
+            used = release_ratio.cpu_seconds(command, folder)
+            measured = f"{seconds:.3g} s for {story_s:.0f} s of virtual time"
+            rows.append(row(what, f"{measured}; CPU {used:.3g} s", asked, [PROGRAM, *command[1:]], seconds))
     return rows
 
 
 def probe(times: int) -> list[dict]:
-    """votesim probe on small C clients, beside version 1.3.0."""
+    """votesim probe on small C clients."""
     return [row(*figure) for figure in probe_cost.client_figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def probe_loop(_times: int) -> list[dict]:
-    """votesim probe on a shell loop around corosync-quorumtool, beside version 1.3.0; measured once."""
+    """votesim probe on a shell loop around corosync-quorumtool; measured once."""
     return [row(*probe_cost.loop_figure(os.path.join(ROOT, PROGRAM)))]
 
 
 def probe_pacemaker(_times: int) -> list[dict]:
-    """votesim probe on pacemakerd, without the cluster scenarios, beside version 1.3.0; measured once."""
+    """votesim probe on pacemakerd, without the cluster scenarios; measured once."""
     return [row(*probe_cost.pacemaker_figure(os.path.join(ROOT, PROGRAM)))]
 
 
-def idle_ratio(times: int) -> list[dict]:
-    """A minute of three idle real corosyncs over knet: CPU time as a fraction of that of release da89496a, which is built for this."""
-    arguments = ["run", "--real", "s.yaml"]
-    with tempfile.TemporaryDirectory() as folder:
-        for name, text in (("knet.conf", conf_of_daemons("knet")), ("s.yaml", IDLE)):
-            with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
-                file.write(text)
-        seconds, ratio = release_ratio.compare(release_ratio.cpu_seconds, os.path.join(ROOT, PROGRAM), arguments, folder, times)
-    return [row("3 idle corosyncs, knet", f"CPU {seconds:.3g} s, {ratio}", "<= 0.5 times", [PROGRAM, *arguments], seconds)]
-
-
 def stacks(times: int) -> list[dict]:
-    """The examples of scenarios/stacks, as multiples of real time. One whose packages are missing is reported and left out."""
+    """The examples of scenarios/stacks, as multiples of real time."""
     rows = []
     with tempfile.TemporaryDirectory() as folder:
         for name in ("postgresql/asynchronous", "postgresql/synchronous", "galera/galera", "etcd/etcd", "redis/redis"):
             path = f"scenarios/stacks/{name}.yaml"
             command = [os.path.join(ROOT, PROGRAM), "run", "--programs", os.path.join(ROOT, path)]
-            traced = subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, capture_output=True, text=True, check=False)
-            if traced.returncode:
-                print(f"stacks: {name} not measured: {traced.stderr.strip()}", file=sys.stderr)
-                continue
+            subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, capture_output=True, text=True, check=True)
             with open(f"{folder}/trace", encoding="utf-8") as trace:
                 virtual_s = json.loads(trace.readlines()[-1])["t"] / 1e9
             seconds = statistics.median(release_ratio.wall_seconds(command, folder) for _ in range(times))
@@ -303,38 +268,26 @@ def stacks(times: int) -> list[dict]:
 
 
 def disks(times: int) -> list[dict]:
-    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything.
-
-    And what the machine faults cost a run that has none: that copy beside the last release.
-    """
+    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything."""
     with tempfile.TemporaryDirectory() as folder:
         shutil.copytree(os.path.join(ROOT, "scenarios/stacks/postgresql"), folder, dirs_exist_ok=True)
         with open(f"{folder}/fsync-on.yaml", encoding="utf-8") as tracked, open(f"{folder}/kept.yaml", "w", encoding="utf-8") as kept:
             kept.write(tracked.read().replace("{node: 1, unsynced: lost}", "1"))
         command = [os.path.join(ROOT, PROGRAM), "run", "--programs"]
-        tried = subprocess.run([*command, "kept.yaml"], cwd=folder, capture_output=True, text=True, check=False)
-        if tried.returncode:
-            print(f"disks: not measured: {tried.stderr.strip()}", file=sys.stderr)
-            return []
 
-        def seconds(program: str, name: str) -> Callable[[], float]:
-            return lambda: release_ratio.wall_seconds([program, *command[1:], name], folder)
+        def seconds(name: str) -> Callable[[], float]:
+            return lambda: release_ratio.wall_seconds([*command, name], folder)
 
         shown = [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"]
-        _, ratio = release_ratio.side_by_side(seconds(command[0], "fsync-on.yaml"), seconds(command[0], "kept.yaml"), times)
-        rows = [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times", shown, ratio)]
-        if released := release_ratio.baseline_program(release_ratio.LAST_RELEASE):
-            _, ratio = release_ratio.side_by_side(seconds(command[0], "kept.yaml"), seconds(released, "kept.yaml"), 4 * times)
-            rows.append(row("PostgreSQL without machine faults", f"{ratio:.3f} times {release_ratio.LAST_RELEASE}'s", "<= 1.03 times", shown, ratio))
-    return rows
+        _, ratio = release_ratio.side_by_side(seconds("fsync-on.yaml"), seconds("kept.yaml"), times)
+    return [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times", shown, ratio)]
 
 
 def pages(times: int) -> list[dict]:
-    """How long the HTML report takes to load and to answer, in Debian's Chromium, on as many cores as there are; nothing where that is not to be had."""
+    """How long the HTML report takes to load and to answer, in Debian's Chromium, on as many cores as there are."""
     modules = f"{ROOT}/reports/html/node_modules"
     if not os.path.isdir(modules) or not shutil.which("chromium"):
-        print("pages: not measured: chromium or npm's packages are not installed (make bench installs them)", file=sys.stderr)
-        return []
+        raise ValueError("chromium or npm's packages are not installed (make bench installs them)")
     rows, files = [], []
     with tempfile.TemporaryDirectory() as folder:
         for name, text in (("small.yaml", SMALL.replace("3: false", "3: true")), ("384.yaml", split(384)), ("500.yaml", split(500))):
@@ -371,9 +324,7 @@ def searched(what: str, command: list[str], small: list[str], times: int, search
 
 
 def random_runs(times: int) -> list[dict]:
-    """Whole random scenarios, made, run and judged, on one core and on all; nothing when this votesim makes none."""
-    if " swarm " not in subprocess.run([PROGRAM, "--help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout:
-        return []
+    """Whole random scenarios, made, run and judged, on one core and on all."""
     cores, rows = os.cpu_count() or 1, []
     for threads in sorted({1, cores}):
         command, rates = [PROGRAM, "swarm", "--runs", str(20000 * threads), "--seed", "1", "-j", str(threads)], []
@@ -454,14 +405,12 @@ def exploration(times: int) -> list[dict]:
     """votesim explore beside SPIN: the same cluster, the same events from the same start, to the same number of events."""
     rows, events = [], 4
     if not shutil.which("spin"):
-        print("spin is not installed: measuring only votesim explore (apt-get install spin)", file=sys.stderr)
+        raise ValueError("spin is not installed (apt-get install spin)")
     for tie_breaker in (False, True):
         name = f"{'tie breaker' if tie_breaker else 'majority'} of 4, {events} events"
         cluster = spin.Cluster(4, tie_breaker)
         rows.append(searched(f"{name}: explore", spin.explore_command(cluster, events, PROGRAM), spin.explore_command(cluster, 1, PROGRAM),
                              times, spin.search_world))
-        if not shutil.which("spin"):
-            continue
         for memory, bound, told in ((True, events, "SPIN, memory"), (False, events, "SPIN, question"), (False, 100, "SPIN, no bound")):
             model = spin.Cluster(4, tie_breaker, memory)
             states = spin.search_model(spin.pan_command(model, bound)).states
@@ -503,15 +452,19 @@ def main() -> int:
     if unknown := [part for part in options.only if part not in PARTS + LONG]:
         parser.error(f"unknown part {unknown[0]}; expected one of {', '.join(PARTS + LONG)}")
     make("build-bench")
-    rows = []
+    rows, unmeasured = [], []
     for part in [globals()[name] for name in options.only or PARTS]:
         try:
             rows += part(options.times)
-        except (OSError, ValueError, KeyError, subprocess.CalledProcessError) as why:
-            print(f"{part.__name__}: not measured: {why}{getattr(why, 'stderr', None) or ''}", file=sys.stderr)
+        except Exception as why:  # the other parts still run
+            unmeasured.append(f"{part.__name__}: not measured: {why} {getattr(why, 'stderr', None) or ''}".rstrip())
     print(f"medians of {options.times} runs, on one core; threads, programs and pages use all cores")
     print(table(rows))
     if options.json:
         with open(options.json, "w", encoding="utf-8") as file:
             json.dump(rows, file, indent=1)
-    return 0
+    slow = [f"{each['what']}: {each['measured']}; the limit is {each['limit']}" for each in rows if "limit" in each and each["value"] > each["limit"]]
+    sys.stdout.flush()
+    for line in slow + unmeasured:
+        print(f"FAILED {line}", file=sys.stderr)
+    return 2 if unmeasured else 1 if slow else 0

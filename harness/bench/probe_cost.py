@@ -1,8 +1,9 @@
-"""`votesim probe`: its CPU time beside version 1.3.0, and its memory."""
+"""`votesim probe`: its CPU time and its memory."""
 
 import contextlib
 import functools
 import re
+import statistics
 import subprocess
 import tempfile
 import time
@@ -10,7 +11,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from harness.bench import release_ratio
-from harness.bench.release_ratio import VERSION_1_3_0
 from harness.mutation.cluster_daemons import Variant
 from harness.support import ROOT
 
@@ -57,13 +57,9 @@ def cluster_figures(program: str, times: int) -> Iterator[Figure]:
         yield f"probe of {variant.daemon}.c as a cluster, memory", f"{megabytes:.0f} MB", "<= 200 MB", start + end, megabytes
 
 
-def cpu_figure(what: str, target: float, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
-    released = release_ratio.baseline_program(VERSION_1_3_0)
-    if not released:
-        raise ValueError(f"there is no commit {VERSION_1_3_0} here")
-    ours, theirs = (functools.partial(release_ratio.cpu_seconds, [each, *command[1:]], directory, status) for each in (command[0], released))
-    seconds, ratio = release_ratio.side_by_side(ours, theirs, times)
-    return f"probe of {what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times {VERSION_1_3_0}'s", f"<= {target} times", command, ratio
+def cpu_figure(what: str, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
+    seconds = statistics.median(release_ratio.cpu_seconds(command, directory, status) for _ in range(times))
+    return f"probe of {what}, CPU", f"{seconds:.2f} s", "", command, seconds
 
 
 def client_figures(program: str, times: int) -> Iterator[Figure]:
@@ -72,7 +68,7 @@ def client_figures(program: str, times: int) -> Iterator[Figure]:
     for source in (Path(ROOT, client) for client in CLIENTS):
         with tempfile.TemporaryDirectory() as directory:
             subprocess.run(["cc", source, "-Wl,--as-needed", "-lvotequorum", "-lquorum", "-o", f"{directory}/client"], check=True)
-            yield cpu_figure(source.name, 1.0, command, directory, times)
+            yield cpu_figure(source.name, command, directory, times)
             megabytes = peak_megabytes(command, directory)
         yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
     yield from cluster_figures(program, times)
@@ -81,9 +77,9 @@ def client_figures(program: str, times: int) -> Iterator[Figure]:
 def loop_figure(program: str) -> Figure:
     command = [program, *PROBE, "--active", "OK", "--inactive", "CRITICAL", "--", "sh", "-c", LOOP]
     with tempfile.TemporaryDirectory() as directory:
-        return cpu_figure("a loop around corosync-quorumtool", 0.25, command, directory, times=1)
+        return cpu_figure("a loop around corosync-quorumtool", command, directory, times=1)
 
 
 def pacemaker_figure(program: str) -> Figure:
     with tempfile.TemporaryDirectory() as directory:
-        return cpu_figure("pacemakerd", 0.5, [program, *PROBE, *WITHOUT_CLUSTER, "--", "pacemakerd"], directory, times=1, status=1)
+        return cpu_figure("pacemakerd", [program, *PROBE, *WITHOUT_CLUSTER, "--", "pacemakerd"], directory, times=1, status=1)

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterator
 
 from harness.bench import release_ratio
-from harness.bench.release_ratio import LAST_RELEASE, side_by_side
+from harness.bench.release_ratio import side_by_side
 from harness.conform.live.cluster import Configuration
 from harness.support import ROOT, WITH_PROGRAMS, scenario_files
 from harness.conform.vqsim import ground
@@ -72,6 +72,3 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
         file.flush()
         seconds = statistics.median(cpu_seconds(program, "run", "--real-core", file.name) for _ in range(times))
     yield "real core: 384 nodes start", f"CPU {seconds:.2f} s", "<= 3 s", [name, "run", "--real-core", "start.yaml"], seconds
-    if released := release_ratio.baseline_program(LAST_RELEASE) or "":
-        _, ratio = side_by_side(lambda: 1 / changes_per_second(program), lambda: 1 / changes_per_second(released), 4 * times)
-        yield "built-in core: time of a change", f"{ratio:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], ratio

@@ -1,4 +1,4 @@
-"""`votesim swarm --real` on the installed corosync: its cost beside version 1.0.1, and what it reports on a sound build."""
+"""`votesim swarm --real` on the installed corosync: its cost beside the previous release, and what it reports on a sound build."""
 
 import json
 import tempfile
@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterator
 
 from harness.bench import release_ratio
-from harness.bench.release_ratio import VERSION_1_0_1
 from harness.mutation.sensitivity import known_ids
 
 FIRST_SEED = 9701
@@ -30,16 +29,16 @@ def search(program: str, seed: int) -> tuple[float, Counter[str]]:
 
 def figures(program: str, searches: int) -> Iterator[tuple[str, str, str, list[str], float]]:
     """What, measured, target, command, value."""
-    released = release_ratio.baseline_program(VERSION_1_0_1)
+    released = release_ratio.baseline_program()
     seconds = released_seconds = 0.0
     found: Counter[str] = Counter()
     for seed in range(FIRST_SEED, FIRST_SEED + searches):
         taken, runs = search(program, seed)
         seconds += taken
         found += runs
-        released_seconds += search(released, seed)[0] if released else 0
+        released_seconds += search(released, seed)[0]
     command, rate = [program, "swarm", "--real"], 60 * RUNS * searches / seconds
-    ratio = f", {released_seconds / seconds:.2f} times {VERSION_1_0_1}'s" if released else ""
-    yield "real daemons: runs per CPU minute", f"{rate:.0f}{ratio}", ">= 1.2 times", command, rate
+    ratio = f", {released_seconds / seconds:.2f} times the previous release's"
+    yield "real daemons: runs per CPU minute", f"{rate:.0f}{ratio}", "", command, rate
     for name, count in found.most_common():
         yield name, f"in {count} of {RUNS * searches:,} runs", "", command, count
