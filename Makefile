@@ -89,7 +89,6 @@ XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E
 FUZZ_SECONDS = 60
 MARKS =
 PASSED =
-BASE = HEAD
 TRUTH = $(wildcard harness/conform/truth/*.jsonl)
 # make V=1 shows the commands.
 say = $(if $(V),,@echo '  $1	$@'; )
@@ -345,7 +344,7 @@ PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$
 test:  ## install missing dependencies, run the tests that need only votesim
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) test-programs
-	@$(PYTEST) -n $(JOBS) -m "not needs"
+	@$(PYTEST) -n $(JOBS) -m "not needs$(if $(MARKS), and ($(MARKS)))"
 
 test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pacemaker and --real in virtual time (root)
 	@harness/setup.sh run test test-gate
@@ -364,7 +363,7 @@ systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian
 	@harness/setup.sh run test systems arm64
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
-lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML report: Biome, tsc
+lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML report: Biome, tsc; BASE=REV: a commit that has passed
 	@harness/setup.sh lint npm
 	@$(PYTHON) -m harness.lint
 	@harness/make/npm.sh $(REPORT)
@@ -402,14 +401,14 @@ fuzz-corpus:  ## run the fuzzers, then regenerate harness/tests/data/corpus
 	$(PYTHON) -m harness.tools.fuzz --seconds $(FUZZ_SECONDS) --corpus
 
 bench:  ## run the benchmarks, and compare explore with SPIN; BENCH=parts
-	@harness/setup.sh run bench report
+	@harness/setup.sh run bench report $(if $(filter stacks disks,$(or $(BENCH),stacks)),stacks)
 	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) build-bench
 	$(PYTHON) -m harness.bench $(BENCH)
 
 compare:  ## compare the behavior of the working tree with BASE=REV; COMPARE=parts (slow)
 	@harness/setup.sh run test
-	$(PYTHON) -m harness.bench.compare.revisions $(BASE) $(COMPARE)
+	$(PYTHON) -m harness.bench.compare.revisions $(or $(BASE),HEAD) $(COMPARE)
 
 mutants:  ## mutation testing with a fixed list of mutants of the core
 	@harness/setup.sh run test
@@ -427,7 +426,7 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 	$(PYTHON) -m harness.mutation.sensitivity --check
 	$(PYTHON) -m harness.mutation.cluster_daemons
 
-release-check:  ## everything that a release must pass, in one fresh clone of HEAD; continues after an interruption (root, hours)
+release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options

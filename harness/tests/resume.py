@@ -1,7 +1,7 @@
 """A pytest plugin that continues an interrupted run (--passed-file).
 
 Each test that passes is appended to the file at once, and the tests that are already in it are deselected. The file does not say which
-commit it belongs to: that is the job of `make release-check`.
+sources it belongs to: that is the job of `make release-check`.
 Each failure is appended to the file of the same name with the suffix .failed, so that an interruption does not hide it.
 """
 

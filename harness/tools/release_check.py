@@ -1,7 +1,8 @@
 """Runs everything that a release must pass, in one fresh clone of the last commit. `make release-check` calls it.
 
-Each check runs even if an earlier one has failed. A second call for the same commit continues: it repeats only the checks that did not
-pass, and of test-all only the tests that did not. To repeat all, delete build/release-check.
+Each check runs even if an earlier one has failed. A check that has passed is repeated only if its inputs have changed: its command, the
+tools, or a file other than a page. The check `pages` runs for each commit. test-all continues with the tests that have not passed.
+To repeat all, delete build/release-check.
 The exit status is 1 if a check fails, 2 if there are uncommitted changes, and 130 after an interruption.
 """
 
@@ -13,18 +14,27 @@ import time
 from pathlib import Path
 
 from harness.support import BUILD, ROOT
+from harness.tools.check_records import Record, files_digest
 
 # Outside the clone, because git would find the repository above it.
 IN_ARCHIVE = """tree=$(mktemp -d); trap 'rm -rf "$tree"' EXIT; git archive HEAD | tar -x -C "$tree"; cd "$tree"; make run; make test"""
+PAGES = "pages"
+# pytest builds only the configurations that these tests run.
+PAGE_TESTS = f"""harness/setup.sh run test test-gate test-all
+{sys.executable} -m pytest -n {os.cpu_count()} --dist loadgroup --fail-on-skip -m pages harness/tests"""
+# In a command, this is the directory of the check's record.
+RECORD = "@RECORD@"
 # The gate comes first, so that it meets a tree in which nothing is built.
 CHECKS = {
-    "gate": ["bash", ".ci/run"],
+    "gate": ["env", "BASE=", "bash", ".ci/run"],
+    PAGES: ["bash", "-ec", PAGE_TESTS],
     "source-archive": ["bash", "-ec", IN_ARCHIVE],
     "links": [sys.executable, "-m", "harness.conform.links"],
-    # The gate has run the rest. A failing test writes test-all.failed at once.
-    "test-all": ["make", "test-all", "MARKS=full", "PASSED=../test-all.tests"],
+    # The gate has run the rest. A failing test writes attempt.failed at once.
+    "test-all": ["make", "test-all", "MARKS=full and not pages", f"PASSED={RECORD}/attempt.tests"],
     **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
     "previous-release": [sys.executable, "-m", "harness.bench.compare.release", "--seed=2001"],  # test-all has the seeds before it
+    "speed": ["make", "bench", "BENCH=previous_release"],
 }
 # Variables that would select another build, or fewer tests, than a fresh machine has.
 OVERRIDES = ("MAKEFLAGS", "MFLAGS", "MAKEOVERRIDES", "MAKELEVEL", "PYTEST_", "VOTESIM", "TESTS_BRIEF", "MUTANTS")
@@ -35,9 +45,11 @@ def git(tree: Path, *arguments: str) -> str:
     return subprocess.run(["git", "-C", tree, *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
 
 
-def passes(name: str, command: list[str], clone: Path, results: Path) -> bool:
-    """Runs a check, unless it has passed. NAME.failed stays, so that a check that needs several attempts is noticed."""
-    log, passed, failed = (results / f"{name}.{suffix}" for suffix in ("log", "passed", "failed"))
+def passes(name: str, command: list[str], clone: Path, record: Record) -> bool:
+    """Runs a check, unless it has passed. It is flaky if it has also failed on the commit on which it passed."""
+    log, flaky, passed = record.directory / "log", record.directory / "attempt.failed", record.passed
+    failed = record.directory / f"{clone.parent.name}.failed"
+    command = [word.replace(RECORD, str(record.directory)) for word in command]
     if passed.exists():
         outcome, duration = "passed", "earlier"
     else:
@@ -49,12 +61,14 @@ def passes(name: str, command: list[str], clone: Path, results: Path) -> bool:
         if status:
             shutil.copy(log, failed)
         else:
-            passed.touch()
+            if failed.exists():
+                failed.replace(flaky)
+            record.add_pass()
     print(f"{outcome}  {name}  ({duration})  {log}", flush=True)
     if not passed.exists():
         print("".join(f"    {line}\n" for line in log.read_text(encoding="utf-8", errors="replace").splitlines()[-LAST_LINES:]), end="", flush=True)
-    elif failed.exists():
-        print(f"    it is flaky: an earlier attempt failed, see {failed}", flush=True)
+    elif flaky.exists():
+        print(f"    it is flaky: an earlier attempt failed, see {flaky}", flush=True)
     return passed.exists()
 
 
@@ -63,16 +77,17 @@ def check(tree: Path, directory: Path, checks: dict[str, list[str]]) -> int:
         print("release-check: there are uncommitted changes, which it would not check: commit or stash them", file=sys.stderr)
         return 2
     commit = git(tree, "rev-parse", "HEAD")[:12]
-    results = directory / commit
-    clone = results / "clone"
-    for other in set(directory.glob("*/clone")) - {clone}:  # a clone takes gigabytes, but the record beside it took hours
-        shutil.rmtree(other, ignore_errors=True)
-    if not clone.exists() or not (results / f"{next(iter(checks))}.passed").exists():
+    clone = directory / commit / "clone"
+    for other in set(directory.glob("*/clone")) - {clone}:  # a clone takes gigabytes
+        shutil.rmtree(other.parent, ignore_errors=True)
+    sources = files_digest(tree)
+    records = {name: Record(directory / "records" / name, [commit if name == PAGES else sources, *command]) for name, command in checks.items()}
+    if not clone.exists() or not next(iter(records.values())).passed.exists():
         shutil.rmtree(clone, ignore_errors=True)
         git(tree, "clone", "-q", ".", str(clone))
     print(f"Checking {commit}", flush=True)
     try:
-        failed = [name for name, command in checks.items() if not passes(name, command, clone, results)]
+        failed = [name for name, command in checks.items() if not passes(name, command, clone, records[name])]
     except KeyboardInterrupt:
         print("release-check: interrupted; run it again to continue", file=sys.stderr)
         return 130

@@ -11,6 +11,7 @@ from harness.support import ROOT, votesim
 FILES = sorted(glob.glob(f"{ROOT}/scenarios/recipes/*.yaml"))
 
 
+@pytest.mark.pages
 def test_the_page_links_to_each_file_or_shows_it_as_it_is():
     with open(f"{ROOT}/reports/manual/recipes.md", encoding="utf-8") as file:
         page = file.read()

@@ -3,8 +3,12 @@
 import json
 from pathlib import Path
 
+import pytest
+
 from harness.tools.generate import exemptions
 from harness.support import ROOT, votesim
+
+pytestmark = pytest.mark.pages
 
 
 def test_the_page_is_up_to_date(program):

@@ -93,7 +93,7 @@ def test_one_variable_installs_the_release_build(tmp_path):
     assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(BUILD, "release/votesim").read_bytes()
     assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/command/main.o"))
     for name in ("libvotesim.so", "libvotesim.a"):
-        assert exported(str(stage / "opt/votesim/lib" / name)) == public_names()
+        assert exported(stage / "opt/votesim/lib" / name) == public_names()
     library = stage / "opt/votesim/lib/libvotequorum_core.a"
     assert [name for name in sections(library) if "lto_" in name] == []
     (tmp_path / "host.c").write_text(HOST)
@@ -111,6 +111,7 @@ def dead_links(folder: pathlib.Path) -> list[tuple[str, str]]:
     return [(str(page), link) for page in sorted(folder.rglob("*.md")) for link in links(page) if not (page.parent / link).exists()]
 
 
+@pytest.mark.pages
 def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
     wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.startswith("reports/")}
@@ -219,6 +220,7 @@ def test_the_installed_library_exports_only_public_names(stage, name):
     assert exported(stage / "opt/votesim/lib" / name) == public_names()
 
 
+@pytest.mark.pages
 def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
     full_version = votesim(program, "--version").stdout.split()[1]
     version = full_version.partition("+")[0]
@@ -351,6 +353,7 @@ def test_zsh_completes_values(zsh_completes, tmp_path):
     assert zsh_completes("votesim new -o fi") == ["first.yaml"]
 
 
+@pytest.mark.pages
 def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     """With less optimization than `make dist` has, which takes most of the time. Other tests run the release build."""
     need("lintian")

@@ -4,10 +4,12 @@ import importlib.util
 import re
 import shutil
 import signal
+from pathlib import Path
 
 import pytest
 
 from harness.support import ROOT
+from harness.tools import check_records, systems
 from harness.tools.coverage.__main__ import table
 from harness.tools.release_check import CHECKS, check, git
 
@@ -24,7 +26,10 @@ def tree(tmp_path):
     return tree
 
 
-def commit(tree):
+def commit(tree, edited="source.c"):
+    with (tree / edited).open("a") as file:
+        file.write("more\n")
+    git(tree, "add", "-A")
     git(tree, "-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "a change", "--allow-empty")
 
 
@@ -46,7 +51,7 @@ def test_one_failed_check_fails_the_release_and_the_others_still_run(tree, tmp_p
     assert re.search(r"FAILED  first .*\n    the reason\npassed  second .*\n\w+ must not be released; failed: first\n$", capsys.readouterr().out)
 
 
-def test_it_continues_after_an_interruption_but_not_on_another_commit(tree, tmp_path, interruptible, capsys):
+def test_it_continues_after_an_interruption_but_not_with_other_sources(tree, tmp_path, interruptible, capsys):
     runs, flag = tmp_path / "runs", tmp_path / "interrupted"
     checks = {name: ["sh", "-c", f"echo {name} >>{runs}; {rest}"] for name, rest in (
         ("first", "touch built"), ("second", f"test -e {flag} || {{ touch {flag}; kill -INT $PPID; exec sleep 60; }}"), ("third", "test -e built"))}
@@ -88,6 +93,64 @@ def test_the_source_archive_must_build_and_pass_without_git(tree, tmp_path, run,
     git(tree, "add", "Makefile")
     commit(tree)
     assert check(tree, tmp_path / "out", {"source-archive": CHECKS["source-archive"]}) == status
+
+
+def test_a_check_is_repeated_only_if_its_inputs_have_changed(tree, tmp_path, monkeypatch):
+    runs, tools = tmp_path / "runs", {"gcc 12"}
+    monkeypatch.setattr(check_records, "tool_versions", lambda: tools)
+    checks = {name: ["sh", "-c", f"echo {name} >>{runs}"] for name in ("gate", "pages")}
+
+    def repeated():
+        runs.write_text("")
+        assert check(tree, tmp_path / "out", checks) == 0
+        return runs.read_text().split()
+    assert repeated() == ["gate", "pages"] and repeated() == []
+    (tree / "manual").mkdir()
+    commit(tree, "manual/guide.md")
+    assert repeated() == ["pages"]
+    (tree / "source.c").chmod(0o755)
+    commit(tree, "README.md")
+    assert repeated() == ["gate", "pages"]
+    checks["gate"].append("another argument")
+    assert repeated() == ["gate"]
+    tools.add("valgrind 3")
+    assert repeated() == []
+    tools = {"gcc 13", "valgrind 3"}
+    assert repeated() == ["gate", "pages"]
+
+
+def test_a_check_that_a_corrected_page_fixes_is_not_flaky(tree, tmp_path, capsys):
+    checks = {"gate": ["test", "-e", "guide.md"]}
+    assert check(tree, tmp_path / "out", checks) == 1
+    commit(tree, "guide.md")
+    assert check(tree, tmp_path / "out", checks) == 0 and "it is flaky" not in capsys.readouterr().out
+
+
+def test_a_system_is_repeated_only_if_its_inputs_have_changed(tree, tmp_path, monkeypatch):
+    monkeypatch.setattr(systems, "ROOT", tree)
+    monkeypatch.setattr(systems, "BUILD", tmp_path)
+
+    def executed(part, status=0):
+        lines = []
+        monkeypatch.setattr(systems, "execute", lambda command, _: lines.append(command[-1].splitlines()[-1]) or (status, f"{systems.MARKER}\nsame"))
+        assert systems.run(part) == (status, "same")
+        return lines
+    assert executed("debian-13", 1) and executed("debian-13", systems.NO_SYSTEM) and executed("debian-13") and executed("arm64")
+    assert executed("debian-13/make-test") == ["make test"]
+    (tree / "guide.md").touch()
+    assert executed("debian-13") == executed("arm64") == [] and executed("debian-13/make-test") == ["make test MARKS=pages"]
+    (tree / "README.md").touch()
+    assert executed("arm64")
+    (tree / "source.c").unlink()
+    assert executed("debian-13") and executed("debian-13/make-test") == ["make test"]
+
+
+def test_the_tests_that_read_pages_are_marked():
+    reads_a_page = re.compile(r"""(ROOT|\bread\(|\bblocks\().*\.md["']""")
+    modules = [path.read_text() for path in Path(ROOT, "harness/tests").glob("*/test_*.py")]
+    readers = [text for text in modules if reads_a_page.search(text) and not re.search(r"^pytestmark = .*mark\.pages", text, re.M)]
+    assert len(readers) > 10 and [text.partition("\n")[0] for text in readers if "mark.pages" not in text] == []
+    assert [test for text in readers for test in text.split("\n\n\n") if "def test_" in test and reads_a_page.search(test) and "mark.pages" not in test] == []
 
 
 def test_uncommitted_changes_are_refused(tree, tmp_path):

@@ -60,6 +60,7 @@ def test_an_archive_names_its_own_commit_inside_another_repository(release):
     assert version(release / "vendored") == f"7.0.0+g{commit}"
 
 
+@pytest.mark.pages
 def test_the_program_has_the_version_of_its_build(program):
     printed = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
     with open(f"{ROOT}/build/version", encoding="utf-8") as stamp:

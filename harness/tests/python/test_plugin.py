@@ -150,6 +150,7 @@ def test_coverage_counts_the_clusters_and_runs_that_were_tests_and_applies_a_thr
 
 
 @pytest.mark.parametrize("programs", [False, pytest.param(True, marks=pytest.mark.needs("virtual nodes"))], ids=["simulated", "programs"])
+@pytest.mark.pages
 def test_the_examples_of_the_manual_pass(tmp_path, programs):
     examples = [text for language, _, text in blocks("reports/manual/pytest.md") if language == "python" and ("programs=" in text) == programs]
     (tmp_path / "test_manual.py").write_text("\n".join(examples))

@@ -155,6 +155,7 @@ def test_a_cib_alone_is_answered_with_the_command(program, arguments, words):
     assert done.returncode == 2 and words in done.stderr and "explore corosync.conf --cib FILE" in done.stderr
 
 
+@pytest.mark.pages
 def test_the_links_of_the_manual_page_exist():
     with open(f"{ROOT}/reports/manual/services.md", encoding="utf-8") as file:
         links = re.findall(r"\]\(([^)#]+)\)", file.read())

@@ -33,6 +33,7 @@ def unpacked(tmp_path_factory):
 @pytest.mark.parametrize("release, timing", [
     pytest.param(release, timing, marks=[] if timing == "recorded" or release == "74fcaf2" else pytest.mark.full("time"))
     for release in WITH_RECORDINGS for timing in TIMINGS])
+@pytest.mark.pages
 def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp_path, release, timing):
     """The events are compared with their steps and times."""
     directory, results = unpacked[release]
@@ -73,6 +74,7 @@ def corrected_results():
 
 
 @pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
+@pytest.mark.pages
 def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
     directory, results = unpacked[release]
     done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
