@@ -252,6 +252,10 @@ $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
 $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
+# A compiler cache does not see what .incbin reads, so the command has its checksum.
+$(EMBEDDING:%.c=$(BUILD)/%.o): private override CPPFLAGS += \
+	-DEMBEDDED_CHECKSUM=$(firstword $(shell cat $(filter-out %.h,$^) | cksum))
+
 # The client that runs next to each real corosync, as an ordinary program.
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
