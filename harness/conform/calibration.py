@@ -100,6 +100,9 @@ def main() -> int:
     totals: dict[str, tuple[Counts, Counts]] = {}
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         compared = [counts for counts in pool.map(count, recordings, itertools.count(1, SEEDS)) if counts]
+    if not compared:
+        print("no recording could be compared", file=sys.stderr)
+        return 2
     for counts in compared:
         for kind, (real, seeded) in counts.items():
             real_total, seeded_total = totals.get(kind, (Counts(), Counts()))

@@ -114,7 +114,7 @@ def main() -> int:
     if options.n < 1:
         parser.error("-n must be at least 1")
     if not (programs := commands(options)):
-        return 0
+        return 2
     results: list[Result] = []
     drawn = 0
     with ThreadPoolExecutor(options.j) as pool:

@@ -111,6 +111,8 @@ def parse_options(usage: str | None, option: str, default: int) -> argparse.Name
     parser.add_argument("--keep", metavar="DIR")
     parser.add_argument("--votesim", metavar="PATH")
     options = parser.parse_args()
+    if min(options.n, getattr(options, option.lstrip("-"))) < 1:
+        parser.error(f"-n and {option} must be at least 1")
     if not options.votesim:
         make("all")
         options.votesim = os.path.join(ROOT, "votesim")

@@ -322,7 +322,7 @@ def main() -> int:
     if options.n < 1:
         parser.error("-n must be at least 1")
     if not (programs := commands(options)):
-        return 0
+        return 2
     store, seeds, results = Store(options.store), range(options.seed, options.seed + options.n), []
     with ThreadPoolExecutor(options.j) as pool:
         try:

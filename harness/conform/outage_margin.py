@@ -46,8 +46,10 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1, metavar="N")
     add_program_options(parser)
     options = parser.parse_args()
+    if options.n < 1:
+        parser.error("-n must be at least 1")
     if not (programs := commands(options)):
-        return 0
+        return 2
     simulated, real = programs
     chance, status = random.Random(options.seed), 0
     for band in BANDS:

@@ -116,7 +116,7 @@ def add_program_options(parser: argparse.ArgumentParser) -> None:
 def commands(options: argparse.Namespace) -> tuple[list[str], list[str]] | None:
     """The commands that run a scenario in the simulator and on real daemons. None if there is no corosync."""
     if not options.corosync and not shutil.which("corosync", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
-        print("skipped: corosync is not installed", file=sys.stderr)
+        print("cannot compare: corosync is not installed", file=sys.stderr)
         return None
     if not options.votesim:
         make("all")
@@ -130,14 +130,16 @@ def main() -> int:
     parser.add_argument("-k", default="", metavar="TEXT")
     add_program_options(parser)
     options = parser.parse_args()
+    if not (cases := [case for case in CASES if options.k in case.name()]):
+        parser.error(f"no case has {options.k!r} in its name")
     if not (programs := commands(options)):
-        return 0
+        return 2
     simulated, real = programs
     all_within = True
     print("| outage | real daemons drop the node from | the simulator from | difference |\n|---|---|---|---|")
     try:
         with ThreadPoolExecutor(options.j) as pool:
-            for row, is_within in pool.map(lambda case: compare(simulated, real, case), [case for case in CASES if options.k in case.name()]):
+            for row, is_within in pool.map(lambda case: compare(simulated, real, case), cases):
                 print(row, flush=True)
                 all_within &= is_within
     except ValueError as error:

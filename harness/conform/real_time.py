@@ -21,8 +21,9 @@ wall-clock time. Without libfaketime, or with --speed 1, scenarios with default 
 and simulated with a token timeout of --token (600) milliseconds; 0 keeps the default.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon; its libraries and tools must be next to it, as in an unpacked package.
-The evidence for each difference is saved in build/conform/. Needs root and corosync; without them it prints one line and succeeds.
-Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or the daemon does not exist.
+The evidence for each difference is saved in build/conform/. Needs root and corosync.
+The runs of live_differences.txt and knet_differences.txt are reported as different, but do not change the exit status.
+Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or no run was compared.
 """
 
 import argparse
@@ -37,7 +38,7 @@ import threading
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import NamedTuple
 
-from . import causes, expanded, results as telling, timing, watchers
+from . import causes, expanded, known_differences, results as telling, timing, watchers
 from harness.conform.truth import to_scenario as truth
 from harness.conform.live import cleanup, player, processes
 from harness.conform.live.cluster import Build
@@ -232,6 +233,7 @@ class Judgement(NamedTuple):
     verdict: str                # one of results.ORDER
     why: str
     losses: list[float] = []    # timing.losses
+    difference: str = ""        # its kind, if known_differences.py can excuse it
 
 
 def judge(program: str, run: dict, played: dict, directory: str | os.PathLike[str], seconds: float, searches: Searches | None = None) -> Judgement:
@@ -245,7 +247,7 @@ def judge(program: str, run: dict, played: dict, directory: str | os.PathLike[st
             file.write(text)
     with open(name + ".played", "w", encoding="utf-8") as file:
         file.writelines(json.dumps(line, separators=(",", ":")) + "\n" for line in played["lines"])
-    verdict, why, losses = compared(program, run, played, {kind: (f"{name}.{kind}.yaml", note) for kind, (_, note) in scenarios.items()},
+    verdict, why, losses, difference = compared(program, run, played, {kind: (f"{name}.{kind}.yaml", note) for kind, (_, note) in scenarios.items()},
                             lambda path, seconds: searches.explain(program, path, name + ".played", seconds), seconds)
     if played["complaints"]:
         why = f"{why}\n{json.dumps(played['complaints'])}".strip()
@@ -253,7 +255,7 @@ def judge(program: str, run: dict, played: dict, directory: str | os.PathLike[st
         for kind in scenarios:
             os.unlink(f"{name}.{kind}.yaml")
         os.unlink(name + ".played")
-    return Judgement(verdict, why, losses)
+    return Judgement(verdict, why, losses, difference)
 
 
 def compared(program: str, run: dict, played: dict, scenarios: dict[str, tuple[str, str]], explain, seconds: float) -> Judgement:
@@ -300,17 +302,17 @@ def compared(program: str, run: dict, played: dict, scenarios: dict[str, tuple[s
                 return found_by(kind, f"{found}\n  {note}".strip())
     if any(rests(run, trace) == rests(run, played["lines"]) for trace in traces.values()):
         return Judgement("settled", why)
-    return Judgement("different", why)
+    return Judgement("different", why, difference=known_differences.OUTCOME)
 
 
 def in_time(run: dict, played: dict, traces: list[list[dict]], verdict: str, why: str) -> Judgement:
     """The verdict on what was told, unless it was told at other moments than in all `traces`, or no cause is known of what an explanation says."""
     strange = causes.unknown(why)
     if strange:
-        return Judgement("different", "no cause is known:\n" + "\n".join(strange))
+        return Judgement("different", "no cause is known:\n" + "\n".join(strange), difference=known_differences.OUTCOME)
     found = timing.compare(run, played, traces, why)
     late = timing.differences(found)
-    return Judgement("different", f"the timing differs:\n{late}", timing.losses(found)) if late else \
+    return Judgement("different", f"the timing differs:\n{late}", timing.losses(found), known_differences.TIMING) if late else \
         Judgement(verdict, f"{why}\n{causes.reasons(why)}".strip(), timing.losses(found))
 
 
@@ -363,7 +365,7 @@ def play_all(runs: list[dict], program: str, options) -> list[dict]:
     for run in runs:
         why = player.why_not(run)
         result = {"path": run["path"], "title": expanded.title(run), "verdict": "skipped", "why": why or "", "seconds": 0.0,
-                  "token_ms": run["totem"]["token_ms"]}
+                  "token_ms": run["totem"]["token_ms"], "transport": run["totem"].get("transport")}
         found.append(result)
         if not why:
             tasks.append((run, result))
@@ -374,12 +376,12 @@ def play_all(runs: list[dict], program: str, options) -> list[dict]:
     alone: list[tuple[dict, dict]] = []  # daemons at times need a round more to find each other, and among others more often
     for some, speed, jobs, next_time in ((small, options.speed, options.jobs, again), (big, options.speed, 1, again),
                                          (again, 1, max(1, options.jobs // 2), alone), (alone, 1, 1, None)):
-        for result, (verdict, why, losses), played in play_some(some, program, options, speed, jobs):
+        for result, (verdict, why, losses, difference), played in play_some(some, program, options, speed, jobs):
             if next_time is not None and verdict in ("different", "settled"):
                 result.setdefault("first", {"verdict": verdict, "why": why, "late_ms": played["late_ms"] if played else 0})
                 next_time.append(next(task for task in some if task[1] is result))
                 continue
-            result.update(verdict=verdict, why=why, losses=losses, late_ms=played["late_ms"] if played else 0,
+            result.update(verdict=verdict, why=why, losses=losses, difference=difference, late_ms=played["late_ms"] if played else 0,
                           seconds=played["began"][-1] / 1e9 if played and played["began"] else 0.0)
             tell(result, progress, options.verbose)
     progress.clear()
@@ -403,8 +405,8 @@ def main(arguments: list[str] | None = None) -> int:
     options = options_of(sys.argv[1:] if arguments is None else arguments)
     reason = processes.why_unavailable()
     if reason:
-        print(f"skipped: {reason}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {reason}", file=sys.stderr)
+        return 2
     build = Build(options.corosync)
     if not build.exists():
         print(f"conform: {options.corosync}: no such program", file=sys.stderr)
@@ -417,7 +419,8 @@ def main(arguments: list[str] | None = None) -> int:
         return 2
     found = telling.versions(program, corosync=build.version())
     came = play_all(runs, program, options)
-    return telling.tell_all(options, "conform", came, found, timing.summary([part for result in came for part in result.get("losses", [])]))
+    note = timing.summary([part for result in came for part in result.get("losses", [])])
+    return telling.tell_all(options, "conform", came, found, note, known_differences.LIVE)
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 
 A result is {"path", "title", "verdict": one of ORDER, "why", "seconds"}, and where it was played twice "first": the verdict,
 reason and lateness of the first time. "stopped": why it was played no further than it was; empty when to its end.
+"transport" and "difference" are for known_differences.py.
 """
 
 import collections
@@ -11,8 +12,10 @@ import re
 import subprocess
 import sys
 import time
+from pathlib import Path
 from xml.etree import ElementTree as xml
 
+from harness.conform import known_differences
 
 ORDER = ["same", "explained", "settled", "different", "skipped"]
 BEGIN, END = "<!-- results: begin -->", "<!-- results: end -->"
@@ -183,9 +186,9 @@ def write_page(path: str, results: list[dict], found: dict, note: str = "") -> N
     write_explained(f"{path.removesuffix('.md')}-explained.tsv", results)
 
 
-def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "") -> int:
+def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "", known: Path | None = None) -> int:
     """Prints skips, versions, the table and `note`, writes what `options` (json, junit, page) ask for; the exit status:
-    1 when a run is different, else 0.
+    1 if a run is different and the list `known` does not excuse it, 2 if no run was compared, else 0.
     """
     for count, why in in_part(came):
         print(f"partial    {count} runs: {why}")
@@ -199,4 +202,10 @@ def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "")
         write_junit(options.junit, suite, came, found)
     if options.page:
         write_page(options.page, came, found, note)
-    return 1 if any(result["verdict"] == "different" for result in came) else 0
+    if all(result["verdict"] == "skipped" for result in came):
+        print("no run was compared", file=sys.stderr)
+        return 2
+    new = known_differences.unexcused(came, known)
+    if any(result["verdict"] == "different" for result in came):
+        print(f"New differences: {', '.join(new) or 'none'}")
+    return int(bool(new))

@@ -10,7 +10,7 @@ In a scenario with a quorum server, real and simulated devices must both meet th
 With knet, the runs of knet_differences.txt are reported as different, but do not change the exit status.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
-Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or the daemon does not exist.
+Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or no run was compared.
 """
 
 import argparse
@@ -22,7 +22,6 @@ import tempfile
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from pathlib import Path
 from typing import Any
 
 from . import expanded, real_time, results, timing
@@ -152,13 +151,6 @@ def with_knet(runs: list[Line]) -> list[Line]:
     return [{**run, "totem": {**run["totem"], "transport": "knet"}} for run in runs if "transport" not in run["totem"] and "qnetd" not in run["cluster"]]
 
 
-def new_differences(finished: list[Line], knet_titles: set[str]) -> list[str]:
-    """The titles of the different runs, except those with knet in knet_differences.txt. A scenario's name there stands for all its variants."""
-    known = Path(__file__).with_name("knet_differences.txt").read_text(encoding="utf-8").splitlines()
-    titles = [result["title"] for result in finished if result["verdict"] == "different"]
-    return [title for title in titles if title not in knet_titles or (title not in known and title.partition(" [")[0] not in known)]
-
-
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:
     """Yields each run's result as it finishes."""
     searches, pool = real_time.Searches(), ThreadPoolExecutor(options.jobs)
@@ -167,7 +159,7 @@ def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> 
         for task in as_completed(tasks):
             run, (judgement, seconds) = tasks[task], task.result()
             yield {"path": run["path"], "title": expanded.title(run), "verdict": judgement.verdict, "why": judgement.why,
-                   "losses": judgement.losses, "seconds": round(seconds, 3)}
+                   "difference": judgement.difference, "transport": run["totem"].get("transport"), "losses": judgement.losses, "seconds": round(seconds, 3)}
     finally:
         searches.end()
         pool.shutdown(cancel_futures=True)
@@ -178,8 +170,8 @@ def main(arguments: list[str] | None = None) -> int:
     options = parse_options(sys.argv[1:] if arguments is None else arguments)
     build = Build(options.corosync)
     if not build.exists():
-        print(f"{'skipped' if options.corosync == 'corosync' else 'conform'}: {options.corosync}: no such program", file=sys.stderr)
-        return 0 if options.corosync == "corosync" else 2
+        print(f"conform: {options.corosync}: no such program", file=sys.stderr)
+        return 2
     program = os.path.abspath(options.votesim) if options.votesim else os.path.join(ROOT, "votesim")
     if not options.votesim:
         make("all")
@@ -198,10 +190,7 @@ def main(arguments: list[str] | None = None) -> int:
     order = {(run["path"], expanded.title(run)): number for number, run in enumerate(runs)}
     finished.sort(key=lambda result: order[result["path"], result["title"]])
     losses = [part for result in finished for part in result["losses"]]
-    results.tell_all(options, "conform", finished, results.versions(program, corosync=build.version()), timing.summary(losses))
-    new = new_differences(finished, {expanded.title(run) for run in runs if run["totem"].get("transport") == "knet"})
-    print(f"New differences: {', '.join(new) or 'none'}")
-    return int(bool(new))
+    return results.tell_all(options, "conform", finished, results.versions(program, corosync=build.version()), timing.summary(losses))
 
 
 if __name__ == "__main__":

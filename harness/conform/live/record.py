@@ -5,7 +5,7 @@ usage: python3 -m harness.conform.live.record CASES.jsonl -o OUT.jsonl [-j CLUST
 CASES.jsonl has one case per line, bare or as {"case": …}. --compare prints where the new recording differs from the one in the file,
 unless it matches another recording of that case in any *.jsonl of the same directory. --again N records each case N times, reports
 whether the outcomes differ, and keeps the first. With --distinct it keeps every distinct outcome, and differences are not failures.
-Exit status: 0; 1 if something differed or did not settle. If real clusters cannot run on this host, it prints one line and succeeds.
+Exit status: 0; 1 if something differed or did not settle; 2 if real clusters cannot run on this host.
 """
 
 import argparse
@@ -57,8 +57,8 @@ def main() -> int:
 
     reason = processes.why_unavailable()
     if reason:
-        print(f"skipped: {reason}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {reason}", file=sys.stderr)
+        return 2
     cleanup.clean()
 
     entries = [entry for entry in read(options.cases) if options.only in entry["case"]["name"]]

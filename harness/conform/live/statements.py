@@ -168,8 +168,8 @@ def main() -> int:
     options = parser.parse_args()
     why_not = processes.why_unavailable() or devices.why_unavailable()
     if why_not:
-        print(f"statements: skipped: {why_not}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {why_not}", file=sys.stderr)
+        return 2
     return 0 if check(os.environ.get("VOTESIM", os.path.join(ROOT, "votesim")), options.jobs) else 1
 
 

@@ -4,8 +4,8 @@ usage: python3 -m harness.conform.vqsim.compare [SCENARIO…] [-k NAME] [-v] [--
 
 vqsim has no library clients, so steps that only query are omitted. A scenario runs up to its first unsupported step and is reported as
 partial; if only the start is left, it is skipped with the reason. --page FILE writes the results between the markers in a Markdown file.
-Needs root and corosync-vqsim; without them it prints one line and succeeds. Exit status: 1 if a run differs, 2 if a scenario
-cannot be read.
+Needs root and corosync-vqsim. Exit status: 1 if a run differs that vqsim_differences.txt does not list;
+2 if a scenario cannot be read, or no run was compared.
 """
 
 import argparse
@@ -14,7 +14,7 @@ import os
 import sys
 import time
 
-from harness.conform import expanded, results as telling
+from harness.conform import expanded, known_differences, results as telling
 from harness.conform.live import cleanup, processes
 from harness.conform.live.cluster import Configuration
 from harness.conform.live.player import have_common_nodes, quorum_lines
@@ -227,7 +227,8 @@ def compare_all(program: str, runs: list[dict], verbose: bool) -> list[dict]:
                 texts = differences(program, part)
             except ground.VqsimError as error:
                 texts = [str(error)]
-            result.update(verdict="different" if texts else "same", why="\n".join(texts), seconds=time.monotonic() - begin)
+            result.update(verdict="different" if texts else "same", why="\n".join(texts), seconds=time.monotonic() - begin,
+                          difference=known_differences.OUTCOME if texts else "")
         came.append(result)
         if result["verdict"] == "different" or (verbose and part):
             progress.clear()
@@ -249,8 +250,8 @@ def main() -> int:
     options = parser.parse_args()
     reason = ground.why_unavailable()
     if reason:
-        print(f"skipped: {reason}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {reason}", file=sys.stderr)
+        return 2
     program = options.votesim or os.path.join(ROOT, "votesim")
     if not options.votesim:
         make("all")
@@ -262,7 +263,7 @@ def main() -> int:
         return 2
     found = telling.versions(program, **{"corosync-vqsim": ground.version()})
     came = compare_all(program, runs, options.verbose)
-    return telling.tell_all(options, "vqsim", came, found)
+    return telling.tell_all(options, "vqsim", came, found, known=known_differences.VQSIM)
 
 
 if __name__ == "__main__":

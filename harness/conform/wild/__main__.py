@@ -18,7 +18,7 @@ skipped    no scenario can express the case, or the cluster could not be run
 A settled or different case is run again; the better verdict counts, and both are printed. DIRECTORY/VERDICT.jsonl gets every
 recording, in the format of harness/conform/truth, and DIRECTORY/scenarios/ its scenario. --draw only prints the cases. --judge compares
 existing recordings again. --shrink removes steps from a case for as long as it stays different on real daemons.
-Exit status: 0; 1 if a case was different; 2 for bad usage. If real clusters cannot run on this host, it prints one line and succeeds.
+Exit status: 0; 1 if a case was different; 2 for bad usage, if real clusters cannot run on this host, or if no case was compared.
 """
 
 import argparse
@@ -150,8 +150,8 @@ def main(arguments: list[str]) -> int:
         return 0
     reason = None if options.judge else processes.why_unavailable()
     if reason:
-        print(f"skipped: {reason}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {reason}", file=sys.stderr)
+        return 2
     program = os.path.abspath(options.votesim) if options.votesim else os.path.join(ROOT, "votesim")
     if not options.votesim:
         make("all")
@@ -165,6 +165,9 @@ def main(arguments: list[str]) -> int:
         cleanup.clean()
         play_all(cases(options), program, options, results)
     print(results.table())
+    if sum(results.count.values()) == results.count["skipped"]:
+        print("no case was compared", file=sys.stderr)
+        return 2
     return 1 if results.count["different"] else 0
 
 

@@ -6,7 +6,7 @@ python3 -m harness.conform.wild.servers --cases CASES.jsonl [-k NAME]     compar
 The devices of up to six nodes connect, form rings, report them in any order, acknowledge votes late or never, change their nodelists and
 heuristics, and disconnect. Each sequence is sent to a real server and to the simulated one.
 A case that differs is printed up to the differing step, and appended to DIRECTORY/servers.jsonl.
-Exit status: 0; 1 if a case differs; 2 for bad usage. Without corosync-qnetd it prints one line and succeeds.
+Exit status: 0; 1 if a case differs; 2 for bad usage, or without corosync-qnetd.
 """
 
 import argparse
@@ -185,8 +185,8 @@ def main(arguments: list[str]) -> int:
         return 0
     reason = qnetd_real.why_unavailable()
     if reason:
-        print(f"skipped: {reason}", file=sys.stderr)
-        return 0
+        print(f"cannot run: {reason}", file=sys.stderr)
+        return 2
     make(os.path.relpath(TOOL, ROOT))
     different = late = 0
     for case in run_real(cases, min(options.jobs, len(cases) or 1)):
@@ -203,7 +203,7 @@ def main(arguments: list[str]) -> int:
             with open(os.path.join(options.output, "servers.jsonl"), "a", encoding="utf-8") as file:
                 file.write(json.dumps(case, separators=(",", ":")) + "\n")
     print(f"{len(cases)} qnetd cases: {len(cases) - different - late} same, {different} different, {late} not run (the host is too slow)")
-    return 1 if different else 0
+    return 2 if late == len(cases) else int(different > 0)
 
 
 if __name__ == "__main__":

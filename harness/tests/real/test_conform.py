@@ -179,7 +179,7 @@ def test_what_is_explained_tells_its_causes():
 
 def test_what_has_no_cause_is_different():
     strange = f"{EXPLAINED}\n  at 9.3 s, step 7 (crash): a node had two votes"
-    verdict, why, _ = conform.in_time({"steps": []}, {"lines": [], "began": []}, [], "explained", strange)
+    verdict, why, *_ = conform.in_time({"steps": []}, {"lines": [], "began": []}, [], "explained", strange)
     assert (verdict, why) == ("different", "no cause is known:\nat 9.3 s, step 7 (crash): a node had two votes")
 
 
@@ -213,7 +213,7 @@ def as_played(trace, speed=1.0, factor=1.0, **more):
 def test_a_timeout_that_is_off_by_half_is_told(program, tmp_path, factor, speed, told):
     run = read_one(program, tmp_path / "crash.yaml", CRASH)
     trace = expanded.trace(program, run["path"])
-    verdict, why, losses = conform.judge(program, run, as_played(trace, speed, factor), tmp_path, 5)
+    verdict, why, losses, _ = conform.judge(program, run, as_played(trace, speed, factor), tmp_path, 5)
     assert (verdict == "different") == told, why
     assert losses == [pytest.approx(factor, abs=0.01)]
     if told:
@@ -229,7 +229,7 @@ def test_one_client_that_is_late_is_none_of_the_clusters(program, tmp_path):
     played = as_played(trace)
     for line in played["lines"]:
         line["t"] += 5e9 * (line["client"] == "b" and line["step"] == 4)
-    verdict, why, _ = conform.judge(program, run, played, tmp_path, 5)
+    verdict, why, *_ = conform.judge(program, run, played, tmp_path, 5)
     assert verdict == "same", why
 
 
@@ -360,7 +360,7 @@ def test_a_difference_is_told_and_fails(program, tmp_path):
     run, = expanded.read(program, [str(path)])
     played = {"lines": [{"step": 1, "node": 1, "client": "a", "reply": "trackstart", "error": 6}], "began": [0, 1], "done": [0, 1], "speed": 1,
               "complaints": [], "died": []}
-    verdict, why, _ = conform.judge(program, run, played, tmp_path, 5)
+    verdict, why, *_ = conform.judge(program, run, played, tmp_path, 5)
     assert verdict == "different" and "recorded" in why
     results = [{"path": run["path"], "title": "one", "verdict": verdict, "why": why, "seconds": 1.0}]
     telling.write_junit(str(tmp_path / "junit.xml"), "conform", results, {"corosync": "3"})
@@ -384,7 +384,7 @@ def test_daemons_with_another_token_than_the_simulators_are_told(program, tmp_pa
 
 def wrong_with(program, tmp_path, run, played) -> tuple[float, str]:
     """By how many seconds the machine was late, and what is wrong with what was played."""
-    verdict, why, _ = conform.judge(program, run, played, tmp_path, 30)
+    verdict, why, *_ = conform.judge(program, run, played, tmp_path, 30)
     good = verdict in ("same", "explained") and not played["died"] and not played["complaints"]
     return played["late_ms"] / 1000, "" if good else f"{verdict}: {why} {played['died']} {played['complaints']}"
 

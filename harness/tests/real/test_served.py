@@ -54,7 +54,7 @@ def test_a_timeout_may_be_detected_later(program, tmp_path, fault, differs):
     recording = as_played(expanded.trace(program, run["path"]))
     for line in recording["lines"]:
         line["t"] += 5e9 * (line["step"] == 2)
-    verdict, why, _ = conform.judge(program, run, recording, tmp_path, 5)
+    verdict, why, *_ = conform.judge(program, run, recording, tmp_path, 5)
     assert verdict == ("different" if differs else "same"), why
 
 
@@ -83,7 +83,7 @@ def test_real_devices_vote_like_simulated_ones(program, tmp_path):
     def attempt():
         recording = player.play(run, speed=conform.speed_of(run, 5 if os.path.exists(player.FAKETIME) else 1))
         verdicts = [conform.judge(program, asked, recording, tmp_path, 1) for asked in (run, other)]
-        good = [verdict for verdict, _, _ in verdicts] == ["same", "different"] and not recording["complaints"]
+        good = [verdict for verdict, *_ in verdicts] == ["same", "different"] and not recording["complaints"]
         return recording["late_ms"] / 1000, "" if good else f"{verdicts} {recording['complaints']}"
     late.judged(attempt)
 

@@ -51,6 +51,7 @@ def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
         {**line, "quorate": 0} if line.get("callback") == "quorum" else line for line in trace]))
     status, (result,) = results(program, tmp_path / "results.json", "--variants", "1", "--seconds", "0.1", f"{ROOT}/scenarios/flags/current-once.yaml")
     assert (status, result["verdict"]) == (1, "different")
+    assert result["difference"] == "outcome"
     assert '"quorate": 0' in result["why"] and '"quorate": 1' in result["why"]
     assert "different" in capsys.readouterr().out
 
@@ -76,7 +77,7 @@ def test_unsupported_scenarios_are_skipped_with_the_reason(tmp_path):
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
 def test_scenarios_with_real_programs_are_skipped(program, tmp_path):
     status, found = results(program, tmp_path / "results.json", f"{ROOT}/scenarios/programs")
-    assert (status, {result["verdict"] for result in found}) == (0, {"skipped"})
+    assert (status, {result["verdict"] for result in found}) == (2, {"skipped"})
 
 
 def test_a_missing_daemon_is_reported(program, capsys):

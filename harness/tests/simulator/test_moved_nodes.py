@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from harness.conform import callbacks, virtual_time
+from harness.conform import callbacks
 from harness.support import votesim
 
 TRANSPORTS = "udpu", "knet"
@@ -85,10 +85,3 @@ def test_the_comparison_of_callbacks_notices_a_difference(program):
     sound = callbacks.check(46, (simulated, [*simulated, "--real"]), None)
     without_quorum = ["sh", "-c", 'for path; do :; done; sed -i "s/quorate: true/quorate: false/" "$path"; exec "$@"', "-", *simulated]
     assert (callbacks.summarize([sound]), callbacks.summarize([callbacks.check(46, (simulated, without_quorum), None)])) == (0, 1)
-
-
-def test_only_a_new_difference_fails_the_comparison_with_knet():
-    verdicts = {"partition-crash-during-a-sync [after=0ms]": "different", "flags-whatever-the-feature [case.feature=none]": "different", "other": "same"}
-    finished = [{"title": title, "verdict": verdict} for title, verdict in verdicts.items()]
-    assert virtual_time.new_differences(finished, {run["title"] for run in finished}) == ["flags-whatever-the-feature [case.feature=none]"]
-    assert virtual_time.new_differences(finished, set()) == [run["title"] for run in finished if run["verdict"] == "different"]
