@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/node/output_files.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/counter_files.h"
@@ -44,12 +45,33 @@ static void set_go_cpu_count(void)
 	free(count);
 }
 
+/* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
+static void divert_counters(uint32_t node, bool overrides_user, bool is_intercepted)
+{
+	const char *name = overrides_user ? UNNEEDED_COUNTERS : DISCARDED_COUNTERS;
+	/* Any user can write to the second sink, and it is removed after the run. */
+	char *sink = is_intercepted
+			     ? text_format(GCOV_SINK "%s%u", name, node)
+			     : text_format("%s/" SANITIZER_DIRECTORY "%s%u", nodes_run_directory(), name, node);
+	char *profile = text_format("%s/default.profraw", sink);
+
+	setenv("GCOV_PREFIX", sink, overrides_user);
+	setenv("LLVM_PROFILE_FILE", profile, overrides_user);
+	free(profile);
+	free(sink);
+}
+
+void runtime_options_end_run(uint32_t node)
+{
+	char *sink = text_format("%s/" SANITIZER_DIRECTORY DISCARDED_COUNTERS "%u", nodes_run_directory(), node);
+
+	output_files_note_counters(collects_counters(), access(sink, F_OK) == 0);
+	free(sink);
+}
+
 void runtime_options_set(uint32_t node, enum process_origin origin, bool is_intercepted)
 {
 	const bool is_corosync = origin != ORIGIN_PROGRAM;
-	const bool overrides_user = is_corosync || collects_counters();
-	/* The sink needs interception. Any user can write here, and it is removed after the run. */
-	char *gcov_scratch = text_format("%s/" SANITIZER_DIRECTORY "/.gcov-%u", nodes_run_directory(), node);
 	char *log_prefix = text_format("%s/" SANITIZER_DIRECTORY "/%u-%d-", nodes_run_directory(), node, origin);
 
 	/* corosync's own handler of SIGSEGV would hide the stack. */
@@ -58,10 +80,7 @@ void runtime_options_set(uint32_t node, enum process_origin origin, bool is_inte
 	set_options("UBSAN_OPTIONS", "print_stacktrace=1", "report_error_type=1", log_prefix);
 	set_options("TSAN_OPTIONS", "", "", log_prefix);
 	free(log_prefix);
-	/* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
-	setenv("GCOV_PREFIX", is_intercepted ? GCOV_SINK : gcov_scratch, overrides_user);
-	free(gcov_scratch);
-	setenv("LLVM_PROFILE_FILE", "/dev/null", overrides_user);
+	divert_counters(node, is_corosync || collects_counters(), is_intercepted);
 	if (is_intercepted && !is_corosync)
 		set_go_cpu_count();
 }

@@ -420,8 +420,7 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	int ends[2];
 
 	live->has_private_files = scenario_has_private_files(scenario);
-	if (live->has_private_files)
-		output_files_open();
+	output_files_open(live->has_private_files);
 	orphans_reap();
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->child_pid = fork();

@@ -1,5 +1,7 @@
 """In probe's scenarios, each run starts with the same files, each node has its own, and logs still reach the user."""
 
+import itertools
+import json
 import os
 import shutil
 import subprocess
@@ -33,6 +35,12 @@ def run_thrice(program, directory, host, steps, *options):
     return votesim([*wrapper, program], "run", "-q", "--programs", "--seeds", "1..3", *options, "s.yaml", cwd=directory)
 
 
+def run_commands(program, directory, host, lines):
+    runs = [{"scenario": f"run-{index}", "cluster": {"nodes": 1}, **AS_PROBE, "steps": [{"start": "all"}, command(line)]} for index, line in enumerate(lines)]
+    (directory / "s.yaml").write_text("\n---\n".join(map(json.dumps, runs)))
+    return votesim([*(VOLUME if host == "volume" else container(host)), program], "run", "-q", "--programs", "s.yaml", cwd=directory)
+
+
 def snapshot(directory):
     return {str(path.relative_to(directory)): (path.lstat().st_mode, path.is_file() and (path.read_text(), path.stat().st_mtime_ns))
             for path in directory.rglob("*") if path.name != "s.yaml"}
@@ -64,6 +72,69 @@ def test_logs_and_outputs_reach_the_user(program, directory, host):
     done = run_thrice(program, directory, host, [command(script.format(1)), command(script.format(2), 2), {"crash": 1}], "-j1")
     assert done.returncode == 0 and "discarded" not in done.stderr, done.stderr
     assert [(directory / name).read_text() for name in ("app.log", "out/events", "out/result")] == ["earlier\n" + "1\n2\n" * 3, "1\n2\n" * 3, "done\n"]
+
+
+MODES = {"a": "O_WRONLY | O_APPEND", "a+": "O_RDWR | O_APPEND", "w": "O_WRONLY | O_TRUNC", "w+": "O_RDWR | O_TRUNC", "r+": "O_RDWR"}
+OPERATIONS = {
+    "nothing": "pass",
+    "read": "lseek(fd, 0, 0); read(dup(fd), 1)",
+    "pread": "pread(fd, 1, 0)",
+    "map": "mmap.mmap(fd, 1, prot=mmap.PROT_READ)",
+    "reopen": "close(open(path, O_RDONLY))",
+    "symlink": "symlink(getcwd() + '/' + path, 'alias'); close(open('alias', O_RDONLY)); unlink('alias')",
+    "link": "link(path, path + '.1')",
+    "rename": "rename(path, path + '.1'); rename(path + '.1', path + '.2')",
+    "unlink": "unlink(path)",
+    "truncate": "truncate(path, 2)",
+    "ftruncate": "ftruncate(fd, 2)",
+    "trim": "ftruncate(fd, fstat(fd).st_size - 1)",
+}
+
+
+@pytest.mark.parametrize("host", LAYERED + UNDONE)
+def test_only_a_file_that_all_runs_only_append_to_is_merged(program, directory, host):
+    """Three runs write a line to each file, and the second also applies the operation."""
+    cases = {name.format(f"{mode}-{operation}-{len(old)}-{index}"): (mode, operation, old)
+             for (index, name), mode, operation, old in itertools.product(enumerate(["{}.log", "logs/{}", "{}"]), MODES, OPERATIONS, ["", "old\n"])
+             if "+" in mode or operation not in ("read", "pread", "map")}
+    (directory / "logs").mkdir()
+    script = "import mmap, sys\nfrom os import *\n"
+    for path, (mode, operation, old) in cases.items():
+        if old:
+            (directory / path).write_text(old)
+        script += f"path = {path!r}; fd = open(path, O_CREAT | {MODES[mode]}); write(fd, b'new\\n')\n"
+        script += f"if sys.argv[1] == '1': {OPERATIONS[operation]}\nclose(fd)\n"
+    (directory / "use.py").write_text(script)
+    done = run_commands(program, directory, host, [f"/usr/bin/python3 -IS use.py {run}" for run in range(3)])
+    assert done.returncode == 0, done.stderr
+    for path, (mode, operation, old) in cases.items():
+        text = (directory / path).read_text() if (directory / path).exists() else ""
+        if operation == "nothing" and mode == "a":
+            assert text == old + "new\n" * 3, path
+        elif operation == "nothing" and mode == "a+" and "log" in path and "preload" not in host:
+            assert text == old + "new\n" * (3 if old else 1), path
+        else:
+            assert text == old or (not old and "w" in mode and text == "new\n"), path
+    assert not [path for path in directory.rglob("*.[12]") if "old" in path.read_text()]
+
+
+@pytest.mark.parametrize("host", ["plain", "docker"])
+def test_a_run_that_only_reads_a_file_makes_it_state(program, directory, host):
+    (directory / "commit.log").write_text("old\n")
+    done = run_commands(program, directory, host, ["echo new >> commit.log; echo done > new; mv new result", "cat commit.log"])
+    assert f"were discarded: {directory}/commit.log\n" in done.stderr
+    assert [(directory / name).read_text() for name in ("commit.log", "result")] == ["old\n", "done\n"]
+
+
+@pytest.mark.parametrize("host, line, options, notices", [
+    ("plain", "./counted", [], 1), ("docker+preload", "./counted", [], 1), ("plain", "true", [], 0),
+    ("plain", "GCOV_PREFIX=/ ./counted", [], 0), ("plain", "./counted", ["--coverage", "report"], 0),
+])
+def test_discarded_counters_are_mentioned_once(program, directory, host, line, options, notices):
+    compile_c(directory, "counted", "int main(void) { return 0; }", "--coverage")
+    done = run_thrice(program, directory, host, [command(line)], *options)
+    assert done.returncode == 0 and done.stderr.count("use --coverage, or set GCOV_PREFIX=/") == notices, done.stderr
+    assert any(directory.glob("*.gcda")) == ("GCOV_PREFIX" in line)
 
 
 @pytest.mark.parametrize("host", ["plain", "plain+preload", "docker"])

@@ -25,6 +25,7 @@
 #include "sim/scenario/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/shared_directories.h"
+#include "sim/machine/runtime_options.h"
 #include "sim/machine/preload/log_address.h"
 #include "sim/machine/preload/shared_page.h"
 
@@ -383,6 +384,7 @@ void node_files_end_run(void)
 	output_files_begin_run(files.scenario->name);
 	private_files_undo();
 	for (uint32_t i = 0; i < files.scenario->node_count; i++) {
+		runtime_options_end_run(i);
 		store_path(i, "work", "", store);
 		if (files.nodes[i].boots)
 			shared_directories_collect_outputs(store);

@@ -28,7 +28,10 @@ struct output_part {
 };
 
 static int spool = -1;
-static _Atomic int *spool_error; /* an errno, in memory that the runs share */
+static struct run_outcomes {     /* in memory that the runs share */
+	_Atomic int spool_error; /* an errno */
+	_Atomic bool has_collected_counters, has_discarded_counters;
+} * outcomes;
 static const char *current_run = "";
 
 static void create_spool(void)
@@ -38,15 +41,22 @@ static void create_spool(void)
 	spool = open(directory ? directory : "/tmp", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
 	if (spool < 0)
 		spool = memfd_create("votesim-outputs", MFD_CLOEXEC);
-	spool_error = mmap(NULL, sizeof *spool_error, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	ALWAYS_GETS(fcntl(spool, F_SETFL, O_APPEND) == 0 && spool_error != MAP_FAILED);
+	ALWAYS_GETS(fcntl(spool, F_SETFL, O_APPEND) == 0);
 }
 
-void output_files_open(void)
+static void map_outcomes(void)
 {
-	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	outcomes = mmap(NULL, sizeof *outcomes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	ALWAYS_GETS(outcomes != MAP_FAILED);
+}
 
-	pthread_once(&once, create_spool);
+void output_files_open(bool has_private_files)
+{
+	static pthread_once_t outcomes_once = PTHREAD_ONCE_INIT, spool_once = PTHREAD_ONCE_INIT;
+
+	pthread_once(&outcomes_once, map_outcomes);
+	if (has_private_files)
+		pthread_once(&spool_once, create_spool);
 }
 
 /* ---- in a run's process ---- */
@@ -57,7 +67,7 @@ void output_files_begin_run(const char *name)
 }
 
 /* In one call, because parallel runs append too. */
-static void append_part(struct output_header *header, const char *path, char *content)
+static void append_part(struct output_header *header, const char *path, void *content)
 {
 	const struct iovec pieces[] = {{header, sizeof *header},
 				       {(void *)(uintptr_t)path, header->path_size},
@@ -66,7 +76,7 @@ static void append_part(struct output_header *header, const char *path, char *co
 	const ssize_t size = writev(spool, pieces, sizeof pieces / sizeof *pieces);
 
 	if (size != (ssize_t)(sizeof *header + header->path_size + header->run_size + header->size))
-		*spool_error = size < 0 ? errno : ENOSPC;
+		outcomes->spool_error = size < 0 ? errno : ENOSPC;
 }
 
 void output_files_add(enum run_file_kind kind, const char *path, const char *copy, off_t offset)
@@ -81,7 +91,7 @@ void output_files_add(enum run_file_kind kind, const char *path, const char *cop
 	header = (struct output_header){
 		kind, status.st_mode & 0777, status.st_uid, status.st_gid, strlen(path) + 1, strlen(current_run) + 1,
 		0};
-	if ((kind != RUN_FILE_LOG && kind != RUN_FILE_OUTPUT) || status.st_size <= offset) {
+	if ((!run_file_is_log(kind) && kind != RUN_FILE_OUTPUT) || status.st_size <= offset) {
 		append_part(&header, path, NULL);
 		return;
 	}
@@ -89,12 +99,37 @@ void output_files_add(enum run_file_kind kind, const char *path, const char *cop
 	fd = open(copy, O_RDONLY | O_CLOEXEC);
 	content = fd < 0 ? MAP_FAILED : mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
 	if (content == MAP_FAILED) {
-		*spool_error = errno;
+		outcomes->spool_error = errno;
 	} else {
 		append_part(&header, path, content + offset);
 		munmap(content, (size_t)status.st_size);
 	}
 	close(fd);
+}
+
+void output_files_add_uses(const struct file_journal *journal)
+{
+	struct output_header header = {RUN_FILE_USES, .path_size = 1, .run_size = strlen(current_run) + 1};
+	uint64_t *names;
+	size_t count = 0;
+
+	if (spool < 0)
+		return;
+	names = allocate(JOURNAL_NAMES, sizeof *names);
+	for (uint32_t i = 0; i < JOURNAL_NAMES; i++)
+		if (journal->names[i])
+			names[count++] = journal->names[i];
+	header.size = count * sizeof *names;
+	append_part(&header, "", names);
+	free(names);
+}
+
+void output_files_note_counters(bool are_collected, bool are_discarded)
+{
+	if (outcomes && are_collected)
+		outcomes->has_collected_counters = true;
+	if (outcomes && are_discarded)
+		outcomes->has_discarded_counters = true;
 }
 
 /* ---- after the last run ---- */
@@ -104,8 +139,6 @@ static int compare_parts(const void *left, const void *right)
 	const struct output_part *one = left, *other = right;
 	int order = strcmp(one->path, other->path);
 
-	if (!order)
-		order = (int)one->header.kind - (int)other->header.kind;
 	if (!order)
 		order = strcmp(one->run, other->run);
 	return order ? order : (one->content > other->content) - (one->content < other->content);
@@ -144,23 +177,70 @@ static void set_attributes(const struct output_part *part)
 		(void)!lchown(part->path, part->header.uid, part->header.gid);
 }
 
-/* All parts have the same path. False: errno. */
-static bool write_parts(const struct output_part *parts, size_t count)
+/* `all` begins with the parts of RUN_FILE_USES, because their path is empty. A part with `path` follows them. */
+static uint32_t uses_in_all_runs(const struct output_part *all, const char *path)
 {
-	const bool is_log = parts->header.kind == RUN_FILE_LOG, is_new = access(parts->path, F_OK) != 0;
+	const uint64_t key = journal_key(path);
+	uint64_t uses = 0, name;
+
+	for (; all->header.kind == RUN_FILE_USES; all++)
+		for (size_t at = 0; at + sizeof name <= all->header.size; at += sizeof name) {
+			memcpy(&name, all->content + at, sizeof name);
+			uses |= (name & ~USE_BITS) == key ? name : 0;
+		}
+	return uses & USE_BITS;
+}
+
+/* The kind of a file by the evidence of all runs. `parts` are those with its path. */
+static enum run_file_kind final_kind(const struct output_part *all, const struct output_part *parts, size_t count)
+{
+	enum run_file_kind kind = RUN_FILE_IGNORED;
+	struct stat status = {0};
+	uint32_t uses;
+
+	for (size_t i = 0; i < count; i++)
+		kind = parts[i].header.kind < kind ? parts[i].header.kind : kind;
+	if (kind != RUN_FILE_OUTPUT && !run_file_is_log(kind))
+		return kind;
+	uses = uses_in_all_runs(all, parts->path);
+	(void)lstat(parts->path, &status);
+	if (journal_role(parts->path, uses) != (kind == RUN_FILE_OUTPUT ? FILE_OUTPUT : FILE_LOG) ||
+	    status.st_nlink > 1) /* it may be read under its other name */
+		return RUN_FILE_DISCARDED;
+	return kind == RUN_FILE_TESTED_LOG && (uses & USE_CONTINUE || count == 1) ? RUN_FILE_LOG : kind;
+}
+
+static const struct output_part *longest_part(const struct output_part *parts, size_t count)
+{
+	const struct output_part *longest = parts;
+
+	for (size_t i = 1; i < count; i++)
+		if (parts[i].header.size >= longest->header.size)
+			longest = &parts[i];
+	return longest;
+}
+
+/* All parts have the same path. False: errno. */
+static bool write_parts(enum run_file_kind kind, const struct output_part *parts, size_t count)
+{
+	const bool is_new = access(parts->path, F_OK) != 0;
 	bool is_written = true;
 
-	if (!is_new && !is_log)
+	if (!is_new && !run_file_is_log(kind))
 		return true;
+	if (kind != RUN_FILE_LOG) {
+		parts = longest_part(parts, count);
+		count = 1;
+	}
 	(void)tree_make_parents(parts->path);
-	if (parts->header.kind == RUN_FILE_DIRECTORY) {
+	if (kind == RUN_FILE_DIRECTORY) {
 		is_written = mkdir(parts->path, 0700) == 0;
 	} else {
 		const int fd =
 			open(parts->path, O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
 		FILE *to = fd < 0 ? NULL : fdopen(fd, "a");
 
-		for (size_t i = is_log ? 0 : count - 1; to && is_written && i < count; i++)
+		for (size_t i = 0; to && is_written && i < count; i++)
 			is_written = fwrite(parts[i].content, 1, parts[i].header.size, to) == parts[i].header.size;
 		is_written = to && fclose(to) == 0 && is_written;
 	}
@@ -177,42 +257,56 @@ static bool print_output_error(const char *path, const char *problem)
 	return false;
 }
 
-static void print_discarded(const char *const paths[NAMES_SHOWN], size_t count)
+struct path_list {
+	const char *shown[NAMES_SHOWN];
+	size_t count;
+};
+
+static void list_path(struct path_list *list, const char *path)
 {
-	fputs("votesim: each run starts with the same files, so changes to these were discarded: ", stderr);
-	for (size_t i = 0; i < count && i < NAMES_SHOWN; i++) {
+	if (list->count++ < NAMES_SHOWN)
+		list->shown[list->count - 1] = path;
+}
+
+static void print_paths(const char *heading, const struct path_list *list)
+{
+	if (!list->count)
+		return;
+	fprintf(stderr, "votesim: %s: ", heading);
+	for (size_t i = 0; i < list->count && i < NAMES_SHOWN; i++) {
 		fputs(i ? ", " : "", stderr);
-		put_printable(stderr, paths[i]);
+		put_printable(stderr, list->shown[i]);
 	}
-	if (count > NAMES_SHOWN)
-		fprintf(stderr, " and %zu more", count - NAMES_SHOWN);
+	if (list->count > NAMES_SHOWN)
+		fprintf(stderr, " and %zu more", list->count - NAMES_SHOWN);
 	fputc('\n', stderr);
 }
 
 static bool deliver_parts(const struct output_part *parts, size_t count)
 {
-	const char *discarded[NAMES_SHOWN];
-	size_t discarded_count = 0;
+	struct path_list discarded = {0}, unmerged = {0};
 	bool is_ok = true;
 
 	for (size_t first = 0, end = 0; first < count; first = end) {
 		const struct output_part *part = &parts[first];
+		enum run_file_kind kind;
 
 		while (end < count && strcmp(parts[end].path, part->path) == 0)
 			end++;
-		if (part->header.kind == RUN_FILE_NOT_RESTORED) {
+		kind = final_kind(parts, part, end - first);
+		if (kind == RUN_FILE_NOT_RESTORED)
 			is_ok = print_output_error(
 				part->path,
 				"a program has changed it, and it could not be restored for the next run");
-		} else if (part->header.kind == RUN_FILE_DISCARDED) {
-			if (discarded_count++ < NAMES_SHOWN)
-				discarded[discarded_count - 1] = part->path;
-		} else if (!write_parts(part, end - first)) {
+		else if (kind == RUN_FILE_DISCARDED)
+			list_path(&discarded, part->path);
+		else if (kind != RUN_FILE_USES && !write_parts(kind, part, end - first))
 			is_ok = print_output_error(part->path, strerror(errno));
-		}
+		else if (kind == RUN_FILE_TESTED_LOG)
+			list_path(&unmerged, part->path);
 	}
-	if (discarded_count)
-		print_discarded(discarded, discarded_count);
+	print_paths("each run starts with the same files, so changes to these were discarded", &discarded);
+	print_paths("a program may read these at its next start, so they have the lines of only one run", &unmerged);
 	return is_ok;
 }
 
@@ -224,10 +318,14 @@ bool output_files_deliver(void)
 	char *all;
 	bool is_ok;
 
+	if (outcomes && outcomes->has_discarded_counters && !outcomes->has_collected_counters)
+		fputs("votesim: a program's coverage counters were discarded: use --coverage, or set GCOV_PREFIX=/ "
+		      "(gcc) or LLVM_PROFILE_FILE (clang) to get its own files\n",
+		      stderr);
 	if (spool < 0)
 		return true;
-	if (*spool_error)
-		return print_output_error(failure, strerror(*spool_error));
+	if (outcomes->spool_error)
+		return print_output_error(failure, strerror(outcomes->spool_error));
 	size = (size_t)lseek(spool, 0, SEEK_END);
 	all = mmap(NULL, size, PROT_READ, MAP_PRIVATE, spool, 0);
 	if (all == MAP_FAILED)

@@ -118,13 +118,14 @@ static bool is_in_listed_directory(const char *path)
 /* `path` is the program's name for `file`. */
 static enum run_file_kind classify_file(const char *path, const char *file, const struct stat *status, bool existed)
 {
-	const enum file_role role = journal_role(path);
+	const enum file_role role = journal_role(path, journal_uses(path));
 
 	if (!S_ISREG(status->st_mode))
 		return RUN_FILE_IGNORED;
 	if (role == FILE_LOG)
-		return RUN_FILE_LOG;
-	if (holds_only_a_pid(file, status))
+		return is_in_listed_directory(path) || journal_uses(path) & USE_TEST ? RUN_FILE_TESTED_LOG
+										     : RUN_FILE_LOG;
+	if (!(journal_uses(path) & USE_APPEND && status->st_size) && holds_only_a_pid(file, status))
 		return RUN_FILE_IGNORED;
 	return role == FILE_OUTPUT && !existed && !is_in_listed_directory(path) ? RUN_FILE_OUTPUT
 										: RUN_FILE_DISCARDED;
@@ -140,22 +141,18 @@ static char *host_path_of(const char *path)
 /* ---- layers ---- */
 
 /* A log's copy in the layer begins with what the user already has. */
-static off_t common_prefix_size(const char *copy, const char *original)
+static bool begins_with(const char *copy, const char *original)
 {
 	FILE *left = fopen(copy, "re"), *right = fopen(original, "re");
-	off_t size = 0, line_start = 0;
 	int byte = 0;
 
-	while (left && right && (byte = getc_unlocked(right)) != EOF && byte == getc_unlocked(left)) {
-		size++;
-		if (byte == '\n')
-			line_start = size;
-	}
+	while (left && right && (byte = getc_unlocked(right)) != EOF && byte == getc_unlocked(left))
+		continue;
 	if (left)
 		(void)fclose(left);
 	if (right)
 		(void)fclose(right);
-	return byte == EOF ? size : line_start;
+	return byte == EOF;
 }
 
 static bool is_unmodified(const struct stat *status, uint64_t size, struct timespec modified)
@@ -179,8 +176,11 @@ static bool collect_entry(const char *copy, const char *path, const struct stat 
 		kind = collect_directory(copy, path) ? RUN_FILE_DIRECTORY : RUN_FILE_IGNORED;
 	else if (!existed || !is_unmodified(status, (uint64_t)before.st_size, before.st_mtim))
 		kind = classify_file(path, copy, status, existed);
-	if (kind == RUN_FILE_LOG && existed && S_ISREG(before.st_mode) && !(journal_uses(path) & USE_WRITE))
-		offset = common_prefix_size(copy, original);
+	if (run_file_is_log(kind) && existed) {
+		offset = before.st_size;
+		if (!S_ISREG(before.st_mode) || !begins_with(copy, original))
+			kind = RUN_FILE_DISCARDED;
+	}
 	free(original);
 	output_files_add(kind, path, copy, offset);
 	return kind != RUN_FILE_IGNORED && kind != RUN_FILE_DISCARDED;
@@ -255,7 +255,7 @@ static bool restore_file(const struct journal_change *change, const char *file)
 	return true;
 }
 
-/* Nothing is removed recursively: a new directory stays if it holds a log, or another process's file. */
+/* Nothing is removed recursively: a new directory stays if it holds another process's file. */
 static bool undo_change(const struct journal_change *change, const char *file)
 {
 	struct stat status;
@@ -269,12 +269,10 @@ static bool undo_change(const struct journal_change *change, const char *file)
 	    (S_ISDIR(status.st_mode) && S_ISDIR(change->mode)) || (is_same_file && S_ISFIFO(status.st_mode)))
 		return true;
 	kind = classify_file(change->path, file, &status, change->mode != 0);
-	if (kind == RUN_FILE_LOG)
-		return true;
 	if (change->mode && !change->has_backup && (!is_same_file || (uint64_t)status.st_size < change->size))
 		return false;
-	if (kind == RUN_FILE_OUTPUT || shared_directories_contain(change->path))
-		output_files_add(kind, change->path, file, 0);
+	if (kind != RUN_FILE_DISCARDED || shared_directories_contain(change->path))
+		output_files_add(kind, change->path, file, (off_t)change->size);
 	if (!(is_same_file && S_ISREG(status.st_mode)) && remove(file) != 0)
 		return errno == ENOTEMPTY && !change->mode;
 	return !change->mode || restore_file(change, file);
@@ -326,4 +324,6 @@ void private_files_lose_memory(uint32_t node)
 void private_files_undo(void)
 {
 	undo_changes(false, 0);
+	if (file_journal)
+		output_files_add_uses(file_journal);
 }

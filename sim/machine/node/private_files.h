@@ -20,7 +20,7 @@ bool private_files_find_obstacle(char *why, size_t why_size);
 
 /* For a node without namespaces that has lost power: undoes its changes in /run, /tmp and /dev/shm. */
 void private_files_lose_memory(uint32_t node);
-/* Undoes all changes to the host's files, except those to logs. New outputs go to output_files.h. */
+/* Undoes all changes to the host's files. Logs, new outputs and the journal's uses go to output_files.h. */
 void private_files_undo(void);
 /* Hands what a node has written to its layer over `directory` to output_files.h. */
 void private_files_collect(const char *layer, const char *directory);

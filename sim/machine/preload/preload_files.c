@@ -29,7 +29,7 @@ void attach_file_journal(void)
 	if (journal == MAP_FAILED)
 		return;
 	(void)madvise(journal, sizeof *file_journal, MADV_NOHUGEPAGE);
-	journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0);
+	journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0, false);
 }
 
 /* volatile: libc declares that no path is NULL, but Rust passes one to find out whether statx() exists. */
@@ -38,9 +38,17 @@ static const char *note_path(int dirfd, const char *volatile path, uint32_t uses
 	return path ? journal_note(dirfd, path, uses, buffer) : NULL;
 }
 
+static void note_rename(const char *from, const char *to)
+{
+	if (file_journal)
+		journal_note_rename(from, to);
+}
+
 #define NOTED_AT(dirfd, path, uses) \
 	(file_journal ? note_path(dirfd, path, uses, (char[JOURNAL_PATH_SIZE]){""}) : path)
 #define NOTED(path, uses) NOTED_AT(AT_FDCWD, path, uses)
+#define TRUNCATED(fd) (!file_journal || journal_note_descriptor(fd, USE_WRITE) ? (fd) : -1)
+#define RENAMED(dirfd, from, to) (note_rename(from, to), NOTED_AT(dirfd, from, USES_OF_OLD_NAME))
 #define FORWARD(type, name, parameters, ...)    \
 	EXPORT type name parameters;            \
 	EXPORT type name parameters             \
@@ -118,6 +126,13 @@ TEMPORARY(mkstemp64, (char *path), path)
 TEMPORARY(mkostemp, (char *path, int flags), path, flags)
 TEMPORARY(mkostemp64, (char *path, int flags), path, flags)
 
+/* ---- truncating ---- */
+
+FORWARD(int, truncate, (const char *path, off_t size), NOTED(path, USE_WRITE), size)
+FORWARD(int, truncate64, (const char *path, off64_t size), NOTED(path, USE_WRITE), size)
+FORWARD(int, ftruncate, (int fd, off_t size), TRUNCATED(fd), size)
+FORWARD(int, ftruncate64, (int fd, off64_t size), TRUNCATED(fd), size)
+
 /* ---- testing ---- */
 
 FORWARD(int, access, (const char *path, int mode), NOTED(path, USE_TEST), mode)
@@ -134,18 +149,20 @@ FORWARD(int, lstat64, (const char *path, struct stat64 *to), NOTED(path, USE_TES
 FORWARD(int, mkdir, (const char *path, mode_t mode), NOTED(path, USE_CLAIM), mode)
 FORWARD(int, mkdirat, (int at, const char *path, mode_t mode), at, NOTED_AT(at, path, USE_CLAIM), mode)
 FORWARD(int, mkfifo, (const char *path, mode_t mode), NOTED(path, USE_CLAIM), mode)
-FORWARD(int, link, (const char *from, const char *to), from, NOTED(to, USE_CLAIM))
+FORWARD(int, link, (const char *from, const char *to), NOTED(from, USES_OF_LINKED), NOTED(to, USES_OF_LINK))
+FORWARD(int, linkat, (int from_at, const char *from, int to_at, const char *to, int flags),
+	from_at, NOTED_AT(from_at, from, USES_OF_LINKED), to_at, NOTED_AT(to_at, to, USES_OF_LINK), flags)
 FORWARD(int, symlink, (const char *from, const char *to), from, NOTED(to, USE_CLAIM))
 FORWARD(int, symlinkat, (const char *from, int at, const char *to), from, at, NOTED_AT(at, to, USE_CLAIM))
 FORWARD(int, unlink, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, unlinkat, (int at, const char *path, int flags), at, NOTED_AT(at, path, USE_UNLINK), flags)
 FORWARD(int, remove, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, rmdir, (const char *path), NOTED(path, USE_UNLINK))
-FORWARD(int, rename, (const char *from, const char *to), NOTED(from, USES_OF_OLD_NAME), NOTED(to, USES_OF_NEW_NAME))
+FORWARD(int, rename, (const char *from, const char *to), RENAMED(AT_FDCWD, from, to), NOTED(to, USES_OF_NEW_NAME))
 FORWARD(int, renameat, (int from_at, const char *from, int to_at, const char *to),
-	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME))
+	from_at, RENAMED(from_at, from, to), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME))
 FORWARD(int, renameat2, (int from_at, const char *from, int to_at, const char *to, unsigned flags),
-	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME), flags)
+	from_at, RENAMED(from_at, from, to), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME), flags)
 /* clang-format on */
 
 EXPORT int bind(int fd, __CONST_SOCKADDR_ARG address, socklen_t size)

@@ -98,14 +98,14 @@ EXPORT int sigsuspend(const sigset_t *mask)
 EXPORT int flock(int fd, int operation)
 {
 	if (file_journal && operation & LOCK_EX)
-		journal_note_lock(fd);
+		(void)journal_note_descriptor(fd, USE_CLAIM);
 	return THEN_REACQUIRE_TURN(REAL(flock)(fd, operation));
 }
 
 EXPORT int lockf(int fd, int operation, off_t size)
 {
 	if (file_journal)
-		journal_note_lock(fd);
+		(void)journal_note_descriptor(fd, USE_CLAIM);
 	return THEN_REACQUIRE_TURN(REAL(lockf)(fd, operation, size));
 }
 

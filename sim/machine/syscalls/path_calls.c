@@ -1,4 +1,5 @@
 /* What happens to a call's paths before its handler sees them: common/file_journal.h and masked_proc.c. */
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/limits.h>
 #include <sys/file.h>
@@ -35,8 +36,8 @@ static const struct path_argument {
 	[SYS_mknodat] = {{USE_CLAIM, 1, true}},
 	[SYS_symlink] = {{USE_CLAIM, 1, false}},
 	[SYS_symlinkat] = {{USE_CLAIM, 2, true}},
-	[SYS_link] = {{USE_CLAIM, 1, false}},
-	[SYS_linkat] = {{USE_CLAIM, 3, true}},
+	[SYS_link] = {{USES_OF_LINKED, 0, false}, {USES_OF_LINK, 1, false}},
+	[SYS_linkat] = {{USES_OF_LINKED, 1, true}, {USES_OF_LINK, 3, true}},
 	[SYS_unlink] = {{USE_UNLINK, 0, false}},
 	[SYS_unlinkat] = {{USE_UNLINK, 1, true}},
 	[SYS_rmdir] = {{USE_UNLINK, 0, false}},
@@ -59,7 +60,7 @@ void path_calls_start(void)
 	if (address < 0)
 		die("cannot map the journal of files");
 	K(madvise, address, sizeof *file_journal, MADV_NOHUGEPAGE);
-	journal_attach((struct file_journal *)address, run_directory_path(path, path + sizeof path, ""), node);
+	journal_attach((struct file_journal *)address, run_directory_path(path, path + sizeof path, ""), node, true);
 }
 
 static bool can_read_path(const char *path)
@@ -96,6 +97,41 @@ static bool takes_exclusive_lock(long number, const long args[6])
 	       can_read(lock, sizeof *lock) && lock->l_type == F_WRLCK;
 }
 
+/* Negative: the call reads from none. */
+static int source_descriptor(long number, const long args[6])
+{
+	switch (number) {
+	case SYS_read:
+	case SYS_readv:
+	case SYS_pread64:
+	case SYS_preadv:
+	case SYS_preadv2:
+	case SYS_splice:
+	case SYS_copy_file_range:
+		return (int)args[0];
+	case SYS_sendfile:
+		return (int)args[1];
+	case SYS_mmap:
+		return args[3] & MAP_ANONYMOUS ? -1 : (int)args[4];
+	default:
+		return -1;
+	}
+}
+
+/* False: the call must not be made. */
+static bool note_descriptor_call(long number, const long args[6])
+{
+	if (file_journal->has_readable_log && source_descriptor(number, args) >= 0)
+		journal_note_read(source_descriptor(number, args));
+	if (number == SYS_bind && can_read((const void *)args[1], (uint32_t)args[2]))
+		journal_note_bind((const void *)args[1], (uint32_t)args[2]);
+	if (takes_exclusive_lock(number, args))
+		(void)journal_note_descriptor(args[0], USE_CLAIM);
+	if (number == SYS_ftruncate || (number == SYS_fallocate && args[1] != FALLOC_FL_KEEP_SIZE))
+		return journal_note_descriptor(args[0], USE_WRITE);
+	return true;
+}
+
 static long call_with_paths(syscall_handler *next, ucontext_t *context, long number, const long args[6])
 {
 	char buffers[2][JOURNAL_PATH_SIZE];
@@ -109,6 +145,8 @@ static long call_with_paths(syscall_handler *next, ucontext_t *context, long num
 
 		if (!can_read_path(path))
 			break;
+		if (file_journal && argument->uses == USES_OF_NEW_NAME)
+			journal_note_rename((const char *)args[path_arguments[number]->index], path);
 		if (shared->has_masked_proc && text_has_prefix(path, "/proc/"))
 			path = masked_proc_path(path, buffers[i], buffers[i] + sizeof *buffers);
 		else if (file_journal)
@@ -124,9 +162,7 @@ long path_call(syscall_handler *next, ucontext_t *context, long number, const lo
 		return call_with_paths(next, context, number, args);
 	if (shared->has_masked_proc && number == SYS_getdents64)
 		masked_proc_check_listing(args[0]);
-	if (file_journal && number == SYS_bind && can_read((const void *)args[1], (uint32_t)args[2]))
-		journal_note_bind((const void *)args[1], (uint32_t)args[2]);
-	if (file_journal && takes_exclusive_lock(number, args))
-		journal_note_lock(args[0]);
+	if (file_journal && !note_descriptor_call(number, args))
+		return -EPERM;
 	return next(context, number, args);
 }

@@ -9,20 +9,21 @@
 
 #include "sim/machine/syscalls/kernel.h"
 
-#define USE_BITS 127u
 #define NAME_PROBES 256u
 #define LIBQB_RINGS "/dev/shm/qb-"
 
 struct file_journal *file_journal;
 static char journal_directory[300];
 static uint32_t journal_node;
+static bool are_reads_observed;
 
-void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node)
+void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node, bool observes_reads)
 {
 	char *const end = journal_directory + sizeof journal_directory;
 
 	text_append(text_append(journal_directory, end, run_directory), end, "/");
 	journal_node = node;
+	are_reads_observed = observes_reads;
 	file_journal = journal;
 }
 
@@ -39,17 +40,22 @@ static const char *last_component(const char *path)
 	return name;
 }
 
-/* Adds to the uses of the first component of `name`, and returns them all. */
-static uint32_t add_uses(const char *name, uint32_t uses)
+uint64_t journal_key(const char *path)
 {
 	uint64_t hash = 0xcbf29ce484222325u; /* FNV-1a */
-	uint32_t key;
 
-	for (; *name && *name != '/'; name++)
-		hash = (hash ^ (unsigned char)*name) * 0x100000001b3u;
-	key = (uint32_t)(hash >> 16) & ~USE_BITS;
+	for (const char *at = last_component(path); *at && *at != '/'; at++)
+		hash = (hash ^ (unsigned char)*at) * 0x100000001b3u;
+	return hash * (USE_BITS + 1);
+}
+
+/* Adds to the uses of the path's last component, and returns them all. */
+static uint32_t add_uses(const char *path, uint32_t uses)
+{
+	const uint64_t key = journal_key(path);
+
 	for (uint32_t i = 0; i < NAME_PROBES; i++) {
-		_Atomic uint32_t *slot = &file_journal->names[(hash + i) % JOURNAL_NAMES];
+		_Atomic uint64_t *slot = &file_journal->names[(key / (USE_BITS + 1) + i) % JOURNAL_NAMES];
 
 		if (*slot && (*slot & ~USE_BITS) != key)
 			continue;
@@ -57,12 +63,12 @@ static uint32_t add_uses(const char *name, uint32_t uses)
 			*slot |= key | uses;
 		return *slot & USE_BITS;
 	}
-	return uses | USE_TEST | USE_WRITE;
+	return uses | USE_TEST | USE_WRITE | USE_OPAQUE;
 }
 
 uint32_t journal_uses(const char *path)
 {
-	return add_uses(last_component(path), 0);
+	return add_uses(path, 0);
 }
 
 static bool contains(const char *text, const char *part)
@@ -100,17 +106,13 @@ static bool has_log_name(const char *path)
 	       text_has_prefix(parent, "logs/") || text_has_prefix(path, "/var/log/");
 }
 
-/* Libraries for logging test and lock their file. A write-ahead log differs from it by being read. */
-enum file_role journal_role(const char *path)
+/* The name excuses only tests and locks, which libraries for logging use too. */
+enum file_role journal_role(const char *path, uint32_t uses)
 {
-	const uint32_t uses = journal_uses(path);
-
-	if (uses & USE_READ)
+	if (uses & USE_READ || (uses & (USE_TEST | USE_CLAIM) && !has_log_name(path)))
 		return FILE_STATE;
-	if (has_log_name(path))
-		return FILE_LOG;
-	if (uses & (USE_TEST | USE_CLAIM))
-		return FILE_STATE;
+	if (uses & USE_OPAQUE || (uses & USE_APPEND && uses & (USE_WRITE | USE_UNLINK)))
+		return FILE_EDITED_LOG;
 	return uses & USE_APPEND ? FILE_LOG : FILE_OUTPUT;
 }
 
@@ -126,9 +128,12 @@ uint32_t journal_uses_of_open(long flags)
 		return USE_WRITE;
 	if ((flags & O_ACCMODE) == O_RDONLY)
 		return flags & O_CREAT ? USE_READ | USE_WRITE : USE_READ;
-	if (flags & O_APPEND)
-		return reads ? USE_APPEND | USE_TEST : USE_APPEND;
-	return reads ? USE_READ | USE_WRITE : USE_WRITE;
+	if (!(flags & O_APPEND))
+		return reads ? USE_READ | USE_WRITE : USE_WRITE;
+	if (!reads)
+		return USE_APPEND;
+	file_journal->has_readable_log = 1; /* libqb and many Go programs open their logs so */
+	return USE_APPEND | USE_TEST | (are_reads_observed ? 0 : USE_OPAQUE);
 }
 
 /* ---- paths ---- */
@@ -279,7 +284,7 @@ static bool is_for_one_node(const char *path, const struct statx *status)
 {
 	if (S_ISDIR(status->stx_mode))
 		return contains(last_component(path), "lock");
-	return status->stx_mode && journal_role(path) == FILE_STATE;
+	return status->stx_mode && journal_role(path, journal_uses(path)) == FILE_STATE;
 }
 
 static bool may_change(const char *path, const struct statx *status, uint32_t uses)
@@ -294,7 +299,7 @@ static bool may_change(const char *path, const struct statx *status, uint32_t us
 /* False: the call must not be made. */
 static bool note_host_file(const char *path, uint32_t uses)
 {
-	const bool is_log = journal_role(path) == FILE_LOG;
+	const bool is_log = journal_role(path, journal_uses(path)) != FILE_STATE && journal_uses(path) & USE_APPEND;
 	struct journal_change *change = find_change(path);
 	struct statx status = {0};
 	const long result = K(statx, AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, &status);
@@ -315,10 +320,24 @@ static bool note_host_file(const char *path, uint32_t uses)
 	if (change->has_backup || (is_log && !(uses & (USE_WRITE | USE_UNLINK))))
 		return true;
 	change->has_backup = make_backup(change);
-	return change->has_backup || is_log || meet_obstacle(FILE_WITHOUT_BACKUP, path);
+	return change->has_backup || meet_obstacle(FILE_WITHOUT_BACKUP, path);
 }
 
 /* ---- calls ---- */
+
+static bool has_content(long dirfd, const char *path)
+{
+	struct statx status = {0};
+
+	return K(statx, dirfd, path, 0, STATX_SIZE, &status) == 0 && status.stx_size;
+}
+
+static bool opens_link(long dirfd, const char *path, uint32_t uses)
+{
+	char target;
+
+	return uses & (USE_READ | USE_APPEND | USE_WRITE) && K(readlinkat, dirfd, path, &target, 1) == 1;
+}
 
 const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE])
 {
@@ -327,14 +346,17 @@ const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffe
 	char absolute[JOURNAL_PATH_SIZE];
 	enum root_kind kind;
 
-	if (!*path || (!is_tool_data && !(add_uses(name, uses) & USES_THAT_CHANGE && file_journal->has_undone_root)))
+	if (uses & USE_APPEND && has_content(dirfd, path))
+		uses |= USE_CONTINUE;
+	if (!*path || (!is_tool_data && !(add_uses(name, uses) & USES_THAT_CHANGE && file_journal->has_undone_root) &&
+		       !opens_link(dirfd, path, uses)))
 		return path;
 	if (!resolve(dirfd, path, !(uses & (USE_UNLINK | USE_CLAIM)), absolute))
 		return path;
 	kind = root_kind_of(absolute);
 	if (is_tool_data)
 		return kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : path;
-	add_uses(last_component(absolute), uses);
+	add_uses(absolute, uses);
 	return kind != ROOT_UNDONE || note_host_file(absolute, uses) ? path : "";
 }
 
@@ -362,19 +384,38 @@ void journal_note_bind(const void *address, size_t size)
 		meet_obstacle(FILE_OF_TWO_NODES, name);
 }
 
-void journal_note_lock(long fd)
+bool journal_note_descriptor(long fd, uint32_t uses)
 {
 	char path[JOURNAL_PATH_SIZE], buffer[JOURNAL_PATH_SIZE];
 
-	if (descriptor_path(fd, path) && *path == '/')
-		journal_note(AT_FDCWD, path, USE_CLAIM, buffer);
+	if (!descriptor_path(fd, path) || *path != '/' || contains(path, " (deleted)"))
+		return true;
+	return *journal_note(AT_FDCWD, path, uses, buffer);
+}
+
+/* For any other descriptor, open() has shown whether the old content is read. */
+void journal_note_read(long fd)
+{
+	const long flags = K(fcntl, fd, F_GETFL);
+
+	if (flags >= 0 && (flags & (O_ACCMODE | O_APPEND)) == (O_RDWR | O_APPEND))
+		(void)journal_note_descriptor(fd, USE_READ);
+}
+
+/* An output may be written under a temporary name. Any other file brings lines along that the user already has. */
+void journal_note_rename(const char *from, const char *to)
+{
+	const uint32_t uses = journal_uses(from);
+
+	if (uses & (USE_READ | USE_APPEND | USE_OPAQUE) || !(uses & (USE_WRITE | USE_CLAIM)))
+		add_uses(to, USE_OPAQUE);
 }
 
 void journal_note_created(const char *path)
 {
 	char absolute[JOURNAL_PATH_SIZE];
 
-	add_uses(last_component(path), USE_CLAIM);
+	add_uses(path, USE_CLAIM);
 	if (resolve(AT_FDCWD, path, false, absolute) && root_kind_of(absolute) == ROOT_UNDONE)
 		add_change(absolute, &(struct statx){0});
 }

@@ -26,17 +26,23 @@ enum file_use {
 	USE_CLAIM = 4, /* it is locked, or the call fails if it exists */
 	USE_APPEND = 8,
 	USE_WRITE = 16,
-	USE_UNLINK = 32, /* or another file takes its name */
-	USE_MOVE = 64,   /* with USE_UNLINK */
+	USE_UNLINK = 32,    /* or another file takes its name */
+	USE_MOVE = 64,      /* with USE_UNLINK */
+	USE_OPAQUE = 128,   /* it may be read unobserved, or has the old content of another file */
+	USE_CONTINUE = 256, /* with USE_APPEND: it was not empty */
 };
+#define USE_BITS UINT64_C(511)
 #define USES_OF_OLD_NAME (USE_UNLINK | USE_MOVE) /* in rename() */
 #define USES_OF_NEW_NAME (USE_UNLINK | USE_WRITE)
+#define USES_OF_LINKED (USE_WRITE | USE_OPAQUE) /* in link(): anything may happen under the other name */
+#define USES_OF_LINK (USE_CLAIM | USE_OPAQUE)
 #define USES_THAT_CHANGE (USE_CLAIM | USE_APPEND | USE_WRITE | USE_UNLINK)
 
 enum file_role {
-	FILE_LOG,
-	FILE_OUTPUT, /* programs only write it */
-	FILE_STATE,  /* they depend on it */
+	FILE_LOG,        /* programs only append to it */
+	FILE_EDITED_LOG, /* nodes may share it, but it is not safe to merge */
+	FILE_OUTPUT,     /* programs only write it */
+	FILE_STATE,      /* they depend on it */
 };
 
 enum root_kind {
@@ -59,6 +65,7 @@ enum file_obstacle { FILES_ARE_PRIVATE, FILE_OF_TWO_NODES, FILE_WITHOUT_BACKUP, 
 
 struct file_journal {
 	uint32_t root_count, has_undone_root;
+	_Atomic uint32_t has_readable_log; /* a file was opened as by "a+" */
 	_Atomic uint32_t change_count;
 	_Atomic uint32_t obstacle; /* enum file_obstacle; the first one */
 	char obstacle_path[JOURNAL_PATH_SIZE];
@@ -67,14 +74,14 @@ struct file_journal {
 		char path[JOURNAL_PATH_SIZE];
 	} roots[JOURNAL_ROOTS];
 	/* A hash table from a path's last component to its uses. Resolving each path would triple the cost of a call. */
-	_Atomic uint32_t names[JOURNAL_NAMES];
+	_Atomic uint64_t names[JOURNAL_NAMES]; /* journal_key() | uses */
 	struct journal_change changes[JOURNAL_CHANGES];
 };
 
 extern struct file_journal *file_journal; /* NULL: the run has none, so call none of the functions */
 
 /* In a program. */
-void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node);
+void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node, bool observes_reads);
 uint32_t journal_uses_of_open(long flags);
 /*
  * Returns the path for the call: `path`, or another one in `buffer`. The call must fail if the run has met an obstacle,
@@ -82,12 +89,19 @@ uint32_t journal_uses_of_open(long flags);
  */
 const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE]);
 void journal_note_bind(const void *address, size_t size);
-void journal_note_lock(long fd);
+/* False: the call must not be made. */
+bool journal_note_descriptor(long fd, uint32_t uses);
+void journal_note_read(long fd);
+/* In addition to the notes on both paths. */
+void journal_note_rename(const char *from, const char *to);
 /* After libc has created a file under a name of its own choice. */
 void journal_note_created(const char *path);
 
-/* By the uses so far. The path is absolute. */
-enum file_role journal_role(const char *path);
+/* So far, in this run. */
 uint32_t journal_uses(const char *path);
+
+/* These two need no journal. The path is absolute. */
+uint64_t journal_key(const char *path);
+enum file_role journal_role(const char *path, uint32_t uses);
 
 #endif
