@@ -203,4 +203,5 @@ PARTS = {"checked": checked, "pages": pages, "formatted": formatted, "made": mad
 def documents(part: str, tree: str, base: str) -> Documents:
     """What the build of `tree` writes of one part, given the files of `base`."""
     with tempfile.TemporaryDirectory() as directory:
-        return dict(PARTS[part](Workspace(tree, base, os.path.realpath(directory))))
+        written = dict(PARTS[part](Workspace(tree, base, os.path.realpath(directory))))
+    return {name: [line.replace(f"$schema={tree}/", "$schema=") for line in lines] for name, lines in written.items()}

@@ -27,4 +27,4 @@ def test_a_missing_document_is_a_difference():
 def test_the_output_of_a_build_is_reproducible():
     first = documents("made", ROOT, ROOT)
     assert first == documents("made", ROOT, ROOT)
-    assert len(first) > 50
+    assert len(first) > 50 and f"={ROOT}/" not in str(first)
