@@ -175,3 +175,19 @@ def test_with_a_property_faults_hit_a_long_command(program, tmp_path):
     (finding,) = search(program, tmp_path, "--runs", "20")
     done = replay(program, tmp_path, finding)
     assert "run: swarm-command-" in finding["scenario"] and done.stderr.count("FAILED") == 1 and "too late" in done.stderr
+
+
+def test_each_program_is_killed(program, tmp_path):
+    programs = {"lead": {"node": "all", "boot": True, "run": "[ $(hostname) = node1 ] && echo leading; exec sleep 1d"},
+                "dump": {"node": 2, "boot": True, "run": "mkdir /run/dump && exec sleep 1d"}}
+    write_scenario(tmp_path, [{"wait": "9s"}], {"nodes": 3}, programs=programs, exclusive={"program": "lead", "from": "leading", "until": "standby"})
+    for seed in "123":
+        assert "dump exits with status 1" in json.dumps(search(program, tmp_path, "--runs=6", "--seed", seed))
+
+
+@pytest.mark.parametrize("end, tags, count", [("exit 1", [], 1), ("exit 1", ["program-failed"], 0), ("kill -SEGV $$", ["program-failed"], 1)])
+def test_instances_share_a_finding_which_the_tag_accepts_unless_it_is_a_crash(program, tmp_path, end, tags, count):
+    programs = {"app": {"node": "all", "boot": True, "run": f"corosync-quorumtool -m >/dev/null 2>&1; {end}"}}
+    write_scenario(tmp_path, [{"wait": "9s"}], {"nodes": 3}, programs=programs, tags=tags)
+    assert votesim(program, "swarm", "--programs", "--runs=20", "--output=found", "s.yaml", cwd=tmp_path, timeout=900).returncode == count
+    assert [votesim(program, "run", "--programs", str(path)).returncode for path in tmp_path.glob("found/*.yaml")] == [1] * count

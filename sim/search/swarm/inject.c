@@ -83,7 +83,9 @@ static void watch_instance(void *ctx, const struct judge *judge)
 		observer->recorded.statuses[program] = record->first_status;
 	if (!(record->changes & (LIFE_CRASHES | LIFE_FAILS)))
 		return;
-	if (!record->failure.is_of_first && warning_is_accepted(judge->scenario, warning_of_status(status)))
+	if ((!record->failure.is_of_first ||
+	     (!(record->changes & LIFE_CRASHES) && warning_of_status(status) == WARNING_PROGRAM_FAILED)) &&
+	    warning_is_accepted(judge->scenario, warning_of_status(status)))
 		return;
 	if (is_recording && !record->failure.is_of_first)
 		observer->recorded.failures[program] = status;
@@ -93,7 +95,9 @@ static void watch_instance(void *ctx, const struct judge *judge)
 	*finding = (struct search_finding){.kind = FINDING_EXIT,
 					   .rule = UINT32_MAX,
 					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
-	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u%s", program, status,
+	finding->verdict.node = record->node;
+	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u%s",
+		       inject_first_instance(judge->scenario, program), status,
 		       record->failure.is_of_first ? "" : SUBJECT_OF_OTHER_PROCESS);
 	say(finding->verdict.came, status == PROCESS_STATUS_UNKNOWN ? "%s%s is killed" : "%s%s exits with status %u",
 	    record->failure.is_of_first ? "" : "a process of ", program_name(observer->scenario, program), status);

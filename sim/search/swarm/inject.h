@@ -133,6 +133,8 @@ struct inject_scenario {
 
 /* Bit mask of the nodes that are up when the step starts, judging by the earlier steps. */
 uint32_t inject_up_nodes(const struct scenario *scenario, uint32_t before);
+/* It stands for all instances of its program. */
+uint32_t inject_first_instance(const struct scenario *scenario, uint32_t program);
 bool inject_can_precede(const struct scenario *scenario, uint32_t step);
 /* Is a `link` step of the scenario in effect? The end of a fault must not undo it. */
 bool inject_follows_link_step(const struct scenario *scenario, uint32_t before);
@@ -149,7 +151,8 @@ void inject_draw(const struct inject_target *target, uint64_t seed, const struct
 		 struct inject_plan *plan);
 /*
  * Without properties, half of the runs have a second plan, of timed faults, for when the first finds nothing. So timed
- * faults take nothing away from a search between the steps. False: this run has none.
+ * faults take nothing away from a search between the steps. With several programs, a quarter can have one that kills
+ * each in turn. False: this run has none.
  */
 bool inject_draw_second(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 			struct inject_plan *plan);

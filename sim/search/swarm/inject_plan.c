@@ -1,4 +1,6 @@
 /* Draws the faults of a run. */
+#include <string.h>
+
 #include "sim/scenario/choice_kind.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/search/swarm/draw.h"
@@ -26,6 +28,16 @@ uint32_t inject_up_nodes(const struct scenario *scenario, uint32_t before)
 		}
 	}
 	return up;
+}
+
+uint32_t inject_first_instance(const struct scenario *scenario, uint32_t program)
+{
+	const struct scenario_program *programs = scenario->programs;
+
+	for (uint32_t i = 0; i < program && programs[program].instance_of; i++)
+		if (programs[i].instance_of && strcmp(programs[i].instance_of, programs[program].instance_of) == 0)
+			return i;
+	return program;
 }
 
 /* Nothing can be inserted before a step with a fixed start time. */
@@ -204,5 +216,7 @@ bool inject_draw_second(const struct inject_target *target, uint64_t seed, const
 	*plan = (struct inject_plan){0};
 	if (!scenario_has_properties(target->scenario) && run->count == 1 && run->parts[0].run % 4 >= 2)
 		inject_draw_timed(target, seed, run->parts[0].run, plan);
+	if (run->count == 1 && run->parts[0].run % 4 == 1)
+		inject_draw_kill(target, seed, run->parts[0].run / 4, plan);
 	return plan->count > 0;
 }

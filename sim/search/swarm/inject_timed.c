@@ -14,6 +14,7 @@
 #define JUST_AFTER_DOUBLINGS 21u /* up to a second */
 #define LONG_FAULT_MAX_NS (600 * SECOND_NS)
 #define JUMP_DOUBLINGS 16u /* up to 18 hours */
+#define KILL_ROUNDS 3u
 #define SKEWS 4u
 #define SKEWS_APART_NS (3 * SECOND_NS)
 #define ROLLING_ROUND_NS (10 * SECOND_NS)
@@ -32,6 +33,7 @@ struct timed_draw {
 	const struct inject_timeline *timeline;
 	uint64_t random;
 	struct inject_plan *plan;
+	uint32_t victim; /* the first instance of the only program to hit; NONE: any */
 };
 
 static bool one_in(struct timed_draw *draw, uint64_t n)
@@ -208,6 +210,7 @@ static uint32_t draw_victim(struct timed_draw *draw, const struct fault_aim *aim
 		const uint32_t rank = i == aim->program ? 3 : program->node == aim->node ? 2 : 1;
 
 		if (rank < best || !program->name || (program->node != SERVER_INDEX && !(up >> program->node & 1)) ||
+		    (draw->victim != NONE && inject_first_instance(draw->scenario, i) != draw->victim) ||
 		    is_stopped_by_scenario(draw->scenario, i) ||
 		    !inject_timeline_is_running(draw->timeline, i, aim->step, elapsed_ns))
 			continue;
@@ -573,8 +576,9 @@ void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64
 		INJECT_ISOLATED_CRASH, INJECT_PAUSE,     INJECT_PAIR_CUT,  INJECT_ONE_WAY,
 	};
 	const uint64_t first_count = sizeof first_kinds / sizeof *first_kinds;
-	struct timed_draw draw = {target, target->scenario, &target->baseline.timeline,
-				  rng_stream(seed + 8, (uint32_t)run), plan};
+	struct timed_draw draw = {
+		target, target->scenario, &target->baseline.timeline, rng_stream(seed + 8, (uint32_t)run), plan,
+		NONE};
 	const uint64_t wanted = 1 + rng_below(&draw.random, INJECT_RANDOM_FAULTS_MAX);
 
 	if (inject_obstacle(target, INJECT_SUSPEND))
@@ -584,4 +588,31 @@ void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64
 		added += add_fault(
 			&draw, added ? later_kinds[rng_below(&draw.random, sizeof later_kinds / sizeof *later_kinds)]
 				     : first_kinds[(seed % first_count + run) % first_count]);
+}
+
+static bool is_named_first_instance(const struct scenario *scenario, uint32_t program)
+{
+	return scenario->programs[program].name && inject_first_instance(scenario, program) == program;
+}
+
+void inject_draw_kill(const struct inject_target *target, uint64_t seed, uint64_t turn, struct inject_plan *plan)
+{
+	const struct scenario *scenario = target->scenario;
+	struct timed_draw draw = {target, scenario, &target->baseline.timeline, rng_stream(seed + 9, (uint32_t)turn),
+				  plan,   NONE};
+	struct inject_fault fault = {.kind = INJECT_KILL_PROGRAM, .is_timed = true};
+	uint64_t count = 0;
+
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		count += is_named_first_instance(scenario, i);
+	if (count < 2 || turn >= KILL_ROUNDS * count || inject_obstacle(target, fault.kind))
+		return;
+	for (uint32_t i = 0, rank = 0; draw.victim == NONE; i++)
+		if (is_named_first_instance(scenario, i) && rank++ == turn % count)
+			draw.victim = i;
+	for (uint32_t tries = 0; tries < TRIES * TRIES && !plan->count; tries++)
+		if (draw_moment(&draw, &fault)) {
+			fault.duration_ns = draw_duration(&draw, &fault);
+			add_to_plan(&draw, fault);
+		}
 }

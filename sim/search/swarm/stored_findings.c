@@ -8,8 +8,9 @@
 /* Checks and variants are numbered by each build, so they only break ties. 0: the findings differ. */
 static uint32_t likeness(const struct search_finding *stored, const struct search_finding *found)
 {
-	if (!findings_match(stored, found, BY_RULE))
-		return 0;
+	if (!findings_match(stored, found,
+			    BY_RULE)) /* in files up to 1.4.0, each instance has a subject of its own */
+		return stored->kind == FINDING_EXIT && strcmp(stored->verdict.came, found->verdict.came) == 0;
 	return 1u + findings_match(stored, found, SAME_CAUSE) +
 	       2u * (strcmp(stored->verdict.came, found->verdict.came) == 0);
 }

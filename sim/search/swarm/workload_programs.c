@@ -74,11 +74,23 @@ static void add_expectation(struct inject_scenario *built, uint32_t kind, const 
 	}
 }
 
-/* Likewise for an exit status: that of the run without faults. */
+/* The instances of a program share their subject. */
+static uint32_t exited_instance(const struct scenario *scenario, const struct search_finding *finding)
+{
+	const uint32_t first = (uint32_t)strtoul(finding->subject + strlen("program "), NULL, 10);
+	const uint32_t node = finding->verdict.node < scenario->node_count ? finding->verdict.node : SERVER_INDEX;
+
+	for (uint32_t i = first; i < scenario->program_count; i++)
+		if (scenario->programs[i].node == node && inject_first_instance(scenario, i) == first)
+			return i;
+	return first;
+}
+
+/* Adds the expectation of an exit status: that of the run without faults. */
 static void expect_exit(struct inject_scenario *built, const struct inject_baseline *baseline,
 			const struct search_finding *finding, struct exit_pattern *pattern)
 {
-	const uint32_t program = (uint32_t)strtoul(finding->subject + strlen("program "), NULL, 10);
+	const uint32_t program = exited_instance(&built->scenario, finding);
 	struct step *step = NULL;
 
 	if (strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
@@ -93,7 +105,11 @@ static void expect_exit(struct inject_scenario *built, const struct inject_basel
 			    other->expect.exits[k].status != STATUS_ANY && i >= finding->verdict.step)
 				return;
 	}
-	if (built->scenario.programs[program].name) {
+	if (built->scenario.programs[program].boots && baseline->statuses[program] == UINT32_MAX &&
+	    finding->verdict.step < built->scenario.step_count &&
+	    !built->steps[finding->verdict.step].expect.at.line) {
+		step = &built->steps[finding->verdict.step]; /* a later `start` would run it again */
+	} else if (built->scenario.programs[program].name) {
 		step = &built->steps[built->scenario.step_count++];
 		*step = (struct step){.verb = VERB_NONE, .settle = true};
 	}
