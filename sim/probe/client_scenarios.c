@@ -41,6 +41,8 @@ static const struct situation situations[] = {
 	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = 0},
 	{"first-node", "The program starts before the other nodes.",
 	 "start: $own; run: $app; wait: $grace; start: $others; wait: $grace", .flags = 0},
+	{"absent-node", "One node is down from the start, and joins much later.",
+	 "start: $majority; run: $app; wait: $grace; start: $peer; wait: $grace", .flags = 0},
 	{"flapping", "The other nodes leave and join in quick succession.", STARTUP FLAP FLAP FLAP "wait: $grace",
 	 .flags = 0},
 	/* Some configurations refuse setexpected. */

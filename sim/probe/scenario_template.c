@@ -46,18 +46,21 @@ bool probed_cluster_has_programs(const struct scenario *cluster)
 
 /* ---- steps ---- */
 
-static void write_other_nodes(FILE *to, const struct template_values *values, bool includes_server, bool omits_peer)
+enum { WITH_OWN = 1, WITH_PEER = 2, WITH_SERVER = 4 };
+
+static void write_bystanders(FILE *to, const struct template_values *values, uint32_t with)
 {
 	const struct scenario *cluster = values->cluster;
 	const char *before = "[";
 
 	for (uint32_t i = 0; i < cluster->node_count; i++) {
-		if (i == values->own || (i == values->peer && omits_peer) || !is_initial(&cluster->nodes[i]))
+		if ((i == values->own && !(with & WITH_OWN)) || (i == values->peer && !(with & WITH_PEER)) ||
+		    !is_initial(&cluster->nodes[i]))
 			continue;
 		fprintf(to, "%s%u", before, cluster->nodes[i].nodeid);
 		before = ", ";
 	}
-	fputs(includes_server && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
+	fputs(with & WITH_SERVER && scenario_is_served(cluster) ? ", qnetd]" : "]", to);
 }
 
 static void write_nodes_apart(FILE *to, const struct scenario *cluster)
@@ -144,13 +147,15 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 static void write_variable(FILE *to, const struct template_values *values, const char *name)
 {
 	if (strcmp(name, "others") == 0)
-		write_other_nodes(to, values, false, false);
+		write_bystanders(to, values, WITH_PEER);
 	else if (strcmp(name, "voters") == 0) /* a device would keep it quorate */
-		write_other_nodes(to, values, true, false);
+		write_bystanders(to, values, WITH_PEER | WITH_SERVER);
 	else if (strcmp(name, "rest") == 0) /* of the voters, after the peer */
-		write_other_nodes(to, values, true, probed_node_count(values->cluster) > 2);
+		write_bystanders(to, values, WITH_SERVER | (probed_node_count(values->cluster) > 2 ? 0 : WITH_PEER));
 	else if (strcmp(name, "bystanders") == 0)
-		write_other_nodes(to, values, false, true);
+		write_bystanders(to, values, 0);
+	else if (strcmp(name, "majority") == 0)
+		write_bystanders(to, values, WITH_OWN);
 	else if (strcmp(name, "apart") == 0)
 		write_nodes_apart(to, values->cluster);
 	else if (strcmp(name, "at") == 0)

@@ -38,6 +38,7 @@ FAULTY = [
     ("handles faults", [], "leave-and-join", "crash", "exited in its handler of SIGSEGV"),
     ("forks handles aborts", [], "leave-and-join", "crash", "exited in its handler of SIGABRT"),
     ("never-follows", [], "last-node", "crash", "SIGABRT"),
+    ("knows-all", [], "absent-node", "crash", "SIGABRT"),
     ("has-32-slots", [], "64-nodes", "crash", "SIGABRT"),
     ("needs-space", [], "votequorum-initialize-no-space", "crash", "/dev/shm is full"),
     ("tool needs-space", [], "votequorum-initialize-no-space", "crash", "started again every 10 s"),

@@ -108,6 +108,9 @@ static int ask(void)
 			quorate_since = 0;
 		return has("hopes") || has("waits-after-error") || has("ignores-error") || has("asks-for-nobody");
 	}
+	for (uint32_t id = 1; has("knows-all") && own.flags & VOTEQUORUM_INFO_QUORATE && id <= 3; id++)
+		if (votequorum_getinfo(handle, id, &(struct votequorum_info){0}) == CS_ERR_NOT_EXIST)
+			abort();
 	if (!(own.flags & VOTEQUORUM_INFO_QUORATE) || (has("has-short-ids") && own.node_id > 0xffff))
 		quorate_since = 0;
 	else if (!quorate_since)
