@@ -62,7 +62,10 @@ static long await_poll(ucontext_t *context, const long args[6], uint64_t until_n
 	struct pollfd *fds = (void *)args[0];
 	long count = (uint32_t)args[1], result = 0;
 
-	return AWAIT_EVENTS(context, K(poll, fds, count, 0), until_ns, blocked, poll_wait_kind(fds, count), true);
+	result = AWAIT_EVENTS(context, K(poll, fds, count, 0), until_ns, blocked, poll_wait_kind(fds, count), true);
+	if (result > 0)
+		spin_count_hangups(fds, count);
+	return result;
 }
 
 SYSCALL_HANDLER(sys_poll)

@@ -1,6 +1,7 @@
 #include "sim/machine/syscalls/spin.h"
 
 #include <errno.h>
+#include <sys/ioctl.h>
 
 #include "sim/machine/syscalls/client_watch.h"
 
@@ -105,6 +106,32 @@ static void count_dead_peer(struct thread_data *data)
 	delay(is_spinning ? thread->spin : SPIN_IDLE, POLL_DELAY_NS, POLL_DELAY_DIVISOR, WAIT_TIME);
 }
 
+/* A descriptor that is hung up stays ready. Reading what it still holds is progress, and so is serving another. */
+void spin_count_hangups(const struct pollfd *fds, long count)
+{
+	struct thread_data *data = thread_data();
+	uint32_t unread = 0;
+
+	if (!client_watch_has_rules())
+		return;
+	for (long i = 0; i < count; i++) {
+		int bytes = 0;
+
+		if (!fds[i].revents)
+			continue;
+		if (!(fds[i].revents & (POLLHUP | POLLERR | POLLNVAL))) {
+			data->hangup_polls = 0;
+			return;
+		}
+		K(ioctl, fds[i].fd, FIONREAD, &bytes);
+		unread += (uint32_t)bytes;
+	}
+	data->hangup_polls = unread == data->hangup_unread ? data->hangup_polls + 1 : 0;
+	data->hangup_unread = unread;
+	if (data->hangup_polls > FREE_READY_POLLS)
+		count_dead_peer(data);
+}
+
 /* A loop of non-blocking calls, such as PostgreSQL's WAL sender makes at the end of a timeline. */
 void spin_count_result(long result)
 {
@@ -155,6 +182,7 @@ void spin_delay_poll(long result, enum wait_kind kind)
 
 	if (result) {
 		data->ready_polls -= READY_POLLS_PER_DELAY;
+		data->hangup_polls = 0;
 		delay(SPIN_ON_INPUT, POLL_DELAY_NS, POLL_DELAY_DIVISOR, kind);
 		return;
 	}

@@ -5,6 +5,8 @@
 #ifndef SIM_MACHINE_SYSCALLS_SPIN_H
 #define SIM_MACHINE_SYSCALLS_SPIN_H
 
+#include <poll.h>
+
 #include "sim/machine/syscalls/turn.h"
 
 /* Before each intercepted system call. May yield the turn. */
@@ -17,6 +19,8 @@ void spin_count_name_change(void);
 void spin_count_expired_timer(void);
 /* After poll, select or epoll_wait with this result. True: the caller must now call spin_delay_poll(). */
 bool spin_count_poll(long result, bool may_block);
+/* After a poll that has found some of these ready. May yield the turn. */
+void spin_count_hangups(const struct pollfd *fds, long count);
 /* What ends a wait of this kind also ends the delay. */
 void spin_delay_poll(long result, enum wait_kind kind);
 /* sched_yield(2) */

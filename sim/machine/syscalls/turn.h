@@ -43,6 +43,8 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint64_t expired_timer_ns;
 	uint64_t dead_peer_ns;    /* the latest of dead_peer_calls */
 	uint32_t dead_peer_calls; /* that have found no peer, since it last slept */
+	uint32_t hangup_polls;    /* in a row that have found only hung-up descriptors */
+	uint32_t hangup_unread;   /* bytes in those */
 	uint32_t empty_polls;     /* consecutive polls with a zero timeout and no event */
 	uint32_t ready_polls;     /* consecutive polls with an event, and no other call between them */
 	uint32_t calls_since_poll, unpaid_calls;
