@@ -14,6 +14,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
+#include "sim/report/terminal/repeated_lines.h"
 #include "sim/report/words/facts.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
@@ -60,9 +61,12 @@ struct run_table {
 	uint64_t time_ns, shown_ns; /* now, and in the last line that has a time */
 	uint64_t totem_event;       /* enum srp_event: of the last observation; 0: it was of another kind */
 	char cause[128];            /* why the last node has gathered */
+	struct repeated_lines repeats;
 	struct text_stream text;
 	FILE *to; /* of `text` */
 };
+
+static void print_program_line(void *ctx, uint64_t time_ns, const char *text);
 
 static void *begin_table(const struct scenario *scenario, const void *ctx)
 {
@@ -84,6 +88,8 @@ static void *begin_table(const struct scenario *scenario, const void *ctx)
 			table->cell_width = length + 2;
 	}
 	table->columns = TIME_WIDTH + (uint64_t)scenario->node_count * table->cell_width <= table->width;
+	table->repeats.print = print_program_line;
+	table->repeats.ctx = table;
 	table->to = text_open(&table->text);
 	return table;
 }
@@ -143,6 +149,16 @@ static void put_below(struct run_table *table, const char *text)
 	else
 		fprintf(table->to, "%*s", (int)TIME_WIDTH, "");
 	put_wrapped(table, TIME_WIDTH, TIME_WIDTH + 2, text);
+}
+
+static void print_program_line(void *ctx, uint64_t time_ns, const char *text)
+{
+	struct run_table *table = ctx;
+	const uint64_t now_ns = table->time_ns;
+
+	table->time_ns = time_ns;
+	put_below(table, text);
+	table->time_ns = now_ns;
 }
 
 /* A, B, ... Z, AA, AB, ... */
@@ -309,6 +325,7 @@ static void flush_changes(struct run_table *table)
 		same = same_cell(&table->cells[node], &table->shown[node]);
 	if (!table->changed || same)
 		return;
+	repeats_end(&table->repeats);
 	if (table->columns)
 		put_columns(table);
 	else
@@ -363,6 +380,7 @@ static void put_step(struct run_table *table, uint32_t step)
 	struct text_stream stream;
 	FILE *line = text_open(&stream);
 
+	repeats_end(&table->repeats);
 	wording_step_number(table->scenario, step, line);
 	fputs("  ", line);
 	wording_step(table->scenario, step, line);
@@ -380,7 +398,12 @@ static void put_words(struct run_table *table, const struct observation *observa
 	if (!text)
 		return;
 	flush_changes(table);
-	put_below(table, text);
+	if (account_owner(observation) != NO_ACCOUNT) {
+		repeats_add(&table->repeats, table->time_ns, text);
+	} else {
+		repeats_end(&table->repeats);
+		put_below(table, text);
+	}
 	free(text);
 }
 
@@ -583,6 +606,7 @@ static void table_verdict(void *ctx, const struct verdict *verdict)
 	if (!text)
 		return;
 	flush_changes(table);
+	repeats_end(&table->repeats);
 	paint_table(table, YELLOW BOLD);
 	put_below(table, text);
 	paint_table(table, PLAIN);
@@ -592,8 +616,10 @@ static void table_verdict(void *ctx, const struct verdict *verdict)
 static void *finish_table(void *ctx)
 {
 	struct run_table *table = ctx;
-	char *text = text_close(&table->text);
+	char *text;
 
+	repeats_end(&table->repeats);
+	text = text_close(&table->text);
 	for (uint32_t i = 0; i < table->ring_count; i++)
 		free(table->rings[i].members);
 	free(table->rings);
