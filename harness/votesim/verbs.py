@@ -76,10 +76,14 @@ class Verbs(abc.ABC):
         self._on_nodes("crash", nodes, keys)
 
     def restart(self, *nodes: Nodes, down: Duration | None = None, **keys: Any) -> None:
-        """Stops nodes cleanly and starts them again, one at a time."""
+        """Stops corosync cleanly and starts it again, one node at a time. The machine stays up."""
         self._on_nodes("restart", nodes, keys if down is None else {"down": duration(down), **keys})
 
-    join, leave, reboot = start, stop, restart
+    def reboot(self, *nodes: Nodes, down: Duration | None = None, **keys: Any) -> None:
+        """As restart(), with a warning on a node with programs. To reboot the machine, call stop(), crash() and start()."""
+        self._on_nodes("reboot", nodes, keys if down is None else {"down": duration(down), **keys})
+
+    join, leave = start, stop
 
     def kill(self, *nodes: Nodes, **keys: Any) -> None:
         """Kills corosync and its clients, or with client= only that client."""

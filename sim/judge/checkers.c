@@ -80,6 +80,7 @@ const struct checker checkers[] = {
 	{ON_DAEMONS, real_checks_before, STATE(real), WITH_REAL_DAEMONS, .size = real_checks_size},
 
 	{ON_RANGE(RUN_END, CLIENT_DIED), .observe = cluster_observe},
+	{ON(POWER_LOST), .observe = inert_power_lost},
 	{ON(CALLBACK), latest_record, STATE(latest), WITH_CALLBACKS_LAST, .size = latest_size},
 	{ON(CALLBACK), expect_callback, .traits = WITH_CALLBACKS},
 

@@ -1,6 +1,8 @@
 /*
  * Faults that changed nothing, such as the crash of a node that is down. They are no failure, but are told.
  */
+#include <string.h>
+
 #include "sim/judge/blamed_step.h"
 #include "sim/judge/injected_faults.h"
 
@@ -11,6 +13,12 @@ void inert_effect(const struct judge *judge, enum effect effect)
 	check->effects |= effect;
 	if (effect == EFFECT_RING)
 		check->untold.first = 0;
+}
+
+/* Its corosync may have stopped before. */
+void inert_power_lost(const struct judge *judge)
+{
+	inert_effect(judge, EFFECT_DOWN);
 }
 
 void inert_server(const struct judge *judge)
@@ -57,11 +65,36 @@ static bool is_for_programs(const struct judge *judge, const struct step *step)
 	return step->server && !judge->scenario->device;
 }
 
+static bool has_programs(const struct scenario *scenario, uint32_t node)
+{
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (scenario->programs[i].node == node && scenario->programs[i].name)
+			return true;
+	return scenario->pacemaker != NULL;
+}
+
+static void warn_of_reboot(const struct judge *judge, const struct step *step)
+{
+	bool spares_programs = step->located != NULL;
+	struct verdict verdict;
+
+	for (uint32_t i = 0; i < step->nodes.count; i++)
+		spares_programs |= has_programs(judge->scenario, step->nodes.index[i]);
+	if (!spares_programs || !judge_warning(judge, &verdict, WARNING_MACHINE_STAYS_UP, step->at))
+		return;
+	say(verdict.came, "'reboot' restarts only corosync: the machine stays up, with its programs, /run and /tmp");
+	warning_report(judge, &verdict,
+		       "to reboot the machine, use the steps 'stop', 'crash' and 'start'; to restart corosync, write "
+		       "'restart'");
+}
+
 void inert_begin(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
 
 	judge->check->effects = 0;
+	if (step && step->verb == VERB_RESTART && strcmp(step_label(step), "reboot") == 0)
+		warn_of_reboot(judge, step);
 	if (step && !is_for_programs(judge, step) && fault_wanted(step) == EFFECT_RING)
 		unnoticed_begin(judge);
 }

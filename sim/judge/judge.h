@@ -591,6 +591,7 @@ enum effect {
 	EFFECT_RESUMED = 16,
 	EFFECT_DIED = 32,
 };
+void inert_power_lost(const struct judge *judge);
 void inert_effect(const struct judge *judge, enum effect effect);
 /* What becomes of the server of quorum devices. */
 void inert_server(const struct judge *judge);

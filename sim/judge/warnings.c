@@ -22,6 +22,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_NO_CONNECTION] = "no-connection",
 		[WARNING_UNCHECKED_CALLBACKS] = "unchecked-callbacks",
 		[WARNING_LONG_CUT] = "long-cut",
+		[WARNING_MACHINE_STAYS_UP] = "machine-stays-up",
 		[WARNING_UNUSED_FAULT] = "unused-fault",
 		[WARNING_PROGRAM_FAILED] = "program-failed",
 		[WARNING_PROGRAM_KILLED] = "program-killed",

@@ -1234,11 +1234,12 @@ mappings:
         aliases: [reboot]
         group: Nodes
         value: restart
-        description: Stop nodes cleanly and start them again, one at a time.
+        description: Stop corosync cleanly and start it again, one node at a time. The machine stays up.
         examples: [1, all, {node: 1, down: 2m}]
         manual: |
           Stop corosync cleanly and start it again, one node at a time.
           The cluster settles before each start, and before the next node stops.
+          The machine stays up, with its programs; to reboot it, use stop, crash and start.
           As a mapping:
           .Brq Cm node : No \&... , Cm down : No 2m
       kill:

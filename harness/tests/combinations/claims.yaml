@@ -153,6 +153,7 @@ warnings:
   program-failed: {needs: programs, steps: [run: {node: 1, command: "false"}]}
   program-killed: {needs: programs, with: {programs: {p: {node: 1, run: kill -9 $$}}}, steps: [run: p, wait: 1s]}
   program-running: {needs: programs, with: {programs: {p: {node: 1, run: sleep 60}}}, steps: [run: p, wait: 1s]}
+  machine-stays-up: {needs: programs, with: {programs: {p: {node: 1, run: "true"}}}, steps: [run: p, reboot: 1]}
   program-not-started: {needs: programs, with: {programs: {p: {node: 1, run: "true"}}}}
   client-rule:
     needs: programs

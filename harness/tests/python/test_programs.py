@@ -234,6 +234,12 @@ def test_a_step_that_needs_other_machines_restarts_the_programs_with_a_warning(t
         assert cluster.output("ticker") == before and (tmp_path / "data/written").exists()
 
 
+def test_a_reboot_warns_that_the_machine_stays_up():
+    with pytest.warns(VotesimWarning, match="restarts only corosync"), Cluster(nodes=3, programs=TICKER) as cluster:
+        cluster.start()
+        cluster.reboot(3, down="5s")
+
+
 def test_a_restart_with_another_result_is_rejected():
     with Cluster(nodes=1, programs={}) as cluster:
         cluster.start()

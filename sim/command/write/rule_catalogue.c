@@ -39,6 +39,7 @@ static const struct id_description warnings[] = {
 	{"refused-call", "A call returned an error, and the step expects no reply."},
 	{"no-connection", "A step expects no callbacks from a client that has no tracking connection."},
 	{"unchecked-callbacks", "Callbacks arrived between two expectations, and no step checks them."},
+	{"machine-stays-up", "A reboot step on a node with programs restarts only corosync."},
 	{"long-cut", "A fault that is followed by a wait and a repair lasts much longer than the wait."},
 	{"undecided",
 	 "Real daemons race, and may contradict an expectation; or a program's lines have no known order."},

@@ -48,6 +48,9 @@ static void write_step_nodes(struct scenario_writer *writer, const struct step *
 
 static void write_machines(struct scenario_writer *writer, const struct step *step)
 {
+	/* The spelling `reboot` can get a warning. */
+	const char *restart = step->verb == VERB_RESTART ? step_label(step) : NULL;
+
 	if (step->has_killer) {
 		yaml_open(&writer->yaml, "kill", '{');
 		write_one_node(writer, "node", step->nodes.index[0]);
@@ -57,10 +60,10 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 	}
 	if (!step->together && !step->wipe && !step->has_down && !step->packet && !step->via && !step->unsynced &&
 	    !step->disables && step->verb != VERB_DISK && step->verb != VERB_CLOCK) {
-		write_step_nodes(writer, step, step_verb_name(step));
+		write_step_nodes(writer, step, restart ? restart : step_verb_name(step));
 		return;
 	}
-	yaml_open(&writer->yaml, verb_name(step->verb), '{');
+	yaml_open(&writer->yaml, restart ? restart : verb_name(step->verb), '{');
 	write_step_nodes(writer, step, "nodes");
 	write_machine_fault(&writer->yaml, step);
 	if (step->packet)
