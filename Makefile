@@ -254,7 +254,7 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 
 # A compiler cache does not see what .incbin reads, so the command has its checksum.
 $(EMBEDDING:%.c=$(BUILD)/%.o): private override CPPFLAGS += \
-	-DEMBEDDED_CHECKSUM=$(firstword $(shell cat $(filter-out %.h,$^) | cksum))
+	-DEMBEDDED_CHECKSUM=$(firstword $(shell cat $(filter-out %.h,$^) 2>/dev/null | cksum))
 
 # The client that runs next to each real corosync, as an ordinary program.
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
