@@ -94,6 +94,7 @@ OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
 OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
 OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every node: so many instances of a quorate partition must hold the role of --active")
 OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
+OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 8, PROBE, "with --agree: compare only up to this text, to leave out a time stamp")
 OPTION(CHECK_EXITS, "check-exits", 0, NOTHING, 8, PROBE, "fail if it exits after a single CS_ERR_TRY_AGAIN, or with status 0 after an error")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
 OPTION(PROBE_LOG, "log", 0, TEXT("FILE"), 8, PROBE, "the lines that the program writes to this file are its output too; may be repeated")

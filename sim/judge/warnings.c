@@ -46,19 +46,6 @@ const char *warning_id(enum warning_kind warning)
 	return ids[warning];
 }
 
-bool scenario_has_tag(const struct scenario *scenario, const char *tag)
-{
-	for (uint32_t i = 0; i < scenario->tag_count; i++)
-		if (strcmp(scenario->tags[i], tag) == 0)
-			return true;
-	return false;
-}
-
-bool scenario_is_from_probe(const struct scenario *scenario)
-{
-	return scenario_has_tag(scenario, "probe");
-}
-
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)
 {
 	return scenario_has_tag(scenario, warning_id(warning));

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-struct scenario;
+#include "sim/scenario/tags.h"
 
 enum warning_kind {
 	WARNING_NONE,
@@ -40,9 +40,6 @@ enum warning_kind {
 
 /* Stable: reports and `lint --ignore` use it. */
 const char *warning_id(enum warning_kind warning);
-bool scenario_has_tag(const struct scenario *scenario, const char *tag);
-/* Also true for the files of `probe -o`, on which `run` must repeat probe's verdicts. */
-bool scenario_is_from_probe(const struct scenario *scenario);
 /* Is its id among the scenario's tags? */
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning);
 

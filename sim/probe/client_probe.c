@@ -239,6 +239,7 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 					{" --inactive ", probe->client.inactive},
 					{" --holders ", holders_name(probe->client.holders)},
 					{" --agree ", probe->client.agree},
+					{" --agree-until ", probe->client.agree_until},
 					{" --grace ", probe->grace},
 					{" --only ", name},
 					{" ", probe->conf}};

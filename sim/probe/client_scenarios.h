@@ -13,7 +13,7 @@ struct probed_client {
 	struct scenario_program program;
 	const char *active, *inactive; /* for `needs_quorum`; NULL: not given */
 	enum role_holders holders;
-	const char *agree; /* NULL: not given */
+	const char *agree, *agree_until; /* NULL: not given */
 	bool has_default_cluster, has_interception;
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
 	bool is_repeated;   /* the command is a loop around a tool */

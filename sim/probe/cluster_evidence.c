@@ -76,10 +76,12 @@ static void print_checks(FILE *to, const struct cluster_evidence *evidence, cons
 	}
 	if (survey->never_agrees)
 		fputs("  not checked: --agree; even without a fault, its lines keep changing and are never equal. "
-		      "Print a line at each change of the state\n",
+		      "Print a line at each change of the state, and cut off a time stamp with --agree-until\n",
 		      to);
 	else if (client->agree && !evidence->runs_with_agree)
-		fputs("  not checked: --agree; no instance with peers printed a line with that text\n", to);
+		fputs("  not checked: --agree; no instance with peers printed a line with that text, and a state "
+		      "after it\n",
+		      to);
 }
 
 void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,

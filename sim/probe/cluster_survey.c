@@ -43,16 +43,19 @@ static void note_instance_line(struct cluster_surveyor *surveyor, struct surveye
 			       const char *line)
 {
 	const struct scenario *scenario = surveyor->scenario;
-	const char *state = scenario->agreement_count ? line_after(line, scenario->agreements->text) : NULL;
+	const struct agreement *agreement = scenario->agreements;
+	size_t length = 0;
+	const char *state =
+		scenario->agreement_count ? line_between(line, agreement->text, agreement->until, &length) : NULL;
 
 	free(instance->last_line);
 	instance->last_line = text_copy(line);
-	if (!state || (instance->state && strcmp(state, instance->state) == 0))
+	if (!state || (instance->state && strncmp(state, instance->state, length) == 0 && !instance->state[length]))
 		return;
 	if (!scenario->quorum_need_count)
 		note_change(surveyor, !instance->state || (surveyor->stop_ns && !surveyor->cast->takeover_ns));
 	free(instance->state);
-	instance->state = text_copy(state);
+	instance->state = text_format("%.*s", (int)length, state);
 	surveyor->state_changed_ns = surveyor->now_ns;
 }
 

@@ -285,7 +285,8 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	const struct probed_client *client = values->client;
 	const struct program_range instances = {PROBED_PROGRAM,
 						values->cast ? probed_node_count(values->cluster) : 1};
-	const struct agreement agreement = {.programs = instances, client->agree, client->program.grace_ns};
+	const struct agreement agreement = {
+		.programs = instances, client->agree, client->program.grace_ns, .until = client->agree_until};
 	const struct quorum_need need = {{.range_count = 1,
 					  .ranges = &instances,
 					  .from = {1, &client->active},

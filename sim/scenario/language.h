@@ -396,6 +396,7 @@ VOCABULARY(words_needs_quorum, "needs_quorum",
 VOCABULARY(words_agree, "agree",
 	{"program", WORD_TEXT, REQUIRED},
 	{"output", WORD_OTHER, REQUIRED},
+	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED});
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},

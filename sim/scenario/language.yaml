@@ -2657,6 +2657,11 @@ mappings:
         required: true
         description: The state of an instance is what follows this text, in its last line that has the text.
         examples: ["view:"]
+      until:
+        value: text | regex
+        description: The state ends at this text, so that a time stamp after it is not compared.
+        examples: [" at "]
+        default: the end of the line
       within:
         value: duration
         required: true

@@ -84,6 +84,21 @@ const char *line_after(const char *line, const char *text)
 	return line_find(line, text, &match) ? line + match.end : NULL;
 }
 
+const char *line_between(const char *line, const char *text, const char *until, size_t *length)
+{
+	const char *rest = line_after(line, text);
+	const size_t blanks = rest ? strspn(rest, " \t\r") : 0;
+	struct text_span end;
+
+	if (!rest)
+		return NULL;
+	if (until && line_find(rest, until, &end) && end.start < blanks && end.end > blanks)
+		*length = 0; /* as in "leader: at 12:00" */
+	else
+		*length = until && line_find(rest + blanks, until, &end) ? end.start : strlen(rest + blanks);
+	return rest + blanks;
+}
+
 size_t line_text_length(const char *line, const char *text)
 {
 	struct text_span match;

@@ -33,6 +33,8 @@ bool line_find(const char *line, const char *text, struct text_span *match);
 bool line_contains(const char *line, const char *text);
 /* What follows the first match; NULL: there is none. */
 const char *line_after(const char *line, const char *text);
+/* The same without its leading blanks, and with its length up to `until`, which may be NULL or missing. */
+const char *line_between(const char *line, const char *text, const char *until, size_t *length);
 /* The length of a substring, or of what a regex matches in the line. */
 size_t line_text_length(const char *line, const char *text);
 /* The longest of these texts that the line contains; NULL: it has none. */

@@ -63,6 +63,7 @@ struct agreement { /* an entry of `agree` */
 	struct program_range programs;
 	const char *text; /* the instances agree on what follows it */
 	uint64_t within_ns;
+	const char *until; /* at which that state ends; NULL: with the line */
 };
 
 struct progress {

@@ -16,6 +16,8 @@ pytestmark = pytest.mark.needs("virtual nodes", "corosync's client libraries")
 NEED = {"program": "app", "from": "serving", "until": "standby", "within": "10s"}
 ONE = {"needs_quorum": {**NEED, "holders": "one"}}
 AGREE = {"agree": {"program": "app", "output": "view:", "within": "10s"}}
+ALL = {"needs_quorum": {**NEED, "holders": "all"}}
+CYCLE = "while :; do echo serving; sleep {}; echo standby; sleep {}; done"
 KILL_HOLDER = [{"wait": "5s"}, {"signal": {"app@1": "KILL"}}, {"wait": "15s"}]
 
 
@@ -39,7 +41,16 @@ def probe_variant(program, directory, variant, *options):
     (ONE, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [{"wait": "5s"}, {"stop": 3}], []),
     (ONE, "sleep 11; [ $N = 1 ] && echo serving", [], ["no-holder"]),
     (ONE, "sleep 25; [ $N = 1 ] && echo serving", [{"signal": {"app@3": "STOP"}}, {"wait": "20s"}, {"signal": {"app@3": "CONT"}}], []),
-    ({"needs_quorum": {**NEED, "holders": "all"}}, "[ $N = 3 ] || echo serving", [], ["no-holder"]),
+    (ONE, CYCLE.format(0.5, 4.5), [], ["no-holder", "two-holders"]),
+    (ONE, "[ $N = 1 ] && " + CYCLE.format(1, 3), [], ["no-holder"]),
+    (ONE, "[ $N = 1 ] && " + CYCLE.format(2, 2), [], ["no-holder"]),
+    (ONE, "sleep 7; [ $N = 1 ] && " + CYCLE.format(3, 0.5), [], []),
+    (ALL, CYCLE.format(0.1, 3), [], ["no-holder"]),
+    (ALL, CYCLE.format(3, 0.5), [], []),
+    ({"agree": AGREE["agree"] | {"until": " at "}}, "echo view: a b at $N", [], []),
+    ({"agree": AGREE["agree"] | {"until": " "}}, "echo view: $N at 0", [], ["disagree"]),
+    ({"agree": AGREE["agree"] | {"until": {"regex": "[0-9]"}}}, "echo view: a$N", [], []),
+    (ALL, "[ $N = 3 ] || echo serving", [], ["no-holder"]),
     (AGREE, "echo $N view: a", [], []),
     (AGREE, "echo view: $(seq 200) $N", [], ["disagree"]),
     (AGREE, "[ $N = 3 ] || echo view: a", [], ["disagree"]),
@@ -47,7 +58,36 @@ def probe_variant(program, directory, variant, *options):
 ])
 def test_a_wrong_state_counts_if_it_lasts(program, tmp_path, keys, script, steps, rules):
     done = run(program, tmp_path, f"N=$(hostname | tr -dc 0-9); sleep 1; {script}; sleep 999", keys, [*steps, {"wait": "30s"}])
-    assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
+    assert (done.returncode, violated_rules(done)) == (bool(rules), rules), done.stderr
+
+
+@pytest.mark.parametrize("keys, script, words", [
+    (ONE, "[ $N = 1 ] || sleep 25; echo serving", "two holders, app@1 and app@2"),
+    (ONE, "[ $N = 1 ] && echo serving; sleep 25; echo standby", "had no holder"),
+    (ALL, "echo serving; sleep 25; [ $N = 2 ] && echo standby", "app@2 did not hold"),
+    (AGREE, "echo view: a; sleep 25; echo view: $N", "app@1 and app@2 disagreed"),
+    (AGREE, "echo $N view:", "only empty texts"),
+    ({"agree": AGREE["agree"] | {"until": " at "}}, "echo view: at $N", "only empty texts"),
+    (AGREE, "echo view: a; sleep 25; echo view: $N; sleep 3; echo view:", None),
+    (AGREE, "while :; do echo view: a; sleep 4; echo view: $N; sleep 2; done", None),
+])
+def test_a_wrong_end_and_empty_texts_are_no_pass(program, tmp_path, keys, script, words):
+    done = run(program, tmp_path, f"N=$(hostname | tr -dc 0-9); sleep 1; {script}; sleep 999", keys, [{"wait": "30s"}], "run", "--strict")
+    assert done.returncode == bool(words) and (words or "") in " ".join(done.stderr.split()), done.stderr
+
+
+def test_agree_until_leaves_out_a_time_stamp(program, tmp_path):
+    line = f"echo state: a at $(hostname); exec {Variant('rank').build(tmp_path)}"
+    whole, cut = (probe(program, tmp_path, ["sh", "-c", line], "--agree", "state:", "--only", "cluster-start", *more) for more in ([], ["--agree-until", " at "]))
+    assert (whole.returncode, cut.returncode) == (1, 0) and "--agree-until" in whole.stderr, cut.stderr
+
+
+def test_the_program_starts_when_the_other_boot_programs_are_ready(program, tmp_path):
+    store = "{node: all, boot: true, ready_after: 5s, run: 'sleep 2; : >/run/ready; exec sleep infinity'}"
+    (tmp_path / "s.yaml").write_text(f"{{scenario: s, cluster: {{nodes: 3}}, programs: {{store: {store}}}, steps: [start: all]}}")
+    line = f"test -e /run/ready && exec {Variant('rank').build(tmp_path)}"
+    done = probe(program, tmp_path, ["sh", "-c", line], *Variant("rank").options, "--strict", "--only", "cluster-holder-crashed*", "s.yaml")
+    assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.parametrize("backend", [[], pytest.param(["--real"], marks=pytest.mark.needs("corosync"))])

@@ -65,6 +65,11 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 		return parse_text(given, &probe->client.inactive);
 	case OPTION_AGREE:
 		return parse_text(given, &probe->client.agree);
+	case OPTION_AGREE_UNTIL:
+		probe->client.agree_until = given->text;
+		return *given->text && !strchr(given->text, '\n')
+			       ? 0
+			       : bad_value(given, "the text that follows the state in its line");
 	case OPTION_HOLDERS:
 		probe->client.holders = given->number ? HOLDERS_ALL : HOLDERS_ONE;
 		return 0;
@@ -162,6 +167,8 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 	if (client->inactive && (!client->active || strcmp(client->active, client->inactive) == 0))
 		return usage_error(
 			"--inactive requires --active, with the other text by which the program takes its role");
+	if (client->agree_until && !client->agree)
+		return usage_error("--agree-until requires --agree, with the text that precedes the state");
 	if (client->holders && !client->active)
 		return usage_error("--holders requires --active, with the text by which the program takes its role");
 	if (command->is_forced && !probe->directory)

@@ -12,7 +12,9 @@
 
 struct agreement_watch { /* of one entry of `agree`; a state_clock for each node follows its states */
 	uint8_t has_line, was_due, is_reported;
-	uint8_t reserved[5];
+	uint8_t has_state; /* something has followed the text */
+	uint8_t reserved[4];
+	char wrong_state[160]; /* at the end of the latest step; "": they agreed */
 	struct printed_state {
 		uint64_t digest; /* 0: it has printed none since its start */
 		uint64_t printed_ns;
@@ -46,13 +48,13 @@ static struct state_clock *agreement_clock(const struct judge *judge, const stru
 }
 
 /* As in the matching of lines, any run of blanks equals any other. */
-static uint64_t digest_of_words(const char *text)
+static uint64_t digest_of_words(const char *text, const char *end)
 {
 	static const char blanks[] = " \t\r";
 	uint64_t digest = 0;
 
-	for (text += strspn(text, blanks); *text; text += strspn(text, blanks)) {
-		const size_t length = strcspn(text, blanks);
+	for (; text < end; text += strspn(text, blanks)) {
+		const size_t word = strcspn(text, blanks), length = text + word < end ? word : (size_t)(end - text);
 
 		digest = XXH3_64bits_withSeed(text, length, digest);
 		text += length;
@@ -66,14 +68,17 @@ static void note_state(const struct judge *judge, const struct agreement *agreem
 	struct agreement_watch *watch = agreement_watch(judge, agreement);
 	struct printed_state *state = &watch->states[program];
 	const enum program_event_kind kind = program_event_of(seen, program)->kind;
-	const char *text = kind == PROGRAM_PRINTS ? line_after(seen->text, agreement->text) : NULL;
+	size_t length = 0;
+	const char *text =
+		kind == PROGRAM_PRINTS ? line_between(seen->text, agreement->text, agreement->until, &length) : NULL;
 
 	if (kind == PROGRAM_STARTS)
 		*state = (struct printed_state){0};
 	if (!text)
 		return;
 	watch->has_line = 1;
-	state->digest = digest_of_words(text);
+	watch->has_state |= length > 0;
+	state->digest = digest_of_words(text, text + length);
 	state->printed_ns = seen->time_ns;
 	copy_quote(state->line, sizeof state->line, seen->text, agreement->text);
 }
@@ -90,9 +95,11 @@ static void report_difference(const struct judge *judge, const struct agreement 
 	judge_begin_breach(judge, &verdict, RULE_DISAGREE, programs[pair[1]].node);
 	verdict.at = agreement->at;
 	verdict.programs[1] = pair[1] + 1;
-	say(verdict.expected,
-	    "the instances of %s in a quorate partition agree on what follows " LINE_TEXT " within ",
+	say(verdict.expected, "the instances of %s in a quorate partition agree on what follows " LINE_TEXT,
 	    range_name(programs, agreement->programs), LINE_TEXT_ARGUMENTS(agreement->text));
+	if (agreement->until)
+		say(verdict.expected, " up to " LINE_TEXT, LINE_TEXT_ARGUMENTS(agreement->until));
+	say(verdict.expected, " within ");
 	say_seconds(verdict.expected, agreement->within_ns / SCENARIO_MS);
 	say(verdict.came, "they have differed");
 	append_wrong_period(verdict.came, judge, partition, agreement_clock(judge, agreement, partition->node));
@@ -107,17 +114,18 @@ static void report_difference(const struct judge *judge, const struct agreement 
 	}
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "correct instances reconcile their states after each join and each merge, and print the line "
-		       "at each change");
+		       "at each change%s",
+		       agreement->until                          ? ""
+		       : scenario_is_from_probe(judge->scenario) ? "; --agree-until TEXT leaves out a time stamp"
+								 : "; 'until: TEXT' leaves out a time stamp");
 	client_violation_report(judge, pair[0], &verdict);
 }
 
-static void compare_states(const struct judge *judge, const struct agreement *agreement,
-			   const struct quorate_partition *partition)
+/* The partition's first instance, and the first that differs from it. NOBODY: there is none. */
+static void find_difference(const struct judge *judge, const struct agreement_watch *watch,
+			    const struct quorate_partition *partition, uint32_t pair[2])
 {
-	struct agreement_watch *watch = agreement_watch(judge, agreement);
-	uint32_t pair[2] = {NOBODY, NOBODY};
-	enum clock_result result;
-
+	pair[0] = pair[1] = NOBODY;
 	for (uint32_t i = 0; i < judge->scenario->program_count && pair[1] == NOBODY; i++) {
 		if (!partition_has_instance(judge, partition, i))
 			continue;
@@ -126,17 +134,46 @@ static void compare_states(const struct judge *judge, const struct agreement *ag
 		else if (watch->states[i].digest != watch->states[pair[0]].digest)
 			pair[1] = i;
 	}
-	/* Silence is no evidence of agreement. */
-	result = state_clock_advance(judge, partition, agreement_clock(judge, agreement, partition->node),
-				     partition->living > 1 && partition->knows_peers &&
-					     (pair[1] != NOBODY || watch->states[pair[0]].digest),
-				     pair[1] == NOBODY);
+}
+
+static void compare_states(const struct judge *judge, const struct agreement *agreement,
+			   const struct quorate_partition *partition)
+{
+	struct agreement_watch *watch = agreement_watch(judge, agreement);
+	uint32_t pair[2];
+	enum clock_result result;
+
+	find_difference(judge, watch, partition, pair);
+	/* Neither silence nor texts that have always been empty are evidence of agreement. */
+	result = state_clock_advance(
+		judge, partition, agreement_clock(judge, agreement, partition->node),
+		partition->living > 1 && partition->knows_peers &&
+			(pair[1] != NOBODY || (watch->has_state && watch->states[pair[0]].digest)),
+		pair[1] == NOBODY);
 	if (result != CLOCK_RUNS && !watch->was_due) {
 		watch->was_due = judge->check->evidence.agree_was_due = 1;
 		judge_exercise(judge, RULE_DISAGREE);
 	}
 	if (result == CLOCK_IS_OVERDUE && !watch->is_reported)
 		report_difference(judge, agreement, partition, pair);
+}
+
+static void note_disagreement(const struct judge *judge, const struct agreement *agreement,
+			      struct quorate_partition *partition)
+{
+	struct agreement_watch *watch = agreement_watch(judge, agreement);
+	const struct scenario_program *programs = judge->scenario->programs;
+	uint32_t pair[2];
+
+	*watch->wrong_state = '\0';
+	for (partition->node = 0; quorate_partition_find_present(judge, partition); partition->node++) {
+		find_difference(judge, watch, partition, pair);
+		if (pair[1] != NOBODY && partition->knows_peers &&
+		    !state_clock_is_in_usual_gap(judge, partition,
+						 agreement_clock(judge, agreement, partition->node)))
+			(void)snprintf(watch->wrong_state, sizeof watch->wrong_state, "%.60s and %.60s disagreed",
+				       programs[pair[0]].name, programs[pair[1]].name);
+	}
 }
 
 void agreement_observe(const struct judge *judge)
@@ -150,6 +187,8 @@ void agreement_observe(const struct judge *judge)
 
 		for (; partitions_elapsed_ns(judge) && quorate_partition_find(judge, &partition); partition.node++)
 			compare_states(judge, agreement, &partition);
+		if (seen->kind == OBSERVE_STEP_END)
+			note_disagreement(judge, agreement, &partition);
 		if (is_about_instance(seen) && range_has_program(agreement->programs, (uint32_t)seen->context) &&
 		    !programs_are_ending(judge))
 			note_state(judge, agreement, (uint32_t)seen->context);
@@ -171,6 +210,16 @@ bool agreement_was_tested(const struct judge *judge, uint32_t number, struct unt
 		say(claim->reason, "agree checked nothing: no instance printed a line with " LINE_TEXT,
 		    LINE_TEXT_ARGUMENTS(agreement->text));
 		claim->fix = "compare 'output' with the output that -v shows, and let the program flush each line";
+		return false;
+	}
+	if (!watch->has_state && !watch->is_reported) {
+		say(claim->reason, "agree compared only empty texts: no state has followed " LINE_TEXT,
+		    LINE_TEXT_ARGUMENTS(agreement->text));
+		claim->fix = "let 'output' match only what precedes the state, and 'until' only what follows it";
+		return false;
+	}
+	if (*watch->wrong_state && !watch->is_reported) {
+		describe_wrong_end(claim, watch->wrong_state, agreement->within_ns);
 		return false;
 	}
 	say(claim->reason, "agree was never due: no quorate partition had several instances with such a line, and no "

@@ -7,24 +7,31 @@
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/programs/quorate_partitions.h"
 
-struct holders_watch {       /* of one entry of `needs_quorum`; a node_clocks for each node follows its candidates */
+struct holders_watch {       /* of one entry of `needs_quorum`; a node_clock for each node follows its candidates */
 	uint64_t overlap_ns; /* how long several have held the role by now */
 	uint32_t sole_holder_plus_one; /* the latest */
 	uint8_t was_due, has_reported_many, has_reported_none, reserved;
+	char wrong_state[160]; /* at the end of the latest step; "": it was right */
 	struct role_candidate {
 		struct state_clock idle; /* with `all` */
 		uint64_t vacant_ns; /* with `one`: how long it has had quorum by now, and has reached no holder */
 	} candidates[];             /* by program */
 };
 
-struct node_clocks {
-	struct state_clock many, none;
+struct node_clock {
+	struct state_clock state;
+	uint64_t many_ns, none_ns; /* the last such moments */
+};
+
+struct holder_census { /* of a partition; NOBODY: there is no such instance */
+	uint32_t count, holders[2];
+	uint32_t idle; /* the first without the role */
 };
 
 static size_t entry_size(const struct scenario *scenario)
 {
 	return sizeof(struct holders_watch) + scenario->program_count * sizeof(struct role_candidate) +
-	       scenario->node_count * sizeof(struct node_clocks);
+	       scenario->node_count * sizeof(struct node_clock);
 }
 
 size_t holders_size(const struct scenario *scenario)
@@ -38,15 +45,31 @@ static struct holders_watch *holders_watch(const struct judge *judge, const stru
 			(size_t)(need - judge->scenario->quorum_needs) * entry_size(judge->scenario));
 }
 
-static struct node_clocks *node_clocks(const struct judge *judge, const struct quorum_need *need, uint32_t node)
+static struct node_clock *node_clock(const struct judge *judge, const struct quorum_need *need, uint32_t node)
 {
-	return (struct node_clocks *)(void *)&holders_watch(judge, need)->candidates[judge->scenario->program_count] +
+	return (struct node_clock *)(void *)&holders_watch(judge, need)->candidates[judge->scenario->program_count] +
 	       node;
 }
 
 static bool holds_role(const struct judge *judge, const struct quorum_need *need, uint32_t program)
 {
 	return role_has_program(&need->role, program) && quorum_role_hold(judge, need, program)->is_held;
+}
+
+static struct holder_census count_holders(const struct judge *judge, const struct quorum_need *need,
+					  const struct quorate_partition *partition)
+{
+	struct holder_census census = {0, {NOBODY, NOBODY}, NOBODY};
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		if (!partition_has_instance(judge, partition, i))
+			continue;
+		if (!holds_role(judge, need, i))
+			census.idle = census.idle == NOBODY ? i : census.idle;
+		else if (census.count++ < 2)
+			census.holders[census.count - 1] = i;
+	}
+	return census;
 }
 
 /* ---- the rules ---- */
@@ -64,9 +87,16 @@ static void begin_violation(const struct judge *judge, struct verdict *verdict, 
 	say_seconds(verdict->expected, need->within_ns / SCENARIO_MS);
 }
 
+/* Has the partition had both too many holders and none, since its state was last right? */
+static bool has_alternated(const struct node_clock *clock)
+{
+	return clock->many_ns > clock->state.right_ns && clock->none_ns > clock->state.right_ns;
+}
+
 static void report_many(const struct judge *judge, const struct quorum_need *need,
 			const struct quorate_partition *partition, const uint32_t holders[2], uint32_t count)
 {
+	const struct node_clock *clock = node_clock(judge, need, partition->node);
 	struct verdict verdict;
 
 	if (holders_watch(judge, need)->has_reported_many)
@@ -74,8 +104,8 @@ static void report_many(const struct judge *judge, const struct quorum_need *nee
 	holders_watch(judge, need)->has_reported_many = 1;
 	begin_violation(judge, &verdict, RULE_TWO_HOLDERS, need, holders[0]);
 	verdict.programs[1] = holders[1] + 1;
-	say(verdict.came, "%u instances have held it", count);
-	append_wrong_period(verdict.came, judge, partition, &node_clocks(judge, need, partition->node)->many);
+	say(verdict.came, "%u instances have held it%s", count, has_alternated(clock) ? ", or at times none," : "");
+	append_wrong_period(verdict.came, judge, partition, &clock->state);
 	for (uint32_t i = 0; i < 2; i++) {
 		const struct role_hold *hold = quorum_role_hold(judge, need, holders[i]);
 
@@ -99,7 +129,8 @@ static void report_none(const struct judge *judge, const struct quorum_need *nee
 	holders_watch(judge, need)->has_reported_none = 1;
 	begin_violation(judge, &verdict, RULE_NO_HOLDER, need, program);
 	if (need->holders == HOLDERS_ONE)
-		say(verdict.came, "no instance has held it");
+		say(verdict.came, "no instance has held it%s",
+		    has_alternated(node_clock(judge, need, partition->node)) ? ", or at times several," : "");
 	else
 		say(verdict.came, "%s has not held it", judge->scenario->programs[program].name);
 	append_wrong_period(verdict.came, judge, partition, clock);
@@ -125,22 +156,19 @@ static bool note_result(const struct judge *judge, const struct quorum_need *nee
 static void check_one_holds(const struct judge *judge, const struct quorum_need *need,
 			    const struct quorate_partition *partition)
 {
-	struct node_clocks *clocks = node_clocks(judge, need, partition->node);
-	uint32_t holders[2] = {NOBODY, NOBODY}, count = 0, first = NOBODY;
+	struct node_clock *clock = node_clock(judge, need, partition->node);
+	const struct holder_census census = count_holders(judge, need, partition);
+	const bool is_checked = census.count > 1 || (partition->living && partition->knows_peers);
 
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
-		if (!partition_has_instance(judge, partition, i))
-			continue;
-		first = first == NOBODY ? i : first;
-		if (holds_role(judge, need, i) && count++ < 2)
-			holders[count - 1] = i;
-	}
-	if (state_clock_advance(judge, partition, &clocks->many, true, count < 2) == CLOCK_IS_OVERDUE)
-		report_many(judge, need, partition, holders, count);
-	if (note_result(judge, need,
-			state_clock_advance(judge, partition, &clocks->none,
-					    partition->living && partition->knows_peers, count > 0)))
-		report_none(judge, need, partition, first, &clocks->none);
+	if (census.count != 1)
+		*(census.count ? &clock->many_ns : &clock->none_ns) = judge->seen->time_ns;
+	if (!note_result(judge, need,
+			 state_clock_advance(judge, partition, &clock->state, is_checked, census.count == 1)))
+		return;
+	if (census.count)
+		report_many(judge, need, partition, census.holders, census.count);
+	else
+		report_none(judge, need, partition, census.idle, &clock->state);
 }
 
 static void check_all_hold(const struct judge *judge, const struct quorum_need *need,
@@ -154,6 +182,28 @@ static void check_all_hold(const struct judge *judge, const struct quorum_need *
 				state_clock_advance(judge, partition, clock, partition->knows_peers,
 						    holds_role(judge, need, i))))
 			report_none(judge, need, partition, i, clock);
+	}
+}
+
+static void note_wrong_state(const struct judge *judge, const struct quorum_need *need,
+			     const struct quorate_partition *partition)
+{
+	struct holders_watch *watch = holders_watch(judge, need);
+	const struct scenario_program *programs = judge->scenario->programs;
+	const struct holder_census census = count_holders(judge, need, partition);
+	const bool has_idle = census.idle != NOBODY && partition->knows_peers;
+	const size_t size = sizeof watch->wrong_state;
+
+	if (need->holders == HOLDERS_ALL) {
+		if (has_idle && !state_clock_is_in_usual_gap(judge, partition, &watch->candidates[census.idle].idle))
+			(void)snprintf(watch->wrong_state, size, "%.60s did not hold the role",
+				       programs[census.idle].name);
+	} else if (!state_clock_is_in_usual_gap(judge, partition, &node_clock(judge, need, partition->node)->state)) {
+		if (census.count > 1)
+			(void)snprintf(watch->wrong_state, size, "the role had two holders, %.60s and %.60s",
+				       programs[census.holders[0]].name, programs[census.holders[1]].name);
+		else if (!census.count && has_idle)
+			(void)snprintf(watch->wrong_state, size, "the role had no holder in a quorate partition");
 	}
 }
 
@@ -219,27 +269,40 @@ void holders_observe(const struct judge *judge)
 {
 	const uint64_t elapsed_ns = partitions_elapsed_ns(judge);
 
-	for (uint32_t i = 0; i < judge->scenario->quorum_need_count && elapsed_ns; i++) {
+	for (uint32_t i = 0; i < judge->scenario->quorum_need_count; i++) {
 		const struct quorum_need *need = &judge->scenario->quorum_needs[i];
 		struct quorate_partition partition = {.ranges = need->role.ranges,
 						      .range_count = need->role.range_count,
-						      .within_ns = need->within_ns};
+						      .within_ns = need->within_ns,
+						      .must_last = true};
 
-		for (; need->holders && quorate_partition_find(judge, &partition); partition.node++)
+		if (!need->holders)
+			continue;
+		for (; elapsed_ns && quorate_partition_find(judge, &partition); partition.node++)
 			(need->holders == HOLDERS_ONE ? check_one_holds : check_all_hold)(judge, need, &partition);
-		if (need->holders == HOLDERS_ONE)
+		if (elapsed_ns && need->holders == HOLDERS_ONE)
 			measure_handovers(judge, need, elapsed_ns);
+		if (judge->seen->kind != OBSERVE_STEP_END)
+			continue;
+		*holders_watch(judge, need)->wrong_state = '\0';
+		for (partition.node = 0; quorate_partition_find_present(judge, &partition); partition.node++)
+			note_wrong_state(judge, need, &partition);
 	}
 }
 
 bool holders_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
 	const struct quorum_need *need = &judge->scenario->quorum_needs[number];
+	const struct holders_watch *watch = holders_watch(judge, need);
 
 	claim->at = need->role.at;
+	if (*watch->wrong_state && !watch->has_reported_many && !watch->has_reported_none) {
+		describe_wrong_end(claim, watch->wrong_state, need->within_ns);
+		return false;
+	}
 	say(claim->reason,
 	    "'holders' was never due: no quorate partition had its instances, and no fault, for more than ");
 	say_seconds(claim->reason, need->within_ns / SCENARIO_MS);
 	claim->fix = "let the instances run, and wait for longer than 'within' after the last fault";
-	return !need->holders || holders_watch(judge, need)->was_due || holders_watch(judge, need)->has_reported_many;
+	return !need->holders || watch->was_due;
 }

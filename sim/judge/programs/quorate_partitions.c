@@ -5,6 +5,9 @@
  * 1. Each fault, each new ring and each start of a program starts that time again.
  * 2. The time does not run while a fault lasts on a member, or on a link between members.
  * 3. Each partition is checked by itself. If two have quorum, as with two_node, the program is not to blame.
+ *
+ * An election that never ends has one leader now and then. So for roles, a right state restarts the time only once it has
+ * lasted RIGHT_PER_WRONG times as long as the wrong one, or for half of `within`.
  */
 #include "sim/judge/programs/quorate_partitions.h"
 
@@ -12,6 +15,8 @@
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/programs/lifecycle.h"
+
+#define RIGHT_PER_WRONG 2u
 
 struct partition_clocks {
 	uint64_t seen_ns, elapsed_ns;
@@ -163,17 +168,99 @@ bool quorate_partition_find(const struct judge *judge, struct quorate_partition 
 	return false;
 }
 
+static bool leads_undisturbed_ring(const struct judge *judge, uint32_t node)
+{
+	if (!has_healthy_ring(judge, node))
+		return false;
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (set_has(judge_ring(judge, node), i) && (i < node || !has_healthy_ring(judge, i)))
+			return false;
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		const struct instance_record *record = instance_record(judge, i);
+
+		if (instance_lives(record) && record->node < judge->check->node_count &&
+		    set_has(judge_ring(judge, node), record->node) && instance_faults(judge, i))
+			return false;
+	}
+	return true;
+}
+
+bool quorate_partition_find_present(const struct judge *judge, struct quorate_partition *partition)
+{
+	for (; partition->node < judge->check->node_count; partition->node++)
+		if (leads_undisturbed_ring(judge, partition->node)) {
+			partition->calm_ns =
+				later_of(calm_of_ring_ns(judge, partition->node), clocks_of(judge)->fault_ns);
+			count_instances(judge, partition);
+			return true;
+		}
+	return false;
+}
+
+/* ---- how long a state has been wrong ---- */
+
+static void restart_clock(struct state_clock *clock, uint64_t right_ns)
+{
+	clock->right_ns = right_ns;
+	clock->owed_ns = clock->interlude_ns = clock->relapse_ns = 0;
+}
+
+static void add_right_time(struct state_clock *clock, uint64_t elapsed_ns, uint64_t now_ns)
+{
+	if (elapsed_ns < clock->owed_ns) {
+		clock->owed_ns -= elapsed_ns;
+		clock->interlude_ns += elapsed_ns;
+		return;
+	}
+	if (clock->right_ns > clock->unchecked_ns)
+		clock->longest_gap_ns =
+			later_of(clock->longest_gap_ns, now_ns - elapsed_ns - clock->right_ns - clock->interlude_ns);
+	restart_clock(clock, now_ns);
+}
+
+static void add_wrong_time(struct state_clock *clock, uint64_t elapsed_ns, uint64_t within_ns)
+{
+	clock->owed_ns += RIGHT_PER_WRONG * elapsed_ns;
+	if (clock->owed_ns > within_ns / 2)
+		clock->owed_ns = within_ns / 2;
+	if (clock->interlude_ns)
+		clock->relapse_ns += elapsed_ns;
+}
+
 enum clock_result state_clock_advance(const struct judge *judge, const struct quorate_partition *partition,
 				      struct state_clock *clock, bool is_checked, bool is_right)
 {
 	const uint64_t now_ns = judge->seen->time_ns;
+	uint64_t elapsed_ns;
 
 	clock->unchecked_ns = is_checked ? later_of(clock->unchecked_ns, partition->calm_ns) : now_ns;
-	clock->right_ns = is_right ? now_ns : later_of(clock->right_ns, clock->unchecked_ns);
+	if (clock->unchecked_ns > clock->right_ns)
+		restart_clock(clock, clock->unchecked_ns);
 	ALWAYS(clock->unchecked_ns <= clock->right_ns && clock->right_ns <= now_ns);
-	if (now_ns - clock->right_ns > partition->within_ns)
+	elapsed_ns = now_ns - later_of(now_ns - partitions_elapsed_ns(judge), clock->right_ns);
+	if (is_right)
+		add_right_time(clock, elapsed_ns, now_ns);
+	else if (partition->must_last)
+		add_wrong_time(clock, elapsed_ns, partition->within_ns);
+	/* A short gap soon after a slow election is no relapse. */
+	if (!is_right && now_ns - clock->right_ns > partition->within_ns &&
+	    RIGHT_PER_WRONG * clock->relapse_ns >= clock->interlude_ns)
 		return CLOCK_IS_OVERDUE;
 	return now_ns - clock->unchecked_ns > partition->within_ns ? CLOCK_IS_DUE : CLOCK_RUNS;
+}
+
+bool state_clock_is_in_usual_gap(const struct judge *judge, const struct quorate_partition *partition,
+				 const struct state_clock *clock)
+{
+	return clock->right_ns > partition->calm_ns &&
+	       judge->seen->time_ns - clock->right_ns < 2 * clock->longest_gap_ns;
+}
+
+void describe_wrong_end(struct untested_claim *claim, const char *state, uint64_t within_ns)
+{
+	say(claim->reason, "the run ended while %s; that fails only after ", state);
+	say_seconds(claim->reason, within_ns / SCENARIO_MS);
+	claim->fix = "wait longer after the last fault: until the state is right, or for longer than 'within'";
 }
 
 void append_wrong_period(char text[512], const struct judge *judge, const struct quorate_partition *partition,
@@ -185,5 +272,7 @@ void append_wrong_period(char text[512], const struct judge *judge, const struct
 		count += set_has(judge_ring(judge, partition->node), i);
 	say(text, " since ");
 	say_seconds(text, clock->right_ns / SCENARIO_MS);
+	if (clock->interlude_ns)
+		say(text, ", except for short periods");
 	say(text, ", in an undisturbed quorate partition of %u node%s", count, count == 1 ? "" : "s");
 }

@@ -88,6 +88,8 @@ static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 			yaml_open(yaml, NULL, '{');
 		yaml_text(yaml, "program", range_name(scenario->programs, scenario->agreements[i].programs));
 		write_line_text(yaml, "output", scenario->agreements[i].text);
+		if (scenario->agreements[i].until)
+			write_line_text(yaml, "until", scenario->agreements[i].until);
 		yaml_duration(yaml, "within", scenario->agreements[i].within_ns);
 		if (is_list)
 			yaml_close(yaml, '}');
@@ -233,6 +235,8 @@ static void dump_agreements(struct json *json, const struct scenario *scenario)
 		json_open(json, NULL, '{');
 		dump_line_pattern(json,
 				  &(struct line_pattern){.programs = agreement->programs, .text = agreement->text});
+		if (agreement->until)
+			dump_line_text(json, "until", agreement->until);
 		json_number(json, "within_ns", agreement->within_ns);
 		json_close(json, '}');
 	}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/tags.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/participant.h"
 #include "sim/world/program_event.h"
@@ -17,7 +18,7 @@ struct programs_layout { /* offsets in the block */
 };
 
 /* Boot programs start when corosync is ready, and Pacemaker when they are. */
-enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS };
+enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS, BOOT_AWAITS_DEPENDENTS };
 
 enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY };
 
@@ -234,16 +235,50 @@ static bool boots_on(const struct world *world, uint32_t program, uint32_t machi
 	return world->scenario->programs[program].boots && machine_of(world, program) == machine;
 }
 
+/* The program that probe tests may need the others. Without `ready_after`, those are ready as soon as they start. */
+static bool awaits_dependencies(const struct world *world, uint32_t program)
+{
+	const struct scenario *scenario = world->scenario;
+
+	for (uint32_t i = 0; i < scenario->program_count && scenario->programs[program].grace_ns; i++)
+		if (boots_on(world, i, machine_of(world, program)) && !scenario->programs[i].grace_ns &&
+		    scenario->programs[i].has_ready_after)
+			return scenario_is_from_probe(scenario);
+	return false;
+}
+
+/* A program that still runs, because only corosync was restarted, is left alone. */
+static void begin_boot_phase(struct world *world, uint32_t machine, enum boot_phase phase)
+{
+	programs_on(world, machine)->boot = (uint8_t)phase;
+	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
+		if (!boots_on(world, i, machine) || program_of(world, i)->lingers ||
+		    awaits_dependencies(world, i) != (phase == BOOT_AWAITS_DEPENDENTS))
+			continue;
+		start_program(world, i);
+		if (program_of(world, i)->phase == PROGRAM_REQUESTED)
+			program_of(world, i)->is_booting = 1;
+	}
+}
+
+static bool has_passed_boot_phase(const struct world *world, uint32_t machine, enum boot_phase phase)
+{
+	for (uint32_t i = 0; i < world->scenario->program_count; i++)
+		if (boots_on(world, i, machine) && program_of(world, i)->is_booting)
+			return false;
+	return programs_on(world, machine)->boot == phase && !programs_on(world, machine)->is_frozen;
+}
+
 /* Starts Pacemaker once all boot programs are ready. The node is busy until an IN_BUSY clears that. */
 static void finish_boot(struct world *world, uint32_t machine)
 {
 	struct node_programs *programs = programs_on(world, machine);
 
-	if (programs->boot != BOOT_AWAITS_PROGRAMS || programs->is_frozen)
+	if (has_passed_boot_phase(world, machine, BOOT_AWAITS_PROGRAMS) &&
+	    state_of(world)->script.phase < SCRIPT_ENDS)
+		begin_boot_phase(world, machine, BOOT_AWAITS_DEPENDENTS);
+	if (!has_passed_boot_phase(world, machine, BOOT_AWAITS_DEPENDENTS))
 		return;
-	for (uint32_t i = 0; i < world->scenario->program_count; i++)
-		if (boots_on(world, i, machine) && program_of(world, i)->is_booting)
-			return;
 	programs->boot = BOOT_OVER;
 	if (!world->scenario->pacemaker || !world->outside.next || machine == world->node_count ||
 	    state_of(world)->script.phase >= SCRIPT_ENDS)
@@ -252,17 +287,9 @@ static void finish_boot(struct world *world, uint32_t machine)
 	send_output(world, OUT_START, machine, NONE, 0);
 }
 
-/* A program that still runs, because only corosync was restarted, is left alone. */
 static void start_boot_programs(struct world *world, uint32_t machine)
 {
-	programs_on(world, machine)->boot = BOOT_AWAITS_PROGRAMS;
-	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
-		if (!boots_on(world, i, machine) || program_of(world, i)->lingers)
-			continue;
-		start_program(world, i);
-		if (program_of(world, i)->phase == PROGRAM_REQUESTED)
-			program_of(world, i)->is_booting = 1;
-	}
+	begin_boot_phase(world, machine, BOOT_AWAITS_PROGRAMS);
 	finish_boot(world, machine);
 }
 
@@ -411,7 +438,7 @@ static bool request_stop(struct world *world, uint32_t node, bool wipe)
 		programs->stop = STOP_NONE;
 		return false;
 	}
-	if (programs->boot == BOOT_AWAITS_PROGRAMS)
+	if (programs->boot == BOOT_AWAITS_DEPENDENTS)
 		programs->boot = BOOT_OVER;
 	if (!(programs->stop & STOP_PENDING))
 		send_output(world, OUT_STOP, node, NONE, 0);

@@ -140,6 +140,16 @@ static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 	reader->scenario->quorum_needs = needs;
 }
 
+/* A blank is allowed: it ends the state after one word. */
+static const char *read_state_end(struct reader *reader, const struct field *until)
+{
+	const char *text = until ? read_line_text(reader, until->tree, "until") : NULL;
+
+	if (text && !*text)
+		mistake(&reader->reading, until->tree->at, "until: the text is empty: write what follows the state");
+	return text;
+}
+
 static void read_agree(struct reader *reader, const struct tree *tree)
 {
 	const uint32_t count = count_roles(reader, tree, "agree", AGREE_EXAMPLE);
@@ -151,6 +161,7 @@ static void read_agree(struct reader *reader, const struct tree *tree)
 		agreements[i].at = item_at(tree, i)->at;
 		agreements[i].programs = find_programs(reader, field(&fields, "program")->tree);
 		agreements[i].text = read_substring(reader, field(&fields, "output")->tree, "output");
+		agreements[i].until = read_state_end(reader, field(&fields, "until"));
 		agreements[i].within_ns = field(&fields, "within")->number;
 		reject_server(reader, &fields, agreements[i].programs);
 	}
