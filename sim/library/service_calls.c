@@ -182,7 +182,7 @@ int votesim_private_call(struct library_handle handle, const struct ipc_call *ca
 	struct service_handle *ipc;
 
 	if (call->request_size > IPC_REQUEST_MAX)
-		return votesim_private_unsupported(handle, call->function, "a request above 4 MiB is not simulated");
+		return votesim_private_unsupported(handle, call->function, "a request above 64 MiB is not simulated");
 	library_lock();
 	ipc = connection_find(handle);
 	if (!ipc || ipc->base.is_broken)

@@ -75,6 +75,8 @@ struct turns {
 	void *disks;
 	void (*serve_lookup)(void *ctx);
 	void *lookup;
+	void (*serve_corosync)(void *ctx);
+	void *corosync;
 	void (*serve_memory)(void *ctx), (*poll_memory)(void *ctx);
 	void *memory;
 	bool has_preempted; /* a thread that lost its turn may still be computing */
@@ -547,6 +549,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 			serve_network_call(turns);
 		serve_request(&shared->disks.is_pending, turns->serve_disk, turns->disks);
 		serve_request(&shared->lookup.is_pending, turns->serve_lookup, turns->lookup);
+		serve_request(&shared->corosync.is_pending, turns->serve_corosync, turns->corosync);
 		serve_request(&shared->memory.is_pending, turns->serve_memory, turns->memory);
 		serve_request(&shared->crash.is_pending, turns->engine.serve_crash, turns->engine.crash_ctx);
 		if (engine_is_interrupted())
@@ -822,6 +825,15 @@ void turns_attach_lookup(struct engine *engine, void (*serve)(void *ctx), void *
 	turns->serve_lookup = serve;
 	turns->lookup = ctx;
 	turns->shared->lookup.is_used = 1;
+}
+
+void turns_attach_corosync(struct engine *engine, void (*serve)(void *ctx), void *ctx)
+{
+	struct turns *turns = turns_of(engine);
+
+	turns->serve_corosync = serve;
+	turns->corosync = ctx;
+	turns->shared->corosync.server_pid = (uint32_t)getpid();
 }
 
 void turns_attach_memory(struct engine *engine, void (*serve)(void *ctx), void (*poll)(void *ctx), void *ctx)

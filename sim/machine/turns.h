@@ -16,6 +16,8 @@ struct shared *turns_attach_network(struct engine *engine, void (*collect)(void 
 void turns_attach_disks(struct engine *engine, void (*serve)(void *ctx), void *ctx);
 /* serve() is called for each request in shared.lookup. */
 void turns_attach_lookup(struct engine *engine, void (*serve)(void *ctx), void *ctx);
+/* serve() is called for each request in shared.corosync. */
+void turns_attach_corosync(struct engine *engine, void (*serve)(void *ctx), void *ctx);
 /* serve() is called for each request in shared.memory; poll() often, and also while a thread computes. */
 void turns_attach_memory(struct engine *engine, void (*serve)(void *ctx), void (*poll)(void *ctx), void *ctx);
 /* As engine_wake_node(), but only for the threads that may be waiting for a socket with this mark_bit(). */

@@ -38,11 +38,32 @@ struct queued_output {
 	char data[];
 };
 
+/* True: a client has new events to read. */
+static bool flush_events(struct backend *backend)
+{
+	const bool has_sent = ipc_flush(backend->ipc);
+
+	if (backend->engine->intercepts_calls)
+		turns_shared_state(backend->engine)->corosync.has_backlog = ipc_has_backlog(backend->ipc);
+	return has_sent;
+}
+
+/* A client's socket is full or empty. It is refilled before the client can block on it, so nobody needs waking. */
+static void serve_within_turn(void *ctx)
+{
+	struct backend *backend = ctx;
+
+	ipc_drain_sockets(backend->ipc);
+	(void)flush_events(backend);
+}
+
 /* Without libqb, programs still run, but cannot reach corosync. */
 static bool open_simulated(struct backend *backend, char *why, size_t why_size)
 {
 	(void)why, (void)why_size;
 	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
+	if (backend->ipc && backend->engine->intercepts_calls)
+		turns_attach_corosync(backend->engine, serve_within_turn, backend);
 	backend_open_confs(backend);
 	backend->placeholders = placeholders_open(backend->engine, backend->machines, backend->scenario->node_count);
 	return true;
@@ -106,7 +127,7 @@ static void disconnect_simulated(struct backend *backend, uint32_t node)
 static bool queue_output(struct backend *backend, const struct outgoing *outgoing)
 {
 	enum outgoing_kind kind = outgoing->kind;
-	struct queued_output *output, **end = &backend->outputs;
+	struct queued_output *output;
 
 	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD &&
 			      kind != OUT_DROP && kind != OUT_THROTTLE))
@@ -116,9 +137,8 @@ static bool queue_output(struct backend *backend, const struct outgoing *outgoin
 	if (outgoing->size)
 		memcpy(output->data, outgoing->data, outgoing->size);
 	output->outgoing.data = output->data;
-	while (*end)
-		end = &(*end)->next;
-	*end = output;
+	*(backend->outputs ? &backend->last_output->next : &backend->outputs) = output;
+	backend->last_output = output;
 	return true;
 }
 
@@ -137,6 +157,7 @@ static bool deliver_to_one_node(struct backend *backend)
 		proc_set_time(engine_now_ns(backend->engine));
 	for (struct queued_output **link = &backend->outputs; (output = *link);) {
 		if (output->outgoing.node != node) {
+			backend->last_output = output;
 			link = &output->next;
 			continue;
 		}
@@ -146,6 +167,7 @@ static bool deliver_to_one_node(struct backend *backend)
 		ipc_send(backend->ipc, &output->outgoing);
 		free(output);
 	}
+	(void)flush_events(backend);
 	return true;
 }
 
@@ -174,6 +196,8 @@ static void collect_reads(struct backend *backend)
 
 static bool collect_simulated(struct backend *backend, bool has_activity)
 {
+	/* Without turns, a client can send as fast as its requests are read. */
+	const size_t bytes_max = backend->engine->intercepts_calls ? SIZE_MAX : 1u << 20;
 	struct incoming incoming;
 	bool found = false;
 
@@ -182,10 +206,17 @@ static bool collect_simulated(struct backend *backend, bool has_activity)
 	if (has_activity)
 		refuse_signals(backend);
 	backend->may_have_edits = true;
-	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true) {
+	if (!backend->ipc)
+		return false;
+	if (backend->engine->intercepts_calls)
+		turns_shared_state(backend->engine)->corosync.unread_requests = 0;
+	else
+		found = flush_events(backend); /* the kernel wakes the clients */
+	for (size_t bytes = 0; bytes < bytes_max && ipc_next(backend->ipc, &incoming); found = true) {
 		if (incoming.kind == IN_CONNECT)
 			identify_program(backend, &incoming);
 		backend_emit(backend, &incoming);
+		bytes += incoming.size;
 	}
 	return found;
 }

@@ -88,6 +88,7 @@ struct backend {
 	uint32_t output_node;          /* the node that got the last of them */
 	struct node_conf *confs;       /* by node; NULL with real daemons */
 	bool may_have_edits;           /* programs or steps have run since those were read */
+	struct queued_output *last_output;
 	struct placeholder_set *placeholders;
 	struct daemons *daemons;
 	struct pacemaker *pacemaker;

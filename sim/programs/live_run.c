@@ -221,7 +221,7 @@ struct live {
 	const atomic_int *stop;
 	bool is_interrupted; /* the child has been sent SIGTERM */
 	int timeout_ms;      /* what is left of its time to respond */
-	bool ended, has_private_files;
+	bool ended, has_private_files, keeps_all_inputs;
 	bool namespaces_denied; /* a second child can try without them */
 	struct live_keep *keep;
 	struct code_counters *counters;
@@ -328,7 +328,7 @@ static void wait_for_end(struct live *live)
 	char *data;
 
 	live->timeout_ms = KEEP_TIMEOUT_MS;
-	while (!live->ended && read_message(live, &message, &data)) {
+	while (!live->ended && live->child_pid && read_message(live, &message, &data)) {
 		handle_final_message(live, &message, data);
 		free(data);
 	}
@@ -336,10 +336,20 @@ static void wait_for_end(struct live *live)
 		note_keep_failure(live, "the process that ran the programs exited before it had copied their files");
 }
 
+/* These grow with the number of messages, and only a replay reads them again. */
+static bool is_traffic(const struct incoming *input)
+{
+	return input->kind == IN_REQUEST || input->kind == IN_READ || input->kind == IN_TAPPED;
+}
+
+/* The world has consumed all earlier inputs. */
 static void add_input(struct live *live, struct live_message *message, const char *data)
 {
 	char *rewritten;
 
+	if (!live->keeps_all_inputs && live->inputs->count &&
+	    is_traffic(&live->inputs->entries[live->inputs->count - 1].incoming))
+		inputs_drop_last(live->inputs);
 	message->incoming.data = data;
 	rewritten = live_rewrite_input(&message->incoming, &live->sanitizer_places);
 	inputs_add(live->inputs, message->query, message->steps_begun, &message->incoming);
@@ -446,6 +456,7 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
 	ALWAYS_GETS(live->from != NULL);
 	live->inputs = inputs;
+	live->keeps_all_inputs = options->keeps_all_inputs;
 	live->keep = keep_of(options);
 	live->counters = ((const struct live_settings *)options->program_settings)->counters;
 	if (wait_until_ready(live, why, why_size))

@@ -48,10 +48,13 @@ static void date_verdicts(struct replay *replay, uint32_t *dated, uint64_t event
 static void survey_run(struct replay *replay, const struct run_options *options)
 {
 	struct survey survey = {.replay = replay};
-	struct run *run = run_begin(replay->scenario, options, &replay->result);
+	struct run_options keeping = *options;
+	struct run *run;
 	uint32_t dated = 0;
 	bool more = true;
 
+	keeping.keeps_all_inputs = true;
+	run = run_begin(replay->scenario, &keeping, &replay->result);
 	stage_observe(run_stage(run), (struct observer){.ctx = &survey, .observe = survey_observe});
 	while (more) {
 		survey.event++;

@@ -22,6 +22,11 @@ void inputs_add(struct inputs *inputs, uint64_t query, uint32_t steps_begun, con
 	entry->incoming.data = data;
 }
 
+void inputs_drop_last(struct inputs *inputs)
+{
+	free((void *)(uintptr_t)inputs->entries[--inputs->count].incoming.data);
+}
+
 const struct incoming *inputs_find(const struct inputs *inputs, uint64_t query)
 {
 	uint32_t low = 0, high = inputs->count;

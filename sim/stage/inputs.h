@@ -14,6 +14,7 @@ struct inputs { /* zeroed before first use */
 };
 
 void inputs_add(struct inputs *inputs, uint64_t query, uint32_t steps_begun, const struct incoming *incoming);
+void inputs_drop_last(struct inputs *inputs);
 /* The input that this query returned, or NULL. */
 const struct incoming *inputs_find(const struct inputs *inputs, uint64_t query);
 void inputs_free(struct inputs *inputs);

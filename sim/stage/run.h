@@ -54,6 +54,7 @@ struct run_options {
 	struct real_core_build *core;        /* as in stage_plan */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;
+	bool keeps_all_inputs;       /* for a replay; otherwise the result lacks the programs' requests and reads */
 	const struct inputs *inputs; /* what they did once: instead of starting any */
 	struct {
 		const struct watcher *watcher; /* NULL: this one and those after it are none */

@@ -190,11 +190,13 @@ static struct look_event event_of(const struct due_event *due)
 		break;
 	case EVENT_DELIVER:
 	case EVENT_DELIVER_TO:
+	case EVENT_DELIVER_STREAM:
 	case EVENT_DELIVER_EACH:
 		look.kind = LOOK_EVENT_DELIVER;
 		look.ring = event->a;
 		look.number = event->c;
-		look.node = event->kind == EVENT_DELIVER_TO ? event->detail : LOOK_NONE;
+		look.node = event->kind == EVENT_DELIVER_TO || event->kind == EVENT_DELIVER_STREAM ? event->detail
+												   : LOOK_NONE;
 		break;
 	case EVENT_FORM:
 	case EVENT_AGAIN:

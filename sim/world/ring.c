@@ -5,13 +5,17 @@
  * the next ring deliver the same messages of this one first.
  *
  * A message is pending once sent, ordered once the token reached its sender, and
- * delivered to each member after the packet's delay. Only a whole ring orders.
+ * delivered to each member after the packet's delay. Only a whole ring orders,
+ * except on the token's last trip (services/cpg_token.c).
  */
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/network.h"
 #include "sim/world/qnetd/device_races.h"
 #include "sim/world/races.h"
+#include "sim/world/ring_traffic.h"
+#include "sim/world/services/cpg_token.h"
 
 /* totem's ring sequence moves in steps of 4, and by one more at a restart
  * (recording two-node: 5, 9, 13, ... and 26 after 21). */
@@ -133,7 +137,7 @@ void ring_send(struct world *world, uint32_t node, enum message_kind kind, const
 	struct message *message = message_at(world, reference);
 
 	message->sender = node;
-	message->kind = kind;
+	message->kind = (uint16_t)kind;
 	message->generation = ring->generation;
 	message->size = (uint32_t)size;
 	/* what programs say goes out when the sync is over, also where it has hardly begun */
@@ -276,6 +280,23 @@ static void unlink_pending(struct world *world, struct ring_state *ring, uint32_
 		ring->pending_last = before;
 }
 
+void ring_overtake_waiting(struct world *world, uint32_t node)
+{
+	struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
+	const uint32_t last = ring->pending_last;
+	uint32_t *link = &ring->pending_first, before;
+
+	while (message_at(world, *link)->sender != node || message_at(world, *link)->kind != MESSAGE_CPG)
+		link = &message_at(world, *link)->next;
+	if (*link == last || !message_at(world, last)->waits)
+		return;
+	for (before = *link; message_at(world, before)->next != last;)
+		before = message_at(world, before)->next;
+	unlink_pending(world, ring, last, before);
+	message_at(world, last)->next = *link;
+	*link = last;
+}
+
 static uint32_t pick_head(struct world *world, uint32_t slot, uint32_t *before)
 {
 	uint32_t count = find_heads(world, slot);
@@ -345,6 +366,17 @@ static void schedule_deliveries(struct world *world, uint32_t slot, const struct
 		event_push(world, time_ns, event);
 }
 
+static void schedule_stream(struct world *world, uint32_t slot, const struct message *message)
+{
+	const struct ring_state *ring = ring_of(world, slot);
+	struct event event = {.kind = EVENT_DELIVER_STREAM, .a = slot, .b = ring->generation, .c = message->number};
+
+	for (uint32_t i = 0; i < ring->member_count; i++) {
+		event.detail = (uint16_t)ring_members(world, slot)[i];
+		event_push(world, arrival_ns(world, message, event.detail), event);
+	}
+}
+
 /* The message sent right behind this pending one by the same node: the token that
  * takes one takes the other. NONE: there is no such message. */
 static uint32_t companion(const struct world *world, uint32_t reference)
@@ -366,14 +398,18 @@ uint64_t ring_hold_ns(const struct world *world, uint32_t slot)
 	return daemon_times(world, ring_members(world, slot)[0]).hold_ms * SCENARIO_MS;
 }
 
+uint64_t ring_rotation_ns(const struct world *world, uint32_t slot)
+{
+	return world->scenario->network.latency_ns * ring_of(world, slot)->member_count * ROUNDS_WITHOUT_HOLD;
+}
+
 uint64_t ring_token_age_ns(const struct world *world, uint32_t slot)
 {
 	const struct ring_state *ring = ring_of(world, slot);
-	uint64_t round_ns = ring->member_count * world->scenario->network.latency_ns;
 	uint64_t idle_ns = state_of(world)->now_ns - ring->quiet_ns;
 	uint32_t before;
 
-	if (first_ready(world, ring, &before) || idle_ns < ROUNDS_WITHOUT_HOLD * round_ns)
+	if (first_ready(world, ring, &before) || idle_ns < ring_rotation_ns(world, slot))
 		return 0;
 	return idle_ns % ring_hold_ns(world, slot);
 }
@@ -400,10 +436,12 @@ void ring_lose_token(struct world *world, uint32_t slot)
 	uint64_t now_ns = state_of(world)->now_ns;
 
 	ring->flags &= ~(uint32_t)RING_WHOLE;
-	if (ring->broken_ns == NEVER_NS)
+	if (ring->broken_ns == NEVER_NS) {
+		cpg_token_ring_breaks(world, slot);
 		ring->broken_ns = ring->missed_ns != NEVER_NS && now_ns < ring->resent_ns
 					  ? ring->missed_ns
 					  : now_ns - ring_token_age_ns(world, slot);
+	}
 	ring_has_token(world, slot);
 }
 
@@ -422,26 +460,76 @@ static void go_on_with_sync(struct world *world, uint32_t slot)
 	}
 }
 
-static void order_message(struct world *world, uint32_t slot, uint32_t reference)
+/* Moves a pending message to the log. */
+static struct message *order_message(struct world *world, uint32_t slot, uint32_t reference, uint32_t before)
 {
 	struct ring_state *ring = ring_of(world, slot);
 	struct message *message = message_at(world, reference);
 
+	unlink_pending(world, ring, reference, before);
 	ring->quiet_ns = state_of(world)->now_ns;
 	message->number = ++ring->ordered;
 	message->left = ring->member_count;
 	append_message(world, &ring->log_first, &ring->log_last, reference);
-	schedule_deliveries(world, slot, message);
+	return message;
 }
+
+/*
+ * Clients run after each delivery event, which costs far more than the message. So a burst is delivered in batches, as
+ * totem packs it. A short run of multicasts is not, so that clients can act between them.
+ */
+#define BURST_MIN 8u
+#define BATCH_MAX 256u
+
+static bool begins_burst(const struct world *world, uint32_t reference)
+{
+	for (uint32_t count = 0; count < BURST_MIN; count++, reference = companion(world, reference))
+		if (reference == NONE || message_at(world, reference)->kind != MESSAGE_CPG)
+			return false;
+	return true;
+}
+
+static void order_companions(struct world *world, uint32_t slot, uint32_t reference, uint32_t before)
+{
+	const struct message *first = message_at(world, reference);
+	const bool is_stream = first->kind == MESSAGE_CPG && cpg_token_note_traffic(world, first->sender);
+	const bool is_burst = first->kind == MESSAGE_CPG && begins_burst(world, reference);
+
+	for (uint32_t count = 0, next; reference != NONE; reference = next, count++) {
+		struct message *message;
+
+		next = companion(world, reference);
+		world_reserve(world, world->node_count + 64, 0);
+		message = order_message(world, slot, reference, before);
+		if (is_burst && message->kind == MESSAGE_CPG && count % BATCH_MAX)
+			message->is_batched = 1;
+		else if (is_stream && message->kind == MESSAGE_CPG)
+			schedule_stream(world, slot, message);
+		else
+			schedule_deliveries(world, slot, message);
+	}
+}
+
+/* For what was sent in the instant in which the ring broke. */
+static void request_token(struct world *world, const struct ring_state *ring)
+{
+	for (uint32_t reference = ring->pending_first; reference; reference = message_at(world, reference)->next)
+		if (message_at(world, reference)->kind == MESSAGE_CPG)
+			cpg_token_request(world, message_at(world, reference)->sender);
+}
+
+static void deliver_instantly(struct world *world, uint32_t slot);
 
 void ring_order(struct world *world, uint32_t slot, uint32_t generation)
 {
 	struct ring_state *ring = ring_of(world, slot);
-	uint32_t reference, before, next;
+	uint32_t reference, before;
 
 	if (ring->generation != generation)
 		return;
 	ring->flags &= ~(uint32_t)RING_ORDERING;
+	if (!(ring->flags & RING_WHOLE))
+		request_token(world, ring);
 	if (!(ring->flags & RING_WHOLE) || ring->flags & (RING_NO_TOKEN | RING_STALLED) ||
 	    !first_ready(world, ring, &before))
 		return;
@@ -450,12 +538,10 @@ void ring_order(struct world *world, uint32_t slot, uint32_t generation)
 		ring_of(world, slot)->flags |= RING_NO_TOKEN;
 		return;
 	}
-	for (; reference != NONE; reference = next) {
-		next = companion(world, reference);
-		world_reserve(world, world->node_count + 64, 0);
-		unlink_pending(world, ring_of(world, slot), reference, before);
-		order_message(world, slot, reference);
-	}
+	if (ring->flags & RING_INSTANT)
+		deliver_instantly(world, slot);
+	else
+		order_companions(world, slot, reference, before);
 	go_on_with_sync(world, slot);
 	want_ordering(world, slot);
 }
@@ -513,10 +599,51 @@ static uint32_t find_under_way(const struct world *world, const struct event *ev
 
 static void deliver_to(struct world *world, uint32_t slot, uint32_t node, uint32_t reference)
 {
-	if (!may_deliver(world, slot, node, message_at(world, reference)->number))
-		return;
-	world_reserve_call(world);
-	deliver_at(world, node, reference);
+	do {
+		if (may_deliver(world, slot, node, message_at(world, reference)->number)) {
+			world_reserve_call(world);
+			deliver_at(world, node, reference);
+		}
+		reference = message_at(world, reference)->next;
+	} while (reference && message_at(world, reference)->is_batched);
+}
+
+static void deliver_instantly(struct world *world, uint32_t slot)
+{
+	uint32_t reference, before;
+
+	ring_of(world, slot)->flags &= ~(uint32_t)RING_INSTANT;
+	while ((reference = first_ready(world, ring_of(world, slot), &before))) {
+		deliver_to(world, slot, order_message(world, slot, reference, before)->sender, reference);
+		drop_delivered(world, ring_of(world, slot));
+	}
+}
+
+bool ring_carries(const struct world *world, uint32_t from, uint32_t to)
+{
+	return node_active(world, from) && node_active(world, to) &&
+	       node_of(world, from)->ring == node_of(world, to)->ring &&
+	       (from == to ||
+		(set_has(reach_of(world, REACH_SENDS, from), to) && nodes_list_each_other(world, from, to)));
+}
+
+void ring_send_to_partition(struct world *world, uint32_t node, uint32_t count)
+{
+	const uint32_t slot = node_of(world, node)->ring;
+
+	for (uint32_t reference = ring_of(world, slot)->pending_first, before = 0, next; count; reference = next) {
+		next = message_at(world, reference)->next;
+		if (message_at(world, reference)->sender != node ||
+		    message_at(world, reference)->kind != MESSAGE_CPG) {
+			before = reference;
+			continue;
+		}
+		order_message(world, slot, reference, before)->is_confined = 1;
+		for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++)
+			if (ring_carries(world, node, ring_members(world, slot)[i]))
+				deliver_to(world, slot, ring_members(world, slot)[i], reference);
+		count--;
+	}
 }
 
 void ring_deliver(struct world *world, const struct event *event)
@@ -526,7 +653,7 @@ void ring_deliver(struct world *world, const struct event *event)
 
 	if (!reference)
 		return;
-	if (event->kind == EVENT_DELIVER_TO)
+	if (event->kind == EVENT_DELIVER_TO || event->kind == EVENT_DELIVER_STREAM)
 		deliver_to(world, slot, event->detail, reference);
 	else if (event->kind == EVENT_DELIVER_EACH)
 		deliver_to(world, slot, ring_members(world, slot)[members - event->detail], reference);
@@ -542,7 +669,9 @@ void ring_resume(struct world *world, uint32_t slot)
 
 	for (; reference; reference = message_at(world, reference)->next) {
 		world_reserve(world, world->node_count + 64, 0);
-		schedule_deliveries(world, slot, message_at(world, reference));
+		message_at(world, reference)->is_confined = 0;
+		if (!message_at(world, reference)->is_batched)
+			schedule_deliveries(world, slot, message_at(world, reference));
 	}
 	want_ordering(world, slot);
 }
@@ -583,15 +712,16 @@ void ring_lose_dropped(struct world *world, uint32_t slot, uint32_t caller)
 
 /* ---- the next ring ---- */
 
-static uint32_t highest_delivered(const struct world *world, const uint32_t *members, uint32_t count, uint32_t slot)
+static uint32_t highest_received(const struct world *world, const uint32_t *members, uint32_t count, uint32_t slot)
 {
 	uint32_t highest = 0;
 
 	for (uint32_t i = 0; i < count; i++) {
 		const struct node_state *state = node_of(world, members[i]);
 
-		if (state->ring == slot && state->delivered > highest)
-			highest = state->delivered;
+		if (state->ring == slot)
+			highest = (uint32_t)later_of(
+				highest, later_of(state->delivered, cpg_token_buffered(world, members[i])));
 	}
 	return highest;
 }
@@ -616,7 +746,8 @@ static uint32_t count_losable(const struct world *world, uint32_t slot, uint32_t
 
 	for (uint32_t reference = ring_of(world, slot)->log_first; reference;
 	     reference = message_at(world, reference)->next)
-		count += may_be_lost(world, message_at(world, reference), had);
+		count += may_be_lost(world, message_at(world, reference), had) &&
+			 !message_at(world, reference)->is_confined;
 	return count;
 }
 
@@ -634,7 +765,7 @@ static void recover_message(struct world *world, const uint32_t *members, uint32
 /* Those of `members` that come from the ring at `slot` deliver the same rest of its messages. */
 static void recover(struct world *world, const uint32_t *members, uint32_t count, uint32_t slot)
 {
-	uint32_t had = highest_delivered(world, members, count, slot), kept;
+	uint32_t had = highest_received(world, members, count, slot), kept;
 	uint32_t reference = ring_of(world, slot)->log_first;
 
 	mark_movers(world, members, count, slot);

@@ -53,6 +53,7 @@ enum event_kind {
 	/* of who takes part beside the daemons (participant.h); detail: whose, and what */
 	EVENT_PARTICIPANT,
 	EVENT_PARTICIPANT_TIMER,
+	EVENT_DELIVER_STREAM, /* as EVENT_DELIVER_TO, but the cluster can settle before it */
 };
 
 struct node_timer {
@@ -147,6 +148,7 @@ enum ring_flag {
 	RING_SLEPT = 4096,    /* of a node that was paused, and waits for some that went meanwhile */
 	RING_UNSYNCED = 8192, /* a node that it has left out breaks it before votequorum's turn, again and again */
 	RING_TURNS_RACE = 16384, /* see race_for_turn() */
+	RING_INSTANT = 32768,    /* its only member runs the sync, and delivers what waited for it, in one event */
 };
 
 struct ring_state {
@@ -190,7 +192,9 @@ struct message { /* in the pool */
 	uint32_t sender; /* node */
 	uint32_t number; /* 1.. in the ring's order */
 	uint32_t left;   /* members that have not had it */
-	uint32_t kind;
+	uint16_t kind;
+	uint8_t is_batched;  /* the event that delivers the message before it delivers this one, too */
+	uint8_t is_confined; /* it was sent on a broken ring, and has reached only a partition */
 	uint32_t generation; /* of the ring of a barrier */
 	uint32_t size;
 	uint32_t waits; /* pending, sent on an older ring, or by a program: until its sender's sync is over */

@@ -515,7 +515,7 @@ bool event_is_timer(const struct world *world, struct event event)
 	if (event.kind == EVENT_FORM)
 		return event.a != state_of(world)->form_generation;
 	return event.kind == EVENT_TIMER || event.kind == EVENT_UNTIL || event.kind == EVENT_AGAIN ||
-	       event.kind == EVENT_PARTICIPANT_TIMER;
+	       event.kind == EVENT_PARTICIPANT_TIMER || event.kind == EVENT_DELIVER_STREAM;
 }
 
 void event_push(struct world *world, uint64_t time_ns, struct event event)
@@ -537,6 +537,7 @@ static void handle(struct world *world, const struct event *event)
 		break;
 	case EVENT_DELIVER:
 	case EVENT_DELIVER_TO:
+	case EVENT_DELIVER_STREAM:
 	case EVENT_DELIVER_EACH:
 		ring_deliver(world, event);
 		break;

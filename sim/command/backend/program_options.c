@@ -252,6 +252,7 @@ void enable_programs(const struct program_options *options, struct run_options *
 {
 	run->programs = &live_programs;
 	run->program_settings = &options->live;
+	run->keeps_all_inputs = options->record != NULL;
 }
 
 int read_recording(const char *path, struct recorded_run *run, struct run_options *options)

@@ -259,6 +259,11 @@ struct shared {
 		_Atomic uint32_t is_pending;
 		uint32_t slot, is_used;
 	} lookup;
+	struct { /* see corosync_socket.h */
+		_Atomic uint32_t is_pending;
+		uint32_t server_pid; /* 0: corosync is not simulated */
+		uint32_t has_backlog, unread_requests;
+	} corosync;
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];

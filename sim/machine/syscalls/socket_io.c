@@ -13,6 +13,7 @@
 #include <sys/ioctl.h>
 
 #include "sim/machine/syscalls/carriers.h"
+#include "sim/machine/syscalls/corosync_socket.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/log_calls.h"
@@ -213,10 +214,12 @@ static void after_route_request(const struct msghdr *message)
 static long try_send_native(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
 {
 	const long flags = transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0);
-	const long result = names_log_socket(message->msg_name, message->msg_namelen)
-				    ? log_send(transfer->fd, message, flags)
-				    : K(sendmsg, transfer->fd, message, flags);
+	long result = names_log_socket(message->msg_name, message->msg_namelen)
+			      ? log_send(transfer->fd, message, flags)
+			      : K(sendmsg, transfer->fd, message, flags);
 
+	if (result == -EAGAIN && transfer->total == 1 && !message->msg_name && corosync_socket_drain(transfer->fd))
+		result = K(sendmsg, transfer->fd, message, flags);
 	if (result < 0)
 		return result;
 	if (result > 0) /* votesim skips an empty one */
@@ -228,6 +231,8 @@ static long try_send_native(const struct socket_transfer *transfer, const struct
 		wake_peer(transfer->fd);
 	if (mark_kind(transfer->mark) == SOCKET_ROUTE)
 		after_route_request(message);
+	if (transfer->total == 1 && !message->msg_name)
+		corosync_socket_after_send(transfer->fd);
 	return result;
 }
 
@@ -577,6 +582,8 @@ static long try_receive(const struct socket_transfer *transfer, struct msghdr *m
 	result = K(recvmsg, transfer->fd, message, transfer->flags | MSG_DONTWAIT);
 	if (result >= 0 && descriptor_kind(transfer->fd) != DESCRIPTOR_VOTESIM)
 		wake_writers();
+	if (result == 1)
+		corosync_socket_after_receive(transfer->fd);
 	return result;
 }
 
@@ -585,7 +592,7 @@ static bool waits_for_all(const struct socket_transfer *transfer)
 	int type = 0;
 	socklen_t size = sizeof type;
 
-	return transfer->flags & MSG_WAITALL && !(transfer->flags & MSG_OOB) &&
+	return transfer->flags & MSG_WAITALL && transfer->total > 1 && !(transfer->flags & MSG_OOB) &&
 	       K(getsockopt, transfer->fd, SOL_SOCKET, SO_TYPE, &type, &size) == 0 && type == SOCK_STREAM;
 }
 

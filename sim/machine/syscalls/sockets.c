@@ -81,6 +81,16 @@ static long open_ip_socket(int family, int type, int protocol)
 	return kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_RAW ? -EPROTONOSUPPORT : -ESOCKTNOSUPPORT;
 }
 
+/* Linux's default, whatever the host's is: it decides when a client and a real corosync wait for each other. */
+static long with_default_buffer(long fd)
+{
+	const int bytes = 212992 / 2; /* the kernel doubles it */
+
+	if (fd >= 0)
+		K(setsockopt, fd, SOL_SOCKET, SO_SNDBUF, &bytes, sizeof bytes);
+	return fd;
+}
+
 long sys_socket(ucontext_t *context, long number, const long args[6])
 {
 	int family = (int)args[0], type = (int)args[1], protocol = (int)args[2], kind = type & SOCKET_TYPE_MASK;
@@ -104,7 +114,7 @@ long sys_socket(ucontext_t *context, long number, const long args[6])
 			"firewall rules have no effect on the simulated network; use a partition or link step");
 	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_ROUTE)
 		set_mark(fd, make_mark(SOCKET_ROUTE, 0, 0));
-	return fd;
+	return family == AF_UNIX ? with_default_buffer(fd) : fd;
 }
 
 /* ---- bind, listen, accept ---- */
@@ -231,7 +241,7 @@ long sys_accept(ucontext_t *context, long number, const long args[6])
 	}
 	if (!has_carrier(mark)) {
 		wake_writers();
-		return pass_to_kernel(context, number, args);
+		return with_default_buffer(pass_to_kernel(context, number, args));
 	}
 	if (flags & ~SOCKET_FLAGS)
 		return -EINVAL;

@@ -7,6 +7,7 @@
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <qb/qbipcs.h>
 #include <stdlib.h>
@@ -20,6 +21,7 @@
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/syscalls/common/lazy_zero.h"
 #include "sim/programs/corosync/ipc_peer.h"
+#include "sim/programs/corosync/ipc_wakeups.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/cpg_requests.h"
 #include "sim/world/services/wire.h"
@@ -87,7 +89,9 @@ struct ipc_connection { /* its index in ipc.connections is its number */
 	bool reports_reads;
 	uint32_t unread; /* events that no IN_READ has reported yet */
 	qb_ipcs_connection_t *qb;
+	struct wakeup_socket socket;
 	struct queued_event *first, *last;
+	uint32_t queued_count;
 };
 
 struct ipc_service {
@@ -101,6 +105,8 @@ enum watch_kind { WATCH_LISTENER, WATCH_HANDSHAKE, WATCH_CONNECTION };
 
 struct watch { /* a descriptor that libqb has registered for polling */
 	int fd;
+	int polled_fd; /* differs for a connection: see ipc_wakeups.h */
+	uint32_t ready_events;
 	int32_t events;
 	void *data;
 	qb_ipcs_dispatch_fn_t call;
@@ -136,7 +142,8 @@ struct ipc {
 	struct loop_job *jobs;
 	uint32_t job_count;
 	struct ipc_input *first, *last, *returned;
-	uint32_t backlogged; /* number of connections with queued events */
+	bool has_backlog;
+	struct stub_socket stub;
 	struct cpg_memory *memory;
 	/* context for libqb's callbacks */
 	enum watch_kind new_watch_kind;
@@ -199,54 +206,54 @@ static bool pop_input(struct ipc *ipc, struct incoming *incoming)
 
 /* ---- event backlog ---- */
 
-static void free_backlog(struct ipc *ipc, struct ipc_connection *connection)
+static void pop_backlog(struct ipc_connection *connection)
 {
-	ipc->backlogged -= connection->first != NULL;
-	for (struct queued_event *queued = connection->first, *next; queued; queued = next) {
-		next = queued->next;
-		free(queued);
-	}
-	connection->first = connection->last = NULL;
+	struct queued_event *queued = connection->first;
+
+	connection->first = queued->next;
+	connection->queued_count--;
+	free(queued);
 }
 
-static void append_backlog(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
+static void append_backlog(struct ipc_connection *connection, const void *bytes, size_t size)
 {
 	struct queued_event *queued = allocate(1, sizeof *queued + size);
 
 	queued->size = size;
 	memcpy(queued->bytes, bytes, size);
-	ipc->backlogged += connection->first == NULL;
-	if (connection->last)
-		connection->last->next = queued;
-	else
-		connection->first = queued;
+	*(connection->first ? &connection->last->next : &connection->first) = queued;
 	connection->last = queued;
+	connection->queued_count++;
 }
 
-static bool is_full(ssize_t sent)
+/* False: the channel is full. */
+static bool write_event(struct ipc_connection *connection, const void *bytes, size_t size)
 {
-	return sent == -EAGAIN || sent == -ENOBUFS;
+	const ssize_t result = call_qb_ipcs_event_send(connection->qb, bytes, size);
+
+	connection->socket.events += result >= 0 || result == -EPIPE; /* that error is the stub socket's */
+	return result != -EAGAIN && result != -ENOBUFS;
 }
 
-static void flush_backlog(struct ipc *ipc, struct ipc_connection *connection)
+bool ipc_flush(struct ipc *ipc)
 {
-	while (connection->first) {
-		struct queued_event *queued = connection->first;
+	bool has_sent = false;
 
-		if (is_full(call_qb_ipcs_event_send(connection->qb, queued->bytes, queued->size)))
-			return;
-		connection->first = queued->next;
-		free(queued);
+	if (!ipc->has_backlog)
+		return false;
+	ipc->has_backlog = false;
+	for (uint32_t i = 0; i < ipc->watch_count; i++) {
+		struct ipc_connection *connection = ipc->watches[i].connection;
+
+		if (ipc->watches[i].kind != WATCH_CONNECTION)
+			continue;
+		while (connection->first &&
+		       write_event(connection, connection->first->bytes, connection->first->size))
+			pop_backlog(connection);
+		has_sent |= wakeups_send(&connection->socket);
+		ipc->has_backlog |= connection->first || connection->socket.events;
 	}
-	connection->last = NULL;
-	ipc->backlogged--;
-}
-
-static void flush_backlogs(struct ipc *ipc)
-{
-	for (uint32_t i = 0; i < CONNECTIONS_MAX && ipc->backlogged; i++)
-		if (ipc->connections[i].first)
-			flush_backlog(ipc, &ipc->connections[i]);
+	return has_sent;
 }
 
 /* ---- libqb's poll handlers ---- */
@@ -266,14 +273,14 @@ static uint32_t events_of(const struct watch *watch)
 
 	if (watch->connection && (watch->connection->held || watch->connection->phase == PHASE_PENDING))
 		events &= (uint32_t) ~(POLLIN | POLLPRI);
-	return events;
+	return events | (watch->kind == WATCH_CONNECTION ? POLLRDHUP : 0u);
 }
 
 static void update_epoll(struct ipc *ipc, const struct watch *watch, int operation)
 {
 	struct epoll_event event = {.events = events_of(watch), .data.fd = watch->fd};
 
-	ALWAYS_GETS(epoll_ctl(ipc->epoll, operation, watch->fd, &event) == 0);
+	ALWAYS_GETS(epoll_ctl(ipc->epoll, operation, watch->polled_fd, &event) == 0);
 }
 
 static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t events, void *data,
@@ -281,13 +288,19 @@ static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t eve
 {
 	struct ipc *ipc = active;
 	struct watch *watch;
+	int polled_fd = fd;
 
 	(void)priority;
+	if (ipc->new_watch_kind == WATCH_CONNECTION)
+		polled_fd = ipc->current_connection->socket.fd = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+	if (polled_fd < 0)
+		return -errno;
 	ipc->watches = grown_memory(ipc->watches, ipc->watch_count, &ipc->watch_capacity, sizeof *ipc->watches);
 	ipc->ready = reallocate(ipc->ready, ipc->watch_capacity, sizeof *ipc->ready);
 	watch = &ipc->watches[ipc->watch_count++];
 	*watch = (struct watch){
 		.fd = fd,
+		.polled_fd = polled_fd,
 		.events = events,
 		.data = data,
 		.call = call,
@@ -321,7 +334,11 @@ static int32_t drop_watch(int32_t fd)
 
 	if (!watch)
 		return -ENOENT;
-	epoll_ctl(active->epoll, EPOLL_CTL_DEL, fd, NULL); /* it may be closed already */
+	epoll_ctl(active->epoll, EPOLL_CTL_DEL, watch->polled_fd, NULL); /* it may be closed already */
+	if (watch->kind == WATCH_CONNECTION) {                           /* libqb shuts its socket down next */
+		ALWAYS_GETS(dup3(watch->polled_fd, fd, O_CLOEXEC) == fd);
+		close(watch->polled_fd);
+	}
 	*watch = active->watches[--active->watch_count];
 	return 0;
 }
@@ -394,13 +411,14 @@ static void on_created(qb_ipcs_connection_t *qb)
 
 static int32_t on_request(qb_ipcs_connection_t *qb, void *data, size_t size)
 {
-	const struct ipc_connection *connection = call_qb_ipcs_context_get(qb);
+	struct ipc_connection *connection = call_qb_ipcs_context_get(qb);
 	size_t buffer_size = (size_t)call_qb_ipcs_connection_get_buffer_size(qb);
 
 	/* the size comes from the client, and cannot be trusted */
 	size = size < buffer_size ? size : buffer_size;
 	queue_input(active, IN_REQUEST, connection, data, size);
 	wire_clear_padding(active->last->bytes, size);
+	connection->socket.requests--;
 	return 0;
 }
 
@@ -419,7 +437,8 @@ static void end_connection(struct ipc_connection *connection)
 	bool was_accepted =
 		connection->phase == PHASE_OPEN || (connection->phase == PHASE_DECIDED && !connection->refusal);
 
-	free_backlog(active, connection);
+	while (connection->first)
+		pop_backlog(connection);
 	connection->qb = NULL;
 	if (was_accepted)
 		queue_input(active, IN_CLOSE, connection, NULL, 0);
@@ -495,7 +514,11 @@ static struct watch *handshake_watch(struct ipc *ipc, const struct ipc_connectio
 /* Has libqb accept or refuse the client, as the world decided. */
 static void finish_handshake(struct ipc *ipc, struct ipc_connection *connection, uint32_t events)
 {
-	dispatch(ipc, handshake_watch(ipc, connection), events);
+	const int fd = handshake_watch(ipc, connection)->fd;
+
+	dispatch(ipc, watch_of(ipc, fd), events);
+	if (connection->phase == PHASE_OPEN)
+		ALWAYS_GETS(dup3(ipc->stub.libqb_end, fd, O_CLOEXEC) == fd);
 	if (!handshake_watch(ipc, connection) && !connection->qb && connection->phase != PHASE_FREE &&
 	    connection->phase != PHASE_ENDED)
 		end_connection(connection); /* refused, or the client has gone */
@@ -519,18 +542,35 @@ static void begin_handshake(struct ipc *ipc, struct watch *watch)
 	queue_input(ipc, IN_CONNECT, connection, &peer, sizeof peer);
 }
 
-/* If a client sent a request and hung up, read the request first: libqb would discard it. */
-static void dispatch_draining(struct ipc *ipc, const struct watch *of, uint32_t events)
+void ipc_drain_sockets(struct ipc *ipc)
 {
-	struct watch watch = *of;
+	for (uint32_t i = 0; i < ipc->watch_count; i++)
+		if (ipc->watches[i].kind == WATCH_CONNECTION)
+			wakeups_receive(&ipc->watches[i].connection->socket);
+}
 
-	if ((events & (POLLIN | POLLHUP)) == (POLLIN | POLLHUP)) {
-		dispatch(ipc, &watch, POLLIN);
-		of = watch_of(ipc, watch.fd);
-		if (ipc->first || !of || of->serial != watch.serial)
-			return;
+static bool has_requests(const struct watch *watch)
+{
+	return watch->kind == WATCH_CONNECTION && watch->connection->socket.requests > 0 && !watch->connection->held;
+}
+
+/* If a client sent requests and hung up, read them first: libqb would discard them. */
+static void serve_connection(struct ipc *ipc, const struct watch *watch, uint32_t events)
+{
+	struct wakeup_socket *socket = &watch->connection->socket;
+
+	if (events & POLLIN)
+		wakeups_receive(socket);
+	if (has_requests(watch)) {
+		const int32_t announced = socket->requests;
+
+		stub_socket_refill(&ipc->stub);
+		dispatch(ipc, watch, POLLIN);
+		if (socket->requests == announced) /* bytes without a request */
+			socket->requests = 0;
+	} else if (events & (POLLHUP | POLLRDHUP)) {
+		dispatch(ipc, watch, POLLHUP);
 	}
-	dispatch(ipc, &watch, events);
 }
 
 static void handle_ready(struct ipc *ipc, struct watch *watch, uint32_t events)
@@ -538,8 +578,10 @@ static void handle_ready(struct ipc *ipc, struct watch *watch, uint32_t events)
 	struct ipc_connection *connection = watch->connection;
 
 	ipc->last_serial = watch->serial;
-	if (watch->kind != WATCH_HANDSHAKE) {
-		dispatch_draining(ipc, watch, events);
+	if (watch->kind == WATCH_LISTENER) {
+		dispatch(ipc, watch, events);
+	} else if (watch->kind == WATCH_CONNECTION) {
+		serve_connection(ipc, watch, events);
 	} else if (!connection) {
 		begin_handshake(ipc, watch);
 	} else if (connection->phase == PHASE_PENDING) { /* the client hung up */
@@ -555,35 +597,39 @@ static bool poll_sockets(struct ipc *ipc)
 {
 	int count = ipc->watch_count ? epoll_wait(ipc->epoll, ipc->ready, (int)ipc->watch_count, 0) : 0;
 	struct watch *next = NULL, *first = NULL;
-	uint32_t next_events = 0, first_events = 0;
 
-	for (int i = 0; i < count; i++) {
-		struct watch *watch = watch_of(ipc, ipc->ready[i].data.fd);
+	for (uint32_t i = 0; i < ipc->watch_count; i++)
+		ipc->watches[i].ready_events = 0;
+	for (int i = 0; i < count; i++)
+		watch_of(ipc, ipc->ready[i].data.fd)->ready_events = ipc->ready[i].events;
+	for (uint32_t i = 0; i < ipc->watch_count; i++) {
+		struct watch *watch = &ipc->watches[i];
 
-		if (!first || watch->serial < first->serial) {
+		if (!watch->ready_events && !has_requests(watch))
+			continue;
+		if (!first || watch->serial < first->serial)
 			first = watch;
-			first_events = ipc->ready[i].events;
-		}
-		if (watch->serial > ipc->last_serial && (!next || watch->serial < next->serial)) {
+		if (watch->serial > ipc->last_serial && (!next || watch->serial < next->serial))
 			next = watch;
-			next_events = ipc->ready[i].events;
-		}
 	}
 	if (!first)
 		return false;
-	handle_ready(ipc, next ? next : first, next ? next_events : first_events);
+	next = next ? next : first;
+	handle_ready(ipc, next, next->ready_events);
 	return true;
 }
 
 static bool find_read(const struct ipc *ipc, struct ipc_connection *connection, struct incoming *incoming)
 {
 	struct qb_ipcs_connection_stats_2 *stats;
-	uint32_t count;
+	uint32_t count, waiting;
 
-	if (!connection->unread || connection->first || connection->phase != PHASE_OPEN)
+	if (!connection->unread || connection->phase != PHASE_OPEN)
 		return false;
 	stats = call_qb_ipcs_connection_stats_get_2(connection->qb, 0);
-	count = stats && stats->event_q_length < connection->unread ? connection->unread - stats->event_q_length : 0;
+	ALWAYS_GETS(stats != NULL);
+	waiting = stats->event_q_length + connection->queued_count;
+	count = waiting < connection->unread ? connection->unread - waiting : 0;
 	free(stats);
 	connection->unread -= count;
 	*incoming = (struct incoming){.kind = IN_READ,
@@ -604,7 +650,6 @@ bool ipc_next_read(struct ipc *ipc, struct incoming *incoming)
 
 bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 {
-	flush_backlogs(ipc);
 	if (ipc_next_read(ipc, incoming)) /* before the requests and hangups that followed it */
 		return true;
 	do
@@ -637,16 +682,16 @@ static void decide_connection(struct ipc *ipc, struct ipc_connection *connection
 static void send_event(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
 {
 	connection->unread += connection->reports_reads;
-	if (connection->first || is_full(call_qb_ipcs_event_send(connection->qb, bytes, size)))
-		append_backlog(ipc, connection, bytes, size);
+	if (connection->first || !write_event(connection, bytes, size))
+		append_backlog(connection, bytes, size);
+	ipc->has_backlog = true;
 }
 
 /* The channels stay until libqb notices the hangup, so a response can still follow. */
-static void hang_up(struct ipc *ipc, const struct ipc_connection *connection)
+static void hang_up(struct ipc_connection *connection)
 {
-	for (uint32_t i = 0; i < ipc->watch_count; i++)
-		if (ipc->watches[i].kind == WATCH_CONNECTION && ipc->watches[i].connection == connection)
-			shutdown(ipc->watches[i].fd, SHUT_RDWR);
+	(void)wakeups_send(&connection->socket);
+	shutdown(connection->socket.fd, SHUT_RDWR);
 }
 
 /* NULL: the node's daemon does not run. */
@@ -703,7 +748,7 @@ void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 	else if (outgoing->kind == OUT_EVENT && connection && connection->phase == PHASE_OPEN)
 		send_event(ipc, connection, outgoing->data, outgoing->size);
 	else if (outgoing->kind == OUT_DROP && connection && connection->phase == PHASE_OPEN)
-		hang_up(ipc, connection);
+		hang_up(connection);
 }
 
 void ipc_report_reads(struct ipc *ipc, uint32_t connection)
@@ -841,6 +886,7 @@ struct ipc *ipc_create(char *error, size_t error_size)
 	active = allocate(1, sizeof *active);
 	active->epoll = epoll_create1(EPOLL_CLOEXEC);
 	ALWAYS_GETS(active->epoll >= 0);
+	stub_socket_open(&active->stub);
 	active->memory = cpg_memory_create();
 	return active;
 }
@@ -852,6 +898,7 @@ void ipc_destroy(struct ipc *ipc)
 	while (ipc->service_count)
 		ipc_close(ipc, ipc->services[0]->node);
 	close(ipc->epoll);
+	stub_socket_close(&ipc->stub);
 	cpg_memory_destroy(ipc->memory);
 	free(ipc->returned);
 	free(ipc->services);
@@ -869,7 +916,7 @@ int ipc_fd(const struct ipc *ipc)
 
 bool ipc_has_backlog(const struct ipc *ipc)
 {
-	return ipc->backlogged != 0;
+	return ipc->has_backlog;
 }
 
 #else /* built where libqb-dev is not installed */
@@ -936,6 +983,16 @@ void ipc_report_reads(struct ipc *ipc, uint32_t connection)
 {
 	(void)ipc;
 	(void)connection;
+}
+
+bool ipc_flush(struct ipc *ipc)
+{
+	return ipc_has_backlog(ipc);
+}
+
+void ipc_drain_sockets(struct ipc *ipc)
+{
+	(void)ipc;
 }
 
 int ipc_fd(const struct ipc *ipc)

@@ -39,6 +39,10 @@ bool ipc_next(struct ipc *ipc, struct incoming *incoming);
 bool ipc_next_read(struct ipc *ipc, struct incoming *incoming);
 /* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT, OUT_HOLD, OUT_THROTTLE and OUT_DROP. Ignores other kinds, and closed connections. */
 void ipc_send(struct ipc *ipc, const struct outgoing *outgoing);
+/* Clients see their events only after this. True: one has got more to read. */
+bool ipc_flush(struct ipc *ipc);
+/* Makes space in the clients' sockets. Their requests are left for ipc_next(). */
+void ipc_drain_sockets(struct ipc *ipc);
 /* Requests IN_READ for this connection. */
 void ipc_report_reads(struct ipc *ipc, uint32_t connection);
 
@@ -47,7 +51,7 @@ pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing);
 
 /* A descriptor for poll() that is readable when ipc_next() has work. */
 int ipc_fd(const struct ipc *ipc);
-/* Whether events are queued behind a full channel. If so, call ipc_next() again even if ipc_fd() is idle. */
+/* Whether events are queued behind a full channel or socket. If so, call ipc_flush() again when clients have read. */
 bool ipc_has_backlog(const struct ipc *ipc);
 
 #endif

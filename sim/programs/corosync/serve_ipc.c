@@ -101,6 +101,7 @@ static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct inco
 		if (!waits_for_clients(server))
 			return false;
 		announce_step(server);
+		(void)ipc_flush(server->ipc);
 		if (poll(fds, 2, ipc_has_backlog(server->ipc) ? BACKLOG_POLL_MS : -1) < 0 && errno != EINTR)
 			fail("poll() failed");
 		if (!fds[1].revents)
@@ -143,6 +144,7 @@ static void send_output(void *ctx, const struct outgoing *output)
 		open_node(server, output->node);
 	else if (output->node_event == NODE_DIES || output->node_event == NODE_LOSES_POWER)
 		ipc_close(server->ipc, output->node);
+	(void)ipc_flush(server->ipc);
 }
 
 /* ---- the run ---- */

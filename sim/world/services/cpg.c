@@ -1,8 +1,10 @@
 /* Requests to the cpg service, and the state of its connections. */
 #include "sim/world/services/cpg.h"
 
+#include "sim/world/ring_traffic.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/cpg_requests.h"
+#include "sim/world/services/cpg_token.h"
 #include "sim/world/services/wire.h"
 
 #define MEMBERS_MAX 384u /* capacity of the membership_get response */
@@ -85,9 +87,17 @@ static void free_state(struct world *world, uint32_t connection)
 	connection_of(world, connection)->state = 0;
 }
 
+/*
+ * During a sync, a real daemon announces an exit before the messages that wait for the end of the sync. The others drop
+ * these, unless the node has another member of the group (seen on corosync 3.1.7).
+ */
 static void cpg_close(struct world *world, uint32_t connection)
 {
+	const bool was_member = cpg_connection_of(world, connection)->phase == CPG_JOINED;
+
 	finalize(world, connection);
+	if (was_member)
+		ring_overtake_waiting(world, connection_of(world, connection)->node);
 	free_state(world, connection);
 }
 
@@ -299,6 +309,14 @@ static void cpg_request(struct world *world, uint32_t connection, const unsigned
 	}
 }
 
+static void cpg_event(struct world *world, uint32_t node, uint32_t code)
+{
+	if (code == CPG_TOKEN_ARRIVES)
+		cpg_token_arrives(world, node);
+	else
+		injected_throttle_end(world, node);
+}
+
 const struct service_kind service_cpg = {
 	.request_count = REQUEST_COUNT,
 	.invisible_requests = 1u << MULTICAST | 1u << MEMORY_MULTICAST | 1u << FRAGMENT_MULTICAST,
@@ -307,7 +325,8 @@ const struct service_kind service_cpg = {
 	.open = cpg_open,
 	.close = cpg_close,
 	.request = cpg_request,
-	.event = injected_throttle_end,
+	.node_bytes = cpg_token_bytes,
+	.event = cpg_event,
 	.node_event = cpg_node_event,
 	.deliver = cpg_deliver,
 };

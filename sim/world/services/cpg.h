@@ -81,6 +81,8 @@ struct cpg_fragment { /* a whole message, or a fragment that libcpg reassembles 
 void cpg_send_change(struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group,
 		     enum cpg_reason reason);
 void cpg_send_message(struct world *world, uint32_t connection, const struct cpg_fragment *fragment);
+/* How much space a MESSAGE_CPG takes in the packets of a real daemon. */
+size_t cpg_totem_bytes(const struct message *message);
 void cpg_deliver(struct world *world, uint32_t node, const struct message *message);
 
 /* ---- cpg_sync.c ---- */

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
+#include "sim/world/services/cpg_token.h"
 
 struct cpg_ring_header { /* followed by the payload */
 	uint32_t reason; /* enum cpg_reason of a join or leave; 0: a multicast */
@@ -14,14 +15,19 @@ struct cpg_ring_header { /* followed by the payload */
 
 /* Beyond this, totem's queue counts as full and clients are held, as with real daemons. */
 #define IN_FLIGHT_MAX (4u << 20)
+#define TOTEM_HEADER_BYTES 191u
+
+size_t cpg_totem_bytes(const struct message *message)
+{
+	return TOTEM_HEADER_BYTES + message->size - sizeof(struct cpg_ring_header);
+}
 
 static void count_sent(struct world *world, uint32_t node, uint32_t size)
 {
 	uint64_t *in_flight = cpg_bytes_in_flight(world, node);
-	bool was_full = *in_flight > IN_FLIGHT_MAX;
 
 	*in_flight += size;
-	if (!was_full && *in_flight > IN_FLIGHT_MAX)
+	if (*in_flight > IN_FLIGHT_MAX) /* again if it was full before: the sender may have connected since */
 		service_hold(world, SERVICE_CPG, node, HOLD_FULL, true);
 }
 
@@ -48,6 +54,7 @@ static void send_on_ring(struct world *world, uint32_t node, const struct cpg_ri
 		      world->for_call.pool_bytes + 2 * (sizeof(struct message) + sizeof *header + size));
 	ring_send(world, node, MESSAGE_CPG, message, sizeof *header + size);
 	free(message);
+	cpg_token_request(world, node);
 	count_sent(world, node, sizeof *header + size);
 }
 

@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
+#include "sim/world/services/cpg_token.h"
 
 struct group_changes { /* all with the same reason */
 	struct cpg_process *processes;
@@ -164,6 +165,7 @@ static void finish_sync(struct world *world, uint32_t node)
 void cpg_sync(struct world *world, enum sync_news change, uint32_t node)
 {
 	if (change == SYNC_BEGINS) {
+		cpg_token_new_ring(world, node);
 		cpg_mark_left(world, node);
 		cpg_clear_announced(world, node);
 		send_joinlist(world, node);

@@ -209,18 +209,17 @@ void injected_throttle_begin(struct world *world, uint32_t number)
 					 (struct request_event){REQUEST_THROTTLED, .step = fault->step,
 								.function = "cpg_mcast_joined"});
 		world_reserve(world, 1, 0);
-		service_event(world, SERVICE_CPG, connection.node, until_ns, true, 0);
+		service_event(world, SERVICE_CPG, connection.node, until_ns, true, CPG_THROTTLE_ENDS);
 		faults = injected_errors_state(world);
 	}
 }
 
-void injected_throttle_end(struct world *world, uint32_t node, uint32_t code)
+void injected_throttle_end(struct world *world, uint32_t node)
 {
 	const struct armed_faults *faults = injected_errors_state(world);
 	const uint64_t now_ns = state_of(world)->now_ns;
 	bool remains = false;
 
-	(void)code;
 	for (const struct armed_fault *fault = faults->list; fault < faults->list + faults->count; fault++) {
 		if (fault->throttled_until_ns < now_ns ||
 		    world->scenario->programs[fault->program_plus_one - 1].node != node)

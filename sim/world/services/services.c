@@ -33,6 +33,7 @@ struct services_layout { /* offsets in the world's block */
 #define DETAIL_SERVICE 1u    /* plus the service number: service_event() */
 
 #define HOT_RETRY_DELAY_NS (100 * SCENARIO_MS)
+#define CHANNEL_BYTES (1u << 20)
 
 struct queued_request { /* in the pool */
 	uint32_t next;
@@ -292,6 +293,10 @@ static void enqueue_request(struct world *world, uint32_t number, const struct q
 	else
 		connection->queue_first = reference;
 	connection->queue_last = reference;
+	connection->queued_bytes += request->size;
+	if (connection->queued_bytes > CHANNEL_BYTES && node_of(world, connection->node)->paused &&
+	    connection->service == SERVICE_CPG && !connection->held)
+		service_hold(world, SERVICE_CPG, connection->node, HOLD_UNREAD, true);
 }
 
 static struct queued_request *dequeue_request(struct world *world, struct connection *connection)
@@ -301,6 +306,7 @@ static struct queued_request *dequeue_request(struct world *world, struct connec
 	struct queued_request *copy = copy_request(request + 1, request->size);
 
 	connection->queue_first = request->next;
+	connection->queued_bytes -= request->size;
 	if (!connection->queue_first)
 		connection->queue_last = 0;
 	pool_free(world, reference, request_size(copy));
@@ -691,6 +697,12 @@ static void end_all(struct world *world, uint32_t node)
 	}
 }
 
+static void end_pause(struct world *world, uint32_t node)
+{
+	service_hold(world, SERVICE_CPG, node, HOLD_UNREAD, false);
+	schedule_resume(world, node, 0);
+}
+
 static void services_node_event(struct world *world, enum node_news change, uint32_t node)
 {
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
@@ -701,7 +713,7 @@ static void services_node_event(struct world *world, enum node_news change, uint
 	else if (change == NODE_BOOTS)
 		access_read_files(world, node);
 	else if (change == NODE_RESUMES)
-		schedule_resume(world, node, 0);
+		end_pause(world, node);
 }
 
 static bool services_own(const struct world *world, uint32_t client)

@@ -17,8 +17,9 @@ enum connection_phase {
 };
 
 enum hold {
-	HOLD_SYNC = 1, /* a sync is in progress that began after the connection was opened */
-	HOLD_FULL = 2, /* flow control: too many bytes are in flight on the ring */
+	HOLD_SYNC = 1,   /* a sync is in progress that began after the connection was opened */
+	HOLD_FULL = 2,   /* flow control: too many bytes are in flight on the ring */
+	HOLD_UNREAD = 4, /* the daemon is paused, and a client has filled its channel */
 };
 
 struct connection {                       /* in the world's block, indexed by connection number */
@@ -39,6 +40,7 @@ struct connection {                       /* in the world's block, indexed by co
 	uint8_t process;                  /* of that program */
 	uint8_t reserved[2];
 	uint32_t events_read;
+	uint64_t queued_bytes;
 };
 
 struct connection_counts { /* in the pool */
@@ -84,6 +86,8 @@ struct service_kind {
 	void (*core_changed)(struct world *world, uint32_t node);
 	void (*reach_changed)(struct world *world, uint32_t node);
 };
+
+enum cpg_event_code { CPG_THROTTLE_ENDS, CPG_TOKEN_ARRIVES }; /* for service_event() */
 
 extern const struct service_kind service_votequorum, service_cmap, service_cfg, service_quorum, service_cpg;
 
@@ -137,8 +141,7 @@ int injected_error_of_id(struct world *world, uint32_t connection, uint32_t id);
 uint64_t injected_delay_ns(struct world *world, uint32_t connection, struct request_event request);
 /* Makes multicasts fail, if a fault for this connection says so by now. It may move the block. */
 void injected_throttle_begin(struct world *world, uint32_t connection);
-/* The service_event() of cpg. */
-void injected_throttle_end(struct world *world, uint32_t node, uint32_t code);
+void injected_throttle_end(struct world *world, uint32_t node);
 /* Whether the connection's program keeps retrying an injected error without a pause. */
 bool injected_error_is_retried_hot(const struct world *world, uint32_t connection);
 

@@ -48,7 +48,7 @@ static size_t decode(const char *text, unsigned char *request)
 	while (*text && size <= IPC_REQUEST_MAX) {
 		const size_t digits = *text == '(' ? strspn(text + 1, "0123456789") : 0;
 
-		if (digits && digits < 8 && text[1 + digits] == ')') {
+		if (digits && digits < 9 && text[1 + digits] == ')') {
 			size += strtoul(text + 1, NULL, 10);
 			text += digits + 2;
 			continue;
@@ -69,7 +69,7 @@ static void read_request(struct reader *reader, const struct field *send, struct
 	unsigned char *request;
 
 	if (size < REQUEST_HEADER_SIZE || size > IPC_REQUEST_MAX)
-		expected(reader, send->tree, "send", "16 bytes to 4 MiB in hexadecimal, as in \"06(7)10(7)\"");
+		expected(reader, send->tree, "send", "16 bytes to 64 MiB in hexadecimal, as in \"06(7)10(7)\"");
 	request = take(&reader->reading, size, 1);
 	ipc->size = (uint32_t)decode(send->text, request);
 	ipc->request = request;

@@ -5,7 +5,7 @@
 #include "sim/base/yaml_text.h"
 #include "sim/scenario/read/reader.h"
 
-#define IPC_REQUEST_MAX (4u << 20) /* bytes */
+#define IPC_REQUEST_MAX (64u << 20) /* bytes */
 
 void read_ipc(struct reader *reader, const struct tree *value, struct step *step);
 /* The keys after `node`. */
