@@ -23,7 +23,7 @@ COMMANDS = {
     "scenarios": "votesim run -q --seeds 1..2000 split.yaml",
     "unit tests from C": "bench_session",
     "swarm": "votesim swarm --runs=5000 --seed=1 --findings=findings",
-    "explore": "votesim explore --known=atb-two-tie-breakers tie-breaker.yaml",
+    "explore": "votesim explore --depth=8 --known=atb-two-tie-breakers tie-breaker.yaml",
     "report on 5 nodes": "votesim explore corosync.conf",
     "real daemons": "votesim run -q --real --seeds 1..3 split.yaml",
     "probe": "votesim probe -q -- ./poll",
@@ -31,7 +31,8 @@ COMMANDS = {
 }
 SPLIT = """\
 scenario: split
-cluster: {nodes: 3, totem: {transport: knet}}
+cluster: {nodes: 3}
+totem: {transport: knet}
 steps:
   - start: all
   - trackstart: {node: 3, client: app, flags: CHANGES}
