@@ -49,7 +49,7 @@ HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/b
 	$(addprefix sim/judge/,check cluster_state expectations grammar invariants) \
 	$(addprefix sim/judge/model/,twin twin_comparison twin_messages twin_quorum twin_records) \
 	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/api_session \
-	$(addprefix sim/world/,application choice component core_host daemon hash_settled knet_links membership participants partitions \
+	$(addprefix sim/world/,application choice component core_host daemon hash_settled join_races knet_links membership participants partitions \
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
@@ -440,7 +440,7 @@ conform:  ## run the scenario library on real daemons in virtual time, and compa
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.outage_margin)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.links && $(PYTHON) -m harness.conform.calibration)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.links && $(PYTHON) -m harness.conform.overlaps && $(PYTHON) -m harness.conform.calibration)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live

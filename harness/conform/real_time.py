@@ -365,7 +365,7 @@ def play_all(runs: list[dict], program: str, options) -> list[dict]:
     for run in runs:
         why = player.why_not(run)
         result = {"path": run["path"], "title": expanded.title(run), "verdict": "skipped", "why": why or "", "seconds": 0.0,
-                  "token_ms": run["totem"]["token_ms"], "transport": run["totem"].get("transport")}
+                  "token_ms": run["totem"]["token_ms"], "transport": run["totem"]["transport"]}
         found.append(result)
         if not why:
             tasks.append((run, result))

@@ -6,7 +6,7 @@ usage: python3 -m harness.conform.virtual_time [SCENARIO…] [-k NAME] [-j CLUST
 SCENARIO defaults to scenarios/. The verdicts are those of harness/conform/real_time.py: same, explained, settled, different, skipped.
 Needs corosync, but not root. A run that exceeds --limit (120) seconds of wall-clock time is stopped and counts as different.
 In a scenario with a quorum server, real and simulated devices must both meet the scenario's expectations.
---knet takes only the scenarios that name no transport and have no quorum server, and runs them with knet on both backends.
+--knet takes only the scenarios that use udpu and have no quorum server, and runs them with knet on both backends.
 With knet, the runs of knet_differences.txt are reported as different, but do not change the exit status.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
@@ -148,7 +148,11 @@ def compare_run(program: str, run: Line, options: argparse.Namespace, searches: 
 
 def with_knet(runs: list[Line]) -> list[Line]:
     """With a quorum server only the scenario's expectations are checked, and those are for its own transport."""
-    return [{**run, "totem": {**run["totem"], "transport": "knet"}} for run in runs if "transport" not in run["totem"] and "qnetd" not in run["cluster"]]
+    def switched(part: Line) -> Line:
+        return {**part, "totem": {**part["totem"], "transport": "knet"}} if "totem" in part else part
+
+    return [{**switched(run), "steps": list(map(switched, run["steps"]))} for run in runs
+            if run["totem"]["transport"] == "udpu" and "qnetd" not in run["cluster"]]
 
 
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:
@@ -159,7 +163,7 @@ def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> 
         for task in as_completed(tasks):
             run, (judgement, seconds) = tasks[task], task.result()
             yield {"path": run["path"], "title": expanded.title(run), "verdict": judgement.verdict, "why": judgement.why,
-                   "difference": judgement.difference, "transport": run["totem"].get("transport"), "losses": judgement.losses, "seconds": round(seconds, 3)}
+                   "difference": judgement.difference, "transport": run["totem"]["transport"], "losses": judgement.losses, "seconds": round(seconds, 3)}
     finally:
         searches.end()
         pool.shutdown(cancel_futures=True)

@@ -543,8 +543,8 @@ static void tell_inquorate(const struct judge *judge, uint32_t node, const struc
 	if (lacks_votes || tell_sync(judge, node, why))
 		return;
 	if (info->flags & VQ_INFO_WAIT_FOR_ALL)
-		why_append(why, "wait_for_all: node " NODE_ID " has not seen all nodes at once since it started",
-			   judge_id(judge, node));
+		why_append(why, "wait_for_all: node " NODE_ID " has not seen all nodes at once since it %s",
+			   judge_id(judge, node), judge_node(judge, node)->was_quorate ? "lost quorum" : "started");
 }
 
 static bool tell_unlisted(const struct judge *judge, uint32_t node, uint32_t missing, char why[WHY_MAX])

@@ -67,7 +67,7 @@ static void node_up(const struct judge *judge)
 	read_file(judge);
 	node->boot++;
 	node->up = 1;
-	node->paused = node->in_sync = node->held = node->quorate = 0;
+	node->paused = node->in_sync = node->held = node->quorate = node->was_quorate = 0;
 	node->rings = node->info_variant = 0;
 	memset(judge_ring(judge, judge->seen->node), 0, judge->check->words * 8);
 	inert_effect(judge, EFFECT_UP);
@@ -328,6 +328,7 @@ void cluster_observe(const struct judge *judge)
 		break;
 	case OBSERVE_PRIMARY:
 		judge_node(judge, seen->node)->quorate = seen->number != 0;
+		judge_node(judge, seen->node)->was_quorate |= seen->number != 0;
 		break;
 	case OBSERVE_NOTICE:
 		expect_logged(judge);

@@ -49,6 +49,7 @@ struct seen_node {
 	uint8_t out;         /* judge_is_out(), while the cluster at rest is judged; 0 otherwise */
 	uint8_t refusal;     /* enum vq_refusal: why it did not start; VQ_REFUSAL_COUNT: its file is refused before */
 	uint8_t quorate;     /* as it last reported */
+	uint8_t was_quorate; /* at some time since its start */
 	uint8_t is_started;  /* and not stopped, by the steps so far; kept only for `always` */
 	uint8_t is_unlisted; /* the nodelist that it has read last lacks it */
 	uint8_t found;       /* of the lines that the step expects of a real daemon's log */

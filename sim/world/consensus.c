@@ -32,20 +32,21 @@ static struct departures find_departures(const struct world *world, uint32_t nod
 }
 
 /*
- * The timeout starts when the token is given up, and again when a member leaves cleanly. A member that falls silent while it
- * runs has already answered, so the others wait for it until the next timeout as well.
+ * The timeout starts when the token is given up, and again when a member leaves cleanly or a link to another ring comes up.
+ * A member that falls silent while it runs has already answered, so the others wait for it until the next timeout as well.
  */
 uint64_t consensus_ends_ns(const struct world *world, uint32_t node, const struct totem_times *times)
 {
 	uint64_t start_ns = ring_of(world, node_of(world, node)->ring)->broken_ns + times->token_ms * SCENARIO_MS;
-	uint64_t timeout_ns = times->consensus_ms * SCENARIO_MS;
+	uint64_t timeout_ns = times->consensus_ms * SCENARIO_MS, restart_ns;
 	struct departures departures;
 
 	if (!world->knet || !timeout_ns)
 		return start_ns + timeout_ns;
 	departures = find_departures(world, node);
-	if (departures.last_leave_ns > departures.first_silent_ns)
-		start_ns = departures.last_leave_ns;
+	restart_ns = later_of(departures.last_leave_ns, knet_met_ns(world, node));
+	if (restart_ns > departures.first_silent_ns)
+		start_ns = restart_ns;
 	if (departures.last_silent_ns <= start_ns)
 		return start_ns + timeout_ns;
 	return start_ns + ((departures.last_silent_ns - start_ns) / timeout_ns + 2) * timeout_ns;

@@ -313,11 +313,29 @@ static void simulated_begin_stop(struct world *world, uint32_t node)
 		   (struct event){.kind = EVENT_LEAVE, .a = node, .b = node_of(world, node)->boots});
 }
 
+/* Real daemons form the ring without a node that has left before its process has exited. */
+static bool is_leave_pending(const struct world *world, uint32_t node)
+{
+	const uint64_t form_ns = state_of(world)->form_ns;
+
+	for (uint32_t other = 0; form_ns != NEVER_NS && other < world->node_count; other++) {
+		const uint32_t slot = node_of(world, other)->ring;
+
+		if (node_active(world, other) && ring_has_member(world, slot, node) &&
+		    ring_of(world, slot)->contact_ns != NEVER_NS &&
+		    form_ns <= ring_of(world, slot)->contact_ns + daemon_times(world, other).join_ms * SCENARIO_MS)
+			return true;
+	}
+	return false;
+}
+
 bool daemon_still_stops(const struct world *world, uint32_t node)
 {
 	const struct node_state *state = node_of(world, node);
 
-	return state->up && state->leaving == LEAVES && !state->paused;
+	if (!state->up)
+		return state->leaving == LEFT && is_leave_pending(world, node);
+	return state->leaving == LEAVES && !state->paused;
 }
 
 /* Does its goodbye reach all that are still on its ring? Who does not hear it misses its token. */
@@ -347,6 +365,8 @@ void daemon_left(struct world *world, uint32_t node, uint32_t boots)
 	}
 	if (state->stop_later & 2)
 		wipe_disk(world, node);
+	if (world->knet)
+		knet_links_leave(world, node);
 	go_down(world, node, DOWN_STOP, is_heard(world, node) ? LEFT : STAYS, false, NULL);
 }
 
@@ -396,13 +416,14 @@ static bool hurries(const struct world *world, uint32_t node)
 	return ring_of(world, slot)->member_count <= 4 || ring_members(world, slot)[0] == node;
 }
 
-/* Did members of its ring go while it was paused? */
-static bool misses_members(const struct world *world, uint32_t node)
+/* Did members of its ring go while it was paused? counts_links: or are only their links still down? */
+static bool misses_members(const struct world *world, uint32_t node, bool counts_links)
 {
 	uint32_t slot = node_of(world, node)->ring;
 
 	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++)
-		if (!nodes_reach(world, node, ring_members(world, slot)[i]))
+		if (!nodes_reach(world, node, ring_members(world, slot)[i]) &&
+		    (counts_links || !knet_links_await(world, node, ring_members(world, slot)[i])))
 			return true;
 	return false;
 }
@@ -412,9 +433,10 @@ static void look_for_others(struct world *world, uint32_t node)
 {
 	struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
 
-	if (misses_members(world, node)) {
+	if (misses_members(world, node, true)) {
 		ring->flags |= RING_SLEPT;
-		race_may_drop(world, DOUBT_REJOIN, node, false);
+		if (misses_members(world, node, false))
+			race_may_drop(world, DOUBT_REJOIN, node, false);
 		ring->broken_ns = state_of(world)->now_ns - daemon_times(world, node).token_ms * SCENARIO_MS;
 	} else
 		ring->flags |= RING_FIRST | (hurries(world, node) ? RING_HURRIES : 0u);
@@ -485,6 +507,8 @@ void daemon_timer(struct world *world, uint32_t node, enum vq_timer timer, uint3
 	if (state->generation != generation || state->due_ns == NEVER_NS || !daemon_runs(world, node))
 		return;
 	state->due_ns = NEVER_NS;
+	if (timer == VQ_TIMER_LAST_MAN_STANDING)
+		join_races_overlap(world, node);
 	core_timer(world, node, timer);
 	tell_held(world, node);
 }

@@ -41,6 +41,14 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 			      "its sync may or may not end before the next ring"},
 	[DOUBT_SYNC_ORDER] = {"sync-order", "nodes that expect different totals form a ring",
 			      "the number and order of expected_votes callbacks vary"},
+	[DOUBT_LINKS_COME_UP] = {"links-come-up",
+				 "another change comes just when knet's links to a joining node come up",
+				 "the node may join before or after it"},
+	[DOUBT_LOSS_IN_JOIN] =
+		{"loss-in-join", "knet's links to a joining node come up while a member is being lost",
+		 "the others may first form a ring without either, after up to three consensus timeouts"},
+	[DOUBT_LOST_PING] = {"lost-ping", "a short outage may cover one of knet's pings",
+			     "the link may go down, and the same members then form a new ring"},
 	[DOUBT_TANGLED_CUT] = {"tangled-cut",
 			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
@@ -170,12 +178,6 @@ static bool joins_holder_of_lms_vote(const struct world *world, const struct ste
 
 /* ---- beginnings ---- */
 
-static bool changes_members(const struct step *action)
-{
-	return action->verb >= VERB_START && action->verb <= VERB_LINK && !action->server &&
-	       (action->verb != VERB_LINK || action->link_has_up);
-}
-
 void doubts_before_action(struct world *world, const struct step *action)
 {
 	struct races *races = &state_of(world)->races;
@@ -186,7 +188,7 @@ void doubts_before_action(struct world *world, const struct step *action)
 		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
-	if (devices(world) && changes_members(action) && lms_has_rivals(world))
+	if (devices(world) && step_changes_members(action) && lms_has_rivals(world))
 		races->had_lms_rivals = true;
 }
 
@@ -227,16 +229,6 @@ static bool is_any_up(const struct world *world)
 	return false;
 }
 
-static bool is_on_ring_of(const struct world *world, uint32_t member, uint32_t node)
-{
-	const uint32_t slot = node_of(world, node)->ring;
-
-	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++)
-		if (ring_members(world, slot)[i] == member)
-			return true;
-	return false;
-}
-
 /* With udpu, a removed node still reacts to nodes that were not on its last ring. */
 static bool has_relisted_node(const struct world *world)
 {
@@ -245,7 +237,8 @@ static bool has_relisted_node(const struct world *world)
 			continue;
 		for (uint32_t other = 0; other < world->node_count; other++)
 			if (node_active(world, other) && link_up(world, other, node) &&
-			    daemon_lists(world, other, node) && !is_on_ring_of(world, other, node))
+			    daemon_lists(world, other, node) &&
+			    !ring_has_member(world, node_of(world, node)->ring, other))
 				return true;
 	}
 	return false;
@@ -281,7 +274,7 @@ static uint32_t remembered_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
-	const uint32_t doubts = (races->lasting | races->passing) & ~BIT(DOUBT_SYNC_ORDER);
+	const uint32_t doubts = (races->lasting | races->passing) & ~(BIT(DOUBT_SYNC_ORDER) | BIT(DOUBT_LOST_PING));
 
 	if (!doubts || is_one_ring_of_all(world))
 		return 0;

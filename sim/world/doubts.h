@@ -16,6 +16,12 @@ static inline bool step_restores(const struct step *step)
 	       (step->verb == VERB_LINK && step->link_has_up && step->link_up);
 }
 
+static inline bool step_changes_members(const struct step *step)
+{
+	return step->verb >= VERB_START && step->verb <= VERB_LINK && !step->server &&
+	       (step->verb != VERB_LINK || step->link_has_up);
+}
+
 /* These require a race watcher. */
 void doubts_before_action(struct world *world, const struct step *action);
 void doubts_step_ends(struct world *world, uint32_t index);

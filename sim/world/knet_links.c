@@ -24,6 +24,7 @@ struct knet_link {
 struct knet_pair {
 	uint64_t latency_ns; /* of the link in use */
 	struct knet_contact contact;
+	struct join_window window;
 	uint64_t is_blocked;
 	struct knet_link links[];
 };
@@ -32,6 +33,7 @@ enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
 
 struct knet_node {
 	uint64_t resumed_ns;
+	uint64_t met_ns;
 	uint64_t joined_ns;       /* of its daemon's first contact; 0: it has had none */
 	uint64_t unnoticed_ns;    /* until then, peers would ignore a new daemon: the defect knet-quick-restart */
 	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
@@ -44,6 +46,7 @@ struct knet_state {
 	uint64_t due_ns; /* of the next update that time alone brings; NEVER_NS: none */
 	uint32_t blocked_pairs;
 	uint32_t network_has_changed;
+	struct join_races joins;
 	struct knet_node nodes[]; /* then the pairs */
 };
 
@@ -134,6 +137,7 @@ void knet_links_reload(struct world *world, uint32_t node, uint32_t reload)
 			   after.detect_ns >= token_ns;
 	}
 	knet_state(world)->nodes[node].timers_token_ms = old_token_ms;
+	knet_state(world)->network_has_changed = 1;
 	if (down_ns >= token_ns)
 		race_may_drop_until(world, DOUBT_PING_TIMERS,
 				    state_of(world)->now_ns + down_ns + ring_change_ns(&totem), false);
@@ -184,32 +188,19 @@ uint64_t knet_resumed_ns(const struct world *world, uint32_t node)
 	return knet_state(world)->nodes[node].resumed_ns;
 }
 
-/* When the first of the links that carry packets is up; 0: none carries any. */
-static uint64_t first_up_ns(const struct world *world, const struct knet_pair *pair)
+uint64_t knet_met_ns(const struct world *world, uint32_t node)
 {
-	uint64_t first_ns = NEVER_NS;
-
-	for (uint32_t i = 0; i < world->knet->link_count; i++)
-		if (pair->links[i].silent_ns == NEVER_NS && pair->links[i].up_ns < first_ns)
-			first_ns = pair->links[i].up_ns;
-	return first_ns == NEVER_NS ? 0 : first_ns;
+	return knet_state(world)->nodes[node].met_ns;
 }
 
-uint64_t knet_links_up_ns(const struct world *world, uint32_t component)
+struct join_window *knet_join_window(const struct world *world, uint32_t node, uint32_t other)
 {
-	uint64_t last_ns = 0;
+	return &pair_of(world, node, other)->window;
+}
 
-	for (uint32_t node = component + 1; node < world->node_count; node++)
-		for (uint32_t other = component; world->component[node] == component && other < node; other++) {
-			uint64_t up_ns;
-
-			if (world->component[other] != component ||
-			    node_of(world, other)->ring == node_of(world, node)->ring)
-				continue;
-			up_ns = first_up_ns(world, pair_of(world, node, other));
-			last_ns = up_ns > last_ns ? up_ns : last_ns;
-		}
-	return last_ns;
+struct join_races *knet_join_races(const struct world *world)
+{
+	return &knet_state(world)->joins;
 }
 
 /* ---- one link ---- */
@@ -218,10 +209,7 @@ static bool ring_lists(const struct world *world, uint32_t node, uint32_t other)
 {
 	uint32_t slot = node_of(world, node)->ring;
 
-	for (uint32_t i = 0; slot != NONE && i < ring_of(world, slot)->member_count; i++)
-		if (ring_members(world, slot)[i] == other)
-			return node_of(world, other)->leaving != LEFT;
-	return false;
+	return slot != NONE && ring_has_member(world, slot, other) && node_of(world, other)->leaving != LEFT;
 }
 
 static bool have_common_ring(const struct world *world, uint32_t node, uint32_t other)
@@ -306,19 +294,83 @@ static uint64_t suspected_ns(const struct knet_link *link, const struct knet_tim
 	return due_ns + backoff_delay_ns(due_ns + BACKOFF_ERROR_NS, link->steady_ns, times->timeout_ns);
 }
 
-static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number)
+static bool gathers_by(const struct world *world, uint32_t node, uint64_t time_ns)
 {
-	struct knet_link *link = &pair_of(world, node, other)->links[number];
-	struct knet_times times = pair_times(world, node, other, number);
-	uint64_t now_ns = state_of(world)->now_ns;
-	uint32_t periods = times.pongs - (has_just_resumed(world, node) || has_just_resumed(world, other));
-	uint64_t down_ns = suspected_ns(link, &times);
+	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
+
+	return ring->broken_ns != NEVER_NS && ring->member_count > 1 &&
+	       ring->broken_ns + daemon_times(world, node).token_ms * SCENARIO_MS <= time_ns;
+}
+
+/* When a link between two rings is up, if it needs so many more pings. */
+static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, const struct knet_times *times,
+			     uint32_t periods)
+{
+	const struct knet_node *nodes = knet_state(world)->nodes;
+	const struct totem_times totem = daemon_times(world, node);
+	const uint64_t now_ns = state_of(world)->now_ns;
+	const uint64_t boot_ns = nodes[node].presence == KNET_ABSENT || nodes[other].presence == KNET_ABSENT
+					 ? KNET_SETUP_MS * SCENARIO_MS
+					 : 0;
+	const uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1) * times->period_ns;
+	const uint64_t usual_ns = later_of(now_ns + periods * times->period_ns,
+					   boot_ns ? earliest_ns + KNET_CHECK_MS * SCENARIO_MS : 0);
+	uint64_t latest_ns = later_of(usual_ns, now_ns + boot_ns + periods * times->period_ns);
+
+	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
+	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
+		latest_ns += (totem.token_ms / 4 - sooner(totem.join_ms, totem.token_ms / 4)) * SCENARIO_MS;
+	switch (join_races_open(world, knet_join_window(world, node, other), earliest_ns,
+				latest_ns + totem.join_ms * SCENARIO_MS)) {
+	case JOIN_EARLIEST:
+		return earliest_ns;
+	case JOIN_LATEST:
+		return latest_ns;
+	default:
+		return usual_ns;
+	}
+}
+
+struct link_update {           /* what one update of all pairs has found */
+	uint32_t ping_is_lost; /* the answer to that race; NONE: it has not been asked */
+	bool rings_have_met;
+};
+
+/* An outage that ends less than a period before the link is certain to go down may have covered the deciding ping. */
+static bool race_for_ping(struct world *world, uint32_t node, const struct knet_link *link,
+			  const struct knet_times *times, struct link_update *update)
+{
+	const struct totem_times totem = daemon_times(world, node);
+	const uint64_t now_ns = state_of(world)->now_ns;
+	const uint64_t silence_ns = now_ns - link->silent_ns + times->pongs * times->period_ns;
+
+	if (world->lossy || now_ns + times->period_ns <= suspected_ns(link, times) ||
+	    silence_ns + totem.hold_ms * SCENARIO_MS < totem.token_ms * SCENARIO_MS)
+		return false;
+	if (update->ping_is_lost == NONE)
+		update->ping_is_lost = race_ask(world, DOUBT_LOST_PING, CHOOSE_OUTAGE, 2);
+	return update->ping_is_lost != 0;
+}
+
+static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number,
+			 struct link_update *update)
+{
+	struct knet_pair *pair = pair_of(world, node, other);
+	struct knet_link *link = &pair->links[number];
+	const struct knet_times times = pair_times(world, node, other, number);
+	const uint64_t now_ns = state_of(world)->now_ns, down_ns = suspected_ns(link, &times);
+	const bool has_resumed = has_just_resumed(world, node) || has_just_resumed(world, other);
+	const bool share_ring = node_of(world, node)->ring == node_of(world, other)->ring;
+	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
+	const uint32_t periods = times.pongs - has_resumed;
 
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
-	if (link->up_ns > link->silent_ns || now_ns >= down_ns)
-		link->up_ns = now_ns + periods * times.period_ns;
-	if (link->up_ns > now_ns && node_of(world, node)->ring == node_of(world, other)->ring)
+	if (link->up_ns > link->silent_ns || now_ns >= down_ns ||
+	    (was_cut_off && share_ring && !has_resumed && race_for_ping(world, node, link, &times, update)))
+		link->up_ns = was_cut_off && !share_ring ? choose_up_ns(world, node, other, &times, periods)
+							 : now_ns + periods * times.period_ns;
+	if (link->up_ns > now_ns && share_ring)
 		link->up_ns = allow_for_token_hold(world, node, link, link->up_ns);
 	link->silent_ns = NEVER_NS;
 }
@@ -331,7 +383,8 @@ static bool is_first_boot(const struct world *world, uint32_t node, uint32_t oth
 }
 
 /* True: it has returned. */
-static bool update_link(struct world *world, uint32_t node, uint32_t other, uint32_t number)
+static bool update_link(struct world *world, uint32_t node, uint32_t other, uint32_t number,
+			struct link_update *update)
 {
 	struct knet_link *link = &pair_of(world, node, other)->links[number];
 
@@ -349,7 +402,7 @@ static bool update_link(struct world *world, uint32_t node, uint32_t other, uint
 	if (link->up_ns == NEVER_NS && is_first_boot(world, node, other))
 		*link = (struct knet_link){.silent_ns = NEVER_NS};
 	else
-		link_returns(world, node, other, number);
+		link_returns(world, node, other, number, update);
 	return true;
 }
 
@@ -425,22 +478,25 @@ uint64_t knet_links_failover_ns(const struct world *world)
 	return longest_ns;
 }
 
-static bool has_left(const struct world *world, uint32_t node)
+/* Its leave reaches the nodes that it has a link to. */
+void knet_links_leave(struct world *world, uint32_t node)
 {
-	return !node_of(world, node)->up && node_of(world, node)->leaving == LEFT;
+	(void)join_races_contest(world, node);
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (other != node && pair_of(world, node, other)->contact.is_open)
+			pair_of(world, node, other)->contact.ended_by_leave = true;
 }
 
 static void note_contact(struct world *world, uint32_t node, uint32_t other, bool is_open)
 {
 	struct knet_contact *contact = &pair_of(world, node, other)->contact;
 
-	if (contact->is_open && !is_open) {
+	if (contact->is_open && !is_open)
 		contact->ended_ns = state_of(world)->now_ns;
-		contact->ended_by_leave = has_left(world, node) || has_left(world, other);
-	}
 	if (is_open && !contact->is_open) {
 		struct knet_node *nodes = knet_state(world)->nodes;
 
+		contact->ended_by_leave = false;
 		nodes[node].joined_ns = nodes[node].joined_ns ? nodes[node].joined_ns : state_of(world)->now_ns + 1;
 		nodes[other].joined_ns =
 			nodes[other].joined_ns ? nodes[other].joined_ns : state_of(world)->now_ns + 1;
@@ -482,13 +538,8 @@ static void find_outage_race(struct world *world, uint32_t node, uint32_t other,
 	}
 }
 
-/*
- * Only nodes that wait for each other's token are blocked. For the others, membership.c just delays the merge, which
- * leaves the explorer free to let a link come up at any moment.
- *
- * Returns when the pair needs its next update.
- */
-static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
+/* Returns when the pair needs its next update. */
+static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other, struct link_update *update)
 {
 	struct knet_pair *pair = pair_of(world, node, other);
 	bool has_returned = false, is_blocked;
@@ -498,13 +549,19 @@ static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
 
 	for (uint32_t i = 0; i < world->knet->link_count; i++) {
 		silent_ns = later_of(silent_ns, pair->links[i].silent_ns);
-		has_returned |= update_link(world, node, other, i);
+		has_returned |= update_link(world, node, other, i, update);
 	}
 	if (has_returned && silent_ns != NEVER_NS && !is_new && have_common_ring(world, node, other))
 		find_outage_race(world, node, other, state_of(world)->now_ns - silent_ns);
 	use = find_link_in_use(world, node, other);
-	is_blocked = use.is_wired && !use.is_usable && (pair->is_blocked || has_returned || use.is_failing) &&
-		     have_common_ring(world, node, other);
+	is_blocked = use.is_wired && !use.is_usable;
+	if (!use.is_wired)
+		pair->window = (struct join_window){0};
+	if (pair->is_blocked && use.is_usable && node_of(world, node)->ring != node_of(world, other)->ring) {
+		knet_state(world)->nodes[node].met_ns = knet_state(world)->nodes[other].met_ns =
+			state_of(world)->now_ns;
+		update->rings_have_met = true;
+	}
 	pair->latency_ns = use.latency_ns;
 	note_contact(world, node, other, use.is_wired && !is_blocked);
 	if (is_blocked != (pair->is_blocked != 0)) {
@@ -528,18 +585,21 @@ static bool has_changed(const struct world *world, uint32_t node)
 static uint64_t update_pairs(struct world *world)
 {
 	const struct knet_state *state = knet_state(world);
-	bool updates_all = state->network_has_changed || state->blocked_pairs || state->due_ns != NEVER_NS;
+	bool updates_all = state->network_has_changed || state->due_ns <= state_of(world)->now_ns;
+	struct link_update update = {.ping_is_lost = NONE};
 	uint64_t due_ns = NEVER_NS;
 
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		if (!updates_all && !has_changed(world, node))
 			continue;
 		for (uint32_t other = 0; other < (updates_all ? node : world->node_count); other++) {
-			uint64_t pair_due_ns = other == node ? NEVER_NS : update_pair(world, node, other);
+			uint64_t pair_due_ns = other == node ? NEVER_NS : update_pair(world, node, other, &update);
 
 			due_ns = pair_due_ns < due_ns ? pair_due_ns : due_ns;
 		}
 	}
+	if (update.rings_have_met)
+		join_races_links_up(world);
 	return due_ns;
 }
 
@@ -622,9 +682,11 @@ void knet_links_catch_up(struct world *world)
 {
 	const uint64_t now_ns = state_of(world)->now_ns;
 
+	knet_state(world)->network_has_changed = 1;
 	for (uint32_t node = 1; node < world->node_count; node++)
 		for (uint32_t other = 0; other < node; other++)
-			for (uint32_t i = 0; knet_links_block(world, node, other) && i < world->knet->link_count;
+			for (uint32_t i = 0; knet_links_block(world, node, other) &&
+					     have_common_ring(world, node, other) && i < world->knet->link_count;
 			     i++) {
 				struct knet_link *link = &pair_of(world, node, other)->links[i];
 

@@ -1,10 +1,11 @@
 /*
- * knet's links between simulated daemons, as outages take them down and heartbeats bring them up again. A link that was
- * down carries nothing until enough pings have been answered, so an outage lasts longer for totem than on the wire. With
- * several links, traffic moves to the next one once the failure has been detected.
+ * knet's links between simulated daemons. Two nodes reach each other only while a link between them is up. After a start or
+ * an outage, that takes several answered pings. With several links, traffic moves to the next one once the failure has been
+ * detected.
  *
- * When each node pings is not simulated. The times are those of the worst phase, so that the simulator keeps a node only
- * through an outage that real daemons survive too (`make conform` compares them). Random loss is in heartbeat.c.
+ * When each node pings is not simulated. Within a ring, the times are those of the worst phase, so that the simulator keeps a
+ * node only through an outage that real daemons survive too (`make conform` compares them). Between rings, the phase is a
+ * choice: join_races.c. Random loss is in heartbeat.c.
  *
  * Without knet none of this exists, and world->knet is NULL.
  */
@@ -12,6 +13,7 @@
 #define SIM_WORLD_KNET_LINKS_H
 
 #include "sim/conf/knet_settings.h"
+#include "sim/world/join_races.h"
 #include "sim/world/participant.h"
 
 /* When a link is set up or goes down, its timeout is this many times as long, and shrinks by one multiple each second. */
@@ -36,6 +38,8 @@ uint64_t knet_timers_token_ms(const struct world *world, uint32_t node);
 struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link);
 /* Call before the node's daemon takes the file of this reload. */
 void knet_links_reload(struct world *world, uint32_t node, uint32_t reload);
+/* Call before a daemon that stops cleanly goes down. */
+void knet_links_leave(struct world *world, uint32_t node);
 /* Call after a node has become active or inactive, before asking who reaches whom. */
 void knet_links_update(struct world *world);
 /* Lets knet notice at once which links work between the nodes that wait for each other. Then call knet_links_update(). */
@@ -50,10 +54,12 @@ bool knet_link_carries(const struct world *world, uint32_t node, uint32_t other,
 uint64_t knet_links_failover_ns(const struct world *world);
 /* The latency that a step has given the link in use; 0: none has. */
 uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other);
-/* From when all nodes of the component have a link to each other. */
-uint64_t knet_links_up_ns(const struct world *world, uint32_t component);
 /* For two different nodes. */
 struct knet_contact knet_contact_between(const struct world *world, uint32_t node, uint32_t other);
+struct join_window *knet_join_window(const struct world *world, uint32_t node, uint32_t other);
+struct join_races *knet_join_races(const struct world *world);
+/* When a link last came up between the node and another ring; 0: never. */
+uint64_t knet_met_ns(const struct world *world, uint32_t node);
 /* When the node's daemon last continued after a pause; 0: never. */
 uint64_t knet_resumed_ns(const struct world *world, uint32_t node);
 

@@ -15,8 +15,9 @@
 #include "sim/world/qnetd/device_races.h"
 #include "sim/world/races.h"
 
-#define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
-#define STAGES_MAX 3u   /* rings on the way to one of all, at most */
+#define CONTACT_LATE 3u        /* joins were lost: it takes as long as a lost member */
+#define STAGES_MAX 3u          /* rings on the way to one of all, at most */
+#define DISAGREEMENT_ROUNDS 3u /* consensus timeouts with RING_DISAGREES: the most that real daemons took */
 #define RINGS_MAX 2000000u
 
 static uint64_t ms(uint64_t value_ms)
@@ -36,6 +37,7 @@ struct component {
 	bool alone_first; /* those that start mostly form rings alone first */
 	bool one_file;    /* that all of its nodes have read */
 	bool has_lost;    /* a member of one of its rings has fallen silent */
+	bool disagrees;   /* one of them has RING_DISAGREES */
 	bool has_met;     /* the time since when is known of one of them */
 };
 
@@ -293,12 +295,18 @@ static bool look_at_component(struct world *world, uint32_t component, struct co
 	return true;
 }
 
-struct ready {          /* of a component's rings, in ns */
-	uint64_t lost;  /* those that lost a member without a word; 0: none */
-	uint64_t merge; /* the others */
-	uint64_t early; /* others that meet in the midst of a sync; NEVER_NS: none */
-	bool late;      /* joins of one that lost a member were lost */
+struct ready {             /* of a component's rings, in ns */
+	uint64_t lost;     /* those that lost a member without a word; 0: none */
+	uint64_t merge;    /* the others */
+	uint64_t early;    /* others that meet in the midst of a sync; NEVER_NS: none */
+	bool late;         /* joins of one that lost a member were lost */
+	bool has_new_link; /* knet has brought one up since such a loss */
 };
+
+static bool has_new_link(const struct world *world, uint32_t node, uint64_t since_ns)
+{
+	return world->knet && knet_met_ns(world, node) && knet_met_ns(world, node) >= since_ns;
+}
 
 /* The ring of this number in world->list. */
 static void add_ready(struct world *world, uint32_t number, uint32_t component, struct component *found,
@@ -313,15 +321,20 @@ static void add_ready(struct world *world, uint32_t number, uint32_t component, 
 	if (ring->flags & RING_FIRST) {
 		found->first_ready_ns = sooner(found->first_ready_ns, ring->contact_ns + ms(times.join_ms));
 		found->alone_first = found->alone_first || !(ring->flags & RING_HURRIES);
+	} else if (ring->flags & RING_DISAGREES) {
+		ready->lost = later_of(ready->lost, ring->contact_ns + DISAGREEMENT_ROUNDS * ms(times.consensus_ms));
+		ready->late = found->disagrees = true;
 	} else if (ring->broken_ns != NEVER_NS && count_lost(world, slot, component)) {
 		ready->lost = later_of(ready->lost, consensus_ends_ns(world, member, &times));
 		ready->late = ready->late || ring->early == CONTACT_LATE;
+		ready->has_new_link |= has_new_link(world, member, ring->broken_ns);
 	} else if (ring->early == CONTACT_LATE)
 		ready->merge = later_of(ready->merge, ring->contact_ns + ms(times.token_ms + times.consensus_ms));
 	else if (ring->early)
 		ready->early = sooner(ready->early,
 				      ring->contact_ns + ring->early * world->scenario->network.latency_ns + 1);
-	else if (ring->flags & RING_REFORM || ring->here < ring->member_count)
+	else if (ring->flags & RING_REFORM || ring->here < ring->member_count ||
+		 has_new_link(world, member, ring->contact_ns))
 		ready->merge = later_of(ready->merge, ring->contact_ns + ms(times.join_ms));
 	else
 		ready->merge = later_of(ready->merge, ring->contact_ns + ms(times.merge_ms));
@@ -342,19 +355,6 @@ static uint64_t note_meeting(struct world *world, uint32_t component)
 	return met_ns;
 }
 
-/* Rings merge once their links are up. A node that was paused has only waited for consensus since it continued. */
-static void wait_for_knet(const struct world *world, uint32_t component, struct component *found, bool has_lost)
-{
-	const struct totem_times times = daemon_times(world, component);
-	uint64_t up_ns = found->rings > 1 ? knet_links_up_ns(world, component) : 0;
-
-	if (up_ns)
-		found->ready_ns = later_of(found->ready_ns, up_ns + ms(times.join_ms));
-	if (has_lost && found->size == 1 && knet_resumed_ns(world, component))
-		found->ready_ns =
-			later_of(found->ready_ns, knet_resumed_ns(world, component) + ms(times.consensus_ms));
-}
-
 /* When the component's rings, which are in world->list, are ready to form one. */
 static void find_ready(struct world *world, uint32_t component, struct component *found)
 {
@@ -365,7 +365,7 @@ static void find_ready(struct world *world, uint32_t component, struct component
 	if (!ready.lost || found->rings < 2) {
 		if (found->has_met)
 			forget_meeting(world, component);
-	} else if (!ready.late) {
+	} else if (!ready.late && !ready.has_new_link) {
 		const struct totem_times times = component_times(world, component);
 
 		ready.lost = sooner(ready.lost, note_meeting(world, component) + meeting_ns(&times));
@@ -375,8 +375,10 @@ static void find_ready(struct world *world, uint32_t component, struct component
 		found->ready_ns = later_of(ready.lost, ready.merge);
 	else
 		found->ready_ns = ready.early != NEVER_NS ? ready.early : ready.merge;
-	if (world->knet && (ready.lost || ready.early == NEVER_NS))
-		wait_for_knet(world, component, found, ready.lost != 0);
+	/* A node that was paused has only waited for consensus since it continued. */
+	if (world->knet && ready.lost && found->size == 1 && knet_resumed_ns(world, component))
+		found->ready_ns = later_of(found->ready_ns, knet_resumed_ns(world, component) +
+								    ms(daemon_times(world, component).consensus_ms));
 }
 
 static uint64_t due_ns(const struct component *found)
@@ -428,6 +430,10 @@ static void look_at_components(struct world *world)
 			continue;
 		}
 		find_ready(world, node, &found);
+		if (found.has_lost && found.rings > 1 && join_races_contest(world, node)) {
+			(void)look_at_component(world, node, &found);
+			find_ready(world, node, &found);
+		}
 		next_ns = sooner(next_ns, due_ns(&found));
 	}
 	state = state_of(world); /* a ring that went on has moved the block */
@@ -673,9 +679,11 @@ static void form_component(struct world *world, uint32_t component)
 	find_ready(world, component, &found);
 	if (due_ns(&found) > state_of(world)->now_ns)
 		return;
+	if (found.has_lost)
+		join_races_overlap(world, component);
 	if (goes_alone_first(world, &found))
 		form_first(world, component);
-	else if (state_of(world)->races.forms_apart && found.has_lost && found.rings > 1)
+	else if ((state_of(world)->races.forms_apart || found.disagrees) && found.has_lost && found.rings > 1)
 		form_apart(world, component);
 	else
 		choose_movers(world, component, &found);

@@ -243,12 +243,31 @@ static void find_changed_sides(struct world *world, const struct step *partition
 		}
 }
 
+static void find_join_races(struct world *world, const struct step *action)
+{
+	bool has_changed = false;
+
+	if (!step_changes_members(action))
+		return;
+	if (action->verb == VERB_START || step_restores(action))
+		join_races_overlap(world, ANY_NODE);
+	else if (action->verb == VERB_PARTITION || action->verb == VERB_LINK)
+		has_changed = join_races_contest(world, ANY_NODE);
+	else
+		for (uint32_t i = 0; i < action->nodes.count; i++)
+			has_changed |= join_races_contest(world, action->nodes.index[i]);
+	if (has_changed)
+		membership_changed(world);
+}
+
 void races_before_action(struct world *world, const struct step *action)
 {
 	if (world->race_watcher.step_ended)
 		doubts_before_action(world, action);
 	if (action->verb == VERB_PARTITION && !world->lossy && is_partitioned(world))
 		find_changed_sides(world, action);
+	if (world->knet)
+		find_join_races(world, action);
 	race_for_device_order(world, action);
 }
 

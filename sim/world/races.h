@@ -1,6 +1,7 @@
 /*
  * Races of real daemons, as choices. Answer 0 is what the models of totem and knet give by themselves. The races of a
- * lasting cut are asked in component.c, those of quorum devices in qnetd/device_races.c, and the others here.
+ * lasting cut are asked in component.c, those of quorum devices in qnetd/device_races.c, those of a join with knet in
+ * join_races.c, and the others here.
  */
 #ifndef SIM_WORLD_RACES_H
 #define SIM_WORLD_RACES_H

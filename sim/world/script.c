@@ -296,6 +296,8 @@ static void begin_step(struct world *world)
 	if (world->links_step)
 		world_switch_links(world);
 	tell_step(world, OBSERVE_STEP_BEGIN);
+	if (step->settle && !script->behind)
+		join_races_close(world);
 	if (step->verb != VERB_NONE)
 		races_step_begins(world);
 	act_step(world, script->step);
@@ -321,6 +323,8 @@ static bool start_next(struct world *world)
 		return false;
 	if (daemon_still_stops(world, step->nodes.index[script->part]))
 		return false;
+	if (script->part > 0 && !step->together)
+		join_races_close(world);
 	if (world->lossy)
 		lossy_unsettle(world);
 	daemon_start(world, step->nodes.index[script->part]);

@@ -134,21 +134,22 @@ struct node_state {
 
 enum ring_flag {
 	RING_USED = 1,
-	RING_FIRST = 2,       /* of a node that starts, or was paused too long */
-	RING_WHOLE = 4,       /* every member is there: messages flow */
-	RING_ORDERING = 8,    /* an EVENT_ORDER is under way */
-	RING_REFORM = 16,     /* its token was lost, though all are back */
-	RING_TWICE = 32,      /* its members form another soon */
-	RING_AGAIN = 64,      /* an EVENT_AGAIN is under way */
-	RING_NO_TOKEN = 128,  /* it stayed with a node that is off its nodelist */
-	RING_RELEASED = 256,  /* the sync of some member goes on when the token comes */
-	RING_HURRIES = 512,   /* RING_FIRST of a node that mostly joins others at once */
-	RING_WATCHED = 1024,  /* its token may be late: one of enum lossy_event is under way */
-	RING_STALLED = 2048,  /* its token was lost on the way, and is sent again */
-	RING_SLEPT = 4096,    /* of a node that was paused, and waits for some that went meanwhile */
-	RING_UNSYNCED = 8192, /* a node that it has left out breaks it before votequorum's turn, again and again */
+	RING_FIRST = 2,          /* of a node that starts, or was paused too long */
+	RING_WHOLE = 4,          /* every member is there: messages flow */
+	RING_ORDERING = 8,       /* an EVENT_ORDER is under way */
+	RING_REFORM = 16,        /* its token was lost, though all are back */
+	RING_TWICE = 32,         /* its members form another soon */
+	RING_AGAIN = 64,         /* an EVENT_AGAIN is under way */
+	RING_NO_TOKEN = 128,     /* it stayed with a node that is off its nodelist */
+	RING_RELEASED = 256,     /* the sync of some member goes on when the token comes */
+	RING_HURRIES = 512,      /* RING_FIRST of a node that mostly joins others at once */
+	RING_WATCHED = 1024,     /* its token may be late: one of enum lossy_event is under way */
+	RING_STALLED = 2048,     /* its token was lost on the way, and is sent again */
+	RING_SLEPT = 4096,       /* of a node that was paused, and waits for some that went meanwhile */
+	RING_UNSYNCED = 8192,    /* a node that it has left out breaks it before votequorum's turn, again and again */
 	RING_TURNS_RACE = 16384, /* see race_for_turn() */
 	RING_INSTANT = 32768,    /* its only member runs the sync, and delivers what waited for it, in one event */
+	RING_DISAGREES = 65536,  /* since contact_ns: see join_races_contest() */
 };
 
 struct ring_state {
@@ -447,6 +448,14 @@ static inline struct ring_state *ring_of(const struct world *world, uint32_t rin
 static inline uint32_t *ring_members(const struct world *world, uint32_t ring)
 {
 	return world->parts.members + (size_t)ring * world->node_count;
+}
+
+static inline bool ring_has_member(const struct world *world, uint32_t ring, uint32_t node)
+{
+	for (uint32_t i = 0; i < ring_of(world, ring)->member_count; i++)
+		if (ring_members(world, ring)[i] == node)
+			return true;
+	return false;
 }
 
 static inline struct client_state *client_of(const struct world *world, uint32_t client)

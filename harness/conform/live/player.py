@@ -81,8 +81,8 @@ def why_not(scenario: dict) -> str | None:
         return "heuristics that take time"
     if any(step["verb"] == "inject" for step in steps):
         return "messages that no daemon sends"
-    if any("links" in step for step in steps):
-        return "a reload of links: the real-time backend has only one"
+    if any("links" in step or (step["verb"] == "link" and "number" in step) for step in steps):
+        return "a change of one of several links: the real-time backend has only one"
     if any(step["verb"] == "link" and "groups" in step for step in steps):
         return "a link step for several paths: the real-time backend changes one at a time"
     if any(client.get("library") == "quorum" for client in scenario["clients"]):
@@ -192,7 +192,7 @@ def configuration(config: dict, totem: dict, refused: str | None = None) -> Conf
     nodes = [{"id": node["nodeid"], "votes": node["quorum_votes"]} for node in config["nodelist"]]
     broken = [BROKEN[refused]] if refused else []
     return Configuration(nodes, quorum_lines(config["quorum"]), token_ms=totem["token_ms"], totem=[*totem_lines(totem), *broken],
-                         transport=totem.get("transport", "udpu"))
+                         transport=totem["transport"])
 
 
 def word(value) -> str:

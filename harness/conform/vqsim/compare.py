@@ -225,10 +225,10 @@ def compare_all(program: str, runs: list[dict], verbose: bool) -> list[dict]:
             result["stopped"] = why
             try:
                 texts = differences(program, part)
+                result["difference"] = known_differences.OUTCOME if texts else ""
             except ground.VqsimError as error:
                 texts = [str(error)]
-            result.update(verdict="different" if texts else "same", why="\n".join(texts), seconds=time.monotonic() - begin,
-                          difference=known_differences.OUTCOME if texts else "")
+            result.update(verdict="different" if texts else "same", why="\n".join(texts), seconds=time.monotonic() - begin)
         came.append(result)
         if result["verdict"] == "different" or (verbose and part):
             progress.clear()

@@ -48,7 +48,7 @@ def test_comparing_nothing_is_no_pass():
     assert [status(None), status(None, {"verdict": "skipped"}), status(None, {"verdict": "skipped"}, {"verdict": "same"})] == [2, 2, 0]
 
 
-@pytest.mark.parametrize("name", ["real_time", "virtual_time", "links", "callbacks", "outages", "outage_margin", "vqsim.compare",
+@pytest.mark.parametrize("name", ["real_time", "virtual_time", "links", "overlaps", "callbacks", "outages", "outage_margin", "vqsim.compare",
                                   "live.statements", "wild.servers"])
 def test_a_comparison_without_daemons_is_no_pass(monkeypatch, capsys, name):
     main = importlib.import_module(f"harness.conform.{name}").main

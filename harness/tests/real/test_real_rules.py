@@ -499,3 +499,11 @@ def test_the_token_follows_the_nodes_that_corosync_counts(program, tmp_path, tra
                                      "quorum {\nprovider: corosync_votequorum\n}\n")
     done = run(program, tmp_path, "scenario: s\ncluster: {corosync_conf: c.conf}\nsteps: [start: all, wait: 5s]\n", "--real")
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("fault, rules", [("none", set()), ("silent", {"leave-at-once"})])
+def test_a_leave_may_wait_for_the_last_link_of_a_join(program, tmp_path, corosync, shim, fault, rules):
+    """The ring of all forms before the link from node 2 to node 4 is up."""
+    build = wrapped_build(tmp_path, corosync, f"export FAULT={fault} LD_PRELOAD={shim}")
+    done = run(program, tmp_path, "scenario: s\ncluster: {nodes: 4}\ntotem: {transport: knet}\nsteps: [start: all, stop: 1]\n", f"--real={build}")
+    assert (done.returncode, broken_rules(done)) == (len(rules), rules), done.stderr

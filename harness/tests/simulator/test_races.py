@@ -74,8 +74,6 @@ TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s
     *(("vote-order", "", devices(3, "ffsplit"), f"{UNEVEN}{{{fault}, expect: {{quorate: {{3: {usual}}}}}}}")
       for fault, usual in (("stop: qnetd", "false"), ("crash: qnetd", "true"), ("link: {between: [[1, 3], [qnetd]], up: false}", "true"))),
     ("vote-order", "", devices(3, "ffsplit", QUICK, 2), "{isolate: 3}, {restart: 1, expect: {info: {2: {highest_expected: 4}}}}"),
-    ("short-ring", "totem: {token: 1s, knet_pong_count: 1}", devices(2, "ffsplit", QUICK, 2),
-     "{wait: 12s}, {crash: qnetd}, {restart: 2}, {link: {from: 2, to: 1, number: 0, up: false}, " + KEEPS % 1 + "}"),
     ("short-ring", "", devices(2, "ffsplit", "timeout: 60s, "), "{stop: qnetd}, {isolate: {node: 2, for: 8s}, " + KEEPS % 1 + "}"),
     ("server-returns", "", devices(4, "ffsplit"),
      "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
@@ -282,3 +280,10 @@ def test_a_session_warns_of_its_expectations_or_else_of_its_assertions(expect, t
 @pytest.mark.filterwarnings("error")
 def test_a_session_that_expects_what_all_outcomes_share_has_no_warning():
     cut_pair({"quorate": {2: True}}, strict=True)
+
+
+def test_rings_merge_only_after_a_late_failover(run):
+    """Real daemons lose quorum here too."""
+    done = run("{wait: 12s}, {crash: qnetd}, {restart: 2}, {link: {from: 2, to: 1, number: 0, up: false}, " + KEEPS % 1 + "}",
+               head="totem: {token: 1s, knet_pong_count: 1}", cluster=devices(2, "ffsplit", QUICK, 2))
+    assert done.failures and ids(done) == {"late-failover"}

@@ -152,7 +152,8 @@ struct tracker_window {
 
 struct ring_timeouts {
 	uint64_t token_ns, consensus_ns, retransmit_ns, hold_ns, join_ns, merge_ns;
-	uint64_t link_up_ns; /* until knet uses a path that has come back */
+	uint64_t link_up_ns;   /* until knet uses a path that has come back */
+	uint64_t last_link_ns; /* from a start or a heal until both ends of every link are up */
 	uint64_t rotation_ns;
 };
 

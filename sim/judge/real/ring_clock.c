@@ -6,6 +6,7 @@
  * nothing that has happened can still cause a ring. A single change of a stable cluster has a tight limit; overlapping
  * changes have a wide one.
  */
+#include "sim/conf/knet_settings.h"
 #include "sim/judge/model/twin_comparison.h"
 #include "sim/judge/real/real_checks.h"
 #include "sim/judge/real/workload/workload_checks.h"
@@ -47,9 +48,13 @@ static void add_timeouts(struct ring_timeouts *longest, const struct node_settin
 	raise_to(&longest->hold_ns, setting_ns(settings, SETTING_HOLD));
 	raise_to(&longest->join_ns, setting_ns(settings, SETTING_JOIN) + setting_ns(settings, SETTING_SEND_JOIN));
 	raise_to(&longest->merge_ns, setting_ns(settings, SETTING_MERGE));
-	if (settings->uses_knet)
-		raise_to(&longest->link_up_ns,
-			 (settings->pong_count + 2) * setting_ns(settings, SETTING_PING_INTERVAL));
+	if (!settings->uses_knet)
+		return;
+	raise_to(&longest->link_up_ns, (settings->pong_count + 2) * setting_ns(settings, SETTING_PING_INTERVAL));
+	raise_to(&longest->last_link_ns,
+		 KNET_SETUP_MS * SCENARIO_MS +
+			 (settings->pong_count + 1) *
+				 (setting_ns(settings, SETTING_PING_INTERVAL) + KNET_CHECK_MS * SCENARIO_MS));
 }
 
 /* For a ring to form once all its members have noticed the change. */
@@ -69,13 +74,21 @@ static uint64_t meeting_ns(const struct ring_timeouts *timeouts)
 	return timeouts->link_up_ns + 2 * timeouts->hold_ns + 4 * timeouts->merge_ns + forming_ns(timeouts);
 }
 
+/* A ring can form before a link that its token does not use is up. The next ring may need it, and then resends its token. */
+static uint64_t pending_links_ns(const struct ring_clock *clock)
+{
+	const uint64_t up_ns = clock->gained_ns + clock->longest.last_link_ns;
+
+	return up_ns > clock->change_ns ? up_ns - clock->change_ns + clock->longest.retransmit_ns : 0;
+}
+
 uint64_t ring_clock_limit_ns(const struct judge *judge)
 {
 	const struct ring_timeouts *timeouts = &clock_of(judge)->longest;
 
 	switch ((enum change_kind)clock_of(judge)->change) {
 	case CHANGE_LEAVE:
-		return forming_ns(timeouts);
+		return pending_links_ns(clock_of(judge)) + forming_ns(timeouts);
 	case CHANGE_LOSS:
 		return round_ns(timeouts);
 	case CHANGE_GAIN: /* knet's links come up one by one, and a ring may be tried before the last one has */
@@ -431,13 +444,21 @@ static bool had_recent_outage(const struct judge *judge)
 	return false;
 }
 
+/* The links to a node that has stopped go down in any case, and explain no late ring. */
+static bool is_link_to_leaver(const struct judge *judge)
+{
+	const uint32_t peer = judge_index(judge, judge->logged->peer);
+
+	return clock_of(judge)->change == CHANGE_LEAVE && peer != NOBODY && !real_check_node(judge, peer)->reach;
+}
+
 static void note_log(const struct judge *judge)
 {
 	const struct real_check_node *state = real_check_node(judge, judge->seen->node);
 	struct ring_clock *clock = clock_of(judge);
 	const bool is_link_down = judge->logged->kind == DAEMON_LOG_LINK_DOWN;
 
-	if (is_link_down && (had_recent_fault(judge) || had_recent_outage(judge)))
+	if (is_link_down && (had_recent_fault(judge) || (had_recent_outage(judge) && !is_link_to_leaver(judge))))
 		ring_clock_change(judge, CHANGE_MIXED);
 	/* A reload that slows the pings can take links down. That explains a late ring after another change. */
 	if (is_link_down && state->settings.has_reloaded &&

@@ -16,6 +16,7 @@
 #include "sim/base/text_set.h"
 #include "sim/report/terminal/repeated_lines.h"
 #include "sim/report/words/facts.h"
+#include "sim/conf/totem_options.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
@@ -354,6 +355,7 @@ static void put_head(struct run_table *table)
 		fputs("  ", table->to);
 		put_wrapped(table, 2, 2, scenario->description);
 	}
+	fprintf(table->to, "Transport: %s.\n", totem_transport_names[scenario_transport(scenario)]);
 	put_wrapped(
 		table, 0, 2,
 		table->columns

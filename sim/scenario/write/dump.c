@@ -294,8 +294,7 @@ static void dump_totem(struct dump *dump, const struct totem *totem)
 		if (value || key < told_always)
 			json_number(&dump->json, name, value);
 	}
-	if (totem->transport)
-		json_text(&dump->json, "transport", totem_transport_names[totem->transport]);
+	json_text(&dump->json, "transport", totem_transport_names[scenario_transport(dump->scenario)]);
 	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
 		if (totem_has_option(totem, i) && totem_option_word(totem, i))
 			json_text(&dump->json, totem_option_keys[i].name, totem_option_word(totem, i));

@@ -14,7 +14,7 @@ static const struct {
 	{DAEMON_LOG_PROCESS_PAUSE, "Process pause detected", ""},
 	{DAEMON_LOG_RELOAD, "Config reload requested", ""},
 	{DAEMON_LOG_LINK_UP, "[KNET  ] rx: host: ", " is up"},
-	{DAEMON_LOG_LINK_DOWN, "[KNET  ] link: ", " is down"},
+	{DAEMON_LOG_LINK_DOWN, "[KNET  ] link: host: ", " is down"},
 	{DAEMON_LOG_NO_ACTIVE_LINKS, "[KNET  ] host: host: ", " has no active links"},
 	{DAEMON_LOG_UNDECRYPTED, "[KNET  ] rx: Unable to decrypt", ""},
 	{DAEMON_LOG_VOTEQUORUM_UNLOADED, "Service engine unloaded: corosync vote quorum", ""},
@@ -81,8 +81,8 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		parse_version(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NEW_RING)
 		parse_ring(&parsed, rest);
-	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS || parsed.kind == DAEMON_LOG_SHUTDOWN ||
-		 parsed.kind == DAEMON_LOG_KILLED)
+	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS || parsed.kind == DAEMON_LOG_LINK_DOWN ||
+		 parsed.kind == DAEMON_LOG_SHUTDOWN || parsed.kind == DAEMON_LOG_KILLED)
 		parsed.peer = read_number(&rest, 10);
 	else if (parsed.kind == DAEMON_LOG_FIXED_KEY || parsed.kind == DAEMON_LOG_PROTOCOL_ERROR)
 		parsed.detail = rest;

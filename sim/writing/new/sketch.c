@@ -113,6 +113,10 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)
 		fputs("  qnetd: true # a quorum server, and corosync-qdevice on each node\n", to);
+	fputs("# This runs on udpu. corosync's own default is knet, on which nodes take seconds to join. To select "
+	      "it:\n"
+	      "# totem: {transport: knet}\n",
+	      to);
 }
 
 /* A key that has nothing to check in the step is removed again. */

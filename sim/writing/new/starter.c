@@ -6,6 +6,7 @@
 #include "core/votequorum.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
+#include "sim/conf/totem_options.h"
 #include "sim/writing/new/sketch.h"
 
 #define NODES_TRIED 8u /* larger clusters: only the first ones */
@@ -111,6 +112,8 @@ char *starter_write(const struct starter_request *request, char *message, size_t
 	      "check that\n"
 	      "# this is what you want. If one fails later, a configuration change has altered the behaviour.\n",
 	      to);
+	fprintf(to, "# The transport is %s, as the corosync.conf selects.\n",
+		totem_transport_names[scenario_transport(request->cluster)]);
 	for (size_t i = 0; i < sizeof starters / sizeof *starters; i++) {
 		if (!starters[i].applies)
 			continue;
