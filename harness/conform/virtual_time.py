@@ -6,7 +6,7 @@ usage: python3 -m harness.conform.virtual_time [SCENARIO…] [-k NAME] [-j CLUST
 SCENARIO defaults to scenarios/. The verdicts are those of harness/conform/real_time.py: same, explained, settled, different, skipped.
 Needs corosync, but not root. A run that exceeds --limit (120) seconds of wall-clock time is stopped and counts as different.
 In a scenario with a quorum server, real and simulated devices must both meet the scenario's expectations.
---knet takes only the scenarios that use udpu and have no quorum server, and runs them with knet on both backends.
+--knet takes only the scenarios that name no transport and have no quorum server, and runs them with knet on both backends.
 With knet, the runs of knet_differences.txt are reported as different, but do not change the exit status.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
@@ -16,12 +16,14 @@ Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or no ru
 import argparse
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from pathlib import Path
 from typing import Any
 
 from . import expanded, real_time, results, timing
@@ -146,13 +148,20 @@ def compare_run(program: str, run: Line, options: argparse.Namespace, searches: 
     return real_time.judge(program, run, recorded, real_time.FOLDER, options.seconds, searches), seconds
 
 
+def names_transport(run: Line) -> bool:
+    """Whether its scenario asks for one. `check --json` gives the transport in force, also if that is the default."""
+    documents = re.sub("#.*", "", Path(ROOT, run["path"]).read_text(encoding="utf-8")).split("\n---")
+    name = rf"scenario\W+{re.escape(run['scenario'])}(?![\w.-])"
+    return any(re.search(name, document) and re.search(r"transport\W?:", document) for document in documents)
+
+
 def with_knet(runs: list[Line]) -> list[Line]:
     """With a quorum server only the scenario's expectations are checked, and those are for its own transport."""
     def switched(part: Line) -> Line:
         return {**part, "totem": {**part["totem"], "transport": "knet"}} if "totem" in part else part
 
     return [{**switched(run), "steps": list(map(switched, run["steps"]))} for run in runs
-            if run["totem"]["transport"] == "udpu" and "qnetd" not in run["cluster"]]
+            if run["totem"]["transport"] == "udpu" and not names_transport(run) and "qnetd" not in run["cluster"]]
 
 
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:

@@ -7,7 +7,7 @@ import shutil
 
 import pytest
 
-from harness.conform import real_time as conform, virtual_time
+from harness.conform import expanded, real_time as conform, virtual_time
 from harness.support import ROOT
 
 SMOKE = [
@@ -83,3 +83,11 @@ def test_scenarios_with_real_programs_are_skipped(program, tmp_path):
 def test_a_missing_daemon_is_reported(program, capsys):
     assert virtual_time.main(["--corosync", "/no/such/corosync", "--votesim", program]) == 2
     assert capsys.readouterr().err == "conform: /no/such/corosync: no such program\n"
+
+
+def test_only_the_default_transport_is_replaced_by_knet(program, tmp_path):
+    text = "scenario: %s\ncluster: {nodes: 2}\ntotem: {%s}\nsteps: [start: all, reload: {totem: {token: 2s}}]\n"
+    (tmp_path / "a.yaml").write_text(text % ("default", "token: 1s") + "---\n" + text % ("named", "transport: udpu"))
+    run, = virtual_time.with_knet(expanded.read(program, [str(tmp_path / "a.yaml")]))
+    (tmp_path / "b.yaml").write_text(expanded.scenario(run))
+    assert [(run["scenario"], run["totem"]["transport"]) for run in expanded.read(program, [str(tmp_path / "b.yaml")])] == [("default", "knet")]

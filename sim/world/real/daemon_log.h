@@ -33,7 +33,7 @@ struct daemon_log_line {
 	enum daemon_log_kind kind;
 	bool is_from_totem;
 	uint32_t version[4]; /* STARTING: "3.1.10", or from git "3.1.10.45-2ab885ab". Some packages log none. */
-	uint32_t peer;       /* NO_ACTIVE_LINKS: its node id; SHUTDOWN, KILLED: that of the requester */
+	uint32_t peer;       /* NO_ACTIVE_LINKS, LINK_DOWN: its node id; SHUTDOWN, KILLED: that of the requester */
 	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
 	struct vq_ring_id ring;
 	const char *detail;        /* FIXED_KEY: the line from the key on; PROTOCOL_ERROR: from the subsystem on */
