@@ -29,7 +29,7 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import cluster_report, first_builds, large_journal, probe_cost, python_programs, python_sessions
+from harness.bench import cluster_report, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
 from harness.bench import real_core, real_search, release_ratio, slowdown
 from harness.support import ROOT, make
 
@@ -45,7 +45,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "probe_loop", "probe_pacemaker", "previous_release", "live_sessions", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
+         "probe_loop", "probe_pacemaker", "previous_release", "live_sessions", "multicasts", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -121,6 +121,12 @@ def sessions(times: int) -> list[dict]:
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
             row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
             row("10,000 steps against 1,000, from Python", f"{python_ratio:.1f} times, {python['10,000 steps']:.2f} s", "10 times", module, python_ratio)]
+
+
+def multicasts(times: int) -> list[dict]:
+    """A stream of cpg messages: beside real daemons, and a long one beside a short one."""
+    return [row(name, f"{ratio:.2f} times: {medians}", f"<= {aim} times", ["python3", "-m", "harness.bench.messages"], ratio)
+            for name, medians, ratio, aim in messages.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def live_sessions(times: int) -> list[dict]:

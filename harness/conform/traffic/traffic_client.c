@@ -8,12 +8,12 @@
  *   change         dispatch until the next confchg
  *   serve:MS       dispatch for so long
  *   sleep:MS       read nothing for so long
- *   drain          dispatch once, with CS_DISPATCH_ALL
  *   send:N:SIZE    multicast N messages, and retry those that are refused
  *   flood:SIZE     multicast until a message is refused
  *   echo:N:BATCH   multicast N small messages, and wait for them after each batch
  *   sndbuf:BYTES   resize the buffer of its socket
- *   exit           exit without cpg_finalize()
+ *   finalize       call cpg_finalize()
+ *   exit           exit at once
  *
  * After the last action it dispatches for ever. Each node has one client, which numbers its messages from 1. A line
  * "got NODE FIRST LAST" stands for consecutive deliveries.
@@ -189,8 +189,8 @@ static void act(char *fields)
 		serve_for(first);
 	} else if (strcmp(name, "sleep") == 0) {
 		poll(NULL, 0, (int)first);
-	} else if (strcmp(name, "drain") == 0) {
-		serve(0);
+	} else if (strcmp(name, "finalize") == 0) {
+		require_ok(cpg_finalize(handle));
 	} else if (strcmp(name, "send") == 0) {
 		send_messages(first, second, 0);
 	} else if (strcmp(name, "echo") == 0) {

@@ -1,16 +1,15 @@
 """Bursts, backlogs and messages around a fault. The tests with `backend` require the same of simulated and real daemons."""
 
-import subprocess
-
 import pytest
 
 from harness.conform import traffic
 from harness.conform.traffic import scenario, signal
 from harness.conform.traffic.guarantees import history, violations
-from harness.support import ROOT, votesim
+from harness.support import votesim
 from harness.tests.sizes import small_and_large
 
 from . import machine_runs
+from .imitated_hosts import container
 
 pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries", "corosync")
 backend = pytest.mark.parametrize("backend", [pytest.param([], id="simulated"), pytest.param(["--real"], id="real")])
@@ -103,10 +102,9 @@ def test_a_load_is_delivered(program, client, load, backend):
 
 
 @pytest.mark.parametrize("load", ["burst", "large-message"])
-@pytest.mark.parametrize("time", ["still", "running"])
-def test_also_without_interception(program, client, tmp_path, load, time):
-    subprocess.run(["gcc", f"{ROOT}/harness/tests/data/anything/refuse.c", "-o", tmp_path / "refuse"], check=True)
-    assert_all_delivered(traffic.run([str(tmp_path / "refuse"), "filter", program], client, scenario(LOADS[load], [{"wait": "60s"}]), "--time", time))
+@pytest.mark.parametrize("host, options", [("plain+preload", ""), ("plain", "--time running"), ("docker", ""), ("plain", "--real-core")])
+def test_also_with_other_hosts_and_options(program, client, load, host, options):
+    assert_all_delivered(traffic.run([*container(host), program], client, scenario(LOADS[load], [{"wait": "60s"}]), *options.split()))
 
 
 @pytest.mark.parametrize("count", small_and_large(2000, 200_000))
@@ -187,6 +185,13 @@ def test_with_some_seeds_the_token_has_left_already(program, client):
     assert set(seen) == {"old old - -", "new new - -"} and seen.count("old old - -") > 8
 
 
+def test_steady_traffic_leaves_no_token_for_a_last_trip(program, client):
+    steps = [IDLE, signal(3), {"crash": 3, "after": "50ms"}, signal(2, after="10ms")]
+    case = scenario(["", "signal send:1:16", "signal echo:100000:1"], steps)
+    for lines in (traffic.run(program, client, case, *options)[1] for options in ([], ["--real"])):
+        assert lines.index("got 2 1 1") > lines.index("left 3")
+
+
 @backend
 def test_the_trip_takes_only_a_part_of_a_burst(program, client, backend):
     output = traffic.run(program, client, scenario(["", "signal send:200:1000", ""], [IDLE, {"crash": 3}, signal(2, after="10ms")]), *backend)
@@ -194,7 +199,7 @@ def test_the_trip_takes_only_a_part_of_a_burst(program, client, backend):
 
 
 @backend
-@pytest.mark.parametrize("end, expected", [("exit", "-"), ("serve:1000 exit", "new")])
+@pytest.mark.parametrize("end, expected", [("exit", "-"), ("finalize exit", "new")])
 def test_a_sender_that_exits_during_the_sync_loses_its_waiting_messages(program, client, end, expected, backend):
     steps = [{"crash": 1}, signal(2, after="10ms"), IDLE]
     assert arrival(traffic.run(program, client, scenario(["", f"signal send:3:100 change {end}", ""], steps), *backend)[3]) == expected

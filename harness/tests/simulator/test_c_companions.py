@@ -111,6 +111,14 @@ def test_a_long_or_threaded_session(long_sessions, tmp_path, name):
     assert f"[       OK ] {name}" in run([long_sessions, name], cwd=tmp_path, timeout=600)
 
 
+@pytest.mark.needs("corosync's headers")
+@pytest.mark.parametrize("load", ["3000 16", "1 4200000", pytest.param("2 10000000", marks=pytest.mark.full("a large input"))])
+def test_a_backlog_drains_and_the_token_makes_its_last_trip(tmp_path, load):
+    need_header("corosync/cpg.h", "libcpg-dev")
+    run(["cc", f"-I{BUILD}/include", LONG_SESSIONS.with_name("traffic.c"), *LIBRARIES, "-o", tmp_path / "traffic"])
+    run([tmp_path / "traffic", *load.split()], timeout=600)
+
+
 @pytest.mark.without_gcov("needs libgcov to link")
 @pytest.mark.parametrize("flags", [[], ["-static"], ["-fsanitize=address"]], ids=["dynamic", "static", "sanitized"])
 def test_threads_inherit_a_node_with_the_static_library(tmp_path, flags):

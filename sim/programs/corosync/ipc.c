@@ -558,18 +558,19 @@ static bool has_requests(const struct watch *watch)
 static void serve_connection(struct ipc *ipc, const struct watch *watch, uint32_t events)
 {
 	struct wakeup_socket *socket = &watch->connection->socket;
+	const int fd = watch->fd;
 
 	if (events & POLLIN)
 		wakeups_receive(socket);
-	if (has_requests(watch)) {
+	if (!has_requests(watch) && events & (POLLHUP | POLLRDHUP))
+		dispatch(ipc, watch, POLLHUP);
+	while ((watch = watch_of(ipc, fd)) && has_requests(watch)) {
 		const int32_t announced = socket->requests;
 
 		stub_socket_refill(&ipc->stub);
 		dispatch(ipc, watch, POLLIN);
 		if (socket->requests == announced) /* bytes without a request */
 			socket->requests = 0;
-	} else if (events & (POLLHUP | POLLRDHUP)) {
-		dispatch(ipc, watch, POLLHUP);
 	}
 }
 

@@ -78,7 +78,7 @@ static void refuse_hidden(struct reading *reading, const char *text, size_t size
 	struct position at = {1, 1};
 
 	for (size_t i = 0; i < size; i++) {
-		if (size - i >= HIDDEN &&
+		if (text[i] == OPEN[0] && size - i >= HIDDEN &&
 		    (memcmp(text + i, OPEN, HIDDEN) == 0 || memcmp(text + i, CLOSE, HIDDEN) == 0))
 			mistake(reading, at, "private-use character U+F000%c is not allowed",
 				text[i + HIDDEN - 1] == OPEN[HIDDEN - 1] ? '0' : '1');
@@ -125,6 +125,11 @@ char *tree_show_references(struct reading *reading, const char *text, size_t siz
 	size_t used = 0;
 
 	for (size_t i = 0; i < size;) {
+		if ((unsigned char)text[i] < 0x80) {
+			to[used++] = text[i++];
+			continue;
+		}
+
 		bool open = size - i >= HIDDEN && memcmp(text + i, OPEN, HIDDEN) == 0;
 		bool close = size - i >= HIDDEN && memcmp(text + i, CLOSE, HIDDEN) == 0;
 		size_t more = surrogates_restore(text, size, i, to, &used);
