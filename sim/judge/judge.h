@@ -464,8 +464,6 @@ void programs_step_end(const struct judge *judge, const struct step *step);
 bool programs_hold(const struct judge *judge, uint32_t step);
 void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
-/* Does a step expect its exit status, before one starts it again? */
-bool program_status_is_checked(const struct judge *judge, uint32_t program);
 /* program-killed or program-failed */
 enum warning_kind warning_of_status(uint32_t status);
 /* Does a step expect the status of its latest failure? */

@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
+#include <signal.h>
 
-#include "sim/base/new_file.h"
+#include "sim/machine/exit_status.h"
 #include "sim/machine/host_pids.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/turns.h"
@@ -51,31 +51,22 @@ const struct shared_thread *program_next_process(const struct shared *shared, ui
 	return next;
 }
 
-/* Its parent has had no turn in which to reap it. An orphan leaves no zombie, and another user's shows 0. */
-static uint32_t status_of_zombie(uint32_t pid)
-{
-	char path[32], fields[1024] = "";
-	const char *last;
-	int status;
-
-	(void)snprintf(path, sizeof path, "/proc/%u/stat", pid);
-	(void)read_file_once(path, fields, sizeof fields);
-	last = strrchr(fields, ' ');
-	status = last ? (int)strtol(last, NULL, 10) : 0;
-	if (!status)
-		return REPORTED_STATUS_UNKNOWN;
-	return (uint32_t)(WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status));
-}
-
+/* Its parent has had no turn in which to reap it. */
 void program_report_end(struct shared *shared, const struct shared_thread *thread)
 {
 	struct process_report report = {
-		.action = ACTION_ENDS, .program = thread->program_plus_one - 1, .pid = thread->pid};
+		.action = ACTION_CRASHES, .program = thread->program_plus_one - 1, .pid = thread->pid};
+	struct exit_status end = {.status = 128 + SIGKILL};
 
 	if (!thread->program_plus_one)
 		return;
-	report.value =
-		atomic_load(&thread->state) == THREAD_RUNNING ? status_of_zombie(thread->host_pid) : 128 + SIGKILL;
+	if (atomic_load(&thread->state) == THREAD_RUNNING)
+		end = exit_status_of(thread->host_pid, -1);
+	report.value = end.crash_signal;
+	if (end.crash_signal)
+		report_ring_push(&shared->reports, &report);
+	report.action = ACTION_ENDS;
+	report.value = end.status;
 	report_ring_push(&shared->reports, &report);
 }
 

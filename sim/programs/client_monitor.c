@@ -1,15 +1,16 @@
 #include "sim/programs/client_monitor.h"
 
-#include <dirent.h>
 #include <signal.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/programs/client_rules.h"
 #include "sim/judge/warnings.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/open_descriptors.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/program_event.h"
@@ -29,11 +30,17 @@ struct monitored_client {
 	bool has_called;
 	bool is_observed;     /* the world has seen one of its requests */
 	uint64_t starting_ns; /* when it was last seen not to have called */
+	/* A generation of descriptors ends with its first connection, and with the first after each failure. */
+	struct open_descriptors descriptors;
+	uint32_t generation;
+	bool is_reconnecting;
+	uint64_t started_ns, generation_ns; /* when it has started; when the latest generation has ended */
 };
 
 struct client_monitor {
 	struct backend *backend;
 	struct engine *engine;
+	uint32_t count;
 	struct monitored_client clients[]; /* by program */
 };
 
@@ -54,6 +61,7 @@ bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
 			"client_rules requires a clock that stands still while programs run: use --time still");
 	ALWAYS(count <= SHARED_CLIENTS);
 	backend->clients = allocate(1, sizeof *backend->clients + count * sizeof(struct monitored_client));
+	backend->clients->count = count;
 	backend->clients->backend = backend;
 	backend->clients->engine = backend->engine;
 	for (uint32_t i = 0; i < count; i++)
@@ -63,6 +71,8 @@ bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
 
 void client_monitor_close(struct client_monitor *monitor)
 {
+	for (uint32_t i = 0; monitor && i < monitor->count; i++)
+		free(monitor->clients[i].descriptors.all);
 	free(monitor);
 }
 
@@ -81,31 +91,56 @@ static void report_waits(const struct client_monitor *monitor, uint32_t program,
 	free(waits);
 }
 
-/* Of all its processes, as far as votesim may look at them. */
-static uint32_t count_descriptors(struct engine *engine, uint32_t program)
-{
-	pid_t pids[PROGRAM_PROCESSES_MAX];
-	uint32_t count = 0;
-
-	for (size_t i = engine->programs->list(engine, program, pids, PROGRAM_PROCESSES_MAX); i-- > 0;) {
-		const struct dirent *entry;
-		char path[64];
-		DIR *descriptors;
-
-		(void)snprintf(path, sizeof path, "/proc/%d/fd", (int)pids[i]);
-		descriptors = opendir(path);
-		while (descriptors && (entry = readdir(descriptors)))
-			count += entry->d_name[0] != '.';
-		if (descriptors)
-			closedir(descriptors);
-	}
-	return count;
-}
-
+/* While a program starts up, another thread may open its files at the pace of the retries. */
 static void report_descriptors(struct client_monitor *monitor, uint32_t program, enum log_flag flag)
 {
+	struct monitored_client *client = &monitor->clients[program];
+	const uint64_t now_ns = engine_now_ns(monitor->engine);
+	const bool is_starting = now_ns - client->started_ns < monitor->backend->scenario->programs[program].grace_ns;
+
+	open_descriptors_update(&client->descriptors, monitor->engine, program, client->generation);
 	report(monitor, program, flag,
-	       text_format("%u descriptors are open", count_descriptors(monitor->engine, program)));
+	       text_format("%u descriptors are open",
+			   client->descriptors.count - (is_starting ? client->descriptors.count_of_threads : 0)));
+	if (flag != LOG_DESCRIPTORS || !client->is_reconnecting || client->generation_ns == now_ns)
+		return;
+	client->is_reconnecting = false;
+	client->generation++;
+	client->generation_ns = now_ns;
+}
+
+/* A last wait of one grace period includes the time until the program has reconnected, so half of it must do. */
+static void report_kept_descriptors(struct client_monitor *monitor, const struct observation *step_end)
+{
+	const struct scenario *scenario = monitor->backend->scenario;
+	const bool is_last = step_end->step + 1 == scenario->step_count && !scenario->is_open;
+
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		struct monitored_client *client = &monitor->clients[i];
+
+		if (client->generation <= LEAK_GROWTHS || !backend_program_lives(&monitor->backend->programs[i]) ||
+		    engine_now_ns(monitor->engine) - client->generation_ns <
+			    scenario->programs[i].grace_ns / (is_last ? 2 : 1))
+			continue;
+		open_descriptors_update(&client->descriptors, monitor->engine, i, client->generation);
+		report(monitor, i, LOG_DESCRIPTORS | LOG_IDLE_DESCRIPTORS,
+		       text_format("%u generations of descriptors remain",
+				   open_descriptors_generations(&client->descriptors, client->generation)));
+	}
+}
+
+static void note_client_start(const struct client_monitor *monitor, struct monitored_client *client)
+{
+	client->has_called = false;
+	client->is_reconnecting = true;
+	client->generation = client->descriptors.count = 0;
+	client->started_ns = engine_now_ns(monitor->engine);
+}
+
+static void note_outage(struct client_monitor *monitor, uint32_t node)
+{
+	for (uint32_t i = 0; i < monitor->backend->scenario->program_count; i++)
+		monitor->clients[i].is_reconnecting |= monitor->backend->scenario->programs[i].node == node;
 }
 
 static void count_call(struct client_monitor *monitor, uint32_t program, bool has_failed, bool has_connected)
@@ -115,6 +150,7 @@ static void count_call(struct client_monitor *monitor, uint32_t program, bool ha
 	monitor->clients[program].has_called = true;
 	monitor->clients[program].calls++;
 	monitor->clients[program].failures += has_failed;
+	monitor->clients[program].is_reconnecting |= has_failed;
 	if (has_connected)
 		report_descriptors(monitor, program, LOG_DESCRIPTORS);
 }
@@ -124,6 +160,7 @@ static void count_request(struct client_monitor *monitor, uint32_t program, cons
 	const bool has_failed = request->phase == REQUEST_FAILED || request->phase == REQUEST_REFUSED;
 
 	monitor->clients[program].is_observed = true;
+	monitor->clients[program].is_reconnecting |= has_failed || request->phase == REQUEST_THROTTLED;
 	if (request->library == LIBRARY_CPG && (has_failed || request->phase == REQUEST_CONNECTED))
 		count_call(monitor, program, has_failed, !has_failed);
 }
@@ -160,7 +197,11 @@ void client_monitor_observe(struct client_monitor *monitor, const struct observa
 	if (!monitor)
 		return;
 	if (observation->kind == OBSERVE_PROGRAM_STARTED)
-		monitor->clients[observation->context].has_called = false;
+		note_client_start(monitor, &monitor->clients[observation->context]);
+	else if (observation->kind == OBSERVE_NODE_DOWN)
+		note_outage(monitor, observation->node);
+	else if (observation->kind == OBSERVE_STEP_END)
+		report_kept_descriptors(monitor, observation);
 	else if (is_about_instance(observation))
 		refuse_if_untapped(monitor, (uint32_t)observation->context, observation->data);
 	else if (observation->kind == OBSERVE_RING)
@@ -248,6 +289,7 @@ static bool collect_client(struct client_monitor *monitor, uint32_t program)
 	if (!client->has_called)
 		client->starting_ns = now_ns;
 	client->has_called |= refusals != client->refusals;
+	client->is_reconnecting |= refusals != client->refusals;
 	client->failures += refusals - client->refusals;
 	client->refusals = refusals;
 	loops = report_loop(monitor, program, now_ns);

@@ -2,10 +2,14 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
+#include "sim/machine/exit_status.h"
 #include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
 #include "sim/world/program_event.h"
@@ -18,6 +22,7 @@ struct known_process {
 	uint32_t pid, host_pid;
 	uint32_t input, output; /* as in its report of exec() */
 	uint32_t crash_signal;
+	int pidfd; /* -1: it has no number, or had ended already */
 	char name[PROCESS_NAME_BYTES];
 	bool has_connected;
 	bool feeds_pipe; /* another process has been started to read its output */
@@ -93,6 +98,7 @@ static struct known_process *add_process(struct backend_program *program, const 
 	if (parent)
 		memcpy(added.name, parent->name, sizeof added.name);
 	added.number = unused ? (uint32_t)__builtin_ctzll(unused) : 0;
+	added.pidfd = added.number ? (int)syscall(SYS_pidfd_open, added.host_pid, 0) : -1;
 	activity_add_event(program, added.number, LOG_PROCESS_BEGINS,
 			   text_format("its parent is %u", parent ? parent->number : 0));
 	activity->processes = reallocate(activity->processes, activity->process_count + 1, sizeof added);
@@ -155,6 +161,8 @@ static void note_connection(struct backend_program *program, struct known_proces
 static void note_process_crash(struct backend_program *program, struct known_process *process,
 			       const struct process_report *report)
 {
+	if (process && process->crash_signal == report->value) /* the kernel confirms its own report */
+		return;
 	activity_add_event(program, process ? process->number : 0,
 			   LOG_CRASH | (report->action == ACTION_EXITS_IN_HANDLER ? LOG_HANDLED : 0u),
 			   text_format("%u is the signal that has killed '%s'", report->value,
@@ -163,17 +171,50 @@ static void note_process_crash(struct backend_program *program, struct known_pro
 		process->crash_signal = report->value;
 }
 
+/* A loop of the shell reads a pipe without any exec(). It is still there, or has reported its own end since. */
+static bool has_reader(const struct instance_activity *activity, const struct known_process *writer,
+		       const struct process_report *end)
+{
+	for (; writer->output && end < activity->reports + activity->report_count; end++)
+		if (end->action == ACTION_ENDS && end->input == writer->output)
+			return true;
+	for (uint32_t i = 0; writer->output && i < activity->process_count; i++) {
+		struct stat input;
+		char path[32];
+
+		(void)snprintf(path, sizeof path, "/proc/%u/fd/0", activity->processes[i].host_pid);
+		if (stat(path, &input) == 0 && S_ISFIFO(input.st_mode) && (uint32_t)input.st_ino == writer->output)
+			return true;
+	}
+	return false;
+}
+
+static void close_pidfd(const struct known_process *process)
+{
+	if (process->pidfd >= 0)
+		close(process->pidfd);
+}
+
 static void end_process(struct backend_program *program, const struct process_report *report)
 {
 	struct instance_activity *activity = &program->activity;
+	struct exit_status end = {.status = report->value};
 	struct known_process *process;
 
 	begin_children(program, report);
 	process = find_process(activity, report->pid);
 	ALWAYS(process);
-	program->last_status = process->crash_signal ? 128 + process->crash_signal : report->value;
+	if (end.status == REPORTED_STATUS_UNKNOWN)
+		end = exit_status_of(process->host_pid, process->pidfd);
+	close_pidfd(process);
+	if (end.crash_signal)
+		note_process_crash(program, process,
+				   &(struct process_report){ACTION_CRASHES, .value = end.crash_signal});
+	program->last_status = process->crash_signal ? 128 + process->crash_signal : end.status;
+	if (program->last_status && !process->feeds_pipe)
+		process->feeds_pipe = has_reader(activity, process, report);
 	activity_add_event(program, process->number, LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u),
-			   text_format("it ends with status %u", program->last_status));
+			   text_format(EXACT_END_TEXT "%u", program->last_status));
 	activity->process_count--;
 	memmove(process, process + 1,
 		(size_t)(activity->processes + activity->process_count - process) * sizeof *process);
@@ -216,6 +257,8 @@ void processes_report_vanished(const struct backend_program *program)
 
 void processes_forget(struct backend_program *program)
 {
+	for (uint32_t i = 0; i < program->activity.process_count; i++)
+		close_pidfd(&program->activity.processes[i]);
 	free(program->activity.processes);
 	program->activity.processes = NULL;
 	program->activity.process_count = 0;

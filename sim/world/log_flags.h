@@ -36,11 +36,12 @@ enum log_flag {
 	/* Where a thread crashes, spins or hangs, in parts: what it does, then its frames ("#0 ...") and any advice. */
 	LOG_STACK = 1 << 24,
 	LOG_FAILED_MULTICAST = 1 << 25,
-	LOG_TO_CPG = 1 << 26,           /* with LOG_CONNECTS */
-	LOG_IDLE_DESCRIPTORS = 1 << 27, /* like LOG_DESCRIPTORS, at the first ring after a whole grace period */
-	LOG_TO_QUORUM = 1 << 28,        /* with LOG_CONNECTS */
-	LOG_FEEDS_PIPE = 1 << 29,       /* with LOG_PROCESS_ENDS */
-	LOG_TSAN = 1 << 30,             /* like LOG_UBSAN, and not about a program */
+	LOG_TO_CPG = 1 << 26, /* with LOG_CONNECTS */
+	/* Like LOG_DESCRIPTORS, at the first ring after a whole grace period. Both together: PROGRAM_KEEPS_DESCRIPTORS. */
+	LOG_IDLE_DESCRIPTORS = 1 << 27,
+	LOG_TO_QUORUM = 1 << 28,  /* with LOG_CONNECTS */
+	LOG_FEEDS_PIPE = 1 << 29, /* with LOG_PROCESS_ENDS */
+	LOG_TSAN = 1 << 30,       /* like LOG_UBSAN, and not about a program */
 };
 
 #define LOG_OF_INSTANCE ((unsigned)LOG_TSAN - LOG_LINGERS) /* a mask */

@@ -6,7 +6,7 @@
 
 /* Of two flags, the later row counts. */
 static const struct {
-	enum log_flag flag;
+	uint32_t flags;
 	enum program_event_kind kind;
 } logged_events[] = {
 	{LOG_LINGERS, PROGRAM_DETACHES},
@@ -16,6 +16,7 @@ static const struct {
 	{LOG_DESCRIPTORS, PROGRAM_HAS_DESCRIPTORS},
 	{LOG_CRASH, PROGRAM_CRASHES},
 	{LOG_IDLE_DESCRIPTORS, PROGRAM_IDLED_WITH},
+	{LOG_DESCRIPTORS | LOG_IDLE_DESCRIPTORS, PROGRAM_KEEPS_DESCRIPTORS},
 	{LOG_SPIN, PROGRAM_SPINS},
 	{LOG_HOT_RETRY, PROGRAM_RETRIES_HOT},
 	{LOG_STUCK, PROGRAM_IS_STUCK},
@@ -37,10 +38,11 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 				      .has_reached_quorum = flags & LOG_TO_QUORUM,
 				      .has_reached_cpg = flags & LOG_TO_CPG,
 				      .feeds_pipe = flags & LOG_FEEDS_PIPE,
+				      .is_exact = strncmp(text, EXACT_END_TEXT, strlen(EXACT_END_TEXT)) == 0,
 				      .is_runaway = flags & LOG_RUNAWAY};
 
 	for (size_t i = 0; i < sizeof logged_events / sizeof *logged_events; i++)
-		if (flags & logged_events[i].flag)
+		if ((flags & logged_events[i].flags) == logged_events[i].flags)
 			event.kind = logged_events[i].kind;
 	if (name && name != end)
 		(void)snprintf(event.name, sizeof event.name, "%.*s", (int)(end - name - 1), name + 1);

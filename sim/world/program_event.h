@@ -6,8 +6,9 @@
 #include "sim/world/observe.h"
 
 #define PROCESS_NAME_BYTES 40u
-#define INSTANCE_PROCESSES 64u      /* their numbers are below this, and are reused */
-#define PROCESS_STATUS_UNKNOWN 256u /* it has not called exit(), and the engine has not seen the signal */
+#define INSTANCE_PROCESSES 64u          /* their numbers are below this, and are reused */
+#define PROCESS_STATUS_UNKNOWN 256u     /* it has not called exit(), and the engine has not seen the signal */
+#define EXACT_END_TEXT "its status is " /* see is_exact */
 
 enum program_event_kind {
 	PROGRAM_NO_EVENT,
@@ -22,14 +23,15 @@ enum program_event_kind {
 	PROGRAM_EXECUTES,        /* process, name */
 	PROGRAM_CONNECTS,        /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name */
 	PROGRAM_CRASHES,         /* process, signal, name, was_handled */
-	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe */
+	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe, is_exact */
 	PROGRAM_FAILS_MULTICAST, /* once or more, with CS_ERR_TRY_AGAIN */
 	PROGRAM_LOSES_CLIENTS,   /* in recordings without processes: the last that had connected has exited */
 				 /* Only with `client_rules`. The observation's text describes them. */
 	PROGRAM_IS_REFUSED,
-	PROGRAM_HAS_DESCRIPTORS, /* count */
-	PROGRAM_IDLED_WITH,      /* count: of descriptors */
-	PROGRAM_SPINS,           /* is_runaway */
+	PROGRAM_HAS_DESCRIPTORS,   /* count */
+	PROGRAM_IDLED_WITH,        /* count: of descriptors */
+	PROGRAM_KEEPS_DESCRIPTORS, /* count: of its connections and reconnections from which some have remained */
+	PROGRAM_SPINS,             /* is_runaway */
 	PROGRAM_RETRIES_HOT,
 	PROGRAM_IS_STUCK,
 };
@@ -48,6 +50,7 @@ struct program_event {
 	bool has_reached_cpg;
 	bool has_reached_quorum; /* the service quorum or votequorum is listening */
 	bool feeds_pipe;         /* another process of the instance reads its output */
+	bool is_exact;           /* any crash has had its own event; not in recordings of version 1.4 or earlier */
 	char name[PROCESS_NAME_BYTES];
 };
 

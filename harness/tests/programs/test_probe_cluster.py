@@ -41,7 +41,7 @@ def probe_variant(program, directory, variant, *options):
     (ONE, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [{"wait": "5s"}, {"stop": 3}], []),
     (ONE, "sleep 11; [ $N = 1 ] && echo serving", [], ["no-holder"]),
     (ONE, "sleep 25; [ $N = 1 ] && echo serving", [{"signal": {"app@3": "STOP"}}, {"wait": "20s"}, {"signal": {"app@3": "CONT"}}], []),
-    (ONE, CYCLE.format(0.5, 4.5), [], ["no-holder", "two-holders"]),
+    (ONE, CYCLE.format(0.5, 4.5), [], ["no-holder"]),
     (ONE, "[ $N = 1 ] && " + CYCLE.format(1, 3), [], ["no-holder"]),
     (ONE, "[ $N = 1 ] && " + CYCLE.format(2, 2), [], ["no-holder"]),
     (ONE, "sleep 7; [ $N = 1 ] && " + CYCLE.format(3, 0.5), [], []),

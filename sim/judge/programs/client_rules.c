@@ -23,7 +23,6 @@
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
 #define SAMPLED_RINGS 4u
-#define LEAK_GROWTHS 3u /* in a row; fewer may be one-time allocations */
 
 enum client_event_kind {
 	CLIENT_EVENT_NONE,
@@ -75,11 +74,12 @@ struct watched_instance {
 	struct ring_samples at_changes[SAMPLED_RINGS];
 	uint32_t sampled_rings; /* so far; a new one replaces the oldest */
 	struct descriptor_counts at_reconnections;
-	uint32_t is_reconnecting;     /* it has had a setback since its descriptors were counted */
-	uint32_t reported;            /* a bit for each rule, from RULE_CLIENT_CRASH on */
-	uint16_t may_have_unread;     /* an event was queued since all its connections were last read */
-	uint16_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
-	uint16_t has_called, was_due; /* in this or an earlier start of it */
+	uint32_t grown_from, grown_to; /* a growth at reconnections that no quiet period has followed yet; 0: none */
+	uint32_t is_reconnecting;      /* it has had a setback since its descriptors were counted */
+	uint32_t reported;             /* a bit for each rule, from RULE_CLIENT_CRASH on */
+	uint16_t may_have_unread;      /* an event was queued since all its connections were last read */
+	uint16_t has_listened;         /* it has asked for the state or has tracked, so it can miss a change */
+	uint16_t has_called, was_due;  /* in this or an earlier start of it */
 };
 
 struct watched_connection {
@@ -550,20 +550,23 @@ static void follow_node(const struct judge *judge, uint32_t program)
 
 /* ---- what the monitor reports ---- */
 
-static void check_growth(const struct judge *judge, uint32_t program, struct descriptor_counts *counts,
-			 uint32_t count, const char *occasions)
+static bool keeps_growing(struct descriptor_counts *counts, uint32_t count)
 {
-	char what[512];
-
 	counts->growths = counts->most && count > counts->most ? counts->growths + 1 : 0;
 	if (count > counts->most)
 		counts->most = count;
 	if (!counts->growths)
 		counts->fewest = count;
-	if (counts->growths < LEAK_GROWTHS)
-		return;
+	return counts->growths >= LEAK_GROWTHS;
+}
+
+static void report_leak(const struct judge *judge, uint32_t program, uint32_t from, uint32_t to,
+			const char *occasions)
+{
+	char what[512];
+
 	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
-		       LEAK_GROWTHS, occasions, counts->fewest, count);
+		       LEAK_GROWTHS, occasions, from, to);
 	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
 }
 
@@ -577,7 +580,22 @@ static void count_at_reconnection(const struct judge *judge, uint32_t program, u
 		return;
 	instance->sampled_ns = judge->seen->time_ns;
 	instance->is_reconnecting = 0;
-	check_growth(judge, program, &instance->at_reconnections, count, "reconnections");
+	if (keeps_growing(&instance->at_reconnections, count) && !instance->grown_to) {
+		instance->grown_from = instance->at_reconnections.fewest;
+		instance->grown_to = count;
+	}
+}
+
+/* A sound program keeps descriptors from three times: before and after its first connection, and from its last one. */
+static void confirm_growth(const struct judge *judge, uint32_t program, uint32_t generations)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (instance->grown_to && generations > LEAK_GROWTHS)
+		report_leak(judge, program, instance->grown_from, instance->grown_to, "reconnections");
+	else if (instance->grown_to) /* its peak would hide a later leak */
+		instance->at_reconnections = (struct descriptor_counts){0};
+	instance->grown_to = 0;
 }
 
 /* Only equal changes are compared, because a program may keep a connection to each peer. */
@@ -593,12 +611,13 @@ static void count_at_change(const struct judge *judge, uint32_t program, uint32_
 		samples = &instance->at_changes[instance->sampled_rings++ % SAMPLED_RINGS];
 		*samples = (struct ring_samples){.digest = ring};
 	}
-	check_growth(judge, program, &samples->counts, count, "repetitions of a change of membership");
+	if (keeps_growing(&samples->counts, count))
+		report_leak(judge, program, samples->counts.fewest, count, "repetitions of a change of membership");
 }
 
 static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)
 {
-	const struct process_failure *crash = &instance_record(judge, program)->failure;
+	const struct process_end *crash = &instance_record(judge, program)->failure;
 	const uint32_t signal = crash->status - 128;
 	const uint64_t mark = UINT64_C(1) << (XXH3_64bits(crash->name, strlen(crash->name)) + signal) % 64;
 	struct watched_instance *instance = instance_of(judge, program);
@@ -641,6 +660,8 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 
 	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
 		count_at_reconnection(judge, program, event->count);
+	if (event->kind == PROGRAM_KEEPS_DESCRIPTORS)
+		confirm_growth(judge, program, event->count);
 	if (event->kind == PROGRAM_IDLED_WITH)
 		count_at_change(judge, program, event->count);
 	if (event->kind == PROGRAM_IS_REFUSED) {
@@ -708,6 +729,14 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 		say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum",
 		    declared->name);
 		claim->fix = "see what it prints with -v";
+		return false;
+	}
+	if (instance_of(judge, number)->grown_to && !instance_record(judge, number)->has_violation) {
+		say(claim->reason,
+		    "client_rules could not check whether %s leaks: its descriptors have grown from %u to %u, and no "
+		    "quiet period has followed",
+		    declared->name, instance_of(judge, number)->grown_from, instance_of(judge, number)->grown_to);
+		claim->fix = "wait for a grace period after its last reconnection";
 		return false;
 	}
 	say(claim->reason,

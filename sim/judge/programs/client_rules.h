@@ -5,6 +5,7 @@
 #include "sim/judge/checkers.h"
 
 #define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
+#define LEAK_GROWTHS 3u                     /* in a row; fewer may be one-time allocations */
 
 /* The `variant` of a violation names the failure that has caused it. This one stands for none. */
 #define CLIENT_VARIANT_GENERAL 0u

@@ -10,18 +10,14 @@
 enum exit_kind { EXITS, RESETS_NODE, LOSES_CLIENTS };
 
 struct exit_watch {
-	uint64_t reason_ns; /* when it last lost quorum, or a fault held it; 0: never */
-	uint64_t error_ns;  /* when a call, corosync or its disk last failed */
-	uint64_t sync_ns;   /* when its node was last in a sync; it reports its quorum later in that instant */
-	char warning[512];  /* that waits for the end of a sync */
+	uint64_t sync_ns;  /* when its node was last in a sync; it reports its quorum later in that instant */
+	char warning[512]; /* that waits for the end of a sync */
 	struct uncaught_error error;
-	uint8_t awaits_sync; /* so does is_gone_early */
-	uint8_t has_connected;
-	uint8_t has_dead_handle; /* calls with it fail unobserved, however much later */
+	uint8_t awaits_sync;   /* so does is_gone_early */
+	uint8_t is_counted;    /* as a run with an exit */
 	uint8_t is_gone_early; /* its connected processes have exited without a reason; a supervisor may start others */
 	uint8_t is_over;
-	uint8_t has_connected_before; /* in an earlier start, so it is known to be a daemon that can start */
-	uint8_t reserved[2];
+	uint8_t reserved[4];
 };
 
 size_t early_exit_size(const struct scenario *scenario)
@@ -29,26 +25,9 @@ size_t early_exit_size(const struct scenario *scenario)
 	return scenario_has_client_rules(scenario) ? scenario->program_count * sizeof(struct exit_watch) : 0;
 }
 
-static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
+static bool lacks_reason(const struct judge *judge, uint32_t program)
 {
-	return time_ns &&
-	       judge->seen->time_ns <= time_ns + judge->scenario->programs[program].grace_ns + RETRY_SLACK_NS;
-}
-
-/* Has anything gone wrong for it, other than the loss of quorum? */
-static bool has_met_error(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
-{
-	const struct instance_record *record = instance_record(judge, program);
-
-	return watch->has_dead_handle || record->is_terminated || record->has_violation ||
-	       is_recent(judge, program, watch->error_ns) || program_status_is_checked(judge, program);
-}
-
-static bool has_reason_to_exit(const struct judge *judge, uint32_t program, const struct exit_watch *watch)
-{
-	return !(watch->has_connected || watch->has_connected_before) || has_met_error(judge, program, watch) ||
-	       !judge_node(judge, judge->scenario->programs[program].node)->quorate ||
-	       is_recent(judge, program, watch->reason_ns);
+	return instance_end_reason(judge, program) == END_WITHOUT_REASON;
 }
 
 static void warn_of_exit(const struct judge *judge, uint32_t program, const char *what, const char *advice)
@@ -70,7 +49,7 @@ static void report_exit(const struct judge *judge, uint32_t program, struct exit
 	if (*watch->warning)
 		warn_of_exit(
 			judge, program, watch->warning,
-			!watch->has_connected
+			!instance_record(judge, program)->causes.has_connected
 				? "it has failed to start again: a correct daemon ignores the lock and pid files of "
 				  "an instance that was killed"
 				: "nothing after this was tested: a correct client keeps running through a change of "
@@ -108,6 +87,34 @@ static bool would_keep_quorum(const struct judge *judge, uint32_t node)
 	return !judge_node(judge, node)->in_sync || votes >= info.quorum;
 }
 
+static void count_exit(const struct judge *judge, const struct instance_record *record, struct exit_watch *watch)
+{
+	judge->check->evidence.exits += !watch->is_counted && !record->is_terminated && !record->has_looped;
+	watch->is_counted = 1;
+}
+
+static void complete_warning(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	say(watch->warning, ", although corosync ran, its node had quorum, and no call had failed");
+	program_say_last_lines(watch->warning, judge, program);
+}
+
+/* The instance may live on, and a supervisor may replace the process. */
+static void note_lost_daemon(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	const struct instance_record *record = instance_record(judge, program);
+	const struct process_end *end = &record->failure;
+
+	count_exit(judge, record, watch);
+	if (*watch->warning || end->status == PROCESS_STATUS_UNKNOWN ||
+	    end_reason(judge, program, end) != END_WITHOUT_REASON)
+		return;
+	say(watch->warning, "the process '%s' of %s exited with status %u", end->name,
+	    judge->scenario->programs[program].name, end->status);
+	complete_warning(judge, program, watch);
+	watch->sync_ns = judge->seen->time_ns; /* the instance may end in this instant too */
+}
+
 static void end_watch(const struct judge *judge, uint32_t program, struct exit_watch *watch, enum exit_kind kind,
 		      bool is_early)
 {
@@ -116,7 +123,9 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 
 	ALWAYS(!watch->is_over);
 	watch->is_over = 1;
-	judge->check->evidence.exits += !record->is_terminated && !record->has_looped;
+	count_exit(judge, record, watch);
+	if (is_early || (kind == EXITS && record->first_status)) /* a wrapper has passed its client's failure on */
+		*watch->warning = '\0';
 	if (!is_early)
 		return;
 	if (kind == LOSES_CLIENTS)
@@ -127,8 +136,7 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 		say(watch->warning, "the last process of %s exited", name);
 	else
 		say(watch->warning, "%s exited with status %u", name, record->status);
-	say(watch->warning, ", although corosync ran, its node had quorum, and no call had failed");
-	program_say_last_lines(watch->warning, judge, program);
+	complete_warning(judge, program, watch);
 	if (kind == RESETS_NODE && !judge->scenario->daemons && would_keep_quorum(judge, record->node))
 		report_exit(judge, program, watch);
 	if (judge->scenario->daemons) /* the checker may hear of its reason later in this instant */
@@ -141,7 +149,8 @@ static void follow_errors(const struct judge *judge, uint32_t program, struct ex
 	const char *error = uncaught_error_follow(&watch->error, judge->seen);
 	char what[512] = "";
 
-	if (!error || !instance_calls_are_observed(judge, program) || has_met_error(judge, program, watch))
+	if (!error || !instance_calls_are_observed(judge, program) ||
+	    instance_end_reason(judge, program) <= END_AFTER_ERROR)
 		return;
 	say(what,
 	    "%s had %s, although corosync ran, and no call had failed:", judge->scenario->programs[program].name,
@@ -149,28 +158,6 @@ static void follow_errors(const struct judge *judge, uint32_t program, struct ex
 	for (uint32_t i = 0; i < 2 && *watch->error.quotes[i]; i++)
 		say(what, "\n\"%s\"", watch->error.quotes[i]);
 	warn_of_exit(judge, program, what, "a correct client handles each state of the cluster, or exits on purpose");
-}
-
-static bool is_error(const struct judge *judge, uint32_t program)
-{
-	const struct observation *seen = judge->seen;
-	const uint32_t home = judge->scenario->programs[program].node;
-	const struct seen_node *node = judge_node(judge, home);
-	const struct step *step = judge_step(judge, seen->step);
-
-	if (!node->up || node->paused || instance_faults(judge, program) & (FAULT_FULL_DISK | FAULT_DISK_ERROR))
-		return true;
-	if (seen->kind == OBSERVE_REQUEST)
-		return seen->context == program &&
-		       (request_is_injected(seen->data) ||
-			((const struct request_event *)seen->data)->phase == REQUEST_REFUSED);
-	if (program_event_of(seen, program)->kind == PROGRAM_FAILS_MULTICAST)
-		return instance_record(judge, program)->is_throttled;
-	if (seen->kind == OBSERVE_REPLY)
-		return seen->program_plus_one == program + 1 && is_call_failure((int)seen->number);
-	/* corosync may ask its clients before it stops. */
-	return seen->kind == OBSERVE_STEP_BEGIN && step && (step->verb == VERB_STOP || step->verb == VERB_RESTART) &&
-	       index_list_has(&step->nodes, home);
 }
 
 static void follow_exit(const struct judge *judge, uint32_t program, struct exit_watch *watch)
@@ -182,27 +169,15 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 	follow_sync(judge, program, watch);
 	if (watch->is_over || !instance_lives(record))
 		return;
-	if (is_error(judge, program))
-		watch->error_ns = seen->time_ns;
-	if (instance_is_held(judge, program) || (seen->kind == OBSERVE_PRIMARY && seen->node == declared->node &&
-						 judge_node(judge, seen->node)->quorate && !seen->number))
-		watch->reason_ns = seen->time_ns;
-	watch->has_dead_handle |= seen->kind == OBSERVE_NODE_DOWN && seen->node == declared->node;
-	if ((seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 && seen->verb == VERB_INITIALIZE) ||
-	    (seen->kind == OBSERVE_REQUEST && seen->context == program &&
-	     ((const struct request_event *)seen->data)->phase == REQUEST_JOINED)) {
-		watch->has_connected = 1;
-		watch->has_dead_handle = 0;
-	}
 	/* During an outage, a script's tool may fail before it tries to connect. */
 	if (record->is_gone && instance_has_lost_clients(judge, program) &&
-	    seen->time_ns > (record->gone_ns > watch->error_ns ? record->gone_ns : watch->error_ns) +
+	    seen->time_ns > (record->gone_ns > record->causes.error_ns ? record->gone_ns : record->causes.error_ns) +
 				    declared->grace_ns + RETRY_SLACK_NS)
 		end_watch(judge, program, watch, LOSES_CLIENTS,
 			  watch->is_gone_early && !instance_is_held(judge, program));
 	else if (seen->kind == OBSERVE_FENCED && seen->node == declared->node && seen->number != POWER_ON)
 		end_watch(judge, program, watch, RESETS_NODE,
-			  !judge->scenario->pacemaker && !has_reason_to_exit(judge, program, watch));
+			  !judge->scenario->pacemaker && lacks_reason(judge, program));
 }
 
 /* NULL: the program is not watched. */
@@ -231,15 +206,16 @@ void early_exit_follow_instance(const struct judge *judge)
 	struct exit_watch *watch = exit_watch(judge, program);
 
 	if (watch && changes & LIFE_STARTS)
-		*watch = (struct exit_watch){.has_connected_before =
-						     watch->has_connected || watch->has_connected_before};
+		*watch = (struct exit_watch){0};
 	if (!watch || watch->is_over)
 		return;
 	follow_errors(judge, program, watch);
 	if (changes & LIFE_LOSES_CLIENTS) {
-		watch->is_gone_early = !has_reason_to_exit(judge, program, watch);
+		watch->is_gone_early = lacks_reason(judge, program);
 		watch->awaits_sync = 1;
 	}
 	if (changes & LIFE_ENDS)
-		end_watch(judge, program, watch, EXITS, !has_reason_to_exit(judge, program, watch));
+		end_watch(judge, program, watch, EXITS, lacks_reason(judge, program));
+	else if (changes & LIFE_FAILS && !instance_record(judge, program)->failure.is_of_first)
+		note_lost_daemon(judge, program, watch);
 }

@@ -4,9 +4,11 @@
  * 1. It has recovered once it has learned the state again, or has joined its group, after time has passed.
  * 2. It has not given up on a CS_ERR_TRY_AGAIN if it has repeated the call, or has learned something that may be its reason.
  * 3. Failed multicasts are not counted. A program gives up on one if it exits without a pause after its last request or event.
+ * 4. A call that only releases something need not be repeated, because the exit releases that too.
  */
 #include "sim/judge/programs/exit_rules.h"
 
+#include <fnmatch.h>
 #include <signal.h>
 #include <string.h>
 
@@ -39,8 +41,17 @@ static struct last_failure *last_failure(const struct judge *judge, uint32_t pro
 	return (struct last_failure *)(void *)((char *)judge->check + judge->check->exit_rules_at) + program;
 }
 
+static bool only_releases(const char *function)
+{
+	return fnmatch("*_@(finalize|leave|trackstop|track_delete|unregister|free)", function, FNM_EXTMATCH) == 0;
+}
+
 static void note_failure(const struct judge *judge, struct last_failure *last, const char *function, int error)
 {
+	if (only_releases(function)) {
+		last->was_due = 1;
+		return;
+	}
 	*last = (struct last_failure){.time_ns = judge->seen->time_ns,
 				      .error = (uint32_t)error,
 				      .is_single_try_again = error == VQ_ERR_TRY_AGAIN && !last->error,
@@ -116,14 +127,14 @@ static void report_exit(const struct judge *judge, uint32_t program, enum rule_n
 	client_violation_report(judge, program, &verdict);
 }
 
-static void check_end(const struct judge *judge, uint32_t program)
+static void blame_last_failure(const struct judge *judge, uint32_t program)
 {
 	const struct instance_record *record = instance_record(judge, program);
 	const struct scenario_program *declared = &judge->scenario->programs[program];
 	const struct seen_node *node = judge_node(judge, declared->node);
 	struct last_failure *last = last_failure(judge, program);
 
-	if (record->is_terminated || record->has_lost_power || crash_signal_name(record->failure.status - 128) ||
+	if (instance_end_reason(judge, program) == END_BY_STEP || crash_signal_name(record->failure.status - 128) ||
 	    record->status == 128 + SIGKILL)
 		return;
 	if (last->has_failed_multicast && !last->error && node->quorate) {
@@ -149,7 +160,7 @@ static void follow_failures(const struct judge *judge, uint32_t program)
 	if (record->changes & LIFE_STARTS)
 		*last = (struct last_failure){.was_due = last->was_due};
 	if (record->changes & LIFE_ENDS)
-		check_end(judge, program);
+		blame_last_failure(judge, program);
 	if (!instance_lives(record) || record->is_terminated)
 		return;
 	if (!record->is_throttled)

@@ -165,6 +165,9 @@ static void check_one_holds(const struct judge *judge, const struct quorum_need 
 	if (!note_result(judge, need,
 			 state_clock_advance(judge, partition, &clock->state, is_checked, census.count == 1)))
 		return;
+	if (has_alternated(clock) &&
+	    (holders_watch(judge, need)->has_reported_many || holders_watch(judge, need)->has_reported_none))
+		return;
 	if (census.count)
 		report_many(judge, need, partition, census.holders, census.count);
 	else

@@ -6,8 +6,7 @@
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
 
-#define LIBQB_WAIT_NS (2000 * SCENARIO_MS)  /* while libqb waits for a reply, it checks its connection this often */
-#define PIPELINE_LAG_NS (100 * SCENARIO_MS) /* between the exits of its processes, if the clock runs */
+#define LIBQB_WAIT_NS (2000 * SCENARIO_MS) /* while libqb waits for a reply, it checks its connection this often */
 
 /* It is followed by a byte of lasting_faults for each node, and one for the quorum server. */
 struct lifecycle {
@@ -111,6 +110,9 @@ static void note_start(const struct judge *judge, struct instance_record *record
 					   .has_requested = record->has_requested,
 					   .is_throttled = record->is_throttled,
 					   .throttle_step = record->throttle_step,
+					   .causes = {.seen_ns = judge->seen->time_ns,
+						      .has_connected_before = record->causes.has_connected ||
+									      record->causes.has_connected_before},
 					   .phase = INSTANCE_RUNNING,
 					   .started_ns = judge->seen->time_ns,
 					   .connected_ns = judge->seen->time_ns,
@@ -127,23 +129,21 @@ const char *crash_signal_name(uint32_t signal)
 	return signal < sizeof names / sizeof *names ? names[signal] : NULL;
 }
 
-static bool has_just_failed(const struct judge *judge, const struct instance_record *record)
+static bool has_just_failed(const struct judge *judge, const struct process_end *end)
 {
-	return record->failure.status && judge->seen->time_ns - record->failure.time_ns <= PIPELINE_LAG_NS;
+	return end->status && judge->seen->time_ns - end->time_ns <= PIPELINE_LAG_NS;
 }
 
-/* A crash on a full stack runs no handler, so only its status shows it. Any other status may be from exit(). */
-static void note_failure(const struct judge *judge, struct instance_record *record, uint32_t status, bool is_of_first,
-			 const char *name)
+/* A crash is observed again as the status of its process, and of any wrapper. */
+static void note_failure(const struct judge *judge, struct instance_record *record, struct process_end end)
 {
-	const struct program_event *event = judge->seen->data;
-	const bool is_crash =
-		event->kind == PROGRAM_CRASHES ? crash_signal_name(status - 128) != NULL : status == 128 + SIGSEGV;
-
-	if (is_crash && !(has_just_failed(judge, record) && record->failure.status == status))
+	if (has_just_failed(judge, &record->failure) && record->failure.is_crash &&
+	    record->failure.status == end.status)
+		end.is_crash = 1;
+	else if (end.is_crash)
 		record->changes |= LIFE_CRASHES;
-	record->failure = (struct process_failure){judge->seen->time_ns, status, .is_of_first = is_of_first};
-	memcpy(record->failure.name, name, strnlen(name, sizeof record->failure.name - 1));
+	end.time_ns = judge->seen->time_ns;
+	record->failure = end;
 }
 
 static void fail_instance(struct instance_record *record)
@@ -165,44 +165,71 @@ static void lose_clients(const struct judge *judge, struct instance_record *reco
 	record->changes |= LIFE_LOSES_CLIENTS;
 }
 
-/*
- * The status of a process is its parent's concern, with two exceptions in which no parent learns it:
- *
- * 1. A daemon has forked into the background. That is an orphan, and either the oldest process or a client of corosync.
- * 2. A daemon writes to a pipe, and the shell reports the status of the reader. This counts if the instance ends with it.
- *
- * A process that ends as soon as it has started is a tool, whose status is an answer. One that is terminated as
- * another exits is a helper, as in `sleep 99 & ./daemon; kill $!`.
- */
-static void note_process_end(const struct judge *judge, struct instance_record *record,
-			     const struct program_event *event)
+static struct process_end describe_end(const struct judge *judge, const struct instance_record *record,
+				       const struct program_event *event)
 {
 	const struct process_tree *tree = &record->tree;
 	const struct process_record *ended = &tree->processes[event->process];
-	const uint64_t own = process_mask(event->process);
+	const uint64_t own = process_mask(event->process), now_ns = judge->seen->time_ns;
 	const bool was_signalled = record->signal && record->signal != SIGSTOP && record->signal != SIGCONT;
-	const uint32_t status =
-		event->status == PROCESS_STATUS_UNKNOWN && was_signalled ? 128 + record->signal : event->status;
-	const bool is_named = judge->scenario->programs[judge->seen->context].name != NULL;
-	const bool is_tool = judge->seen->time_ns - ended->started_ns <= PIPELINE_LAG_NS;
-	const bool is_helper = (status == 128 + SIGTERM || event->status == PROCESS_STATUS_UNKNOWN) && !is_tool &&
-			       status != 128 + record->signal && !(tree->clients & own) &&
-			       judge->seen->time_ns - record->process_ended_ns <= PIPELINE_LAG_NS;
-	const bool is_detached = is_named && !ended->parent && !is_helper &&
-				 (process_tree_oldest(tree, tree->living | own) == event->process ||
-				  (tree->clients & own && !is_tool));
-	const bool is_piped = is_named && event->feeds_pipe && !is_tool && status != 128 + SIGPIPE &&
-			      status != PROCESS_STATUS_UNKNOWN;
+	struct process_end end = {
+		.time_ns = now_ns,
+		.lifetime_ns = now_ns - ended->started_ns,
+		.status = event->status == PROCESS_STATUS_UNKNOWN && was_signalled ? 128 + record->signal
+										   : event->status,
+		.is_crash = !event->is_exact && event->status == 128 + SIGSEGV,
+		.is_of_oldest = process_tree_oldest(tree, tree->living | own) == event->process,
+		.is_of_client = (tree->clients & own) != 0,
+		.is_orphan = (tree->orphans & own) != 0,
+		.feeds_pipe = event->feeds_pipe,
+		.follows_exit = now_ns - record->process_ended_ns <= PIPELINE_LAG_NS,
+	};
 
-	record->process_ended_ns = judge->seen->time_ns;
-	if (tree->clients & own && tree->living && !(tree->clients & tree->living))
+	if (end.is_of_client && !end.is_orphan && ended->started_ns >= record->started_ns)
+		end.lifetime_ns -= record->causes.blocked_ns - ended->blocked_ns;
+	memcpy(end.name, ended->name, sizeof end.name);
+	return end;
+}
+
+static bool is_failure(const struct judge *judge, const struct process_end *end)
+{
+	return end_reason(judge, (uint32_t)judge->seen->context, end) != END_OF_HELPER;
+}
+
+/* A parent that learns of the failure decides the instance's status itself. */
+static void record_process_end(const struct judge *judge, struct instance_record *record,
+			       const struct program_event *event)
+{
+	const struct process_end end = describe_end(judge, record, event);
+	const struct process_tree *tree = &record->tree;
+
+	record->process_ended_ns = end.time_ns;
+	if (end.is_of_client && tree->living && !(tree->clients & tree->living))
 		lose_clients(judge, record);
-	if (!status || is_first_process(record, event->process) || record->has_lost_power)
+	if (is_first_process(record, event->process)) {
+		record->knows_first_end = event->is_exact && event->status != PROCESS_STATUS_UNKNOWN;
 		return;
-	if (is_detached || is_piped || status == 128 + SIGSEGV)
-		note_failure(judge, record, status, false, ended->name);
-	if (is_detached)
-		fail_instance(record);
+	}
+	if (!end.status || record->has_lost_power)
+		return;
+	if (end.feeds_pipe && end.lifetime_ns > PIPELINE_LAG_NS)
+		record->piped_end = end;
+	if (!is_failure(judge, &end))
+		return;
+	note_failure(judge, record, end);
+	record->changes |= LIFE_FAILS;
+	if (end.is_orphan)
+		record->status = end.status;
+}
+
+static void note_crash(const struct judge *judge, struct instance_record *record, const struct program_event *event)
+{
+	struct process_end end = {.status = 128 + event->signal % NSIG,
+				  .is_crash = crash_signal_name(event->signal) != NULL,
+				  .is_of_first = is_first_process(record, event->process) && !event->was_handled};
+
+	memcpy(end.name, event->name, sizeof end.name);
+	note_failure(judge, record, end);
 }
 
 static void note_end(const struct judge *judge, struct instance_record *record)
@@ -211,8 +238,15 @@ static void note_end(const struct judge *judge, struct instance_record *record)
 	record->ended_ns = judge->seen->time_ns;
 	record->tree.living = 0;
 	record->changes |= LIFE_ENDS;
-	if (!record->status && has_just_failed(judge, record))
+	if (record->status)
+		return;
+	if (has_just_failed(judge, &record->failure) &&
+	    (record->failure.is_crash || record->failure.is_of_instance)) {
 		fail_instance(record);
+	} else if (has_just_failed(judge, &record->piped_end) && is_failure(judge, &record->piped_end)) {
+		note_failure(judge, record, record->piped_end);
+		fail_instance(record);
+	}
 }
 
 static void note_first_exit(const struct judge *judge, struct instance_record *record, uint32_t status)
@@ -220,7 +254,10 @@ static void note_first_exit(const struct judge *judge, struct instance_record *r
 	record->phase = INSTANCE_DETACHED;
 	record->first_status = status;
 	if (status) {
-		note_failure(judge, record, status, true, "");
+		note_failure(judge, record,
+			     (struct process_end){.status = status,
+						  .is_crash = !record->knows_first_end && status == 128 + SIGSEGV,
+						  .is_of_first = 1});
 		fail_instance(record);
 	}
 	if (!record->has_detached)
@@ -250,20 +287,21 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 		break;
 	case PROGRAM_LAST_EXITS:
 		if (event->status && !record->first_serial)
-			note_failure(judge, record, event->status, false, "");
+			note_failure(judge, record,
+				     (struct process_end){.status = event->status, .is_of_instance = 1});
 		note_end(judge, record);
 		break;
 	case PROGRAM_FORKS:
+		record->tree.processes[event->process].blocked_ns = record->causes.blocked_ns;
 		if (!record->first_serial && !event->parent)
 			record->first_serial = record->tree.serials;
 		break;
 	case PROGRAM_LOSES_PROCESS:
 		if (event->process)
-			note_process_end(judge, record, event);
+			record_process_end(judge, record, event);
 		break;
 	case PROGRAM_CRASHES:
-		note_failure(judge, record, 128 + event->signal % NSIG,
-			     is_first_process(record, event->process) && !event->was_handled, event->name);
+		note_crash(judge, record, event);
 		break;
 	case PROGRAM_CONNECTS:
 		/* Where requests are not observed, a connection stands for a join. */
@@ -278,7 +316,7 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 	default:
 		break;
 	}
-	ALWAYS(!(record->changes & LIFE_FAILS) || (record->status && record->status == record->failure.status));
+	ALWAYS(!(record->changes & LIFE_FAILS) || record->failure.status);
 	ALWAYS(!(record->changes & LIFE_CRASHES) || crash_signal_name(record->failure.status - 128));
 	ALWAYS(!(record->changes & LIFE_ENDS) || (!instance_lives(record) && !record->tree.living));
 }

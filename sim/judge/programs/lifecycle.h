@@ -6,6 +6,7 @@
 #define SIM_JUDGE_PROGRAMS_LIFECYCLE_H
 
 #include "sim/judge/check.h"
+#include "sim/judge/programs/process_ends.h"
 #include "sim/judge/programs/process_tree.h"
 #include "sim/world/request_event.h"
 
@@ -20,16 +21,9 @@ enum instance_phase {
 enum instance_change {
 	LIFE_STARTS = 1,
 	LIFE_CRASHES = 2,       /* any of its processes: see `failure` */
-	LIFE_FAILS = 4,         /* a process that stands for it ends with a status other than 0: see `failure` */
+	LIFE_FAILS = 4,         /* its first process or a daemon ends with a status other than 0: see `failure` */
 	LIFE_LOSES_CLIENTS = 8, /* see is_gone */
 	LIFE_ENDS = 16,         /* its last process */
-};
-
-struct process_failure {
-	uint64_t time_ns;
-	uint32_t status;
-	uint32_t is_of_first;          /* so `exit` will show this status */
-	char name[PROCESS_NAME_BYTES]; /* "": not known */
 };
 
 enum lasting_fault {
@@ -66,9 +60,11 @@ struct instance_record {
 
 	uint32_t phase; /* enum instance_phase */
 	uint64_t started_ns, ended_ns;
-	uint64_t process_ended_ns;      /* the latest exit of any of its processes */
-	uint64_t blocked_until_ns;      /* in a delayed call, after corosync has exited */
-	struct process_failure failure; /* the latest */
+	uint64_t process_ended_ns;    /* the latest exit of any of its processes */
+	uint64_t blocked_until_ns;    /* in a delayed call, after corosync has exited */
+	struct process_end failure;   /* the latest crash, or end of a daemon with a status other than 0 */
+	struct process_end piped_end; /* the latest that is a failure only if the instance ends with it */
+	struct end_causes causes;
 	uint64_t connected_ns;          /* since when it has had a process that has connected */
 	uint64_t gone_from_ns, gone_ns; /* the last such period that has ended */
 	uint32_t step_plus_one;         /* in which it started */
@@ -83,9 +79,10 @@ struct instance_record {
 	uint8_t is_gone;       /* all its processes that had connected have exited */
 	uint8_t is_terminated; /* a step has asked it to exit, or crashes its node */
 	uint8_t has_lost_power, is_stopped, is_frozen;
-	uint8_t has_looped; /* so votesim has killed it */
-	uint8_t is_mute;    /* it has closed its output, and logged nothing since */
-	uint8_t padding[7];
+	uint8_t has_looped;      /* so votesim has killed it */
+	uint8_t is_mute;         /* it has closed its output, and logged nothing since */
+	uint8_t knows_first_end; /* so any crash of its first process has had its own event */
+	uint8_t padding[6];
 };
 
 size_t lifecycle_size(const struct scenario *scenario);

@@ -24,6 +24,8 @@ static void add_child(struct process_tree *tree, const struct program_event *eve
 	*child = (struct process_record){.started_ns = now_ns, .serial = ++tree->serials, .parent = (uint8_t)parent};
 	memcpy(child->name, tree->processes[parent].name, sizeof child->name);
 	tree->living |= process_mask(event->process);
+	tree->orphans =
+		parent ? tree->orphans & ~process_mask(event->process) : tree->orphans | process_mask(event->process);
 	tree->clients &= ~process_mask(event->process);
 }
 
@@ -41,6 +43,7 @@ static void remove_process(struct process_tree *tree, uint32_t number, uint32_t 
 			continue;
 		ALWAYS(child->serial > ended->serial);
 		child->parent = ended->parent;
+		tree->orphans |= process_mask(i);
 		if (!status && strcmp(child->name, ended->name) == 0 &&
 		    child->serial > tree->processes[ended->heir].serial)
 			ended->heir = (uint8_t)i;

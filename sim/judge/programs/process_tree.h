@@ -6,14 +6,16 @@
 
 struct process_record { /* it stays after the process has ended, until the number is reused */
 	uint64_t started_ns;
-	uint32_t serial; /* in the order of their starts */
+	uint64_t blocked_ns; /* of the instance's end_causes, at its start */
+	uint32_t serial;     /* in the order of their starts */
 	uint16_t status;
-	uint8_t parent; /* its nearest ancestor that lives */
+	uint8_t parent; /* its nearest ancestor that lives, which inherits its role */
 	uint8_t heir;   /* the child in which it has continued after its exit, as by daemon(3) */
 	char name[PROCESS_NAME_BYTES];
 };
 
 struct process_tree {
+	uint64_t orphans;         /* a bit for each whose real parent has ended */
 	uint64_t living, clients; /* a bit for each. A client has connected to corosync, or is the heir of one. */
 	uint32_t serials, reserved;
 	struct process_record processes[INSTANCE_PROCESSES];

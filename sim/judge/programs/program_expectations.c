@@ -24,6 +24,7 @@
 #define WAITS_BYTES 280u
 
 struct seen_program {
+	struct process_end held_end;       /* whose warning waits for an exit of the first process; status 0: none */
 	uint32_t lines;                    /* since it started */
 	uint32_t lines_before;             /* of these, before the step started */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
@@ -313,15 +314,6 @@ static const char *exec_failure_reason(uint32_t status)
 	return status == 127 ? "a program was not found" : status == 126 ? "a program could not be executed" : NULL;
 }
 
-/* The step's `exit` expectation for the program, or NULL. */
-static const struct exit_pattern *exit_expected(const struct step *step, uint32_t program)
-{
-	for (uint32_t i = 0; i < step->expect.exit_count; i++)
-		if (step->expect.exits[i].program == program)
-			return &step->expect.exits[i];
-	return NULL;
-}
-
 /* Is it the program of `votesim exec`, whose status becomes votesim's? */
 static bool is_exec_program(const struct judge *judge, uint32_t program)
 {
@@ -530,26 +522,6 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 	       scenario_is_stepwise(scenario);
 }
 
-/* Only up to the step that restarts the program. NULL: there is none. */
-static const struct exit_pattern *next_exit_expected(const struct judge *judge, uint32_t program)
-{
-	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
-		const struct step *step = &judge->scenario->steps[i];
-
-		if (i > judge->check->step && step->verb == VERB_RUN &&
-		    range_has_program(step_programs(step), program))
-			return NULL;
-		if (exit_expected(step, program))
-			return exit_expected(step, program);
-	}
-	return NULL;
-}
-
-bool program_status_is_checked(const struct judge *judge, uint32_t program)
-{
-	return !instance_record(judge, program)->has_detached && next_exit_expected(judge, program);
-}
-
 static bool begin_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind,
 			  uint32_t program)
 {
@@ -576,108 +548,107 @@ static void append_exit_key(char text[512], const struct judge *judge, uint32_t 
 		say(text, "'exit: %s'", status);
 }
 
-enum warning_kind warning_of_status(uint32_t status)
+static void advise_exit_key(struct verdict *verdict, const struct judge *judge, uint32_t program, uint32_t status)
 {
-	return status == PROCESS_STATUS_UNKNOWN || (status > 128 && status < 128 + NSIG) ? WARNING_PROGRAM_KILLED
-											 : WARNING_PROGRAM_FAILED;
+	char why[512] = "expect ", number[16];
+
+	(void)snprintf(number, sizeof number, "%u", status);
+	append_exit_key(why, judge, program, "0");
+	say(why, " if it must succeed, or ");
+	append_exit_key(why, judge, program, number);
+	say(why, " if this is intended; 'any' accepts every status");
+	(void)fail_with(verdict->why, sizeof verdict->why, "%s", why);
 }
 
-bool program_failure_is_expected(const struct judge *judge, uint32_t program)
+static void warn_of_end(const struct judge *judge, uint32_t program, const struct process_end *end)
 {
-	const struct process_failure *failure = &instance_record(judge, program)->failure;
-	const struct exit_pattern *pattern = next_exit_expected(judge, program);
-
-	return pattern && pattern->status == failure->status;
-}
-
-/* probe stops the corosync of the other programs too, and does not know which of them then exit. */
-static bool is_exit_caused_by_probe(const struct judge *judge, uint32_t program, uint32_t status)
-{
-	const struct instance_record *record = instance_record(judge, program);
-
-	if (warning_of_status(status) != WARNING_PROGRAM_FAILED || !scenario_is_from_probe(judge->scenario))
-		return false;
-	for (uint32_t i = record->step_plus_one; i <= judge->check->step && judge_step(judge, i); i++)
-		if (judge_step(judge, i)->verb == VERB_STOP &&
-		    index_list_has(&judge_step(judge, i)->nodes, record->node))
-			return true;
-	return false;
-}
-
-/* Of a process whose status `exit` does not show. With `client_rules`, those decide about crashes and exits. */
-static void warn_of_other_process(const struct judge *judge, uint32_t program)
-{
-	const struct instance_record *record = instance_record(judge, program);
-	const struct exit_pattern *expected = next_exit_expected(judge, program);
-	const uint32_t status = record->failure.status;
-	const bool is_unknown = status == PROCESS_STATUS_UNKNOWN,
-		   is_killed = warning_of_status(status) == WARNING_PROGRAM_KILLED;
+	const bool is_killed = warning_of_status(end->status) == WARNING_PROGRAM_KILLED;
 	struct verdict verdict;
 
-	if (programs_are_ending(judge) || status == 128 + record->signal ||
-	    is_exit_caused_by_probe(judge, program, status) ||
-	    (expected && expected->status && expected->status != STATUS_RUNNING) ||
-	    (judge->scenario->programs[program].grace_ns && (!is_unknown || record->has_violation)) ||
-	    !begin_warning(judge, &verdict, warning_of_status(status), program))
+	if (!begin_warning(judge, &verdict, warning_of_status(end->status), program))
 		return;
-	verdict.programs[0] = program + 1;
-	say(verdict.came, *record->failure.name ? ": its process '%s' " : ": its last process ",
-	    record->failure.name);
-	if (is_unknown)
-		say(verdict.came, "ended without calling exit(): a signal killed it, or its stack overflowed");
+	verdict.time_ns = end->time_ns;
+	if (!end->is_of_first || crash_signal_name(end->status - 128))
+		verdict.programs[0] = program + 1;
+	if (!end->is_of_first)
+		say(verdict.came, *end->name ? ": its process '%s'" : ": its last process", end->name);
+	if (end->status == PROCESS_STATUS_UNKNOWN)
+		say(verdict.came, " ended without calling exit(): a signal killed it");
 	else
-		say(verdict.came, is_killed ? "was killed by signal %u" : "failed with exit status %u",
-		    is_killed ? status - 128 : status);
-	if (program_of(judge, program)->lines)
-		say(verdict.came, "; its last line: \"%s\"", last_line(program_of(judge, program)));
-	if (!explain_by_cluster(judge, program, &verdict))
+		say(verdict.came, is_killed ? " was killed by signal %u" : " failed with exit status %u",
+		    is_killed ? end->status - 128 : end->status);
+	if (end->is_of_first) {
+		say(verdict.came, ", and no step expects its status");
+		advise_exit_key(&verdict, judge, program, end->status);
+	} else {
 		(void)snprintf(
 			verdict.why, sizeof verdict.why,
 			"'exit' checks only the first process: add 'tags: [%s]' to the scenario if this is intended",
 			warning_id(verdict.warning));
+	}
+	if (program_of(judge, program)->lines)
+		say(verdict.came, "; its last line: \"%s\"", last_line(program_of(judge, program)));
+	(void)explain_by_cluster(judge, program, &verdict);
 	judge_tell(judge, &verdict);
 }
 
-static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
+static void warn_of_held_end(const struct judge *judge, uint32_t program)
 {
-	const struct seen_program *seen = program_of(judge, program);
+	struct process_end *held = &program_of(judge, program)->held_end;
+
+	if (held->status)
+		warn_of_end(judge, program, held);
+	held->status = 0;
+}
+
+/* A wrapper may pass a failure on, as in `./daemon || exit 1`. The first process then stands for both. */
+static void note_failed_process(const struct judge *judge, uint32_t program)
+{
 	const struct instance_record *record = instance_record(judge, program);
-	const bool is_killed = warning_of_status(record->first_status) == WARNING_PROGRAM_KILLED;
-	char why[512] = "", status[16];
+	const struct process_end *end = &record->failure;
+	struct process_end *held = &program_of(judge, program)->held_end;
+	/* With `client_rules`, those report each crash and exit that they can recognize. */
+	const bool is_reported =
+		end_reason(judge, program, end) == END_WITHOUT_REASON &&
+		(!judge->scenario->programs[program].grace_ns || end->status == PROCESS_STATUS_UNKNOWN);
+
+	if (end->is_of_first && (held->status == end->status || !held->is_crash))
+		held->status = 0;
+	if (!is_reported || (end->is_of_first && is_exec_program(judge, program)))
+		return;
+	if (held->status != end->status)
+		warn_of_held_end(judge, program);
+	if (end->is_of_first)
+		warn_of_end(judge, program, end);
+	else if (!held->status)
+		*held = *end;
+}
+
+static void warn_of_lost_result(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
 	struct verdict verdict;
 
-	if (!record->first_status || !record->step_plus_one || programs_are_ending(judge) ||
-	    is_exec_program(judge, program) || next_exit_expected(judge, program) ||
-	    judge->scenario->programs[program].grace_ns ||
-	    is_exit_caused_by_probe(judge, program, record->first_status))
+	if (!record->has_lost_power || record->first_status != 128 + SIGKILL || record->signal == SIGKILL ||
+	    programs_are_ending(judge) || is_exec_program(judge, program) ||
+	    judge->scenario->programs[program].boots || is_checked(judge, program) ||
+	    !begin_warning(judge, &verdict, WARNING_PROGRAM_KILLED, program))
 		return;
-	if (is_killed &&
-	    (record->first_status == 128 + record->signal ||
-	     (record->has_lost_power && (judge->scenario->programs[program].boots || is_checked(judge, program)))))
-		return;
-	if (!begin_warning(judge, &verdict, warning_of_status(record->first_status), program))
-		return;
-	if (is_killed && record->has_lost_power)
-		say(verdict.came,
-		    " was killed when its node lost power, and no step expects its output or its status");
-	else if (is_killed)
-		say(verdict.came, " was killed by signal %u, and no step expects its status",
-		    record->first_status - 128);
-	else
-		say(verdict.came, " failed with exit status %u, and no step expects its status",
-		    record->first_status);
-	if (seen->lines && !(is_killed && record->has_lost_power))
-		say(verdict.came, "; its last line: \"%s\"", last_line(seen));
-	(void)snprintf(status, sizeof status, "%u", record->first_status);
-	say(why, "expect ");
-	append_exit_key(why, judge, program, "0");
-	say(why, " if it must succeed, or ");
-	append_exit_key(why, judge, program, status);
-	say(why, " if this is intended; 'any' accepts every status");
-	if (explain_by_cluster(judge, program, &verdict))
-		judge_tell(judge, &verdict);
-	else
-		warning_report(judge, &verdict, why);
+	say(verdict.came, " was killed when its node lost power, and no step expects its output or its status");
+	advise_exit_key(&verdict, judge, program, record->first_status);
+	judge_tell(judge, &verdict);
+}
+
+static void note_first_end(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	if (exec_failure_reason(record->first_status) && !is_exit_expected(judge, program)) {
+		report_exec_failure(judge, program);
+	} else if (record->first_status && record->step_plus_one) {
+		note_failed_process(judge, program);
+		warn_of_lost_result(judge, program);
+	}
 }
 
 /* A program that starts at boot is a daemon, and meant to. */
@@ -724,8 +695,10 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 
 	for (uint32_t i = 0; step->verb == VERB_RUN && i < step_programs(step).count; i++)
 		check_started(judge, step, step->program + i);
-	for (uint32_t i = 0; i < scenario->program_count; i++)
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		warn_of_held_end(judge, i);
 		has_timed_out = check_timeout(judge, i) || has_timed_out;
+	}
 	if (is_last || has_timed_out)
 		lifecycle_end_steps(judge);
 	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++) {
@@ -802,6 +775,7 @@ void programs_begin(const struct judge *judge)
 
 void programs_before_start(const struct judge *judge)
 {
+	warn_of_held_end(judge, (uint32_t)judge->seen->context);
 	warn_of_closed_output(judge, (uint32_t)judge->seen->context);
 }
 
@@ -810,9 +784,12 @@ void programs_observe(const struct judge *judge)
 	uint32_t program = (uint32_t)judge->seen->context;
 
 	note_real_only(judge, program);
+	if (is_about_instance(judge->seen) &&
+	    judge->seen->time_ns - program_of(judge, program)->held_end.time_ns > PIPELINE_LAG_NS)
+		warn_of_held_end(judge, program);
 	if (observed_life_changes(judge) & (LIFE_CRASHES | LIFE_FAILS) &&
 	    !instance_record(judge, program)->failure.is_of_first)
-		warn_of_other_process(judge, program);
+		note_failed_process(judge, program);
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
 		*program_of(judge, program) =
@@ -829,10 +806,7 @@ void programs_observe(const struct judge *judge)
 			inert_effect(judge, judge->seen->context == LOG_FROZEN ? EFFECT_PAUSED : EFFECT_RESUMED);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
-		if (exec_failure_reason((uint32_t)judge->seen->number) && !is_exit_expected(judge, program))
-			report_exec_failure(judge, program);
-		else if (judge->warns)
-			warn_unchecked_exit(judge, program);
+		note_first_end(judge, program);
 		break;
 	default:
 		break;

@@ -111,7 +111,7 @@ void report_process(enum process_action action, uint32_t value)
 		report_other_pipes(0);
 	if (action <= ACTION_EXECUTES)
 		report.host_pid = atomic_load(&my_slot()->pid);
-	if (action == ACTION_EXECUTES) {
+	if (action == ACTION_EXECUTES || action == ACTION_ENDS) {
 		report.input = pipe_inode(STDIN_FILENO);
 		report.output = pipe_inode(STDOUT_FILENO);
 	}

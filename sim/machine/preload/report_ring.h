@@ -23,7 +23,7 @@ enum process_action {
 	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service */
 	ACTION_CRASHES,          /* value: the signal; name */
 	ACTION_EXITS_IN_HANDLER, /* of a crash; the same */
-	ACTION_ENDS,             /* value: its status, or 128 + N after signal N; only its first such report counts */
+	ACTION_ENDS, /* value: its status, or 128 + N after signal N; input; only the first such report counts */
 };
 
 enum reached_service { REACHED_NOTHING, REACHED_QUORUM, REACHED_CPG };

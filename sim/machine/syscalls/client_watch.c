@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <sys/prctl.h>
 
+#include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
 
@@ -98,8 +99,21 @@ void client_watch_note_exit(const ucontext_t *context)
 	report_crash(ACTION_EXITS_IN_HANDLER, (int)(*frame - CRASH_FRAME_MARK));
 }
 
+static void on_handled_crash(int number, siginfo_t *info, void *context);
+
+/* Sets the kernel's current action again, through client_watch_wrap_action(). */
+static void wrap_current_action(int number)
+{
+	struct kernel_sigaction action = {0};
+
+	K(rt_sigaction, number, 0, &action, sizeof action.blocked);
+	if (action.handler != (void *)on_handled_crash && action.handler != (void *)on_crash)
+		handle_sigaction(number, &action, NULL, sizeof action.blocked);
+}
+
 static void on_handled_crash(int number, siginfo_t *info, void *context)
 {
+	wrap_current_action(number); /* SA_RESETHAND has restored the default one */
 	client_watch_call_handler(own_handlers[number], number, info, context);
 }
 
@@ -131,12 +145,10 @@ void client_watch_start(void)
 	report_action(ACTION_EXECUTES, (uint32_t)K(getppid));
 	if (shared->crash.admits_debugger) /* Yama admits only ancestors, and gdb is none */
 		K(prctl, PR_SET_PTRACER, PR_SET_PTRACER_ANY);
-	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && is_scenario_program(); i++) {
-		struct kernel_sigaction action = {0};
-
-		K(rt_sigaction, crash_signals[i], 0, &action, sizeof action.blocked);
-		handle_sigaction(crash_signals[i], &action, NULL, sizeof action.blocked);
-	}
+	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && is_scenario_program(); i++)
+		wrap_current_action(crash_signals[i]);
+	crash_stack_map(my_slot());
+	crash_stack_install();
 }
 
 /* votesim looks at the count when it is about to move the clock, so no other thread may do that for it. */

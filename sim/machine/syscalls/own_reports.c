@@ -23,7 +23,7 @@ void report_action(enum process_action action, uint32_t value)
 		return;
 	if (action == ACTION_EXECUTES || action == ACTION_CRASHES || action == ACTION_EXITS_IN_HANDLER)
 		K(prctl, PR_GET_NAME, report.name);
-	if (action == ACTION_EXECUTES) {
+	if (action == ACTION_EXECUTES || action == ACTION_ENDS) {
 		report.input = descriptor_pipe_inode(0);
 		report.output = descriptor_pipe_inode(1);
 	}

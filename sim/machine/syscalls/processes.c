@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/hardware.h"
@@ -64,6 +65,7 @@ void child_start(struct child_frame *child)
 
 	if (child->thread) {
 		attach_slot(child->thread);
+		crash_stack_install();
 		thread_data()->blocked = child->blocked;
 		my_slot()->tid = (uint32_t)K(gettid);
 		if (K(getpid) == my_slot()->tid) {
@@ -97,8 +99,10 @@ static struct child_frame *push_child_frame(long stack, const greg_t *registers,
 	child->blocked = thread_data()->blocked;
 	child->thread = thread;
 	child->set_tid = set_tid;
-	if (thread)
+	if (thread) {
 		map_thread_data(thread);
+		crash_stack_map(thread);
+	}
 	return child;
 }
 
@@ -186,6 +190,7 @@ static long clone_process(greg_t *registers, const long args[6])
 {
 	struct shared_thread *thread = alloc_process_slot(0);
 	const uint64_t blocked = thread_data()->blocked;
+	const struct shared_thread *creator = my_slot();
 	const uint32_t parent = my_slot()->pid;
 	long pid;
 
@@ -199,6 +204,7 @@ static long clone_process(greg_t *registers, const long args[6])
 		return pid;
 	}
 	attach_slot(thread);
+	crash_stack_inherit(creator);
 	thread_data()->blocked = blocked;
 	thread_data()->is_vfork_child = (args[0] & CLONE_VFORK) != 0;
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);

@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "sim/machine/syscalls/clocks.h"
+#include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/signals.h"
@@ -67,6 +68,8 @@ SYSCALL_HANDLER(sys_sigaltstack)
 	bool is_on_altstack = !autodisarm && at - (uint64_t)before.ss_sp < before.ss_size;
 	long error;
 
+	if (before.ss_sp == crash_stack().ss_sp && !is_on_altstack) /* longjmp() must know if it leaves that stack */
+		before = (stack_t){0};
 	before.ss_flags = (int)(autodisarm | (!before.ss_size ? SS_DISABLE : is_on_altstack ? SS_ONSTACK : 0));
 	if (stack) {
 		error = !can_read(stack, sizeof *stack) ? -EFAULT
@@ -74,7 +77,8 @@ SYSCALL_HANDLER(sys_sigaltstack)
 							: K(sigaltstack, stack, 0);
 		if (error)
 			return error;
-		context->uc_stack = *stack; /* rt_sigreturn restores it from there */
+		/* rt_sigreturn restores it from there */
+		context->uc_stack = stack->ss_flags & SS_DISABLE ? crash_stack() : *stack;
 	}
 	return args[1] ? copy_to_program((void *)args[1], &before, sizeof before) : 0;
 }

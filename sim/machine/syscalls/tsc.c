@@ -115,7 +115,8 @@ static void install_handler(void)
 {
 	const struct kernel_sigaction action = {
 		.handler = (void *)on_sigsegv,
-		.flags = SA_SIGINFO | SA_NODEFER | (program_action.flags & (SA_ONSTACK | SA_RESTART)),
+		.flags = SA_SIGINFO | SA_NODEFER | (program_action.handler == (void *)SIG_DFL ? SA_ONSTACK : 0) |
+			 (program_action.flags & (SA_ONSTACK | SA_RESTART)),
 		.blocked = kernel_signal_mask(program_action.blocked),
 	};
 

@@ -87,6 +87,9 @@ static void watch_instance(void *ctx, const struct judge *judge)
 	     (!(record->changes & LIFE_CRASHES) && warning_of_status(status) == WARNING_PROGRAM_FAILED)) &&
 	    warning_is_accepted(judge->scenario, warning_of_status(status)))
 		return;
+	if (!record->failure.is_of_first && !record->failure.is_crash &&
+	    end_reason(judge, program, &record->failure) != END_WITHOUT_REASON)
+		return; /* the saved scenario would have no warning */
 	if (is_recording && !record->failure.is_of_first)
 		observer->recorded.failures[program] = status;
 	if (!wants_finding(observer) || was_ended_by_step(record) ||

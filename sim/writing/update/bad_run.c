@@ -22,7 +22,7 @@ static void observe_exit(void *ctx, const struct world_view *view, const struct 
 {
 	struct crash_watch *watch = ctx;
 	const uint32_t program = (uint32_t)seen->context;
-	const struct process_failure *failure;
+	const struct process_end *failure;
 
 	(void)view;
 	if (watch->status || !is_about_instance(seen) ||

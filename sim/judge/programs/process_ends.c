@@ -1,0 +1,228 @@
+#include "sim/judge/programs/process_ends.h"
+
+#include <signal.h>
+
+#include "sim/judge/judge.h"
+#include "sim/judge/programs/client_rules.h"
+#include "sim/judge/programs/lifecycle.h"
+#include "sim/scenario/program_faults.h"
+
+#define TOOL_LIFETIME_NS (1000 * SCENARIO_MS + PIPELINE_LAG_NS) /* a tool may sleep once before it asks again */
+
+/* ---- what an instance has met ---- */
+
+static bool stops_corosync(const struct step *step, uint32_t node)
+{
+	return step && (step->verb == VERB_STOP || step->verb == VERB_RESTART) && index_list_has(&step->nodes, node);
+}
+
+/* corosync may ask its clients before it stops, and a real one disconnects them before its exit is observed. */
+static bool is_corosync_stopping(const struct judge *judge, uint32_t node)
+{
+	return judge->check->in_step && stops_corosync(judge_step(judge, judge->check->step), node);
+}
+
+static bool is_error(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	const uint32_t home = judge->scenario->programs[program].node;
+	const struct seen_node *node = judge_node(judge, home);
+
+	if (!node->up || is_corosync_stopping(judge, home) || node->paused ||
+	    instance_faults(judge, program) & (FAULT_FULL_DISK | FAULT_DISK_ERROR))
+		return true;
+	if (seen->kind == OBSERVE_REQUEST)
+		return seen->context == program &&
+		       (request_is_injected(seen->data) ||
+			((const struct request_event *)seen->data)->phase == REQUEST_REFUSED);
+	if (program_event_of(seen, program)->kind == PROGRAM_FAILS_MULTICAST)
+		return instance_record(judge, program)->is_throttled;
+	return seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 &&
+	       is_call_failure((int)seen->number);
+}
+
+static bool goes_out_of_service(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	const uint32_t home = judge->scenario->programs[program].node;
+
+	if (instance_is_held(judge, program))
+		return true;
+	if (judge_node(judge, home)->quorate)
+		return seen->kind == OBSERVE_PRIMARY && seen->node == home && !seen->number;
+	return program_event_of(seen, program)->kind == PROGRAM_CONNECTS ||
+	       seen->time_ns == instance_record(judge, program)->started_ns;
+}
+
+static bool completes_connection(const struct observation *seen, uint32_t program)
+{
+	if (seen->kind == OBSERVE_REQUEST)
+		return seen->context == program &&
+		       ((const struct request_event *)seen->data)->phase == REQUEST_JOINED;
+	return seen->kind == OBSERVE_REPLY && seen->program_plus_one == program + 1 && seen->verb == VERB_INITIALIZE;
+}
+
+static void follow_causes(const struct judge *judge, uint32_t program, struct instance_record *record)
+{
+	const struct observation *seen = judge->seen;
+	const struct program_event *event = program_event_of(seen, program);
+	const struct seen_node *node = judge_node(judge, record->node);
+	struct end_causes *causes = &record->causes;
+
+	if (!node->up || node->paused || node->in_sync || instance_is_held(judge, program))
+		causes->blocked_ns += seen->time_ns - causes->seen_ns;
+	causes->seen_ns = seen->time_ns;
+	causes->has_connected |= completes_connection(seen, program);
+	causes->has_had_client |= causes->has_connected || event->kind == PROGRAM_CONNECTS;
+	if (seen->kind == OBSERVE_NODE_DOWN && seen->node == record->node)
+		causes->has_lost_corosync = 1;
+	else if (instance_calls_are_observed(judge, program) ? completes_connection(seen, program)
+							     : event->has_reached_quorum || event->has_reached_cpg)
+		causes->has_lost_corosync = 0;
+	if (!judge->scenario->programs[program].grace_ns)
+		return;
+	if (is_error(judge, program))
+		causes->error_ns = seen->time_ns;
+	if (goes_out_of_service(judge, program))
+		causes->out_of_service_ns = seen->time_ns;
+}
+
+void end_causes_observe(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		struct instance_record *record = instance_record(judge, i);
+
+		if (instance_lives(record) && record->node < judge->check->node_count)
+			follow_causes(judge, i, record);
+	}
+}
+
+/* ---- expected statuses ---- */
+
+const struct exit_pattern *exit_expected(const struct step *step, uint32_t program)
+{
+	for (uint32_t i = 0; i < step->expect.exit_count; i++)
+		if (step->expect.exits[i].program == program)
+			return &step->expect.exits[i];
+	return NULL;
+}
+
+/* Only up to the step that restarts the program. NULL: there is none. */
+static const struct exit_pattern *next_exit_expected(const struct judge *judge, uint32_t program)
+{
+	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
+		const struct step *step = &judge->scenario->steps[i];
+
+		if (i > judge->check->step && step->verb == VERB_RUN &&
+		    range_has_program(step_programs(step), program))
+			return NULL;
+		if (exit_expected(step, program))
+			return exit_expected(step, program);
+	}
+	return NULL;
+}
+
+enum warning_kind warning_of_status(uint32_t status)
+{
+	return status == PROCESS_STATUS_UNKNOWN || (status > 128 && status < 128 + NSIG) ? WARNING_PROGRAM_KILLED
+											 : WARNING_PROGRAM_FAILED;
+}
+
+bool program_failure_is_expected(const struct judge *judge, uint32_t program)
+{
+	const struct process_end *failure = &instance_record(judge, program)->failure;
+	const struct exit_pattern *pattern = next_exit_expected(judge, program);
+
+	return pattern && pattern->status == failure->status;
+}
+
+/* For the first process, `exit` itself reports any other status. */
+static bool is_end_expected(const struct judge *judge, uint32_t program, const struct process_end *end)
+{
+	const struct exit_pattern *pattern = next_exit_expected(judge, program);
+
+	return pattern && (end->is_of_first ||
+			   (!end->is_of_instance &&
+			    (pattern->status == STATUS_ANY
+				     ? !end->is_crash
+				     : pattern->status == end->status && end->status != PROCESS_STATUS_UNKNOWN)));
+}
+
+/* ---- the reason ---- */
+
+/*
+ * 1. A process that soon ends is a tool, whose status is an answer.
+ * 2. One that is terminated is a helper, as in `timeout 5 ./monitor`, or in `sleep 99 & ./daemon; kill $!`.
+ * 3. Any other client is a daemon, however it was started.
+ * 4. A process that is no client is a daemon if no parent learns its status: in the background, or before a pipe.
+ */
+static bool is_of_daemon(const struct instance_record *record, const struct process_end *end)
+{
+	const bool is_lasting = end->lifetime_ns > PIPELINE_LAG_NS;
+	const bool is_terminated =
+		end->status == 128 + SIGTERM || end->status == 128 + SIGINT || end->status == PROCESS_STATUS_UNKNOWN;
+
+	if (end->is_orphan && end->is_of_client)
+		return is_lasting || end->is_of_oldest;
+	if (end->is_of_oldest)
+		return !(is_lasting && is_terminated && end->follows_exit && end->status != 128 + record->signal);
+	if (!is_lasting || (end->feeds_pipe && end->status == 128 + SIGPIPE))
+		return false;
+	if (end->feeds_pipe && !instance_lives(record))
+		return end->status != PROCESS_STATUS_UNKNOWN;
+	if (end->is_of_client)
+		return !is_terminated && end->lifetime_ns > TOOL_LIFETIME_NS;
+	return !is_terminated && end->is_orphan && !record->causes.has_had_client;
+}
+
+static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
+{
+	return time_ns &&
+	       judge->seen->time_ns <= time_ns + judge->scenario->programs[program].grace_ns + RETRY_SLACK_NS;
+}
+
+/* probe stops the corosync of the other programs too, and does not know which of them need it. */
+static bool has_lost_corosync(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	return (record->causes.has_had_client || scenario_is_from_probe(judge->scenario)) &&
+	       (record->causes.has_lost_corosync || is_corosync_stopping(judge, record->node));
+}
+
+enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+	const struct instance_record *record = instance_record(judge, program);
+	const struct end_causes *causes = &record->causes;
+	const bool has_rules = declared->grace_ns && declared->node < judge->check->node_count;
+
+	if (!end->is_crash && !end->is_of_first && !end->is_of_instance &&
+	    !(declared->name && is_of_daemon(record, end)))
+		return END_OF_HELPER;
+	if (programs_are_ending(judge) || record->has_lost_power ||
+	    (record->signal && end->status == 128 + record->signal) || (has_rules && record->is_terminated))
+		return END_BY_STEP;
+	if (is_end_expected(judge, program, end))
+		return END_EXPECTED;
+	if (has_rules && record->has_violation)
+		return END_AFTER_ERROR;
+	if (!has_rules || end->is_crash || end->status == PROCESS_STATUS_UNKNOWN)
+		return declared->name && warning_of_status(end->status) == WARNING_PROGRAM_FAILED &&
+				       has_lost_corosync(judge, program)
+			       ? END_AFTER_ERROR
+			       : END_WITHOUT_REASON;
+	if (causes->has_lost_corosync || is_recent(judge, program, causes->error_ns))
+		return END_AFTER_ERROR;
+	if (!(causes->has_connected || causes->has_connected_before) || !judge_node(judge, declared->node)->quorate ||
+	    is_recent(judge, program, causes->out_of_service_ns))
+		return END_OUT_OF_SERVICE;
+	return END_WITHOUT_REASON;
+}
+
+enum end_reason instance_end_reason(const struct judge *judge, uint32_t program)
+{
+	return end_reason(judge, program,
+			  &(struct process_end){.is_of_instance = 1,
+						.is_of_first = !instance_record(judge, program)->has_detached});
+}
