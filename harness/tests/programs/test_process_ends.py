@@ -93,6 +93,7 @@ def expects(status):
     ("./ends exits 3 worker", expects(143), ["program-failed"]),
     ("./ends exits 3 || exit 1", [*LEAVE, {"expect": {"exit": {"app": 1}}}], []),
     ("./ends raises 11 || exit 1", [*LEAVE, {"expect": {"exit": {"app": 1}}}], ["program-killed"]),
+    ("(sleep 5; exec corosync-quorumtool -s); sleep 99", [{"stop": [2, 3]}, {"wait": "6s"}], []),
     ("timeout 5 ./ends raises 0; sleep 99", LEAVE, []),
     ("while sleep 1; do corosync-quorumtool -s | cat; done", [{"stop": [2, 3]}, {"pause": 1}, {"wait": "5s"}, {"resume": 1}, {"wait": "3s"}], []),
     ("sh -c '(sleep 2; exit 3) &'; exec ./ends raises 0", LEAVE, []),

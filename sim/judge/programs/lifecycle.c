@@ -175,6 +175,7 @@ static struct process_end describe_end(const struct judge *judge, const struct i
 	struct process_end end = {
 		.time_ns = now_ns,
 		.lifetime_ns = now_ns - ended->started_ns,
+		.client_ns = now_ns - record->causes.blocked_ns - ended->client_since_ns,
 		.status = event->status == PROCESS_STATUS_UNKNOWN && was_signalled ? 128 + record->signal
 										   : event->status,
 		.is_crash = !event->is_exact && event->status == 128 + SIGSEGV,
@@ -185,8 +186,6 @@ static struct process_end describe_end(const struct judge *judge, const struct i
 		.follows_exit = now_ns - record->process_ended_ns <= PIPELINE_LAG_NS,
 	};
 
-	if (end.is_of_client && !end.is_orphan && ended->started_ns >= record->started_ns)
-		end.lifetime_ns -= record->causes.blocked_ns - ended->blocked_ns;
 	memcpy(end.name, ended->name, sizeof end.name);
 	return end;
 }
@@ -266,7 +265,12 @@ static void note_first_exit(const struct judge *judge, struct instance_record *r
 
 static void note_life(const struct judge *judge, struct instance_record *record, const struct program_event *event)
 {
+	const bool was_client = record->tree.clients & process_mask(event->process);
+
 	process_tree_apply(&record->tree, event, judge->seen->time_ns);
+	if (event->kind == PROGRAM_FORKS || (event->kind == PROGRAM_CONNECTS && !was_client))
+		record->tree.processes[event->process].client_since_ns =
+			judge->seen->time_ns - record->causes.blocked_ns;
 	switch (event->kind) {
 	case PROGRAM_STARTS:
 		note_start(judge, record);
@@ -292,7 +296,6 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 		note_end(judge, record);
 		break;
 	case PROGRAM_FORKS:
-		record->tree.processes[event->process].blocked_ns = record->causes.blocked_ns;
 		if (!record->first_serial && !event->parent)
 			record->first_serial = record->tree.serials;
 		break;

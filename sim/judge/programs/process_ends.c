@@ -162,16 +162,19 @@ static bool is_of_daemon(const struct instance_record *record, const struct proc
 	const bool is_terminated =
 		end->status == 128 + SIGTERM || end->status == 128 + SIGINT || end->status == PROCESS_STATUS_UNKNOWN;
 
+	if (end->feeds_pipe && end->status == 128 + SIGPIPE && !end->is_of_oldest) /* its reader has had enough */
+		return false;
 	if (end->is_orphan && end->is_of_client)
-		return is_lasting || end->is_of_oldest;
+		return end->is_of_oldest ||
+		       (record->tree.clients & record->tree.living ? end->client_ns > PIPELINE_LAG_NS : is_lasting);
 	if (end->is_of_oldest)
 		return !(is_lasting && is_terminated && end->follows_exit && end->status != 128 + record->signal);
-	if (!is_lasting || (end->feeds_pipe && end->status == 128 + SIGPIPE))
+	if (!is_lasting)
 		return false;
 	if (end->feeds_pipe && !instance_lives(record))
 		return end->status != PROCESS_STATUS_UNKNOWN;
 	if (end->is_of_client)
-		return !is_terminated && end->lifetime_ns > TOOL_LIFETIME_NS;
+		return !is_terminated && end->client_ns > TOOL_LIFETIME_NS;
 	return !is_terminated && end->is_orphan && !record->causes.has_had_client;
 }
 
@@ -190,6 +193,12 @@ static bool has_lost_corosync(const struct judge *judge, uint32_t program)
 	       (record->causes.has_lost_corosync || is_corosync_stopping(judge, record->node));
 }
 
+static bool is_caused_by_signal(const struct instance_record *record, const struct process_end *end)
+{
+	return (record->signal && end->status == 128 + record->signal) ||
+	       (record->is_terminated && end->feeds_pipe && end->status == 128 + SIGPIPE); /* its reader was faster */
+}
+
 enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
@@ -200,8 +209,8 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 	if (!end->is_crash && !end->is_of_first && !end->is_of_instance &&
 	    !(declared->name && is_of_daemon(record, end)))
 		return END_OF_HELPER;
-	if (programs_are_ending(judge) || record->has_lost_power ||
-	    (record->signal && end->status == 128 + record->signal) || (has_rules && record->is_terminated))
+	if (programs_are_ending(judge) || record->has_lost_power || is_caused_by_signal(record, end) ||
+	    (has_rules && record->is_terminated))
 		return END_BY_STEP;
 	if (is_end_expected(judge, program, end))
 		return END_EXPECTED;

@@ -9,8 +9,10 @@
 
 struct process_end {
 	uint64_t time_ns;
-	uint64_t lifetime_ns; /* for a client, without the time in which corosync could not have answered it */
-	uint32_t status;      /* 128 + N after signal N, or PROCESS_STATUS_UNKNOWN */
+	uint64_t lifetime_ns;
+	uint64_t
+		client_ns; /* since its first connection, without the time in which corosync could not have answered */
+	uint32_t status;   /* 128 + N after signal N, or PROCESS_STATUS_UNKNOWN */
 	uint8_t is_crash;
 	uint8_t is_of_first;    /* so `exit` will show this status */
 	uint8_t is_of_instance; /* it stands for all of its processes, or for all of its clients */

@@ -6,8 +6,8 @@
 
 struct process_record { /* it stays after the process has ended, until the number is reused */
 	uint64_t started_ns;
-	uint64_t blocked_ns; /* of the instance's end_causes, at its start */
-	uint32_t serial;     /* in the order of their starts */
+	uint64_t client_since_ns; /* its start, or its first connection; without the blocked_ns of end_causes */
+	uint32_t serial;          /* in the order of their starts */
 	uint16_t status;
 	uint8_t parent; /* its nearest ancestor that lives, which inherits its role */
 	uint8_t heir;   /* the child in which it has continued after its exit, as by daemon(3) */

@@ -29,6 +29,8 @@ static void observe_exit(void *ctx, const struct world_view *view, const struct 
 	    !(observed_life_changes(watch->judge) & (LIFE_CRASHES | LIFE_FAILS)))
 		return;
 	failure = &instance_record(watch->judge, program)->failure;
+	if (!failure->is_crash && end_reason(watch->judge, program, failure) == END_BY_STEP)
+		return;
 	if (!is_unintended_signal(failure->status) || program_failure_is_expected(watch->judge, program) ||
 	    (!failure->is_of_first && warning_is_accepted(watch->judge->scenario, WARNING_PROGRAM_KILLED)))
 		return;
