@@ -29,7 +29,8 @@ from .yaml_text import duration, flow, nanoseconds
 
 __tracebackhide__ = is_ours
 SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
-PROGRAM_KEYS = ("programs", "pacemaker", "requires", "inherit_env", "preempt", "exclusive", "needs_quorum", "agree", "progress", "never", "sometimes")
+PROGRAM_KEYS = ("programs", "pacemaker", "requires", "inherit_env", "preempt", "exclusive", "needs_quorum", "requests", "agree",
+                "progress", "never", "sometimes")
 # For the first, see sim/scenario/stepwise.h. A test may start only some programs, and wait_until() does not mean the length of a fault.
 STEPWISE_TAGS = ("votesim-session", "program-not-started", "long-cut")
 CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")

@@ -118,6 +118,8 @@ struct verdict {
 	uint32_t pair[2];     /* two nodes that contradict each other; UINT32_MAX: none */
 	uint32_t awaited[2];  /* of `output` and `exit`: the program; the missing text, or whether it was running */
 	uint32_t programs[2]; /* 1 + each program that it is about; 0: none. Reports quote their last events. */
+	/* Of the rules for requests; 0: none. Reports mark that command, and list the faults from that step on. */
+	uint32_t command_plus_one, faults_from_plus_one;
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
@@ -220,7 +222,14 @@ uint32_t check_waived(const struct check *check, uint32_t waiver);
 /* Callbacks delivered so far, except to corosync-qdevice, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
+struct request_evidence { /* of `requests`, and of `agree` with `command` */
+	uint64_t acknowledging; /* a bit for each instance that has acknowledged a request */
+	uint32_t sent, acknowledged;
+	uint32_t checks_begun, checks_made;
+	uint32_t readings_with_lines, readings_compared, readings_with_owed_words, reserved;
+};
 struct client_evidence {             /* what a run has shown of its client programs */
+	struct request_evidence requests;
 	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
 	uint64_t longest_failover_ns, longest_overlap_ns; /* with `holders: one` */
 	uint32_t losses;               /* of quorum or corosync, that met a holder and lasted for `within` */

@@ -25,12 +25,13 @@
 #include "sim/judge/programs/quorate_partitions.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/judge/real/real_checks.h"
+#include "sim/judge/requests/request_checker.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define ON(kind) (UINT64_C(1) << OBSERVE_##kind)
 #define ON_RANGE(first, last) (2 * ON(last) - ON(first))
 #define ON_INSTANCE_LOG (UINT64_C(1) << EVENT_INSTANCE_LOG)
-#define ON_DAEMONS (ON_INSTANCE_LOG - 1)              /* everything else */
+#define ON_DAEMONS (~ON_INSTANCE_LOG)                 /* everything else */
 #define ON_VISIBLE ((ON(SENT) - 1) | ON_INSTANCE_LOG) /* from outside a daemon */
 #define ON_PROGRAMS (ON_RANGE(PROGRAM_STARTED, LOG) | ON_INSTANCE_LOG)
 #define ON_INSTANCE (ON_RANGE(PROGRAM_STARTED, PROGRAM_ENDED) | ON_INSTANCE_LOG)
@@ -44,6 +45,8 @@ const struct checker checkers[] = {
 	 .was_tested = holders_were_tested},
 	{ON_VISIBLE, agreement_observe, STATE(agreement), .size = agreement_size, .count_claims = agreement_count,
 	 .was_tested = agreement_was_tested},
+	{ON_VISIBLE, request_checker_find_partition, STATE(requests), .size = request_checker_size,
+	 .count_claims = request_claim_count, .was_tested = request_claim_was_tested},
 	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
 	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested},
 	{ON_VISIBLE, end_causes_observe, STATE(instances), .size = lifecycle_size},
@@ -82,6 +85,7 @@ const struct checker checkers[] = {
 
 	{ON_RANGE(RUN_END, CLIENT_DIED), .observe = cluster_observe},
 	{ON(POWER_LOST), .observe = inert_power_lost},
+	{ON_RANGE(NODE_UP, PRIMARY) | ON_INSTANCE | ON(SENDER), request_checker_observe, STATE(requests)},
 	{ON(CALLBACK), latest_record, STATE(latest), WITH_CALLBACKS_LAST, .size = latest_size},
 	{ON(CALLBACK), expect_callback, .traits = WITH_CALLBACKS},
 

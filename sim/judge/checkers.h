@@ -5,8 +5,8 @@
 #include "sim/judge/check.h"
 
 /* An event is an enum observation_kind, or this: an OBSERVE_LOG about a program, which no daemon has written. */
-#define EVENT_INSTANCE_LOG OBSERVE_KIND_COUNT
-#define EVENT_COUNT (EVENT_INSTANCE_LOG + 1)
+#define EVENT_INSTANCE_LOG 0
+#define EVENT_COUNT OBSERVE_KIND_COUNT
 
 enum run_trait {
 	WITH_REAL_DAEMONS = 1,

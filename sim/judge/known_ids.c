@@ -45,6 +45,9 @@ const char *known_ids_reason(const struct known_ids *known, const struct verdict
 		return NULL;
 	if (known->rules[verdict->rule])
 		return check_rules[verdict->rule].id;
+	for (uint32_t i = 0; i < known->finding_count && verdict_is_loss_without_quorum(verdict); i++)
+		if (strcmp(known->findings[i], LOST_WITHOUT_QUORUM_ID) == 0)
+			return LOST_WITHOUT_QUORUM_ID;
 	if (known->defects >> verdict->defect & 1)
 		return corosync_defects[verdict->defect].id;
 	return known->differences && verdict_is_difference(verdict) ? REFERENCE_MODEL_ID : NULL;
@@ -75,6 +78,8 @@ const char *known_id_of(const struct verdict *verdict)
 {
 	if (verdict->kind != VERDICT_BREACH)
 		return NULL;
+	if (verdict_is_loss_without_quorum(verdict))
+		return LOST_WITHOUT_QUORUM_ID;
 	return verdict->defect ? corosync_defects[verdict->defect].id : check_rules[verdict->rule].id;
 }
 

@@ -380,6 +380,12 @@ const struct rule check_rules[] = {
 	[RULE_DISAGREE] = {"disagree", RULE_EVENTUALLY,
 			   "With `agree`, the living instances of a quorate partition do not differ for `within`.",
 			   "votesim-scenario(5): agree"},
+	[RULE_REQUEST_HANGS] = {"request-hangs", RULE_EVENTUALLY,
+		"In an undisturbed quorate partition, no request or state command stays open for `within`.", "votesim-scenario(5): requests"},
+	[RULE_REQUEST_FAILS] = {"request-fails", RULE_EVENTUALLY,
+		"In an undisturbed quorate partition, requests and state commands succeed on the nodes of `served_by`.", "votesim-scenario(5): requests"},
+	[RULE_LOST_WRITE] = {"lost-write", RULE_EVENTUALLY,
+		"With `has_requests`, each state has every acknowledged word that the living instances must know.", "votesim-scenario(5): agree"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

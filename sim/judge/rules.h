@@ -118,13 +118,21 @@ enum rule_number {
 	RULE_TWO_HOLDERS,
 	RULE_NO_HOLDER,
 	RULE_DISAGREE,
+	/* with `requests` */
+	RULE_REQUEST_HANGS,
+	RULE_REQUEST_FAILS,
+	RULE_LOST_WRITE,
 	RULE_COUNT
 };
 
 static inline bool rule_compares_instances(uint32_t rule)
 {
-	return rule >= RULE_TWO_HOLDERS && rule <= RULE_DISAGREE;
+	return rule >= RULE_TWO_HOLDERS && rule <= RULE_LOST_WRITE;
 }
+
+/* The variant of RULE_LOST_WRITE that --known can accept by itself, and its id. */
+#define LOST_WITHOUT_QUORUM 1u
+#define LOST_WITHOUT_QUORUM_ID "lost-write:without-quorum"
 
 #define RULE_LIST(...) ((const enum rule_number[]){__VA_ARGS__, RULE_COUNT})
 

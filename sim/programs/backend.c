@@ -18,6 +18,7 @@
 #include "sim/programs/corosync/server_machine.h"
 #include "sim/programs/program_log.h"
 #include "sim/scenario/command_line.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/world/rng.h"
 
 #define KILL_DELAY_NS (10 * 1000000000ull) /* from SIGTERM to SIGKILL, after the last step */
@@ -93,6 +94,10 @@ static void signal_program(struct backend *backend, uint32_t index, int number)
 	const pid_t pid = backend->programs[index].process.pid;
 	const char *line = command_line_for_shell(backend->scenario->programs[index].arguments);
 
+	if (backend->scenario->requests && (number == SIGKILL || number == SIGSTOP || number == SIGCONT)) {
+		backend_signal_processes(&backend->programs[index], number); /* any of them might answer a request */
+		return;
+	}
 	if (backend->programs[index].lingers ||
 	    (number == SIGKILL && program_is_service(&backend->scenario->programs[index])))
 		backend_signal_processes(&backend->programs[index], number);
@@ -442,7 +447,8 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 	    client_monitor_open(backend, why, why_size) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&
-	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)))
+	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)) &&
+	    (!scenario_has_sender(scenario) || open_layer(backend, &sender_layer, why, why_size)))
 		return backend;
 	backend_close(backend);
 	return NULL;

@@ -39,7 +39,7 @@ struct layer_ops {
 	uint64_t (*next_ns)(const struct backend *backend);
 };
 
-extern const struct layer_ops simulated_corosync_layer, real_corosync_layer, pacemaker_layer;
+extern const struct layer_ops simulated_corosync_layer, real_corosync_layer, pacemaker_layer, sender_layer;
 
 struct backend_program {
 	struct backend *backend;
@@ -80,7 +80,7 @@ struct backend {
 	struct counter_reader *counters;
 	struct client_monitor *clients; /* NULL: no program has `client_rules` */
 
-	const struct layer_ops *layers[2]; /* corosync, then Pacemaker if the scenario has it */
+	const struct layer_ops *layers[3]; /* corosync; then Pacemaker and the sender, if the scenario has them */
 	uint32_t layer_count;
 	struct ipc *ipc; /* NULL with real daemons, or without libqb */
 	char ipc_error[BACKEND_ERROR_SIZE];
@@ -92,6 +92,7 @@ struct backend {
 	struct placeholder_set *placeholders;
 	struct daemons *daemons;
 	struct pacemaker *pacemaker;
+	struct sender *sender;
 	bool (*mount)(void *pacemaker, uint32_t node, char *why, size_t why_size); /* see machine_boot() */
 
 	struct queued_input *first_input, *last_input, *returned_input;

@@ -89,7 +89,7 @@ static bool collect_self_reset(struct backend *backend)
 /* Then the kernel need not be asked again between a request and its reply, which saves a third of the system calls. */
 static bool changes_only_in_turns(const struct backend *backend)
 {
-	return backend->ipc && backend->layer_count == 1 && backend->engine->intercepts_calls &&
+	return backend->ipc && !backend->pacemaker && backend->engine->intercepts_calls &&
 	       backend->plan.time == TIME_MODE_STILL;
 }
 

@@ -96,7 +96,7 @@ static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct inco
 	if (!backend_next(child->backend, until_ns, incoming))
 		return false;
 	write_message(child->to, &(struct live_message){LIVE_INPUT, child->steps_begun, query, *incoming},
-		      child->is_unbuffered || incoming->kind == IN_LOST);
+		      child->is_unbuffered || incoming->kind == IN_LOST || incoming->kind == IN_SENDER);
 	return true;
 }
 
@@ -329,6 +329,8 @@ static void wait_for_end(struct live *live)
 
 	live->timeout_ms = KEEP_TIMEOUT_MS;
 	while (!live->ended && live->child_pid && read_message(live, &message, &data)) {
+		if (message.type == LIVE_INPUT) /* a verdict has ended the run early */
+			kill(live->child_pid, SIGTERM);
 		handle_final_message(live, &message, data);
 		free(data);
 	}

@@ -33,6 +33,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"always", WORD_OTHER, OPTIONAL},
 	{"exclusive", WORD_OTHER, OPTIONAL},
 	{"needs_quorum", WORD_OTHER, OPTIONAL},
+	{"requests", WORD_OTHER, OPTIONAL},
 	{"agree", WORD_OTHER, OPTIONAL},
 	{"progress", WORD_OTHER, OPTIONAL},
 	{"never", WORD_OTHER, OPTIONAL},
@@ -393,11 +394,19 @@ VOCABULARY(words_needs_quorum, "needs_quorum",
 	{"within", WORD_DURATION, REQUIRED},
 	{"resumes", WORD_BOOL, OPTIONAL},
 	{"holders", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_requests, "requests",
+	{"program", WORD_TEXT, REQUIRED},
+	{"command", WORD_TEXT, REQUIRED},
+	{"setup", WORD_TEXT, OPTIONAL},
+	{"served_by", WORD_OTHER, OPTIONAL},
+	{"within", WORD_DURATION, REQUIRED});
 VOCABULARY(words_agree, "agree",
 	{"program", WORD_TEXT, REQUIRED},
-	{"output", WORD_OTHER, REQUIRED},
+	{"output", WORD_OTHER, OPTIONAL},
 	{"until", WORD_OTHER, OPTIONAL},
-	{"within", WORD_DURATION, REQUIRED});
+	{"within", WORD_DURATION, REQUIRED},
+	{"command", WORD_TEXT, OPTIONAL},
+	{"has_requests", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},
 	{"every", WORD_DURATION, REQUIRED});
@@ -751,6 +760,7 @@ static const struct alias aliases[] = {
 	{"always", &words_always}, \
 	{"exclusive", &words_exclusive}, \
 	{"needs_quorum", &words_needs_quorum}, \
+	{"requests", &words_requests}, \
 	{"agree", &words_agree}, \
 	{"progress", &words_progress}, \
 	{"regex", &words_regex}, \

@@ -350,6 +350,11 @@ mappings:
         description: A role that a program must give up when its node has lost quorum or its corosync.
         examples: [{program: agent, from: serving, until: suspended, within: 5s}]
         default: none
+      requests:
+        value: requests
+        description: A command that sends requests to a program, around each fault and after it. None may hang, and they must succeed again.
+        examples: [{program: agent, command: "true", within: 60s}]
+        default: none
       agree:
         value: "agree | [agree] 1..64"
         label: mapping, or list of mappings
@@ -2642,9 +2647,41 @@ mappings:
         examples: [one]
         default: any number
 
+  requests:
+    title: requests
+    description: Requests that votesim sends to each instance of a program. Commands run in /bin/sh, with the instance's node, directory, user and environment.
+    keys:
+      program:
+        value: text
+        label: name
+        required: true
+        description: The program that serves them. It may have up to 64 instances.
+        examples: [agent]
+      command:
+        value: text
+        required: true
+        description: Sends one request. `$VOTESIM_REQUEST` is a unique word of letters and digits. Exit status 0 acknowledges the request.
+        examples: ["./ask put $VOTESIM_REQUEST"]
+      setup:
+        value: text
+        description: Runs once before the first request, on the lowest node.
+        examples: [./ask format]
+        default: none
+      served_by:
+        value: "'one' | 'all'"
+        description: On how many nodes of a quorate partition the commands must succeed.
+        examples: [all]
+        default: one
+      within:
+        value: duration
+        required: true
+        description: How long the program may take to recover after a fault, and to answer a request.
+        examples: [60s]
+
   agree:
     title: agree
     description: A state on which the living instances of a quorate partition must agree.
+    rules: {oneOf: [{required: [output]}, {required: [command]}]}
     keys:
       program:
         value: text
@@ -2654,9 +2691,9 @@ mappings:
         examples: [agent]
       output:
         value: text | regex
-        required: true
         description: The state of an instance is what follows this text, in its last line that has the text.
         examples: ["view:"]
+        default: none
       until:
         value: text | regex
         description: The state ends at this text, so that a time stamp after it is not compared.
@@ -2667,6 +2704,16 @@ mappings:
         required: true
         description: How long the states may differ, without a fault or a change of membership.
         examples: [60s]
+      command:
+        value: text
+        description: Instead of `output`. It prints the state of its node's instance, in at most 1 MiB. The order of the lines does not matter.
+        examples: [./ask list]
+        default: none
+      has_requests:
+        value: boolean
+        description: With `command` and `requests`. Each state must have the word of every acknowledged request, and only the lines with such words are compared.
+        examples: [false]
+        default: "false"
 
   progress:
     title: progress

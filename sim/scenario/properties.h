@@ -63,7 +63,17 @@ struct agreement { /* an entry of `agree` */
 	struct program_range programs;
 	const char *text; /* the instances agree on what follows it */
 	uint64_t within_ns;
-	const char *until; /* at which that state ends; NULL: with the line */
+	const char *until;   /* at which that state ends; NULL: with the line */
+	const char *command; /* for /bin/sh: it prints the state, and `text` is NULL; or NULL */
+	bool has_requests;   /* that state has the word of each acknowledged request */
+};
+
+struct requests {
+	struct position at;
+	struct program_range programs;
+	const char *command, *setup; /* for /bin/sh; the second may be NULL */
+	bool is_served_by_all;
+	uint64_t within_ns;
 };
 
 struct progress {

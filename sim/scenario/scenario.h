@@ -191,6 +191,8 @@ struct scenario_client {
 	PROPERTY(exclusive, scenario->role_count, EACH_RUN, role_count, role_has_program(&scenario->roles[i], program)) \
 	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN, quorum_need_count, \
 		 role_has_program(&scenario->quorum_needs[i].role, program)) \
+	PROPERTY(requests, scenario->requests != NULL, EACH_RUN, requests, \
+		 range_has_program(scenario->requests->programs, program)) \
 	PROPERTY(agree, scenario->agreement_count, EACH_RUN, agreement_count, \
 		 range_has_program(scenario->agreements[i].programs, program)) \
 	PROPERTY(progress, scenario->progress != NULL, EACH_RUN, progress, \
@@ -712,6 +714,7 @@ struct scenario {
 	uint32_t quorum_need_count, agreement_count;
 	const struct quorum_need *quorum_needs;
 	const struct agreement *agreements;
+	const struct requests *requests; /* NULL: none */
 	const struct progress *progress; /* NULL: none */
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/scenario/read/hints/file_kind.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
@@ -139,6 +140,19 @@ char *recorded_run_scenario(const char *path, size_t *size)
 	return yaml;
 }
 
+static bool is_valid_sender_event(const struct scenario *scenario, const struct incoming *incoming)
+{
+	const struct sender_event event = sender_event_decode(incoming->number);
+
+	if (!scenario_has_sender(scenario) || event.action >= SENDER_ACTION_COUNT || event.kind >= SENT_KIND_COUNT)
+		return false;
+	return event.action > SENDER_FINDS_WAITS ||
+	       (incoming->command < SENDER_COMMANDS_MAX &&
+		sender_instance_on(scenario, incoming->node) != UINT32_MAX &&
+		(event.kind == SENT_FOR_STATE ? scenario_state_command(scenario) != NULL
+					      : scenario->requests != NULL));
+}
+
 /* Checks the members that the world uses as indices. */
 static bool has_valid_indices(const struct scenario *scenario, const struct incoming *incoming)
 {
@@ -168,6 +182,8 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 		       (incoming->client < scenario->client_count || incoming->client >= CLIENT_WORKLOAD);
 	case IN_TAPPED:
 		return is_of_node && incoming->program < scenario->program_count;
+	case IN_SENDER:
+		return is_valid_sender_event(scenario, incoming);
 	case IN_CONF:
 		return is_of_node && incoming->conf_state <= CONF_UNSIMULATED;
 	case IN_UIDGID:

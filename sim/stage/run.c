@@ -13,6 +13,7 @@
 #include "sim/judge/rules.h"
 #include "sim/judge/verdict_policy.h"
 #include "sim/scenario/session/step_memory.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/stage/findings/finding_ids.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/race_warnings.h"
@@ -45,7 +46,7 @@ struct run {
 	char why_not[RUN_WORDS_MAX];         /* why they could not be; "": they were */
 	struct verdict_policy policy;
 	bool *shown; /* by rule: findings that have come */
-	bool ends_at_storm, is_ended_by_storm;
+	bool ends_at_storm, is_ended_early;
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
 	struct race_log races;
@@ -77,9 +78,9 @@ static void note_storm(struct run *run, struct verdict *storm)
 	const size_t used = strlen(storm->came);
 
 	if (run->ends_at_storm) {
-		run->is_ended_by_storm = true;
+		run->is_ended_early = true;
 	} else if (verdict_fails(storm) && !run->scenario->is_open) {
-		run->is_ended_by_storm = true;
+		run->is_ended_early = true;
 		(void)snprintf(storm->came + used, sizeof storm->came - used, "; the run ends here");
 	}
 }
@@ -93,6 +94,9 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	result->failures += verdict_decide(&run->policy, &verdict);
 	if (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM)
 		note_storm(run, &verdict);
+	/* A daemon may retry the request without a pause, which is as slow. */
+	if (verdict.rule == RULE_REQUEST_HANGS && verdict_fails(&verdict) && !scenario_is_stepwise(run->scenario))
+		run->is_ended_early = true;
 	if (verdict.kind == VERDICT_FINDING) {
 		run->shown[verdict.rule] = true;
 		run->has_accepted = run->has_accepted || known_ids_accept(run->policy.known, given);
@@ -462,7 +466,7 @@ bool run_advance(struct run *run)
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
 		if (run->watching[i].watcher->sample)
 			run->watching[i].watcher->sample(run->watching[i].ctx, &run->stage.judge);
-	return !run->why_not[0] && !run->is_ended_by_storm && stage_advance(&run->stage);
+	return !run->why_not[0] && !run->is_ended_early && stage_advance(&run->stage);
 }
 
 struct stage *run_stage(struct run *run)

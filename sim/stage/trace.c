@@ -270,6 +270,22 @@ static void put_program(struct trace_line *line, const struct trace *trace, cons
 		put_string_field(line, observation->number == 2 ? "error_line" : "line", observation->text);
 }
 
+static void put_sent_command(struct trace_line *line, const struct observation *observation)
+{
+	const struct sender_event event = sender_event_decode(observation->number);
+	char word[16];
+
+	put_string_field(line, "command", sent_kind_name(event.kind));
+	put_field(line, "number", observation->context);
+	(void)snprintf(word, sizeof word, WORD_FORMAT, (uint32_t)observation->context);
+	if (sent_is_request(event.kind))
+		put_string_field(line, "word", word);
+	if (event.action == SENDER_ENDS_COMMAND)
+		put_field(line, "status", event.status);
+	if (*observation->text)
+		put_string_field(line, "text", observation->text);
+}
+
 static bool put_visible(struct trace_line *line, const struct trace *trace, const struct observation *observation)
 {
 	switch (observation->kind) {
@@ -277,6 +293,9 @@ static bool put_visible(struct trace_line *line, const struct trace *trace, cons
 	case OBSERVE_PROGRAM_LINE:
 	case OBSERVE_PROGRAM_ENDED:
 		put_program(line, trace, observation);
+		return true;
+	case OBSERVE_SENDER:
+		put_sent_command(line, observation);
 		return true;
 	case OBSERVE_RESOURCE:
 		put_string_field(line, "resource", observation->text);
@@ -494,7 +513,8 @@ static bool is_visible(const struct observation *observation)
 	if (observation->kind == OBSERVE_REPLY)
 		return !observation->automatic || observation->number != VQ_OK;
 	return observation->kind == OBSERVE_CALLBACK || observation->kind == OBSERVE_NODE_REFUSED ||
-	       (observation->kind >= OBSERVE_PROGRAM_STARTED && observation->kind <= OBSERVE_FENCED);
+	       (observation->kind >= OBSERVE_PROGRAM_STARTED && observation->kind <= OBSERVE_FENCED) ||
+	       is_sent_command(observation);
 }
 
 void trace_observe(void *ctx, const struct world_view *view, const struct observation *observation)

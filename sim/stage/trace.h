@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "sim/world/log_flags.h"
-#include "sim/world/observe.h"
+#include "sim/world/sender_event.h"
 
 #define TRACE_TEXT_MAX 512u /* bytes of a text that are told */
 
@@ -32,6 +32,7 @@ struct trace {
 static inline bool trace_omits(const struct observation *observation)
 {
 	return observation->kind == OBSERVE_READ || observation->kind == OBSERVE_REQUEST ||
+	       (observation->kind == OBSERVE_SENDER && !is_sent_command(observation)) ||
 	       (observation->kind == OBSERVE_LOG &&
 		observation->number & (LOG_STACK | LOG_FAILED_MULTICAST | LOG_IDLE_DESCRIPTORS | LOG_OF_PROCESSES));
 }

@@ -668,7 +668,7 @@ static bool simulated_has_settled(struct world *world)
 const struct daemon_ops simulated_daemon_ops = {
 	.participants = 1u << PLACE_QUORUM_DEVICES | 1u << PLACE_QUORUM_SERVICE | 1u << PLACE_PROCESS_GROUPS |
 			1u << PLACE_COROSYNC_SERVICES | 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_LOSSY_NETWORK |
-			1u << PLACE_PLAYBACK | 1u << PLACE_KNET_LINKS,
+			1u << PLACE_PLAYBACK | 1u << PLACE_REQUEST_SENDER | 1u << PLACE_KNET_LINKS,
 	.simulates_totem = true,
 	.start = simulated_start,
 	.pause = simulated_pause,

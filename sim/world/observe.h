@@ -68,6 +68,7 @@ enum observation_kind {
 	OBSERVE_TOTEM,      /* node, or none; number: enum srp_event (real/totem_event.h) */
 	OBSERVE_READ,       /* node, client; count: its program has read so many more events, the oldest first */
 	OBSERVE_REQUEST,    /* node; context: a program; data: struct request_event */
+	OBSERVE_SENDER,     /* node, or none; number, context, text, size: see sender_event.h */
 	/* messages and timers: to those that see SEES_MESSAGES */
 	OBSERVE_SENT,      /* node; message bytes: data, size; number: 1 when a step says so, and no core */
 	OBSERVE_DELIVERED, /* node; number: sender's nodeid; context: which in the ring's order; data, size */

@@ -68,6 +68,8 @@ enum incoming_kind {
 	IN_UIDGID, /* node, is_initial; data: whom its files admit, as in "uid.1 gid.107 " */
 	/* real daemons, continued */
 	IN_TAPPED, /* node, program, service, connection: unique in the run; tapped_action, data: real/tapped_call.h */
+	/* the commands of `requests` and `agree` */
+	IN_SENDER, /* node, command, number, data: see sender_event.h */
 };
 
 /* A recording stores each union as one column, named after the union's first member. */
@@ -84,6 +86,7 @@ struct incoming {
 	union {
 		uint32_t connection;
 		uint32_t process;            /* see program_event.h */
+		uint32_t command;            /* its number in the run */
 		uint32_t requester_plus_one; /* 1 + the node that requested the fencing; 0: none did */
 	};
 	enum corosync_service service;
@@ -123,6 +126,7 @@ enum outgoing_kind {
 	OUT_BAD_CONF,   /* node: its daemon reads a file that is CONF_UNSIMULATED; IN_LOST follows */
 	OUT_THROTTLE,   /* node, service, is_held: multicasts fail, but other requests are served */
 	OUT_RELEASE,    /* node, connection: the call that IN_TAPPED has announced may proceed */
+	OUT_ROUND,      /* a fault or a repair is about to begin: send a round of requests */
 };
 
 struct outgoing {

@@ -46,6 +46,7 @@ enum participant_place {
 	PLACE_REAL_ADMIN,
 	PLACE_REAL_WORKLOAD,
 	PLACE_TAPPED_CONNECTIONS,
+	PLACE_REQUEST_SENDER,
 	PLACE_PLAYBACK,
 	PLACE_COUNT
 };
@@ -105,6 +106,7 @@ extern const struct participant real_devices;
 extern const struct participant real_admin;
 extern const struct participant real_workload;
 extern const struct participant tapped_connections;
+extern const struct participant request_sender;
 extern const struct participant playback;
 
 /* What its join() has kept; NULL: it has no part in this scenario. */

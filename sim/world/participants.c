@@ -19,6 +19,7 @@ static const struct participant *const all[] = {
 	[PLACE_REAL_ADMIN] = &real_admin,
 	[PLACE_REAL_WORKLOAD] = &real_workload,
 	[PLACE_TAPPED_CONNECTIONS] = &tapped_connections,
+	[PLACE_REQUEST_SENDER] = &request_sender,
 	[PLACE_PLAYBACK] = &playback,
 	[PLACE_KNET_LINKS] = &knet_links,
 };

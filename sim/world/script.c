@@ -22,6 +22,7 @@
 #include "sim/world/lossy.h"
 #include "sim/world/races.h"
 #include "sim/world/real/playback.h"
+#include "sim/world/real/sender_waits.h"
 
 /* A cluster that is still busy after so much virtual time will not come to rest.
  * With thousands of nodes a single change of rings takes hours. */
@@ -639,6 +640,8 @@ static bool advance_step(struct world *world)
 		return true;
 	if (is_held(world))
 		return false;
+	if (world->outside.next)
+		sender_prolong_wait(world);
 	if (has_timed_out || may_go_on(world, awaits_within)) {
 		end_step(world, has_timed_out || (is_last_step(world) && world->ending == ENDING_FINISH));
 		return state_of(world)->script.phase != SCRIPT_OVER;
@@ -675,6 +678,9 @@ bool script_advance(struct world *world)
 			state->script.step--;
 			end_run(world);
 		} else if (state->script.step == 0 && !is_due(world, 0)) {
+			return false;
+		} else if (world->outside.next && state->script.step && sender_delays_step(world)) {
+			(void)sample(world);
 			return false;
 		} else {
 			begin_step(world);

@@ -32,7 +32,7 @@ static inline uint64_t sooner(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 #define OBSERVERS_MAX 7u
-#define PARTICIPANTS_MAX 13u /* kinds */
+#define PARTICIPANTS_MAX 14u /* kinds */
 
 enum event_kind {
 	EVENT_ORDER = 1,    /* a: ring slot, b: its generation: order one pending message */

@@ -26,6 +26,11 @@ keys:
       with: {programs: {p: {node: 1, run: echo serving; sleep 999}}}
       steps: [run: p, stop: 1, {wait: 9s, expect: {exit: {p: running}}}]
       value: {program: p, from: serving, within: 5s}
+    requests:
+      needs: programs
+      with: {programs: {p: {node: [1, 2], run: sleep 999}}}
+      steps: [run: p, {wait: 30s, expect: {exit: {p: running}}}]
+      value: {program: p, command: "false", within: 2s}
     agree:
       needs: programs
       with: {programs: {p: {node: [1, 2], run: echo view $(hostname); sleep 999}}}

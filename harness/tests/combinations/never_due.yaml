@@ -31,6 +31,13 @@ holders:
     needs_quorum: {program: p, from: serving, until: suspended, within: 5s, holders: one}
   steps: [run: p, wait: 4s, stop: 3, wait: 3s, stop: 2, wait: 6s]
   due: [run: p, wait: 7s, stop: [2, 3], wait: 6s]
+requests:
+  needs: programs
+  with:
+    programs: {p: {node: [1, 2], run: sleep 99}}
+    requests: {program: p, command: "true", within: 5s}
+  steps: [run: p, wait: 8s]
+  due: [run: p, wait: 20s]
 agree:
   needs: programs
   with:

@@ -66,6 +66,13 @@ holders:
   fails: no-holder
 holders/all: {program: {node: all}, with: {needs_quorum: {<<: *role, within: 3s, holders: all}}, steps: [stop: 3, wait: 5s], faulty: stalls, fails: no-holder}
 agree: {program: {node: all}, with: {agree: {program: app, output: "members:", within: 3s}}, steps: [stop: 3, wait: 5s], faulty: stalls, fails: disagree}
+requests:  # the hook runs when it takes its role again
+  program: {node: all, env: {HOOK: touch /run/serving}}
+  with: {requests: {program: app, command: test -e /run/serving, served_by: all, within: 1s}}
+  steps: [run: {node: 1, command: rm /run/serving}, stop: 3, wait: 20s]
+  sound: pauses
+  faulty: pauses stalls
+  fails: request-fails
 check_exits:  # a pipeline and a supervisor have a status of their own
   program: {client_rules: 3s, check_exits: true}
   with: {tags: [unchecked-callbacks]}

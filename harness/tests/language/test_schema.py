@@ -388,7 +388,7 @@ def test_the_examples_are_read(schema, program, tmp_path):
             base = {"scenario": "s", "cluster": {"nodes": 3}, "steps": [{"start": "all"}], name: example}
             if name == "name":
                 del base["scenario"]
-            if name in ("exclusive", "needs_quorum", "progress", "never", "agree"):
+            if name in ("exclusive", "needs_quorum", "progress", "never", "agree", "requests"):
                 base |= PROGRAMS
             if name == "matrix":
                 base["description"] = "".join(f"${{{key}}}" for key in example)

@@ -67,11 +67,11 @@ def test_arrows_point_one_way():
                      "sim/conf/totem_options.h", "sim/scenario/program_clients.h", "sim/scenario/command_line.h", "sim/scenario/config_version.h",
                      "sim/scenario/fault_queue.h", "sim/scenario/read/keys/extra_info_key.h", "sim/scenario/node_overrides.h", "sim/scenario/stepwise.h",
                      "sim/scenario/step_visitor.h", "sim/scenario/program_faults.h", "sim/scenario/expect_keys.h", "sim/base/xxhash.h", "sim/base/text.h",
-                     "sim/scenario/line_text.h", "sim/scenario/tags.h",
+                     "sim/scenario/line_text.h", "sim/scenario/tags.h", "sim/scenario/request_keys.h",
                      # the formats of what real daemons and their clients report
                      "sim/world/log_flags.h", "sim/world/real/daemon_log.h", "sim/world/real/daemon_settings.h", "sim/world/real/daemon_spin.h",
                      "sim/world/real/totem_event.h", "sim/world/request_event.h", "sim/world/real/workload_protocol.h",
-                     "sim/world/real/client_protocol.h", "sim/world/program_event.h")
+                     "sim/world/real/client_protocol.h", "sim/world/program_event.h", "sim/world/sender_event.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path
 
 

@@ -186,6 +186,7 @@ def test_rejected_input_changes_nothing():
 PROPERTIES = {"never": {"output": {"app": ["late"]}}, "exclusive": {"program": "app", "from": "late", "until": "done"},
               "needs_quorum": {"program": "app", "from": "late", "until": "done", "within": "5s"},
               "progress": {"output": {"app": ["early"]}, "every": "10s"}, "sometimes": {"output": {"app": ["done"]}},
+              "requests": {"program": "app", "command": "sleep 99", "within": "5s"},
               "agree": {"program": "app", "output": "late", "within": "5s"}}
 
 

@@ -185,6 +185,8 @@ void agreement_observe(const struct judge *judge)
 		struct quorate_partition partition = {
 			.ranges = &agreement->programs, .range_count = 1, .within_ns = agreement->within_ns};
 
+		if (agreement->command) /* ../requests checks it */
+			continue;
 		for (; partitions_elapsed_ns(judge) && quorate_partition_find(judge, &partition); partition.node++)
 			compare_states(judge, agreement, &partition);
 		if (seen->kind == OBSERVE_STEP_END)
@@ -205,6 +207,8 @@ bool agreement_was_tested(const struct judge *judge, uint32_t number, struct unt
 	const struct agreement *agreement = &judge->scenario->agreements[number];
 	const struct agreement_watch *watch = agreement_watch(judge, agreement);
 
+	if (agreement->command)
+		return true;
 	claim->at = agreement->at;
 	if (!watch->has_line) {
 		say(claim->reason, "agree checked nothing: no instance printed a line with " LINE_TEXT,

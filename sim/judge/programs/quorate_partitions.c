@@ -29,7 +29,7 @@ struct partition_clocks {
 
 size_t quorate_partitions_size(const struct scenario *scenario)
 {
-	if (!scenario->agreement_count && !scenario_counts_holders(scenario))
+	if (!scenario->agreement_count && !scenario->requests && !scenario_counts_holders(scenario))
 		return 0;
 	return offsetof(struct partition_clocks, nodes[scenario->node_count]);
 }

@@ -45,7 +45,7 @@ struct storage_user { /* a resource that needs shared storage */
 	bool *is_using; /* per node */
 };
 
-struct requests {
+struct agent_requests {
 	struct requests_plan plan;
 	bool *lacks_storage; /* per node */
 	struct storage_user *storage_users;
@@ -74,7 +74,7 @@ static void respond(int fd, const char *text)
 		(void)!send(fd, line, (size_t)size, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
-static uint32_t find_node(const struct requests *requests, const char *name)
+static uint32_t find_node(const struct agent_requests *requests, const char *name)
 {
 	const struct scenario *scenario = requests->plan.scenario;
 	char buffer[NODE_NAME_SIZE];
@@ -100,7 +100,7 @@ static const struct {
 	{"demote", RESOURCE_FAILS, RESOURCE_DEMOTED},
 };
 
-static void emit_resource(const struct requests *requests, uint32_t node, enum resource_deed change,
+static void emit_resource(const struct agent_requests *requests, uint32_t node, enum resource_deed change,
 			  uint32_t instances, const char *text)
 {
 	requests->plan.emit(requests->plan.ctx, &(struct incoming){.kind = IN_RESOURCE,
@@ -112,7 +112,7 @@ static void emit_resource(const struct requests *requests, uint32_t node, enum r
 }
 
 /* RESOURCE ACTION begins|ends STATUS */
-static void handle_log(const struct requests *requests, uint32_t node, uint32_t instances, char *const *field)
+static void handle_log(const struct agent_requests *requests, uint32_t node, uint32_t instances, char *const *field)
 {
 	const char *resource = field[0], *action = field[1];
 	bool begins = strcmp(field[2], "begins") == 0;
@@ -138,7 +138,7 @@ static void handle_log(const struct requests *requests, uint32_t node, uint32_t 
 
 /* ---- storage ---- */
 
-static struct storage_user *find_storage_user(struct requests *requests, const char *name)
+static struct storage_user *find_storage_user(struct agent_requests *requests, const char *name)
 {
 	for (uint32_t i = 0; i < requests->storage_user_count; i++)
 		if (strcmp(requests->storage_users[i].name, name) == 0)
@@ -150,14 +150,14 @@ static struct storage_user *find_storage_user(struct requests *requests, const c
 	return &requests->storage_users[requests->storage_user_count++];
 }
 
-static void handle_storage(struct requests *requests, int fd, uint32_t node, const char *resource)
+static void handle_storage(struct agent_requests *requests, int fd, uint32_t node, const char *resource)
 {
 	find_storage_user(requests, resource)->is_using[node] = !requests->lacks_storage[node];
 	respond(fd, requests->lacks_storage[node] ? "no" : "yes");
 }
 
 /* Resources that need the storage die now; agents notice later. In a fencing race, the first node wins. */
-static void fence_storage(struct requests *requests, const struct pending_fencing *fencing)
+static void fence_storage(struct agent_requests *requests, const struct pending_fencing *fencing)
 {
 	if (fencing->by != fencing->node && requests->lacks_storage[fencing->by]) {
 		respond(fencing->fd, "failed this node has been cut off the storage itself");
@@ -183,7 +183,7 @@ static const char *data_state(const struct facts *facts, const char *resource, u
 
 /* ---- fencing ---- */
 
-static void handle_nodes(const struct requests *requests, int fd)
+static void handle_nodes(const struct agent_requests *requests, int fd)
 {
 	const struct scenario *scenario = requests->plan.scenario;
 	char text[AGENT_LINE_MAX] = "", buffer[NODE_NAME_SIZE];
@@ -195,7 +195,7 @@ static void handle_nodes(const struct requests *requests, int fd)
 	respond(fd, text);
 }
 
-static void schedule_fencing(struct requests *requests, struct pending_fencing fencing)
+static void schedule_fencing(struct agent_requests *requests, struct pending_fencing fencing)
 {
 	fencing.due_ns = requests->now_ns + FENCING_DELAY_NS + (fencing.is_disk ? SBD_LOOP_NS : 0);
 	requests->fencings = grown_memory(requests->fencings, requests->fencing_count, &requests->fencing_capacity,
@@ -204,7 +204,7 @@ static void schedule_fencing(struct requests *requests, struct pending_fencing f
 }
 
 /* AGENT POWER ACTION VICTIM */
-static void handle_fence(struct requests *requests, int fd, uint32_t node, char *const *field)
+static void handle_fence(struct agent_requests *requests, int fd, uint32_t node, char *const *field)
 {
 	const char *action = field[2];
 	uint32_t victim = find_node(requests, field[3]);
@@ -237,7 +237,7 @@ static void handle_fence(struct requests *requests, int fd, uint32_t node, char 
 						   .fd = fd});
 }
 
-static bool complete_next_fencing(struct requests *requests)
+static bool complete_next_fencing(struct agent_requests *requests)
 {
 	for (uint32_t i = 0; i < requests->fencing_count; i++) {
 		struct pending_fencing fencing = requests->fencings[i];
@@ -262,7 +262,7 @@ static bool complete_next_fencing(struct requests *requests)
 	return false;
 }
 
-uint64_t requests_deadline_ns(const struct requests *requests)
+uint64_t requests_deadline_ns(const struct agent_requests *requests)
 {
 	uint64_t due_ns = UINT64_MAX;
 
@@ -278,7 +278,7 @@ uint64_t requests_deadline_ns(const struct requests *requests)
 /* ---- health, for sbd ---- */
 
 /* yes|no SECONDS */
-static void handle_health(struct requests *requests, int fd, uint32_t node, char *const *field)
+static void handle_health(struct agent_requests *requests, int fd, uint32_t node, char *const *field)
 {
 	uint64_t wait_ns = strtoull(field[1], NULL, 10) * 1000000000u;
 
@@ -288,7 +288,7 @@ static void handle_health(struct requests *requests, int fd, uint32_t node, char
 		fd, node, strcmp(field[0], "yes") == 0, wait_ns ? requests->now_ns + wait_ns : UINT64_MAX};
 }
 
-static bool release_next_waiter(struct requests *requests)
+static bool release_next_waiter(struct agent_requests *requests)
 {
 	for (uint32_t i = 0; i < requests->waiter_count; i++) {
 		struct health_waiter waiter = requests->waiters[i];
@@ -319,7 +319,7 @@ static bool is_request(const struct request_fields *fields, const char *name)
 	return false;
 }
 
-static void handle_request(struct requests *requests, int fd, char *line)
+static void handle_request(struct agent_requests *requests, int fd, char *line)
 {
 	struct request_fields fields = {0};
 	uint32_t node;
@@ -355,7 +355,7 @@ static void handle_request(struct requests *requests, int fd, char *line)
 
 /* ---- connections ---- */
 
-static bool accept_connections(struct requests *requests)
+static bool accept_connections(struct agent_requests *requests)
 {
 	bool progress = false;
 	int fd;
@@ -373,7 +373,7 @@ static bool accept_connections(struct requests *requests)
 	return progress;
 }
 
-static void close_connection(struct requests *requests, uint32_t number)
+static void close_connection(struct agent_requests *requests, uint32_t number)
 {
 	struct agent_connection *connection = requests->connections[number];
 
@@ -390,7 +390,7 @@ static void close_connection(struct requests *requests, uint32_t number)
 }
 
 /* Returns false if the connection must be closed. */
-static bool read_connection(struct requests *requests, struct agent_connection *connection, bool *progress)
+static bool read_connection(struct agent_requests *requests, struct agent_connection *connection, bool *progress)
 {
 	ssize_t got;
 
@@ -413,7 +413,7 @@ static bool read_connection(struct requests *requests, struct agent_connection *
 	return got < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-bool requests_serve(struct requests *requests, uint64_t now_ns)
+bool requests_serve(struct agent_requests *requests, uint64_t now_ns)
 {
 	bool progress;
 
@@ -430,10 +430,10 @@ bool requests_serve(struct requests *requests, uint64_t now_ns)
 	return progress;
 }
 
-struct requests *requests_open(const struct requests_plan *plan)
+struct agent_requests *requests_open(const struct requests_plan *plan)
 {
 	struct sockaddr_un address = {.sun_family = AF_UNIX};
-	struct requests *requests;
+	struct agent_requests *requests;
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
 	snprintf(address.sun_path, sizeof address.sun_path, "%s", plan->path);
@@ -449,7 +449,7 @@ struct requests *requests_open(const struct requests_plan *plan)
 	return requests;
 }
 
-void requests_close(struct requests *requests)
+void requests_close(struct agent_requests *requests)
 {
 	if (!requests)
 		return;

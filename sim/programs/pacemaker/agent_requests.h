@@ -14,7 +14,7 @@
 
 #define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
 
-struct requests;
+struct agent_requests;
 
 struct requests_plan {
 	const struct scenario *scenario;
@@ -26,11 +26,11 @@ struct requests_plan {
 };
 
 /* Returns NULL with errno set on failure. */
-struct requests *requests_open(const struct requests_plan *plan);
-void requests_close(struct requests *requests);
+struct agent_requests *requests_open(const struct requests_plan *plan);
+void requests_close(struct agent_requests *requests);
 /* Reads new requests, and sends the responses that are due. Returns whether it did anything. */
-bool requests_serve(struct requests *requests, uint64_t now_ns);
+bool requests_serve(struct agent_requests *requests, uint64_t now_ns);
 /* When the next fencing action takes effect, or a health request times out. */
-uint64_t requests_deadline_ns(const struct requests *requests);
+uint64_t requests_deadline_ns(const struct agent_requests *requests);
 
 #endif

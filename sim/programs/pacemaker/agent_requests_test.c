@@ -16,7 +16,7 @@
 #define SECOND_NS 1000000000ull
 
 struct requests_fixture {
-	struct requests *requests;
+	struct agent_requests *requests;
 	struct facts *facts;
 	char path[64], inputs[512], response[256];
 	bool is_off[2];

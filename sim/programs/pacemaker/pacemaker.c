@@ -37,7 +37,7 @@ struct pacemaker_node {
 struct pacemaker {
 	struct pacemaker_plan plan;
 	struct facts *facts;
-	struct requests *requests;
+	struct agent_requests *requests;
 	uint32_t watchdog_s; /* 0: no sbd runs */
 	bool has_sbd_disks;
 	bool has_fabric; /* some device does fabric fencing */

@@ -134,6 +134,11 @@ void checker_events_verdict(struct checker_events *events, const struct verdict 
 {
 	struct shown_role *role;
 
+	if (verdict->command_plus_one)
+		history_add(events->history, verdict->node,
+			    history_text(events->history,
+					 text_format("\"event\":\"blamed\",\"number\":%u,\"text\":\"%s\"",
+						     verdict->command_plus_one - 1, check_rules[verdict->rule].id)));
 	if (verdict->expectation != EXPECTED_NEEDS_QUORUM || !verdict->programs[0])
 		return;
 	role = &events->roles[verdict->programs[0] - 1];

@@ -21,6 +21,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/sender_event.h"
 #include "sim/world/real/totem_event.h"
 #include "sim/stage/program_account.h"
 
@@ -502,6 +503,8 @@ static bool is_told(const struct scenario *scenario, const struct observation *o
 	case OBSERVE_RESOURCE:
 	case OBSERVE_FENCED:
 		return true;
+	case OBSERVE_SENDER:
+		return is_sent_command(observation);
 	case OBSERVE_ADMIN_CALL:
 		return is_refused_reload(observation);
 	case OBSERVE_LOG: /* what people want to know of it */

@@ -16,6 +16,7 @@
 #include "sim/report/words/instance_table.h"
 #include "sim/report/words/program_events.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/sender_words.h"
 #include "sim/report/words/verdicts.h"
 
 #define QUOTED_OF_ONE 6u
@@ -264,6 +265,8 @@ struct failure_details failure_details(const struct run_result *result, const st
 {
 	struct failure_details details = {0};
 
+	if (verdict->faults_from_plus_one)
+		add_detail(&details, "faults", faults_before_verdict(result->scenario, verdict));
 	if (*verdict->id)
 		add_detail(&details, "then", consequences_text(result, verdict));
 	add_detail(&details, "also",
@@ -277,7 +280,9 @@ struct failure_details failure_details(const struct run_result *result, const st
 			add_detail(&details, "instances", instance_table(result, verdict, quotation.end));
 		else
 			add_detail(&details, "events", events_text(&quotation));
-		add_stack(&details, &quotation, reproduce);
+		if (!verdict->faults_from_plus_one ||
+		    verdict->rule == RULE_REQUEST_HANGS) /* else it is that of a hang */
+			add_stack(&details, &quotation, reproduce);
 	}
 	if (*verdict->id && !verdict->cause_plus_one && !verdict->is_duplicate && verdict->kind != VERDICT_FINDING)
 		add_detail(&details, "accept", text_format("--known %s", verdict->id));

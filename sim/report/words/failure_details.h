@@ -9,9 +9,9 @@ struct failure_detail {
 	char *text; /* may have several lines */
 };
 
-/* Those of these that the failure has: `then` and `also`; and of its programs `events` or `instances`, `stack` and the command `debug`; `accept`. */
+/* Those of these that the failure has: `faults`, `then` and `also`; and of its programs `events` or `instances`, `stack` and the command `debug`; `accept`. */
 struct failure_details {
-	struct failure_detail all[6];
+	struct failure_detail all[7];
 	uint32_t count;
 };
 

@@ -32,7 +32,7 @@ static uint32_t topics_of_line(const struct scenario *scenario, const char *line
 		if (role_change_of(&scenario->quorum_needs[i].role, line) != ROLE_STAYS)
 			topics |= TOPIC_ROLE;
 	for (uint32_t i = 0; i < scenario->agreement_count; i++)
-		if (line_contains(line, scenario->agreements[i].text))
+		if (scenario->agreements[i].text && line_contains(line, scenario->agreements[i].text))
 			topics |= TOPIC_STATE;
 	return topics;
 }
@@ -104,6 +104,8 @@ static bool is_peer(const struct scenario *scenario, const struct verdict *verdi
 {
 	const uint32_t named = verdict->programs[0] - 1;
 
+	if (verdict->faults_from_plus_one) /* its list of faults needs the space */
+		return program == named || program + 1 == verdict->programs[1];
 	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
 		if (role_has_program(&scenario->quorum_needs[i].role, named) &&
 		    role_has_program(&scenario->quorum_needs[i].role, program))

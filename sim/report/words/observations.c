@@ -17,6 +17,7 @@
 #include "sim/scenario/read/keys/extra_info_key.h"
 #include "sim/world/real/totem_event.h"
 #include "sim/report/words/program_events.h"
+#include "sim/report/words/sender_words.h"
 #include "sim/stage/program_account.h"
 
 const char *wording_client(const struct scenario *scenario, uint32_t client, char text[WORDING_CLIENT_MAX])
@@ -582,6 +583,8 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 		fprintf(to, " %s on node %s", resource_deed_name((enum resource_deed)observation->number),
 			node_called(scenario, observation->node, id));
 		return true;
+	case OBSERVE_SENDER:
+		return print_sender_event(scenario, observation, to);
 	case OBSERVE_TOTEM:
 		return put_totem_event(scenario, observation, to);
 	case OBSERVE_SETTING:

@@ -78,6 +78,20 @@ static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenari
 	close_line(yaml, is_list ? ']' : '}');
 }
 
+static void write_requests(struct yaml *yaml, const struct scenario *scenario)
+{
+	const struct requests *requests = scenario->requests;
+
+	open_line(yaml, "requests", '{');
+	yaml_text(yaml, "program", range_name(scenario->programs, requests->programs));
+	yaml_text(yaml, "command", requests->command);
+	if (requests->setup)
+		yaml_text(yaml, "setup", requests->setup);
+	yaml_text(yaml, "served_by", requests->is_served_by_all ? "all" : "one");
+	yaml_duration(yaml, "within", requests->within_ns);
+	close_line(yaml, '}');
+}
+
 static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 {
 	const bool is_list = scenario->agreement_count > 1;
@@ -87,7 +101,12 @@ static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 		if (is_list)
 			yaml_open(yaml, NULL, '{');
 		yaml_text(yaml, "program", range_name(scenario->programs, scenario->agreements[i].programs));
-		write_line_text(yaml, "output", scenario->agreements[i].text);
+		if (scenario->agreements[i].command)
+			yaml_text(yaml, "command", scenario->agreements[i].command);
+		else
+			write_line_text(yaml, "output", scenario->agreements[i].text);
+		if (scenario->agreements[i].has_requests)
+			yaml_bool(yaml, "has_requests", true);
 		if (scenario->agreements[i].until)
 			write_line_text(yaml, "until", scenario->agreements[i].until);
 		yaml_duration(yaml, "within", scenario->agreements[i].within_ns);
@@ -226,6 +245,20 @@ static void dump_role(struct json *json, const struct exclusive_role *role, cons
 	json_close(json, '}');
 }
 
+static void dump_requests(struct json *json, const struct requests *requests)
+{
+	json_open(json, "requests", '{');
+	json_open(json, "programs", '[');
+	dump_range(json, requests->programs);
+	json_close(json, ']');
+	json_text(json, "command", requests->command);
+	if (requests->setup)
+		json_text(json, "setup", requests->setup);
+	json_text(json, "served_by", requests->is_served_by_all ? "all" : "one");
+	json_number(json, "within_ns", requests->within_ns);
+	json_close(json, '}');
+}
+
 static void dump_agreements(struct json *json, const struct scenario *scenario)
 {
 	json_open(json, "agree", '[');
@@ -238,6 +271,10 @@ static void dump_agreements(struct json *json, const struct scenario *scenario)
 		if (agreement->until)
 			dump_line_text(json, "until", agreement->until);
 		json_number(json, "within_ns", agreement->within_ns);
+		if (agreement->command) {
+			json_text(json, "command", agreement->command);
+			json_bool(json, "has_requests", agreement->has_requests);
+		}
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -257,6 +294,8 @@ void dump_program_properties(struct json *json, const struct scenario *scenario)
 			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i]);
 		json_close(json, ']');
 	}
+	if (scenario->requests)
+		dump_requests(json, scenario->requests);
 	if (scenario->agreement_count)
 		dump_agreements(json, scenario);
 	if (scenario->progress) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/search/swarm/inject.h"
 #include "sim/search/swarm/inject_machine.h"
 
@@ -354,6 +355,17 @@ static void await_progress(struct inject_builder *builder, uint32_t index)
 			.verb = VERB_WAIT, .settle = true, .is_injected = true, .wait_ns = needed_ns - step_ns};
 }
 
+/* Only a check can find a violation, and the scenario's own wait may be too short for one. A check prolongs this wait. */
+static void await_check(struct inject_builder *builder)
+{
+	const uint64_t needed_ns = sender_grace_ns(builder->scenario) + 2000 * SCENARIO_MS;
+	const struct step *last = &builder->steps[builder->count - 1];
+
+	if (last->verb != VERB_WAIT || last->wait_ns < needed_ns)
+		*add_step(builder, VERB_WAIT) =
+			(struct step){.verb = VERB_WAIT, .settle = true, .is_injected = true, .wait_ns = needed_ns};
+}
+
 static void add_own_step(struct inject_builder *builder, const struct inject_plan *plan, uint32_t index)
 {
 	const uint32_t first = builder->count;
@@ -390,12 +402,14 @@ void inject_scenario_build(const struct scenario *scenario, const struct inject_
 	struct inject_builder builder = {.scenario = scenario, .baseline = baseline, .built = built};
 
 	*built = (struct inject_scenario){.scenario = *scenario};
-	builder.steps = allocate(capacity + 1, sizeof *builder.steps);
+	builder.steps = allocate(capacity + 2, sizeof *builder.steps);
 	builder.programs = take_built(&builder, scenario->program_count + 1, sizeof *builder.programs);
 	if (scenario->program_count)
 		memcpy(builder.programs, scenario->programs, scenario->program_count * sizeof *builder.programs);
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		add_own_step(&builder, plan, i);
+	if (plan->count && scenario_has_sender(scenario))
+		await_check(&builder);
 	built->scenario.programs = builder.programs;
 	built->scenario.steps = built->steps = builder.steps;
 	built->scenario.step_count = built->fault_steps[plan->count] = builder.count;

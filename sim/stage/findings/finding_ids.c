@@ -114,7 +114,7 @@ static enum failure_stage stage_of(const struct verdict *verdict)
 		return STAGE_KEEPS_ROLE;
 	if (rule_is_listed(RULE_LIST(RULE_NO_RESUME, RULE_TWO_HOLDERS, RULE_NO_HOLDER), verdict->rule))
 		return STAGE_WRONG_HOLDERS;
-	if (verdict->rule == RULE_DISAGREE)
+	if (rule_is_listed(RULE_LIST(RULE_DISAGREE, RULE_REQUEST_HANGS, RULE_REQUEST_FAILS), verdict->rule))
 		return STAGE_DISAGREES;
 	if (verdict->warning == WARNING_CANNOT_FAIL || verdict->warning == WARNING_UNUSED_FAULT ||
 	    verdict->expectation == EXPECTED_OUTPUT || verdict->expectation == EXPECTED_DELAYED)

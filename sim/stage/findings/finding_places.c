@@ -2,6 +2,7 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "sim/judge/known_ids.h"
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/stage/findings/finding_ids.h"
 #include "sim/world/log_flags.h"
@@ -26,7 +27,7 @@ static const struct {
 	{"as-follower", "*-@(last-node|lowest-node|cluster-)*"},
 	{"with-peers", "probe-cluster-*"},
 	{"peer-failure", "probe-cluster-!(start)"},
-	{"slow-peer", "*-@(slow-peer|multicasts-fail)*"},
+	{"slow-peer", "*-@(slow-peer|multicasts-fail|cluster-held|sends-fail)*"},
 	{"clock-jump", "*-clock-back"},
 	{"large-ids", "*-@(large-ids|64-nodes)*"},
 	{"many-nodes", "*-64-nodes"},
@@ -277,6 +278,10 @@ void finding_place_add(const struct run_result *result, struct verdict *verdict)
 	struct named_frame frame = frame_of(result, verdict);
 	char *version = strstr(frame.module, ".so");
 
+	if (verdict_is_loss_without_quorum(verdict)) { /* it is in no situation, so no other id covers it */
+		strcpy(verdict->id, LOST_WITHOUT_QUORUM_ID);
+		return;
+	}
 	if (*frame.function && !strchr(frame.function, '-')) { /* as the name of each situation has */
 		append_to_id(verdict, frame.function);
 		return;

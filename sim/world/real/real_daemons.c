@@ -1019,7 +1019,7 @@ static bool real_shares_ring(const struct world *world, uint32_t node, uint32_t 
 const struct daemon_ops real_daemon_ops = {
 	.participants = 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_REAL_DEVICES | 1u << PLACE_REAL_DAEMONS |
 			1u << PLACE_REAL_ADMIN | 1u << PLACE_REAL_WORKLOAD | 1u << PLACE_TAPPED_CONNECTIONS |
-			1u << PLACE_PLAYBACK,
+			1u << PLACE_PLAYBACK | 1u << PLACE_REQUEST_SENDER,
 	.start = real_start,
 	.crash = real_crash,
 	.pause = real_pause,

@@ -205,7 +205,7 @@ static const char *top_key_by_value(const struct tree *value)
 {
 	static const struct vocabulary *const sections[] = {&words_cluster,   &words_network,      &words_totem,
 							    &words_exclusive, &words_needs_quorum, &words_agree,
-							    &words_pacemaker};
+							    &words_requests,  &words_pacemaker};
 
 	if (value->count == 0)
 		return NULL;

@@ -7,12 +7,14 @@
 #include "sim/scenario/line_text.h"
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/short_forms.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/scenario/tree_text.h"
 
 #define ROLES_MAX 64u
 #define LINE_PATTERNS_MAX 1000u
 #define EXCLUSIVE_EXAMPLE "{program: app, from: became leader, until: stepped down}"
 #define NEEDS_QUORUM_EXAMPLE "{program: app, from: serving, until: suspended, within: 5s}"
+#define REQUESTS_EXAMPLE "{program: app, command: ./ask put $" REQUEST_VARIABLE ", within: 60s}"
 #define AGREE_EXAMPLE "{program: app, output: \"view:\", within: 60s}"
 
 /* A single value counts as a list of one. */
@@ -35,7 +37,7 @@ static const char *read_substring(struct reader *reader, const struct tree *tree
 	return text;
 }
 
-/* ---- exclusive, needs_quorum, agree ---- */
+/* ---- exclusive, needs_quorum, requests, agree ---- */
 
 static struct text_list read_substrings(struct reader *reader, const struct tree *tree, const char *key)
 {
@@ -150,6 +152,85 @@ static const char *read_state_end(struct reader *reader, const struct field *unt
 	return text;
 }
 
+/* NULL: the key is not given. */
+static const char *read_shell_command(struct reader *reader, const struct fields *fields, const char *key)
+{
+	const char *command = field(fields, key) ? read_text(reader, field(fields, key)->tree, key) : NULL;
+
+	if (command && !command[strspn(command, " \t\n")])
+		mistake(&reader->reading, field(fields, key)->tree->at,
+			"%s: the text is empty: write a command line for /bin/sh", key);
+	return command;
+}
+
+static void check_command_target(struct reader *reader, const struct fields *fields, struct program_range programs)
+{
+	const struct position at = field(fields, "program")->tree->at;
+
+	if (programs.count > REQUEST_INSTANCES_MAX)
+		mistake(&reader->reading, at, "program: too many instances for 'command' (%u): the limit is %u",
+			programs.count, REQUEST_INSTANCES_MAX);
+	if (reader->scenario->programs[programs.first].located)
+		mistake(&reader->reading, at,
+			"program: its node depends on a resource: name a program with a fixed node");
+	if (field(fields, "within")->number < SCENARIO_MS)
+		mistake(&reader->reading, field(fields, "within")->tree->at,
+			"within: it must be at least 1ms: write how long the command may take, as in 60s");
+}
+
+static void read_requests(struct reader *reader, const struct tree *tree)
+{
+	struct requests *requests = take(&reader->reading, 1, sizeof(*requests));
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP)
+		expected(reader, tree, "requests", "a mapping such as " REQUESTS_EXAMPLE);
+	fields_read(reader, &words_requests, tree, &fields);
+	requests->at = tree->at;
+	requests->programs = find_programs(reader, field(&fields, "program")->tree);
+	requests->command = read_shell_command(reader, &fields, "command");
+	requests->setup = read_shell_command(reader, &fields, "setup");
+	requests->is_served_by_all =
+		field(&fields, "served_by") && read_word(reader, field(&fields, "served_by")->tree, "served_by",
+							 (const char *const[]){"one", "all"}, 2);
+	requests->within_ns = field(&fields, "within")->number;
+	reject_server(reader, &fields, requests->programs);
+	check_command_target(reader, &fields, requests->programs);
+	reader->scenario->requests = requests;
+}
+
+/* `first` is the first entry of the list. */
+static void read_state_command(struct reader *reader, const struct fields *fields, const struct agreement *first,
+			       struct agreement *agreement)
+{
+	const struct requests *requests = reader->scenario->requests;
+
+	agreement->command = read_shell_command(reader, fields, "command");
+	agreement->has_requests = field(fields, "has_requests") && field(fields, "has_requests")->number;
+	if (!agreement->command == !field(fields, "output"))
+		mistake(&reader->reading, agreement->at,
+			"agree: it needs either 'output', with a part of a line, or 'command', which prints the "
+			"state");
+	if (agreement->has_requests && !(agreement->command && requests))
+		mistake(&reader->reading, field(fields, "has_requests")->tree->at, "has_requests: it needs %s",
+			agreement->command ? "the top-level key 'requests', as in " REQUESTS_EXAMPLE
+					   : "'command' instead of 'output'");
+	if (!agreement->command)
+		return;
+	if (field(fields, "until"))
+		mistake(&reader->reading, field(fields, "until")->tree->at,
+			"until: it needs 'output': let the command leave the rest out");
+	check_command_target(reader, fields, agreement->programs);
+	for (; first < agreement; first++)
+		if (first->command)
+			mistake(&reader->reading, agreement->at,
+				"agree: only one entry may have 'command': join the commands with &&");
+	if (requests && memcmp(&requests->programs, &agreement->programs, sizeof requests->programs) != 0)
+		mistake(&reader->reading, field(fields, "program")->tree->at,
+			"program: with 'command', it must be that of 'requests': write %s",
+			range_name(reader->scenario->programs, requests->programs));
+}
+
 static void read_agree(struct reader *reader, const struct tree *tree)
 {
 	const uint32_t count = count_roles(reader, tree, "agree", AGREE_EXAMPLE);
@@ -160,7 +241,9 @@ static void read_agree(struct reader *reader, const struct tree *tree)
 		fields_read(reader, &words_agree, item_at(tree, i), &fields);
 		agreements[i].at = item_at(tree, i)->at;
 		agreements[i].programs = find_programs(reader, field(&fields, "program")->tree);
-		agreements[i].text = read_substring(reader, field(&fields, "output")->tree, "output");
+		read_state_command(reader, &fields, agreements, &agreements[i]);
+		if (!agreements[i].command)
+			agreements[i].text = read_substring(reader, field(&fields, "output")->tree, "output");
 		agreements[i].until = read_state_end(reader, field(&fields, "until"));
 		agreements[i].within_ns = field(&fields, "within")->number;
 		reject_server(reader, &fields, agreements[i].programs);

@@ -1,0 +1,133 @@
+#include "sim/judge/requests/request_rules.h"
+
+static bool is_present(const struct command_record *command, const struct checked_reading *reading)
+{
+	return reading->present >> command->instance & 1 && !command->is_orphan;
+}
+
+static bool is_in_all_states(const struct request_history *history, const struct checked_reading *reading,
+			     uint32_t number)
+{
+	return command_is_acknowledged(&history->commands[number]) && reading->states.readers &&
+	       reading->states.holders[number] == reading->states.readers;
+}
+
+/* ---- commands ---- */
+
+bool rules_expect_service(const struct request_history *history, const struct checked_reading *reading)
+{
+	for (uint32_t i = 0; i < history->count && history->has_lost_setup; i++)
+		if (is_in_all_states(history, reading, i))
+			return true;
+	return !history->has_lost_setup;
+}
+
+/* A command of a round may last as long as a fault does, so it must only have ended by now. */
+const struct command_record *rule_request_hangs(const struct request_history *history,
+						const struct checked_reading *reading)
+{
+	for (uint32_t i = 0; i < history->count; i++) {
+		const struct command_record *command = &history->commands[i];
+		const bool is_open = command->result == RESULT_OPEN;
+
+		if (command->kind != SENT_SETUP && is_present(command, reading) &&
+		    (is_open || i >= reading->first_command) &&
+		    (is_open ? reading->now_ns : command->ended_ns) - command->started_ns >
+			    (command->kind == SENT_FOR_STATE ? reading->state_within_ns : reading->request_within_ns))
+			return command;
+	}
+	return NULL;
+}
+
+static const struct command_record *find_failure(const struct request_history *history,
+						 const struct checked_reading *reading, enum sent_kind kind,
+						 uint64_t *failing)
+{
+	const struct command_record *example = NULL;
+	uint32_t failures[REQUEST_INSTANCES_MAX] = {0};
+
+	*failing = 0;
+	for (uint32_t i = reading->first_command; i < history->count; i++) {
+		const struct command_record *command = &history->commands[i];
+
+		if (command->kind != kind || command->result != RESULT_FAILED || !is_present(command, reading) ||
+		    ++failures[command->instance] < (kind == SENT_IN_CHECK ? CHECK_TRIES : 1))
+			continue;
+		*failing |= instance_bit(command->instance);
+		if (!example || command->instance < example->instance)
+			example = command;
+	}
+	return reading->is_served_by_all || *failing == reading->present ? example : NULL;
+}
+
+const struct command_record *rule_request_fails(const struct request_history *history,
+						const struct checked_reading *reading, uint64_t *failing)
+{
+	const struct command_record *request = find_failure(history, reading, SENT_IN_CHECK, failing);
+
+	return request ? request : find_failure(history, reading, SENT_FOR_STATE, failing);
+}
+
+/* ---- states ---- */
+
+bool rules_trust_states(const struct request_history *history, const struct checked_reading *reading)
+{
+	uint64_t read_ns = reading->now_ns;
+
+	for (uint32_t i = history->count; i-- > reading->first_command;)
+		if (history->commands[i].kind == SENT_FOR_STATE)
+			read_ns = history->commands[i].started_ns;
+	for (const struct command_record *each = history->commands; each < history->commands + history->count; each++)
+		if (command_is_acknowledged(each) && reading->present >> each->instance & 1 &&
+		    each->ended_ns + reading->state_within_ns > read_ns)
+			return false;
+	return true;
+}
+
+const struct sorted_state *rule_disagree(const struct checked_reading *reading)
+{
+	const struct sorted_state *states = reading->states.states;
+
+	for (uint32_t i = 1; i < reading->states.count; i++)
+		if (states[i].count != states->count || state_extra_lines(&states[i], states, NULL, 0))
+			return &states[i];
+	return NULL;
+}
+
+bool word_is_owed(const struct command_record *request, const struct checked_reading *reading)
+{
+	return command_is_acknowledged(request) && request->witnesses & reading->present;
+}
+
+const struct command_record *rule_lost_write(const struct request_history *history,
+					     const struct checked_reading *reading, bool lacked_quorum,
+					     uint32_t *count)
+{
+	const struct command_record *first = NULL;
+
+	*count = 0;
+	for (uint32_t i = 0; i < history->count; i++)
+		if (word_is_owed(&history->commands[i], reading) &&
+		    history->commands[i].lacked_quorum == lacked_quorum &&
+		    reading->states.holders[i] != reading->states.readers && (*count)++ == 0)
+			first = &history->commands[i];
+	return first;
+}
+
+void history_note_reading(struct request_history *history, const struct checked_reading *reading, uint32_t step)
+{
+	history->has_lost_setup = !rules_expect_service(history, reading);
+	history->established |= reading->present;
+	if ((uint32_t)__builtin_popcountll(reading->present) == history->cluster_size)
+		history->checked_step = step;
+	for (uint32_t i = 0; i < history->count; i++) {
+		struct command_record *command = &history->commands[i];
+
+		if (command->kind == SENT_SETUP ? history->has_lost_setup : !is_in_all_states(history, reading, i))
+			continue;
+		command->witnesses = reading->present;
+		command->shown_ns = reading->now_ns;
+		command->safe_step = history->checked_step;
+		command->lacked_quorum = 0;
+	}
+}

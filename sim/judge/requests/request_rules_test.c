@@ -1,0 +1,237 @@
+/* The four rules on histories of three instances. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "sim/judge/requests/request_rules.h"
+
+#define ALL 7u
+#define GRACE 60u
+/* Each state is its mask, a newline, and its lines. */
+#define AND "\0"
+#define READ(present, states) read_states(present, states, sizeof(states), false)
+
+static struct request_history history;
+static struct checked_reading reading;
+
+static int form_cluster(void **state)
+{
+	(void)state;
+	history = (struct request_history){.living = ALL, .quorate = ALL, .cluster_size = 3};
+	reading = (struct checked_reading){
+		.now_ns = 100, .request_within_ns = GRACE, .state_within_ns = GRACE, .is_served_by_all = true};
+	return 0;
+}
+
+static int free_reading(void **state)
+{
+	(void)state;
+	state_reading_free(&reading.states);
+	return 0;
+}
+
+static void read_states(uint64_t present, const char *states, size_t size, bool only_words)
+{
+	state_reading_free(&reading.states);
+	reading.present = present;
+	state_reading_parse(&reading.states, states, size, present, only_words);
+}
+
+static void run_command(enum sent_kind kind, uint32_t instance, uint32_t status)
+{
+	history_start_command(&history, kind, instance, 1);
+	history_end_command(&history, history.count - 1, status, ALL, 2);
+}
+
+static void restart_instance(uint32_t instance)
+{
+	history_note_exit(&history, instance);
+	history_note_partition(&history, ALL);
+}
+
+static uint32_t count_lost(bool lacked_quorum)
+{
+	uint32_t count;
+	const struct command_record *first = rule_lost_write(&history, &reading, lacked_quorum, &count);
+
+	assert_int_equal(first != NULL, count != 0);
+	return count;
+}
+
+static void an_open_request_hangs_until_its_instance_exits(void **state)
+{
+	(void)state;
+	history_start_command(&history, SENT_IN_ROUND, 2, 50);
+	READ(ALL, "");
+	assert_null(rule_request_hangs(&history, &reading));
+	reading.now_ns = 111;
+	assert_ptr_equal(rule_request_hangs(&history, &reading), history.commands);
+	READ(3, "");
+	assert_null(rule_request_hangs(&history, &reading));
+	READ(ALL, "");
+	restart_instance(2);
+	assert_null(rule_request_hangs(&history, &reading));
+}
+
+static void a_late_answer_counts_only_in_a_check(void **state)
+{
+	(void)state;
+	history_start_command(&history, SENT_IN_CHECK, 0, 1);
+	history_end_command(&history, 0, 0, ALL, 70);
+	READ(ALL, "");
+	assert_non_null(rule_request_hangs(&history, &reading));
+	reading.first_command = 1;
+	assert_null(rule_request_hangs(&history, &reading));
+}
+
+static void three_failures_count_on_the_nodes_that_must_serve(void **state)
+{
+	uint64_t failing;
+
+	(void)state;
+	READ(3, "");
+	for (uint32_t instance = 0; instance < 2; instance++) {
+		run_command(SENT_IN_ROUND, instance, 1);
+		for (uint32_t i = 0; i < CHECK_TRIES; i++) {
+			assert_null(rule_request_fails(&history, &reading, &failing));
+			run_command(SENT_IN_CHECK, instance, 1);
+		}
+		assert_non_null(rule_request_fails(&history, &reading, &failing));
+		assert_int_equal(failing, instance ? 3 : 1);
+		reading.is_served_by_all = false;
+	}
+}
+
+static void a_state_command_has_one_try(void **state)
+{
+	(void)state;
+	run_command(SENT_FOR_STATE, 1, 1);
+	READ(ALL, "");
+	assert_non_null(rule_request_fails(&history, &reading, &(uint64_t){0}));
+}
+
+static void a_lost_setup_excuses_the_service_until_it_shows_otherwise(void **state)
+{
+	(void)state;
+	run_command(SENT_SETUP, 0, 0);
+	run_command(SENT_IN_ROUND, 0, 0);
+	READ(ALL, "7\n");
+	restart_instance(0);
+	assert_true(rules_expect_service(&history, &reading));
+	restart_instance(1);
+	assert_false(rules_expect_service(&history, &reading));
+	READ(ALL, "7\nvsq0001");
+	assert_true(rules_expect_service(&history, &reading));
+	READ(ALL, "7\n");
+	run_command(SENT_IN_ROUND, 0, 0);
+	assert_true(rules_expect_service(&history, &reading));
+}
+
+static void states_are_sorted_lines(void **state)
+{
+	static const char stamped[] = "1\nat 1\nvsq0000" AND "6\nat 2\nvsq0000";
+
+	(void)state;
+	READ(ALL, "1\na\nb" AND "6\nb\na");
+	assert_null(rule_disagree(&reading));
+	READ(ALL, "1\na\na\nb" AND "6\nb\nb\na");
+	assert_int_equal(rule_disagree(&reading)->instances, 6);
+	READ(6, stamped);
+	assert_null(rule_disagree(&reading));
+	READ(ALL, stamped);
+	assert_non_null(rule_disagree(&reading));
+	read_states(ALL, stamped, sizeof stamped, true);
+	assert_null(rule_disagree(&reading));
+}
+
+static void states_count_a_grace_period_after_the_last_acknowledgement(void **state)
+{
+	(void)state;
+	run_command(SENT_IN_ROUND, 0, 0);
+	READ(ALL, "");
+	assert_true(rules_trust_states(&history, &reading));
+	history_start_command(&history, SENT_FOR_STATE, 0, 61);
+	assert_false(rules_trust_states(&history, &reading));
+}
+
+static void only_an_acknowledged_word_is_owed(void **state)
+{
+	(void)state;
+	run_command(SENT_IN_ROUND, 0, 0);
+	run_command(SENT_IN_ROUND, 0, 1);
+	history_start_command(&history, SENT_IN_ROUND, 0, 3);
+	READ(ALL, "7\n<a name=\"vsqvsq00001\"/>");
+	assert_int_equal(count_lost(false), 0);
+	READ(ALL, "3\nvsq0000" AND "4\nvsq000");
+	assert_int_equal(count_lost(false), 1);
+}
+
+static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **state)
+{
+	(void)state;
+	history_start_command(&history, SENT_IN_ROUND, 0, 1);
+	history_set_doubting(&history, ALL);
+	history_set_doubting(&history, 0);
+	history_end_command(&history, 0, 0, ALL, 2);
+	READ(ALL, "7\n");
+	assert_int_equal(count_lost(false), 0);
+	READ(ALL, "7\nvsq0000");
+	history_note_reading(&history, &reading, 1);
+	READ(ALL, "7\n");
+	assert_int_equal(count_lost(false), 1);
+}
+
+static void a_word_needs_witnesses(void **state)
+{
+	(void)state;
+	READ(ALL, "7\n");
+	run_command(SENT_IN_ROUND, 0, 0);
+	restart_instance(0);
+	assert_int_equal(count_lost(false), 1);
+	history_note_partition(&history, 1);
+	assert_int_equal(count_lost(false), 0);
+	run_command(SENT_IN_ROUND, 1, 0);
+	assert_int_equal(count_lost(false), 1);
+	restart_instance(2);
+	assert_int_equal(count_lost(false), 0);
+}
+
+static void without_quorum_only_the_word_of_a_check_counts(void **state)
+{
+	(void)state;
+	history_set_quorate(&history, 3);
+	run_command(SENT_IN_ROUND, 2, 0);
+	run_command(SENT_IN_CHECK, 2, 0);
+	history_note_partition(&history, 3);
+	READ(3, "3\n");
+	assert_int_equal(count_lost(true), 0);
+	READ(ALL, "7\n");
+	assert_int_equal(count_lost(true), 1);
+	assert_int_equal(count_lost(false), 0);
+	restart_instance(2);
+	assert_int_equal(count_lost(true), 0);
+}
+
+#define WITH_CLUSTER(test) cmocka_unit_test_setup_teardown(test, form_cluster, free_reading)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		WITH_CLUSTER(an_open_request_hangs_until_its_instance_exits),
+		WITH_CLUSTER(a_late_answer_counts_only_in_a_check),
+		WITH_CLUSTER(three_failures_count_on_the_nodes_that_must_serve),
+		WITH_CLUSTER(a_state_command_has_one_try),
+		WITH_CLUSTER(a_lost_setup_excuses_the_service_until_it_shows_otherwise),
+		WITH_CLUSTER(states_are_sorted_lines),
+		WITH_CLUSTER(states_count_a_grace_period_after_the_last_acknowledgement),
+		WITH_CLUSTER(only_an_acknowledged_word_is_owed),
+		WITH_CLUSTER(a_word_in_doubt_is_owed_once_a_reading_has_shown_it),
+		WITH_CLUSTER(a_word_needs_witnesses),
+		WITH_CLUSTER(without_quorum_only_the_word_of_a_check_counts),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

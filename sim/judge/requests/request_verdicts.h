@@ -1,0 +1,21 @@
+/* Applies the four rules to a reading, and reports the first violation of each in a run. */
+#ifndef SIM_JUDGE_REQUESTS_REQUEST_VERDICTS_H
+#define SIM_JUDGE_REQUESTS_REQUEST_VERDICTS_H
+
+#include "sim/judge/check.h"
+#include "sim/judge/requests/request_rules.h"
+
+struct request_findings {
+	uint8_t has_hang, has_failure, has_difference, has_loss[2], reserved[3];
+	/* What the verdicts quote. */
+	uint64_t overdue_plus_one; /* the command that the next two are about */
+	char overdue_line[SENDER_LINE_BYTES], waits[200];
+	char errors[REQUEST_INSTANCES_MAX][2][SENDER_LINE_BYTES]; /* of the last failed request, and state command */
+};
+
+void request_verdicts_of_commands(const struct judge *judge, const struct request_history *history,
+				  const struct checked_reading *reading, struct request_findings *findings);
+void request_verdicts_of_states(const struct judge *judge, const struct request_history *history,
+				const struct checked_reading *reading, struct request_findings *findings);
+
+#endif
