@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from harness.bench import release_ratio
+from harness.mutation import request_store
 from harness.mutation.cluster_daemons import Variant
 from harness.support import ROOT
 
@@ -57,6 +58,18 @@ def cluster_figures(program: str, times: int) -> Iterator[Figure]:
         yield f"probe of {variant.daemon}.c as a cluster, memory", f"{megabytes:.0f} MB", "<= 200 MB", start + end, megabytes
 
 
+def request_figures(program: str, times: int) -> Iterator[Figure]:
+    """Beside the cluster scenarios of the same store without requests."""
+    with tempfile.TemporaryDirectory() as directory:
+        start, end = [program, *PROBE, "--only", "cluster-*"], ["--", request_store.build("SOUND", Path(directory))]
+        command = [*start, *request_store.OPTIONS, *end]
+        used, idle = (functools.partial(release_ratio.cpu_seconds, each, directory) for each in (command, start + end))
+        seconds, ratio = release_ratio.side_by_side(used, idle, times)
+        megabytes = peak_megabytes(command, directory)
+    yield "probe of store.c with requests, CPU", f"{seconds:.2f} s, {ratio:.2f} times that without", "", command, ratio
+    yield "probe of store.c with requests, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
+
+
 def cpu_figure(what: str, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
     seconds = statistics.median(release_ratio.cpu_seconds(command, directory, status) for _ in range(times))
     return f"probe of {what}, CPU", f"{seconds:.2f} s", "", command, seconds
@@ -72,6 +85,7 @@ def client_figures(program: str, times: int) -> Iterator[Figure]:
             megabytes = peak_megabytes(command, directory)
         yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
     yield from cluster_figures(program, times)
+    yield from request_figures(program, times)
 
 
 def loop_figure(program: str) -> Figure:

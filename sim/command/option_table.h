@@ -13,7 +13,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 7, or 8 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 8, or 9 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -95,6 +95,9 @@ OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it
 OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every node: so many instances of a quorate partition must hold the role of --active")
 OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
 OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 8, PROBE, "with --agree: compare only up to this text, to leave out a time stamp")
+OPTION(REQUEST, "request", 0, TEXT("COMMAND"), 9, PROBE, "also run it on every node, and send requests with this shell command: none may hang or keep failing; $VOTESIM_REQUEST is a unique word")
+OPTION(STATE, "state", 0, TEXT("COMMAND"), 9, PROBE, "this shell command prints an instance's state: the states must agree, and keep the word of each acknowledged request")
+OPTION(SETUP, "setup", 0, TEXT("COMMAND"), 9, PROBE, "with --request: run this shell command once, before the first request")
 OPTION(CHECK_EXITS, "check-exits", 0, NOTHING, 8, PROBE, "fail if it exits after a single CS_ERR_TRY_AGAIN, or with status 0 after an error")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
 OPTION(PROBE_LOG, "log", 0, TEXT("FILE"), 8, PROBE, "the lines that the program writes to this file are its output too; may be repeated")

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/judge/known_ids.h"
@@ -72,19 +73,28 @@ static struct probe_obstacle survey_moment(struct client_probe *probe, enum surv
 	return obstacle;
 }
 
+/* It replaces the previous one; "" clears the line. */
+static void show_activity(const struct client_probe *probe, const char *activity)
+{
+	if (probed_client_has_commands(&probe->client) && takes_escapes(fileno(stderr)))
+		fprintf(stderr, "\r\033[K%s", activity);
+}
+
 static void survey_cluster(struct client_probe *probe, enum cluster_size size, const struct run_options *options)
 {
 	struct cluster_survey *survey = &probe->survey.cluster;
 
-	for (enum cluster_phase phase = 0; phase < CLUSTER_PHASE_COUNT && !survey->obstacle && !survey->is_broken;
-	     phase++) {
+	show_activity(probe, size == CLUSTER_AS_GIVEN ? "trying the commands without faults"
+						      : "trying the commands on five nodes");
+	for (enum cluster_phase phase = 0; phase < CLUSTER_PHASE_COUNT && !survey->obstacle && !survey->is_broken;) {
 		struct scenario_set set;
 
+		phase += phase == CLUSTER_SERVES && !probed_client_has_commands(&probe->client);
 		survey->obstacle = parse_survey(
 			probe, cluster_scenarios_survey(&probe->client, &probe->survey, size, phase), &set);
 		if (survey->obstacle)
 			return;
-		cluster_survey_run(set.scenarios, options, size, phase, survey);
+		phase += cluster_survey_run(set.scenarios, options, size, phase, survey);
 		scenario_free(&set);
 	}
 }
@@ -164,6 +174,7 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 {
 	struct probe_obstacle obstacle;
 
+	show_activity(probe, "observing one instance");
 	name_program(probe, "");
 	obstacle = survey_moment(probe, MOMENT_START, options);
 	if (!obstacle.reason && probe->survey.is_tool) {
@@ -179,7 +190,7 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 
 static bool wants_cluster(const struct client_probe *probe)
 {
-	return probe->client.holders || probe->client.agree ||
+	return probed_client_needs_cluster(&probe->client) ||
 	       (probe->survey.joins_group && !probe->client.is_repeated);
 }
 
@@ -202,6 +213,8 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
 	if (probe->client.has_default_cluster)
 		survey_cluster(probe, CLUSTER_OF_FIVE, options);
+	if (survey->cluster.obstacle && probed_client_has_commands(&probe->client))
+		obstacle.reason = text_copy(survey->cluster.obstacle);
 	return obstacle;
 }
 
@@ -213,6 +226,7 @@ static bool run_surveys(struct client_probe *probe, const struct run_options *op
 
 	if (!survey->is_broken && (!first.reason || (survey->lacks_role && wants_cluster(probe))))
 		later = survey_rest(probe, options);
+	show_activity(probe, "");
 	probe->uses_shared_files = file_watch_close(watch);
 	if (later.reason || survey->cluster.has_holder || survey->cluster.disagrees || survey->cluster.is_broken ||
 	    survey->cluster.obstacle) {
@@ -241,6 +255,9 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 					{" --agree ", probe->client.agree},
 					{" --agree-until ", probe->client.agree_until},
 					{" --grace ", probe->grace},
+					{" --setup ", probe->client.setup},
+					{" --request ", probe->client.request},
+					{" --state ", probe->client.state},
 					{" --only ", name},
 					{" ", probe->conf}};
 	struct text_stream text;
@@ -333,6 +350,32 @@ bool client_probe_collect(struct client_probe *probe, const struct run_options *
 
 /* ---- results ---- */
 
+/* With requests, a real daemon's runs take minutes. The id of a finding depends on all of them, but its rule does not. */
+void client_probe_announce(struct client_probe *probe, const struct run_result *result,
+			   const struct verdicts *verdicts)
+{
+	const char *before = verdicts->progress_runs ? "\n" : "";
+
+	for (uint32_t i = 0; i < result->verdict_count && probed_client_has_commands(&probe->client); i++) {
+		const struct verdict *verdict = &result->verdicts[i];
+		const size_t rule = strcspn(verdict->id, ":"), length = strcspn(verdict->came, "\n");
+		const uint32_t known = probe->announced.count;
+		char *line;
+
+		if (!rule || !verdict_fails(verdict) || verdict->cause_plus_one ||
+		    texts_number(&probe->announced, verdict->id, rule) < known)
+			continue;
+		line = text_format("found %.*s in %s: %.*s", (int)rule, verdict->id, result->scenario->name,
+				   (int)length - (length && strchr(":;", verdict->came[length - 1])), verdict->came);
+		fputs(before, verdicts->out);
+		put_printable(verdicts->out, line);
+		fputc('\n', verdicts->out);
+		(void)fflush(verdicts->out);
+		free(line);
+		before = "";
+	}
+}
+
 void client_probe_merge_results(struct client_probe *probe, struct results *results)
 {
 	for (uint32_t i = 0; i < results->count; i++)
@@ -371,6 +414,7 @@ void client_probe_free(struct client_probe *probe)
 	free(probe->survey_path);
 	free(probe->survey.cluster.obstacle);
 	free(probe->findings.list);
+	texts_free(&probe->announced);
 	client_scenarios_free(&probe->scenarios);
 	portable_command_free(&probe->client.program);
 }

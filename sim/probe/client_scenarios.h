@@ -15,9 +15,21 @@ struct probed_client {
 	enum role_holders holders;
 	const char *agree, *agree_until; /* NULL: not given */
 	bool has_default_cluster, has_interception;
+	const char *request, *state, *setup; /* commands; NULL: not given */
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
 	bool is_repeated;   /* the command is a loop around a tool */
 };
+
+static inline bool probed_client_has_commands(const struct probed_client *client)
+{
+	return client->request || client->state;
+}
+
+/* Does an option ask for an instance on every node? */
+static inline bool probed_client_needs_cluster(const struct probed_client *client)
+{
+	return client->holders || client->agree || probed_client_has_commands(client);
+}
 
 struct client_scenarios {
 	struct client_scenario {

@@ -2,6 +2,7 @@
 
 #include "sim/base/printable.h"
 #include "sim/judge/rules.h"
+#include "sim/probe/request_summary.h"
 
 static void keep_longest(struct longest_time *longest, uint64_t ns, const struct scenario *scenario)
 {
@@ -24,6 +25,7 @@ void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_re
 	if (!result->scenario->programs[PROBED_PROGRAM].instance_of)
 		return;
 	evidence->runs++;
+	request_summary_add(&evidence->requests, &shown->requests);
 	evidence->runs_without_holder += lacks_holder(result);
 	evidence->runs_with_holders += shown->holders_were_due;
 	evidence->runs_with_agree += shown->agree_was_due;
@@ -40,7 +42,9 @@ const char *cluster_evidence_missing(const struct cluster_evidence *evidence, co
 		return "the program cannot run as several instances";
 	if (client->holders && !evidence->runs_with_holders)
 		return "--holders was never checked";
-	return client->agree && !evidence->runs_with_agree ? "--agree was never checked" : NULL;
+	if (client->agree && !evidence->runs_with_agree)
+		return "--agree was never checked";
+	return request_summary_missing(&evidence->requests, client);
 }
 
 static void print_longest(FILE *to, const char *what, const struct longest_time *longest, const char *advice)
@@ -62,10 +66,12 @@ static void print_checks(FILE *to, const struct cluster_evidence *evidence, cons
 		fprintf(to, "; --holders was checked in %u", evidence->runs_with_holders);
 	if (client->agree)
 		fprintf(to, "; --agree was checked in %u", evidence->runs_with_agree);
-	fputs(client->holders || client->agree
+	fputs(probed_client_needs_cluster(client)
 		      ? "\n"
 		      : ", because it joins a process group; --holders and --agree compare its instances\n",
 	      to);
+	if (probed_client_has_commands(client))
+		request_summary_print(to, &evidence->requests, client, survey);
 	if (client->holders == HOLDERS_ONE) {
 		if (evidence->runs_without_holder)
 			fprintf(to, "  longest failover: over the grace period, in %u run%s\n",
@@ -92,7 +98,7 @@ void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, c
 		put_printable(to, survey->obstacle);
 		fputc('\n', to);
 	} else if (!evidence->runs) {
-		fputs(survey->has_run || client->holders || client->agree
+		fputs(survey->has_run || probed_client_needs_cluster(client)
 			      ? "  not checked: the cluster; no scenario probe-cluster-* was run\n"
 			      : "  it ran as one instance; --holders and --agree test an instance on every node\n",
 		      to);

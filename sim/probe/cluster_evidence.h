@@ -14,10 +14,11 @@ struct cluster_evidence {
 	uint32_t runs_with_holders, runs_with_agree; /* in which these were due */
 	uint32_t runs_without_holder;
 	struct longest_time failover, overlap;
+	struct request_evidence requests;
 };
 
 void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_result *result);
-/* What --holders and --agree ask for, but no run has checked. NULL: nothing. */
+/* What the options ask for, but no run has checked. NULL: nothing. */
 const char *cluster_evidence_missing(const struct cluster_evidence *evidence, const struct probed_client *client,
 				     const struct cluster_survey *survey, bool is_selection);
 void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,

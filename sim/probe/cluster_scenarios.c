@@ -6,25 +6,36 @@
 #include "sim/base/text.h"
 #include "sim/probe/scenario_template.h"
 
-/* $soon outlasts a take-over, and $calm also the grace period after it. */
-#define UP "start: all$revive; wait: $soon; "
+/* $soon outlasts a take-over, and $calm also the grace period after it. A check of requests prolongs its wait. */
+#define UP "start: all$revive$setup; wait: $soon; "
+#define STARTED "start: all$revive$setup; wait: $calm"
 #define CALM "$revive; wait: $calm"
-#define FOR_LONG(fault, repair) UP fault "; wait: $calm; " repair CALM
+#define LATER "; wait: 10s; "
+#define MUCH_LATER "; wait: $calm; "
+#define FOR_LONG(fault, repair) UP fault MUCH_LATER repair CALM
 #define BRIEFLY(fault, repair) UP fault "; " repair "| after: 500ms" CALM
 #define KILL(node) "signal: {$at" node ": KILL}"
 #define RERUN(node) "run: $at" node
+#define RESTART(node) KILL(node) "; " RERUN(node) LATER
 #define IN_TAKEOVER(step) UP "stop: $holder; " step "| after: $takeover"
 #define IN_HANDBACK(step) UP "stop: $holder; wait: $soon; start: $holder; " step "| after: $handback"
 /* A suspended instance holds an election or a transfer open, whatever the protocol is. */
-#define WITH_SLOW_PEER(node) "signal: {$at$other: STOP}; " KILL(node) "; " RERUN(node) "; wait: 10s; "
+#define SUSPEND(node) "signal: {$at" node ": STOP}; "
+#define WITH_SLOW_PEER(node) SUSPEND("$other") RESTART(node)
+#define HOLD UP WITH_SLOW_PEER("$successor")
 #define CONTINUE "signal: {$at$other: CONT}"
+#define MUTE(node) "fault: {program: $at" node ", library: cpg, error: TRY_AGAIN, for: 30s}"
+#define MUTE_TWO MUTE("$holder") "; " MUTE("$other") "| after: 0s"
+#define SENDS_FAIL (NEEDS_REQUESTS | FAILS_MULTICASTS | MAY_LEAVE_FAULT)
+/* More requests and more time than any row has. `run` leaves living instances alone, but brings two rounds. */
+#define LONG_USE STARTED "; repeat: {times: 14, steps: [run: $app, wait: 2s]}; wait: $outage; run: $app; wait: $calm"
 #define FIVE_NODES "{nodes: 5}"
 
 static const struct cluster_situation {
 	uint32_t nodes; /* at least. With two, $other is $successor. */
 	struct situation situation;
 } cluster_situations[] = {
-	{2, {"start", "All nodes start, and nothing fails.", "start: all" CALM, .flags = 0}},
+	{2, {"start", "All nodes start, and nothing fails.", STARTED, .flags = 0}},
 	{2,
 	 {"holder-crashed", "The holder's node crashes, and starts much later.",
 	  FOR_LONG("crash: $holder", "start: $holder"), .flags = 0}},
@@ -65,7 +76,7 @@ static const struct cluster_situation {
 	  .flags = 0}},
 	{2,
 	 {"holder-starts-last", "The holder's node starts long after the others.",
-	  "start: $others$revive; wait: $soon; start: $holder" CALM, .flags = 0}},
+	  "start: $others$revive; wait: $soon; start: $holder$revive$setup; wait: $calm", .flags = 0}},
 	{2,
 	 {"instances-start-together", "All instances are killed, and start at the same time.",
 	  UP "signal: {$app: KILL}; run: $app; wait: $calm", .flags = 0}},
@@ -81,10 +92,10 @@ static const struct cluster_situation {
 	  .flags = NEEDS_DEFAULT_CLUSTER}},
 	{3,
 	 {"large-ids", "The nodes have large ids, and the holder's node crashes.",
-	  "start: all" CALM "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER, LARGE_IDS}},
+	  STARTED "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER, LARGE_IDS}},
 	{3,
 	 {"quorum-device", "The cluster has a quorum device, and the holder's node crashes.",
-	  "start: all" CALM "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE}},
+	  STARTED "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE}},
 	{5,
 	 {"majority-moves", "One node returns at the moment at which the holder's is cut off.",
 	  FOR_LONG("isolate: $other; wait: $soon; isolate: $holder", "heal: all"), .flags = 0}},
@@ -117,9 +128,7 @@ static const struct cluster_situation {
 	 {"return-other-leaves", "The holder returns, and another node leaves during the hand-over.",
 	  IN_HANDBACK("stop: $other") "; wait: $calm", .flags = 0}},
 
-	{3,
-	 {"slow-peer", "One instance is suspended while another restarts.",
-	  UP WITH_SLOW_PEER("$successor") CONTINUE CALM, .flags = 0}},
+	{3, {"slow-peer", "One instance is suspended while another restarts.", HOLD CONTINUE CALM, .flags = 0}},
 	{3,
 	 {"slow-peer-dies", "One instance is suspended while the holder restarts, and then its node crashes.",
 	  UP WITH_SLOW_PEER("$holder") "crash: $other; wait: $calm", .flags = 0}},
@@ -131,6 +140,55 @@ static const struct cluster_situation {
 	  UP "fault: {program: $at$successor, library: cpg, error: TRY_AGAIN, for: 3s}; " KILL("$holder") "; " RERUN(
 		  "$holder") "| after: 500ms" CALM,
 	  .flags = FAILS_MULTICASTS | MAY_LEAVE_FAULT}},
+
+	{3,
+	 {"held-same-again", "One instance is suspended while another restarts twice.",
+	  HOLD RESTART("$successor") CONTINUE CALM, .flags = NEEDS_REQUESTS}},
+	{3,
+	 {"held-joiner-dies", "One instance is suspended while another restarts, and is killed again.",
+	  HOLD KILL("$successor") LATER CONTINUE MUCH_LATER RERUN("$successor") CALM, .flags = NEEDS_REQUESTS}},
+	{3,
+	 {"held-donor-dies", "One instance is suspended while another restarts, and then the holder is killed.",
+	  HOLD KILL("$holder") LATER CONTINUE MUCH_LATER RERUN("$holder") CALM, .flags = NEEDS_REQUESTS}},
+	{2,
+	 {"held-by-donor", "The holder is suspended while another instance restarts, and is then killed.",
+	  UP SUSPEND("$holder") RESTART("$successor") KILL("$holder") MUCH_LATER RERUN("$holder") CALM,
+	  .flags = NEEDS_REQUESTS}},
+	{2,
+	 {"held-by-donor-briefly", "The holder is suspended while another instance restarts.",
+	  UP SUSPEND("$holder") RESTART("$successor") "signal: {$at$holder: CONT}" CALM, .flags = NEEDS_REQUESTS}},
+	{3,
+	 {"held-merge-twice", "One instance is suspended while another node merges twice.",
+	  UP "isolate: $successor" LATER SUSPEND(
+		  "$other") "heal: all$revive" LATER "isolate: $successor; heal: all$revive" LATER CONTINUE CALM,
+	  .flags = NEEDS_REQUESTS}},
+	{3,
+	 {"held-quorum-lost", "One instance is suspended while another restarts, and then each node is alone.",
+	  HOLD "partition: $apart" LATER CONTINUE "; heal: all" CALM, .flags = NEEDS_REQUESTS}},
+	{5,
+	 {"held-second-leave", "One instance is suspended while two nodes stop, one after the other.",
+	  UP SUSPEND("$other") "stop: $successor" LATER "stop: $spare" LATER CONTINUE "; wait: $calm",
+	  .flags = NEEDS_REQUESTS}},
+	{2,
+	 {"held-request", "One instance is suspended while requests arrive, and is then killed.",
+	  UP SUSPEND("$other") "wait: 10s; " KILL("$other") MUCH_LATER RERUN("$other") CALM,
+	  .flags = NEEDS_REQUESTS}},
+
+	{2,
+	 {"sends-fail", "The multicasts of the holder and of another instance fail for 30 seconds.",
+	  UP MUTE_TWO "; wait: 30s" CALM, .flags = SENDS_FAIL}},
+	{2,
+	 {"sends-fail-on-other", "The multicasts of another instance fail for 30 seconds.",
+	  UP MUTE("$other") "; wait: 30s" CALM, .flags = SENDS_FAIL}},
+	{3,
+	 {"sends-fail-in-exchange", "The multicasts of two instances fail for 30 seconds, while a third joins.",
+	  UP KILL("$successor") "; " MUTE_TWO "; " RERUN("$successor") "; wait: 30s" CALM, .flags = SENDS_FAIL}},
+	{2,
+	 {"sends-fail-then-killed", "The holder's multicasts fail, and then it is killed.",
+	  FOR_LONG(MUTE("$holder") LATER KILL("$holder") "; wait: 20s", RERUN("$holder")), .flags = SENDS_FAIL}},
+	{2,
+	 {"sends-fail-then-isolated", "The holder's multicasts fail, and then its node is cut off.",
+	  FOR_LONG(MUTE("$holder") LATER "isolate: $holder; wait: 20s", "heal: all"), .flags = SENDS_FAIL}},
 };
 
 static void add_for_cluster(struct client_writer *writer, struct situation situation, enum cluster_size size)
@@ -149,12 +207,16 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 						 const struct client_survey *survey, enum cluster_size size,
 						 enum cluster_phase phase)
 {
-	static const char *const steps[] = {[CLUSTER_STARTS] = "start: all$revive; wait: $grace; wait: $grace",
-					    [CLUSTER_FAILS_OVER] =
-						    UP "stop: $holder; wait: $grace; start: $holder; wait: $grace"};
+	const char *const steps[] = {[CLUSTER_STARTS] = "start: all$revive; wait: $grace; wait: $grace",
+				     [CLUSTER_SERVES] = size == CLUSTER_AS_GIVEN ? LONG_USE : STARTED,
+				     [CLUSTER_FAILS_OVER] =
+					     UP "stop: $holder; wait: $grace; start: $holder; wait: $grace"};
 	struct client_writer writer = {client, .survey = survey};
 
-	add_for_cluster(&writer, (struct situation){"survey", "", steps[phase], .flags = 0}, size);
+	add_for_cluster(&writer,
+			(struct situation){"survey", "", steps[phase],
+					   .flags = phase == CLUSTER_SERVES ? 0 : WITHOUT_COMMANDS},
+			size);
 	return writer.scenarios;
 }
 
@@ -164,6 +226,13 @@ void cluster_scenarios_add(struct client_writer *writer)
 	const size_t count =
 		writer->survey->cluster.is_broken ? 1 : sizeof cluster_situations / sizeof *cluster_situations;
 
+	if (writer->survey->cluster.is_broken && writer->client->request) { /* it may take many requests */
+		struct situation start = cluster_situations->situation;
+
+		start.steps = LONG_USE;
+		add_for_cluster(writer, start, CLUSTER_AS_GIVEN);
+		return;
+	}
 	for (const struct cluster_situation *each = cluster_situations; each < cluster_situations + count; each++) {
 		if (!situation_applies(writer, &each->situation) ||
 		    (each->situation.flags & FAILS_MULTICASTS && !writer->survey->cluster.has_multicast))

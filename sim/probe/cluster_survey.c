@@ -6,6 +6,7 @@
 #include "sim/judge/current_state.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/probe/client_scenarios.h"
+#include "sim/probe/request_survey.h"
 
 struct surveyed_instance {
 	bool holds, has_connected, has_ended;
@@ -45,8 +46,9 @@ static void note_instance_line(struct cluster_surveyor *surveyor, struct surveye
 	const struct scenario *scenario = surveyor->scenario;
 	const struct agreement *agreement = scenario->agreements;
 	size_t length = 0;
-	const char *state =
-		scenario->agreement_count ? line_between(line, agreement->text, agreement->until, &length) : NULL;
+	const char *state = scenario->agreement_count && agreement->text
+				    ? line_between(line, agreement->text, agreement->until, &length)
+				    : NULL;
 
 	free(instance->last_line);
 	instance->last_line = text_copy(line);
@@ -152,18 +154,26 @@ static char *explain_missing_instance(const struct cluster_surveyor *surveyor)
 	return NULL;
 }
 
+static bool has_broken_instance(const struct cluster_surveyor *surveyor, const struct run_result *result)
+{
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+		if (each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_HOT_RETRY &&
+		    each->time_ns <= surveyor->now_ns)
+			return true;
+	return false;
+}
+
 static void conclude_start(const struct cluster_surveyor *surveyor, const struct run_result *result)
 {
 	struct cluster_survey *survey = surveyor->survey;
-	bool all_have_state = true, is_broken = false;
+	const bool is_broken = has_broken_instance(surveyor, result);
+	bool all_have_state = true;
 
 	surveyor->cast->holder = find_holder(surveyor, UINT32_MAX);
 	surveyor->cast->successor = surveyor->cast->holder == 0;
 	for (uint32_t i = 0; i < surveyor->count; i++)
 		all_have_state &= surveyor->instances[i].state != NULL;
 	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
-		is_broken |= each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_HOT_RETRY &&
-			     each->time_ns <= surveyor->now_ns;
 		survey->disagrees |= each->rule == RULE_DISAGREE && surveyor->state_changed_ns < each->time_ns;
 		survey->never_agrees |=
 			each->rule == RULE_DISAGREE && all_have_state && surveyor->state_changed_ns >= each->time_ns;
@@ -175,12 +185,42 @@ static void conclude_start(const struct cluster_surveyor *surveyor, const struct
 		survey->obstacle = explain_missing_instance(surveyor);
 }
 
-void cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
+/* A crash at a request is a finding, and no obstacle. */
+static bool conclude_requests(const struct cluster_surveyor *surveyor, const struct run_result *result)
+{
+	const uint64_t acknowledging = result->clients.requests.acknowledging;
+	struct cluster_survey *survey = surveyor->survey;
+	struct cluster_cast *cast = surveyor->cast;
+	const bool is_as_given = cast == &survey->casts[CLUSTER_AS_GIVEN];
+
+	if (has_broken_instance(surveyor, result)) {
+		survey->is_broken |= is_as_given;
+		cast->is_served_by_one = cast->lacks_words = true;
+		return true;
+	}
+	if (request_survey_weaken(result, cast))
+		return false;
+	survey->obstacle = explain_missing_instance(surveyor);
+	if (!survey->obstacle)
+		survey->obstacle = request_survey_obstacle(result);
+	if (acknowledging && !(acknowledging >> cast->holder & 1)) {
+		cast->holder = (uint32_t)__builtin_ctzll(acknowledging);
+		cast->successor = cast->holder == 0;
+	}
+	if (is_as_given) { /* the run on five nodes is too short to show a bounded state */
+		survey->casts[CLUSTER_OF_FIVE].is_served_by_one = cast->is_served_by_one;
+		survey->casts[CLUSTER_OF_FIVE].lacks_words = cast->lacks_words;
+	}
+	return true;
+}
+
+bool cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
 			enum cluster_phase phase, struct cluster_survey *survey)
 {
 	struct cluster_surveyor surveyor = {scenario, survey, &survey->casts[size], phase,
 					    .count = probed_node_count(scenario)};
 	struct run_result result;
+	bool is_complete = true;
 
 	ALWAYS(!survey->obstacle);
 	survey->has_run = true;
@@ -188,6 +228,8 @@ void cluster_survey_run(const struct scenario *scenario, const struct run_option
 	survey_run_watched(scenario, options, &cluster_watcher, &(struct cluster_surveyor *){&surveyor}, &result);
 	if (phase == CLUSTER_STARTS)
 		conclude_start(&surveyor, &result);
+	if (phase == CLUSTER_SERVES)
+		is_complete = conclude_requests(&surveyor, &result);
 	if (size == CLUSTER_OF_FIVE && survey->obstacle) {
 		survey->is_limited_to_three = true;
 		free(survey->obstacle);
@@ -199,4 +241,5 @@ void cluster_survey_run(const struct scenario *scenario, const struct run_option
 		free(surveyor.instances[i].state);
 	}
 	free(surveyor.instances);
+	return is_complete;
 }

@@ -1,4 +1,4 @@
-/* What two runs show of a program on every node: who holds its role, who takes over, and how soon. */
+/* What a few runs show of a program on every node: who holds its role, who serves requests, who takes over, and how soon. */
 #ifndef SIM_PROBE_CLUSTER_SURVEY_H
 #define SIM_PROBE_CLUSTER_SURVEY_H
 
@@ -6,7 +6,7 @@
 
 /* The default cluster is also tried with five nodes, so that quorum survives two faults. */
 enum cluster_size { CLUSTER_AS_GIVEN, CLUSTER_OF_FIVE, CLUSTER_SIZE_COUNT };
-enum cluster_phase { CLUSTER_STARTS, CLUSTER_FAILS_OVER, CLUSTER_PHASE_COUNT };
+enum cluster_phase { CLUSTER_STARTS, CLUSTER_SERVES, CLUSTER_FAILS_OVER, CLUSTER_PHASE_COUNT };
 
 /* Runs are deterministic, so this is also true of the later ones. */
 struct cluster_cast {
@@ -14,6 +14,7 @@ struct cluster_cast {
 	uint64_t startup_ns;        /* from the start of the nodes until the role was taken */
 	uint64_t takeover_ns;       /* from the stop of the holder's corosync until the role was taken again */
 	uint64_t handback_ns;       /* from its return until the role next changed; 0: it did not */
+	bool is_served_by_one, lacks_words; /* the values of `served_by` and `has_requests` */
 };
 
 struct cluster_survey {
@@ -28,7 +29,8 @@ struct cluster_survey {
 	char *obstacle;           /* why the program cannot run as several instances; owned; NULL: it can */
 };
 
-void cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
+/* False: it has changed the cast's claims, so the phase must be repeated. */
+bool cluster_survey_run(const struct scenario *scenario, const struct run_options *options, enum cluster_size size,
 			enum cluster_phase phase, struct cluster_survey *survey);
 
 #endif

@@ -19,7 +19,7 @@ struct template_values {
 		peer; /* indexes: the first node and the last, in either order; or the holder and its successor */
 	uint32_t other, spare;           /* two further ones, if it runs on all */
 	const struct cluster_cast *cast; /* NULL: it runs on one node */
-	bool awaits_role;
+	bool awaits_role, has_commands;
 };
 
 static bool is_initial(const struct scenario_node *node)
@@ -182,6 +182,9 @@ static void write_steps(FILE *to, const struct template_values *values, const ch
 		if (strcmp(name, "revive") == 0) /* as its supervisor would */
 			write_steps(to, values,
 				    values->survey->exits_without_quorum ? "; wait: $startup; run: $app" : "");
+		else if (strcmp(name, "setup") == 0) /* until the first requests */
+			write_steps(to, values,
+				    values->has_commands && values->client->request ? "; wait: $grace" : "");
 		else if (strcmp(name, "role") != 0)
 			write_variable(to, values, name);
 		else if (values->awaits_role)
@@ -278,6 +281,32 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 	return count;
 }
 
+struct command_keys {
+	struct requests requests;
+	struct agreement agreements[2];
+};
+
+static void add_commands(const struct template_values *values, struct program_range instances,
+			 struct command_keys *keys, struct scenario *head)
+{
+	const struct probed_client *client = values->client;
+
+	keys->requests = (struct requests){.programs = instances,
+					   .command = client->request,
+					   .setup = client->setup,
+					   .is_served_by_all = !values->cast->is_served_by_one,
+					   .within_ns = client->program.grace_ns};
+	head->requests = client->request ? &keys->requests : NULL;
+	keys->agreements[0] = *head->agreements;
+	head->agreements = keys->agreements;
+	if (client->state)
+		keys->agreements[head->agreement_count++] =
+			(struct agreement){.programs = instances,
+					   .command = client->state,
+					   .has_requests = client->request && !values->cast->lacks_words,
+					   .within_ns = client->program.grace_ns};
+}
+
 /* A lone instance must resume only on the node on which the survey has seen it lead. */
 static const char *write_head(FILE *to, const struct template_values *values, const struct situation *situation,
 			      const char *name)
@@ -298,6 +327,7 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	struct scenario head = cluster_alone(values->cluster);
 	struct scenario_program *programs = list_programs(values, situation->flags, &head.program_count);
 	const char *tags[TAGS_MAX], *problem;
+	struct command_keys commands;
 
 	head.name = name;
 	head.description = situation->description;
@@ -308,6 +338,8 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	head.quorum_needs = &need;
 	head.agreement_count = values->cast && client->agree && !values->survey->cluster.never_agrees;
 	head.agreements = &agreement;
+	if (values->has_commands)
+		add_commands(values, instances, &commands, &head);
 	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
 	free(programs);
 	return problem;
@@ -380,6 +412,7 @@ static char *scenario_text(struct client_writer *writer, const struct situation 
 				    .casts[situation->flags & HAS_FIVE_NODES ? CLUSTER_OF_FIVE : CLUSTER_AS_GIVEN]);
 	else
 		choose_nodes(&values, (situation->flags & AS_FOLLOWER) != writer->client->leads_on_last);
+	values.has_commands = values.cast && !(situation->flags & WITHOUT_COMMANDS);
 	values.awaits_role =
 		writer->survey->takes_role_at_start && !situation->cluster && !(situation->flags & AS_FOLLOWER);
 	writer->scenarios.problem = write_head(text_open(&text), &values, situation, name);
@@ -403,7 +436,7 @@ bool situation_applies(const struct client_writer *writer, const struct situatio
 	const struct probed_client *client = writer->client;
 	const uint32_t excluded = (client->has_default_cluster ? 0u : NEEDS_DEFAULT_CLUSTER) |
 				  (client->leads_on_last ? IF_FIRST_LEADS : IF_LAST_LEADS) |
-				  (client->holders ? 0u : NEEDS_HOLDERS) |
+				  (client->holders ? 0u : NEEDS_HOLDERS) | (client->request ? 0u : NEEDS_REQUESTS) |
 				  (is_device(writer->survey) ? ADDS_DEVICE : 0u) |
 				  (probed_cluster_has_programs(client->cluster) ? AS_FOLLOWER : 0u);
 

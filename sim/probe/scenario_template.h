@@ -24,6 +24,8 @@ enum situation_flag {
 	NEEDS_INTERCEPTION = 1 << 12,
 	ADDS_DEVICE = 1 << 13,
 	FAILS_MULTICASTS = 1 << 14,
+	NEEDS_REQUESTS = 1 << 15,
+	WITHOUT_COMMANDS = 1 << 16, /* a survey that --request and --state would disturb */
 };
 
 struct situation {

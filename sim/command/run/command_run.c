@@ -292,6 +292,8 @@ static void scenario_run_done(void *ctx, struct run_result *result)
 		fputs(run_left(result, &table_watcher), command->verdicts.out);
 	seed_tally_add(&command->tally, result);
 	verdicts_add(&command->verdicts, result);
+	if (command->source && !command->quiet)
+		command->source->announce(command->source->ctx, result, &command->verdicts);
 	if (!command->quiet)
 		seed_tally_print(&command->tally, command->verdicts.out);
 	command->not_executed = command->not_executed || result->not_executed;

@@ -24,6 +24,8 @@ struct scenario_source {
 	const char *(*missing_evidence)(void *ctx);
 	/* After collect(). True: the runs use the same files, so they must not overlap. */
 	bool (*runs_share_files)(void *ctx);
+	/* After each run, in their order. */
+	void (*announce)(void *ctx, const struct run_result *result, const struct verdicts *verdicts);
 };
 
 /* Returns the exit status. */

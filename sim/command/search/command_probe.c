@@ -39,6 +39,32 @@ static int parse_text(const struct option_given *given, const char **text)
 	return 0;
 }
 
+/* Arguments and commands become texts of a scenario. Frees `name`. */
+static int check_argument(const char *argument, char *name)
+{
+	const size_t size = strlen(argument);
+	int status = 0;
+
+	for (size_t at = 0, length; at < size && !status; at += length)
+		if (!(length = utf8_decode(argument + at, size - at, &(uint32_t){0})))
+			status = usage_error(
+				"%s is not UTF-8, which a scenario cannot hold: pass that argument from a script",
+				name);
+	if (!status && strstr(argument, "${"))
+		status = usage_error(
+			"a scenario reads ${...} as a matrix value: write $NAME in '%s', or use a script", argument);
+	free(name);
+	return status;
+}
+
+static int parse_command(const struct option_given *given, const char *option, const char **command)
+{
+	*command = given->text;
+	if (!given->text[strspn(given->text, " \t\n")])
+		return bad_value(given, "a command line for /bin/sh");
+	return check_argument(given->text, text_format("the command of %s", option));
+}
+
 static int add_log(struct probe_command *command, const struct option_given *given)
 {
 	if (!*basename(given->text) || strchr(given->text, '\n'))
@@ -73,6 +99,12 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	case OPTION_HOLDERS:
 		probe->client.holders = given->number ? HOLDERS_ALL : HOLDERS_ONE;
 		return 0;
+	case OPTION_REQUEST:
+		return parse_command(given, "--request", &probe->client.request);
+	case OPTION_STATE:
+		return parse_command(given, "--state", &probe->client.state);
+	case OPTION_SETUP:
+		return parse_command(given, "--setup", &probe->client.setup);
 	case OPTION_CHECK_EXITS:
 		probe->client.program.checks_exits = true;
 		return 0;
@@ -171,6 +203,8 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 		return usage_error("--agree-until requires --agree, with the text that precedes the state");
 	if (client->holders && !client->active)
 		return usage_error("--holders requires --active, with the text by which the program takes its role");
+	if (client->setup && !client->request)
+		return usage_error("--setup requires --request, the command for which it prepares the program");
 	if (command->is_forced && !probe->directory)
 		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
 	probe->conf = count ? operands[0] : NULL;
@@ -188,6 +222,11 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 	if (!collection->run_count)
 		return refuse_unknown_name(probe);
 	return probe->directory ? write_files(probe, command->is_forced) : 0;
+}
+
+static void announce_findings(void *ctx, const struct run_result *result, const struct verdicts *verdicts)
+{
+	client_probe_announce(&((struct probe_command *)ctx)->probe, result, verdicts);
 }
 
 static void merge_results(void *ctx, struct results *results)
@@ -210,28 +249,12 @@ static bool runs_share_files(void *ctx)
 	return ((const struct probe_command *)ctx)->probe.uses_shared_files;
 }
 
-/* The arguments become texts of a scenario. */
-static int check_argument(const char *argument, int number)
-{
-	const size_t size = strlen(argument);
-
-	for (size_t at = 0, length; at < size; at += length)
-		if (!(length = utf8_decode(argument + at, size - at, &(uint32_t){0})))
-			return usage_error("word %d after -- is not UTF-8, which a scenario cannot hold: pass that "
-					   "argument from a script",
-					   number);
-	if (strstr(argument, "${"))
-		return usage_error("a scenario reads ${...} as a matrix value: write $NAME in '%s', or use a script",
-				   argument);
-	return 0;
-}
-
 int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.probe.client.program = {.grace_ns = CLIENT_GRACE_NS}};
-	const struct scenario_source source = {COMMAND_PROBE,   &command,         parse_probe_option,
-					       collect_runs,    merge_results,    print_verdicts,
-					       run_has_runaway, missing_evidence, runs_share_files};
+	const struct scenario_source source = {
+		COMMAND_PROBE,  &command,        parse_probe_option, collect_runs,     merge_results,
+		print_verdicts, run_has_runaway, missing_evidence,   runs_share_files, announce_findings};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)
@@ -240,7 +263,7 @@ int command_probe(int argc, char **argv)
 		return usage_error("probe requires a program after --: votesim probe [CONF] -- PROGRAM [ARG...]");
 	command.probe.arguments = argv + end + 1;
 	for (int i = 0; command.probe.arguments[i]; i++)
-		if (check_argument(command.probe.arguments[i], i + 1) != 0)
+		if (check_argument(command.probe.arguments[i], text_format("word %d after --", i + 1)) != 0)
 			return EXIT_USAGE;
 	status = run_from_source(&source, end, argv);
 	absolute_scenario_free(&command.relocated);

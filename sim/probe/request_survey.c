@@ -1,0 +1,65 @@
+#include "sim/probe/request_survey.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/judge/rules.h"
+#include "sim/scenario/request_keys.h"
+
+/* NULL: the run has none. */
+static const struct verdict *find_violation(const struct run_result *result, enum rule_number rule)
+{
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+		if (each->rule == rule && each->faults_from_plus_one) /* not that of --agree */
+			return each;
+	return NULL;
+}
+
+bool request_survey_weaken(const struct run_result *result, struct cluster_cast *cast)
+{
+	const struct cluster_cast before = *cast;
+
+	if (result->stuck || !result->clients.requests.acknowledged || find_violation(result, RULE_REQUEST_HANGS))
+		return false;
+	cast->is_served_by_one |= find_violation(result, RULE_REQUEST_FAILS) != NULL;
+	cast->lacks_words |= find_violation(result, RULE_LOST_WRITE) != NULL;
+	return cast->is_served_by_one != before.is_served_by_one || cast->lacks_words != before.lacks_words;
+}
+
+static char *describe_violation(const struct verdict *verdict, const char *advice)
+{
+	struct text_stream text;
+
+	fputs("without any fault, ", text_open(&text));
+	for (const char *at = verdict->came; *at; at++)
+		fputs(*at != '\n' ? (char[]){*at, '\0'} : at[-1] == ':' ? " " : "; ", text.file);
+	fprintf(text.file, ". %s", advice);
+	return text_close(&text);
+}
+
+char *request_survey_obstacle(const struct run_result *result)
+{
+	static const struct {
+		enum rule_number rule;
+		const char *advice;
+	} violations[] = {
+		{RULE_REQUEST_HANGS, "The command must exit by itself; --grace gives it more time"},
+		{RULE_REQUEST_FAILS, "If the daemon must be prepared, pass --setup. If it must not start before its "
+				     "cluster has formed, probe sh -c 'sleep 5; exec PROGRAM'"},
+		{RULE_DISAGREE,
+		 "--state must print only the replicated state, without times or the local node's name"},
+	};
+	const struct request_evidence *evidence = &result->clients.requests;
+	const struct verdict *verdict;
+
+	if (result->stuck)
+		return text_copy(result->stuck);
+	for (size_t i = 0; i < sizeof violations / sizeof *violations; i++)
+		if ((verdict = find_violation(result, violations[i].rule)))
+			return describe_violation(verdict, violations[i].advice);
+	if (!evidence->checks_made)
+		return text_copy("without any fault, no check was possible: it needs quorum, and living instances on "
+				 "most nodes");
+	if (scenario_state_command(result->scenario) && !evidence->readings_with_lines)
+		return text_copy("the state is always empty: --state must print it to standard output");
+	return NULL;
+}
