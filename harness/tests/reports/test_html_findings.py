@@ -21,6 +21,12 @@ steps:
   - partition: [[1], [2, 3]]
   - partition: [[2], [1, 3]]
 """
+REQUESTS = """scenario: requests
+cluster: {nodes: 3}
+programs: {app: {node: all, boot: true, run: sleep 999}}
+requests: {program: app, command: 'case $(hostname) in *2) echo "<b>no"; false;; *3) sleep 999;; esac', within: 5s}
+steps: [start: all, heal: all, wait: 9s]
+"""
 
 
 def report_of(program, directory, text, name="report"):
@@ -66,6 +72,8 @@ def test_the_library_and_planted_bugs_in_a_browser(program, tmp_path):
     assert votesim(program, "run", "--programs", "--report", "planted", "elect.yaml", cwd=tmp_path).returncode == 1
     report_of(program, tmp_path, "scenario: largest\ncluster: {nodes: 384}\nsteps:\n  - start: all\n  - isolate: 1\n    expect: {quorate: true}\n", "largest")
     report_of(program, tmp_path, MOVING_CUT, "moving")
+    (tmp_path / "requests.yaml").write_text(REQUESTS)
+    assert votesim(program, "run", "--programs", "--report", "requests", "requests.yaml", cwd=tmp_path).returncode == 1
     done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep=@findings"], cwd=HTML, capture_output=True, text=True,
                           env=os.environ | {"VOTESIM_REPORTS": str(tmp_path), "NO_COLOR": "1"})
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]

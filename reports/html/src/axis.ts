@@ -28,7 +28,7 @@ const LABEL_ROOM = 104;
 /** Idle periods shrink or stretch by these factors to fit the window. */
 const [SCALE_MIN, SCALE_MAX] = [0.1, 8];
 /** These kinds always get a column, because they change the picture. */
-const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource", "checker"]);
+const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource", "request", "checker"]);
 const DEVICE = EVENT_KINDS.indexOf("device");
 const RESOURCE = EVENT_KINDS.indexOf("resource");
 
@@ -65,6 +65,7 @@ export class Marks {
     this.rowOfProgram = new Int32Array(run.activity.programs.length).fill(-1);
     const others = new Set<number>();
     lanes.forEach((lane, row) => {
+      if (lane.requests) return;
       if (lane.resource !== undefined) this.rowOfResource[lane.resource] = row;
       else if (lane.program !== undefined) this.rowOfProgram[lane.program] = row;
       else if (lane.node < 0) this.rowOfServer = row;

@@ -23,6 +23,8 @@ export interface Verdict {
   /** rows of an instance's name (only in its first), a time and an event */
   instances?: string;
   debug?: string;
+  /** of a rule for requests: the steps that may explain it */
+  faults?: string;
   /** of probe: another verdict stands for this finding; how many more runs have it */
   duplicate?: true;
   other_runs?: number;
@@ -131,6 +133,11 @@ export interface TraceEntry {
   account?: string;
   stack?: string;
   role?: Role;
+  /** of a request, or a state or setup command; only its end has a status */
+  command?: string;
+  number?: number;
+  word?: string;
+  status?: number;
   [field: string]: unknown;
 }
 

@@ -4,7 +4,7 @@ import { Axis, FLAG, HIDDEN, MARK, Marks as MarkLayout, STACK_MAX, type Wanted }
 import { texts } from "./data";
 import { placeLabel, textWidth, truncate, type Interval } from "./labels";
 import type { ProgramSpan } from "./programs";
-import { lowerBound } from "./search";
+import { lowerBound, maxOf } from "./search";
 import { stateOf, STATES, type Lane, type Run } from "./run";
 import { ranges, ringName, seconds, kindOfText, stepLabel, eventText, type EventKind } from "./format";
 import { Flag, Legend, symbolOf } from "./symbols";
@@ -13,6 +13,7 @@ import { hideTip, showTip } from "./tip";
 const ROW = 30;
 const MARK_Y = ROW / 2;
 const HEAD = 46;
+const REQUEST_WIDTH_MIN = 6;
 const ARROWS_MAX = 4000;
 const MARKS_MAX = 4000;
 
@@ -208,6 +209,7 @@ function Picture(props: PictureProps) {
       </g>
       <g clip-path="url(#lanes)">
         <Bars {...all} />
+        <RequestBars {...all} />
         <Cuts {...all} />
         {props.messages !== "none" && <Arrows {...all} />}
         <Marks {...all} />
@@ -254,7 +256,7 @@ function programLook({ role, line, exit }: ProgramSpan): Look {
   }
 }
 
-function barsOf(run: Run, { node, client, resource, program }: Lane, rings: boolean): LaneBars {
+function barsOf(run: Run, { node, client, resource, program, requests }: Lane, rings: boolean): LaneBars {
   const names = (ids: number[]) => ranges(ids, run.nodeName);
   if (resource !== undefined)
     return barsFrom(run.activity.resources[resource].spans, ({ on, promoted, twice }) => {
@@ -267,7 +269,7 @@ function barsOf(run: Run, { node, client, resource, program }: Lane, rings: bool
       if (state !== "up") return state === "gone" ? ["down", "down"] : ["paused", "paused"];
       return ["plain", `votes for ${names(votes) || "no node"}`, names(votes)];
     });
-  return barsFrom(client < 0 ? run.spans[node] : [], (span) => {
+  return barsFrom(client < 0 && !requests ? run.spans[node] : [], (span) => {
     const state = stateOf(span);
     if (!span.ring) return [state, span.totem ?? state];
     const [ring, members] = [`ring ${ringName(span.ring)}`, span.members.length > 1 ? `{${names(span.members)}}` : "(alone)"];
@@ -318,6 +320,33 @@ function Bars(props: PictureProps & Viewport) {
       );
     }
     return <g key={firstRow + i}>{parts}</g>;
+  });
+  return <g aria-hidden="true">{drawn}</g>;
+}
+
+/** Most requests take a millisecond, so a bar has a minimum width. The one that violates a rule is on top, and has a label. */
+function RequestBars({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureProps & Viewport) {
+  const drawn = lanes.slice(firstRow, lastRow).flatMap((lane, i) => {
+    const bars = lane.requests ? run.requests.barsOf(lane.node) : [];
+    const pitch = (ROW - 8) / Math.max(2, maxOf(bars, (bar) => bar.track) + 1);
+    bars.sort((a, b) => Number(a.result === "violated") - Number(b.result === "violated"));
+    return bars.map((bar) => {
+      const left = Math.max(from - 4, axis.at(bar.from));
+      const right = Math.min(to + 4, Math.max(axis.at(bar.from) + REQUEST_WIDTH_MIN, axis.end(bar.to)));
+      if (right <= left) return null;
+      const label = `${bar.name} ${bar.outcome}`;
+      return (
+        <g key={bar.from} class={`request ${bar.result}`}>
+          <title>{label}</title>
+          <rect x={X(left)} y={Y(firstRow + i) + 4 + bar.track * pitch} width={right - left} height={pitch * 0.8} />
+          {bar.result === "violated" && (
+            <text x={X(left) + 8} y={Y(firstRow + i) + (bar.track * pitch < ROW / 3 ? ROW - 4 : 11)}>
+              {label}
+            </text>
+          )}
+        </g>
+      );
+    });
   });
   return <g aria-hidden="true">{drawn}</g>;
 }
@@ -547,7 +576,8 @@ function Steps({ run, axis, view, from, to, X, at, folded }: PictureProps & View
   );
 }
 
-function laneName(run: Run, { node, client, resource, program, alike }: Lane): string {
+function laneName(run: Run, { node, client, resource, program, requests, alike }: Lane): string {
+  if (requests) return "requests";
   if (resource !== undefined) return run.activity.resources[resource].name;
   if (program !== undefined) return run.activity.programs[program].name;
   if (node < 0) return "qnetd";
@@ -565,7 +595,7 @@ function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: Pi
     <g class="labels" aria-hidden="true">
       <rect class="corner" width={labels} height={view.height} />
       {lanes.slice(firstRow, lastRow).map((lane, i) => {
-        const inner = lane.client >= 0 || lane.program !== undefined;
+        const inner = lane.client >= 0 || lane.program !== undefined || lane.requests;
         const name = laneName(run, lane);
         return (
           <g

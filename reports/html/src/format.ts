@@ -1,5 +1,6 @@
 /** Formats events as text, for marks, tooltips, tables and screen readers. */
 import { texts, type TraceEntry } from "./data";
+import { commandText } from "./requests";
 
 const ERRORS: Record<number, string> = {
   1: "OK",
@@ -131,6 +132,7 @@ export type EventKind =
   | "echo"
   | "resource"
   | "program"
+  | "request"
   | "log"
   | "read"
   | "checker";
@@ -184,7 +186,8 @@ const KIND_OF_EVENT: Record<string, EventKind> = {
 };
 
 function kindOf(entry: TraceEntry): EventKind {
-  if (entry.event === "role" || entry.event === "twice" || entry.event === "split") return "checker";
+  if (entry.event === "role" || entry.event === "twice" || entry.event === "split" || entry.event === "blamed") return "checker";
+  if (entry.command) return "request";
   if (entry.event === "read") return "read";
   if (entry.stack) return "error";
   if (entry.callback) return "callback";
@@ -219,6 +222,7 @@ export const EVENT_KINDS: EventKind[] = [
   "echo",
   "resource",
   "program",
+  "request",
   "log",
   "read",
   "checker",
@@ -322,6 +326,8 @@ function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
       return entry.value ? "split brain: another partition is quorate too" : "no split brain";
     case "role":
       return `role of ${entry.owner}: ${entry.role}`;
+    case "blamed":
+      return `a command violates ${entry.text}`;
     case "twice":
       return `${entry.resource} is ${entry.value ? "" : "no longer "}on too many nodes`;
     case "timer":
@@ -338,6 +344,7 @@ export function eventText(text: number, nodeName: NodeNamer): string {
   const entry = texts[text];
   if (entry.account) return `${entry.owner} ${entry.account}`;
   if (kindOfText(text) === "checker") return internalEventText(entry, nodeName);
+  if (entry.command) return commandText(entry);
   if (entry.callback) return notification(entry.callback, entry, nodeName) + (entry.context === undefined ? "" : `; context ${entry.context}`);
   if (entry.reply) {
     const info =

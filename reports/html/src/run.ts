@@ -1,6 +1,7 @@
 /** One run, prepared for drawing: spans by node, lanes, and the state at any moment. */
 import { data, readEvents, results, texts, type Events, type Result, type TraceEntry, type Verdict } from "./data";
 import { ProgramActivity } from "./programs";
+import { Requests } from "./requests";
 import { DEVICE_EVENT, stepSummary, isEvent, EVENT_KINDS, kinds, type NodeNamer } from "./format";
 import { lastAtMost, lowerBound, maxOf } from "./search";
 import { groupBy, leadingVerdict } from "./verdicts";
@@ -24,6 +25,8 @@ export interface Lane {
   /** an index into the run's resources or programs; absent for other lanes */
   resource?: number;
   program?: number;
+  /** the lane of the node's requests */
+  requests?: true;
   /** the nodes with identical histories that share this lane; otherwise empty */
   alike: number[];
 }
@@ -93,6 +96,7 @@ export class Run {
   readonly nodeName: NodeNamer;
   readonly clients: { name: string; node: number; real?: boolean }[];
   readonly activity: ProgramActivity;
+  readonly requests = new Requests();
   readonly steps: { number: string; verb: string; summary: string; name: string | null; line: number; from: number }[];
   readonly spans: Span[][];
   readonly reach: Reach[] = [];
@@ -151,6 +155,7 @@ export class Run {
       t = events.t[i];
       step = events.step[i];
       if (this.kind[i] >= RESOURCE || texts[text].owner) this.activity.read(i, events.node[i] - 1);
+      if (this.kind[i] >= RESOURCE && texts[text].number !== undefined) this.requests.read(i, events.node[i] - 1, texts[text]);
       if (this.kind[i] === DEVICE) this.readServer(events.node[i] - 1, i, texts[text]);
       else if (events.client[i]) this.readClient(events.client[i] - 1, i, texts[text]);
       else if (this.kind[i] === STATE) this.readState(events.node[i] - 1, i, text);
@@ -357,6 +362,7 @@ export class Run {
       if (key) found.set(key, lane);
       lanes.push(lane, ...byNode[node].map((client) => ({ node, client, alike: [] })));
       lanes.push(...programs.map((program) => ({ node, client: -1, program, alike: [] })));
+      if (this.requests.barsOf(node).length) lanes.push({ node, client: -1, requests: true, alike: [] });
     });
     return lanes;
   }

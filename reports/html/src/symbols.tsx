@@ -3,6 +3,7 @@ import { memo } from "preact/compat";
 import type { Marks } from "./axis";
 import { texts } from "./data";
 import { DEVICE_EVENT, kindOfText } from "./format";
+import { RESULTS } from "./requests";
 import { STATES } from "./run";
 import { classOf } from "./verdicts";
 
@@ -86,12 +87,14 @@ export const StateKeys = () => (
 /** The colours, and only those symbols that this diagram has. */
 export const Legend = memo(({ marks: { run, shown } }: { marks: Marks }) => {
   const roles = new Set(run.activity.programs.flatMap(({ spans }) => spans.map((span) => span.role)));
+  const results = new Set<string>(run.nodes.flatMap((_, node) => run.requests.barsOf(node).map((bar) => bar.result)));
   const used = new Set([...new Set(shown.map((event) => run.events.text[event]))].map((text) => symbolOf(text)?.kind));
   return (
     <ul class="legend" aria-label="Legend">
       <StateKeys />
       {roles.size > 1 && item("role", swatch("role"))}
       {(roles.has("overlap") || roles.has("no quorum")) && item("role violated", swatch("violated"))}
+      {Object.entries(RESULTS).map(([result, name]) => results.has(result) && item(name, swatch(`request ${result}`)))}
       {run.reach.some((reach) => reach.groups.length > 1) && item("network cut", <line class="cut" x1={-10} x2={10} />)}
       {run.result.failed && item("failure", <Flag fails />)}
       {run.result.verdicts.some((verdict) => classOf(verdict) === "warning") && item("hazard, warning", <Flag fails={false} />)}

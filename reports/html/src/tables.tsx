@@ -135,6 +135,7 @@ export const KIND_LABELS: Partial<Record<EventKind, string>> = {
   ring: "rings",
   quorum: "quorum",
   notice: "log",
+  request: "requests",
   message: "messages",
   step: "steps",
   state: "states",

@@ -42,6 +42,14 @@ const BUGS: [bug: string, callback: string, explanation: RegExp, redRoles: boole
 ];
 
 test.describe("@findings", () => {
+  test("each request is a bar with the colour of its result", async ({ page }) => {
+    await open(page, "requests");
+    for (const [result, count] of Object.entries({ acknowledged: 3, rejected: 3, unanswered: 2, violated: 1 }))
+      await expect(page.locator(`.diagram .request.${result} rect`)).toHaveCount(count);
+    await expect(page.locator(".diagram .request.rejected title").first()).toHaveText("vsq0001 fails with status 1: <b>no");
+    await expect(page.locator(".diagram .request text")).toHaveText("vsq0002 has no answer (request-hangs)");
+  });
+
   test("each run of the library renders, and is red exactly where the checker saw a split brain", async ({ page }) => {
     test.setTimeout(600_000);
     await page.setViewportSize({ width: 6000, height: 900 }); // only the visible part of a diagram is drawn
