@@ -15,7 +15,7 @@ packages_of() {
 	run) echo libxml2-dev libedit2 libdw1 libqb-dev && packages_of build ;;
 	wheel) echo python3-pip python3-setuptools python3-wheel ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
-	test-gate) echo python3-hypothesis dlm-controld libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go musl-tools postgresql
+	test-gate) echo python3-hypothesis python3-cloudpickle dlm-controld libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go musl-tools postgresql
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint ;;

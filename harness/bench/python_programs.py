@@ -13,6 +13,12 @@ from collections.abc import Callable, Iterator
 from harness import votesim
 
 PROGRAMS = {"monitor": {"node": "all", "boot": True, "run": "corosync-quorumtool -m"}}
+POLLS: dict[str, Callable[[votesim.Cluster], object]] = {
+    "output": lambda cluster: cluster.output("monitor"),
+    "a library call": lambda cluster: cluster.getinfo(1),
+    "a command": lambda cluster: cluster.run(node=1, command="corosync-quorumtool -s"),
+    "call()": lambda cluster: cluster.call(1, str, cluster.now_ns),
+}
 
 
 def _steps(count: int, saved: pathlib.Path, real: bool) -> None:
@@ -26,11 +32,12 @@ def _steps(count: int, saved: pathlib.Path, real: bool) -> None:
     cluster.save(saved)
 
 
-def _polls(count: int, command: str | None) -> None:
+def _polls(count: int, poll: Callable[[votesim.Cluster], object]) -> None:
     with votesim.Cluster(nodes=3, programs=PROGRAMS) as cluster:
         cluster.start()
+        cluster.isolate(3, for_="50s", expect={"quorate": {3: True}}, begin=True)
         is_last = iter([False] * (count - 1) + [True])
-        cluster.wait_until(lambda: (cluster.run(node=1, command=command) if command else cluster.output("monitor")) and next(is_last), within="1h")
+        cluster.wait_until(lambda: poll(cluster) and next(is_last), within="1h")
 
 
 def _cpu_seconds(function: Callable[[], object]) -> float:
@@ -53,8 +60,8 @@ def figures(times: int) -> Iterator[tuple[str, float, float]]:
             run = [votesim.program_path(), "run", "--programs", *["--real"] * real, str(saved)]
             yield (f"100 steps with programs{' and real daemons' * real} against the saved file",
                    ratio(lambda: _steps(100, saved, real), lambda: subprocess.run(run, check=True, capture_output=True)), 3.5)
-    for command in (None, "corosync-quorumtool -s"):
-        yield f"1,000 polls of {'a command' if command else 'output'} against 100", ratio(lambda: _polls(1000, command), lambda: _polls(100, command)), 12
+    for name, poll in POLLS.items():
+        yield f"1,000 polls of {name} against 100", ratio(lambda: _polls(1000, poll), lambda: _polls(100, poll)), 12
 
 
 if __name__ == "__main__":

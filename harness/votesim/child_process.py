@@ -18,7 +18,7 @@ from .records import Event
 from .session import encode
 
 __tracebackhide__ = is_ours
-SESSION = ["--session", "1"]  # the version of the protocol
+SESSION = ["--session", "2"]  # the version of the protocol
 EXIT_TIMEOUT_S = 15
 
 

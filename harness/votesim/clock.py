@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from .cluster import HOUR_NS, Cluster
+from .exceptions import InputError
 
 SECOND_NS = 10**9
 CLOCKS = ("time", "monotonic", "perf_counter")
@@ -23,6 +24,11 @@ STANDARD_MODULES = getattr(sys, "stdlib_module_names", None) or [module.name for
 KEPT_REAL = {*STANDARD_MODULES, "_pytest", "pytest_timeout", "xdist", "execnet", "hypothesis"} - {"time"}
 # An endless wait of asyncio gives other threads, such as an executor's, so long to end it.
 THREAD_GRACE_S = 0.05
+
+
+def _require_simulated(cluster: Cluster) -> None:
+    if cluster._live:
+        raise InputError("sleeps in virtual time need a simulated cluster: with programs or real daemons, use wait() or advance()")
 
 
 class VirtualTime:
@@ -62,6 +68,7 @@ class VirtualTime:
 
     def _sleep(self, seconds: float) -> None:
         if (cluster := self._driven()) and seconds > 0:
+            _require_simulated(cluster)
             cluster.advance(max(seconds, 1 / SECOND_NS))
         else:
             self._real["sleep"](seconds)
@@ -73,6 +80,7 @@ class VirtualTime:
             return self._real_select(selector, timeout)
         if events := self._real_select(selector, THREAD_GRACE_S if timeout is None and threading.active_count() > 1 else 0):
             return events
+        _require_simulated(cluster)
         start_ns = cluster.now_ns
         # A microsecond more, since a float cannot tell nanoseconds apart on a large clock.
         cluster._advance_to_event(HOUR_NS if timeout is None else math.ceil(timeout * SECOND_NS) + 1000)

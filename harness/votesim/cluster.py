@@ -11,13 +11,14 @@ import inspect
 import itertools
 import os
 import subprocess
+import sys
 import threading
 import traceback
 import warnings
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal, TypeVar, Union, overload
 
-from . import program
+from . import pickled_call, program
 from .client import Client, Node
 from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
@@ -72,6 +73,19 @@ def _warn(note: str) -> None:
     warnings.warn(note, VotesimWarning, stacklevel=1 + len(list(inside)))
 
 
+def _apply_command_keys(keys: dict[str, Any]) -> None:
+    """Turns the keywords of subprocess.run() into those of a step."""
+    expect = keys.get("expect") or {}
+    if not isinstance(expect, Mapping):
+        raise InputError(f"expect: expected a mapping such as {{'exit': 1}}, not {expect!r}")
+    if not keys.pop("check", True):
+        keys["expect"] = {"exit": "any", **expect}
+    if keys.get("input") is None:
+        keys.pop("input", None)
+    elif not isinstance(keys["input"], str):
+        raise InputError(f"input: expected a str, not {type(keys['input']).__name__}: use call() for binary data")
+
+
 def _locked(method: Callable[Concatenate["Cluster", Parameters], Result]) -> Callable[Concatenate["Cluster", Parameters], Result]:
     @functools.wraps(method)
     def with_lock(self: "Cluster", /, *arguments: Parameters.args, **keys: Parameters.kwargs) -> Result:
@@ -107,6 +121,9 @@ class Cluster(Verbs):
         self.notes: list[str] = []  # the hazards and warnings that were issued
         self._lock = threading.RLock()
         self._calls_interject = False  # library calls happen at once, as in C, instead of waiting for the cluster to settle
+        self._poll_depth = 0  # in a condition, or a handler during advance(), so do commands
+        self._checks_begun_step = keys.get("always") is not None  # its end may be checked, so a poll must not end it
+        self._last_step_ns = 0  # when the test's last step returned; the final checks may let more time pass
         self._groups = keys.get("groups") or {}
         self._clients: dict[tuple[int, str], Client] = {}
         self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
@@ -147,22 +164,38 @@ class Cluster(Verbs):
         """
         self.step(step, begin=True)
 
-    def advance(self, time: float | datetime.timedelta) -> None:
-        """Lets exactly this many seconds pass, settled or not. Scheduled steps start, and each on_callback runs at its time."""
-        end_ns = self.now_ns + round((time.total_seconds() if isinstance(time, datetime.timedelta) else time) * 10**9)
+    def advance(self, time: Duration) -> None:
+        """Lets exactly this many seconds pass, settled or not. A begun step goes on, and each on_callback runs at its time."""
+        if isinstance(time, datetime.timedelta):
+            time = time.total_seconds()
+        self._advance_to(self.now_ns + (round(time * 10**9) if isinstance(time, (int, float)) else nanoseconds(time, "advance()")))
+
+    def _advance_to(self, end_ns: int) -> None:
         while (left_ns := end_ns - self.now_ns) > 0:
             self._advance_to_event(left_ns)
 
     @_locked
     def _advance_to_event(self, limit_ns: int) -> None:
-        failures = self._open_session().advance(min(limit_ns, 24 * HOUR_NS))
-        self._is_checked = False
-        self._raise_new(failures)
-        before, self._calls_interject = self._calls_interject, True
-        try:
+        self._after_step(self._open_session().advance(min(limit_ns, 24 * HOUR_NS), self._has_handlers()))
+        with self._polling():
             self._call_handlers()
+
+    @contextlib.contextmanager
+    def _polling(self) -> Iterator[None]:
+        with self._lock:
+            self._poll_depth += 1
+        try:
+            yield
         finally:
-            self._calls_interject = before
+            with self._lock:
+                self._poll_depth -= 1
+
+    def _is_poll(self, keys: dict[str, Any]) -> bool:
+        return self._poll_depth > 0 and all(keys.get(key) is None or keys[key] is False for key in TIMING_KEYS)
+
+    def _pause(self) -> None:
+        """Checks the previous poll. A begun step keeps its `expect` until the last pause: see sim/scenario/concurrent_steps.h."""
+        self._run("{wait: 0s, during: true}", False)
 
     def expect(self, **expectations: Any) -> None:
         """Checks the keys of an `expect`: expect(quorate={3: False})."""
@@ -177,8 +210,13 @@ class Cluster(Verbs):
         self._steps_until_tidy -= 1
         if not self._steps_until_tidy:
             self._tidy()
-        failures = self._open_session().step(text, begin)
+        self._checks_begun_step |= begin and "expect" in text
+        self._after_step(self._open_session().step(text, begin))
+
+    def _after_step(self, failures: list[str]) -> None:
         self._is_checked = False
+        if self._live:
+            self._last_step_ns = self._live.now_ns()
         if defaults.on_step:
             defaults.on_step(self)
         try:
@@ -220,17 +258,25 @@ class Cluster(Verbs):
         self._call_handlers()
 
     def wait_until(self, condition: Callable[[], Result | None], within: Duration = "1m", every: Duration = "1s") -> Result:
-        """Runs `wait` steps until condition() returns a true value, and returns that. Raises CheckFailed once `within` has passed."""
+        """Returns the first true value of condition(), or raises CheckFailed. It polls now, at each multiple of `every`, and at `within`.
+
+        A begun step goes on meanwhile. Commands and library calls in the condition do not wait for the cluster to settle.
+        """
         if not callable(condition):
             raise InputError(f"wait_until() needs a function, not {condition!r}: write wait_until(lambda: ...)")
-        end_ns, every_ns = self.now_ns + nanoseconds(within, "within"), nanoseconds(every, "every")
+        start_ns, within_ns, every_ns = self.now_ns, nanoseconds(within, "within"), nanoseconds(every, "every")
         if not every_ns:
             raise InputError("every: cannot be 0: write a duration such as 100ms")
-        while not (value := condition()):
-            if self.now_ns >= end_ns:
-                raise CheckFailed(f"wait_until(): the condition is still {value!r} after {flow(duration(within))}", self._scenario_if_kept())
-            self.wait(min(every_ns, end_ns - self.now_ns) / 10**9)
-        return value
+        while True:
+            with self._polling():
+                value = condition()
+            passed_ns = self.now_ns - start_ns
+            if value and passed_ns <= within_ns + every_ns:  # the last poll takes time too
+                return value
+            if passed_ns >= within_ns:
+                outcome = f"became true only after {passed_ns / 1e9:g}s, not within" if value else f"is still {value!r} after"
+                raise CheckFailed(f"wait_until(): the condition {outcome} {flow(duration(within))}", self._scenario_if_kept())
+            self._advance_to(start_ns + min((passed_ns // every_ns + 1) * every_ns, within_ns))
 
     # ---- programs ----
 
@@ -250,36 +296,53 @@ class Cluster(Verbs):
             **keys: Any) -> subprocess.CompletedProcess[str]: ...
 
     def run(self, program: str | None = None, *, node: Machine | None = None, command: Command | None = None, **keys: Any) -> Any:
-        """Starts a program, or runs a command. Keys of a command: folder, user, timeout.
+        """Starts a program, or runs a command. Keys of a command: input, check, folder, user, timeout.
 
         run("app") starts a program of the cluster, and run("app", node=2) one instance of it.
         run("late", node=2, command=...) starts a new program.
-        run(node=2, command=...) waits for a command, and returns its result. It must exit with 0, unless `expect` has `exit`.
+        run(node=2, command=...) waits for a command, and returns its result. It must exit with 0, unless check=False or `expect` has `exit`.
         """
         self._programs("run")
         if isinstance(command, os.PathLike):  # no command line, whatever characters it has
             command = [command]
         if "timeout" in keys:
             keys["timeout"] = duration(keys["timeout"])
+        if program is None:
+            _apply_command_keys(keys)
+        elif keys.keys() & {"input", "check"}:
+            raise InputError("run(): only a command takes input= and check=: remove them, or the program's name")
         if program is not None and command is None:
             return self._verb("run", program if node is None else f"{program}@{node}", keys)
         if program is not None or keys.get("begin"):
             return self._with_keys("run", keys, program=program, node=node, command=command)
         if node is None or command is None:
             raise InputError("run() needs the name of a program, or node= and command=")
-        return self._run_command(node, command, keys)
+        return self._run_command(node, command, keys | {"during": True, "settle": None} if self._is_poll(keys) else keys)
 
     @_locked
     def _run_command(self, node: Machine, command: Command, keys: dict[str, Any]) -> subprocess.CompletedProcess[str]:
         arguments = {key: keys.pop(key) for key in list(keys) if key not in STEP_KEYS}
         expect = keys.get("expect") or {}
-        if not isinstance(expect, Mapping):
-            raise InputError(f"expect: expected a mapping such as {{'exit': 1}}, not {expect!r}")
         self._run_verb("run", {"node": node, "command": command, **arguments}, keys | {"expect": {"exit": 0, **expect}})
         result = self._programs("run").command_result(command)
-        if not result or (result.returncode and "exit" not in expect):  # the checker reports a missing executable only once
+        has_failed = not result or (result.returncode and "exit" not in expect)
+        if keys.get("during") and (has_failed or expect not in ({}, {"exit": "any"})):
+            self._pause()
+        if not result or has_failed:  # the checker reports a missing executable only once
             raise CheckFailed(f"run(): {result or 'the command has not exited'}", self._scenario_if_kept())
         self._call_handlers()
+        return result
+
+    def call(self, node: Machine, function: Callable[Parameters, Result], /, *arguments: Parameters.args, **keywords: Parameters.kwargs) -> Result:
+        """Returns function(*arguments, **keywords), or raises its exception. It runs in a new Python process on the node, in virtual time.
+
+        It never waits for the cluster to settle. All values travel by pickle; a lambda or a local function needs cloudpickle.
+        """
+        __tracebackhide__ = True
+        self._programs("call")
+        done = self._run_command(node, pickled_call.COMMAND, {"input": pickled_call.encode(function, arguments, keywords), "during": True})
+        sys.stderr.write(done.stderr)
+        result: Result = pickled_call.decode(done.stdout, f"{pickled_call.name_of(function)} on node {node}")
         return result
 
     @_locked
@@ -319,9 +382,12 @@ class Cluster(Verbs):
                 if reply.error == Error.OK and reply.call in ("initialize", "finalize"):
                     client._is_finalized = reply.call == "finalize"
 
+    def _has_handlers(self) -> bool:
+        return any(client.on_callback for client in self._clients.values())
+
     def _call_handlers(self) -> None:
         """After the step, so that a handler may run steps itself. Their callbacks wait until it has returned."""
-        if any(client.on_callback for client in self._clients.values()):
+        if self._has_handlers():
             self._read_events()
         while self._undelivered and not self._in_handler:
             handler, callback = self._undelivered.popleft()
@@ -346,11 +412,12 @@ class Cluster(Verbs):
         self._read_events()
         known = {nodeid: len(self._clients[nodeid, name]._replies) for nodeid in nodeids if (nodeid, name) in self._clients}
         named = {} if verb == "fault" and client is None else {"client": name}  # without a name, it is for any default client
-        interjects = self._calls_interject and not any(key in keys for key in TIMING_KEYS)
-        self._run_verb(verb, {"node": nodeids[0] if len(nodeids) == 1 else nodeids, **named, **arguments}, keys | {"during": True} if interjects else keys)
+        value = {"node": nodeids[0] if len(nodeids) == 1 else nodeids, **named, **arguments}
+        if self._is_poll(keys) or self._calls_interject and not any(key in keys for key in TIMING_KEYS):
+            self._interject_call(verb, value, keys, name, {nodeid: known.get(nodeid, 0) for nodeid in nodeids})
+        else:
+            self._run_verb(verb, value, keys)
         self._read_events()
-        if interjects and verb not in ("fault", "kill", "dispatch"):
-            self._await_replies(name, {nodeid: known.get(nodeid, 0) for nodeid in nodeids}, verb)
         results = []
         for nodeid in nodeids:
             target = self._client(nodeid, name)
@@ -361,12 +428,25 @@ class Cluster(Verbs):
         self._call_handlers()
         return results[0]
 
+    def _interject_call(self, verb: str, value: object, keys: dict[str, Any], name: str, known: dict[int, int]) -> None:
+        pauses = self._poll_depth and (self._live or self._checks_begun_step)
+        if pauses:
+            self._pause()
+        self._run_verb(verb, value, keys | {"during": True, "settle": None})
+        if pauses and self._live:  # a real daemon usually replies within this instant
+            self._pause()
+        self._read_events()
+        if verb not in ("fault", "kill", "dispatch"):
+            self._await_replies(name, known, verb)
+        if pauses and not self._live:
+            self._pause()
+
     def _await_replies(self, name: str, known: dict[int, int], verb: str) -> None:
         end_ns = self.now_ns + HOUR_NS
         for nodeid, count in known.items():
             replies = self._client(nodeid, name)._replies
             while self.now_ns < end_ns and not any(reply.call == verb or reply.error != Error.OK for reply in replies.since(count)):
-                self._raise_new(self._session.advance(end_ns - self.now_ns))
+                self._after_step(self._session.advance(end_ns - self.now_ns))
                 self._read_events()
 
     def _result(self, verb: str, client: Client, replies: list[Reply], expect: object) -> Any:
@@ -544,7 +624,7 @@ class Cluster(Verbs):
         """Like _check(), but it also stops the programs, so no step can follow."""
         if not self._live:
             return self._check()
-        notes = self._check() if any(client.on_callback for client in self._clients.values()) else []
+        notes = self._check() if self._has_handlers() else []
         self._is_checked = True
         return notes + self._conclude(self._live.stop())
 

@@ -103,8 +103,8 @@ class LiveSession:
         finally:
             child.close()
 
-    def advance(self, duration_ns: int) -> list[str]:
-        raise InputError("advance() and virtual time need a simulated cluster: with programs or real daemons, use wait()")
+    def advance(self, duration_ns: int, needs_events: bool = True) -> list[str]:
+        return self._apply(self._child.ask("await" if needs_events else "advance", str(duration_ns)))
 
     def accept_error(self, step: int, error: int) -> None:
         self._accepted_errors.append(f"{step} {error:d}")
@@ -168,7 +168,7 @@ class LiveSession:
 
     def command_result(self, command: Any) -> subprocess.CompletedProcess[str] | None:
         """Of the last step."""
-        return self.output.result(self._state["command"], command)
+        return self.output.result(self._state["command"], self._state["command_step"], command)
 
     # ---- reports ----
 

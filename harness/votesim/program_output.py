@@ -59,9 +59,9 @@ class ProgramOutput:
             raise InputError(f"{name} does not run on node {nodeid or 'qnetd'}: add that to its 'node'")
         return self._lines[name, nodeid].copy()
 
-    def result(self, program: int, command: Any) -> subprocess.CompletedProcess[str] | None:
-        """Of the command's latest run; None if that has not ended."""
-        events = self._last_runs[program]
+    def result(self, program: int, step: int, command: Any) -> subprocess.CompletedProcess[str] | None:
+        """None if the command has not exited in this step."""
+        events = [event for event in self._last_runs[program] if event["step"] >= step]
         stdout, stderr = ("".join(event["line"] + "\n" for event in events if event.get("stream") == stream) for stream in (STDOUT, STDERR))
         return next((subprocess.CompletedProcess(command, event["exit"], stdout, stderr) for event in events if "exit" in event), None)
 

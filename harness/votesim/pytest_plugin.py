@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import fnmatch
-import itertools
 import os
 import pathlib
 import re
@@ -25,7 +24,7 @@ from .session import SCENARIO_FILE, Session
 
 __tracebackhide__ = is_ours
 REPORTED_CLUSTERS = 3  # a property-based test creates hundreds, and runs its smallest failing example last
-REPORTED_LINES = 60
+REPORTED_LINES, REPORTED_CHARACTERS = 60, 240
 WITHOUT_ASSERTION = "the saved scenario repeats the run without the failed Python assertion"
 REAL_CORE = "--votesim-real-core"
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
@@ -229,12 +228,16 @@ def _save_directory(item: pytest.Item) -> pathlib.Path:
             directory = parent / f"{name}-{number}"
 
 
-def _without_repeated_lines(scenario: str) -> list[str]:
-    """wait_until() adds a step for each poll."""
-    lines: list[str] = []
-    for line, group in itertools.groupby(scenario.splitlines()):
-        count = len(list(group))
-        lines += [line] * count if count <= 2 else [line, f"  # ... {count - 1} more times"]
+def _abridge(scenario: str) -> list[str]:
+    """wait_until() adds one to four steps for each poll, and call() a long line."""
+    def fold(match: re.Match[str]) -> str:
+        return f"{match[1]}  # ... {len(match[0]) // len(match[1]) - 1} more times\n"
+
+    folded = re.sub(r"^((?:  - .*\n(?:    .*\n)*){1,4}?)\1{2,}(?!    )", fold, scenario, flags=re.M)
+    lines = [line[:REPORTED_CHARACTERS] + "..." * (len(line) > REPORTED_CHARACTERS) for line in folded.splitlines()]
+    if len(lines) > REPORTED_LINES:
+        half = REPORTED_LINES // 2
+        lines[half:-half] = [f"  # ... {len(lines) - REPORTED_LINES} more lines"]
     return lines
 
 
@@ -249,10 +252,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     programs, death = (cluster._live.describe_programs(), cluster._live.death) if cluster._live else ("", "")
     if death:
         verdict = f"the final checks were not run: {death}"
-    lines = _without_repeated_lines(cluster._scenario_if_kept())
-    if len(lines) > REPORTED_LINES:
-        half = REPORTED_LINES // 2
-        lines[half:-half] = [f"  # ... {len(lines) - REPORTED_LINES} more lines"]
+    lines = _abridge(cluster._scenario_if_kept())
     try:
         path = _save_directory(item) / SCENARIO_FILE
         saved = f"saved     {path}\nreproduce {cluster.save(path)}"

@@ -127,8 +127,8 @@ class Session:
         function = self._library.votesim_begin if begin else self._library.votesim_step
         return self._failures(function(self._live(), encode(text)))
 
-    def advance(self, duration_ns: int) -> list[str]:
-        """Returns early after a callback or a reply."""
+    def advance(self, duration_ns: int, needs_events: bool = True) -> list[str]:
+        """Returns early after a callback or a reply, whether the caller needs that or not."""
         return self._failures(self._library.votesim_advance(self._live(), duration_ns))
 
     def finish(self) -> list[str]:

@@ -55,7 +55,8 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 					      .is_timed = true,
 					      .keeps_latest = scenario->node_count <= RESERVED_LATEST_NODES};
 	for (i = 0; i < scenario->step_count; i++) {
-		const struct expectation *expect = &scenario->steps[i].expect;
+		const struct expectation *expect =
+			scenario->steps[i].deferred ? scenario->steps[i].deferred : &scenario->steps[i].expect;
 
 		streams = is_bare_expect(scenario, i) ? streams : 0;
 		if (!expect->at.line)
@@ -322,7 +323,9 @@ static void match_callback(const struct judge *judge)
 	for (uint32_t i = step_for_event(judge->scenario, judge->check->step, EXPECT_CALLBACKS, judge->seen->client);
 	     i > judge->check->step; i--)
 		first += step++->expect.callbacks_count;
-	if (!feed_streams(judge, &step->expect, first, step != now && now->verb == VERB_WAIT) && judge->warns)
+	if (!feed_streams(judge, &step->expect, first,
+			  step != now && now->verb == VERB_WAIT && !step->extends_period) &&
+	    judge->warns)
 		listeners_unchecked(judge);
 }
 

@@ -316,7 +316,8 @@ static inline const struct step *judge_step(const struct judge *judge, uint32_t 
 /* A step of `expect` alone. It also checks what the steps before it, back to the last with a verb, left unchecked. */
 static inline bool is_bare_expect(const struct scenario *scenario, uint32_t step)
 {
-	return step > 0 && step < scenario->step_count && scenario->steps[step].verb == VERB_NONE;
+	return step > 0 && step < scenario->step_count &&
+	       (scenario->steps[step].verb == VERB_NONE || scenario->steps[step].extends_period);
 }
 
 /* Does it take the client's callbacks, so that a bare `expect` after it sees only later ones? */

@@ -159,8 +159,9 @@ static void start_within(const struct judge *judge, uint32_t step)
 
 	if (step < timed->within_after)
 		return;
-	while (!steps[step].expect.within_at.line && steps[step].verb != VERB_WAIT &&
-	       is_bare_expect(judge->scenario, step + 1) && !steps[step + 1].has_at && !steps[step + 1].has_after)
+	while (!steps[step].expect.within_at.line && is_bare_expect(judge->scenario, step + 1) &&
+	       (steps[step + 1].extends_period ||
+		(steps[step].verb != VERB_WAIT && !steps[step + 1].has_at && !steps[step + 1].has_after)))
 		step++;
 	timed->within_after = steps[step].expect.within_at.line ? step + 1 : 0;
 	timed->within_from_ns = judge->seen->time_ns;
@@ -330,13 +331,15 @@ static void end_watches(const struct judge *judge, bool is_cut_short)
 void always_end(const struct judge *judge)
 {
 	const struct scenario *scenario = judge->scenario;
+	const struct step *next = judge_step(judge, judge->check->step + 1);
+	const bool ends_first_step = !timed_of(judge)->is_past_first_step && !(next && next->is_in_group);
 
-	if (judge->check->step == 0 && scenario->steps[0].always_after) {
+	if (ends_first_step && scenario->steps[0].always_after) {
 		open_watch(&timed_of(judge)->watches[WATCH_RUN], 0,
 			   scenario->is_open ? UINT32_MAX : scenario->step_count, true);
 		judge->check->expectations += condition_count(scenario->steps[0].always_after);
 	}
-	timed_of(judge)->is_past_first_step = 1;
+	timed_of(judge)->is_past_first_step |= ends_first_step;
 	(void)timed_sample(judge);
 	end_watches(judge, false);
 }

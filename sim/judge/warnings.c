@@ -170,7 +170,7 @@ static const struct step *fault_before(const struct step *first, const struct st
 
 	*written_ns = 0;
 	do {
-		if (step == first || step->has_at || step[-1].expect.at.line)
+		if (step == first || step->has_at || step[-1].expect.at.line || step[-1].during)
 			return NULL;
 		*written_ns += step->after_ns > step[-1].wait_ns ? step->after_ns : step[-1].wait_ns;
 	} while ((--step)->verb == VERB_WAIT);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -185,16 +186,33 @@ static void handle_node_event(struct backend *backend, enum node_news event, uin
 
 /* ---- the world's outputs and observations ---- */
 
+static void set_input(struct backend_program *program, const char *text)
+{
+	free(program->input);
+	program->input = text ? text_copy(text) : NULL;
+}
+
+/* A file, because a pipe holds only a short text. */
+static int open_input(const char *text)
+{
+	const int fd = memfd_create("input", MFD_CLOEXEC);
+
+	ALWAYS_GETS(fd >= 0 && pwrite(fd, text, strlen(text), 0) == (ssize_t)strlen(text));
+	return fd;
+}
+
 static void start_program(struct backend *backend, uint32_t index, uint32_t node)
 {
 	const struct scenario_program *spec = &backend->scenario->programs[index];
 	struct backend_program *program = &backend->programs[index];
+	const int input = program->input ? open_input(program->input) : -1;
 	struct process_plan plan = {
 		.arguments = spec->arguments,
 		.variables = spec->variables,
 		.base_directory = backend->plan.directory,
 		.directory = spec->directory,
 		.user = spec->user,
+		.input = input < 0 ? NULL : &input,
 		.line_max = BACKEND_OUTPUT_MAX, /* a text must not be cut in two */
 		.program_plus_one = index + 1,
 		.inherits_stdio = index == backend->plan.foreground_program,
@@ -208,6 +226,8 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 	program->node = node;
 	is_running = power_on(backend, node, why, sizeof why) && backend_open_log(program, &plan, why, sizeof why) &&
 		     process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
+	if (input >= 0)
+		close(input);
 	program->first_pid = program->process.pid;
 	backend_reseed_preemption(backend, index);
 	if (!spec->name)
@@ -291,6 +311,8 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 		backend->is_drained = false;
 		backend_apply_faults(backend, step);
 		backend_expect_exits(backend, step);
+		if (step->verb == VERB_RUN)
+			set_input(&backend->programs[step->program], step->input);
 	}
 	for (uint32_t i = 0; i < backend->layer_count; i++) {
 		if (step && backend->layers[i]->step_begins)
@@ -508,6 +530,8 @@ void backend_close(struct backend *backend)
 	free(backend->machines);
 	free(backend->has_power);
 	free(backend->dev_logs);
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++)
+		free(backend->programs[i].input);
 	free(backend->programs);
 	free(backend);
 }

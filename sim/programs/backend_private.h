@@ -57,6 +57,7 @@ struct backend_program {
 	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */
 	uint32_t starts;       /* counted only with --preempt */
 	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
+	char *input;           /* for its next start; NULL: none */
 	char *stack;           /* taken, but not yet emitted */
 	uint32_t stack_count;
 	struct instance_activity activity;

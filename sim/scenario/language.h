@@ -318,6 +318,7 @@ VOCABULARY(words_run, "run",
 	{"node", WORD_OTHER, REQUIRED},
 	{"command", WORD_OTHER, REQUIRED},
 	{"program", WORD_TEXT, OPTIONAL},
+	{"input", WORD_TEXT, OPTIONAL},
 	{"folder", WORD_TEXT, OPTIONAL},
 	{"user", WORD_TEXT, OPTIONAL},
 	{"timeout", WORD_DURATION, OPTIONAL});

@@ -1177,7 +1177,7 @@ mappings:
         default: true, unless at or after is given
       during:
         value: boolean
-        description: "For a client's step: start it while a `start`, `restart`, `wait` or `for` before it is still in progress. That step continues."
+        description: "For a client's step, a command or a `wait`: start it while a `start`, `restart`, `wait` or `for` before it is still in progress. That step continues. No step follows such a command or `wait` until it is over. The last such `wait` checks the `expect` of the step before them."
         examples: [false]
         default: "false"
       for:
@@ -2200,6 +2200,11 @@ mappings:
         label: name
         description: Makes the command a program of this name, like one under `programs`. The step does not wait for it to exit.
         examples: [late]
+      input:
+        value: text
+        description: The command's standard input.
+        examples: [status]
+        default: empty
       folder:
         value: text
         label: path

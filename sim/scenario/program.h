@@ -36,6 +36,7 @@ struct scenario_program {
 	uint64_t timeout_ns;          /* of a command, in virtual time; 0: COMMAND_TIMEOUT_NS */
 	bool boots;                   /* it also starts whenever its node boots */
 	bool checks_exits;            /* only with `grace_ns` */
+	bool is_concurrent;           /* a command with `during` */
 	bool has_ready_after;
 	uint64_t ready_after_ns; /* from its start at boot until it counts as ready, unless it exits earlier */
 	uint64_t grace_ns;       /* of `client_rules`: how long it may take to recover; 0: the rules do not apply */

@@ -463,6 +463,8 @@ struct step {
 	const struct repeated *closes; /* it does nothing, and has what is expected after this repeat; NULL: none */
 	bool settle;                   /* wait until the cluster has settled before the step begins */
 	bool during;                   /* it does not wait for a long step before it to complete */
+	bool is_in_group;              /* of concurrent steps: see concurrent_steps.h */
+	bool extends_period;           /* of the `expect` that has moved to the end of that group */
 	bool is_injected;              /* by a search */
 	bool spans_injected;           /* its `output` also gets the lines of the injected steps before it */
 	bool has_at, has_after;
@@ -542,6 +544,9 @@ struct step {
 	uint32_t program;        /* run, signal: whose index */
 	uint32_t more_instances; /* of that program, which the step is also about */
 	int signal;
+	const char *input; /* run: the command's standard input; NULL: none */
+
+	const struct expectation *deferred; /* its `expect`, while the group after it may still grow; else NULL */
 
 	enum unsynced unsynced; /* crash */
 	struct disk_fault disk;

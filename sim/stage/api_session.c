@@ -288,7 +288,9 @@ static enum session_until end_of_call(const struct api_session *session)
 	const bool is_changing =
 		session_in_step(session) && (world_is_busy(world) || !world_view(world).settled(world));
 
-	return is_changing || schedule_first(&session->schedule) ? UNTIL_BEGUN : UNTIL_SETTLED;
+	return is_changing || schedule_first(&session->schedule) || open_scenario_defers_expect(session->source)
+		       ? UNTIL_BEGUN
+		       : UNTIL_SETTLED;
 }
 
 /* ---- adding steps ---- */

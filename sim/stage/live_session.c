@@ -8,15 +8,23 @@
  *
  * A wait, a common fault or a repeated command changes no layout, so the old run continues with it. The final checks are
  * one more replay, in which the checker knows that the last step is the last.
+ *
+ * Time passes in a concurrent `wait`. The programs then get the same queries as from the saved file, and real daemons report
+ * their state.
  */
 #include "sim/stage/live_session.h"
 
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/scenario/concurrent_steps.h"
 #include "sim/stage/session_tape.h"
 #include "sim/stage/session_timing.h"
 #include "sim/stage/sometimes_tally.h"
 #include "sim/world/stepping.h"
+
+#define NO_ACTION UINT64_MAX
+#define WAIT_TEXT (DURATION_TEXT + 32)
 
 struct taped_run {
 	struct live_session *session;
@@ -24,7 +32,8 @@ struct taped_run {
 	struct run_result result;
 	struct tape_reader reader;
 	struct session_trace trace;
-	uint64_t begin_ns; /* of the last step */
+	uint64_t begin_ns;  /* of the last step */
+	uint64_t action_ns; /* the start of the last step but such a `wait`; NO_ACTION: that was a call or a pause */
 	bool is_over;
 };
 
@@ -44,13 +53,20 @@ static struct world *world_of(const struct taped_run *run)
 	return run_stage(run->run)->world;
 }
 
+static void note_begin(struct taped_run *run, const struct step *step, uint64_t time_ns)
+{
+	run->begin_ns = time_ns;
+	if (!step_is_concurrent_wait(step))
+		run->action_ns = step->during || (step->verb == VERB_WAIT && !step->wait_ns) ? NO_ACTION : time_ns;
+}
+
 static void observe(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct taped_run *run = ctx;
 	const struct observer *observer = &run->session->plan.observer;
 
 	if (observation->kind == OBSERVE_STEP_BEGIN)
-		run->begin_ns = observation->time_ns;
+		note_begin(run, &run->result.scenario->steps[observation->step], observation->time_ns);
 	if ((observation->kind == OBSERVE_CALLBACK || observation->kind == OBSERVE_REPLY) &&
 	    observation->client < run->result.scenario->client_count &&
 	    !run->result.scenario->clients[observation->client].real)
@@ -121,6 +137,16 @@ static void run_steps(struct taped_run *run, enum session_until until)
 		advance(run);
 }
 
+static bool is_in_concurrent_step(const struct taped_run *run)
+{
+	return !run->is_over && world_is_in_concurrent_step(world_of(run));
+}
+
+static const struct step *last_step(const struct scenario *scenario)
+{
+	return &scenario->steps[scenario->step_count - 1];
+}
+
 /* ---- steps ---- */
 
 static bool is_in_step(const struct taped_run *run)
@@ -133,6 +159,19 @@ static bool is_changing(const struct taped_run *run)
 	return is_in_step(run) && (world_is_busy(world_of(run)) || !world_view(world_of(run)).settled(world_of(run)));
 }
 
+static struct session_clock clock_of(const struct taped_run *run)
+{
+	struct session_clock clock = {.now_ns = run->run ? world_now_ns(world_of(run)) : 0,
+				      .begin_ns = run->begin_ns,
+				      .previous_start_ns = run->begin_ns,
+				      .in_step = is_in_step(run)};
+
+	clock.is_concurrent = clock.in_step && step_is_concurrent(last_step(run->result.scenario));
+	if (clock.is_concurrent)
+		clock.previous_start_ns = run->action_ns == NO_ACTION ? clock.now_ns : run->action_ns;
+	return clock;
+}
+
 /* The scenario stays that of the current run only if this run can continue with the steps. */
 static bool append(struct live_session *session, const char *steps, char *error)
 {
@@ -140,10 +179,7 @@ static bool append(struct live_session *session, const char *steps, char *error)
 	const struct taped_run *run = session->current;
 	const struct scenario *old = open_scenario_get(source);
 	const uint32_t first = old->step_count, program_count = old->program_count;
-	const struct session_clock clock = {.now_ns = run->run ? world_now_ns(world_of(run)) : 0,
-					    .begin_ns = run->begin_ns,
-					    .previous_start_ns = run->begin_ns,
-					    .in_step = is_in_step(run)};
+	const struct session_clock clock = clock_of(run);
 	const bool follows_link = first && old->steps[first - 1].verb == VERB_LINK; /* a `wait` may end that early */
 
 	if (!timing_append(source, &clock, steps, follows_link, error))
@@ -185,8 +221,9 @@ static void forget_checks(struct live_session *session)
 	session->checked = NULL;
 }
 
-bool live_session_run(struct live_session *session, const char *steps, enum session_until until,
-		      struct session_restart *restart, char error[OPEN_ERROR_MAX])
+/* A concurrent last step only begins. */
+static bool add_steps(struct live_session *session, const char *steps, enum session_until until,
+		      struct session_restart *restart, char *error)
 {
 	struct open_scenario *source = session->plan.source;
 	const uint32_t first = open_scenario_get(source)->step_count;
@@ -199,7 +236,8 @@ bool live_session_run(struct live_session *session, const char *steps, enum sess
 	forget_checks(session);
 	if (!append(session, steps, error))
 		return false;
-	if (timing_is_interjection(open_scenario_get(source), first) && is_changing(session->current))
+	if (last_step(open_scenario_get(source))->is_in_group ||
+	    (timing_is_interjection(open_scenario_get(source), first) && is_changing(session->current)))
 		restart->until = UNTIL_BEGUN;
 	if (open_scenario_get(source) != session->current->result.scenario && !replace_run(session, restart, error)) {
 		open_scenario_undo(source);
@@ -208,6 +246,84 @@ bool live_session_run(struct live_session *session, const char *steps, enum sess
 	run_steps(session->current, restart->until);
 	open_scenario_commit(source);
 	return true;
+}
+
+/* A `wait` needs no restart. */
+static bool begin_wait(struct live_session *session, const char *step, char *error)
+{
+	struct session_restart restart;
+	const bool has_begun = add_steps(session, step, UNTIL_BEGUN, &restart, error);
+
+	free(restart.scenario);
+	return has_begun;
+}
+
+static const char *concurrent_wait(uint64_t duration_ns, char text[WAIT_TEXT])
+{
+	char duration[DURATION_TEXT];
+
+	duration_text(duration_ns, duration);
+	(void)snprintf(text, WAIT_TEXT, "{wait: %s, during: true}", duration);
+	return text;
+}
+
+/* A deferred `expect` moves to the last `wait`. No time may have passed in that, or its `within` would change the tape. */
+static bool complete_concurrent_step(struct live_session *session, char *error)
+{
+	const struct step *last = last_step(session->current->result.scenario);
+	char text[WAIT_TEXT];
+
+	while (is_in_concurrent_step(session->current))
+		advance(session->current);
+	if (session->current->is_over || !open_scenario_defers_expect(session->plan.source) ||
+	    (last->verb == VERB_WAIT && !last->wait_ns && !last->expect.at.line))
+		return true;
+	return begin_wait(session, concurrent_wait(0, text), error) && complete_concurrent_step(session, error);
+}
+
+bool live_session_run(struct live_session *session, const char *steps, enum session_until until,
+		      struct session_restart *restart, char error[OPEN_ERROR_MAX])
+{
+	return add_steps(session, steps, until, restart, error) && complete_concurrent_step(session, error);
+}
+
+/* ---- letting time pass ---- */
+
+/* Shortens the `wait` that begins at this offset of the text. It ends 1 ns later, after the events of that instant. */
+static void end_wait_at_client_event(struct live_session *session, uint64_t offset, uint64_t trace_size)
+{
+	struct open_scenario *source = session->plan.source;
+	struct taped_run *run = session->current;
+	char text[WAIT_TEXT], error[OPEN_ERROR_MAX];
+	uint64_t duration_ns;
+
+	while (is_in_concurrent_step(run) && session_trace_size(&run->trace) == trace_size)
+		advance(run);
+	duration_ns = world_now_ns(world_of(run)) + 1 - run->begin_ns;
+	if (run->is_over || duration_ns >= last_step(run->result.scenario)->wait_ns)
+		return;
+	open_scenario_truncate(source, offset);
+	ALWAYS(open_scenario_append(source, concurrent_wait(duration_ns, text), NULL, error));
+	ALWAYS(replace_run(session, &(struct session_restart){0}, error));
+	attach_programs(session->current);
+	open_scenario_commit(source);
+}
+
+bool live_session_advance(struct live_session *session, uint64_t duration_ns, bool stops_at_client_event,
+			  char error[OPEN_ERROR_MAX])
+{
+	const uint64_t trace_size = session_trace_size(&session->current->trace);
+	char text[WAIT_TEXT];
+	uint64_t offset;
+
+	if (!is_in_step(session->current) && !begin_wait(session, "wait: 0s", error))
+		return false;
+	offset = open_scenario_size(session->plan.source);
+	if (!begin_wait(session, concurrent_wait(duration_ns, text), error))
+		return false;
+	if (stops_at_client_event)
+		end_wait_at_client_event(session, offset, trace_size);
+	return complete_concurrent_step(session, error);
 }
 
 /* ---- the end ---- */
@@ -233,14 +349,13 @@ static void run_to_end(struct taped_run *run, bool stops_programs)
 const struct run_result *live_session_check(struct live_session *session, bool stops_programs,
 					    char error[OPEN_ERROR_MAX])
 {
-	struct session_restart restart;
+	const bool needs_step = !session->current->run ||
+				(open_scenario_defers_expect(session->plan.source) && !session->current->is_over);
 
 	if (session->has_stopped)
 		return &session->checked->result;
-	if (!session->current->run && !live_session_run(session, "wait: 0s", UNTIL_SETTLED, &restart, error)) {
-		free(restart.scenario);
+	if (needs_step && !begin_wait(session, "wait: 0s", error))
 		return NULL;
-	}
 	run_steps(session->current, UNTIL_SETTLED);
 	forget_checks(session);
 	session->closed = *open_scenario_get(session->plan.source);

@@ -38,6 +38,9 @@ struct live_session *live_session_open(const struct live_session_plan *plan);
 /* Runs one step or a list of steps. False: they were rejected, and nothing has changed. */
 bool live_session_run(struct live_session *session, const char *steps, enum session_until until,
 		      struct session_restart *restart, char error[OPEN_ERROR_MAX]);
+/* Lets exactly this time pass, while the last step goes on. To stop at a callback or a reply costs a replay. */
+bool live_session_advance(struct live_session *session, uint64_t duration_ns, bool stops_at_client_event,
+			  char error[OPEN_ERROR_MAX]);
 /*
  * Ends the last step, and runs the final checks. If it stops the programs, no step can follow; otherwise they notice
  * nothing. The result is valid until the next step or check. NULL on error.

@@ -173,7 +173,7 @@ static uint32_t doubts_during(const struct race_warner *warner, uint32_t step)
 
 		while (round && round->of != repeat)
 			round = round->of->outer;
-		if (repeat ? !round : steps[step].verb != VERB_NONE)
+		if (repeat ? !round : steps[step].verb != VERB_NONE && !steps[step].extends_period)
 			break;
 		doubts |= open_doubts(warner, step - 1).during;
 	}
@@ -231,7 +231,8 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 		report_with_choices(warner, &warning, outcome, ACCEPT);
 	}
 	for (uint32_t step = unchecked; step < scenario->step_count && !warner->warned_count; step++)
-		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, scenario->steps[step].at);
+		if (step + 1 == scenario->step_count || !scenario->steps[step + 1].is_in_group) /* it polls on */
+			warn_of_doubt(warner, open_doubts(warner, step).at_end, step, scenario->steps[step].at);
 }
 
 /* ---- all ---- */

@@ -16,8 +16,8 @@ struct step_timing timing_at(uint64_t time_ns, uint64_t previous_ns, bool settle
  * In a file, a step's timing decides when the previous step ends. Here that step may have ended already, or time may have
  * passed in it. Computes the timing with which a file starts `step` when the session does. False: that time has passed.
  */
-static bool translate_timing(const struct session_clock *clock, const struct step *step, struct step_timing *timing,
-			     bool *differs, char *error)
+static bool translate_timing(const struct session_clock *clock, const struct step *step, uint64_t earliest_ns,
+			     struct step_timing *timing, bool *differs, char *error)
 {
 	const uint64_t now_ns = clock->now_ns;
 	const bool has_time = step->has_at || step->has_after, in_step = clock->in_step;
@@ -27,7 +27,7 @@ static bool translate_timing(const struct session_clock *clock, const struct ste
 
 	*timing = (struct step_timing){.settle = step->settle};
 	*differs = false;
-	if (in_step && !clock->has_waited)
+	if (in_step && (clock->is_concurrent ? !has_time : !clock->has_waited))
 		return true;
 	if (!in_step && step->settle && (!has_time || start_ns <= now_ns)) {
 		*differs = has_time; /* on a lossy network, even a time in the past postpones settling */
@@ -35,8 +35,10 @@ static bool translate_timing(const struct session_clock *clock, const struct ste
 	}
 	if (in_step && (!has_time || start_ns >= now_ns)) {
 		/* at least 1 ns later, because a step starts before the other events of its instant */
-		*timing = timing_at(has_time && start_ns > now_ns ? start_ns : now_ns + 1, clock->begin_ns,
-				    step->settle);
+		const uint64_t at_ns = has_time && start_ns > now_ns ? start_ns : now_ns + !clock->is_concurrent;
+
+		if (step->during || at_ns >= earliest_ns) /* else a `wait` or a `for` delays it anyway */
+			*timing = timing_at(at_ns, clock->begin_ns, step->settle);
 		*differs = true;
 		return true;
 	}
@@ -66,6 +68,7 @@ bool timing_append(struct open_scenario *source, const struct session_clock *clo
 		   char error[OPEN_ERROR_MAX])
 {
 	const uint64_t first = open_scenario_shift(source) + open_scenario_get(source)->step_count;
+	const uint64_t earliest_ns = open_scenario_earliest_ns(source);
 	struct step_timing timing;
 	bool is_valid, differs;
 
@@ -74,7 +77,7 @@ bool timing_append(struct open_scenario *source, const struct session_clock *clo
 	if (!first)
 		return true;
 	is_valid = translate_timing(clock, &open_scenario_get(source)->steps[first - open_scenario_shift(source)],
-				    &timing, &differs, error);
+				    earliest_ns, &timing, &differs, error);
 	if (is_valid && !differs)
 		return true;
 	open_scenario_undo(source);

@@ -10,6 +10,7 @@ struct session_clock {
 	uint64_t previous_start_ns; /* what the next step's `after` counts from */
 	bool in_step;               /* the last step is still in progress */
 	bool has_waited;            /* time or events have passed since it began */
+	bool is_concurrent;         /* it is, and has just ended, so a file starts no step before now */
 };
 
 struct step_timing timing_at(uint64_t time_ns, uint64_t previous_ns, bool settle);

@@ -39,8 +39,9 @@ struct daemon_ops {
 	/* NULL for real daemons. Warns where a real cluster may behave differently after this step. */
 	void (*warn_of_limits)(struct world *world, uint32_t index);
 
-	/* NULL for simulated daemons. Both query the daemons; false: the answers have not arrived yet. */
+	/* NULL for simulated daemons. They query the daemons; false: the answers have not arrived yet. */
 	bool (*may_begin_step)(struct world *world, uint32_t index);
+	bool (*refresh)(struct world *world);
 	void (*poll)(struct world *world); /* while an `always` or `within` expectation is sampled */
 };
 

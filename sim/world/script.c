@@ -4,6 +4,7 @@
  * A step begins when the cluster has settled, or at the moment it names; it ends
  * when the next one is about to begin.
  */
+#include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/world/clock_drift.h"
@@ -289,6 +290,7 @@ static void begin_step(struct world *world)
 
 	script->phase = SCRIPT_DURING;
 	script->arrival = 0;
+	script->is_concurrent = step_is_concurrent(step);
 	script->began_ns = state_of(world)->now_ns;
 	if (!script->behind) {
 		script->part = 0;
@@ -299,10 +301,12 @@ static void begin_step(struct world *world)
 	tell_step(world, OBSERVE_STEP_BEGIN);
 	if (step->settle && !script->behind)
 		join_races_close(world);
-	if (step->verb != VERB_NONE)
+	if (step->verb != VERB_NONE && !step_is_concurrent(step))
 		races_step_begins(world);
 	act_step(world, script->step);
-	if (step->verb == VERB_WAIT || step->for_ns)
+	if (step->during && step->wait_ns) /* until_ns belongs to the step that goes on */
+		event_push(world, state_of(world)->now_ns + step->wait_ns, (struct event){.kind = EVENT_UNTIL});
+	else if (!step->during && (step->verb == VERB_WAIT || step->for_ns))
 		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns + step->for_ns);
 	if (step->expect.within_at.line)
 		event_push(world, state_of(world)->now_ns + patience_ns(world), (struct event){.kind = EVENT_UNTIL});
@@ -351,6 +355,20 @@ bool script_is_busy(const struct world *world)
 	return !started(world) || !reached(world);
 }
 
+/* True: it is over from now on. A session stops here, before the script has looked at the next step. */
+static bool complete_concurrent_step(struct world *world)
+{
+	const struct step *step = step_of(world, state_of(world)->script.step);
+
+	if (step->verb == VERB_RUN ? command_is_running(world, step->program)
+				   : state_of(world)->now_ns < state_of(world)->script.began_ns + step->wait_ns)
+		return false;
+	if (world->daemon_ops->refresh && !world->daemon_ops->refresh(world))
+		return false;
+	state_of(world)->script.is_concurrent = false;
+	return true;
+}
+
 static bool is_followed_by_during(const struct world *world)
 {
 	const uint32_t next = state_of(world)->script.step + 1;
@@ -377,6 +395,7 @@ static uint64_t rest_ns(const struct world *world)
 {
 	const struct scenario *scenario = world->scenario;
 	const struct scenario_pacemaker *pacemaker = scenario->pacemaker;
+	const struct step *step = step_of(world, state_of(world)->script.step);
 	uint64_t timeout_ns = 0;
 
 	if (pacemaker && pacemaker->continue_unsettled)
@@ -384,7 +403,8 @@ static uint64_t rest_ns(const struct world *world)
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].timeout_ns > timeout_ns)
 			timeout_ns = scenario->programs[i].timeout_ns;
-	return (pacemaker ? PACEMAKER_REST_NS : REST_NS) + timeout_ns + patience_ns(world);
+	return (pacemaker ? PACEMAKER_REST_NS : REST_NS) + timeout_ns + (step->during ? step->wait_ns : 0) +
+	       patience_ns(world);
 }
 
 /* So long after the moment that it waited for it should have come to rest. */
@@ -464,6 +484,8 @@ static bool may_go_on(struct world *world, bool awaits_within)
 {
 	uint32_t next = state_of(world)->script.step + 1;
 
+	if (state_of(world)->script.is_concurrent)
+		return false;
 	if (script_is_busy(world))
 		return is_followed_by_during(world) && is_due_during(world, next);
 	if (next == world->scenario->step_count)
@@ -599,7 +621,8 @@ static void fall_asleep(struct world *world)
 	const struct script *script = &state_of(world)->script;
 	uint64_t most_ns = rest_ns(world);
 
-	if (!world->daemon_ops->simulates_totem || !started(world) || is_followed_by_during(world))
+	if (!world->daemon_ops->simulates_totem || !started(world) || is_followed_by_during(world) ||
+	    script->is_concurrent)
 		return;
 	if (world->lossy && world->lossy->calm_ns < most_ns)
 		most_ns = world->lossy->calm_ns;
@@ -636,7 +659,7 @@ static bool advance_step(struct world *world)
 	/* the checker reports it; later steps would only fail in its wake */
 	const bool has_timed_out = world->outside.next && state_of(world)->now_ns >= commands_limit_ns(world);
 
-	if (start_next(world))
+	if (start_next(world) || (state_of(world)->script.is_concurrent && complete_concurrent_step(world)))
 		return true;
 	if (is_held(world))
 		return false;

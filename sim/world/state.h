@@ -253,7 +253,8 @@ struct script {
 	uint32_t part;   /* of start: nodes booted so far; of restart: see restart.c */
 	uint32_t behind; /* until_ns and part belong to the step so far back: those since have `during` */
 	uint16_t phase;
-	uint16_t arrival; /* the step's own moment (at, after) is awaited: 1 by until_ns, 2 beside it */
+	uint8_t is_concurrent; /* the step is, and is not over yet */
+	uint8_t arrival;       /* the step's own moment (at, after) is awaited: 1 by until_ns, 2 beside it */
 };
 
 /* From then on the cluster should come to rest. */
@@ -780,6 +781,7 @@ void script_found_nobody(struct world *world);
 /* ---- program_runs.c ---- */
 /* When the first of the commands of `run` steps that still run reaches its time limit; NEVER_NS: none runs. */
 uint64_t commands_limit_ns(const struct world *world);
+bool command_is_running(const struct world *world, uint32_t program);
 
 /* ---- temporary_faults.c ---- */
 /* For a step with `for`. True: its time is over, and it has just been undone. */

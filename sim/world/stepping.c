@@ -13,6 +13,11 @@ bool world_is_busy(const struct world *world)
 	return state_of(world)->script.phase == SCRIPT_DURING && script_is_busy(world);
 }
 
+bool world_is_in_concurrent_step(const struct world *world)
+{
+	return state_of(world)->script.is_concurrent;
+}
+
 bool world_has_settled(struct world *world)
 {
 	return !world_is_busy(world) && script_has_settled(world);

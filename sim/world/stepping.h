@@ -9,6 +9,8 @@
 bool world_act(struct world *world);
 /* Is a `start`, `restart`, `wait` or `for` still in progress? */
 bool world_is_busy(const struct world *world);
+/* Has a concurrent step begun that is not over yet? */
+bool world_is_in_concurrent_step(const struct world *world);
 /* Could a step start that waits for the cluster to settle? */
 bool world_has_settled(struct world *world);
 

@@ -11,8 +11,9 @@ def test_another_node_takes_over_from_an_isolated_leader(votesim_cluster, electo
     cluster.start()
     [old] = cluster.wait_until(lambda: leaders(cluster))
 
-    cluster.isolate(old)
-    [new] = cluster.wait_until(lambda: leaders(cluster) - {old}, within="10s")
+    # Without begin=True, most of the failover would pass inside isolate(), before the deadline starts.
+    cluster.isolate(old, begin=True)
+    [new] = cluster.wait_until(lambda: leaders(cluster) - {old}, within="15s")
 
     assert cluster.output("elector", old)[-1].text == "waiting"
     assert cluster.run(node=new, command=f"cat role-{new}", folder=elector["folder"]).stdout == "leader\n"
@@ -24,7 +25,7 @@ def test_two_nodes_never_lead_at_once(votesim_cluster, elector):
                               exclusive={"program": "elector", "from": "leader", "until": ["follower", "waiting"]})
     cluster.start()
     [old] = cluster.wait_until(lambda: leaders(cluster))
-    cluster.crash(old)
+    cluster.crash(old, begin=True)
     cluster.wait_until(lambda: leaders(cluster))
     cluster.start(old)
     cluster.wait_until(lambda: leaders(cluster) == {old})

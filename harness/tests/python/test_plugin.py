@@ -175,7 +175,8 @@ def test_the_real_option_applies_to_clusters_and_files(suite):
 @pytest.mark.needs("Hypothesis")
 def test_the_example_passes_and_fails_if_the_store_ignores_a_loss_of_quorum(tmp_path):
     pytest.importorskip("hypothesis")
-    shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*", "test_failover.py", "test_elections.py"))
+    with_programs = ("test_failover.py", "test_elections.py", "test_tickets.py")
+    shutil.copytree(EXAMPLE, tmp_path, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__", ".*", *with_programs))
     assert " 4 passed in" in run_pytest(tmp_path, environment=SOURCE_TREE)
     store = tmp_path / "store.py"
     store.write_text(store.read_text().replace("self.writable = bool(", "self.writable |= bool("))

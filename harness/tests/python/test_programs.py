@@ -172,7 +172,7 @@ def test_rejected_input_changes_nothing():
             "two programs": lambda: cluster.run("ticker", node=1, command="pwd"), "needs the name": cluster.run,
             "remove one": lambda: cluster.run("late", node=1, command="pwd", timeout=1), "--real": lambda: cluster.link(1, 2, mtu=600),
             "duration": lambda: cluster.wait("soon"), "every": lambda: cluster.wait_until(list, every=0), "lambda": lambda: cluster.wait_until(False),
-            "use wait": lambda: cluster.advance(1), "NUL": lambda: cluster.step("\0"), "begin=True": lambda: cluster.crash(1, at="1ms"),
+            "such as 30s": lambda: cluster.advance("soon"), "NUL": lambda: cluster.step("\0"), "begin=True": lambda: cluster.crash(1, at="1ms"),
         }.items():
             with pytest.raises(InputError, match=message):
                 call()

@@ -20,7 +20,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/session/session_worker.h"
 
-#define SESSION_PROTOCOL "1"
+#define SESSION_PROTOCOL "2"
 #define PARENT_CHECK_MS 500 /* a process that Python has forked can keep the socket open */
 #define REAP_TIMEOUT_S 5u
 

@@ -6,6 +6,7 @@
 #include "sim/report/coverage/coverage_files.h"
 #include "sim/report/words/failure_details.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/program_clients.h"
 
 #define STUCK_ID 0u
@@ -32,6 +33,7 @@ void reply_event(struct json *json, const struct scenario *scenario, const struc
 	json_open(json, NULL, '{');
 	json_number(json, "program", observation->context);
 	json_number(json, "node", nodeid_of(scenario, observation->node));
+	json_number(json, "step", observation->step);
 	json_number(json, "t", observation->time_ns);
 	if (observation->kind == OBSERVE_PROGRAM_ENDED)
 		json_number(json, "exit", observation->number);
@@ -44,6 +46,8 @@ void reply_event(struct json *json, const struct scenario *scenario, const struc
 
 void reply_programs(struct json *json, const struct scenario *scenario)
 {
+	uint32_t step = scenario->step_count - 1;
+
 	json_open(json, "programs", '[');
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		if (!scenario->programs[i].name)
@@ -55,8 +59,12 @@ void reply_programs(struct json *json, const struct scenario *scenario)
 		json_close(json, '}');
 	}
 	json_close(json, ']');
-	if (scenario->step_count)
-		json_number(json, "command", scenario->steps[scenario->step_count - 1].program);
+	if (!scenario->step_count)
+		return;
+	if (step && step_is_concurrent_wait(&scenario->steps[step])) /* the session may have added it */
+		step--;
+	json_number(json, "command", scenario->steps[step].program);
+	json_number(json, "command_step", step);
 }
 
 static uint32_t last_command(const struct run_result *result)

@@ -14,7 +14,7 @@ struct sent_failures { /* zeroed before first use */
 
 /* An item of `events`, if a program starts, prints or exits. */
 void reply_event(struct json *json, const struct scenario *scenario, const struct observation *observation);
-/* `programs`: those with a name. `command`: the program of the last step. */
+/* `programs`: those with a name. `command`, `command_step`: the program and the index of the last step. */
 void reply_programs(struct json *json, const struct scenario *scenario);
 /* `failures`: the new ones. Each has an id that survives a replay and a restart. */
 void reply_failures(struct json *json, const struct run_result *result, struct sent_failures *sent);

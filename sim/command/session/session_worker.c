@@ -131,6 +131,14 @@ static bool answer_steps(struct session_worker *worker, const char *steps, enum 
 	return false;
 }
 
+static bool answer_advance(struct session_worker *worker, const char *text, bool stops_at_client_event, char *error)
+{
+	if (!live_session_advance(worker->session, strtoull(text, NULL, 10), stops_at_client_event, error))
+		return false;
+	reply_state(worker, live_session_result(worker->session));
+	return true;
+}
+
 static bool answer_accept(struct session_worker *worker, const char *text)
 {
 	char *rest;
@@ -173,6 +181,8 @@ static bool dispatch(struct session_worker *worker, char *text, char *error)
 		return answer_open(worker, text, error);
 	if (strcmp(word, "step") == 0 || strcmp(word, "begin") == 0)
 		return answer_steps(worker, text, strcmp(word, "step") == 0 ? UNTIL_SETTLED : UNTIL_BEGUN, error);
+	if (strcmp(word, "advance") == 0 || strcmp(word, "await") == 0)
+		return answer_advance(worker, text, strcmp(word, "await") == 0, error);
 	if (strcmp(word, "accept") == 0)
 		return answer_accept(worker, text);
 	if (strcmp(word, "check") == 0 || strcmp(word, "end") == 0)

@@ -106,6 +106,13 @@ static bool expects_output(const struct step *step, uint32_t program)
 	return false;
 }
 
+/* A session puts `wait: 0s` between a step that has ended and its first poll. */
+static bool only_begins_group(const struct scenario *scenario, uint32_t wait)
+{
+	return !scenario->steps[wait].wait_ns && wait + 1 < scenario->step_count &&
+	       scenario->steps[wait + 1].is_in_group;
+}
+
 /* The step itself, or else a following `wait` (at most one) or bare `expect`. */
 uint32_t step_for_output(const struct scenario *scenario, uint32_t step, uint32_t program)
 {
@@ -113,7 +120,7 @@ uint32_t step_for_output(const struct scenario *scenario, uint32_t step, uint32_
 
 	for (; !expects_output(&scenario->steps[step], program); step = next_for_output(scenario, step)) {
 		if (may_wait && defers_output_to_wait(scenario, step))
-			may_wait = false;
+			may_wait = only_begins_group(scenario, step + 1);
 		else if (!is_bare_expect(scenario, next_for_output(scenario, step)))
 			break;
 	}

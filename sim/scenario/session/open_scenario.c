@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/read/keys/read_clients.h"
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/keys/read_properties.h"
@@ -20,6 +21,7 @@ struct open_parser {
 	struct step *steps;
 	uint32_t step_capacity;
 	enum open_kind kind;
+	bool defers_expect;
 	const struct tree *always; /* the top-level one, which is stored in the first step */
 	uint64_t weight;           /* YAML values so far */
 	uint64_t shift;            /* see open_scenario_shift() */
@@ -123,6 +125,8 @@ static void add_flat_steps(struct open_parser *parser, struct position at)
 	parser->scenario.step_count = count;
 	reader->spans_steps = false;
 	read_flat_steps(reader, parser->steps + first);
+	if (!first)
+		parser->defers_expect = concurrent_groups_defer(&reader->reading, parser->steps, count, true);
 	if (parser->kind == OPEN_LIVE)
 		return;
 	if (!first && parser->always && !reader->reading.failed)
@@ -294,18 +298,20 @@ static bool may_add_nodes(const struct scenario *scenario, const struct tree *tr
 	return false;
 }
 
-/* A wait, a common fault without options, or a command that expects at most its own exit status. */
+/* A wait, a common fault without options, a query, or a command that expects at most its own exit status. */
 static bool is_plain_step(const struct tree *step)
 {
 	static const char *const verbs[] = {"wait", "start", "stop", "crash", "isolate", "partition", "heal"};
 	const struct tree *run = tree_get(step, "run"), *expect = tree_get(step, "expect");
 	const struct tree *status = expect ? tree_get(expect, "exit") : NULL;
 	const bool expects_status = status && status->kind == TREE_SCALAR && expect->count == 1;
-	bool has_verb = run && tree_get(run, "command") && !tree_get(run, "program");
+	bool has_verb = (run && tree_get(run, "command") && !tree_get(run, "program")) || tree_get(step, "getinfo") ||
+			tree_get(step, "getquorate");
 
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		has_verb = has_verb || (tree_get(step, verbs[i]) && tree_get(step, verbs[i])->kind != TREE_MAP);
-	return has_verb && step->count == 1u + expects_status + (tree_get(step, "name") != NULL);
+	return has_verb && step->count == 1u + expects_status + (tree_get(step, "name") != NULL) +
+						  (tree_get(step, "during") != NULL);
 }
 
 static bool needs_whole_text(const struct open_parser *parser, const struct tree *steps)
@@ -313,6 +319,15 @@ static bool needs_whole_text(const struct open_parser *parser, const struct tree
 	if (parser->kind == OPEN_LIVE)
 		return !parser->scenario.step_count || !is_plain_step(steps);
 	return may_add_nodes(&parser->scenario, steps);
+}
+
+/* Do the steps from `first` on begin or end a group that an `expect` moves across? */
+static bool moves_expect(const struct open_parser *parser, uint32_t first)
+{
+	for (uint32_t i = first; i < parser->scenario.step_count; i++)
+		if (parser->defers_expect ? !parser->steps[i].is_in_group : concurrent_group_defers(parser->steps, i))
+			return true;
+	return false;
 }
 
 /* ---- the interface ---- */
@@ -387,6 +402,11 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 	open->undo.lines = open->lines;
 	append_text(open, text);
 	is_valid = parses_all ? parse_all(open, error) : parser_append(open->parser, text, open->undo.lines, error);
+	if (is_valid && !parses_all && moves_expect(open->parser, open->undo.copy.scenario.step_count)) {
+		open_scenario_undo(open);
+		append_text(open, text);
+		is_valid = parse_all(open, error);
+	}
 	if (!is_valid) {
 		open_scenario_undo(open);
 		quote_rejected(error, text);
@@ -455,6 +475,13 @@ void open_scenario_accept_error(struct open_scenario *open, uint64_t step, int e
 	open->accepted_errors[step] = (uint8_t)error;
 }
 
+void open_scenario_truncate(struct open_scenario *open, uint64_t size)
+{
+	while (open->size > size)
+		open->lines -= open->text[--open->size] == '\n';
+	open->parses_all = true;
+}
+
 void open_scenario_annotate(struct open_scenario *open, const char *line)
 {
 	append_text(open, "    ");
@@ -465,6 +492,16 @@ void open_scenario_annotate(struct open_scenario *open, const char *line)
 const struct scenario *open_scenario_get(const struct open_scenario *open)
 {
 	return &open->parser->scenario;
+}
+
+bool open_scenario_defers_expect(const struct open_scenario *open)
+{
+	return open->parser->defers_expect;
+}
+
+uint64_t open_scenario_earliest_ns(const struct open_scenario *open)
+{
+	return open->parser->reader.earliest_ns;
 }
 
 const char *open_scenario_text(struct open_scenario *open)

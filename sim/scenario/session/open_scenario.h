@@ -50,10 +50,16 @@ void open_scenario_forget(struct open_scenario *open, const struct step_move *mo
 
 /* The caller has seen the error of this step's call, so it needs no warning. Counts forgotten steps, too. */
 void open_scenario_accept_error(struct open_scenario *open, uint64_t step, int error);
+/* Cuts the text back to an earlier open_scenario_size(). An append must follow. */
+void open_scenario_truncate(struct open_scenario *open, uint64_t size);
 /* Adds a line, such as "expect: {reply: EXIST}", to the last step in the text only. */
 void open_scenario_annotate(struct open_scenario *open, const char *line);
 
 const struct scenario *open_scenario_get(const struct open_scenario *open);
+/* Does an `expect` wait for the next step without `during`? See concurrent_steps.h. */
+bool open_scenario_defers_expect(const struct open_scenario *open);
+/* The earliest `at` that such a step may have. */
+uint64_t open_scenario_earliest_ns(const struct open_scenario *open);
 /* By how much the indexes of the latest steps are lower than in the text. */
 uint64_t open_scenario_shift(const struct open_scenario *open);
 bool open_scenario_has_gaps(const struct open_scenario *open);

@@ -528,6 +528,8 @@ static void dump_steps(struct dump *dump)
 			json_number(&dump->json, "at_ns", step->at_ns);
 		if (step->has_after)
 			json_number(&dump->json, "after_ns", step->after_ns);
+		if (step->input)
+			json_text(&dump->json, "input", step->input);
 		if (step->during)
 			json_bool(&dump->json, "during", true);
 		if (step->for_ns)

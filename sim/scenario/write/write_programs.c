@@ -171,6 +171,8 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 		else
 			yaml_word(yaml, "node", node_called(scenario, program->node, id));
 		write_texts(yaml, "command", program->arguments);
+		if (step->input)
+			yaml_text(yaml, "input", step->input);
 		if (program->directory)
 			yaml_text(yaml, "folder", program->directory);
 		if (program->user)

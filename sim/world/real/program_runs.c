@@ -153,8 +153,17 @@ static bool is_awaited(const struct world *world, uint32_t program)
 		return false;
 	if (program_of(world, program)->is_booting)
 		return true;
+	if (state_of(world)->script.is_concurrent && state_of(world)->script.phase < SCRIPT_ENDS &&
+	    world->scenario->programs[program].is_concurrent) /* a rolling restart goes on beside it */
+		return false;
 	return phase == PROGRAM_RUNNING &&
 	       (world->scenario->programs[program].name == NULL || state_of(world)->script.phase >= SCRIPT_ENDS);
+}
+
+bool command_is_running(const struct world *world, uint32_t program)
+{
+	return program_of(world, program)->phase == PROGRAM_REQUESTED ||
+	       program_of(world, program)->phase == PROGRAM_RUNNING;
 }
 
 uint64_t commands_limit_ns(const struct world *world)

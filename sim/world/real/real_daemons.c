@@ -866,6 +866,8 @@ static void daemons_step(struct world *world, const struct step *step)
 {
 	if (step->verb != VERB_NONE)
 		cluster_of(world)->recorded_round = 0;
+	if (step->is_in_group && state_of(world)->script.behind) /* frequent polls would stall a rolling restart */
+		return;
 	if (step->verb != VERB_NONE && step->verb != VERB_WAIT)
 		note_change(world, false);
 }
@@ -988,10 +990,11 @@ static bool expects_info_over_time(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const struct step *step = &scenario->steps[i];
+		const struct expectation *expect = step->deferred ? step->deferred : &step->expect;
 
 		if ((step->always_after && step->always_after->info_count) ||
-		    (step->expect.always && step->expect.always->info_count) || sometimes_has_info(step->sometimes) ||
-		    (step->expect.within_at.line && step->expect.info_count))
+		    (expect->always && expect->always->info_count) || sometimes_has_info(step->sometimes) ||
+		    (expect->within_at.line && expect->info_count))
 			return true;
 	}
 	return false;
@@ -1032,5 +1035,6 @@ const struct daemon_ops real_daemon_ops = {
 	.device_file = real_device_file,
 	.has_settled = real_has_settled,
 	.may_begin_step = real_may_begin_step,
+	.refresh = take_snapshot,
 	.poll = real_poll,
 };

@@ -59,7 +59,7 @@ void lint_steps(struct lint *lint, const struct scenario *scenario)
 			groups_overlap(step, scenario->node_count);
 		if (!links && (step->verb == VERB_PARTITION || step->verb == VERB_HEAL))
 			network_step(lint, step, &now, &next);
-		if (waits_for_nothing(step))
+		if (waits_for_nothing(step) && !(i + 1 < scenario->step_count && step[1].is_in_group))
 			lint_add(lint, LINT_IDLE_STEP, step->at,
 				 "remove it: every step waits until the cluster has settled", "wait: no time passes");
 	}

@@ -473,16 +473,20 @@ static bool is_same_command(const struct scenario_program *one, const struct sce
 					   : one->located != other->located)
 		return false;
 	return !one->arguments[i] && !other->arguments[i] && one->node == other->node &&
-	       one->timeout_ns == other->timeout_ns && is_same_text(one->name, other->name) &&
-	       is_same_text(one->directory, other->directory) && is_same_text(one->user, other->user);
+	       one->is_concurrent == other->is_concurrent && one->timeout_ns == other->timeout_ns &&
+	       is_same_text(one->name, other->name) && is_same_text(one->directory, other->directory) &&
+	       is_same_text(one->user, other->user);
 }
 
-/* Returns its index. Before a step that waits for the cluster to settle, all earlier commands have exited. */
+/*
+ * Returns its index. Before a step that waits for the cluster to settle, all earlier commands have exited. A concurrent
+ * one has exited before any step.
+ */
 static uint32_t add_step_program(struct reader *reader, const struct scenario_program *program,
 				 const struct step *step)
 {
 	const struct scenario *scenario = reader->scenario;
-	const bool may_repeat = program->name || (step->settle && scenario_is_stepwise(scenario));
+	const bool may_repeat = program->name || ((step->settle || step->during) && scenario_is_stepwise(scenario));
 
 	for (uint32_t i = 0; may_repeat && i < scenario->program_count; i++)
 		if (scenario->programs[i].arguments && is_same_command(&scenario->programs[i], program))
@@ -509,7 +513,7 @@ static void read_program_name(struct reader *reader, const struct tree *name, st
 
 void read_run_step(struct reader *reader, const struct tree *value, struct step *step)
 {
-	struct scenario_program program = {.at = value->at};
+	struct scenario_program program = {.at = value->at, .is_concurrent = step->during};
 	struct fields fields;
 
 	if (value->kind != TREE_MAP) {
@@ -529,6 +533,10 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 	program.timeout_ns = read_timeout(reader, field(&fields, "timeout"));
 	if (field(&fields, "program") != NULL)
 		read_program_name(reader, field(&fields, "program")->tree, &program);
+	step->input = field_text(&fields, "input");
+	if (step->input != NULL && program.name != NULL)
+		mistake(&reader->reading, field(&fields, "input")->tree->at,
+			"'program' and 'input' in one step: only a command takes input, so remove one of them");
 	step->program = add_step_program(reader, &program, step);
 }
 

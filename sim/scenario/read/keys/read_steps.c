@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
+#include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/read/empty_values.h"
 #include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/keys/read_repeat.h"
@@ -165,14 +166,16 @@ static void read_for(struct reader *reader, const struct field *duration, struct
 static void read_during(struct reader *reader, const struct fields *fields, struct step *step)
 {
 	const struct position at = field(fields, "during")->tree->at;
+	const bool is_command = step->verb == VERB_RUN && reader->scenario->programs[step->program].name == NULL;
 
 	if (!verb_is_call(step->verb) && step->verb != VERB_FAULT && step->verb != VERB_KILL &&
-	    step->verb != VERB_IPC)
+	    step->verb != VERB_IPC && step->verb != VERB_WAIT && !is_command)
 		mistake(&reader->reading, at,
-			"during: only a client's step takes it: use 'after' or 'settle: false'");
+			"during: only a client's step takes it, or a command or a wait: use 'after' or 'settle: "
+			"false'");
 	if (field(fields, "settle") != NULL && field(fields, "settle")->number)
 		mistake(&reader->reading, at, "'during' and 'settle: true' in one step: use only one of them");
-	step->during = true;
+	step->is_in_group = step_is_concurrent(step) || (step != reader->scenario->steps && step[-1].is_in_group);
 	step->settle = false;
 }
 
@@ -232,11 +235,12 @@ static void read_step(void *context)
 		step->name = read_one_line(reader, field(&fields, "name")->tree, "name");
 	step->spelling = verb_spelling(one->flat->written);
 	read_moment(one, &fields);
+	step->during = has_during(&fields);
 	if (value != NULL)
 		read_verb(reader, value, step);
 	if (tree_get(one->tree, "for") != NULL && field(&fields, "for") != NULL)
 		read_for(reader, field(&fields, "for"), step);
-	if (has_during(&fields))
+	if (step->during)
 		read_during(reader, &fields, step);
 	follow_time(reader, step);
 	if (reader->earliest_ns > LONGEST_RUN_NS)
@@ -302,6 +306,7 @@ void read_steps(struct reader *reader, const struct tree *tree)
 	reader->scenario->steps = steps;
 	reader->scenario->step_count = reader->flat_count;
 	read_flat_steps(reader, steps);
+	(void)concurrent_groups_defer(&reader->reading, steps, reader->flat_count, false);
 }
 
 void read_flat_steps(struct reader *reader, struct step *steps)
