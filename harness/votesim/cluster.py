@@ -60,6 +60,7 @@ class Defaults:
     coverage: bool = False
     on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
+    on_warning: Callable[[str], None] | None = None
     on_close: Callable[["Cluster"], None] | None = None
 
 
@@ -70,6 +71,8 @@ def _warn(note: str) -> None:
     """Attributes the warning to the first caller outside this package."""
     files = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(inspect.currentframe()))
     inside = itertools.takewhile(lambda file: os.path.dirname(file) == os.path.dirname(__file__), files)
+    if defaults.on_warning:
+        defaults.on_warning(note)
     warnings.warn(note, VotesimWarning, stacklevel=1 + len(list(inside)))
 
 
@@ -123,7 +126,6 @@ class Cluster(Verbs):
         self._calls_interject = False  # library calls happen at once, as in C, instead of waiting for the cluster to settle
         self._poll_depth = 0  # in a condition, or a handler during advance(), so do commands
         self._checks_begun_step = keys.get("always") is not None  # its end may be checked, so a poll must not end it
-        self._last_step_ns = 0  # when the test's last step returned; the final checks may let more time pass
         self._groups = keys.get("groups") or {}
         self._clients: dict[tuple[int, str], Client] = {}
         self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
@@ -215,8 +217,6 @@ class Cluster(Verbs):
 
     def _after_step(self, failures: list[str]) -> None:
         self._is_checked = False
-        if self._live:
-            self._last_step_ns = self._live.now_ns()
         if defaults.on_step:
             defaults.on_step(self)
         try:

@@ -58,22 +58,29 @@ class LiveSession:
         self._failure_ids: set[int] = set()
         self._accepted_errors: list[str] = []
         self._accounts: list[Event] = []
+        self._debug_by_failure: dict[str, str] = {}
+        self._last_step_ns = 0  # when it returned; the final checks may let more time pass
         try:
             self._apply(self._child.ask("open", scenario))
         except InputError:
             self._child.close()
             raise
         self.warnings: list[str] = list(filter(None, [self._state["warning"]]))  # for the caller to issue and remove
+        if self._environment.get("VOTESIM_GDB"):
+            self.warnings.append("VOTESIM_GDB has no effect inside a test: set it for the saved scenario, as the debug line of a failed test does")
 
     def _apply(self, reply: Event) -> list[str]:
         if "error" in reply:
             raise InputError(in_python_terms(reply["error"]))
         self._state |= reply
+        if "notes" not in reply:
+            self._last_step_ns = reply["now"]
         self._text.append(reply["scenario"])
         self._trace += _trace_of(reply)
         self.output.add(reply["programs"], reply["events"])
         failures = [failure for failure in reply["failures"] if failure["id"] not in self._failure_ids]
         self._failure_ids.update(failure["id"] for failure in failures)
+        self._debug_by_failure |= {_verdicts(failure["text"])[0]: failure["debug"] for failure in failures if failure.get("debug")}
         return _verdicts("".join(failure["text"] for failure in failures))
 
     def step(self, text: str, begin: bool) -> list[str]:
@@ -186,12 +193,17 @@ class LiveSession:
     def _fetch_accounts(self) -> None:
         if self._child.close.alive and self.output.events:
             with contextlib.suppress(VotesimError):
-                self._accounts = self._child.ask("explain")["accounts"]
+                self._accounts = self._child.ask("explain", str(self._last_step_ns))["accounts"]
 
     def describe_programs(self) -> str:
         """Their last lines and events before they were stopped, and the stack of a crash."""
         self._fetch_accounts()
         return self.output.describe(self._accounts)
+
+    def debug_variables(self, exception: str) -> list[str]:
+        """After describe_programs(): prefixes that open gdb at the failures in this message, or else on each instance at the test's end."""
+        at_failures = [variables for failure, variables in self._debug_by_failure.items() if failure in exception]
+        return list(dict.fromkeys(at_failures or [account["debug"] for account in self._accounts if account["debug"]]))
 
     def write_coverage(self, directory: pathlib.Path, base: pathlib.Path) -> None:
         """Writes operands of `votesim coverage` as subdirectories. The paths of sources are relative to `base`."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import fnmatch
+import functools
 import os
 import pathlib
 import re
@@ -19,7 +20,7 @@ from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
 from .pytest_coverage import SuiteCoverage
-from .pytest_scenarios import ScenarioFile
+from .pytest_scenarios import ScenarioFile, record_warning
 from .session import SCENARIO_FILE, Session
 
 __tracebackhide__ = is_ours
@@ -110,6 +111,7 @@ def _check_all(clusters: list[Cluster], item: pytest.Item, is_last: bool = False
             _note_use(item, cluster)
             raise pytest.fail.Exception(str(error), pytrace=False) from None
         for note in notes:
+            record_warning(item, note)
             warnings.warn_explicit(note, VotesimWarning, str(item.path), (item.location[1] or 0) + 1)
 
 
@@ -196,10 +198,11 @@ def _note_use(item: pytest.Item, cluster: Cluster) -> None:
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     used: list[Cluster] = []
     item.stash[USED] = used
-    previous, defaults.on_step = defaults.on_step, lambda cluster: _note_use(item, cluster)
+    previous = defaults.on_step, defaults.on_warning
+    defaults.on_step, defaults.on_warning = functools.partial(_note_use, item), functools.partial(record_warning, item)
     with _collecting(item.stash.setdefault(CREATED, [])):
         yield
-    defaults.on_step = previous
+    defaults.on_step, defaults.on_warning = previous
     used.clear()
     item.stash[CREATED].clear()
 
@@ -255,7 +258,10 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     lines = _abridge(cluster._scenario_if_kept())
     try:
         path = _save_directory(item) / SCENARIO_FILE
-        saved = f"saved     {path}\nreproduce {cluster.save(path)}"
+        command = cluster.save(path)
+        saved = f"saved     {path}\nreproduce {command}"
+        for variables in cluster._live.debug_variables(exception) if cluster._live else []:
+            saved += f"\ndebug     {variables} {command}"
         if not death and not any(failure in exception for failure in cluster.failures):
             saved += f"\nnote      {WITHOUT_ASSERTION}{'' if cluster.failures else ', so it can pass'}"
     except (OSError, VotesimError) as error:

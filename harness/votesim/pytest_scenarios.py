@@ -18,6 +18,11 @@ from .exceptions import CheckFailed, InputError, VotesimError, VotesimWarning
 RESERVED_MARKS = ("skipif", "parametrize", "usefixtures", "filterwarnings", "timeout")
 
 
+def record_warning(item: pytest.Item, note: str) -> None:
+    """pytest leaves warnings out of a JUnit file."""
+    item.user_properties.append(("votesim-warning", note))
+
+
 def mark_name(tag: str) -> str:
     """A name that `pytest -m` can select."""
     name = re.sub(r"[^\w.+-]", "_", tag)
@@ -73,6 +78,7 @@ class ScenarioRun(pytest.Item):
                 pytest.skip(message)
             raise InputError(message.replace("pass --programs", "pass --votesim-programs"))
         for note in program.notes(done):
+            record_warning(self, note)
             warnings.warn_explicit(note, VotesimWarning, str(self.path), self.line)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:

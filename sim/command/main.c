@@ -18,6 +18,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
+#include "sim/programs/instrumented/debug_request.h"
 #include "sim/programs/live_run.h"
 #include "sim/command/session/command_session.h"
 #include "sim/stage/run.h"
@@ -107,9 +108,13 @@ int main(int argc, char **argv)
 		tell_help(strcmp(argv[1], "help") == 0 && argc > 2 ? argv[2] : argv[1]);
 	else if (strcmp(argv[1], "--version") == 0)
 		puts("votesim " VERSION);
+	else if (!debug_request_read())
+		asking.status = EXIT_USAGE;
 	else if (!memory_lasts(answer_command, &asking))
 		asking.status = out_of_memory();
 	asking.status = output_end(asking.status);
+	if (asking.status < EXIT_USAGE)
+		debug_request_report();
 	if (!live_programs_finish() && asking.status < EXIT_USAGE)
 		asking.status = EXIT_USAGE;
 	interrupt_end();

@@ -135,8 +135,9 @@ struct verdict {
 	 * earlier step changes: ring ids, times, and contexts that were not asked for. */
 	uint64_t values;
 	uint64_t time_ns;
-	struct position at; /* in the scenario's file: the expectation, else the step */
-	char expected[512]; /* in words; several lines allowed */
+	uint64_t violated_ns; /* if it was noticed only later, as a missed deadline is; else 0 */
+	struct position at;   /* in the scenario's file: the expectation, else the step */
+	char expected[512];   /* in words; several lines allowed */
 	char came[512];
 	char why[256]; /* a reason that is known; "": none is */
 	/* Where a node's id begins in these words, a bit for each byte: people may read its name there (sim/report/words). */

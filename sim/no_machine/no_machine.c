@@ -8,6 +8,7 @@
 #include "sim/machine/tsc_matching.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/corosync/daemon_process.h"
+#include "sim/programs/instrumented/debug_request.h"
 #include "sim/programs/live_run.h"
 #include "sim/programs/session_backend.h"
 
@@ -29,6 +30,20 @@ const struct run_programs live_programs = {.open = open_nothing};
 bool live_programs_finish(void)
 {
 	return true;
+}
+
+bool debug_request_read(void)
+{
+	return true;
+}
+
+void debug_request_suspend(bool is_suspended)
+{
+	(void)is_suspended;
+}
+
+void debug_request_report(void)
+{
 }
 
 bool session_backend_open(struct session_backend *opened, const struct scenario *first,

@@ -265,6 +265,7 @@ void backend_signal_programs(struct backend *backend, int number)
 
 void backend_send(struct backend *backend, const struct outgoing *outgoing)
 {
+	backend_debug_before(backend, outgoing);
 	backend->is_idle = false;
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->send && backend->layers[i]->send(backend, outgoing))
@@ -383,6 +384,7 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 		return false;
 	backend->engine = engine;
 	backend_watch_crashes(backend);
+	backend_prepare_debugger(backend);
 	if (nodes_cleanup_pid())
 		engine->ops->set_helper(engine, nodes_cleanup_pid(), true);
 	if (engine->intercepts_calls)

@@ -104,6 +104,7 @@ struct backend {
 	bool must_collect;      /* a daemon was killed: collect even if no process shows activity */
 	bool reported_deadlock, reported_interrupt, reported_preemption;
 	uint32_t reported_refusals;
+	uint64_t debug_ns; /* gdb opens after the events of that time; UINT64_MAX: it does not, or no more */
 };
 
 /* Queues an input for the world; it gets its time when the world takes it. */
@@ -164,6 +165,15 @@ void backend_watch_crashes(struct backend *backend);
 /* Of its busiest thread, which loops. If it hangs instead, that thread may be harmless, so the main thread is added. */
 void backend_take_stack(struct backend *backend, uint32_t program, bool hangs);
 void backend_emit_stack(struct backend_program *program);
+
+/* backend_debugger.c */
+void backend_prepare_debugger(struct backend *backend);
+/* Is gdb to open when this program crashes, loops or hangs? */
+bool backend_debugs_failure(const struct backend *backend, uint32_t program);
+/* At backend.debug_ns. */
+void backend_open_debugger(struct backend *backend);
+/* Opens it early in that instant, if the output may end the program. */
+void backend_debug_before(struct backend *backend, const struct outgoing *outgoing);
 
 /* backend_faults.c */
 /* False: `why` explains that `who` cannot work on this engine. */

@@ -5,19 +5,10 @@
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
-#include "sim/programs/instrumented/debugger.h"
 #include "sim/programs/instrumented/stack_report.h"
-#include "sim/stage/trace.h"
 #include "sim/world/log_flags.h"
 
 #define STACKS_MAX 32u /* of one program, which may restart a crashing worker for ever */
-
-static bool is_debugged(const struct backend *backend, uint32_t program)
-{
-	const char *name = getenv(DEBUGGED_PROGRAM_VARIABLE);
-
-	return name && strcmp(name, trace_program_name(backend->scenario, program)) == 0;
-}
 
 static void take_stack(struct backend *backend, struct program_thread thread, const char *what, bool adds_main)
 {
@@ -29,7 +20,8 @@ static void take_stack(struct backend *backend, struct program_thread thread, co
 	program = &backend->programs[index];
 	if (program->stack || program->stack_count == STACKS_MAX)
 		return;
-	program->stack = stack_report_take(thread.pid, thread.tid, what, adds_main, is_debugged(backend, index));
+	program->stack =
+		stack_report_take(thread.pid, thread.tid, what, adds_main, backend_debugs_failure(backend, index));
 	program->stack_count++;
 }
 
@@ -48,7 +40,6 @@ void backend_watch_crashes(struct backend *backend)
 	backend->engine->serve_crash = take_crash_stack;
 	backend->engine->crash_ctx = backend;
 	backend->engine->crash->program_count = backend->scenario->program_count;
-	backend->engine->crash->admits_debugger = getenv(DEBUGGED_PROGRAM_VARIABLE) != NULL;
 }
 
 void backend_take_stack(struct backend *backend, uint32_t program, bool hangs)

@@ -292,6 +292,18 @@ static bool advance_running(struct backend *backend, uint64_t until_ns)
 	return true;
 }
 
+/* A query that reaches past debug_ns shows that the world is done with that instant. */
+static bool advance_or_debug(struct backend *backend, uint64_t until_ns)
+{
+	if ((backend->engine->clock_runs ? advance_running : advance_still)(backend,
+									    earlier(until_ns, backend->debug_ns)))
+		return true;
+	if (until_ns <= backend->debug_ns)
+		return false;
+	backend_open_debugger(backend);
+	return true;
+}
+
 /* What programs do after they have met it says nothing about them, so the queued inputs are dropped. */
 static bool report_file_obstacle(struct backend *backend)
 {
@@ -322,9 +334,8 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 					     engine_abort_reason());
 			else
 				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
-		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns) &&
-			   !backend_report_overdue(backend) && !backend_report_confs(backend) &&
-			   !report_file_obstacle(backend)) {
+		} else if (!advance_or_debug(backend, until_ns) && !backend_report_overdue(backend) &&
+			   !backend_report_confs(backend) && !report_file_obstacle(backend)) {
 			if (until_ns != UINT64_MAX)
 				backend->last_input_ns = until_ns;
 			return false;

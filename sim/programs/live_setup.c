@@ -8,6 +8,7 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/unisolated_nodes.h"
 #include "sim/programs/corosync/ipc.h"
+#include "sim/programs/instrumented/debug_request.h"
 #include "sim/programs/instrumented/stack_report.h"
 
 #define OWN_MAPPING_BYTES (128 << 10)
@@ -59,6 +60,7 @@ struct backend_plan live_backend_plan(const struct scenario *scenario, const str
 		.programs_allowed = settings->programs_allowed,
 		.foreground_program = settings->foreground_program,
 		.packet_faults_max = options->first_spared_packet ? options->first_spared_packet - 1 : UINT32_MAX,
+		.debug = options->is_repetition ? NULL : debug_request_get(),
 		.counts_code = settings->counters != NULL,
 	};
 }

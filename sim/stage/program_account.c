@@ -139,6 +139,42 @@ static void add_signals(struct program_accounts *accounts, const struct judge *j
 	}
 }
 
+/* The latest start or exit among the first `count` events; NULL: there is none. */
+static struct account_event *find_start_or_exit(const struct program_accounts *accounts, size_t count,
+						uint32_t program, uint64_t time_ns)
+{
+	while (count-- > 0) {
+		struct account_event *event = &accounts->events[count];
+
+		if (event->program == program && event->time_ns <= time_ns &&
+		    (event->kind == OBSERVE_PROGRAM_STARTED || event->kind == OBSERVE_PROGRAM_ENDED))
+			return event;
+	}
+	return NULL;
+}
+
+static void follow_lingering(struct program_accounts *accounts, const struct observation *seen)
+{
+	const uint64_t flags = seen->kind == OBSERVE_LOG ? seen->number : 0;
+	const bool begins = seen->kind == OBSERVE_PROGRAM_ENDED && accounts->next_exit_lingers;
+	struct account_event *first_exit = NULL;
+
+	if (begins || (flags & LOG_LAST_EXIT && !accounts->are_stopping))
+		first_exit = find_start_or_exit(accounts, accounts->count, (uint32_t)seen->context, seen->time_ns);
+	if (first_exit)
+		first_exit->lingers_until_ns = begins ? UINT64_MAX : seen->time_ns;
+	accounts->next_exit_lingers = (flags & LOG_LINGERS) != 0;
+}
+
+bool account_is_running(const struct program_accounts *accounts, const struct account_event *end, uint32_t program,
+			uint64_t time_ns)
+{
+	const struct account_event *event =
+		find_start_or_exit(accounts, (size_t)(end - accounts->events), program, time_ns);
+
+	return event && (event->kind == OBSERVE_PROGRAM_STARTED || event->lingers_until_ns > time_ns);
+}
+
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
 		  uint32_t verdict_count)
 {
@@ -155,6 +191,7 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 		add_signals(accounts, judge, *observation);
 	if (program != NO_ACCOUNT)
 		add_account_event(accounts, judge, program, observation);
+	follow_lingering(accounts, observation);
 	for (uint32_t i = 0; i < scenario->program_count && is_node_event(judge, observation); i++)
 		if (instance_lives(instance_record(judge, i)) && instance_record(judge, i)->node == observation->node)
 			add_account_event(accounts, judge, i, observation);

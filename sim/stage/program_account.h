@@ -25,6 +25,7 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
  */
 struct account_event {
 	uint64_t time_ns, number;
+	uint64_t lingers_until_ns; /* of the first process's exit: when the last exits; 0: there is no other */
 	uint32_t program, step, client, count;
 	enum observation_kind kind;
 	enum verb verb;
@@ -40,6 +41,7 @@ static inline bool account_event_is_of_node(const struct account_event *event)
 struct program_accounts {
 	struct account_event *events; /* of all programs, in order; owned */
 	uint32_t count;
+	bool next_exit_lingers;
 	/* After the last step the programs are stopped, at the same virtual time. That explains no earlier verdict. */
 	bool have_steps_ended, are_stopping;
 	uint32_t events_of_steps, verdicts_of_steps; /* how many came before */
@@ -48,6 +50,9 @@ struct program_accounts {
 /* Takes every observation of a run, before the checker does. verdict_count: the run's so far. */
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
 		  uint32_t verdict_count);
+/* By the events before `end`: does a process of the program run at that time? */
+bool account_is_running(const struct program_accounts *accounts, const struct account_event *end, uint32_t program,
+			uint64_t time_ns);
 void accounts_free(struct program_accounts *accounts);
 /* It points into the event. */
 struct observation account_observation(const struct account_event *event);

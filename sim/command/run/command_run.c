@@ -41,7 +41,7 @@
 #include "sim/report/terminal/table.h"
 #include "sim/report/terminal/changed_files.h"
 #include "sim/report/words/verdicts.h"
-#include "sim/programs/instrumented/debugger.h"
+#include "sim/programs/instrumented/debug_request.h"
 
 #define REPORTS_MAX 16u
 
@@ -845,15 +845,11 @@ static _Noreturn void run_and_watch(struct run_command *command, char **paths, i
 static int collect_from_source(const struct run_command *command, char **operands, int count,
 			       struct collection *collection)
 {
-	const char *given = getenv(DEBUGGED_PROGRAM_VARIABLE);
-	char *debugged = given ? text_copy(given) : NULL;
 	int status;
 
-	unsetenv(DEBUGGED_PROGRAM_VARIABLE);
+	debug_request_suspend(true);
 	status = command->source->collect(command->source->ctx, operands, count, &command->options, collection);
-	if (debugged)
-		setenv(DEBUGGED_PROGRAM_VARIABLE, debugged, 1);
-	free(debugged);
+	debug_request_suspend(false);
 	return status;
 }
 

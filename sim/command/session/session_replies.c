@@ -3,6 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/xxhash.h"
+#include "sim/judge/warnings.h"
 #include "sim/report/coverage/coverage_files.h"
 #include "sim/report/words/failure_details.h"
 #include "sim/report/words/verdicts.h"
@@ -78,7 +79,15 @@ static uint32_t last_command(const struct run_result *result)
 	return NO_ACCOUNT;
 }
 
-void reply_accounts(struct json *json, const struct run_result *result)
+static void reply_debug(struct json *json, const struct run_result *result, const struct verdict *verdict)
+{
+	char *variables = failure_debug_variables(result, verdict);
+
+	json_text(json, "debug", variables);
+	free(variables);
+}
+
+void reply_accounts(struct json *json, const struct run_result *result, uint64_t debug_ns)
 {
 	const uint32_t command = last_command(result);
 
@@ -93,6 +102,8 @@ void reply_accounts(struct json *json, const struct run_result *result)
 		json_number(json, "program", i);
 		for (uint32_t k = 0; k < details.count; k++)
 			json_text(json, details.all[k].label, details.all[k].text);
+		reply_debug(json, result,
+			    &(struct verdict){.step = UINT32_MAX, .time_ns = debug_ns, .programs = {i + 1}});
 		json_close(json, '}');
 		failure_details_free(&details);
 	}
@@ -122,11 +133,16 @@ static bool is_new(struct sent_failures *sent, uint32_t count, uint64_t id)
 	return true;
 }
 
-static void reply_failure(struct json *json, uint64_t id, struct text_stream *text)
+static void open_failure(struct json *json, uint64_t id, struct text_stream *text)
 {
 	json_open(json, NULL, '{');
 	json_number(json, "id", id);
 	reply_stream(json, "text", text);
+}
+
+static void reply_failure(struct json *json, uint64_t id, struct text_stream *text)
+{
+	open_failure(json, id, text);
 	json_close(json, '}');
 }
 
@@ -146,7 +162,9 @@ void reply_failures(struct json *json, const struct run_result *result, struct s
 			continue;
 		printer.out = printer.err = text_open(&text);
 		verdicts_print_one(&printer, result, verdict);
-		reply_failure(json, id_of(verdict), &text);
+		open_failure(json, id_of(verdict), &text);
+		reply_debug(json, result, verdict);
+		json_close(json, '}');
 	}
 	if (result->stuck && is_new(sent, count, STUCK_ID)) {
 		printer.out = printer.err = text_open(&text);
@@ -161,15 +179,40 @@ void reply_failures(struct json *json, const struct run_result *result, struct s
 	json_close(json, ']');
 }
 
+/* The test passes, so this warning is all that its author sees of the crash. */
+static void reword_crash(const struct run_result *result, struct verdict *warning)
+{
+	char *summary = failure_stack_summary(result, warning), *details = text_copy(warning->came);
+	const char *place = summary ? strchr(summary, ' ') : NULL;
+
+	if (place)
+		(void)fail_with(warning->came, sizeof warning->came, "%s crashed%s\n%s",
+				trace_program_name(result->scenario, warning->programs[0] - 1), place, details);
+	(void)snprintf(warning->why, sizeof warning->why,
+		       "create the cluster with strict=True to fail the test for this, or with tags=[\"%s\"] if it "
+		       "is intended",
+		       warning_id(WARNING_PROGRAM_KILLED));
+	free(summary);
+	free(details);
+}
+
 void reply_notes(struct json *json, const struct run_result *result)
 {
 	struct verdicts printer = {0};
 	struct text_stream text;
 
 	printer.out = printer.err = text_open(&text);
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (!verdict_fails(&result->verdicts[i]))
-			verdicts_print_one(&printer, result, &result->verdicts[i]);
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *note = &result->verdicts[i]; /* reports identify it by its address */
+		const struct verdict original = *note;
+
+		if (verdict_fails(note))
+			continue;
+		if (note->warning == WARNING_PROGRAM_KILLED && note->programs[0])
+			reword_crash(result, note);
+		verdicts_print_one(&printer, result, note);
+		*note = original;
+	}
 	reply_stream(json, "notes", &text);
 }
 

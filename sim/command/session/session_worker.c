@@ -191,7 +191,7 @@ static bool dispatch(struct session_worker *worker, char *text, char *error)
 		return answer_coverage(worker, error);
 	if (strcmp(word, "explain") != 0)
 		return fail_with(error, OPEN_ERROR_MAX, "unknown request '%s'", word);
-	reply_accounts(&worker->reply, live_session_result(worker->session));
+	reply_accounts(&worker->reply, live_session_result(worker->session), strtoull(text, NULL, 10));
 	return true;
 }
 

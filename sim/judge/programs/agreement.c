@@ -102,7 +102,7 @@ static void report_difference(const struct judge *judge, const struct agreement 
 	say(verdict.expected, " within ");
 	say_seconds(verdict.expected, agreement->within_ns / SCENARIO_MS);
 	say(verdict.came, "they have differed");
-	append_wrong_period(verdict.came, judge, partition, agreement_clock(judge, agreement, partition->node));
+	append_wrong_period(&verdict, judge, partition, agreement_clock(judge, agreement, partition->node));
 	for (uint32_t i = 0; i < 2; i++) {
 		const struct printed_state *state = &watch->states[pair[i]];
 

@@ -105,7 +105,7 @@ static void report_many(const struct judge *judge, const struct quorum_need *nee
 	begin_violation(judge, &verdict, RULE_TWO_HOLDERS, need, holders[0]);
 	verdict.programs[1] = holders[1] + 1;
 	say(verdict.came, "%u instances have held it%s", count, has_alternated(clock) ? ", or at times none," : "");
-	append_wrong_period(verdict.came, judge, partition, &clock->state);
+	append_wrong_period(&verdict, judge, partition, &clock->state);
 	for (uint32_t i = 0; i < 2; i++) {
 		const struct role_hold *hold = quorum_role_hold(judge, need, holders[i]);
 
@@ -133,7 +133,7 @@ static void report_none(const struct judge *judge, const struct quorum_need *nee
 		    has_alternated(node_clock(judge, need, partition->node)) ? ", or at times several," : "");
 	else
 		say(verdict.came, "%s has not held it", judge->scenario->programs[program].name);
-	append_wrong_period(verdict.came, judge, partition, clock);
+	append_wrong_period(&verdict, judge, partition, clock);
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "a correct client decides again at each change of quorum or membership, and restarts an "
 		       "election or a transfer that a change has interrupted");

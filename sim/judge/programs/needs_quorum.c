@@ -90,6 +90,7 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 	holder->is_reported = 1;
 	judge_expectation(judge, &verdict, EXPECTED_NEEDS_QUORUM, need->role.at, node, NOBODY);
 	verdict_add_mode(&verdict, failure);
+	verdict.violated_ns = holder->suspicion ? holder->suspect_ns : holder->quorate_ns + need->within_ns;
 	verdict.has_late_role =
 		holder->could_see_quorum && holder->hold.claimed_ns > holder->lost_ns + ROLE_TIMER_MIN_NS;
 	say(verdict.expected, "needs_quorum: %s ", judge->scenario->programs[program].name);
@@ -301,6 +302,8 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	watch->reported_kinds |= kind;
 	judge_begin_breach(judge, &verdict, RULE_NO_RESUME, judge->scenario->programs[program].node);
 	verdict.at = need->role.at;
+	verdict.violated_ns =
+		(watch->held_ns > watch->disturbed_ns ? watch->held_ns : watch->disturbed_ns) + need->within_ns;
 	say(verdict.expected, "%s prints ", range_name(judge->scenario->programs, need->role.ranges[0]));
 	append_texts(verdict.expected, need->role.from);
 	say(verdict.expected, " within ");

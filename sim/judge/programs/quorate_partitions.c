@@ -263,11 +263,14 @@ void describe_wrong_end(struct untested_claim *claim, const char *state, uint64_
 	claim->fix = "wait longer after the last fault: until the state is right, or for longer than 'within'";
 }
 
-void append_wrong_period(char text[512], const struct judge *judge, const struct quorate_partition *partition,
-			 const struct state_clock *clock)
+void append_wrong_period(struct verdict *verdict, const struct judge *judge,
+			 const struct quorate_partition *partition, const struct state_clock *clock)
 {
+	char *text = verdict->came;
 	uint32_t count = 0;
 
+	verdict->violated_ns =
+		later_of(clock->right_ns + partition->within_ns, judge->seen->time_ns - partitions_elapsed_ns(judge));
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		count += set_has(judge_ring(judge, partition->node), i);
 	say(text, " since ");

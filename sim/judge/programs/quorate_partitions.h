@@ -43,8 +43,8 @@ bool state_clock_is_in_usual_gap(const struct judge *judge, const struct quorate
 				 const struct state_clock *clock);
 /* Fills in the claim of a property whose `within` had not run out for `state` at the end of the last step. */
 void describe_wrong_end(struct untested_claim *claim, const char *state, uint64_t within_ns);
-/* " since 5.2 s, in an undisturbed quorate partition of 3 nodes" */
-void append_wrong_period(char text[512], const struct judge *judge, const struct quorate_partition *partition,
-			 const struct state_clock *clock);
+/* " since 5.2 s, in an undisturbed quorate partition of 3 nodes". Also sets violated_ns. */
+void append_wrong_period(struct verdict *verdict, const struct judge *judge,
+			 const struct quorate_partition *partition, const struct state_clock *clock);
 
 #endif

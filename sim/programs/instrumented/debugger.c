@@ -6,6 +6,7 @@
 #include "sim/base/subprocess.h"
 #include "sim/base/text.h"
 #include "sim/machine/tsc_matching.h"
+#include "sim/programs/instrumented/debug_request.h"
 
 #define IDENTIFIER "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
@@ -51,6 +52,7 @@ void debugger_attach(pid_t process, pid_t thread, const char *function)
 	if (*function) /* without a suffix such as ".cold" */
 		(void)snprintf(select_frame, sizeof select_frame, "-ex=frame function %.*s",
 			       (int)strspn(function, IDENTIFIER), function);
+	debug_request_note(DEBUG_OPENED, "");
 	tsc_stop_matching();
 	error = subprocess_start(&gdb, &child);
 	if (error)

@@ -12,7 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/judge/rules.h"
-#include "sim/programs/instrumented/debugger.h"
+#include "sim/programs/instrumented/debug_request.h"
 #include "sim/report/words/instance_table.h"
 #include "sim/report/words/program_events.h"
 #include "sim/report/words/repeated_failures.h"
@@ -208,35 +208,89 @@ static void add_detail(struct failure_details *details, const char *label, char 
 		free(text);
 }
 
-static char *debug_command(const struct run_result *result, uint32_t program, const char *reproduce)
+/* The latest; NULL: none is quoted. */
+static const struct account_event *quoted_stack(const struct quotation *quotation, const struct verdict *verdict)
+{
+	if (verdict->faults_from_plus_one && verdict->rule != RULE_REQUEST_HANGS) /* it would be that of a hang */
+		return NULL;
+	for (uint32_t i = quotation->count; i-- > 0;) {
+		const struct observation event = account_observation(quotation->events[i]);
+
+		if (program_event_has_stack(&event))
+			return quotation->events[i];
+	}
+	return NULL;
+}
+
+static void add_stack(struct failure_details *details, const struct quotation *quotation,
+		      const struct verdict *verdict)
+{
+	const struct account_event *stack = quoted_stack(quotation, verdict);
+
+	if (stack) {
+		const struct observation event = account_observation(stack);
+
+		add_detail(details, "stack", program_event_stack(&event));
+	}
+}
+
+/* "8.5809s". Rounding could move it across an event. */
+static void put_exact_seconds(FILE *to, uint64_t time_ns)
+{
+	unsigned long long fraction = time_ns % (1000 * SCENARIO_MS);
+	int digits = 9;
+
+	for (; digits > 1 && fraction % 10 == 0; digits--)
+		fraction /= 10;
+	(void)fprintf(to, "%llu.%0*llus", (unsigned long long)(time_ns / (1000 * SCENARIO_MS)), digits, fraction);
+}
+
+/* gdb opens at the quoted stack, or else at the time of the violation. False: there is nothing to open it on. */
+static bool put_debug_variables(FILE *to, const struct quotation *quotation, const struct verdict *verdict)
+{
+	const struct account_event *stack = quoted_stack(quotation, verdict);
+	const uint32_t program = stack ? stack->program : verdict->programs[0] - 1;
+	const uint64_t time_ns = verdict->violated_ns ? verdict->violated_ns : verdict->time_ns;
+
+	if (!stack && !account_is_running(&quotation->result->accounts, quotation->end, program, time_ns))
+		return false;
+	(void)fputs(DEBUGGED_PROGRAM_VARIABLE "=", to);
+	put_shell_word(to, trace_program_name(quotation->result->scenario, program));
+	if (!stack) {
+		(void)fputs(" " DEBUG_TIME_VARIABLE "=", to);
+		put_exact_seconds(to, time_ns);
+	}
+	return true;
+}
+
+static char *debug_command(const struct quotation *quotation, const struct verdict *verdict, const char *reproduce)
 {
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
-	(void)fputs(DEBUGGED_PROGRAM_VARIABLE "=", to);
-	put_shell_word(to, trace_program_name(result->scenario, program));
-	(void)fputc(' ', to);
-	if (reproduce)
-		(void)fputs(reproduce, to);
-	else
-		put_run_command(to, result);
+	if (put_debug_variables(to, quotation, verdict)) {
+		(void)fprintf(to, " %s", reproduce ? reproduce : "");
+		if (!reproduce)
+			put_run_command(to, quotation->result);
+	}
 	return text_close(&stream);
 }
 
-static void add_stack(struct failure_details *details, const struct quotation *quotation, const char *reproduce)
+char *failure_debug_variables(const struct run_result *result, const struct verdict *verdict)
 {
-	for (uint32_t i = quotation->count; i-- > 0;) {
-		const struct observation event = account_observation(quotation->events[i]);
-		char *frames = program_event_stack(&event);
+	const struct quotation quotation = quotation_of(result, verdict);
+	struct text_stream stream;
 
-		if (!frames)
-			continue;
-		add_detail(details, "stack", frames);
-		if (quotation->result->inputs.count) /* a recording starts no program */
-			add_detail(details, "debug",
-				   debug_command(quotation->result, quotation->events[i]->program, reproduce));
-		return;
-	}
+	(void)put_debug_variables(text_open(&stream), &quotation, verdict);
+	return text_close(&stream);
+}
+
+char *failure_stack_summary(const struct run_result *result, const struct verdict *verdict)
+{
+	const struct quotation quotation = quotation_of(result, verdict);
+	const struct account_event *stack = quoted_stack(&quotation);
+
+	return stack ? text_of(&quotation, stack) : NULL;
 }
 
 /* The first of each rule. */
@@ -280,9 +334,9 @@ struct failure_details failure_details(const struct run_result *result, const st
 			add_detail(&details, "instances", instance_table(result, verdict, quotation.end));
 		else
 			add_detail(&details, "events", events_text(&quotation));
-		if (!verdict->faults_from_plus_one ||
-		    verdict->rule == RULE_REQUEST_HANGS) /* else it is that of a hang */
-			add_stack(&details, &quotation, reproduce);
+		add_stack(&details, &quotation, verdict);
+		if (result->inputs.count) /* a recording starts no program */
+			add_detail(&details, "debug", debug_command(&quotation, verdict, reproduce));
 	}
 	if (*verdict->id && !verdict->cause_plus_one && !verdict->is_duplicate && verdict->kind != VERDICT_FINDING)
 		add_detail(&details, "accept", text_format("--known %s", verdict->id));
@@ -296,7 +350,7 @@ struct failure_details program_details(const struct run_result *result, uint32_t
 	struct failure_details details = {0};
 
 	add_detail(&details, "events", events_text(&quotation));
-	add_stack(&details, &quotation, NULL);
+	add_stack(&details, &quotation);
 	return details;
 }
 

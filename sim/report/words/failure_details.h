@@ -22,4 +22,10 @@ struct failure_details failure_details(const struct run_result *result, const st
 struct failure_details program_details(const struct run_result *result, uint32_t program);
 void failure_details_free(struct failure_details *details);
 
+/* The caller frees these texts. */
+/* What `debug` puts before the command: "VOTESIM_GDB=app@1 VOTESIM_GDB_AT=8.5s", or "". */
+char *failure_debug_variables(const struct run_result *result, const struct verdict *verdict);
+/* "crashes (Segmentation fault) in changed at app.c:8". NULL: it has no stack. */
+char *failure_stack_summary(const struct run_result *result, const struct verdict *verdict);
+
 #endif
