@@ -224,6 +224,8 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 
 	backend_prepare_start(program);
 	program->node = node;
+	if (!spec->name) /* a session repeats it for each call */
+		program->output_bytes = 0;
 	is_running = power_on(backend, node, why, sizeof why) && backend_open_log(program, &plan, why, sizeof why) &&
 		     process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
 	if (input >= 0)

@@ -161,18 +161,21 @@ static void follow_lingering(struct program_accounts *accounts, const struct obs
 
 	if (begins || (flags & LOG_LAST_EXIT && !accounts->are_stopping))
 		first_exit = find_start_or_exit(accounts, accounts->count, (uint32_t)seen->context, seen->time_ns);
-	if (first_exit)
+	if (first_exit) {
 		first_exit->lingers_until_ns = begins ? UINT64_MAX : seen->time_ns;
+		first_exit->lingers_until_step = seen->step;
+	}
 	accounts->next_exit_lingers = (flags & LOG_LINGERS) != 0;
 }
 
 bool account_is_running(const struct program_accounts *accounts, const struct account_event *end, uint32_t program,
-			uint64_t time_ns)
+			uint64_t time_ns, uint32_t step)
 {
 	const struct account_event *event =
 		find_start_or_exit(accounts, (size_t)(end - accounts->events), program, time_ns);
 
-	return event && (event->kind == OBSERVE_PROGRAM_STARTED || event->lingers_until_ns > time_ns);
+	return event && (event->kind == OBSERVE_PROGRAM_STARTED || event->lingers_until_ns > time_ns ||
+			 (event->lingers_until_ns == time_ns && event->lingers_until_step > step));
 }
 
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,

@@ -26,6 +26,7 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
 struct account_event {
 	uint64_t time_ns, number;
 	uint64_t lingers_until_ns; /* of the first process's exit: when the last exits; 0: there is no other */
+	uint32_t lingers_until_step;
 	uint32_t program, step, client, count;
 	enum observation_kind kind;
 	enum verb verb;
@@ -50,7 +51,7 @@ struct program_accounts {
 /* Takes every observation of a run, before the checker does. verdict_count: the run's so far. */
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
 		  uint32_t verdict_count);
-/* By the events before `end`: does a process of the program run at that time? */
+/* By the events before `end`: does a process of the program run at that time of that step? */
 bool account_is_running(const struct program_accounts *accounts, const struct account_event *end, uint32_t program,
 			uint64_t time_ns);
 void accounts_free(struct program_accounts *accounts);

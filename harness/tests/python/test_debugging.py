@@ -89,8 +89,8 @@ def test_a_program_that_has_exited_gets_no_debug_line(program, directory):
 
 
 def test_a_finding_of_probe_has_the_line(program, directory):
-    done = support.votesim(program, "probe", "--only", "probe-partition", "--active=leader", "--inactive=follower", "--", "./app", cwd=directory)
-    assert debug(directory, done.stderr)[0].startswith("node1 1 "), done.stderr
+    done = support.votesim(program, "probe", "--only", "probe-quorum-lost", "--active=leader", "--inactive=follower", "--", "./app", cwd=directory)
+    assert debug(directory, done.stderr.replace(" votesim ", f" {program} "))[0].startswith("node1 1 "), done.stderr
 
 
 @pytest.mark.parametrize("name, time, status, message", [

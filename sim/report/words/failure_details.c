@@ -252,7 +252,8 @@ static bool put_debug_variables(FILE *to, const struct quotation *quotation, con
 	const uint32_t program = stack ? stack->program : verdict->programs[0] - 1;
 	const uint64_t time_ns = verdict->violated_ns ? verdict->violated_ns : verdict->time_ns;
 
-	if (!stack && !account_is_running(&quotation->result->accounts, quotation->end, program, time_ns))
+	if (!stack &&
+	    !account_is_running(&quotation->result->accounts, quotation->end, program, time_ns, verdict->step))
 		return false;
 	(void)fputs(DEBUGGED_PROGRAM_VARIABLE "=", to);
 	put_shell_word(to, trace_program_name(quotation->result->scenario, program));
