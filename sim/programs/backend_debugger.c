@@ -1,6 +1,8 @@
 /* Decides on which programs gdb opens, and when. */
+#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
@@ -71,18 +73,58 @@ bool backend_debugs_failure(const struct backend *backend, uint32_t program)
 	return backend->plan.debug && backend->plan.debug->time_ns == UINT64_MAX && is_debugged(backend, program);
 }
 
+static const char *executable_of(pid_t pid, char path[PATH_MAX])
+{
+	char link[32];
+	ssize_t size;
+
+	(void)snprintf(link, sizeof link, "/proc/%d/exe", pid);
+	size = readlink(link, path, PATH_MAX - 1);
+	path[size < 0 ? 0 : size] = '\0';
+	return path;
+}
+
+static bool links_corosync(pid_t pid)
+{
+	char line[PATH_MAX];
+	bool found = false;
+	FILE *maps;
+
+	(void)snprintf(line, sizeof line, "/proc/%d/maps", pid);
+	maps = fopen(line, "re");
+	while (maps && !found && fgets(line, sizeof line, maps))
+		found = strstr(line, "/libcorosync_common.") != NULL;
+	if (maps)
+		(void)fclose(maps);
+	return found;
+}
+
+/* A wrapper may have done more than its daemon. The user's own build comes first, and then a client of corosync. */
+static unsigned interest_of(pid_t pid)
+{
+	char path[PATH_MAX];
+	const bool is_own = *executable_of(pid, path) && strncmp(path, "/usr/", strlen("/usr/")) != 0 &&
+			    strncmp(path, "/bin/", strlen("/bin/")) != 0;
+
+	return 2u * is_own + links_corosync(pid);
+}
+
+/* `thread` is its busiest. */
 static void debug_instance(struct backend *backend, struct program_thread thread)
 {
 	pid_t pids[LISTED_PROCESSES_MAX];
 	const size_t count =
 		backend->engine->programs->list(backend->engine, thread.program, pids, LISTED_PROCESSES_MAX);
+	char path[PATH_MAX];
 
+	for (size_t i = 0; i < count; i++)
+		if (interest_of(pids[i]) > interest_of(thread.pid))
+			thread.pid = thread.tid = pids[i];
 	(void)fprintf(stderr, "votesim: opening gdb on %s\n", trace_program_name(backend->scenario, thread.program));
 	for (size_t i = 0; i < count; i++)
 		if (pids[i] && pids[i] != thread.pid)
-			(void)fprintf(stderr,
-				      "votesim: for another of its processes, type 'detach' and 'attach %d'\n",
-				      pids[i]);
+			(void)fprintf(stderr, "votesim: for its other process '%s', type 'detach' and 'attach %d'\n",
+				      basename(executable_of(pids[i], path)), pids[i]);
 	free(stack_report_take(thread.pid, thread.tid, "", false, true));
 }
 

@@ -53,7 +53,7 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 		  uint32_t verdict_count);
 /* By the events before `end`: does a process of the program run at that time of that step? */
 bool account_is_running(const struct program_accounts *accounts, const struct account_event *end, uint32_t program,
-			uint64_t time_ns);
+			uint64_t time_ns, uint32_t step);
 void accounts_free(struct program_accounts *accounts);
 /* It points into the event. */
 struct observation account_observation(const struct account_event *event);

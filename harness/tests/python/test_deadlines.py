@@ -111,6 +111,16 @@ def test_slow_conditions_and_long_times(create):
             time.sleep(1)
 
 
+def test_a_shrunk_session_keeps_the_input_and_the_moved_expect(program, tmp_path):
+    with pytest.raises(CheckFailed, match="exit status 3"), Cluster(nodes=1, programs={}) as cluster:
+        cluster.run(node=1, command="sh", input="sleep 5\nexit 3\n", begin=True, expect={"exit": 0})
+        cluster.advance(1)
+    cluster.save(tmp_path / "saved.yaml")
+    (tmp_path / "small.yaml").write_text(support.votesim(program, "shrink", "--programs", "saved.yaml", cwd=tmp_path).stdout)
+    done = support.votesim(program, "run", "--programs", "small.yaml", cwd=tmp_path)
+    assert done.returncode == 1 and "exit status 3" in done.stderr, done.stderr
+
+
 @each_backend
 @pytest.mark.parametrize("count", small_and_large(1, 20))
 def test_random_polls_break_no_rule_and_are_saved(create, count):

@@ -56,8 +56,8 @@ def directory(tmp_path_factory):
     return path
 
 
-def run(program, directory, rest, *options, **variables):
-    (directory / "it.yaml").write_text(f"scenario: it\ncluster: {{nodes: 3}}\nprograms: {{app: {{node: all, boot: true, run: ./app}}}}\n{rest}\n")
+def run(program, directory, rest, *options, command="./app", **variables):
+    (directory / "it.yaml").write_text(f"scenario: it\ncluster: {{nodes: 3}}\nprograms: {{app: {{node: all, boot: true, run: {command}}}}}\n{rest}\n")
     return subprocess.run([program, "run", "--programs", *options, "it.yaml"], cwd=directory, env=os.environ | variables, input="", capture_output=True,
                           text=True)
 
@@ -81,6 +81,12 @@ def test_gdb_opens_at_the_violation_and_the_run_keeps_its_hash(program, director
     done = run(program, directory, rest, *options)
     found, output = debug(directory, done.stderr)
     assert found == values and re.search("[0-9a-f]{32}", done.stdout)[0] in output and "no debugger" not in output, output
+
+
+def test_gdb_opens_on_the_daemon_behind_a_busy_wrapper(program, directory):
+    done = run(program, directory, f"steps: [start: all, {NO_LINE}]", command="./app; while sleep 0.5; do test -e /; done")
+    found, output = debug(directory, done.stderr)
+    assert found == "node1 3 2" and "its other process 'sleep'" in output, output
 
 
 def test_a_program_that_has_exited_gets_no_debug_line(program, directory):

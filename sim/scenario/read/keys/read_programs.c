@@ -720,15 +720,18 @@ void add_real_clients(struct reader *reader)
 
 /* ---- expectations ---- */
 
-/* A bare value is about the step's own command. `value` is how it is written under a program's name. */
-static void require_command_step(struct reader *reader, const struct tree *tree, const struct step *step,
-				 const char *key, const char *value)
+/* A bare value is about the step's own command, which it returns. `value` is how it is written under a program's name. */
+static uint32_t require_command_step(struct reader *reader, const struct tree *tree, const struct step *step,
+				     const char *key, const char *value)
 {
 	const struct scenario_program *programs = reader->scenario->programs;
 	const char *name = "agent";
 
+	if (step->verb == VERB_WAIT) /* it may have the `expect` of the step before its group */
+		while (step->is_in_group && step != reader->scenario->steps)
+			step--;
 	if (step->verb == VERB_RUN && programs[step->program].name == NULL)
-		return;
+		return step->program;
 	if (step_programs(step).count > 0)
 		name = range_name(programs, step_programs(step));
 	else if (reader->scenario->program_count > 0 && programs->name != NULL)
@@ -812,14 +815,14 @@ static void read_lines(struct reader *reader, const struct tree *tree, const cha
 static const struct output_pattern *read_output_patterns(struct reader *reader, const struct tree *tree,
 							 const char *key, const struct step *step, uint32_t *count)
 {
-	const struct program_entry own = {.program = step->program, .value = tree}, *entries = &own;
+	struct program_entry own = {.value = tree}, *entries = &own;
 	struct output_pattern *outputs;
 
 	*count = 1;
 	if (tree->kind == TREE_MAP)
 		entries = read_program_entries(reader, tree, count);
 	else
-		require_command_step(reader, tree, step, key, as_lines(reader, tree));
+		own.program = require_command_step(reader, tree, step, key, as_lines(reader, tree));
 	outputs = take(&reader->reading, *count + 1, sizeof(*outputs));
 	for (uint32_t i = 0; i < *count; i++) {
 		outputs[i].program = entries[i].program;
@@ -867,8 +870,9 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 	struct exit_pattern *exits = take(&reader->reading, count + 1, sizeof(*exits));
 
 	if (tree->kind != TREE_MAP) {
-		require_command_step(reader, tree, step, "exit", flow(reader, tree));
-		exits[0] = (struct exit_pattern){tree->at, step->program, read_status(reader, tree)};
+		const uint32_t command = require_command_step(reader, tree, step, "exit", flow(reader, tree));
+
+		exits[0] = (struct exit_pattern){tree->at, command, read_status(reader, tree)};
 	}
 	for (uint32_t i = 0; entries != NULL && i < count; i++)
 		exits[i] = (struct exit_pattern){entries[i].key->at, entries[i].program,
