@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/kernel_files.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/daemon_packets.h"

@@ -1067,11 +1067,11 @@ mappings:
           A real daemon usually joins the others immediately if it has the lowest id or the ring has at most four members, and otherwise first forms a ring alone.
       recover:
         value: picks
-        description: How many messages of the old ring are lost with their senders.
+        description: How many messages of the old ring are lost with their senders. Also whether a multicast is in time for the token's last trip.
         examples: [{3: 1}]
       wake:
         value: picks
-        description: How long a client waits before it dispatches, in units of 100 us.
+        description: How long a client waits before it dispatches, in units of 100 us. Also whether a lone node has all events of a sync ready at once.
         examples: [{3: 1}]
       exit:
         value: picks
