@@ -51,3 +51,23 @@ uint64_t consensus_ends_ns(const struct world *world, uint32_t node, const struc
 		return start_ns + timeout_ns;
 	return start_ns + ((departures.last_silent_ns - start_ns) / timeout_ns + 2) * timeout_ns;
 }
+
+/* A ring last saw its token up to a hold time before a member fell silent, and real daemons are anywhere in that cycle. */
+void consensus_widen(const struct world *world, uint32_t node, uint64_t *from_ns, uint64_t *until_ns)
+{
+	const uint64_t broken_ns = ring_of(world, node_of(world, node)->ring)->broken_ns;
+	struct totem_times times;
+	uint64_t hold_ns, age_ns, ends_ns;
+
+	if (broken_ns == NEVER_NS)
+		return;
+	times = daemon_times(world, node);
+	hold_ns = times.hold_ms * SCENARIO_MS;
+	age_ns = find_departures(world, node).first_silent_ns - broken_ns;
+	ends_ns = consensus_ends_ns(world, node, &times);
+	if (age_ns > hold_ns || ends_ns <= state_of(world)->now_ns + 1 || ends_ns + age_ns < *from_ns ||
+	    ends_ns + age_ns > *until_ns + hold_ns)
+		return;
+	*from_ns = sooner(*from_ns, ends_ns - 1);
+	*until_ns = later_of(*until_ns, ends_ns + 1);
+}

@@ -5,6 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
 #include "sim/world/conf_files.h"
+#include "sim/world/consensus.h"
 #include "sim/world/link_notes.h"
 #include "sim/world/network.h"
 #include "sim/world/races.h"
@@ -312,7 +313,7 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	const uint64_t boot_ns = nodes[node].presence == KNET_ABSENT || nodes[other].presence == KNET_ABSENT
 					 ? KNET_SETUP_MS * SCENARIO_MS
 					 : 0;
-	const uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1) * times->period_ns;
+	uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1) * times->period_ns;
 	const uint64_t usual_ns = later_of(now_ns + periods * times->period_ns,
 					   boot_ns ? earliest_ns + KNET_CHECK_MS * SCENARIO_MS : 0);
 	uint64_t latest_ns = later_of(usual_ns, now_ns + boot_ns + periods * times->period_ns);
@@ -320,6 +321,8 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
 		latest_ns += (totem.token_ms / 4 - sooner(totem.join_ms, totem.token_ms / 4)) * SCENARIO_MS;
+	consensus_widen(world, node, &earliest_ns, &latest_ns);
+	consensus_widen(world, other, &earliest_ns, &latest_ns);
 	switch (join_races_open(world, knet_join_window(world, node, other), earliest_ns,
 				latest_ns + totem.join_ms * SCENARIO_MS)) {
 	case JOIN_EARLIEST:

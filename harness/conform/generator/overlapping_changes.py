@@ -10,6 +10,7 @@ from harness.conform.generator import Draw, Step
 PHASES = 3
 IDLE_MS = 12000  # knet's timers have returned to normal by then
 GAP_MIN_MS = 400  # a clean stop takes 300 ms in real time and in the simulator, but 50 ms in virtual time
+PINGS: list[dict[str, int]] = [{}, {}, {}, {}, {}, {"knet_pong_count": 1}, {"knet_ping_interval": 200, "knet_ping_timeout": 1000}]
 
 
 @dataclass
@@ -71,7 +72,7 @@ def draw_scenarios(seed: int) -> list[dict[str, Any]]:
     chance = random.Random(seed)
     nodes = list(range(1, chance.choice((2, 3, 3, 3, 3, 4, 4, 5)) + 1))
     features = chance.choice(((), (), (), ("wait_for_all",), ("two_node",) if len(nodes) == 2 else ("auto_tie_breaker", "wait_for_all")))
-    pings = chance.choice(({}, {}, {}, {}, {}, {"knet_pong_count": 1}, {"knet_ping_interval": 200, "knet_ping_timeout": 1000}))
+    pings = chance.choice(PINGS)
     draw = OverlapDraw(chance, nodes, dict.fromkeys(features, 1), totem={"transport": "knet", "token": chance.choice((1000, 3000, 3000, 5000)), **pings})
     before: list[Step] = [{"start": "all"}, {"wait": f"{IDLE_MS}ms"}]
     before += filter(None, [take_away(draw) for _ in range(chance.choice((1, 1, 2)))])
