@@ -147,7 +147,7 @@ HOT_SOURCES := $(filter $(HOT:%=%/%) $(HOT:%=%.c),$(LIBRARY))
 UNSANITIZED := $(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))
 KNOW_RULES = sim/search/explore/version.c sim/stage/recorded_run.c
 # These files embed a template or a program.
-EMBEDDING = $(addprefix sim/report/,formats/html.c coverage/coverage_files.c services/services_html.c document/document_html.c) \
+EMBEDDING = $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c services/services_html.c document/document_html.c) \
 	$(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
 
 .DEFAULT_GOAL = all
@@ -222,6 +222,7 @@ $(call objects,$(KNOW_RULES)): $(BUILD)/rules.h
 $(call objects,$(KNOW_RULES)): private override CPPFLAGS += -include $(BUILD)/rules.h
 
 $(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
+$(BUILD)/sim/report/code/source_html.o: reports/coverage/source.css reports/coverage/source.js
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
 $(BUILD)/sim/report/services/services_html.o: reports/services.html
 $(BUILD)/sim/report/document/document_html.o: reports/document.html

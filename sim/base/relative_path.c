@@ -41,3 +41,13 @@ char *relative_path(const char *directory, const char *path)
 	text.text[text.size - !*name] = '\0';
 	return text.text;
 }
+
+void path_cut_to_common_directory(char *common, const char *path)
+{
+	size_t length = 0;
+
+	for (size_t i = 0; common[i] && common[i] == path[i]; i++)
+		if (common[i] == '/')
+			length = i + 1;
+	common[length] = '\0';
+}

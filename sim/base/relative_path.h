@@ -7,5 +7,7 @@
  * symbolic link. NULL: a directory does not exist. The caller frees it.
  */
 char *relative_path(const char *directory, const char *path);
+/* Shortens `common` to the deepest directory that it shares with `path`, with its final slash; or to "". */
+void path_cut_to_common_directory(char *common, const char *path);
 
 #endif

@@ -10,6 +10,7 @@
 #include "sim/counters/counter_layout.h"
 #include "sim/counters/program_modules.h"
 #include "sim/report/code/compiler_tools.h"
+#include "sim/report/code/demangling.h"
 #include "sim/report/code/exclusions.h"
 #include "sim/report/code/source_formats.h"
 #include "sim/report/code/source_manifest.h"
@@ -217,9 +218,14 @@ static bool read_module(struct code_coverage *coverage, const struct module_coun
 			char why[WHY_SIZE])
 {
 	const bool is_core = core_default() && strcmp(module->path, real_core_path(core_default())) == 0;
+	const uint32_t input = source_coverage_add_input(&coverage->sources, module->path);
+	struct source_coverage own = {.is_wanted = is_core ? is_core_source : NULL};
+	const bool is_read = compiler_tools_read(module, scratch, &own, why, WHY_SIZE);
 
-	coverage->sources.is_wanted = is_core ? is_core_source : NULL;
-	return compiler_tools_read(module, scratch, &coverage->sources, why, WHY_SIZE);
+	for (uint32_t i = 0; i < own.file_count; i++)
+		covered_file_merge(source_coverage_file(&coverage->sources, own.files[i].path), &own.files[i], input);
+	source_coverage_free(&own);
+	return is_read;
 }
 
 /* A module that cannot be read does not cost the others their report. */
@@ -303,7 +309,9 @@ int code_coverage_write(struct code_coverage *coverage)
 	if (!coverage->is_open || !coverage->counters.module_count)
 		return code_coverage_require(coverage);
 	status = read_modules(coverage);
+	source_coverage_demangle(&coverage->sources);
 	code_coverage_exclude(coverage);
+	source_coverage_warn_of_mixed_builds(stderr, &coverage->sources);
 	return code_coverage_write_sources(coverage) != 0 ? EXIT_USAGE : status;
 }
 

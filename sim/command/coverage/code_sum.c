@@ -3,6 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/command/commands.h"
 #include "sim/report/code/checkouts.h"
+#include "sim/report/code/source_formats.h"
 #include "sim/report/code/source_versions.h"
 
 /* Kept until the end, because the versions of an excluded source do not matter. */
@@ -23,8 +24,8 @@ static int by_file_count(const void *left, const void *right)
 	return strcmp(one->path, other->path);
 }
 
-static void add_input_file(struct covered_file *sum, struct source_origin *origin, const struct covered_file *file,
-			   const char *input)
+static void note_version(struct covered_file *sum, struct source_origin *origin, const struct covered_file *file,
+			 const char *input)
 {
 	const enum version_match match = origin->first ? source_versions_compare(sum, file) : VERSIONS_AGREE;
 
@@ -34,18 +35,20 @@ static void add_input_file(struct covered_file *sum, struct source_origin *origi
 		origin->first = input;
 	if (!origin->other && !file->digest && !sum->digest && strcmp(sum->path, file->path) != 0)
 		sum->digest = source_digest(file->path); /* the source at the new path may be another version */
-	covered_file_merge(sum, file);
 }
 
 static void add_input(struct source_coverage *sum, struct source_origin *origins, const struct coverage_input *input)
 {
 	char **paths = checkouts_map_paths(sum, &input->sources);
+	const uint32_t number = source_coverage_add_input(sum, input->path);
 
 	for (uint32_t i = 0; i < source_coverage_all_files(&input->sources); i++) {
 		struct covered_file *file = source_coverage_file(sum, paths[i]);
 
-		if (file)
-			add_input_file(file, &origins[file - sum->files], &input->sources.files[i], input->path);
+		if (file) {
+			note_version(file, &origins[file - sum->files], &input->sources.files[i], input->path);
+			covered_file_merge(file, &input->sources.files[i], number);
+		}
 		free(paths[i]);
 	}
 	free(paths);
@@ -79,11 +82,14 @@ int code_sum_add_up(struct code_coverage *sum, struct coverage_input *inputs, ui
 	for (uint32_t i = 0; i < count; i++)
 		files += source_coverage_all_files(&inputs[i].sources);
 	origins = allocate(files, sizeof *origins);
+	sum->sources.is_sum = true;
 	qsort(inputs, count, sizeof *inputs, by_file_count);
 	for (uint32_t i = 0; i < count; i++)
 		add_input(&sum->sources, origins, &inputs[i]);
 	code_coverage_exclude(sum);
 	status = check_versions(&sum->sources, origins);
+	if (status == 0)
+		source_coverage_warn_of_mixed_builds(stderr, &sum->sources);
 	free(origins);
 	return status;
 }

@@ -8,6 +8,7 @@
 #include "sim/base/text_file.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/report/code/demangling.h"
 #include "sim/report/code/source_manifest.h"
 #include "sim/report/coverage/coverage_files.h"
 #include "sim/report/coverage/stored_total.h"
@@ -171,6 +172,7 @@ int coverage_input_read(struct coverage_input *input, struct coverage_total *tot
 	const struct input_reading reading = {input, total, input->path, .lines = LINES_UNKNOWN};
 	const int status = is_directory(input->path) ? read_coverage_directory(reading) : read_tracefile(&reading);
 
+	source_coverage_demangle(&input->sources);
 	source_coverage_finish(&input->sources);
 	return status;
 }

@@ -15,9 +15,10 @@
 struct directory_move {
 	char *from, *to; /* owned; each is empty or ends with a slash */
 	uint32_t votes;
-	size_t shared;            /* bytes of the paths that it keeps, summed over the files that it pairs */
-	bool has_strong_evidence; /* it pairs files with the same digest, or with more in common than a name */
-	bool has_differences;     /* it pairs files that are not the same */
+	size_t shared;              /* bytes of the paths that it keeps, summed over the files that it pairs */
+	bool has_strong_evidence;   /* it pairs files with the same digest, or with more in common than a name */
+	bool has_working_directory; /* one of its ends is or was that of votesim, and so the top of a checkout */
+	bool has_differences;       /* it pairs files that are not the same */
 };
 
 struct path_mapping {
@@ -99,7 +100,8 @@ static bool is_within_one_checkout(const struct path_mapping *mapping, const str
 
 	if (length && length == repository_length(move->to) && strncmp(move->from, move->to, length) == 0)
 		return true;
-	if (!move->has_strong_evidence && move->votes == 1 && has_third_sibling(mapping->sum, move))
+	if (!move->has_strong_evidence && !move->has_working_directory && move->votes == 1 &&
+	    has_third_sibling(mapping->sum, move))
 		return true;
 	return spans_move(mapping->files, mapping->count, move) ||
 	       spans_move(mapping->sum->files, mapping->sum->file_count, move);
@@ -157,6 +159,7 @@ static void vote_for_local_copies(struct path_mapping *mapping, const struct cov
 		if (local_digest) {
 			struct directory_move *move = move_between(mapping, file->path, local, strlen(slash + 1));
 
+			move->has_working_directory = true;
 			move->votes += !digest || digest == local_digest;
 			move->has_strong_evidence |= digest == local_digest || strchr(slash + 1, '/');
 			move->has_differences |= digest && digest != local_digest;
@@ -186,7 +189,7 @@ static bool is_same_source(const struct covered_file *one, const struct covered_
 	if (!one->function_count || !other->function_count || !most)
 		return has_other_evidence;
 	for (uint32_t i = 0; i < one->function_count; i++)
-		common += covered_file_function(other, one->functions[i].name) != NULL;
+		common += covered_file_counterpart(other, &one->functions[i]) != NULL;
 	return 2 * (common - mains) >= most;
 }
 
@@ -222,6 +225,7 @@ static void vote_for_copies_in_sum(struct path_mapping *mapping, const struct co
 							      shared > strlen(basename(file->path)));
 		move->has_strong_evidence |= shared > strlen(basename(file->path)) ||
 					     (digest_of(file) && digest_of(file) == digest_of(other));
+		move->has_working_directory |= file->relative_length == shared || other->relative_length == shared;
 		move->has_differences |= !agree;
 	}
 }

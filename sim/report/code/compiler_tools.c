@@ -139,19 +139,31 @@ static int64_t gcov_hits(struct json_document *json, const yaml_node_t *object, 
 	return (int64_t)strtoull(json_member_text(json, object, key), NULL, 10);
 }
 
+static void add_gcov_line(struct covered_file *file, struct json_document *json, const yaml_node_t *line)
+{
+	const uint64_t number = json_member_count(json, line, "line_number");
+	const yaml_node_t *branch;
+	uint64_t *hits = NULL;
+	uint32_t count = 0;
+
+	for (; (branch = json_item(json, json_member(json, line, "branches"), count)); count++) {
+		hits = doubled(hits, count, sizeof *hits);
+		hits[count] = (uint64_t)gcov_hits(json, branch, "count");
+	}
+	covered_file_add_line(file, number, gcov_hits(json, line, "count"));
+	covered_file_add_branches(file, number, hits, count);
+	free(hits);
+}
+
 static void add_gcov_source(struct covered_file *file, struct json_document *json, const yaml_node_t *source)
 {
-	const yaml_node_t *line, *branch, *function;
+	const yaml_node_t *line, *function;
 
-	for (uint32_t i = 0; (line = json_item(json, json_member(json, source, "lines"), i)); i++) {
-		const uint64_t number = json_member_count(json, line, "line_number");
-
-		covered_file_add_line(file, number, gcov_hits(json, line, "count"));
-		for (uint32_t k = 0; (branch = json_item(json, json_member(json, line, "branches"), k)); k++)
-			covered_file_add_branch(file, number, k, gcov_hits(json, branch, "count"));
-	}
+	for (uint32_t i = 0; (line = json_item(json, json_member(json, source, "lines"), i)); i++)
+		add_gcov_line(file, json, line);
 	for (uint32_t i = 0; (function = json_item(json, json_member(json, source, "functions"), i)); i++)
 		covered_file_add_function(file, json_member_text(json, function, "name"),
+					  json_member_text(json, function, "demangled_name"),
 					  json_member_count(json, function, "start_line"),
 					  gcov_hits(json, function, "execution_count"));
 }

@@ -93,10 +93,10 @@ static void remove_marked(struct covered_file *file)
 		}
 	}
 	for (uint32_t i = 0; i < file->function_count; i++) {
-		const struct covered_function function = file->functions[i];
+		struct covered_function function = file->functions[i];
 
 		if (function.line < file->line_end && file->lines[function.line].marker == MARKER_LINE)
-			free(function.name);
+			covered_function_free(&function);
 		else
 			file->functions[kept++] = function;
 	}
@@ -105,19 +105,48 @@ static void remove_marked(struct covered_file *file)
 	code_tally_raise(&file->marked, removed); /* another input of a sum may have lost the same lines before */
 }
 
+static bool matches_from(const char *pattern, const struct covered_file *file, const char *directory)
+{
+	const char *path = directory ? covered_file_path_from(file, directory) : NULL;
+
+	return path && fnmatch(pattern, path, 0) == 0;
+}
+
+/* For a pattern such as "../sdk/x.h". */
+static bool matches_from_parent(const char *pattern, const struct covered_file *file)
+{
+	char *directory = strncmp(pattern, "../", 3) == 0 ? source_working_directory() : NULL;
+	bool is_match;
+
+	for (; directory && directory[1] && strncmp(pattern, "../", 3) == 0; pattern += 3) {
+		directory[strlen(directory) - 1] = '\0';
+		strrchr(directory, '/')[1] = '\0';
+	}
+	is_match = matches_from(pattern, file, directory);
+	free(directory);
+	return is_match;
+}
+
+/* Up to 1.4.0, names began at the common directory of the files. Patterns for those names still match. */
 static void omit_matching(struct source_coverage *coverage, const char *pattern, FILE *warnings)
 {
+	char *common = source_coverage_common_directory(coverage, "");
+	char *common_inside = source_coverage_common_directory(coverage, coverage->root);
 	bool has_matched = false;
 
 	for (uint32_t i = 0; i < source_coverage_all_files(coverage); i++) {
 		struct covered_file *file = &coverage->files[i];
 
-		if (fnmatch(pattern, source_coverage_name(coverage, file), 0) != 0)
+		if (fnmatch(pattern, source_coverage_name(coverage, file), 0) != 0 &&
+		    !matches_from_parent(pattern, file) && !matches_from(pattern, file, common) &&
+		    !matches_from(pattern, file, common_inside))
 			continue;
 		has_matched = true;
 		covered_file_tally(file, &file->omitted);
 		covered_file_clear(file);
 	}
+	free(common_inside);
+	free(common);
 	if (!has_matched && source_coverage_all_files(coverage))
 		warn_about_exclusion(warnings, text_format("--coverage-exclude '%s' matches no file: it must match a "
 							   "whole path as the report shows it, such as %s",

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
 #include "sim/base/xxhash.h"
@@ -46,7 +47,7 @@ struct covered_line *covered_file_line(struct covered_file *file, uint64_t numbe
 	return &file->lines[number];
 }
 
-static void add_hits(uint64_t *sum, int64_t hits)
+void coverage_add_hits(uint64_t *sum, int64_t hits)
 {
 	if (hits > 0)
 		*sum = MIN(*sum + (uint64_t)hits, (uint64_t)INT64_MAX);
@@ -59,30 +60,64 @@ void covered_file_add_line(struct covered_file *file, uint64_t number, int64_t h
 	if (!line)
 		return;
 	line->is_code = true;
-	add_hits(&line->hits, hits);
+	coverage_add_hits(&line->hits, hits);
 }
 
-void covered_file_add_branch(struct covered_file *file, uint64_t number, uint32_t branch, int64_t hits)
+void covered_file_add_branches(struct covered_file *file, uint64_t number, const uint64_t *hits, uint32_t count)
 {
 	struct covered_line *line = covered_file_line(file, number);
 
-	if (!line)
+	if (!line || !count || count < line->branch_count)
 		return;
 	line->is_code = true;
-	for (; line->branch_count <= branch; line->branch_count++) {
-		line->branch_hits = doubled(line->branch_hits, line->branch_count, sizeof *line->branch_hits);
-		line->branch_hits[line->branch_count] = 0;
+	if (count > line->branch_count) {
+		free(line->branch_hits);
+		line->branch_hits = allocate(count, sizeof *line->branch_hits);
+		line->branch_count = count;
 	}
-	add_hits(&line->branch_hits[branch], hits);
+	for (uint32_t i = 0; i < count; i++)
+		coverage_add_hits(&line->branch_hits[i], (int64_t)hits[i]);
 }
 
-void covered_file_add_function(struct covered_file *file, const char *name, uint64_t line, int64_t hits)
+void covered_file_add_function(struct covered_file *file, const char *name, const char *demangled, uint64_t line,
+			       int64_t hits)
 {
 	if (!file || line > LINE_NUMBER_MAX)
 		return;
 	file->functions = doubled(file->functions, file->function_count, sizeof *file->functions);
-	file->functions[file->function_count++] =
-		(struct covered_function){text_copy(name), (uint32_t)line, (uint64_t)MAX(hits, 0)};
+	file->functions[file->function_count++] = (struct covered_function){
+		.name = text_copy(name),
+		.demangled = demangled && *demangled && strcmp(demangled, name) != 0 ? text_copy(demangled) : NULL,
+		.line = (uint32_t)line,
+		.hits = (uint64_t)MAX(hits, 0),
+	};
+}
+
+bool covered_function_is_mangled(const struct covered_function *function)
+{
+	return strncmp(function->name, "_Z", 2) == 0;
+}
+
+const char *covered_function_label(const struct covered_function *function)
+{
+	return function->demangled ? function->demangled : function->name;
+}
+
+void covered_function_free(struct covered_function *function)
+{
+	free(function->name);
+	free(function->demangled);
+	*function = (struct covered_function){0};
+}
+
+static void absorb_function(struct covered_function *sum, struct covered_function *same)
+{
+	if (same->line && (!sum->line || same->line < sum->line))
+		sum->line = same->line;
+	if (same->demangled && !sum->demangled)
+		sum->demangled = text_copy(same->demangled);
+	coverage_add_hits(&sum->hits, (int64_t)same->hits);
+	covered_function_free(same);
 }
 
 static int compare_with_function(const void *name, const void *function)
@@ -103,14 +138,10 @@ void covered_file_sort_functions(struct covered_file *file)
 		return;
 	qsort(file->functions, file->function_count, sizeof *file->functions, by_function_name);
 	for (struct covered_function *next = last + 1; next < file->functions + file->function_count; next++) {
-		if (by_function_name(last, next) != 0) {
+		if (by_function_name(last, next) != 0)
 			*++last = *next;
-			continue;
-		}
-		if (next->line && (!last->line || next->line < last->line))
-			last->line = next->line;
-		add_hits(&last->hits, (int64_t)next->hits);
-		free(next->name);
+		else
+			absorb_function(last, next);
 	}
 	file->function_count = (uint32_t)(last + 1 - file->functions);
 }
@@ -122,22 +153,86 @@ const struct covered_function *covered_file_function(const struct covered_file *
 	return bsearch(name, file->functions, file->function_count, sizeof *file->functions, compare_with_function);
 }
 
-void covered_file_merge(struct covered_file *sum, const struct covered_file *file)
+/*
+ * The variants of a constructor or destructor share one demangled name. The last in sorted order (C2, D2) has the
+ * body, which runs whenever any of them does.
+ */
+static struct covered_function *find_by_demangled_name(const struct covered_file *file, const char *name)
+{
+	if (!strchr(name, '('))
+		return NULL;
+	for (uint32_t i = file->function_count; i-- > 0;)
+		if (file->functions[i].demangled && strcmp(file->functions[i].demangled, name) == 0)
+			return &file->functions[i];
+	return NULL;
+}
+
+const struct covered_function *covered_file_counterpart(const struct covered_file *file,
+							const struct covered_function *function)
+{
+	const struct covered_function *same = covered_file_function(file, function->name);
+
+	if (same)
+		return same;
+	return function->demangled ? covered_file_function(file, function->demangled)
+				   : find_by_demangled_name(file, function->name);
+}
+
+/* gcovr writes demangled names, and the other tools mangled ones. Needs sorted functions. */
+static void join_demangled_functions(struct covered_file *file)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < file->function_count; i++) {
+		struct covered_function *mangled = find_by_demangled_name(file, file->functions[i].name);
+
+		if (mangled && !file->functions[i].demangled)
+			absorb_function(mangled, &file->functions[i]);
+	}
+	for (uint32_t i = 0; i < file->function_count; i++)
+		if (file->functions[i].name)
+			file->functions[kept++] = file->functions[i];
+	file->function_count = kept;
+}
+
+uint32_t source_coverage_add_input(struct source_coverage *sum, const char *name)
+{
+	sum->inputs = doubled(sum->inputs, sum->input_count, sizeof *sum->inputs);
+	sum->inputs[sum->input_count] = text_copy(name);
+	return sum->input_count++;
+}
+
+/* Before the line is added. An input without branches has not measured any, which is no conflict. */
+static void note_line_input(struct covered_line *sum, const struct covered_line *line, uint32_t input)
+{
+	if (line->hits) {
+		sum->run_by = doubled(sum->run_by, sum->run_by_count, sizeof *sum->run_by);
+		sum->run_by[sum->run_by_count++] = input;
+	}
+	if (line->branch_count && sum->branch_count && line->branch_count != sum->branch_count) {
+		sum->has_unpaired = true;
+		sum->unpaired_input = line->branch_count < sum->branch_count ? input : sum->branch_input;
+	}
+	if (line->branch_count > sum->branch_count)
+		sum->branch_input = input;
+}
+
+void covered_file_merge(struct covered_file *sum, const struct covered_file *file, uint32_t input)
 {
 	for (uint32_t i = 1; i < file->line_end; i++) {
 		const struct covered_line *line = &file->lines[i];
 		struct covered_line *to = covered_file_line(sum, i);
 
+		note_line_input(to, line, input);
 		to->marker = MAX(to->marker, line->marker);
 		to->checksum = MAX(to->checksum, line->checksum);
 		if (line->is_code)
 			covered_file_add_line(sum, i, (int64_t)line->hits);
-		for (uint32_t k = 0; k < line->branch_count; k++)
-			covered_file_add_branch(sum, i, k, (int64_t)line->branch_hits[k]);
+		covered_file_add_branches(sum, i, line->branch_hits, line->branch_count);
 	}
 	for (uint32_t i = 0; i < file->function_count; i++)
-		covered_file_add_function(sum, file->functions[i].name, file->functions[i].line,
-					  (int64_t)file->functions[i].hits);
+		covered_file_add_function(sum, file->functions[i].name, file->functions[i].demangled,
+					  file->functions[i].line, (int64_t)file->functions[i].hits);
 	covered_file_sort_functions(sum);
 	sum->digest = MAX(sum->digest, file->digest);
 	if (!sum->relative_length)
@@ -149,10 +244,12 @@ void covered_file_merge(struct covered_file *sum, const struct covered_file *fil
 
 void covered_file_clear(struct covered_file *file)
 {
-	for (uint32_t i = 0; i < file->line_end; i++)
+	for (uint32_t i = 0; i < file->line_end; i++) {
 		free(file->lines[i].branch_hits);
+		free(file->lines[i].run_by);
+	}
 	for (uint32_t i = 0; i < file->function_count; i++)
-		free(file->functions[i].name);
+		covered_function_free(&file->functions[i]);
 	free(file->lines);
 	free(file->functions);
 	file->lines = NULL;
@@ -177,15 +274,43 @@ static int by_code_and_path(const void *left, const void *right)
 	return order ? order : strcmp(one->path, other->path);
 }
 
-static char *common_directory(const struct covered_file *files, uint32_t count)
+const char *covered_file_path_from(const struct covered_file *file, const char *directory)
 {
-	const char *first = count ? files[0].path : "";
-	size_t length = strlen(first);
+	return strncmp(file->path, directory, strlen(directory)) == 0 ? file->path + strlen(directory) : NULL;
+}
 
-	for (uint32_t i = 0; i < count; i++)
-		while (length && (first[length - 1] != '/' || strncmp(first, files[i].path, length) != 0))
-			length--;
-	return text_format("%.*s", (int)length, first);
+char *source_coverage_common_directory(const struct source_coverage *coverage, const char *top)
+{
+	char *common = NULL;
+
+	for (uint32_t i = 0; i < source_coverage_all_files(coverage); i++) {
+		if (!covered_file_path_from(&coverage->files[i], top))
+			continue;
+		if (!common)
+			common = text_copy(coverage->files[i].path);
+		path_cut_to_common_directory(common, coverage->files[i].path);
+	}
+	return common;
+}
+
+char *source_working_directory(void)
+{
+	char here[PATH_MAX];
+
+	return getcwd(here, sizeof here) && here[1] ? text_format("%s/", here) : NULL;
+}
+
+/* The working directory gives a file the same name, whatever else was measured. */
+static char *choose_root(const struct source_coverage *coverage)
+{
+	char *root = source_working_directory();
+
+	for (uint32_t i = 0; root && i < source_coverage_all_files(coverage); i++)
+		if (covered_file_path_from(&coverage->files[i], root))
+			return root;
+	free(root);
+	root = source_coverage_common_directory(coverage, "");
+	return root ? root : text_copy("");
 }
 
 void source_coverage_finish(struct source_coverage *coverage)
@@ -198,6 +323,7 @@ void source_coverage_finish(struct source_coverage *coverage)
 		if (has_code(file) || file->marked.lines || file->omitted.lines) {
 			with_code += has_code(file);
 			covered_file_sort_functions(file);
+			join_demangled_functions(file);
 			coverage->files[kept++] = *file;
 		} else {
 			covered_file_clear(file);
@@ -209,7 +335,7 @@ void source_coverage_finish(struct source_coverage *coverage)
 	if (kept)
 		qsort(coverage->files, kept, sizeof *coverage->files, by_code_and_path);
 	free(coverage->root);
-	coverage->root = common_directory(coverage->files, kept);
+	coverage->root = choose_root(coverage);
 }
 
 void source_coverage_free(struct source_coverage *coverage)
@@ -218,6 +344,9 @@ void source_coverage_free(struct source_coverage *coverage)
 		covered_file_clear(&coverage->files[i]);
 		free(coverage->files[i].path);
 	}
+	for (uint32_t i = 0; i < coverage->input_count; i++)
+		free(coverage->inputs[i]);
+	free(coverage->inputs);
 	texts_free(&coverage->paths);
 	free(coverage->files);
 	free(coverage->root);
@@ -226,7 +355,19 @@ void source_coverage_free(struct source_coverage *coverage)
 
 const char *source_coverage_name(const struct source_coverage *coverage, const struct covered_file *file)
 {
-	return file->path + strlen(coverage->root);
+	const char *name = covered_file_path_from(file, coverage->root);
+
+	return name ? name : file->path;
+}
+
+uint32_t covered_file_missed_until(const struct covered_file *file, uint32_t first)
+{
+	uint32_t last = 0;
+
+	for (uint32_t i = first; i < file->line_end && file->lines[first].is_code && !file->lines[i].hits; i++)
+		if (file->lines[i].is_code)
+			last = i;
+	return last;
 }
 
 uint32_t covered_line_branches_hit(const struct covered_line *line)
@@ -301,14 +442,15 @@ uint64_t source_digest(const char *path)
 
 void covered_file_identify(struct covered_file *file)
 {
-	char here[PATH_MAX];
+	char *here;
 
 	if (file->digest)
 		return;
 	file->digest = source_digest(file->path);
-	if (getcwd(here, sizeof here) && strncmp(file->path, here, strlen(here)) == 0 &&
-	    file->path[strlen(here)] == '/')
-		file->relative_length = (uint32_t)strlen(file->path + strlen(here) + 1);
+	here = source_working_directory();
+	if (here && covered_file_path_from(file, here))
+		file->relative_length = (uint32_t)(strlen(file->path) - strlen(here));
+	free(here);
 }
 
 char *covered_file_source(const struct covered_file *file, const char **why)

@@ -18,10 +18,17 @@ struct covered_line {
 	uint32_t branch_count;
 	uint64_t hits;
 	uint64_t *branch_hits; /* owned */
+	/* Set by covered_file_merge(): */
+	uint32_t *run_by; /* owned: the inputs that ran it */
+	uint32_t run_by_count;
+	uint32_t branch_input;   /* the first input with this many branches */
+	uint32_t unpaired_input; /* with has_unpaired: an input with fewer, which do not count */
+	bool has_unpaired;
 };
 
 struct covered_function {
-	char *name; /* owned */
+	char *name;      /* owned; as its tool wrote it */
+	char *demangled; /* owned; NULL: unknown, or the name is not mangled */
 	uint32_t line;
 	uint64_t hits;
 };
@@ -48,7 +55,10 @@ struct source_coverage {
 	uint32_t file_count;
 	uint32_t excluded_count; /* files without any remaining code, which follow the others */
 	struct texts paths;      /* numbered in the order in which the files were added */
-	char *root;              /* owned: the directory that contains all files, with its final slash; or "" */
+	char *root;              /* owned: the directory at which names begin, with its final slash; or "" */
+	char **inputs;           /* owned: what was merged, either the modules of a run or the operands of a sum */
+	uint32_t input_count;
+	bool is_sum;
 	bool (*is_wanted)(const char *path); /* of the files that are added; NULL: all are */
 };
 
@@ -57,15 +67,30 @@ struct covered_file *source_coverage_file(struct source_coverage *coverage, cons
 /* The entry for this line. NULL: there is no file, or the number is out of range. */
 struct covered_line *covered_file_line(struct covered_file *file, uint64_t number);
 /* These add to what is there. A negative count, which a process that died within a function can cause, is 0. */
+void coverage_add_hits(uint64_t *sum, int64_t hits);
 void covered_file_add_line(struct covered_file *file, uint64_t line, int64_t hits);
-void covered_file_add_branch(struct covered_file *file, uint64_t line, uint32_t branch, int64_t hits);
-/* `line` may be 0, if another call gives it. */
-void covered_file_add_function(struct covered_file *file, const char *name, uint64_t line, int64_t hits);
+/*
+ * All branches of a line in one build. A branch is known only by its rank, which means nothing in a list of another
+ * length. So lists of equal length add up, and the longest is kept.
+ */
+void covered_file_add_branches(struct covered_file *file, uint64_t line, const uint64_t *hits, uint32_t count);
+/* `line` may be 0, and `demangled` NULL, if another call gives it. */
+void covered_file_add_function(struct covered_file *file, const char *name, const char *demangled, uint64_t line,
+			       int64_t hits);
 /* Sorts the functions by name, and adds up those with the same name. */
 void covered_file_sort_functions(struct covered_file *file);
 /* Needs sorted functions. NULL: there is none. */
 const struct covered_function *covered_file_function(const struct covered_file *file, const char *name);
-void covered_file_merge(struct covered_file *sum, const struct covered_file *file);
+/* The same for a function of another input, whose tool may differ in whether it demangles names. */
+const struct covered_function *covered_file_counterpart(const struct covered_file *file,
+							const struct covered_function *function);
+bool covered_function_is_mangled(const struct covered_function *function);
+/* The name for readers. */
+const char *covered_function_label(const struct covered_function *function);
+void covered_function_free(struct covered_function *function);
+/* Returns its number. */
+uint32_t source_coverage_add_input(struct source_coverage *sum, const char *name);
+void covered_file_merge(struct covered_file *sum, const struct covered_file *file, uint32_t input);
 /* Removes all lines and functions. */
 void covered_file_clear(struct covered_file *file);
 /* Drops files that never had code, sorts the others, and sets the root. Call it again after excluding code. */
@@ -78,7 +103,14 @@ static inline uint32_t source_coverage_all_files(const struct source_coverage *c
 	return coverage->file_count + coverage->excluded_count;
 }
 
+/* The path from the root; the whole path of a file outside it. */
 const char *source_coverage_name(const struct source_coverage *coverage, const struct covered_file *file);
+/* The deepest directory that contains all files below `top`, which may be "". The caller frees it. NULL: none is. */
+char *source_coverage_common_directory(const struct source_coverage *coverage, const char *top);
+/* The rest of the path after `directory`, which is "" or ends with a slash. NULL: the file is not below it. */
+const char *covered_file_path_from(const struct covered_file *file, const char *directory);
+/* The last line of the range that did not run and starts at `first`; 0: that line ran, or is not code. */
+uint32_t covered_file_missed_until(const struct covered_file *file, uint32_t first);
 uint32_t covered_line_branches_hit(const struct covered_line *line);
 void covered_file_tally(const struct covered_file *file, struct code_tally *sum);
 struct code_tally source_coverage_tally(const struct source_coverage *coverage);
@@ -86,6 +118,8 @@ struct code_tally source_coverage_excluded(const struct source_coverage *coverag
 /* Raises the numbers of lines, branches and functions to at least those of `other`. */
 void code_tally_raise(struct code_tally *tally, struct code_tally other);
 
+/* The working directory, with a final slash. The caller frees it. NULL: it is unknown, or is "/". */
+char *source_working_directory(void);
 /* Sets the digest and the relative length of a file that has no digest yet. */
 void covered_file_identify(struct covered_file *file);
 /* Of the file's present content. 0: it cannot be read. */

@@ -3,7 +3,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/xml_text.h"
@@ -20,6 +22,7 @@ void write_markup_text(FILE *to, const char *text)
 
 #define MISSING_RANGES_MAX 6u
 #define MISSING_FUNCTIONS_MAX 3u
+#define UNPAIRED_FILES_MAX 5u
 
 /* "12, 20-24": the first lines that did not run. Only a line that ran ends a range. The caller frees it. */
 static char *missing_lines(const struct covered_file *file)
@@ -28,13 +31,9 @@ static char *missing_lines(const struct covered_file *file)
 	FILE *to = text_open(&text);
 	uint32_t count = 0;
 
-	for (uint32_t first = 0, last; first < file->line_end; first = last + 1) {
-		last = first;
-		if (!file->lines[first].is_code || file->lines[first].hits)
-			continue;
-		for (uint32_t i = first; i < file->line_end && !file->lines[i].hits; i++)
-			last = file->lines[i].is_code ? i : last;
-		if (count++ >= MISSING_RANGES_MAX)
+	for (uint32_t first = 0, last; first < file->line_end; first = MAX(first, last) + 1) {
+		last = covered_file_missed_until(file, first);
+		if (!last || count++ >= MISSING_RANGES_MAX)
 			continue;
 		fprintf(to, "%s%u", count > 1 ? ", " : "", first);
 		if (last > first)
@@ -143,12 +142,61 @@ void source_coverage_print_functions(FILE *to, const struct source_coverage *cov
 			if (file->functions[i].hits || missing++ >= MISSING_FUNCTIONS_MAX)
 				continue;
 			fputs(missing > 1 ? ", " : "; never called: ", to);
-			put_printable(to, file->functions[i].name);
+			put_printable(to, covered_function_label(&file->functions[i]));
 		}
 	}
 	if (missing > MISSING_FUNCTIONS_MAX)
 		fprintf(to, " and %u more", missing - MISSING_FUNCTIONS_MAX);
 	fputc('\n', to);
+}
+
+/* Marks the inputs that disagree about the branches of a line. Returns the first such line, or 0. */
+static uint32_t find_unpaired(const struct covered_file *file, bool *is_involved)
+{
+	uint32_t first = 0;
+
+	for (uint32_t i = file->line_end; i-- > 0;) {
+		const struct covered_line *line = &file->lines[i];
+
+		if (line->has_unpaired && line->branch_count) {
+			is_involved[line->branch_input] = is_involved[line->unpaired_input] = true;
+			first = i;
+		}
+	}
+	return first;
+}
+
+void source_coverage_warn_of_mixed_builds(FILE *to, const struct source_coverage *coverage)
+{
+	bool *is_involved = allocate(coverage->input_count, sizeof *is_involved);
+	struct text_stream places;
+	uint32_t files = 0;
+
+	(void)text_open(&places);
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		const uint32_t line = find_unpaired(&coverage->files[i], is_involved);
+
+		if (line && files++ < UNPAIRED_FILES_MAX)
+			fprintf(places.file, "%s%s:%u", files > 1 ? ", " : "",
+				source_coverage_name(coverage, &coverage->files[i]), line);
+	}
+	if (files > UNPAIRED_FILES_MAX)
+		fprintf(places.file, " and %u more", files - UNPAIRED_FILES_MAX);
+	(void)text_close(&places);
+	for (uint32_t i = 0, named = 0; i < coverage->input_count; i++) {
+		if (!is_involved[i])
+			continue;
+		fputs(named++ ? " and " : "votesim: warning: ", to);
+		put_printable(to, coverage->inputs[i]);
+	}
+	if (files) {
+		fputs(" list different branches at ", to);
+		put_printable(to, places.text);
+		fputs(", so only the longest list of a line counts: use the same compiler flags and tool options\n",
+		      to);
+	}
+	free(places.text);
+	free(is_involved);
 }
 
 /* ---- Cobertura: each directory is a package, and each file a class ---- */

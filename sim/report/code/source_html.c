@@ -3,36 +3,33 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/base/embedded_file.h"
+#include "sim/base/ensure.h"
+#include "sim/base/relative_path.h"
 #include "sim/base/text.h"
+#include "sim/report/code/c_syntax.h"
 #include "sim/report/code/source_formats.h"
 
 #define OVERVIEW_LINK "../coverage.html"
+#define INPUTS_WIDTH_MAX 48u /* a longer list of the inputs that ran a line is folded */
 
-/* The colours of reports/coverage/coverage.html. A count or a fraction always says what a colour does. */
-static const char style[] =
-	":root { color-scheme: light dark; --back: #fff; --panel: #f5f6f8; --line: #d3d7de; --ink: #16191d; "
-	"--soft: #545b66; --link: #00528a; --hit: #e3f3ec; --partly: #fcf0c8; --missed: #fadccf; }\n"
-	"@media (prefers-color-scheme: dark) { :root { --back: #14171b; --panel: #1d2127; --line: #3a414b; "
-	"--ink: #e8ebef; --soft: #a9b2be; --link: #7cc4f4; --hit: #132e25; --partly: #3d3412; --missed: #4a2113; } "
-	"}\n"
-	"body { margin: 0; background: var(--back); color: var(--ink); font: 15px/1.45 system-ui, sans-serif; }\n"
-	"header { padding: .6rem 1rem; border-bottom: 1px solid var(--line); background: var(--panel); }\n"
-	"h1 { font-size: 1.4rem; margin: 0; overflow-wrap: anywhere; }\n"
-	"header p { margin: 0; color: var(--soft); }\n"
-	"main { padding: .8rem 1rem 3rem; overflow-x: auto; }\n"
-	"a { color: var(--link); }\n"
-	"table { border-collapse: collapse; font-variant-numeric: tabular-nums; }\n"
-	"th, td { padding: .2rem .6rem; text-align: right; white-space: nowrap; }\n"
-	".files tr { border-bottom: 1px solid var(--line); }\n"
-	".files tr > :first-child, .source tr > :last-child { text-align: left; }\n"
-	".source { width: 100%; font: .85rem/1.35 ui-monospace, \"DejaVu Sans Mono\", Menlo, monospace; }\n"
-	".source td { padding: 0 .6rem; }\n"
-	".source td:last-child { white-space: pre; width: 100%; }\n"
-	".source a { color: var(--soft); text-decoration: none; }\n"
-	".hit { background: var(--hit); } .partly { background: var(--partly); } .missed { background: "
-	"var(--missed); }\n"
-	".excluded { background: var(--panel); color: var(--soft); }\n"
-	":target { outline: 2px solid var(--link); }\n";
+EMBED_FILE(source_page_style, "reports/coverage/source.css")
+EMBED_FILE(source_page_script, "reports/coverage/source.js")
+
+/* Lines that did not run, or one line with a branch that was not taken. */
+struct source_gap {
+	uint32_t first, last; /* 0: there is none */
+};
+
+struct source_page {
+	FILE *to;
+	const struct source_coverage *coverage;
+	const struct covered_file *file;
+	char *source;        /* NULL: it cannot be shown */
+	uint8_t *tokens;     /* for each byte of the source */
+	size_t input_prefix; /* the length of the directory that all inputs share */
+	struct source_gap next_gap;
+};
 
 char *source_page_name(const struct source_coverage *coverage, uint32_t file)
 {
@@ -61,7 +58,8 @@ static void write_head(FILE *to, const char *title, struct code_tally tally)
 	      "<link rel=\"icon\" href=\"data:,\">\n<title>",
 	      to);
 	write_markup_text(to, title);
-	fprintf(to, "</title>\n<style>\n%s</style>\n</head>\n<body>\n<header><h1>", style);
+	fprintf(to, "</title>\n<style>\n%.*s</style>\n</head>\n<body>\n<header><h1>",
+		(int)(source_page_style_end - source_page_style), source_page_style);
 	write_markup_text(to, title);
 	fputs("</h1>\n<p>", to);
 	write_figure(to, "Lines", tally.lines_hit, tally.lines);
@@ -115,30 +113,97 @@ void source_coverage_write_index(FILE *to, const struct source_coverage *coverag
 	fputs("</table></main>\n</body>\n</html>\n", to);
 }
 
-/* Tabs stay; other control characters are shown as escapes. */
-static void write_source_text(FILE *to, char *text)
+/* ---- the page of a source ---- */
+
+static struct source_gap gap_after(const struct covered_file *file, uint32_t number)
 {
-	const size_t length = strlen(text);
+	while (++number < file->line_end) {
+		const uint32_t last = covered_file_missed_until(file, number);
+
+		if (last || covered_line_branches_hit(&file->lines[number]) < file->lines[number].branch_count)
+			return (struct source_gap){number, last ? last : number};
+	}
+	return (struct source_gap){0};
+}
+
+/* Tabs stay; other control characters are shown as escapes. */
+static void write_token(FILE *to, enum c_token token, const char *text, size_t length)
+{
+	static const char *const classes[] = {[C_COMMENT] = "comment",
+					      [C_STRING] = "string",
+					      [C_KEYWORD] = "keyword",
+					      [C_NUMBER] = "number",
+					      [C_DIRECTIVE] = "directive"};
+	char *copy = text_format("%.*s", (int)length, text);
+
+	if (token != C_PLAIN)
+		fprintf(to, "<span class=\"%s\">", classes[token]);
+	for (char *rest = copy; rest;) {
+		write_markup_text(to, strsep(&rest, "\t"));
+		if (rest)
+			fputc('\t', to);
+	}
+	if (token != C_PLAIN)
+		fputs("</span>", to);
+	free(copy);
+}
+
+static void write_source_text(const struct source_page *page, const char *text)
+{
+	const uint8_t *tokens = page->tokens + (text - page->source);
+	size_t length = strlen(text);
 
 	if (length && text[length - 1] == '\r')
-		text[length - 1] = '\0';
-	while (text) {
-		write_markup_text(to, strsep(&text, "\t"));
-		if (text)
-			fputc('\t', to);
+		length--;
+	for (size_t start = 0, end = 0; start < length; start = end) {
+		while (end < length && tokens[end] == tokens[start])
+			end++;
+		write_token(page->to, tokens[start], text + start, end - start);
 	}
 }
 
-static void write_line(FILE *to, uint32_t number, const struct covered_line *line, char *text)
+/* It leaves each input at least its last component, also one that is written as "out/". */
+static size_t common_input_prefix(const struct source_coverage *coverage)
 {
-	const uint32_t hit = covered_line_branches_hit(line);
+	char *common = text_copy(coverage->input_count ? coverage->inputs[0] : "");
+	size_t length;
 
-	fprintf(to, "<tr id=\"L%u\"", number);
-	if (line->is_code)
-		fprintf(to, " class=\"%s\"", !line->hits ? "missed" : hit < line->branch_count ? "partly" : "hit");
-	else if (line->marker == MARKER_LINE)
-		fputs(" class=\"excluded\"", to);
-	fprintf(to, "><td><a href=\"#L%u\">%u</a><td>", number, number);
+	for (uint32_t i = 0; i < coverage->input_count; i++) {
+		char *shortened = text_format("%.*s", (int)strlen(coverage->inputs[i]) - 1, coverage->inputs[i]);
+
+		path_cut_to_common_directory(common, shortened);
+		free(shortened);
+	}
+	length = strlen(common);
+	free(common);
+	return length;
+}
+
+static void write_inputs_cell(const struct source_page *page, const struct covered_line *line)
+{
+	const uint32_t count = line->hits ? line->run_by_count : 0;
+	char *const *inputs = page->coverage->inputs;
+	size_t width = 0;
+	bool is_folded;
+
+	for (uint32_t i = 0; i < count; i++)
+		width += strlen(inputs[line->run_by[i]] + page->input_prefix) + strlen(", ");
+	is_folded = count > 1 && width > INPUTS_WIDTH_MAX;
+	fputs("<td>", page->to);
+	if (is_folded)
+		fprintf(page->to, "<details><summary>%u of %u inputs</summary>", count, page->coverage->input_count);
+	for (uint32_t i = 0; i < count; i++) {
+		if (i)
+			fputs(is_folded ? ",<br>" : ", ", page->to);
+		write_markup_text(page->to, inputs[line->run_by[i]] + page->input_prefix);
+	}
+	if (is_folded)
+		fputs("</details>", page->to);
+}
+
+static void write_count_cells(FILE *to, const struct covered_line *line)
+{
+	fputs("<td>", to);
 	if (line->is_code)
 		fprintf(to, "%" PRIu64, line->hits);
 	else if (line->marker == MARKER_LINE)
@@ -147,12 +212,47 @@ static void write_line(FILE *to, uint32_t number, const struct covered_line *lin
 	for (uint32_t i = 0; i < line->branch_count; i++)
 		fprintf(to, "%s%" PRIu64, i ? ", " : " title=\"times taken: ", line->branch_hits[i]);
 	if (line->branch_count)
-		fprintf(to, "\">%u/%u<td>", hit, line->branch_count);
+		fprintf(to, "%s\">%u/%u", line->has_unpaired ? "; a build with fewer branches is not counted" : "",
+			covered_line_branches_hit(line), line->branch_count);
 	else
-		fputs(line->is_code && line->marker == MARKER_BRANCHES ? ">excluded<td>" : "><td>", to);
+		fputs(line->is_code && line->marker == MARKER_BRANCHES ? ">excluded" : ">", to);
+}
+
+static void write_line(struct source_page *page, uint32_t number, const char *text)
+{
+	static const struct covered_line no_code;
+	const struct covered_line *line = number < page->file->line_end ? &page->file->lines[number] : &no_code;
+	const bool starts_gap = number == page->next_gap.first;
+	const uint32_t hit = covered_line_branches_hit(line);
+	FILE *to = page->to;
+
+	if (starts_gap)
+		page->next_gap = gap_after(page->file, page->next_gap.last);
+	fprintf(to, "<tr id=\"L%u\"", number);
+	if (line->is_code)
+		fprintf(to, " class=\"%s\"", !line->hits ? "missed" : hit < line->branch_count ? "partly" : "hit");
+	else if (line->marker == MARKER_LINE)
+		fputs(" class=\"excluded\"", to);
+	fprintf(to, "><td><a href=\"#L%u\">%u</a>", number, number);
+	write_count_cells(to, line);
+	fputs(starts_gap ? "<td class=\"gap\">" : "<td>", to);
+	if (starts_gap && page->next_gap.first)
+		fprintf(to, "<a href=\"#L%u\">next</a>", page->next_gap.first);
+	else if (starts_gap)
+		fputs("last", to);
+	fputs("<td>", to);
 	if (text)
-		write_source_text(to, text);
-	fputc('\n', to);
+		write_source_text(page, text);
+	if (page->coverage->is_sum)
+		write_inputs_cell(page, line);
+	fputs("</tr>\n", to);
+}
+
+static void begin_listed_link(FILE *to, const char *heading, uint32_t index, uint32_t line)
+{
+	if (!index)
+		fprintf(to, "<p class=\"links\">%s: ", heading);
+	fprintf(to, "%s<a href=\"#L%u\">", index ? ", " : "", line);
 }
 
 static void write_uncalled(FILE *to, const struct covered_file *file)
@@ -162,38 +262,86 @@ static void write_uncalled(FILE *to, const struct covered_file *file)
 	for (uint32_t i = 0; i < file->function_count; i++) {
 		if (file->functions[i].hits)
 			continue;
-		fprintf(to, "%s<a href=\"#L%u\">", count++ ? ", " : "<p>Never called: ", file->functions[i].line);
-		write_markup_text(to, file->functions[i].name);
+		begin_listed_link(to, "Never called", count++, file->functions[i].line);
+		write_markup_text(to, covered_function_label(&file->functions[i]));
 		fputs("</a>", to);
 	}
 	if (count)
 		fputs("</p>\n", to);
 }
 
+static void write_gap_links(FILE *to, const struct covered_file *file, const char *heading, bool has_run)
+{
+	uint32_t count = 0;
+
+	for (struct source_gap gap = gap_after(file, 0); gap.first; gap = gap_after(file, gap.last)) {
+		if ((file->lines[gap.first].hits != 0) != has_run)
+			continue;
+		begin_listed_link(to, heading, count++, gap.first);
+		fprintf(to, "%u", gap.first);
+		if (gap.last > gap.first)
+			fprintf(to, "-%u", gap.last);
+		fputs("</a>", to);
+	}
+	if (count)
+		fputs("</p>\n", to);
+}
+
+static void write_navigation(FILE *to, bool has_overview, bool has_gaps)
+{
+	fprintf(to, "<nav><a href=\"%s\">All files</a>\n", has_overview ? OVERVIEW_LINK : SOURCE_INDEX_PAGE);
+	if (has_gaps)
+		fputs("<button value=\"j\" hidden>Next gap (j)</button>\n"
+		      "<button value=\"k\" hidden>Previous gap (k)</button>\n"
+		      "<output></output>\n",
+		      to);
+	fputs("</nav>\n", to);
+}
+
+static void write_source_table(struct source_page *page)
+{
+	char *rest = page->source;
+
+	fprintf(page->to, "<main><table class=\"source\">\n<tr><th>line<th>hits<th>branches<th>gap<th>source%s\n",
+		page->coverage->is_sum ? "<th>run by" : "");
+	for (uint32_t number = 1; (rest && *rest) || number < page->file->line_end; number++)
+		if (rest || page->file->lines[number].is_code)
+			write_line(page, number, strsep(&rest, "\n"));
+	fputs("</table></main>\n", page->to);
+}
+
 void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t index, bool has_overview)
 {
-	static const struct covered_line no_code;
 	const struct covered_file *file = &coverage->files[index];
-	struct code_tally tally = {0};
 	const char *why = "";
-	char *source = covered_file_source(file, &why), *rest = source;
+	struct source_page page = {to,
+				   coverage,
+				   file,
+				   .source = covered_file_source(file, &why),
+				   .input_prefix = common_input_prefix(coverage),
+				   .next_gap = gap_after(file, 0)};
+	const bool has_gaps = page.next_gap.first != 0;
+	struct code_tally tally = {0};
 
 	covered_file_tally(file, &tally);
 	write_head(to, source_coverage_name(coverage, file), tally);
-	if (!source) {
+	if (page.source) {
+		page.tokens = c_syntax_classify(file->path, page.source);
+	} else {
 		fputs("<p>The source cannot be shown: ", to);
 		write_markup_text(to, why);
 		fputs("</p>\n", to);
 	}
 	write_uncalled(to, file);
-	fprintf(to,
-		"<p><a href=\"%s\">All files</a></p></header>\n<main><table class=\"source\">\n"
-		"<tr><th>line<th>hits<th>branches<th>source\n",
-		has_overview ? OVERVIEW_LINK : SOURCE_INDEX_PAGE);
-	for (uint32_t number = 1; (rest && *rest) || number < file->line_end; number++)
-		if (rest || file->lines[number].is_code)
-			write_line(to, number, number < file->line_end ? &file->lines[number] : &no_code,
-				   strsep(&rest, "\n"));
-	fputs("</table></main>\n</body>\n</html>\n", to);
-	free(source);
+	write_gap_links(to, file, "Lines that did not run", false);
+	write_gap_links(to, file, "Lines with a branch that was not taken", true);
+	fputs("</header>\n", to);
+	write_navigation(to, has_overview, has_gaps);
+	write_source_table(&page);
+	if (has_gaps)
+		fprintf(to, "<script>\n%.*s</script>\n", (int)(source_page_script_end - source_page_script),
+			source_page_script);
+	fputs("</body>\n</html>\n", to);
+	free(page.tokens);
+	free(page.source);
 }

@@ -22,6 +22,30 @@ static struct code_tally read_tally(struct json_document *json, const yaml_node_
 				   .functions = json_member_count(json, object, "functions")};
 }
 
+static void write_demangled_names(struct json *json, const struct covered_file *file)
+{
+	json_open(json, "demangled", '[');
+	for (uint32_t i = 0; i < file->function_count; i++) {
+		if (!file->functions[i].demangled)
+			continue;
+		json_open(json, NULL, '{');
+		json_text(json, "symbol", file->functions[i].name);
+		json_text(json, "name", file->functions[i].demangled);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+/* The key is absent before 1.5.0. */
+static void read_demangled_names(struct json_document *json, const yaml_node_t *entry, struct covered_file *file)
+{
+	const yaml_node_t *names = json_member(json, entry, "demangled"), *pair;
+
+	for (uint32_t i = 0; names && (pair = json_item(json, names, i)); i++)
+		covered_file_add_function(file, json_member_text(json, pair, "symbol"),
+					  json_member_text(json, pair, "name"), 0, 0);
+}
+
 static void write_manifest_entry(struct json *json, const struct covered_file *file)
 {
 	char *path = printable_copy(file->path); /* as in lcov.info */
@@ -35,6 +59,7 @@ static void write_manifest_entry(struct json *json, const struct covered_file *f
 	json_number(json, "lines", tally.lines);
 	code_tally_write_json(json, "marked", file->marked);
 	code_tally_write_json(json, "omitted", file->omitted);
+	write_demangled_names(json, file);
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		json_open(json, marker_keys[marker], '[');
 		for (uint32_t i = 0; i < file->line_end; i++)
@@ -65,6 +90,7 @@ static void read_manifest_entry(struct json_document *json, const yaml_node_t *e
 	file->relative_length = (uint32_t)json_member_count(json, entry, "relative_length");
 	file->marked = read_tally(json, json_member(json, entry, "marked"));
 	file->omitted = read_tally(json, json_member(json, entry, "omitted"));
+	read_demangled_names(json, entry, file);
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		const yaml_node_t *numbers = json_member(json, entry, marker_keys[marker]), *number;
 

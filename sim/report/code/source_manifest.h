@@ -1,4 +1,4 @@
-/* What a sum needs and lcov.info cannot hold: the version of each source, and what was excluded from it. */
+/* What a sum needs and lcov.info cannot hold: the version of each source, its C++ names, and what was excluded. */
 #ifndef SIM_REPORT_CODE_SOURCE_MANIFEST_H
 #define SIM_REPORT_CODE_SOURCE_MANIFEST_H
 

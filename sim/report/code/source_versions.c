@@ -17,9 +17,11 @@ static bool source_line_has(const char *source, uint32_t number, const char *tex
 }
 
 /* gcc gives the line of the name, and clang that of the brace. #if can choose between two definitions. */
-static bool can_start_at_both(const char *source, const char *name, uint32_t first, uint32_t second)
+static bool can_start_at_both(const char *source, const struct covered_function *function, uint32_t first,
+			      uint32_t second)
 {
-	const char *word = strncmp(name, "_Z", 2) == 0 ? "(" : name;
+	const char *word =
+		covered_function_is_mangled(function) || strchr(function->name, '(') ? "(" : function->name;
 
 	return source_line_has(source, first, word) &&
 	       (source_line_has(source, second, word) ||
@@ -32,15 +34,14 @@ static bool has_moved_function(const struct covered_file *one, const struct cove
 	bool has_moved = false;
 
 	for (uint32_t i = 0; i < one->function_count && !has_moved; i++) {
-		const struct covered_function *own = &one->functions[i],
-					      *same = covered_file_function(other, own->name);
+		const struct covered_function *own = &one->functions[i], *same = covered_file_counterpart(other, own);
 
 		if (!same || !are_known_and_differ(own->line, same->line))
 			continue;
 		if (!source)
 			source = covered_file_source(other->digest ? other : one, &(const char *){NULL});
-		has_moved = !source || !can_start_at_both(source, own->name, MIN(own->line, same->line),
-							  MAX(own->line, same->line));
+		has_moved = !source ||
+			    !can_start_at_both(source, own, MIN(own->line, same->line), MAX(own->line, same->line));
 	}
 	free(source);
 	return has_moved;

@@ -81,7 +81,7 @@ static bool add_traced_function(struct tracefile_record *record, const char *nam
 
 	if (colon && colon[1] != ':' && memchr(name, '.', (size_t)(colon - name)))
 		name = colon + 1;
-	covered_file_add_function(record->file, name, line, (int64_t)hits);
+	covered_file_add_function(record->file, name, NULL, line, (int64_t)hits);
 	return *name != '\0';
 }
 
@@ -154,14 +154,20 @@ static int by_branch_place(const void *left, const void *right)
 static void close_record(struct tracefile_record *record)
 {
 	const struct traced_branch *branches = record->branches;
+	uint64_t *hits = allocate(record->branch_count, sizeof *hits);
 
 	if (branches)
 		qsort(record->branches, record->branch_count, sizeof *branches, by_branch_place);
-	for (uint32_t i = 0, rank = 0; i < record->branch_count; i++) {
-		if (i && by_branch_place(&branches[i - 1], &branches[i]) != 0)
-			rank = branches[i - 1].line == branches[i].line ? rank + 1 : 0;
-		covered_file_add_branch(record->file, branches[i].line, rank, (int64_t)branches[i].hits);
+	for (uint32_t i = 0, count = 0; i < record->branch_count; i++) {
+		if (!count || by_branch_place(&branches[i - 1], &branches[i]) != 0)
+			hits[count++] = 0;
+		coverage_add_hits(&hits[count - 1], (int64_t)branches[i].hits);
+		if (i + 1 == record->branch_count || branches[i + 1].line != branches[i].line) {
+			covered_file_add_branches(record->file, branches[i].line, hits, count);
+			count = 0;
+		}
 	}
+	free(hits);
 	free(record->branches);
 	*record = (struct tracefile_record){0};
 }
