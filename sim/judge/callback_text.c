@@ -190,10 +190,6 @@ void say_differences(char text[512], uint32_t fields)
 		     {PATTERN_CONTEXT, "context"}};
 	const char *separator = "   <- different ";
 
-	if (fields == DIFFERENT_KIND) {
-		say(text, "%skind", separator);
-		return;
-	}
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
 		if (fields & names[i].fields) {
 			say(text, "%s%s", separator, names[i].name);

@@ -104,10 +104,9 @@ static struct check layout(const struct scenario *scenario)
 	check.words = (scenario->node_count + 63) / 64;
 	check.told_words = (RULE_COUNT * (scenario->node_count + scenario->client_count + 1) + 63) / 64;
 	check.stream_count = sizes.streams;
-	check.seen_callbacks = sizes.callbacks;
 	check.seen_entries = sizes.entries;
 	check.seen_size = align8(sizeof(struct seen_callback) + sizes.entries * sizeof(struct vq_entry));
-	check.stream_size = (uint32_t)(sizeof(struct callback_stream) + sizes.callbacks * check.seen_size);
+	check.stream_size = (uint32_t)(sizeof(struct callback_stream) + STREAM_RECORDS * check.seen_size);
 	check.size = sizeof check;
 	check.nodes_at = add_part(&check, check.node_count * sizeof(struct seen_node));
 	check.rings_at = add_part(&check, check.node_count * check.words * 8);
@@ -130,7 +129,7 @@ bool check_fits(const struct check *check, const struct scenario *scenario, uint
 	added.step_count -= first;
 	needed = layout(&added);
 	return needed.client_count == check->client_count && needed.stream_count <= check->stream_count &&
-	       needed.seen_callbacks <= check->seen_callbacks && (!needed.latest_at || check->latest_at) &&
+	       (!needed.latest_at || check->latest_at) &&
 	       needed.timed_bytes <= check->timed_bytes;
 }
 

@@ -6,7 +6,9 @@
  * is looked up when the step ends.
  */
 #include <string.h>
+#include <sys/param.h>
 
+#include "sim/judge/callback_diff.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
 #include "sim/judge/pacemaker/fenced_nodes.h"
@@ -20,7 +22,9 @@
 #include "sim/scenario/read/keys/extra_info_key.h"
 #include "sim/scenario/program_clients.h"
 
-#define FULL_CALLBACKS_MAX 6u     /* of more, those before the first wrong one are only named, to leave room for it */
+#define FIELDS_OF_ENTRIES                                                                                    \
+	((uint32_t)(PATTERN_MEMBERS | PATTERN_NODES | PATTERN_NODES_ORDERED | PATTERN_JOINED | PATTERN_LEFT | \
+		    PATTERN_EXTRA_BYTES))
 #define RESERVED_LATEST_NODES 32u /* a larger session is replayed for its first callbacks_last */
 
 static const struct log_pattern *log_pattern_of(const struct step *step, uint32_t node)
@@ -47,11 +51,10 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 {
 	struct expect_sizes sizes = {.is_timed = scenario->step_count &&
 						 (scenario->steps[0].always_after || scenario->steps[0].sometimes)};
-	uint32_t i, k, streams = 0; /* of a step and the bare `expect` steps after it */
+	uint32_t i, streams = 0; /* of a step and the bare `expect` steps after it */
 
 	if (scenario->has_reserve)
 		sizes = (struct expect_sizes){.streams = 16 + scenario->node_count,
-					      .callbacks = 10,
 					      .is_timed = true,
 					      .keeps_latest = scenario->node_count <= RESERVED_LATEST_NODES};
 	for (i = 0; i < scenario->step_count; i++) {
@@ -67,11 +70,7 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 		streams += expect->callbacks_count;
 		if (streams > sizes.streams)
 			sizes.streams = streams;
-		for (k = 0; k < expect->callbacks_count; k++)
-			if (expect->callbacks[k].count + 2 > sizes.callbacks)
-				sizes.callbacks = expect->callbacks[k].count + 2;
 	}
-	sizes.callbacks = sizes.callbacks > 10 ? 10 : sizes.callbacks;
 	sizes.entries = scenario->node_count + 1 > 12 ? 12 : scenario->node_count + 1;
 	return sizes;
 }
@@ -232,6 +231,27 @@ static void match(const struct callbacks_expected *expected, struct callback_str
 												 : LISTS_OTHER_NODES;
 }
 
+/* Of a long exact list, the records begin shortly before the first callback that differs. */
+static void record_callback(const struct judge *judge, const struct callbacks_expected *expected,
+			    struct callback_stream *stream, const struct vq_notification *came)
+{
+	uint32_t index = stream->came - stream->skipped;
+
+	if (expected->key == EXPECT_CALLBACKS && !stream->wrong && index == STREAM_RECORDS / 2) {
+		stream->skipped = stream->came;
+		index = 0;
+	}
+	if (index >= STREAM_RECORDS)
+		return;
+	callback_store(seen_of(judge, stream, index), came, judge->check->seen_entries);
+	stream->other_nodes[index] = 0;
+	if (came->count <= judge->check->seen_entries || !stream->wrong)
+		return;
+	for (uint32_t i = 0; i < DIFF_PATTERNS && stream->skipped + i < expected->count; i++)
+		if (pattern_differs(&expected->patterns[stream->skipped + i], came) & FIELDS_OF_ENTRIES)
+			stream->other_nodes[index] |= 1u << i;
+}
+
 /* Matches the callback against a step's expectations of its client. False: there is none that covers it. */
 static bool feed_streams(const struct judge *judge, const struct expectation *expect, uint32_t first, bool skip_empty)
 {
@@ -244,9 +264,7 @@ static bool feed_streams(const struct judge *judge, const struct expectation *ex
 		    (skip_empty && !expect->callbacks[i].count))
 			continue;
 		match(&expect->callbacks[i], stream, judge->seen->notification);
-		if (stream->came < judge->check->seen_callbacks)
-			callback_store(seen_of(judge, stream, stream->came), judge->seen->notification,
-				       judge->check->seen_entries);
+		record_callback(judge, &expect->callbacks[i], stream, judge->seen->notification);
 		stream->came++;
 		is_covered = true;
 	}
@@ -421,57 +439,52 @@ static void identify_callback(struct verdict *verdict, const struct vq_notificat
 	}
 }
 
+/* Like pattern_differs(), also for a record that lacks entries. Both indexes count from `skipped`. */
+static uint32_t record_differs(const struct callback_diff *diff, uint32_t pattern_index, uint32_t index)
+{
+	const struct callback_stream *stream = diff->stream;
+	const struct callback_pattern *pattern = &diff->expected->patterns[stream->skipped + pattern_index];
+	const uint32_t differs = pattern_differs(pattern, &diff->received[index]);
+
+	if (!diff->omitted[index] || differs == DIFFERENT_KIND)
+		return differs;
+	if (pattern_index == index && stream->skipped + index + 1 == stream->wrong)
+		return stream->differs;
+	return (differs & ~FIELDS_OF_ENTRIES) |
+	       (stream->other_nodes[index] >> pattern_index & 1 ? pattern->given & FIELDS_OF_ENTRIES : 0);
+}
+
 static void describe_stream(const struct judge *judge, struct verdict *verdict,
 			    const struct callbacks_expected *expected, struct callback_stream *stream)
 {
-	char *text = verdict->came;
+	struct callback_diff diff = {expected, stream, .count = MIN(stream->came - stream->skipped, STREAM_RECORDS)};
 	bool asks_context = false;
-	uint32_t kept = stream->came < judge->check->seen_callbacks ? stream->came : judge->check->seen_callbacks;
-	uint32_t i;
 
-	for (i = 0; i < expected->count; i++)
+	for (uint32_t i = 0; i < expected->count; i++) {
+		identify_pattern(verdict, &expected->patterns[i]);
 		asks_context |= (expected->patterns[i].given & PATTERN_CONTEXT) != 0;
-	verdict_add_mode(verdict, kept);
+	}
+	verdict_add_mode(verdict, diff.count);
 	verdict_add_value(verdict, stream->came);
-	say_text(text, stream->came ? "it received:" : "it received no callback");
-	for (i = 0; i < kept; i++) {
-		struct seen_callback *seen = seen_of(judge, stream, i);
-		struct vq_notification came = callback_load(seen, judge->check->seen_entries);
+	for (uint32_t i = 0; i < diff.count; i++) {
+		const struct seen_callback *seen = seen_of(judge, stream, i);
 
-		identify_callback(verdict, &came, asks_context);
+		diff.received[i] = callback_load(seen, judge->check->seen_entries);
+		diff.omitted[i] = seen->count - diff.received[i].count;
+		for (uint32_t k = 0; k < DIFF_PATTERNS && stream->skipped + k < expected->count; k++)
+			diff.differs[k][i] = record_differs(&diff, k, i);
+		identify_callback(verdict, &diff.received[i], asks_context);
 		verdict_add_value(verdict, seen->count);
-		say(text, "\n%u. ", i + 1);
-		if (kept > FULL_CALLBACKS_MAX && expected->key == EXPECT_CALLBACKS && i + 1 < stream->wrong)
-			say_text(text, callback_name(came.kind));
-		else
-			say_received(text, expected, &came, seen->count - came.count);
-		if (i >= expected->count && expected->key == EXPECT_CALLBACKS) {
-			say(text, "   <- not expected");
-		} else if (expected->key == EXPECT_CALLBACKS && seen->count == came.count) {
-			const uint32_t differences = pattern_differs(&expected->patterns[i], &came);
-
-			verdict_add_mode(verdict, differences);
-			say_differences(text, differences);
-		} else if (stream->wrong == i + 1) {
-			say_differences(text, stream->differs);
-		}
+		if (expected->key == EXPECT_CALLBACKS && stream->skipped + i < expected->count && !diff.omitted[i])
+			verdict_add_mode(verdict, diff.differs[i][i]);
 	}
-	if (stream->came > kept)
-		say(text, "\nand %u more", stream->came - kept);
-	if (stream->wrong > kept) {
-		say(text, ", among them:\n%u. %s", stream->wrong, callback_name(stream->wrong_kind));
-		if (stream->wrong > expected->count)
-			say(text, "   <- not expected");
-		else
-			say_differences(text, stream->differs);
-	}
+	callback_diff_describe(&diff, verdict);
 }
 
 static void callbacks_end(const struct judge *judge, uint32_t number, const struct callbacks_expected *expected)
 {
 	struct callback_stream *stream = stream_of(judge, judge->check->first_stream + number);
 	struct verdict verdict;
-	uint32_t i;
 
 	if (stream_holds(expected, stream))
 		return;
@@ -485,14 +498,6 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 	    !expected->count                            ? " no callback"
 	    : expected->key == EXPECT_CALLBACKS_INCLUDE ? ", among others and in this order:"
 							: " exactly:");
-	for (i = 0; i < expected->count; i++) {
-		say(verdict.expected, "\n%u. ", i + 1);
-		identify_pattern(&verdict, &expected->patterns[i]);
-		say_pattern(verdict.expected, &expected->patterns[i]);
-		if (expected->key == EXPECT_CALLBACKS_INCLUDE ? i == stream->matched
-							      : stream->came && i >= stream->came)
-			say(verdict.expected, "   <- missing");
-	}
 	describe_stream(judge, &verdict, expected, stream);
 	why_callbacks(judge, expected, stream, verdict.why);
 	judge_tell(judge, &verdict);

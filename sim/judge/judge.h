@@ -122,6 +122,8 @@ struct seen_callback { /* for the words of a failed expectation */
 void callback_store(struct seen_callback *seen, const struct vq_notification *came, uint32_t entries);
 struct vq_notification callback_load(const struct seen_callback *seen, uint32_t entries);
 
+#define STREAM_RECORDS 24u
+
 enum node_list_match { LISTS_OTHER_NODES, LISTS_OTHER_STATES, LISTS_SAME_STATES };
 
 /* Of one callbacks expectation of the step under way. For callbacks_exclude, `wrong` is the first callback that matched a
@@ -138,8 +140,11 @@ struct callback_stream {
 	uint8_t wrong_kind, kind_before; /* of that one, and of the callback before it */
 	uint8_t node_list;               /* enum node_list_match, of that one */
 	uint8_t is_superseded;           /* another of its kind has come since */
+	uint32_t skipped;                /* callbacks before the first record, all of which have matched */
+	/* By record, if it lacks entries: a bit for each pattern from `skipped` on that lists other nodes. */
+	uint32_t other_nodes[STREAM_RECORDS];
 
-	/* check.seen_callbacks records follow */
+	/* STREAM_RECORDS records follow */
 };
 
 struct answer_seen { /* to the step's own call */
@@ -221,7 +226,7 @@ struct check {
 	uint32_t told_at, streams_at, timed_bytes, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
-	uint32_t stream_count, stream_size, seen_size, seen_entries, seen_callbacks;
+	uint32_t stream_count, stream_size, seen_size, seen_entries;
 	uint32_t step, in_step;
 	uint32_t effects;      /* since the step began: enum effect */
 	uint32_t refused_bits; /* refused expectations of this step that came true */
@@ -436,7 +441,7 @@ void within_end(const struct judge *judge, const struct step *step);
 
 /* ---- expectations.c ---- */
 struct expect_sizes {
-	uint32_t streams, callbacks, entries;
+	uint32_t streams, entries;
 	bool is_timed;     /* there is an `always`, a `within` or a `sometimes` */
 	bool keeps_latest; /* for callbacks_last, which --update may also add */
 };

@@ -2,9 +2,12 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/callback_diff.h"
 #include "sim/scenario/expect_keys.h"
 
 #define ACCEPT "expect only what all outcomes share, or add the tag undecided"
+#define ACCEPT_OF_LIST "expect only what all outcomes share, as with callbacks_last, or add the tag undecided"
+#define ELLIPSIS "..."
 
 struct race_warner {
 	const struct rerun_setup *setup;
@@ -39,9 +42,32 @@ static bool begin_warning(struct race_warner *warner, struct verdict *warning, u
 	return true;
 }
 
+/* A text that is too long ends after a whole line, or else a whole word. */
 static void say_more(struct verdict *warning, const char *text, const uint8_t *ids)
 {
-	verdict_text_append(warning->came, warning->came_ids, sizeof warning->came, text, ids);
+	char *start = warning->came + strlen(warning->came), *end;
+
+	if (verdict_text_append(warning->came, warning->came_ids, sizeof warning->came - strlen(ELLIPSIS), text, ids))
+		return;
+	end = strrchr(start, '\n');
+	end = (end ? end : strrchr(warning->came, ' ')) + 1;
+	memcpy(end, ELLIPSIS, sizeof ELLIPSIS);
+	for (size_t i = (size_t)(end - warning->came); i < sizeof warning->came; i++)
+		warning->came_ids[i / 8] &= (uint8_t) ~(1u << i % 8);
+}
+
+/* If both texts do not fit, the expected one yields: the warning points to it in the file. */
+static void say_failure(struct verdict *warning, const struct verdict *other)
+{
+	const size_t size = strlen(warning->came) + strlen(other->expected) + strlen(other->came);
+
+	say_more(warning, ":", NULL);
+	if (size + sizeof ":\nexpected: \ngot: " ELLIPSIS <= sizeof warning->came) {
+		say_more(warning, "\nexpected: ", NULL);
+		say_more(warning, other->expected, other->expected_ids);
+	}
+	say_more(warning, "\ngot: ", NULL);
+	say_more(warning, other->came, other->came_ids);
 }
 
 /* ---- verdicts that another answer changes ---- */
@@ -102,12 +128,11 @@ static void warn_of_failure(struct race_warner *warner, const struct race_trials
 	say_more(&warning,
 		 verdict_is_violation(other) ? "Another outcome violates " : "In another outcome this fails", NULL);
 	say_more(&warning, verdict_is_violation(other) ? check_rules[other->rule].id : "", NULL);
-	say_more(&warning, ":\nexpected: ", NULL);
-	say_more(&warning, other->expected, other->expected_ids);
-	say_more(&warning, "\ngot: ", NULL);
-	say_more(&warning, other->came, other->came_ids);
+	say_failure(&warning, other);
 	report_with_choices(warner, &warning, &trials->outcomes[failure->outcome],
-			    verdict_is_violation(other) ? "avoid the race, or add the tag undecided" : ACCEPT);
+			    verdict_is_violation(other) ? "avoid the race, or add the tag undecided"
+			    : verdict_is_of_exact_list(warner->setup->scenario, other) ? ACCEPT_OF_LIST
+										       : ACCEPT);
 }
 
 static void warn_of_pass(struct race_warner *warner, const struct race_trials *trials)
@@ -237,7 +262,7 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 
 /* ---- all ---- */
 
-static bool uses_corosync(const struct inputs *inputs)
+bool programs_use_corosync(const struct inputs *inputs)
 {
 	for (uint32_t i = 0; inputs && i < inputs->count; i++)
 		if (inputs->entries[i].incoming.kind == IN_CONNECT)
@@ -254,7 +279,7 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 				     result->verdict_count,
 				     report,
 				     ctx,
-				     .programs_use_corosync = uses_corosync(inputs)};
+				     .programs_use_corosync = programs_use_corosync(inputs)};
 	struct race_trials *trials = NULL;
 
 	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED))

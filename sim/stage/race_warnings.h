@@ -11,6 +11,8 @@
  */
 void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
 			  const struct inputs *inputs, check_report *report, void *ctx);
+/* If so, a race can change what they do. `inputs` may be NULL. */
+bool programs_use_corosync(const struct inputs *inputs);
 /* The doubts about a step's expectations that no trial has removed. */
 struct step_doubts race_open_doubts(const struct scenario *scenario, const struct race_log *log,
 				    uint32_t untried_step, uint32_t step);

@@ -128,13 +128,15 @@ void seed_blame(const struct rerun_setup *setup, struct choice source, struct ru
 
 	rerun_open(&plain, setup, (struct mark_list){0}, result->seed);
 	rerun_run(&plain, setup, RERUN_WORK_MAX);
-	for (uint32_t i = 0; plain.is_complete && !blamed && i < result->verdict_count; i++) {
+	for (uint32_t i = 0; plain.is_complete && i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 
 		if (!verdict_fails(verdict) || verdict->warning || verdict->hazard)
 			continue;
 		first = first ? first : verdict;
-		blamed = has_failure(&plain, verdict) ? NULL : verdict;
+		verdict->depends_on_seed = !has_failure(&plain, verdict);
+		if (!blamed && verdict->depends_on_seed)
+			blamed = verdict;
 	}
 	if (blamed) {
 		char *reason = describe(&(struct blame){setup, result->seed, .failure = blamed}, source,

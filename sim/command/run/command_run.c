@@ -788,6 +788,7 @@ static int run_files(struct run_command *command, char **paths, int count, bool 
 	(void)clock_gettime(CLOCK_REALTIME, &command->read_at);
 	verdicts_init(&command->verdicts, command->quiet);
 	command->verdicts.verbose = command->verbose;
+	command->verdicts.has_seeds = command->seeds.count > 1;
 	command->verdicts.only_seed = command->seeds.count == 1 ? command->seeds.seeds[0] : 0;
 	command->verdicts.daemons = command->programs.corosync ? corosync_version(command->programs.corosync) : NULL;
 	if (count == 1 && recorded_run_detect(paths[0]))

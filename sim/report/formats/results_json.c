@@ -107,6 +107,8 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 		json_number(json, "other_runs", verdict->other_runs);
 	if (verdict->programs[0])
 		put_programs(json, result, verdict, put);
+	else if (*failure_fix(result, verdict))
+		put(json, "fix", failure_fix(result, verdict));
 	put_named(json, scenario, verdict, put);
 	json_close(json, '}');
 }

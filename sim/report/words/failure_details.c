@@ -11,6 +11,7 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
+#include "sim/judge/callback_diff.h"
 #include "sim/judge/rules.h"
 #include "sim/programs/instrumented/debug_request.h"
 #include "sim/report/words/instance_table.h"
@@ -315,6 +316,18 @@ static char *consequences_text(const struct run_result *result, const struct ver
 	return text_close(&stream);
 }
 
+/* A run of real programs is not repeated without its seed, so whether that matters is unknown. */
+const char *failure_fix(const struct run_result *result, const struct verdict *verdict)
+{
+	if (!verdict_is_of_exact_list(result->scenario, verdict))
+		return "";
+	if (verdict->depends_on_seed)
+		return "expect the final state with callbacks_last; --update with this seed writes that";
+	return !result->plain && scenario_has_programs(result->scenario)
+		       ? "if the list differs between seeds, expect the final state with callbacks_last"
+		       : "";
+}
+
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce)
 {
@@ -322,6 +335,7 @@ struct failure_details failure_details(const struct run_result *result, const st
 
 	if (verdict->faults_from_plus_one)
 		add_detail(&details, "faults", faults_before_verdict(result->scenario, verdict));
+	add_detail(&details, "fix", text_copy(failure_fix(result, verdict)));
 	if (*verdict->id)
 		add_detail(&details, "then", consequences_text(result, verdict));
 	add_detail(&details, "also",

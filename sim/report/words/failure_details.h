@@ -9,16 +9,18 @@ struct failure_detail {
 	char *text; /* may have several lines */
 };
 
-/* Those of these that the failure has: `faults`, `then` and `also`; and of its programs `events` or `instances`, `stack` and the command `debug`; `accept`. */
+/* Those of these that the failure has: `faults`, `fix`, `then` and `also`; and of its programs `events` or `instances`, `stack` and the command `debug`; `accept`. */
 struct failure_details {
-	struct failure_detail all[7];
+	struct failure_detail all[8];
 	uint32_t count;
 };
 
 /* reproduce: the command that repeats the run; NULL: that of put_run_command(). */
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce);
-/* The same for a program's latest events, without a failure. */
+/* The text of `fix`; "": it has none. */
+const char *failure_fix(const struct run_result *result, const struct verdict *verdict);
+/* The details of a program's latest events, without a failure. */
 struct failure_details program_details(const struct run_result *result, uint32_t program);
 void failure_details_free(struct failure_details *details);
 

@@ -273,7 +273,8 @@ static void put_details(FILE *file, struct failure_details details)
 	failure_details_free(&details);
 }
 
-static void put_verdict(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
+static void put_verdict(FILE *file, const struct verdicts *verdicts, const struct run_result *result,
+			const struct verdict *verdict)
 {
 	static const char *const words[] = {
 		[VERDICT_BREACH] = "FAILED",   [VERDICT_HAZARD] = "HAZARD",       [VERDICT_EXPECTATION] = "FAILED",
@@ -281,7 +282,6 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 		[VERDICT_REMARK] = "remark",   [VERDICT_WARNING] = "warning",
 	};
 	bool fails = verdict_fails(verdict);
-	FILE *file = fails ? verdicts->err : verdicts->out;
 	bool colour = fails ? verdicts->colour_err : verdicts->colour_out;
 
 	paint_text(file, colour, fails ? RED : YELLOW, words[verdict->kind]);
@@ -445,6 +445,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 		put_limits(verdicts, result);
 		put_progress(verdicts, result);
 	}
+	seeded_warnings_begin_run(&verdicts->seeded, result);
 	note_matches(verdicts, result);
 	verdicts->runs++;
 	verdicts->failed += result->failures > 0;
@@ -538,12 +539,31 @@ static void put_waived(const struct verdicts *verdicts)
 		fputs("; 'votesim rules ID' explains each\n", verdicts->out);
 }
 
+static void keep_seeded_warning(FILE *file, struct verdicts *verdicts, const struct run_result *result,
+				const struct verdict *verdict)
+{
+	struct seeded_warning *warning = seeded_warnings_add(&verdicts->seeded, result, verdict);
+	struct text_stream stream;
+
+	if (warning->text)
+		return;
+	put_verdict(text_open(&stream), verdicts, result, verdict);
+	warning->text = text_close(&stream);
+	warning->to = file;
+}
+
 void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
 {
+	FILE *file = verdict_fails(verdict) ? verdicts->err : verdicts->out;
+
 	if (!verdicts->first_printed)
 		verdicts->first_printed = verdict;
-	if (is_shown(verdicts, verdict) && !failure_is_repeat(result, verdicts->first_printed, verdict))
-		put_verdict(verdicts, result, verdict);
+	if (!is_shown(verdicts, verdict) || failure_is_repeat(result, verdicts->first_printed, verdict))
+		return;
+	if (verdicts->has_seeds && verdict->warning)
+		keep_seeded_warning(file, verdicts, result, verdict);
+	else
+		put_verdict(file, verdicts, result, verdict);
 }
 
 void verdicts_print_stuck(struct verdicts *verdicts, const struct run_result *result)
@@ -573,6 +593,7 @@ void verdicts_end(struct verdicts *verdicts)
 	FILE *out = verdicts->out;
 	uint64_t waived = 0;
 
+	seeded_warnings_print(&verdicts->seeded);
 	repeated_causes_print(&verdicts->repeats, verdicts->err);
 	put_unheard(verdicts);
 	put_waived(verdicts);
