@@ -106,6 +106,9 @@ OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenari
 OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")
 OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
 	"also fail on warnings, such as a finding that needs an error which corosync 3.1 does not send there")
+OPTION(BASELINE, "baseline", 0, TEXT("FILE"), 8, PROBE,
+	"accept the findings that FILE lists for each scenario, and fail for any other")
+OPTION(BASELINE_UPDATE, "update", 0, NOTHING, 8, PROBE, "with --baseline: accept the present findings, and write them to FILE")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "print JSON, one object per line")
 TITLE(COMMON, RUN, "Common options:")

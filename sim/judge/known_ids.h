@@ -14,6 +14,7 @@
 struct known_ids {
 	const char *findings[KNOWN_FINDINGS_MAX]; /* RULE:PLACE, which sim/stage/findings/finding_ids.h applies */
 	uint32_t finding_count;
+	const struct probe_baseline *baseline; /* applied with those; may be NULL */
 	bool differences;
 	bool rules[RULE_COUNT];
 	uint64_t defects; /* a bit for each index into corosync_defects */

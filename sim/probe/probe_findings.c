@@ -22,6 +22,8 @@ static bool belongs_to(const struct probe_finding *finding, const struct verdict
 {
 	const struct verdict *example = &finding->verdict;
 
+	if (example->is_in_baseline != verdict->is_in_baseline)
+		return false;
 	if (!*example->id || !*verdict->id) /* a remark, or a run that did not end */
 		return !*example->id && !*verdict->id && example->kind == verdict->kind &&
 		       (verdict->kind != VERDICT_REMARK || strcmp(example->came, verdict->came) == 0);

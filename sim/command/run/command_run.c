@@ -10,6 +10,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/command/run/against.h"
+#include "sim/command/run/baseline_option.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/cores.h"
@@ -48,6 +49,7 @@
 struct run_command {
 	const struct scenario_source *source; /* NULL: the scenarios are files */
 	struct known_ids known;
+	struct baseline_option baseline;
 	struct run_options options;
 	struct program_options programs;
 	const char *against; /* another build of corosync; NULL: none */
@@ -128,6 +130,7 @@ static int take_run_option(void *ctx, const struct option_given *given)
 	const int status =
 		command->source ? command->source->parse_option(command->source->ctx, given) : OPTION_IS_OF_RUN;
 
+	command->baseline.is_selection |= given->option == OPTION_PROBE_ONLY;
 	if (status != OPTION_IS_OF_RUN)
 		return status;
 	switch (given->option) {
@@ -169,6 +172,12 @@ static int take_run_option(void *ctx, const struct option_given *given)
 	case OPTION_KNOWN:
 		command->options.known = &command->known;
 		return take_known_finding(given, &command->known);
+	case OPTION_BASELINE:
+		command->baseline.path = given->text;
+		return 0;
+	case OPTION_BASELINE_UPDATE:
+		command->baseline.updates = true;
+		return 0;
 	case OPTION_STRICT:
 	case OPTION_PROBE_STRICT:
 		command->options.strict = true;
@@ -290,6 +299,7 @@ static void scenario_run_done(void *ctx, struct run_result *result)
 		fwrite(result->trace, 1, result->trace_size, command->trace);
 	if (run_watches(&command->options, &table_watcher))
 		fputs(run_left(result, &table_watcher), command->verdicts.out);
+	baseline_option_add_run(&command->baseline, result);
 	seed_tally_add(&command->tally, result);
 	verdicts_add(&command->verdicts, result);
 	if (command->source && !command->quiet)
@@ -577,6 +587,14 @@ static int check_job(struct run_command *command, const char *path)
 			 missing);
 		status = EXIT_USAGE;
 	}
+	if (baseline_option_finish(&command->baseline, status == EXIT_HELD && !command->verdicts.failed &&
+							       !command->verdicts.not_run && !atomic_load(command->stop))) {
+		fail_job(command,
+			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "the baseline is written", path,
+					      text_copy("the baseline could not be written")},
+			 "a file could not be written");
+		status = EXIT_USAGE;
+	}
 	if (check_kept_files(&command->programs) != 0 || command->unwritten) {
 		fail_job(command,
 			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "all files are written", path,
@@ -635,6 +653,7 @@ static int run_all(struct run_command *command, const struct collection *collect
 	}
 	if (command->source)
 		command->source->print_verdicts(command->source->ctx, &command->verdicts);
+	baseline_option_print(&command->baseline, command->verdicts.out);
 	verdicts_end(&command->verdicts);
 	end_coverage(command);
 	results_free(&command->results);
@@ -860,18 +879,25 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	struct collection collection = {0};
 	int status = parse_run(&command, argc, argv);
 
-	if (status)
-		return status;
+	if (status || baseline_option_read(&command.baseline) != 0) {
+		baseline_option_free(&command.baseline);
+		return status ? status : EXIT_USAGE;
+	}
 	verdicts_init(&command.verdicts, command.quiet);
 	command.verdicts.verbose = command.verbose;
 	command.verdicts.are_deferred = command.programs.live.programs_allowed = true;
 	enable_programs(&command.programs, &command.options);
 	command.options.stop = interrupt_stops();
 	status = collect_from_source(&command, argv + optind, argc - optind, &collection);
+	if (command.baseline.path) { /* only now, so that it cannot change which scenarios there are */
+		command.known.baseline = &command.baseline.stored;
+		command.options.known = &command.known;
+	}
 	if (collection.mistakes)
 		status = write_mistakes(&command, &collection);
 	else if (status == 0)
 		status = play_scenarios(&command, &collection);
+	baseline_option_free(&command.baseline);
 	collection_free(&collection);
 	return status;
 }

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/known_ids.h"
+#include "sim/stage/findings/probe_baseline.h"
 
 #define NEEDS_QUORUM_ID "needs-quorum"
 #define EXPECTATION_ID "expectation"
@@ -171,6 +172,28 @@ static bool is_known_finding(const struct known_ids *known, const struct verdict
 	return false;
 }
 
+/* In a listed scenario, an accepted cause does not excuse a new consequence: that becomes a finding of its own. */
+static void apply_baseline(struct run_result *result, const struct probe_baseline *baseline)
+{
+	const char *scenario = result->scenario->name;
+
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+
+		verdict->is_in_baseline = *verdict->id && baseline_accepts(baseline, scenario, verdict);
+	}
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+		const bool follows_accepted =
+			verdict->cause_plus_one && result->verdicts[verdict->cause_plus_one - 1].is_in_baseline;
+
+		if (verdict->is_in_baseline || (follows_accepted && !baseline_lists(baseline, scenario, NULL)))
+			accept_verdict(result, verdict);
+		else if (follows_accepted && verdict->kind != VERDICT_FINDING)
+			verdict->cause_plus_one = 0;
+	}
+}
+
 void finding_ids_assign(struct run_result *result)
 {
 	if (!result->scenario->program_count || result->scenario->is_open ||
@@ -198,4 +221,6 @@ void finding_ids_assign(struct run_result *result)
 		if (cause && cause->kind == VERDICT_FINDING)
 			accept_verdict(result, verdict);
 	}
+	if (result->known && result->known->baseline)
+		apply_baseline(result, result->known->baseline);
 }

@@ -1,0 +1,234 @@
+#include "sim/stage/findings/probe_baseline.h"
+
+#include <fnmatch.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/stage/findings/finding_ids.h"
+
+#define BASELINE_HEADER "# votesim baseline "
+#define BASELINE_FORMAT "1"
+#define NOT_A_BASELINE "this is not a baseline: expected the line '" BASELINE_HEADER BASELINE_FORMAT "'"
+#define BLANKS " \t\r"
+
+/* ---- entries ---- */
+
+/* A place without situations is a function. */
+static const char *key_of_verdict(const struct verdict *verdict, char key[FINDING_ID_BYTES])
+{
+	memcpy(key, verdict->id, FINDING_ID_BYTES);
+	if (verdict->situations)
+		key[strcspn(key, ":")] = '\0';
+	return key;
+}
+
+struct baseline_entry *baseline_add(struct probe_baseline *baseline, const char *scenario, const char *key,
+				    const char *id)
+{
+	baseline->entries = doubled(baseline->entries, baseline->count, sizeof *baseline->entries);
+	baseline->entries[baseline->count] =
+		(struct baseline_entry){.scenario = text_copy(scenario), .key = text_copy(key), .id = text_copy(id)};
+	return &baseline->entries[baseline->count++];
+}
+
+void baseline_add_run(struct probe_baseline *baseline, const struct run_result *result)
+{
+	const uint32_t before = baseline->count;
+	char key[FINDING_ID_BYTES];
+
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (*result->verdicts[i].id)
+			(void)baseline_add(baseline, result->scenario->name,
+					   key_of_verdict(&result->verdicts[i], key), result->verdicts[i].id);
+	if (baseline->count == before)
+		(void)baseline_add(baseline, result->scenario->name, BASELINE_PASSES, "");
+}
+
+static int by_scenario_and_key(const struct baseline_entry *one, const struct baseline_entry *other)
+{
+	const int order = strcmp(one->scenario, other->scenario);
+
+	return order ? order : strcmp(one->key, other->key);
+}
+
+static int by_entry_text(const void *left, const void *right)
+{
+	const struct baseline_entry *one = left, *other = right;
+	const int order = by_scenario_and_key(one, other);
+
+	return order ? order : strcmp(one->id, other->id);
+}
+
+void baseline_sort(struct probe_baseline *baseline)
+{
+	if (baseline->count)
+		qsort(baseline->entries, baseline->count, sizeof *baseline->entries, by_entry_text);
+}
+
+bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key)
+{
+	for (uint32_t i = 0; i < baseline->count; i++)
+		if (strcmp(baseline->entries[i].scenario, scenario) == 0 &&
+		    (!key || strcmp(baseline->entries[i].key, key) == 0))
+			return true;
+	return false;
+}
+
+bool baseline_accepts(const struct probe_baseline *baseline, const char *scenario, const struct verdict *verdict)
+{
+	char key[FINDING_ID_BYTES];
+
+	if (baseline->accepts_all)
+		return true;
+	if (baseline_lists(baseline, scenario, NULL))
+		return baseline_lists(baseline, scenario, key_of_verdict(verdict, key));
+	for (uint32_t i = 0; i < baseline->count; i++)
+		if (*baseline->entries[i].id && finding_id_covers(baseline->entries[i].id, verdict))
+			return true;
+	return false;
+}
+
+void baseline_free(struct probe_baseline *baseline)
+{
+	for (uint32_t i = 0; i < baseline->count; i++) {
+		free(baseline->entries[i].scenario);
+		free(baseline->entries[i].key);
+		free(baseline->entries[i].id);
+		free(baseline->entries[i].above);
+		free(baseline->entries[i].beside);
+	}
+	free(baseline->entries);
+	free(baseline->first_comments);
+	free(baseline->last_comments);
+	*baseline = (struct probe_baseline){0};
+}
+
+/* ---- the file ---- */
+
+static char *without_blanks(char *line)
+{
+	size_t length = strlen(line);
+
+	while (length && strchr(BLANKS, line[length - 1]))
+		line[--length] = '\0';
+	return line + strspn(line, BLANKS);
+}
+
+/* "" at the end of the line. */
+static const char *pop_entry_word(char **line)
+{
+	const char *word = "";
+
+	while (*line && !*word)
+		word = strsep(line, BLANKS);
+	return word;
+}
+
+static const char *check_entry(const struct baseline_entry *entry, bool has_more_words)
+{
+	const size_t length = strlen(entry->key);
+	const bool passes = strcmp(entry->key, BASELINE_PASSES) == 0;
+
+	if (has_more_words || passes != !*entry->id)
+		return "expected 'SCENARIO " BASELINE_PASSES "' or 'SCENARIO RULE ID'";
+	if (fnmatch("probe-?*", entry->scenario, 0) != 0)
+		return "expected the name of a scenario, which begins with 'probe-'";
+	if (!passes && !finding_id_is_valid(entry->id))
+		return "no finding can have this id: expected RULE:PLACE, as in the line 'accept' of a finding";
+	if (!passes &&
+	    (strncmp(entry->id, entry->key, length) != 0 || (entry->id[length] && entry->id[length] != ':')))
+		return "the second word must be the rule of the id, or the whole id";
+	return NULL;
+}
+
+static const char *parse_baseline_entry(struct probe_baseline *baseline, char *line)
+{
+	char *words = strsep(&line, "#");
+	const char *scenario = pop_entry_word(&words), *key = pop_entry_word(&words), *id = pop_entry_word(&words);
+	struct baseline_entry *entry = baseline_add(baseline, scenario, key, id);
+
+	entry->beside = line ? text_copy(line) : NULL;
+	entry->above = baseline->last_comments;
+	baseline->last_comments = NULL;
+	return check_entry(entry, *pop_entry_word(&words) != '\0');
+}
+
+static void append_comment_line(char **comments, const char *line)
+{
+	char *longer = text_format("%s%s\n", *comments ? *comments : "", line);
+
+	free(*comments);
+	*comments = longer;
+}
+
+/* NULL: the line is not the header. */
+static const char *format_in_header(const char *line)
+{
+	if (strncmp(line, BASELINE_HEADER, strlen(BASELINE_HEADER)) != 0)
+		return NULL;
+	line += strlen(BASELINE_HEADER);
+	return line[strspn(line, "0123456789")] ? NULL : line;
+}
+
+const char *baseline_parse(struct probe_baseline *baseline, char *text, size_t size, uint32_t *number)
+{
+	const bool is_binary = strlen(text) != size;
+	const char *error = NULL;
+	bool has_header = false;
+
+	text += utf8_mark(text, size);
+	for (*number = 0; text && !error; ++*number) {
+		char *line = without_blanks(strsep(&text, "\n"));
+		const char *format = format_in_header(line);
+
+		if (!text && is_binary)
+			error = "expected text, not binary data";
+		else if (format && strcmp(format, BASELINE_FORMAT) != 0)
+			error = "this votesim reads only format " BASELINE_FORMAT
+				": use the version that wrote the file";
+		else if (format)
+			has_header = true;
+		else if (*line == '#')
+			append_comment_line(baseline->count ? &baseline->last_comments : &baseline->first_comments,
+					    line);
+		else if (*line)
+			error = has_header ? parse_baseline_entry(baseline, line) : NOT_A_BASELINE;
+	}
+	baseline_sort(baseline);
+	if (error || has_header)
+		return error;
+	*number = 1;
+	return NOT_A_BASELINE;
+}
+
+static void write_comment_lines(FILE *to, const char *comments)
+{
+	fputs(comments ? comments : "", to);
+}
+
+/* Lines of comment keep their place in the order. A comment beside an entry is removed with that entry. */
+void baseline_write(FILE *to, const struct probe_baseline *baseline, const struct probe_baseline *earlier)
+{
+	uint32_t next = 0;
+
+	fputs(BASELINE_HEADER BASELINE_FORMAT "\n", to);
+	write_comment_lines(to, earlier->first_comments);
+	for (uint32_t i = 0; i < baseline->count; i++) {
+		const struct baseline_entry *entry = &baseline->entries[i];
+		const char *beside = NULL;
+
+		if (i && by_entry_text(entry - 1, entry) == 0)
+			continue;
+		for (; next < earlier->count && by_entry_text(&earlier->entries[next], entry) <= 0; next++) {
+			write_comment_lines(to, earlier->entries[next].above);
+			if (!beside && by_entry_text(&earlier->entries[next], entry) == 0)
+				beside = earlier->entries[next].beside;
+		}
+		fprintf(to, "%s %s%s%s%s%s\n", entry->scenario, entry->key, *entry->id ? " " : "", entry->id,
+			beside ? " #" : "", beside ? beside : "");
+	}
+	for (; next < earlier->count; next++)
+		write_comment_lines(to, earlier->entries[next].above);
+	write_comment_lines(to, earlier->last_comments);
+}
