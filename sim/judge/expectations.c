@@ -66,7 +66,7 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 			continue;
 		sizes.is_timed = sizes.is_timed || expect->always || expect->within_at.line;
 		sizes.keeps_latest = sizes.keeps_latest || expect_count(expect, EXPECT_CALLBACKS_LAST) ||
-				     (expect->has_empty_values && expect->callbacks_count);
+				     (scenario->keeps_latest && expect->callbacks_count);
 		streams += expect->callbacks_count;
 		if (streams > sizes.streams)
 			sizes.streams = streams;

@@ -43,7 +43,8 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 	char id[NODE_ROOM];
 
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].key != EXPECT_CALLBACKS && !expect->callbacks[i].count)
+		if (expect->callbacks[i].key != EXPECT_CALLBACKS && !expect->callbacks[i].count &&
+		    !expect->callbacks[i].is_exception)
 			found(finder, WARNING_EMPTY_EXPECTATION, expect->callbacks[i].at,
 			      "use callbacks to expect none, or list the callbacks",
 			      "%s of %s is empty, so it always passes", expect_key_name(expect->callbacks[i].key),

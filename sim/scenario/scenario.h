@@ -697,6 +697,7 @@ struct scenario {
 	bool has_islands; /* false: the nodes' `island` is ignored */
 	bool is_open;     /* more steps may be appended while it runs (open_scenario.h) */
 	bool has_reserve; /* runs are laid out for what such steps are likely to need */
+	bool keeps_latest; /* runs record the latest callbacks, even without `callbacks_last` */
 	uint32_t quirks_off;
 	uint32_t version;    /* enum vq_version */
 	struct totem totem;  /* of the files at the start */

@@ -10,6 +10,8 @@ import pytest
 from harness.support import ROOT, need, votesim
 
 HEAD = "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - trackstart: {node: 3, client: app, flags: CHANGES_ONLY, context: 7}\n"
+ONE_ORDER = "choices: {}\n"  # so that ring ids, and the callbacks of a join, are written exactly
+WHOLE = "[nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]"
 LOST = "[nodelist: {members: [3]}, quorum: {quorate: false}]"
 CUT = HEAD + "  - link: {between: [1, 3], up: false}\n"  # real daemons race: node 1 or node 3 ends up alone
 TWO = "scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - isolate: 1\n"
@@ -53,7 +55,7 @@ EDITS = {
             split_brain:‹› false»
             callbacks_include: {app: ‹›[nodelist: {members: [3]}, quorum: {quorate: false}]»}
         """),
-    "spellings stay": steps("""\
+    "spellings stay": ONE_ORDER + steps("""\
         - trackstart: {node: 3, client: app}
           expect: {result: ‹CS_OK›CS_ERR_EXIST»}
         - isolate: 3
@@ -63,7 +65,7 @@ EDITS = {
             info: {1: [{of: 3, node_state: ‹member›dead»}, {flags: ‹0›2»}]}
             callbacks: {app: [{nodelist: {ring: [‹1›3», ‹1›17»]}}, quorum: {nodes: {1: ‹member›dead», ‹›2: dead, »3: member}}]}
         """),
-    "fields stay": steps("""\
+    "fields stay": ONE_ORDER + steps("""\
         - isolate: 3
           expect: {callbacks: {app: [‹quorum, quorum›nodelist, quorum»]}}
         - heal: all
@@ -71,7 +73,7 @@ EDITS = {
         - restart: 1
           expect: {callbacks: {app: [‹›nodelist: {context: 7}, quorum, »nodelist: {context: 7}, quorum]}}
         """),
-    "swapped values are corrected in place": steps("""\
+    "swapped values are corrected in place": ONE_ORDER + steps("""\
         - restart: 1
           expect: {callbacks: {app: [{nodelist: {members: [‹1, ›»2, 3]}}, quorum, {nodelist: {members: [‹›1, »2, 3]}}, quorum]}}
         """),
@@ -206,7 +208,7 @@ steps:
         - crash: 1
           expect: {quorate: {2: *no}, members: {3: *alone}}
         """),
-    "some callbacks": steps("""\
+    "some callbacks": ONE_ORDER + steps("""\
         - restart: 1
           expect: {callbacks_include: {app: [nodelist: {members: [2, 3]}‹, expected_votes›», quorum: {quorate: ‹false›true»}]}}
         """),
@@ -225,7 +227,7 @@ steps:
         - context_get: app
           expect: {reply: {context: ‹5›0»}}
         """),
-    "a long value becomes a block": steps("""\
+    "a long value becomes a block": ONE_ORDER + steps("""\
         - restart: 1
           expect:
             callbacks: # all‹›
@@ -354,7 +356,7 @@ PARTLY = {
     "variants": (MATRIX + "    expect: {quorate‹›: {3: true}», callbacks‹›: {app: [nodelist, quorum: {quorate: true}]}»}\n", [],
                  "left out: quorate: 1: it differs between variants"),
     "variants that are not selected": (MATRIX + "    expect: {quorate‹›: {3: true}»}\n", ["--only", "s [gone=2]"], "between variants"),
-    "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: [1, 2, 3]»‹, callbacks›»}\n", ["--seeds", "1..40"],
+    "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: [1, 2, 3]», callbacks‹›_last: {client: " + WHOLE + "}»}\n", ["--seeds", "1..40"],
               "left out: callbacks: client@1: it differs between seeds"),
     "races": (CUT + "    expect:‹›\n      quorate: {2: true}»\n", ["--strict"], "left out: quorate: 3: it depends on a race"),
     "what a bare expect then covers": (CUT + "    expect: {quorate: {2: true}‹, callbacks›»}\n  - expect: {quorate: {2‹›: true»}‹, callbacks›»}\n", [],
@@ -393,7 +395,7 @@ STAYS_WRONG = {
     "an alias in a step": (steps("- isolate: &gone [3]\n  expect: {members: {1: *gone}}\n"), "an alias also uses it"),
     "an alias that is right elsewhere": (steps("- expect: {quorate: {3: &q true}}\n- isolate: 3\n  expect: {quorate: {3: *q}}\n"), "an alias also"),
     "a value of the matrix": (MATRIX + '    expect: {members: {3: ["${gone}", 3]}}\n', "not updated: members: 3"),
-    "a race": (CUT + "    expect: {members: {3: [1]}}\n", "not updated: members: 3: it depends on a race"),
+    "a race that a tag accepts": (CUT + "    expect: {members: {3: [1]}}\ntags: [undecided]\n", "not updated: members: 3: it depends on a race"),
     "a forbidden split brain": (TWO + "    expect: {split_brain: false}\n  - expect: {split_brain: true}\n", "forbids a split brain"),
     "an undeclared split brain": (TWO + "    expect: {quorate: {1: false, 2: true}}\n", "not updated: s has a split brain (line 5"),
     "an empty value declares no split brain": (TWO + "    expect: {split_brain}\n", "s has a split brain"),
@@ -419,9 +421,47 @@ def test_what_must_not_be_blessed_still_fails(update, name):
 
 @pytest.mark.parametrize("seed", ["--seed=22", "--seeds=22", "--only=s [seed 22]"])
 def test_the_run_without_a_seed_always_counts(update, seed):
-    text = MERGE + "  - heal: all\n    expect: {callbacks: {client: [nodelist, quorum]}}\n"
-    done = update(text, seed)
-    assert (done.text, done.returncode) == (text, 1) and "it differs between seeds" in done.stderr
+    before, after = versions(MERGE + "  - heal: all\n    expect: {‹callbacks: {client: [nodelist, quorum]}›callbacks_last: {client: " + WHOLE + "}»}\n")
+    done = update(before, seed)
+    assert (done.text, done.returncode) == (after, 0) and "dropped: callbacks: client: it differs between seeds" in done.stderr
+
+
+RESUME = HEAD + "  - pause: 3\n  - resume: 3\n"
+EVERY_SEED = {
+    "a join": steps(f"""\
+        - isolate: 3
+          expect: {{callbacks‹›: {{app: {LOST}}}»}}
+        - heal: all
+          expect: {{callbacks‹›_last: {{app: {WHOLE}}}»}}
+        """),
+    "the same members as before": RESUME.replace("_ONLY", "") + "    expect: {callbacks‹›_include: {app: %s}, callbacks_last: {app: %s}»}\n" % (WHOLE, WHOLE),
+    "an undecided list": RESUME + "    expect: {callbacks‹›_last»: {app: %s}}\n" % WHOLE,
+    "beside another client's last": HEAD + "  - trackstart: {node: 1, client: b}\n  - pause: 3\n  - resume: 3\n"
+    "    expect: {‹callbacks: {app: [nodelist, quorum]}, ›»callbacks_last: {b: [quorum: {quorate: true}]‹›, app@3: %s»}}\n" % WHOLE,
+    "an undecided node": CUT + "    expect: {quorate: {‹1: true, ›»2: true}}\n",
+    "one value for all": CUT + "    expect: {quorate: ‹true›{2: true}»}\n",
+    "a range": CUT + "    expect: {quorate: {‹1..›»2: true}}\n",
+    "exceptions": CUT + "    expect: {quorate: {‹1: true, 3: false, others›2»: true}}\n",
+    "a field": CUT + "    expect: {info: {1: {‹total_votes: 2, ›»quorum: 2}}}\n",
+    "a whole expectation": CUT + "‹    expect: {members: {2: [1, 2]}}\n›»  - heal: all\n    expect: {quorate: true}\n",
+}
+
+
+@pytest.mark.parametrize("name", EVERY_SEED)
+def test_what_is_written_passes_strict_with_every_seed(program, tmp_path, update, name):
+    before, after = versions(EVERY_SEED[name])
+    done = update(before, "-q")
+    assert (done.text, done.returncode) == (after, 0) and re.search(r"^s.yaml:\d+:\d+: (dropped|left out): ", done.stderr), done.stderr
+    seeded = votesim(program, "run", "-q", "--strict", "--seeds=1..50", "s.yaml", cwd=tmp_path)
+    assert seeded.returncode == 0, seeded.stderr
+
+
+@pytest.mark.parametrize("text", [CUT + "    expect: {quorate: {1: true}}\ntags: [undecided]\n",
+                                  MERGE + "  - heal: all\n    expect: {quorate‹›: true», callbacks: {client: [nodelist, quorum]}}\n"])
+def test_what_passes_the_requested_runs_without_a_warning_stays(update, text):
+    before, after = versions(text)
+    done = update(before, "-q", "--strict")
+    assert (done.text, done.returncode, done.stderr) == (after, 0, "")
 
 
 def test_a_scenario_that_is_not_selected_keeps_its_empty_values(update):

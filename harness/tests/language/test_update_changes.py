@@ -53,6 +53,8 @@ def test_an_updated_file_passes_strict_and_stays_formatted(program, tmp_path, se
     for path in paths:
         path.write_text(draft(chance, has_programs))
     succeeds("run", "-q", "--programs", "--strict", "--update", ".")
+    if not has_programs:
+        succeeds("run", "-q", "--strict", "--seeds=1..20", ".")
     for path in paths[::3]:
         path.write_text(in_blocks(path.read_text(), chance))
     succeeds("fmt", *formatted)

@@ -97,7 +97,7 @@ def copy(tmp_path) -> pathlib.Path:
 def outside_expectations(text: str) -> tuple[list, list[str]]:
     def stripped(data):
         if isinstance(data, dict):
-            return {key: stripped(value) for key, value in data.items() if key != "expect"}
+            return {key: stripped(value) for key, value in data.items() if key != "expect" and (key, value) != ("choices", {})}
         return list(map(stripped, data)) if isinstance(data, list) else data
     return stripped(list(yaml.load_all(text, yaml.CSafeLoader))), re.findall("#.*", text)
 
@@ -112,11 +112,16 @@ def test_files_that_pass_stay_as_they_are(program, copy):
     assert texts(copy) == texts(pathlib.Path(ROOT, "scenarios"))
 
 
+def with_one_order(text: str) -> str:
+    """Many files list the callbacks of the usual order of events. --update restores those only if the file fixes that order."""
+    return text if re.search(r"^(seed|choices):", text, re.M) else re.sub(r"^scenario: .*\n", r"\g<0>choices: {}\n", text, flags=re.M)
+
+
 def damage_files(directory: pathlib.Path, names: list[str], seed: int) -> dict[str, str]:
     """The pattern for each file that has changed. Files with anchors are few, so they get more damage."""
     patterns = {}
     for name in names:
-        text = (directory / name).read_text() + "\n\n"  # not formatted, so that long lines keep their layout
+        text = with_one_order((directory / name).read_text()) + "\n\n"  # not formatted, so that long lines keep their layout
         damaged, pattern = damage(text, random.Random(f"{seed} {name}"), 0.5 if ANCHOR.search(text) else 0.15)
         if damaged != text:
             (directory / name).write_text(damaged)
@@ -143,6 +148,15 @@ def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, lib
     updated = texts(copy)
     again = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
     assert (again.returncode, texts(copy)) == (0, updated) and "updated" not in again.stdout + again.stderr
+
+
+@pytest.mark.full("a hundred runs of each scenario")
+def test_damaged_files_pass_after_an_update_for_every_order(program, library, copy):
+    names = damage_files(copy, library[False], 1)
+    for name in names:
+        (copy / name).write_text((copy / name).read_text().replace("choices: {}\n", ""))
+    done = votesim(program, "run", "-q", "--update", *names, cwd=copy, timeout=600)
+    assert done.returncode == 0 and "dropped: callbacks" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("seed", SEEDS)

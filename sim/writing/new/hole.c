@@ -38,7 +38,7 @@ static const struct recipe recipes[COVERAGE_EVENT_COUNT] = {
 	[MET_PAUSED] = {"start: all", "pause: $last", NULL},
 	[MET_PARTITION] = {"start: all", HALF, NULL},
 	[MET_HEAL] = {"start: all\n" HALF, "heal: all", NULL},
-	[MET_RESTART] = {"start: all", "crash: $last\nstart: $last\n    settle: false", NULL},
+	[MET_RESTART] = {"start: all", "crash: $last" AFTER_THE_JOIN "\nstart: $last\n    settle: false", NULL},
 	[MET_INTERRUPTED] = {"start: all\n" REGISTER "\n" POLL, "crash: $last\nstart: $last", NULL},
 	[MET_QUORUM_GAINED] = {"start: 1", "start: $others", NULL},
 	[MET_QUORUM_LOST] = {"start: all", "crash: $others", NULL},
@@ -658,7 +658,8 @@ static void plan_libquorum(struct sketch_plan *plan, const uint32_t *place)
 		[NEWS_SNAPSHOT] = "start: all\ntrackstart: {$q}",
 		[NEWS_JOINED] = "start: $most\ntrackstart: {$q}\nstart: $last",
 		[NEWS_LEFT] = "start: all\ntrackstart: {$q}\ncrash: $last",
-		[NEWS_RESTARTED] = "start: all\ntrackstart: {$q}\ncrash: $last\nstart: $last\n    after: 100ms",
+		[NEWS_RESTARTED] = "start: all\ntrackstart: {$q}\ncrash: $last" AFTER_THE_JOIN
+				   "\nstart: $last\n    after: 100ms",
 		[NEWS_QUORATE] = "start: 1\ntrackstart: {$q}\nstart: $rest",
 		[NEWS_NOT_QUORATE] = "start: all\ntrackstart: {$q}\ncrash: $rest",
 		[NEWS_ASKED] = "start: all\ngetquorate: {$q}",

@@ -5,6 +5,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
+#include "sim/conf/conf.h"
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/report/coverage/total.h"
 #include "sim/scenario/vocabulary.h"
@@ -31,10 +32,9 @@ static void put_findings(const struct run_result *result, FILE *to)
 }
 
 /* The hazards and idle settings of the cluster that was asked for: --strict accepts those that a tag declares. */
-static void put_tags(const struct run_result *result, FILE *to)
+static void put_tags(const struct run_result *result, uint32_t hazards, FILE *to)
 {
 	const char *between = "tags: [";
-	uint32_t hazards = 0; /* bit 1u << number */
 	bool has_idle_setting = false;
 
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
@@ -45,14 +45,14 @@ static void put_tags(const struct run_result *result, FILE *to)
 			put_printable(to, verdict->came);
 			fputc('\n', to);
 			has_idle_setting = true;
-		} else if (verdict->kind == VERDICT_HAZARD && !(hazards >> verdict->hazard & 1)) {
+		}
+	}
+	for (uint32_t number = 0; number < 32; number++)
+		if (hazards >> number & 1)
 			fprintf(to,
 				"# This scenario shows hazard H%u, a documented limitation; votesim run explains "
 				"it.\n",
-				verdict->hazard);
-			hazards |= 1u << verdict->hazard;
-		}
-	}
+				number);
 	for (uint32_t number = 0; number < 32; number++)
 		if (hazards >> number & 1) {
 			fprintf(to, "%sH%u", between, number);
@@ -64,32 +64,46 @@ static void put_tags(const struct run_result *result, FILE *to)
 		fputs("] # --strict accepts these\n", to);
 }
 
+/* Without a corosync.conf, the values also hold after the user has selected knet. */
+static char *with_values(const char *text, const char *path, uint32_t *hazards, char *message, size_t message_size)
+{
+	struct scenario_set sets[2];
+	char *on_knet, *filled;
+	uint32_t count = 1;
+
+	if (scenario_parse_with_empty(text, path, sets, message, message_size) != 0)
+		return NULL;
+	on_knet = text_format("%stotem: {transport: knet}\n", text);
+	if (!(sets->scenarios->conf && sets->scenarios->conf->path) &&
+	    scenario_parse_with_empty(on_knet, path, &sets[1], message, message_size) == 0)
+		count++;
+	filled = update_example(sets, count, hazards);
+	while (count)
+		scenario_free(&sets[--count]);
+	free(on_knet);
+	return filled;
+}
+
 char *sketch_fill_in(const char *text, const char *path, char *message, size_t message_size)
 {
 	struct scenario_set set;
 	struct run_result result;
 	struct text_stream stream = {0};
-	char *filled;
+	uint32_t hazards = 0; /* bit 1u << number */
+	char *filled = with_values(text, path, &hazards, message, message_size);
 
-	if (scenario_parse_with_empty(text, path, &set, message, message_size) != 0)
+	if (!filled || scenario_parse_with_empty(filled, path, &set, message, message_size) != 0) {
+		free(filled);
 		return NULL;
-	filled = update_example(&set, &result);
-	if (!result.stuck) { /* some warnings depend on the expectations */
-		run_result_free(&result);
-		scenario_free(&set);
-		if (scenario_parse_with_empty(filled, path, &set, message, message_size) != 0) {
-			free(filled);
-			return NULL;
-		}
-		run_scenario(set.scenarios, &(struct run_options){0}, &result);
 	}
+	run_scenario(set.scenarios, &(struct run_options){0}, &result); /* some warnings depend on the expectations */
 	if (result.stuck) {
 		(void)fail_with(message, message_size, "the run did not finish: %s", result.stuck);
 	} else {
 		const char *cluster = strstr(strstr(filled, "scenario: "), "\ncluster:") + 1;
 
 		fprintf(text_open(&stream), "%.*s", (int)(cluster - filled), filled);
-		put_tags(&result, stream.file);
+		put_tags(&result, hazards, stream.file);
 		put_findings(&result, stream.file);
 		fputs(cluster, stream.file);
 		(void)text_close(&stream);

@@ -186,7 +186,7 @@ static void add_fault(struct sketch_plan *plan, const struct sketch *sketch, uin
 		add(plan, NULL, "resume: %u", sketch->nodes);
 		return;
 	case FAULT_POWER:
-		add(plan, "power fails everywhere", "crash: all");
+		add(plan, NULL, "crash: all # power fails everywhere" AFTER_THE_JOIN);
 		add(plan, NULL, "start: all");
 		return;
 	case FAULT_SERVER:

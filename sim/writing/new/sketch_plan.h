@@ -5,6 +5,8 @@
 #include "core/votequorum.h"
 #include "sim/writing/new/sketch.h"
 
+/* On knet, the outcome is undecided if a daemon restarts just after it has joined. */
+#define AFTER_THE_JOIN "\n    after: 1m"
 #define PLAN_STEPS_MAX (3 + 3 * SKETCH_FAULTS_MAX)
 
 struct plan_step {

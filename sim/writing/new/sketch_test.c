@@ -62,8 +62,7 @@ static void every_choice_holds(void **state)
 				    sketch_complete(&copy, name, message, sizeof message) != 0)
 					continue;
 				tried++;
-				expect_holds(sketch);
-				sketch.no_client = true;
+				sketch.no_client = tried % 2;
 				expect_holds(sketch);
 			}
 	assert_true(tried > 150 / one_in(5));

@@ -15,6 +15,7 @@
 #include "sim/scenario/read/stale_names.h"
 #include "sim/scenario/read/yaml_tree.h"
 #include "sim/scenario/vocabulary.h"
+#include "sim/writing/update/kept_claims.h"
 #include "sim/writing/update/source_edits.h"
 #include "sim/writing/update/subjects.h"
 #include "sim/writing/update/value_match.h"
@@ -29,9 +30,10 @@ struct file_rewrite {
 	struct source_edits edits;
 	struct texts noted;
 	FILE *notes;
-	bool is_json;            /* the current document */
-	struct node_words words; /* of that document */
-	enum expect_key key;     /* the current one */
+	bool is_json;                     /* the current document */
+	struct node_words words;          /* of that document */
+	enum expect_key key;              /* the current one */
+	const struct subject_fact *place; /* likewise */
 };
 
 struct value_slot {                             /* a value in the file */
@@ -148,17 +150,28 @@ static bool leave_alone(struct file_rewrite *rewrite, struct value_slot slot, co
 	return true;
 }
 
+/* Instances such as app@1 and app@2 share one note. */
+static bool are_left_out_together(const struct value_tree *one, const struct value_tree *other)
+{
+	return one->unknown && one->unknown == other->unknown && other->key && strchr(other->key, '@');
+}
+
 static void note_left_out(struct file_rewrite *rewrite, const struct node *at, const char *label,
 			  const struct value_tree *value)
 {
 	if (value->unknown)
 		note(rewrite, at, "left out:", label, value->unknown);
-	for (uint32_t i = 0; !value->unknown && i < value->count; i++)
-		if (!value->items[i]->is_alternative && value->items[i]->key)
-			note_left_out(rewrite, at,
-				      take_format(&rewrite->reading, "%s%s%s", label, *label ? ": " : "",
-						  value->items[i]->key),
-				      value->items[i]);
+	for (uint32_t i = 0; !value->unknown && i < value->count; i++) {
+		const struct value_tree *item = value->items[i];
+		const char *inner;
+
+		if (item->is_alternative || !item->key)
+			continue;
+		inner = take_format(&rewrite->reading, "%s%s%s", label, *label ? ": " : "", item->key);
+		while (i + 1 < value->count && are_left_out_together(item, value->items[i + 1]))
+			inner = take_format(&rewrite->reading, "%s, %s", inner, value->items[++i]->key);
+		note_left_out(rewrite, at, inner, item);
+	}
 }
 
 /* Item `index` of the lines or callbacks that the file expects. */
@@ -256,12 +269,23 @@ static bool correct_field(struct file_rewrite *rewrite, struct value_slot slot)
 	return !written || correct_to(rewrite, slot, written, seen ? seen : &missing);
 }
 
+static bool correct_unknown(struct file_rewrite *rewrite, struct value_slot slot, const char *why)
+{
+	if (!slot.siblings || !fact_yields_to(rewrite->place, why) || contains(slot.node, is_needed_elsewhere))
+		return leave_alone(rewrite, slot, why);
+	note(rewrite, slot.key, "dropped:", slot.label, why);
+	return false;
+}
+
 static bool correct_fields(struct file_rewrite *rewrite, struct value_slot slot)
 {
 	if (slot.node->kind == NODE_MAP)
 		return correct_pairs(rewrite, slot, correct_field, slot.siblings != NULL);
 	if (slot.node->kind == NODE_SCALAR) /* reply: OK */
 		return correct_to(rewrite, slot, slot.written->items[0], slot.seen->items[0]);
+	for (uint32_t i = 0; i < slot.node->count; i++)
+		if (slot.seen->items[i]->unknown && !contains(slot.node, is_empty))
+			return correct_unknown(rewrite, slot, slot.seen->items[i]->unknown);
 	for (uint32_t i = 0; i < slot.node->count; i++) /* ring: [1, 8] */
 		(void)correct_to(rewrite, inner_slot(rewrite, slot, i), slot.written->items[i], slot.seen->items[i]);
 	return true;
@@ -327,7 +351,7 @@ static bool correct_value(struct file_rewrite *rewrite, struct value_slot slot)
 	if (has_reference(slot.node) || (value_matches(slot.written, seen) && !contains(slot.node, is_empty)))
 		return true;
 	if (seen->unknown)
-		return leave_alone(rewrite, slot, seen->unknown);
+		return correct_unknown(rewrite, slot, seen->unknown);
 	if (slot.node->kind == (seen->kind == VALUE_SET ? NODE_MAP : NODE_LIST) &&
 	    slot.node->count != slot.written->count)
 		return true; /* `<<` has merged or overridden it */
@@ -364,6 +388,7 @@ static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, 
 	const bool has_empty = contains(slot.node, is_empty), is_of_matrix = contains(slot.node, has_reference);
 	const uint32_t proposed = rewrite->edits.proposed;
 
+	rewrite->place = place;
 	if (!place || (!has_empty && !is_wrong_anywhere(place)))
 		return true;
 	if (!exceptions || !place->next || slot.node->uses > slot.key->uses || has_reference(slot.key) ||
@@ -396,12 +421,63 @@ static bool is_exception(struct file_rewrite *rewrite, struct value_slot entry)
 	return false;
 }
 
+static bool loses_claims(const struct file_rewrite *rewrite, struct value_slot slot)
+{
+	const struct subject_fact *fact = place_of(rewrite, slot);
+
+	while (fact && !fact_loses_claim(fact))
+		fact = fact->next;
+	return fact && !contains(slot.node, is_empty) && !contains(slot.node, is_needed_elsewhere);
+}
+
+/* A key for several subjects cannot leave one out: neither its own, nor one whose exception is dropped. */
+static bool needs_single_subjects(struct file_rewrite *rewrite, struct value_slot entry)
+{
+	const struct subject_fact *place = place_of(rewrite, entry);
+
+	if (!place || !place->written->key || strcmp(place->written->key, entry.key->text) == 0 ||
+	    is_needed_elsewhere(entry.key) || contains(entry.node, is_needed_elsewhere))
+		return false;
+	for (uint32_t i = 0; i < entry.parent->count; i++) {
+		const struct value_slot other =
+			inner_slot(rewrite, (struct value_slot){.node = entry.parent, .label = ""}, i);
+		const char *group = loses_claims(rewrite, other) ? place_of(rewrite, other)->group : NULL;
+
+		if (other.key != entry.key && group && place->group && strcmp(group, place->group) == 0)
+			return true;
+	}
+	return place->next && loses_claims(rewrite, entry);
+}
+
+/* Adds each subject of the slot to `map`, but those whose claims are dropped. */
+static void name_single_subjects(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *map)
+{
+	for (const struct subject_fact *fact = place_of(rewrite, slot); fact; fact = fact->next) {
+		const bool takes_seen = contains(slot.node, is_empty) || fact_loses_claim(fact) ||
+					(fact->is_wrong && !fact->seen->unknown);
+
+		if (takes_seen && fact->seen->unknown)
+			note(rewrite, slot.key, "dropped:",
+			     take_format(&rewrite->reading, "%s: %s", expect_key_name(rewrite->key), fact->seen->key),
+			     fact->seen->unknown);
+		else if (!fact->is_idle)
+			value_put(map, fact->seen->key,
+				  value_copy(map->arena, takes_seen ? fact->seen : fact->written))
+				->nodeid = fact->seen->nodeid;
+	}
+}
+
 /* Of a mapping by node, client, program or resource. `refused: {1: }` is complete. */
 static bool correct_entry(struct file_rewrite *rewrite, struct value_slot slot)
 {
+	if (needs_single_subjects(rewrite, slot)) {
+		name_single_subjects(rewrite, slot, slot.siblings);
+		return false;
+	}
 	if (rewrite->key != EXPECT_INFO || slot.node->kind != NODE_LIST)
 		return (rewrite->key == EXPECT_REFUSED && is_empty(slot.node)) ||
-		       correct_place(rewrite, slot, slot.siblings) || is_exception(rewrite, slot);
+		       correct_place(rewrite, slot, slot.siblings) ||
+		       (!loses_claims(rewrite, slot) && is_exception(rewrite, slot));
 	for (uint32_t i = 0; i < slot.node->count; i++)
 		(void)correct_place(rewrite, inner_slot(rewrite, slot, i), NULL);
 	return true;
@@ -419,26 +495,89 @@ static bool fill_key(struct file_rewrite *rewrite, struct value_slot slot, const
 	return slot.node->anchor || !is_blank(slot.node);
 }
 
-static void collect_last(struct value_tree *clients, const struct subject_fact *place)
+/* `map` may be NULL. */
+static bool has_entry_for(struct file_rewrite *rewrite, const struct node *map, enum expect_key key,
+			  const char *client)
 {
-	for (; place; place = place->next)
-		if (place->needs_last && !place->last->unknown)
-			value_put(clients, place->written->key, place->last)->has_text_key =
-				place->written->has_text_key;
+	for (uint32_t i = 0; map && i < map->count * node_width(map); i++)
+		for (const struct subject_fact *fact =
+			     observed_at(rewrite->observed, key, start_of(resolved(map->items[i])));
+		     fact; fact = fact->next)
+			if (strcmp(fact->written->key, client) == 0)
+				return true;
+	return false;
 }
 
-/* Adds `callbacks_last` to `keys`, for the clients whose `callbacks` in this slot it replaces. */
-static void add_last_callbacks(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *keys)
+struct substitute_list { /* copies of the facts of exact lists, whose `seen` is the value of `key` */
+	enum expect_key key;
+	const struct node *existing; /* that key's mapping in the file; may be NULL */
+	struct subject_fact *first, **end;
+};
+
+static void collect_substitutes(struct file_rewrite *rewrite, struct value_slot slot, struct substitute_list *list)
 {
-	struct value_tree *clients = value_new(&rewrite->reading.arena, VALUE_FIELDS);
+	const bool is_removed = is_blank(slot.node) || loses_claims(rewrite, slot);
+
+	for (const struct subject_fact *fact = place_of(rewrite, slot); fact; fact = fact->next) {
+		const struct value_tree *value = is_removed && (is_blank(slot.node) || fact_loses_claim(fact))
+							 ? substitute_for_callbacks(fact, list->key)
+							 : NULL;
+		struct subject_fact *copy = *list->end = take(&rewrite->reading, 1, sizeof *copy);
+		struct arena *arena = &rewrite->reading.arena;
+
+		*copy = *fact;
+		copy->next = NULL;
+		copy->is_idle = !value || has_entry_for(rewrite, list->existing, list->key, fact->written->key);
+		copy->seen = copy->is_idle ? value_new(arena, VALUE_LIST) : value_copy(arena, value);
+		copy->seen->key = fact->seen->key;
+		copy->seen->has_text_key = fact->seen->has_text_key;
+		copy->seen->nodeid = fact->seen->nodeid;
+		list->end = &copy->next;
+	}
+}
+
+/* Adds `key` to `keys`, or extends it in the file, for the clients whose `callbacks` in this slot it replaces. */
+static void add_substitute_key(struct file_rewrite *rewrite, struct value_slot slot, enum expect_key key,
+			       struct value_tree *keys)
+{
+	const struct node *existing = value_named(slot.parent, expect_key_name(key));
+	struct substitute_list list = {key, existing, .end = &list.first};
+	struct value_tree *clients;
+	struct item_edit *items;
 
 	if (is_blank(slot.node))
-		collect_last(clients, place_of(rewrite, slot));
+		collect_substitutes(rewrite, slot, &list);
 	for (uint32_t i = 0; slot.node->kind == NODE_MAP && i < slot.node->count; i++)
-		if (is_empty(inner_slot(rewrite, slot, i).node))
-			collect_last(clients, place_of(rewrite, inner_slot(rewrite, slot, i)));
-	if (clients->count)
-		(void)value_put(keys, expect_key_name(EXPECT_CALLBACKS_LAST), clients);
+		collect_substitutes(rewrite, inner_slot(rewrite, slot, i), &list);
+	for (struct subject_fact *fact = list.first; fact; fact = fact->next)
+		if (existing || (!is_blank(slot.node) && !value_named(slot.node, fact->group)))
+			fact->group = NULL;
+	if (!list.first)
+		return;
+	clients =
+		whole_value(list.first, EXPECT_CALLBACKS, &rewrite->words); /* `app@3: []` leaves one out here too */
+	if (clients->count && !existing) {
+		(void)value_put(keys, expect_key_name(key), clients);
+	} else if (clients->count && !is_blank(existing)) {
+		items = new_item_edits(&rewrite->edits, existing);
+		items[existing->count].before = shortened(&rewrite->words, clients);
+		edit_items(&rewrite->edits, existing, items, style_of(rewrite, existing));
+	}
+}
+
+static void add_substitutes(struct file_rewrite *rewrite, struct value_slot slot, struct value_tree *keys)
+{
+	add_substitute_key(rewrite, slot, EXPECT_CALLBACKS_INCLUDE, keys);
+	add_substitute_key(rewrite, slot, EXPECT_CALLBACKS_LAST, keys);
+}
+
+/* For one value that stands for all nodes, as in `quorate: true`. */
+static bool keep_decided_subjects(struct file_rewrite *rewrite, struct value_slot slot)
+{
+	struct value_tree *map = value_new(&rewrite->reading.arena, VALUE_FIELDS);
+
+	name_single_subjects(rewrite, slot, map);
+	return value_is_shown(map) && fill(rewrite, slot, map);
 }
 
 static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
@@ -448,8 +587,8 @@ static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
 	if (!expect_key_is_updated(rewrite->key))
 		return true;
-	if (rewrite->key == EXPECT_CALLBACKS && !value_named(slot.parent, expect_key_name(EXPECT_CALLBACKS_LAST)))
-		add_last_callbacks(rewrite, slot, slot.siblings);
+	if (rewrite->key == EXPECT_CALLBACKS)
+		add_substitutes(rewrite, slot, slot.siblings);
 	if (slot.node->kind == NODE_MAP && slot.node->count && rewrite->key != EXPECT_REPLY)
 		return correct_pairs(rewrite, slot, correct_entry, 1);
 	place = place_of(rewrite, slot);
@@ -458,6 +597,8 @@ static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 	if (rewrite->key == EXPECT_SPLIT_BRAIN && is_wrong_anywhere(place) && !place->written->number)
 		return leave_alone(rewrite, slot,
 				   "'false' forbids a split brain: write 'true' yourself if you accept it");
+	if (place && place->next && loses_claims(rewrite, slot))
+		return keep_decided_subjects(rewrite, slot);
 	if (is_wrong_anywhere(place) && !contains(slot.node, has_reference) &&
 	    subjects_differ(place)) /* quorate: true */
 		return fill_key(rewrite, slot, place);
@@ -479,7 +620,7 @@ static bool correct_expect(struct file_rewrite *rewrite, struct value_slot slot)
 			(void)value_put(keys, expect_key_name(rewrite->key),
 					whole_value(place, rewrite->key, &rewrite->words));
 		if (rewrite->key == EXPECT_CALLBACKS)
-			add_last_callbacks(rewrite, slot, keys);
+			add_substitutes(rewrite, slot, keys);
 	}
 	return !keys->count || fill(rewrite, slot, keys);
 }
@@ -545,8 +686,13 @@ static bool correct_steps(struct file_rewrite *rewrite, struct value_slot slot)
 	const char *name = slot.siblings ? canonical_key(&words_step, slot.key->text) : "";
 
 	slot.label = "";
-	if (strcmp(name, "expect") == 0)
-		return (rewrite->observed ? correct_expect : drop_stale)(rewrite, slot) || !has_verb(slot.parent);
+	if (strcmp(name, "expect") == 0) {
+		if ((rewrite->observed ? correct_expect : drop_stale)(rewrite, slot))
+			return true;
+		slot.label = "this step";
+		return !has_verb(slot.parent) &&
+		       leave_alone(rewrite, slot, "it would check nothing: remove it by hand");
+	}
 	if (slot.node->kind == NODE_MAP && strcmp(name, "matrix") != 0)
 		return correct_pairs(rewrite, slot, correct_steps, 0);
 	for (uint32_t i = 0; slot.node->kind == NODE_LIST && strcmp(name, "matrix") != 0 && i < slot.node->count; i++)

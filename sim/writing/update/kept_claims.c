@@ -90,20 +90,81 @@ static const struct fact_use *next_use_of_client(const struct observed *observed
 	return NULL;
 }
 
-void cover_unknown_callbacks(struct observed *observed)
+/* A `wait` or a bare `expect` may get the callbacks of the step before it. */
+static bool may_form_extra_ring(const struct scenario *scenario, uint32_t index)
+{
+	const struct step *step = &scenario->steps[index];
+
+	while (step > scenario->steps && (step->verb == VERB_NONE || step->verb == VERB_WAIT))
+		step--;
+	return step->verb == VERB_START || step->verb == VERB_RESTART || step->verb == VERB_HEAL ||
+	       step->verb == VERB_RESUME || step->for_ns || (step->verb == VERB_LINK && step->link_up) ||
+	       (step->verb == VERB_STOP && step->nodes.count > 1);
+}
+
+void distrust_callbacks_of_joins(struct observed *observed, const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < observed->use_count; i++) {
+		const struct fact_use *use = &observed->uses[i];
+		struct value_tree *seen = use->fact->seen, *some = use->fact->some;
+
+		if (!some || !seen->count || seen->unknown || !may_form_extra_ring(scenario, use->step))
+			continue;
+		seen->unknown = observed_order;
+		if (some->count) { /* the earlier ones may be of a ring that another seed skips */
+			some->items += some->count - 1;
+			some->count = 1;
+		}
+	}
+}
+
+static bool is_list_removed(const struct subject_fact *fact)
+{
+	return fact->seen->unknown && (fact->may_be_empty || fact_loses_claim(fact));
+}
+
+void cover_unknown_callbacks(struct observed *observed, const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < observed->use_count; i++) {
 		struct subject_fact *fact = observed->uses[i].fact;
-		const struct fact_use *next =
-			fact->last && fact->seen->unknown ? next_use_of_client(observed, &observed->uses[i]) : NULL;
+		const struct fact_use *next = fact->last ? next_use_of_client(observed, &observed->uses[i]) : NULL;
 
-		if (!next || next->key != EXPECT_CALLBACKS || next->fact->seen->unknown)
+		if (!next || next->key != EXPECT_CALLBACKS)
 			continue;
-		if (!fact->last->unknown) {
-			fact->needs_last = true;
-		} else if (next->fact->last && !fact->needs_last) {
-			next->fact->seen->unknown = "it follows callbacks that differ between runs";
-			next->fact->needs_last = !next->fact->last->unknown;
+		if (!is_list_removed(fact)) {
+			next->fact->follows_list = true;
+		} else if (value_is_shown(fact->last) || value_is_shown(fact->some)) {
+			fact->needs_last |= !is_list_removed(next->fact);
+		} else if (fact->follows_list || scenario->steps[next->step].verb == VERB_WAIT) {
+			next->fact->follows_list = next->fact->needs_last = true;
+			next->fact->is_wrong |= fact_yields_to(next->fact, observed_sequel);
+			next->fact->seen->unknown = observed_sequel;
 		}
 	}
+}
+
+static bool has_any_field(const struct value_tree *callbacks)
+{
+	for (uint32_t i = 0; i < callbacks->count; i++)
+		if (value_is_shown(callbacks->items[i]))
+			return true;
+	return false;
+}
+
+/* `callbacks_last` fails without the step's callbacks only if it names other members than the step began with. */
+struct value_tree *substitute_for_callbacks(const struct subject_fact *fact, enum expect_key key)
+{
+	const char *reason = fact->seen->unknown;
+	const bool has_last = value_is_shown(fact->last);
+
+	if (!reason ||
+	    (!fact->needs_last && reason != observed_race && reason != observed_seeds && reason != observed_order))
+		return NULL;
+	if (key == EXPECT_CALLBACKS_LAST)
+		return has_last && (has_any_field(fact->last) || (fact->needs_last && !value_is_shown(fact->some)))
+			       ? fact->last
+			       : NULL;
+	if (has_last && !fact->keeps_members && value_is_shown(fact->last->items[0]))
+		return NULL;
+	return value_is_shown(fact->some) ? fact->some : NULL;
 }

@@ -1,9 +1,42 @@
 #include "sim/writing/update/observed.h"
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/writing/update/value_match.h"
 
 const char observed_race[] = "it depends on a race of real daemons";
+const char observed_seeds[] = "it differs between seeds";
+const char observed_order[] = "it differs between seeds, which change the order of events";
+const char observed_sequel[] = "it follows callbacks that differ between runs";
+
+/* A requested seed that fails another kind of claim may have found a defect, so that claim stays. */
+bool fact_yields_to(const struct subject_fact *fact, const char *reason)
+{
+	if (fact->is_pinned)
+		return false;
+	if (reason == observed_seeds)
+		return fact->is_undecided || fact->key == EXPECT_CALLBACKS;
+	return reason == observed_race || reason == observed_order || reason == observed_sequel;
+}
+
+static bool has_yielding_part(const struct subject_fact *fact, const struct value_tree *value)
+{
+	for (uint32_t i = 0; !value->unknown && i < value->count; i++)
+		if (has_yielding_part(fact, value->items[i]))
+			return true;
+	return fact_yields_to(fact, value->unknown);
+}
+
+bool fact_loses_claim(const struct subject_fact *fact)
+{
+	return fact->is_wrong && has_yielding_part(fact, fact->seen);
+}
+
+void fact_mark_undecided(struct subject_fact *fact)
+{
+	if (!fact->is_pinned)
+		fact->is_undecided = fact->is_wrong = true;
+}
 
 static struct subject_fact **place_at(struct observed *observed, enum expect_key key, struct position at)
 {
@@ -34,6 +67,9 @@ static struct subject_fact *fact_of(struct observed *observed, struct subject_fa
 	**link = (struct subject_fact){.written = value_copy(&observed->arena, shown.written),
 				       .seen = value_copy(&observed->arena, shown.seen),
 				       .last = shown.last ? value_copy(&observed->arena, shown.last) : NULL,
+				       .some = shown.some ? value_copy(&observed->arena, shown.some) : NULL,
+				       .may_be_empty = shown.may_be_empty,
+				       .is_pinned = observed->is_pinned,
 				       .group = shown.group,
 				       .is_idle = true,
 				       .variant = observed->variant,
@@ -45,25 +81,36 @@ static const char *reason_of_difference(const struct observed *observed, const s
 {
 	if (observed->is_trial)
 		return observed_race;
+	if (observed->is_sample)
+		return observed_order;
 	if (observed->run == fact->run)
 		return "it differs between the rounds of a repeat, or the steps that share it";
-	return observed->variant == fact->variant ? "it differs between seeds" : "it differs between variants";
+	return observed->variant == fact->variant ? observed_seeds : "it differs between variants";
 }
 
 void observed_add(struct observed *observed, uint32_t step, enum expect_key key, struct position at,
 		  struct subject_fact shown)
 {
 	struct subject_fact *fact = fact_of(observed, place_at(observed, key, at), shown);
+	const char *reason = reason_of_difference(observed, fact);
 
+	fact->key = key;
 	if (observed->is_simulation && !fact->simulated)
 		fact->simulated = value_copy(&observed->arena, shown.seen);
-	value_intersect(observed->is_simulation ? fact->simulated : fact->seen, shown.seen,
-			reason_of_difference(observed, fact));
-	if (fact->last)
-		value_intersect(fact->last, shown.last, reason_of_difference(observed, fact));
+	if ((observed->is_trial || observed->is_sample) && fact->seen->count != shown.seen->count &&
+	    expect_key_is(key, ABOUT_CLIENT) && key != EXPECT_CALLBACKS)
+		fact->seen->kind = VALUE_SOME; /* it keeps the callbacks that all runs have */
+	value_intersect(observed->is_simulation ? fact->simulated : fact->seen, shown.seen, reason);
+	if (fact->last) {
+		value_intersect(fact->last, shown.last, reason);
+		value_intersect(fact->some, shown.some, reason);
+		fact->keeps_members |= shown.keeps_members;
+	}
 	if (observed->is_simulation)
-		value_mask(fact->seen, fact->simulated, observed_race);
-	if (observed->is_trial || observed->is_simulation)
+		value_mask(fact->seen, fact->simulated, observed->is_sample ? observed_order : observed_race);
+	else if (observed->is_trial && shown.is_wrong)
+		fact_mark_undecided(fact);
+	if (observed->is_trial || observed->is_sample || observed->is_simulation)
 		return;
 	fact->is_wrong |= shown.is_wrong;
 	fact->is_idle &= shown.is_idle;

@@ -261,7 +261,13 @@ static void add_items(struct source_edits *edits, const struct node *node, const
 	for (uint32_t i = 0; i < added->count; i++) {
 		(void)fputs(i || at != beside.start.offset ? separator : "", to);
 		(void)fputs(in_list && !node->flow ? "- " : "", to);
-		value_print_item(to, added->items[i], in_list, style);
+		if (!node->flow && !in_list && added->items[i]->prefers_block) {
+			value_print_key(to, added->items[i], style);
+			print_block(edits, to, added->items[i], line_break(edits, beside.end),
+				    (int)beside.start.column + 2);
+		} else {
+			value_print_item(to, added->items[i], in_list, style);
+		}
 	}
 	(void)fputs(at == beside.start.offset && !is_last ? separator : "", to);
 	propose(edits, node, at, at, kept_text(edits, &stream), 0);

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/xxhash.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/expect_period.h"
 #include "sim/judge/pacemaker/fenced_nodes.h"
@@ -36,7 +37,8 @@ struct step_recorder {
 	struct step_event *events, **end;
 	uint32_t last_checking_step;
 	struct value_tree *reply;
-	uint32_t *statuses; /* by program: 1 + its status; 0: it was not started */
+	uint64_t *members_before; /* by client: latest_members() when the last step with a verb began */
+	uint32_t *statuses;       /* by program: 1 + its status; 0: it was not started */
 };
 
 static struct value_tree *unknown_value(const struct step_recorder *recorder, enum value_kind kind, const char *why)
@@ -199,6 +201,43 @@ static struct value_tree *latest_callbacks(const struct step_recorder *recorder,
 	return list;
 }
 
+/* A digest of the client's latest nodelist. */
+static uint64_t latest_members(const struct step_recorder *recorder, uint32_t client)
+{
+	struct vq_notification latest = {0};
+
+	if (recorder->judge->check->latest_at && !recorder->scenario->clients[client].real)
+		latest = latest_callback(recorder->judge, client, VQ_NODELIST);
+	return latest.count ? XXH3_64bits(latest.entries, latest.count * sizeof *latest.entries) : 0;
+}
+
+/* What can replace an exact list. Only the latest nodelist and quorum describe a state. */
+static void see_substitutes(const struct step_recorder *recorder, const struct callbacks_expected *expected,
+			    struct subject_fact *fact)
+{
+	static const uint32_t kinds[] = {VQ_NODELIST, VQ_QUORUM};
+
+	fact->some = value_new(recorder->maker.arena, VALUE_SOME);
+	fact->some->prefers_block = fact->seen->prefers_block;
+	fact->some->items = fact->seen->items;
+	fact->some->count = fact->seen->count;
+	fact->last = value_new(recorder->maker.arena, VALUE_SOME);
+	for (size_t i = 0; recorder->judge->check->latest_at && i < sizeof kinds / sizeof *kinds; i++) {
+		const struct vq_notification latest = latest_callback(recorder->judge, expected->client, kinds[i]);
+		struct callback_pattern fields = {.kind = kinds[i], .given = usual_fields(kinds[i])};
+
+		for (uint32_t k = 0; k < expected->count; k++)
+			fields.given |= expected->patterns[k].kind == kinds[i] ? expected->patterns[k].given : 0;
+		if (latest.kind && !latest_is_outdated(recorder->judge, expected->client, kinds[i]))
+			put_callback(recorder, fact->last,
+				     &(struct callbacks_expected){.count = expected->count > 0, .patterns = &fields},
+				     latest);
+	}
+	fact->keeps_members =
+		latest_members(recorder, expected->client) == recorder->members_before[expected->client];
+	fact->may_be_empty = !expected->count && recorder->scenario->steps[recorder->step].expect.has_empty_values;
+}
+
 /* Returns whether the checker accepts it in any case. */
 static bool see_callbacks(const struct step_recorder *recorder, const struct callbacks_expected *expected,
 			  struct subject_fact *fact)
@@ -219,8 +258,8 @@ static bool see_callbacks(const struct step_recorder *recorder, const struct cal
 	}
 	if (expected->key != EXPECT_CALLBACKS)
 		fact->seen = some_events(fact->written, fact->seen);
-	else if (!expected->count && step->expect.has_empty_values)
-		fact->last = some_events(fact->written, latest_callbacks(recorder, expected));
+	else
+		see_substitutes(recorder, expected, fact);
 	fact->is_restarted = verb == VERB_RESTART && index_list_has(&step->nodes, client->node);
 	fact->is_idle = !fact->seen->count && (expected->key != EXPECT_CALLBACKS ||
 					       !client_could_listen(recorder->judge, expected->client) ||
@@ -478,6 +517,13 @@ static void keep_event(struct step_recorder *recorder, const struct observation 
 		recorder->last_checking_step = event->last_step;
 }
 
+static void begin_recorded_step(struct step_recorder *recorder, uint32_t step)
+{
+	recorder->step = step;
+	for (uint32_t i = 0; i < recorder->scenario->client_count && !is_bare_expect(recorder->scenario, step); i++)
+		recorder->members_before[i] = latest_members(recorder, i);
+}
+
 static void record_observation(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct step_recorder *recorder = ctx;
@@ -488,7 +534,7 @@ static void record_observation(void *ctx, const struct world_view *view, const s
 
 	recorder->view = view;
 	if (seen->kind == OBSERVE_STEP_BEGIN)
-		recorder->step = seen->step;
+		begin_recorded_step(recorder, seen->step);
 	else if (seen->kind == OBSERVE_STEP_END)
 		record_step(recorder);
 	else if (seen->kind == OBSERVE_CALLBACK)
@@ -530,6 +576,7 @@ uint32_t record_run(struct run *run, uint64_t event_limit, const struct scenario
 					 .observed = observed,
 					 .is_example = is_example,
 					 .end = &recorder.events,
+					 .members_before = allocate(scenario->client_count, sizeof(uint64_t)),
 					 .statuses = allocate(scenario->program_count, sizeof(uint32_t))};
 
 	observed->run++;
@@ -538,6 +585,7 @@ uint32_t record_run(struct run *run, uint64_t event_limit, const struct scenario
 		;
 	run_end(run);
 	arena_free(arena.blocks);
+	free(recorder.members_before);
 	free(recorder.statuses);
 	return recorder.ended_count;
 }

@@ -13,7 +13,9 @@
 #include "sim/writing/update/step_recorder.h"
 
 #define PASSES_MAX 8u
-#define TRIAL_EVENTS_FACTOR 50u /* another outcome of a race is given up after so many times the run's events */
+#define TRIAL_EVENTS_FACTOR 50u   /* another outcome of a race is given up after so many times the run's events */
+#define SAMPLES 96u               /* of a variant; an example divides them among its sets */
+#define SAMPLES_WORK_MAX 4000000u /* events times nodes */
 
 struct update {
 	const struct update_request *request;
@@ -26,7 +28,10 @@ struct update {
 	struct race_log races; /* of the current variant */
 	uint64_t events;       /* of its longest run */
 	uint64_t sometimes;    /* the conditions that a run of the current scenario has met */
-	bool has_hazard;
+	uint32_t hazards;      /* a bit for each number */
+	bool uses_corosync;    /* a program of the current variant */
+	bool is_example;
+	uint32_t sample_count;
 	char *refusal; /* why the file must stay as it is; owned */
 };
 
@@ -59,34 +64,52 @@ static void add_step_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 		race_log_add(ctx, step, doubts);
 }
 
+/* The choices of a seed, with each unusual one more likely, so that few runs show what only rare seeds do. */
+static struct choice_rates eager_rates(void)
+{
+	struct choice_rates rates = *(const struct choice_rates *)choice_seeded.ctx;
+
+	rates.rare_one_in = 0;
+	for (uint32_t kind = 0; kind < CHOOSE_KIND_COUNT; kind++)
+		rates.one_in[kind] = rates.one_in[kind] > 2 ? 2 : rates.one_in[kind];
+	return rates;
+}
+
 static void observe_one_run(struct update *update, const struct scenario *scenario, struct run_options options)
 {
-	const bool is_trial = update->observed.is_trial, is_simulation = update->observed.is_simulation;
+	const struct observed *observed = &update->observed;
+	const bool is_extra = observed->is_trial || observed->is_sample;
+	const bool is_requested = !is_extra && !observed->is_simulation;
+	const struct choice_rates rates = eager_rates();
 	struct run_result result;
 	struct run *run = run_begin(scenario, &options, &result);
 	struct crash_watch crash;
 	uint32_t ended_count;
 
 	watch_crashes(run, &crash);
-	if (!is_trial && !scenario->daemons)
+	if (observed->is_sample)
+		world_choose(run_stage(run)->world, choice_at_rates(&rates));
+	if (!observed->is_trial && !scenario->daemons)
 		world_watch_races(run_stage(run)->world,
 				  (struct race_watcher){.ctx = &update->races, .step_ended = add_step_doubts});
-	ended_count = record_run(run, is_trial ? TRIAL_EVENTS_FACTOR * (update->events + 1) : UINT64_MAX,
-				 update->base, &update->observed, false);
-	if (!is_trial && result.events > update->events)
+	ended_count = record_run(run, is_extra ? TRIAL_EVENTS_FACTOR * (update->events + 1) : UINT64_MAX,
+				 update->base, &update->observed, update->is_example);
+	if (!is_extra && result.events > update->events)
 		update->events = result.events;
-	if (!is_simulation && !is_trial && (result.stuck || ended_count < scenario->step_count))
+	if (is_requested && (result.stuck || ended_count < scenario->step_count))
 		refuse_file(update, scenario, text_copy("does not finish"));
-	if (!is_simulation)
+	if (!observed->is_simulation && !observed->is_sample)
 		refuse_file(update, scenario, why_run_is_bad(&result, &crash));
-	if (!is_simulation && !is_trial && !update->refusal)
+	if (is_requested && !update->refusal)
 		keep_late_lines(&update->observed, &result, &options);
-	update->sometimes |= is_simulation || is_trial ? 0 : result.sometimes;
-	update->has_hazard |= result.hazards > 0;
+	update->sometimes |= is_requested ? result.sometimes : 0;
+	update->uses_corosync |= programs_use_corosync(&result.inputs);
+	for (uint32_t i = 0; i < result.verdict_count; i++)
+		update->hazards |= (uint32_t)(result.verdicts[i].kind == VERDICT_HAZARD) << result.verdicts[i].hazard;
 	run_result_free(&result);
 }
 
-/* ---- races ---- */
+/* ---- races and seeds ---- */
 
 /* Returns the step from which on some outcomes were not tried. */
 static uint32_t observe_outcomes(struct update *update, struct scenario scenario, struct run_options options)
@@ -110,39 +133,81 @@ static uint32_t observe_outcomes(struct update *update, struct scenario scenario
 }
 
 /* Real daemons may contradict these values in outcomes that the simulator does not have, or has not tried. */
-static void mark_doubted(struct update *update, const struct scenario *scenario, uint32_t untried_step)
+static void mark_doubted(struct update *update, const struct scenario *scenario, uint32_t untried_step,
+			 bool has_warning)
 {
-	for (uint32_t i = 0; i < update->observed.use_count; i++) {
+	const uint32_t of_state = RACE_AT_END | (update->uses_corosync ? RACE_VIA_PROGRAM : 0);
+
+	for (uint32_t i = 0; update->races.step_count && i < update->observed.use_count; i++) {
 		const struct fact_use *use = &update->observed.uses[i];
 		const struct step_doubts doubts = race_open_doubts(scenario, &update->races, untried_step, use->step);
-		const enum verb verb = scenario->steps[use->step].verb;
-		const bool is_state = expect_key_is(use->key, RACE_AT_END | RACE_VIA_PROGRAM) ||
-				      (use->key == EXPECT_REPLY && (verb == VERB_GETINFO || verb == VERB_GETQUORATE));
+		const struct step *step = &scenario->steps[use->step];
+		const bool is_query =
+			use->key == EXPECT_REPLY && (step->verb == VERB_GETINFO || step->verb == VERB_GETQUORATE);
 
-		if (is_state ? doubts.at_end : doubts.during && expect_key_is(use->key, RACE_DURING))
+		if (is_query || expect_key_is(use->key, of_state)
+			    ? doubts.at_end
+			    : doubts.during && expect_key_is(use->key, RACE_DURING)) {
 			use->fact->seen->unknown = observed_race;
+			if (has_warning &&
+			    (!is_query || step->expect.reply.has_quorate || step->expect.reply.info.given))
+				fact_mark_undecided(use->fact);
+		}
 		if (use->fact->last && doubts.at_end)
 			use->fact->last->unknown = observed_race;
+		if (use->fact->some && doubts.during)
+			use->fact->some->unknown = observed_race;
 	}
 }
 
-/* Real daemons show one outcome of each race, so the simulator tells which values depend on it. */
-static void observe_races(struct update *update, struct scenario scenario, struct run_options options)
+/* A scenario with its own seed or choices is about that one order of events. */
+static bool needs_samples(const struct update *update)
 {
-	uint32_t untried_step = 0;
+	const struct observed *observed = &update->observed;
+	const struct scenario *written = &update->base->scenarios[observed->variant];
+
+	for (uint32_t i = 0; i < observed->use_count && !written->has_seed && !written->has_choices; i++)
+		if (written->steps[observed->uses[i].step].expect.has_empty_values ||
+		    (observed->uses[i].fact->is_wrong && !observed->is_pinned))
+			return true;
+	return update->is_example;
+}
+
+/* They limit what is written, but make no value wrong. Returns false if the scenario is too large for all of them. */
+static bool observe_samples(struct update *update, const struct scenario *scenario, struct run_options options)
+{
+	const uint64_t affordable = SAMPLES_WORK_MAX / ((update->events + 1) * scenario->node_count);
+
+	update->observed.is_sample = options.has_seed = true;
+	for (options.seed = 1; options.seed <= update->sample_count && options.seed <= affordable; options.seed++)
+		observe_one_run(update, scenario, options);
+	update->observed.is_sample = false;
+	return affordable >= update->sample_count;
+}
+
+/* After the requested runs of a variant. Real daemons show one outcome of each race, so the simulator shows the others. */
+static void observe_other_orders(struct update *update, struct scenario scenario, struct run_options options)
+{
+	const bool has_own_programs = options.programs && (scenario.program_count || scenario.pacemaker);
+	uint32_t untried_step;
 
 	if (scenario.daemons) {
 		scenario.daemons = NULL;
 		options.programs = NULL;
-		update->observed.is_simulation = true;
+		update->observed.is_simulation = update->uses_corosync = true;
 		observe_one_run(update, &scenario, options);
 	}
-	if (update->races.step_count && !(options.programs && scenario_has_programs(&scenario)))
+	untried_step = options.programs && scenario_has_programs(&scenario) ? 0 : UINT32_MAX;
+	if (update->races.step_count && untried_step)
 		untried_step = observe_outcomes(update, scenario, options);
-	if (update->races.step_count)
-		mark_doubted(update, &scenario, untried_step);
-	cover_unknown_callbacks(&update->observed);
-	update->observed.is_simulation = false;
+	mark_doubted(update, &scenario, untried_step, !update->observed.is_simulation);
+	if (needs_samples(update)) {
+		if (has_own_programs || !observe_samples(update, &scenario, options))
+			distrust_callbacks_of_joins(&update->observed, &scenario);
+		mark_doubted(update, &scenario, untried_step, false);
+	}
+	cover_unknown_callbacks(&update->observed, &scenario);
+	update->observed.is_simulation = update->uses_corosync = false;
 	update->observed.use_count = 0;
 	free(update->races.steps);
 	update->races = (struct race_log){0};
@@ -162,6 +227,7 @@ static struct scenario scenario_to_run(const struct update *update, const struct
 	struct scenario scenario = *run;
 
 	scenario.strict = false;
+	scenario.keeps_latest = true;
 	scenario.steps = (update->candidate.count ? &update->candidate : update->base)
 				 ->scenarios[update->observed.variant]
 				 .steps;
@@ -216,12 +282,13 @@ static void observe_all_runs(struct update *update)
 		struct scenario scenario;
 
 		update->observed.variant = variant_of(set, run);
+		update->observed.is_pinned = warning_is_accepted(run, WARNING_UNDECIDED);
 		scenario = scenario_to_run(update, run);
 		observe_one_run(update, &scenario, options);
 		if (next && next->steps == run->steps)
 			continue;
 		observe_plain_run(update, run, options);
-		observe_races(update, scenario, options);
+		observe_other_orders(update, scenario, options);
 		if (!next || !is_same_document(run, next))
 			refuse_unmet_sometimes(update, run);
 	}
@@ -265,7 +332,7 @@ static bool needs_another_pass(const struct update *update)
 			     (step->verb == VERB_NONE || (step->verb == VERB_WAIT && step[-1].expect.output_count))))
 				return true;
 		}
-	return update->has_hazard;
+	return update->hazards != 0;
 }
 
 /* The edits are not trusted: the result must be a file with the same runs and steps. */
@@ -348,7 +415,7 @@ static char *in_layout_of(const char *original, char *text)
 
 char *update_text(const struct update_request *request, FILE *notes)
 {
-	struct update update = {.request = request, .base = request->set};
+	struct update update = {.request = request, .base = request->set, .sample_count = SAMPLES};
 	struct text_stream dropped;
 	char *text = NULL, *own_notes = NULL;
 	bool has_changed;
@@ -383,18 +450,26 @@ char *update_text(const struct update_request *request, FILE *notes)
 	return text ? in_layout_of(request->set->text, text) : NULL;
 }
 
-char *update_example(const struct scenario_set *set, struct run_result *result)
+char *update_example(const struct scenario_set *sets, uint32_t count, uint32_t *hazards)
 {
-	const struct scenario *scenario = set->scenarios;
-	const struct run_options options = {0};
-	struct observed observed = {0};
+	const struct scenario *first = sets->scenarios;
+	struct update update = {.is_example = true, .sample_count = SAMPLES / count};
 	struct text_stream notes;
 	char *text;
 
-	(void)record_run(run_begin(scenario, &options, result), UINT64_MAX, set, &observed, true);
-	text = rewrite_expectations(set, &scenario, 1, &observed, text_open(&notes));
+	for (uint32_t i = 0; i < count; i++) {
+		struct scenario scenario;
+
+		update.base = &sets[i];
+		scenario = scenario_to_run(&update, sets[i].scenarios);
+		observe_one_run(&update, &scenario, (struct run_options){0});
+		observe_other_orders(&update, scenario, (struct run_options){0});
+	}
+	text = rewrite_expectations(sets, &first, 1, &update.observed, text_open(&notes));
+	*hazards |= update.hazards;
 	free(text_close(&notes));
-	observed_free(&observed);
+	free(update.refusal);
+	observed_free(&update.observed);
 	ALWAYS(text != NULL);
 	return text;
 }

@@ -16,7 +16,10 @@ struct update_request {
  * it does not update.
  */
 char *update_text(const struct update_request *request, FILE *notes);
-/* For `votesim new`: the text of one scenario with the values of a single run, whatever that violates. */
-char *update_example(const struct scenario_set *set, struct run_result *result);
+/*
+ * For `votesim new`: the text of one scenario with the values that all its runs show, whatever they violate. The sets
+ * after the first have the same text, followed by other settings. Adds the hazards of all runs to `hazards`, as bits.
+ */
+char *update_example(const struct scenario_set *sets, uint32_t count, uint32_t *hazards);
 
 #endif
