@@ -21,7 +21,8 @@ jobs:
         uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
           programs: true
-          probe: -- ./mydaemon
+          # Write this file once, and commit it: votesim probe --baseline probe.baseline --update -- ./mydaemon
+          probe: --baseline probe.baseline -- ./mydaemon
           scenarios: scenarios
           coverage-min: lines=80
           # options: --coverage-exclude 'third_party/*'

@@ -8,7 +8,8 @@ variables:
   VOTESIM_CI_PROGRAMS: "true"
   # libdw1 gives a crash its stack; the last three are for scenarios with their tools
   VOTESIM_CI_PACKAGES: gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
-  VOTESIM_CI_PROBE: -- ./mydaemon
+  # Write this file once, and commit it: votesim probe --baseline probe.baseline --update -- ./mydaemon
+  VOTESIM_CI_PROBE: --baseline probe.baseline -- ./mydaemon
   VOTESIM_CI_SCENARIOS: scenarios
   VOTESIM_CI_COVERAGE_MIN: lines=80
   # VOTESIM_CI_OPTIONS: --coverage-exclude 'third_party/*'

@@ -25,6 +25,7 @@ BY_OPTION: dict[str, list[str | None]] = {
     "tell": ["pass.findings"], "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
     "behaviour": ["current-snapshot"], "behavior": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
     "notification": ["snapshot"], "skip-tag": ["other"], "inactive": ["other"], "log": ["/var/log/app.log"],
+    "baseline": ["probe.baseline"],
     "scheduler": ["no address"],  # test_campaign_dask.py has a scheduler
 }
 # Each of these starts an interpreter, or tries many scenarios.

@@ -62,6 +62,7 @@ FILES = {
     "cib.xml": CIB,
     "durations.txt": "r start 2\n",
     "crashes.py": "import ctypes as c, os\nc.CDLL('libvotequorum.so.8').votequorum_initialize(c.byref(c.c_uint64()), None)\nos.abort()\n",
+    "probe.baseline": "# votesim baseline 1\n",
     "empty.log": "",
     "shared/file": "",
 }

@@ -184,6 +184,7 @@ def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(pr
         build, probe, minimum = jobs.job(name)["script"][0], variables["VOTESIM_CI_PROBE"], variables["VOTESIM_CI_COVERAGE_MIN"]
     write_scenarios(tmp_path / "scenarios", "a")
     source = shutil.copy(f"{ROOT}/harness/tests/data/showing/mydaemon.c", tmp_path)
+    (tmp_path / "probe.baseline").write_text("# votesim baseline 1\n")
     for status in (0, 1):
         subprocess.run(build, shell=True, cwd=tmp_path, check=True)
         done = ci_step("run", program, tmp_path, service=service, PROGRAMS="true", REAL_CORE="false", PROBE=probe, COVERAGE_MIN=minimum)

@@ -7,6 +7,7 @@ from . import jobs
 # What the repository of a user who copied the job contains, and the files that the job must publish.
 SCENARIOS = "mkdir scenarios && cp -r /src/scenarios/partitions /src/scenarios/clients scenarios"
 PROGRAMS = "mkdir scenarios && cp -r /src/scenarios/programs /src/scenarios/pacemaker scenarios && cp /src/harness/tests/data/showing/mydaemon.c ."
+PROGRAMS += " && echo '# votesim baseline 1' > probe.baseline"
 REPORTS = [f"votesim/{path}" for path in ("built-in/junit.xml", "real-core/junit.xml", "built-in/report/index.html", "coverage/coverage.html")]
 USERS = {
     "github.yml": (SCENARIOS, REPORTS),
