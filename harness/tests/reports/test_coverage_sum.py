@@ -113,7 +113,7 @@ def test_an_edited_source_is_refused_unless_it_is_excluded(add, tmp_path, checko
     for name, directory in (("old", "one"), ("new", checkout)):
         write(tmp_path / directory, {"a.c": name, "info": record("a.c", "FN:1,main DA:1,1")})
         add("info", output=name, cwd=directory)
-    assert "new and old are from different versions of a.c" in add("old", "new", status=2).stderr and not (tmp_path / "total").exists()
+    assert f"new and old are from different versions of {checkout}/a.c" in add("old", "new", status=2).stderr and not (tmp_path / "total").exists()
     add("old", "new", "--coverage-exclude=a.c")
 
 

@@ -1,0 +1,112 @@
+"""Code coverage of mixed builds and of C++, the names of its files, and the page of a source."""
+
+import html
+import itertools
+import os
+import re
+import subprocess
+
+import pytest
+
+from harness.support import ROOT, need, npm, votesim
+
+from .test_coverage_sum import add, counts, record, report, write
+
+__all__ = ["add"]
+
+ONCE = "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, run: {node: 1, command: %s}]\n"
+
+
+def branches(*hits):
+    return record("/p/a.c", "DA:1,1 " + " ".join(f"BRDA:1,0,{rank},{count}" for rank, count in enumerate(hits)))
+
+
+@pytest.mark.parametrize("names", ["abc", "bca", "acb"])
+def test_branches_add_up_only_between_lists_of_one_length(add, tmp_path, names):
+    write(tmp_path, dict(zip(names, [branches(0, 1, 0, 0), branches(0, 0, 0, 1), branches(1, 0)])) | {"lines": branches()})
+    assert add(*names[:2], "lines").stderr == add(*names, "--coverage-exclude=a.c").stderr == ""
+    warning = add(*names).stderr
+    assert warning.count("\n") == 1 and f" {names[2]} " in warning and "list different branches at a.c:1" in warning
+    assert counts(tmp_path / "total/lcov.info") == {"/p/a.c": {"DA:1,3", *(f"BRDA:1,0,{rank},{rank % 2}" for rank in range(4))}}
+
+
+@pytest.mark.needs("a compiler", "virtual nodes")
+def test_two_builds_in_one_run(program, tmp_path):
+    write(tmp_path, {"a.c": "int main(int count, char **words)\n{\nif (TEST)\nreturn 1;\nreturn 0;\n}\n", "s.yaml": ONCE % "./one; ./two; true"})
+    for name, condition in ("one", "count > 1 && words[1]"), ("two", "count"):
+        subprocess.run(["gcc", "--coverage", f"-DTEST={condition}", "a.c", "-o", name], cwd=tmp_path, check=True)
+    done = votesim(program, "run", "--programs", "--coverage=out", "s.yaml", cwd=tmp_path)
+    file, = report(tmp_path / "out")["files"]
+    assert (file["branches_covered"], file["branches"], file["missing"]) == (1, 4, "") and "two list different branches at a.c:3" in done.stderr
+
+
+@pytest.mark.needs("c++filt")
+def test_mangled_and_demangled_names_are_one_function(program, add, tmp_path):
+    write(tmp_path, {"lcov": record("/one/a.cc", "FN:1,_ZN1E4leadERSo FN:2,_ZN1E6resignEv DA:1,0"),
+                     "gcovr": record("/two/a.cc", "FN:1,E::lead(std::ostream&) FNDA:1,E::lead(std::ostream&) FN:2,E::resign() DA:1,1")})
+    summary = "(1 of 2); never called: E::resign()\n"
+    assert summary in add("lcov", "gcovr").stdout and ">E::resign()<" in (tmp_path / "total/code/1-a.cc.html").read_text()
+    without_tools = subprocess.run([os.path.join(ROOT, program), "coverage", "total", "lcov", "gcovr"], cwd=tmp_path, env={"PATH": str(tmp_path)},
+                                   capture_output=True, text=True, check=True)
+    assert summary in without_tools.stdout
+
+
+@pytest.mark.parametrize("other, pattern", itertools.product(["p/src/b.c", "p/tests/t.c", "sdk/sdk.h"], ["src/third/*", "../p/src/third/*"]))
+def test_another_file_changes_no_name_and_no_pattern(add, tmp_path, other, pattern):
+    write(tmp_path, {"p/info": "".join(record(tmp_path / path, "DA:1,1") for path in ("p/src/a.c", "p/src/third/x.c", other))})
+    add("info", f"--coverage-exclude={pattern}", cwd="p")
+    assert [file["name"] for file in report(tmp_path / "total")["files"]] == ["src/a.c", other[2:] if other[0] == "p" else str(tmp_path / other)]
+
+
+@pytest.mark.parametrize("other, pattern", [("p/src/b.c", "third/*"), ("sdk/sdk.h", "p/src/third/*"), ("sdk/sdk.h", "sdk/*")])
+def test_patterns_from_the_common_directory_match(add, tmp_path, other, pattern):
+    write(tmp_path, {"p/info": "".join(record(tmp_path / path, "DA:1,1") for path in ("p/src/third/x.c", other))})
+    assert "including 1 whole file" in add("info", f"--coverage-exclude={pattern}", cwd="p").stdout
+
+
+def test_a_header_beside_two_checkouts_does_not_keep_them_apart(add, tmp_path):
+    header = record(tmp_path / "sdk/sdk.h", "DA:1,1")
+    write(tmp_path / "one", {"main.c": "", "a": record("main.c", "DA:1,0") + header, "b": record(tmp_path / "two/main.c", "DA:1,1") + header})
+    add("a", "b", "--coverage-min=lines=100", cwd="one")
+
+
+# Each line of a source, and its coloured parts.
+LINES = {
+    "#include <a.h>": ["directive #include", "string <a.h>"],
+    "int iffy = 1'000; /* if \"": ["keyword int", "number 1'000", 'comment /* if "'],
+    "</td><script> */\treturn '\"';": ["comment </td><script> */", "keyword return", "string '\"'"],
+    'f("\\" // &amp; é"); // more \\': ['string "\\" // &amp; é"', "comment // more \\"],
+    "while": ["comment while"],
+    'throw R"x(a)"': ["keyword throw", 'string R"x(a)"'],
+    'b)x" < c;': ['string b)x"'],
+}
+
+
+@pytest.fixture
+def page(add, tmp_path):
+    """Of 2,002 lines. Each hundredth did not run, and line 50 has a branch that was not taken."""
+    write(tmp_path, {"a.cc": "".join(f"{line}\r\n" for line in LINES) * 286, "in/<unit>": record("a.cc", "DA:1,1 BRDA:50,0,0,0"),
+                     "in/probe": record("a.cc", " ".join(f"DA:{line},{line % 100}" for line in range(1, 2001)))})
+    add("in/probe", "in/<unit>")
+    return (tmp_path / "total/code/1-a.cc.html").read_text()
+
+
+def test_the_source_is_coloured_and_stays_exact(page):
+    for row, (line, parts) in zip(re.findall('<tr id="L.*', page), list(LINES.items()) * 286, strict=True):
+        source = row.split("<td>")[-2]
+        assert html.unescape(re.sub("</?span.*?>", "", source)) == line and "<script" not in source
+        assert [f"{kind} {html.unescape(text)}" for kind, text in re.findall('<span class="(.*?)">(.*?)</span>', source)] == parts
+
+
+def test_each_gap_has_a_link_and_each_line_names_its_inputs(page):
+    gaps = [50, *range(100, 2001, 100)]
+    assert sorted(map(int, re.findall(r'href="#L(\d+)"', page.partition("</header>")[0]))) == gaps
+    assert list(map(int, re.findall(r'"#L(\d+)">next', page))) == gaps[1:]
+    inputs = re.findall("<td>([^<]*)</tr>", page)
+    assert (inputs[0], inputs[1], inputs[99]) == ("&lt;unit&gt;, probe", "probe", "")
+
+
+@pytest.mark.full("a browser")
+def test_the_page_in_a_browser(page, tmp_path):
+    need("chromium", "chromium")
+    subprocess.run(["node", f"{ROOT}/reports/coverage/look_source.mjs", tmp_path / "total/code/1-a.cc.html"], cwd=npm("reports/html"), check=True)
