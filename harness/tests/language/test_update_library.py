@@ -166,7 +166,7 @@ def test_a_declared_violation_or_outcome_is_never_written(program, library, copy
     done = votesim(program, "run", "--update", *patterns, cwd=copy)
     updated = texts(copy)
     refused = set(re.findall(r"^(\S+): not updated: .* (?:violates the rule|has a split brain)", done.stderr, re.M))
-    with_gaps = set(re.findall(r"^(\S+?):\d+:\d+: (?:left out|not updated)", done.stderr, re.M))
+    with_gaps = set(re.findall(r"^(\S+?):\d+:\d+: (?:left out|not updated|dropped: .* a race)", done.stderr, re.M))
     repaired = patterns.keys() - refused - with_gaps
     assert refused and with_gaps and repaired
     assert [name for name in refused if updated[name] != damaged[name]] == []

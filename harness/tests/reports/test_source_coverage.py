@@ -46,7 +46,7 @@ def test_mangled_and_demangled_names_are_one_function(program, add, tmp_path):
                      "gcovr": record("/two/a.cc", "FN:1,E::lead(std::ostream&) FNDA:1,E::lead(std::ostream&) FN:2,E::resign() DA:1,1")})
     summary = "(1 of 2); never called: E::resign()\n"
     assert summary in add("lcov", "gcovr").stdout and ">E::resign()<" in (tmp_path / "total/code/1-a.cc.html").read_text()
-    without_tools = subprocess.run([os.path.join(ROOT, program), "coverage", "total", "lcov", "gcovr"], cwd=tmp_path, env={"PATH": str(tmp_path)},
+    without_tools = subprocess.run([os.path.join(ROOT, program), "coverage", "total", "gcovr"], cwd=tmp_path, env={"PATH": str(tmp_path)},
                                    capture_output=True, text=True, check=True)
     assert summary in without_tools.stdout
 

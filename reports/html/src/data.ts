@@ -31,6 +31,7 @@ export interface Verdict {
   /** of probe: what follows from this finding in the same run, and the option that accepts it */
   then?: string;
   accept?: string;
+  fix?: string;
   /** the same text with node names instead of ids; absent if no node has a name */
   named?: { expected: string; came: string; why?: string };
 }

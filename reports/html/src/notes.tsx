@@ -66,6 +66,7 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}
       {row("then", verdict.then, "pre")}
       {row(verdict.warning ? "fix" : "why", text.why)}
+      {row("fix", verdict.fix)}
       {row("also", verdict.other_runs && `in ${plural(verdict.other_runs, "more scenario")}`)}
       {row("debug", verdict.debug && <Command text={verdict.debug} />)}
       {row("accept", verdict.accept && <Command text={verdict.accept} />)}

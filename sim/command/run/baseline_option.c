@@ -15,6 +15,7 @@
 
 #define BASELINE_BYTES_MAX (1u << 20)
 #define CHANGES_WIDTH 100u
+#define CHANGES_INDENT 4u
 
 int baseline_option_read(struct baseline_option *option)
 {
@@ -114,7 +115,7 @@ static void print_scenarios_of_key(FILE *to, const struct baseline_difference *d
 		put_printable(text.file, last);
 	}
 	fputs("  ", to);
-	print_wrapped(to, text_close(&text), 2, 4, CHANGES_WIDTH);
+	print_wrapped(to, text_close(&text), CHANGES_INDENT, CHANGES_INDENT, CHANGES_WIDTH);
 	free(text.text);
 }
 
