@@ -290,7 +290,7 @@ char *failure_debug_variables(const struct run_result *result, const struct verd
 char *failure_stack_summary(const struct run_result *result, const struct verdict *verdict)
 {
 	const struct quotation quotation = quotation_of(result, verdict);
-	const struct account_event *stack = quoted_stack(&quotation);
+	const struct account_event *stack = quoted_stack(&quotation, verdict);
 
 	return stack ? text_of(&quotation, stack) : NULL;
 }
@@ -365,7 +365,7 @@ struct failure_details program_details(const struct run_result *result, uint32_t
 	struct failure_details details = {0};
 
 	add_detail(&details, "events", events_text(&quotation));
-	add_stack(&details, &quotation);
+	add_stack(&details, &quotation, &at_end);
 	return details;
 }
 
