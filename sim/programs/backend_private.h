@@ -148,6 +148,10 @@ void backend_end_lingering(struct backend_program *program);
 /* Signals each of its processes. */
 void backend_signal_processes(const struct backend_program *program, int number);
 
+/* sender/sender_schedule.c */
+/* Ends the run if the process, which does not stop computing, belongs to one of the sender's commands. */
+void sender_refuse_runaway(struct backend *backend, pid_t pid);
+
 /* backend_conf.c */
 /* False: the scenario's `uidgid` has a name that the host does not know. */
 bool backend_check_uidgid(const struct scenario *scenario, char *why, size_t why_size);

@@ -231,6 +231,8 @@ static void handle_runaway(struct backend *backend)
 	backend->engine->runaway = 0;
 	if (!runaway || client_monitor_kill_runaway(backend->clients, runaway))
 		return;
+	if (backend->sender)
+		sender_refuse_runaway(backend, runaway);
 	backend_warn_of_preemption(backend, runaway);
 	if (backend->daemons)
 		daemons_report_runaway(backend->daemons, runaway);

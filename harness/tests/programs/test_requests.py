@@ -66,6 +66,7 @@ def test_a_check_that_cannot_fail_is_reported(program, tmp_path, properties, ste
     (keys("./missing"), "./missing: not found"),
     (keys("true", setup="echo no disk; exit 3"), 'status 3; its last line was "no disk"'),
     (keys("true", setup="sleep 999"), "has not returned"),
+    pytest.param(keys("true", setup="while :; do :; done"), "loops without a system call", marks=pytest.mark.full("time")),
     (keys(state="yes"), "1 MiB"),
     (keys(state="cat /dev/zero"), "1 MiB"),
     (keys(" "), "the text is empty"),

@@ -203,7 +203,7 @@ static void report_loss(struct request_violation *violation, const struct comman
 	say(verdict->came, " it is missing from ");
 	append_instances(verdict->came, violation->judge, lacking);
 	if (count > 1)
-		say(verdict->came, "\n%u more %s lost", count - 1, count == 2 ? "word is" : "words are");
+		say(verdict->came, "; %u more %s lost", count - 1, count == 2 ? "word is" : "words are");
 	report_violation(violation,
 			 request->lacked_quorum
 				 ? "a correct daemon refuses writes without quorum, or keeps them in the merge"

@@ -463,6 +463,11 @@ static bool collect_sender(struct backend *backend, bool has_activity)
 	return found || sender->commands.count != started;
 }
 
+void sender_refuse_runaway(struct backend *backend, pid_t pid)
+{
+	sent_commands_refuse_runaway(&backend->sender->commands, pid);
+}
+
 const struct layer_ops sender_layer = {
 	.open = open_sender,
 	.close = close_sender,

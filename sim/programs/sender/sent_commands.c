@@ -1,5 +1,8 @@
 #include "sim/programs/sender/sent_commands.h"
 
+#include <signal.h>
+#include <unistd.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
@@ -70,6 +73,15 @@ void sent_command_refuse(struct sent_commands *commands, struct sent_command *co
 						       sent_instance(commands, command->instance)->node, id),
 					   problem, *line ? "its last line was \"" : "it printed nothing", line,
 					   *line ? "\"" : ""));
+}
+
+void sent_commands_refuse_runaway(struct sent_commands *commands, pid_t pid)
+{
+	for (struct sent_command *command = commands->first; command; command = command->next)
+		if (command->process.pid == getpgid(pid)) {
+			sent_command_refuse(commands, command, "loops without a system call");
+			engine_signal(commands->backend->engine, pid, SIGKILL);
+		}
 }
 
 void sent_commands_report_overdue(struct sent_commands *commands, uint64_t instances)

@@ -38,6 +38,8 @@ void sent_commands_reap_node(struct sent_commands *commands, uint32_t node);
 uint32_t sent_commands_count_open(const struct sent_commands *commands, uint32_t instance);
 /* Reports the oldest open command of these instances, and where its instance waits. */
 void sent_commands_report_overdue(struct sent_commands *commands, uint64_t instances);
+/* Ends the run if the process belongs to a command: the grace period would take as long in real time. */
+void sent_commands_refuse_runaway(struct sent_commands *commands, pid_t pid);
 /* Ends the run without a verdict. `problem` completes "the setup command ...". */
 void sent_command_refuse(struct sent_commands *commands, struct sent_command *command, const char *problem);
 
