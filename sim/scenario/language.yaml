@@ -1138,6 +1138,10 @@ mappings:
         value: picks
         description: "The effect of an outage, failover or reload near a timeout: 0 is the modelled one, and k drops the k-th node at risk for a moment. A further alternative lets the links work in time. With quorum devices, also which is the first to notice a change of qnetd, and when they poll in a short-lived ring."
         examples: [{0: 1}]
+      ping:
+        value: picks
+        description: "The phase of knet's pings. The links of a join come up at the usual time (0), the earliest (1) or the latest (2). If a member is lost meanwhile, 1 first forms separate rings. In a short outage, 1 loses a ping."
+        examples: [{0: 2}]
 
   step:
     title: a step

@@ -79,7 +79,7 @@ static void shrink(struct blame *blame)
 /* The others often only give it its number. */
 static uint32_t most_unusual_kind(struct mark_list list)
 {
-	static const enum choice_kind kinds[] = {CHOOSE_OUTAGE, CHOOSE_CALLER, CHOOSE_ONE_WAY,
+	static const enum choice_kind kinds[] = {CHOOSE_OUTAGE, CHOOSE_CALLER, CHOOSE_ONE_WAY, CHOOSE_PING,
 						 CHOOSE_MOVE,   CHOOSE_JOIN,   CHOOSE_CONTACT};
 
 	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)

@@ -43,7 +43,8 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 	[CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1, [CHOOSE_RELEASE] = 4, \
 	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
 /* These rates and that of rare answers are those of real daemons: reports/results/conformance.md. */
-#define REAL_RATES [CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8
+#define REAL_RATES \
+	[CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8, [CHOOSE_PING] = 8
 #define RARE_ONE_IN 64u
 
 static const struct choice_rates seeded_rates = {{ORDER_RATES, REAL_RATES, [CHOOSE_CONTACT] = 4}, RARE_ONE_IN};
@@ -224,6 +225,7 @@ const char *choice_description(uint32_t what)
 		[CHOOSE_CALLER] = "other nodes stay together after a partial cut",
 		[CHOOSE_ONE_WAY] = "the other nodes notice a one-way cut",
 		[CHOOSE_OUTAGE] = "an outage ends differently, or a quorum device acts at another time",
+		[CHOOSE_PING] = "knet pings in a different phase",
 	};
 
 	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";

@@ -15,7 +15,7 @@
 
 struct choice {
 	void *ctx;
-	/* 0 .. n-1; n > 1, except after choice_refuses_rare(). streams: CHOOSE_KIND_COUNT generator states in the world. */
+	/* 0 .. n-1; n > 1, unless the question is only counted. streams: CHOOSE_KIND_COUNT generator states in the world. */
 	uint32_t (*choose)(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what);
 };
 

@@ -437,6 +437,8 @@ static void look_for_others(struct world *world, uint32_t node)
 		ring->flags |= RING_SLEPT;
 		if (misses_members(world, node, false))
 			race_may_drop(world, DOUBT_REJOIN, node, false);
+		else if (!state_of(world)->races.open.is_open) /* no race, but stored choices count this question */
+			(void)world_ask(world, 1, CHOOSE_OUTAGE);
 		ring->broken_ns = state_of(world)->now_ns - daemon_times(world, node).token_ms * SCENARIO_MS;
 	} else
 		ring->flags |= RING_FIRST | (hurries(world, node) ? RING_HURRIES : 0u);

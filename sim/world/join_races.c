@@ -50,7 +50,7 @@ static bool next_current(const struct world *world, struct open_pair *pair, uint
 
 static void notify_watcher(const struct world *world, const struct join_choice *choice)
 {
-	const struct race_question question = {DOUBT_LINKS_COME_UP, CHOOSE_OUTAGE, JOIN_TIMING_COUNT, choice->timing,
+	const struct race_question question = {DOUBT_LINKS_COME_UP, CHOOSE_PING, JOIN_TIMING_COUNT, choice->timing,
 					       choice->stream};
 
 	if (world->race_watcher.asked)
@@ -66,8 +66,8 @@ enum join_timing join_races_open(struct world *world, struct join_window *window
 
 	if (choice->number == races->settled_number || races->chosen_ns != state->now_ns ||
 	    races->chosen_step != state->script.step) {
-		*choice = (struct join_choice){.stream = state->streams[CHOOSE_OUTAGE], .number = choice->number + 1};
-		choice->timing = (uint8_t)world_pick(world, JOIN_TIMING_COUNT, CHOOSE_OUTAGE);
+		*choice = (struct join_choice){.stream = state->streams[CHOOSE_PING], .number = choice->number + 1};
+		choice->timing = (uint8_t)world_pick(world, JOIN_TIMING_COUNT, CHOOSE_PING);
 		races->chosen_ns = state->now_ns;
 		races->chosen_step = state->script.step;
 		/* A trial must meet the question that it answers, even if its answer avoids the overlap. */
@@ -152,7 +152,7 @@ bool join_races_contest(struct world *world, uint32_t node)
 
 		if (choice.is_contested || node_of(world, pair.high)->ring == node_of(world, pair.low)->ring)
 			continue;
-		disagrees = race_ask(world, DOUBT_LOSS_IN_JOIN, CHOOSE_OUTAGE, 2) != 0;
+		disagrees = race_ask(world, DOUBT_LOSS_IN_JOIN, CHOOSE_PING, 2) != 0;
 		for (struct open_pair peer = {0}; next_open(world, &peer);) {
 			if (peer.window->choice.number != choice.number)
 				continue;

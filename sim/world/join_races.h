@@ -10,7 +10,7 @@
 enum join_timing { JOIN_USUAL, JOIN_EARLIEST, JOIN_LATEST, JOIN_TIMING_COUNT };
 
 struct join_choice {     /* shared by all links that one action brings back */
-	uint64_t stream; /* of CHOOSE_OUTAGE, before it was asked */
+	uint64_t stream; /* of CHOOSE_PING, before it was asked */
 	uint32_t number; /* from 1 */
 	uint8_t timing;  /* enum join_timing */
 	uint8_t is_reported;

@@ -351,7 +351,7 @@ static bool race_for_ping(struct world *world, uint32_t node, const struct knet_
 	    silence_ns + totem.hold_ms * SCENARIO_MS < totem.token_ms * SCENARIO_MS)
 		return false;
 	if (update->ping_is_lost == NONE)
-		update->ping_is_lost = race_ask(world, DOUBT_LOST_PING, CHOOSE_OUTAGE, 2);
+		update->ping_is_lost = race_ask(world, DOUBT_LOST_PING, CHOOSE_PING, 2);
 	return update->ping_is_lost != 0;
 }
 
