@@ -135,6 +135,8 @@ void cover_unknown_callbacks(struct observed *observed, const struct scenario *s
 			next->fact->follows_list = true;
 		} else if (value_is_shown(fact->last) || value_is_shown(fact->some)) {
 			fact->needs_last |= !is_list_removed(next->fact);
+		} else if (next->fact->is_pinned && !next->fact->may_be_empty) {
+			continue; /* that list stays in any case, so it is corrected as usual */
 		} else if (fact->follows_list || scenario->steps[next->step].verb == VERB_WAIT) {
 			next->fact->follows_list = next->fact->needs_last = true;
 			next->fact->is_wrong |= fact_yields_to(next->fact, observed_sequel);
