@@ -349,7 +349,7 @@ PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$
 test:  ## install missing dependencies, run the tests that need only votesim
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) test-programs
-	@$(PYTEST) -n $(JOBS) -m "not needs$(if $(MARKS), and ($(MARKS)))"
+	@$(PYTEST) -n $(JOBS) -m "not needs"$(if $(MARKS),' and ($(MARKS))')
 
 test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pacemaker and --real in virtual time (root)
 	@harness/setup.sh run test test-gate

@@ -63,8 +63,9 @@ def test_an_error_reaches_another_library_only_by_its_name(program, tmp_path, li
 def test_a_fault_names_its_function(program, tmp_path, library, call, command):
     fault = {"library": library, "call": call, "error": "LIBRARY", "times": 3}
     run(program, tmp_path, f"for i in 1 2 3 4; do {command}; done >/dev/null; true", fault, [{"run": "app"}, {"wait": "1s"}], "--record", "r")
-    hit = re.findall(r"meets an injected LIBRARY in (?:corosync_)?(\w+)", votesim(program, "run", "-v", "r", cwd=tmp_path).stdout)
-    assert hit == [f"{library}_{call}"] * 3
+    table = votesim(program, "run", "-v", "r", cwd=tmp_path).stdout
+    hit = re.findall(r"meets an injected LIBRARY in (?:corosync_)?(\w+)\S*(?:\s+\((\d+)\s+times)?", table)
+    assert [name for name, times in hit for _ in range(int(times or 1))] == [f"{library}_{call}"] * 3
 
 
 @pytest.mark.parametrize("fault, words", [

@@ -64,7 +64,7 @@ def test_arrows_point_one_way():
         if not path.endswith("_test.c"):
             known = ("sim/judge/", "sim/world/observe.h", "sim/scenario/scenario.h", "sim/conf/conf.h", "core/votequorum.h", "sim/base/ensure.h",
                      "sim/base/amount.h", "sim/base/nearest_word.h", "sim/base/printable.h", "sim/scenario/choice_kind.h", "sim/scenario/write_conf.h",
-                     "sim/conf/totem_options.h", "sim/scenario/program_clients.h", "sim/scenario/command_line.h", "sim/scenario/config_version.h",
+                     "sim/conf/totem_options.h", "sim/conf/knet_settings.h", "sim/scenario/program_clients.h", "sim/scenario/command_line.h", "sim/scenario/config_version.h",
                      "sim/scenario/fault_queue.h", "sim/scenario/read/keys/extra_info_key.h", "sim/scenario/node_overrides.h", "sim/scenario/stepwise.h",
                      "sim/scenario/step_visitor.h", "sim/scenario/program_faults.h", "sim/scenario/expect_keys.h", "sim/base/xxhash.h", "sim/base/text.h",
                      "sim/scenario/line_text.h", "sim/scenario/tags.h", "sim/scenario/request_keys.h",
