@@ -95,6 +95,12 @@ def test_a_real_timeout_may_be_later_than_the_simulated_one(run, after_ms, races
     assert (done.failures, ids(done)) == ([], races)
 
 
+def test_a_line_of_choices_from_1_4_0_keeps_its_meaning(run):
+    steps = "{restart: 3}, {pause: 2}, {resume: 2}, {wait: 20s}, {isolate: 3}, {heal: all, after: 4400ms, expect: {always: {quorate: {3: true}}}}"
+    assert not run(steps, head=KNET).failures
+    assert run(steps, head=KNET + "\nchoices: {outage: {1: 3}}").failures
+
+
 def test_wait_for_all_remembers_the_loss_of_quorum(run):
     steps, cluster = "{stop: 3}, {start: 3}, {stop: 2, after: 1s}, {wait: 1m, expect: {quorate: %s}}", "{nodes: 3, quorum: {wait_for_all: 1}}"
     assert run(steps % "false", "--strict", head=KNET, cluster=cluster).returncode == 0
