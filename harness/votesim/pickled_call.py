@@ -66,7 +66,8 @@ def _dumps(call: object) -> bytes:
         for name in pickler.local_modules - cloudpickle.list_registry_pickle_by_value():
             cloudpickle.register_pickle_by_value(sys.modules[name])
             undo.callback(cloudpickle.unregister_pickle_by_value, sys.modules[name])
-        return bytes(cloudpickle.dumps(call))
+        pickled: bytes = cloudpickle.dumps(call)
+    return pickled
 
 
 def encode(function: Callable[..., object], arguments: tuple[object, ...], keywords: dict[str, object]) -> str:
