@@ -104,13 +104,20 @@ def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
 
     def example(*omitted):
         keys = {key: entry["examples"][-1] for key, entry in language()["mappings"][name]["keys"].items() if key not in omitted}
-        write(tmp_path, f"programs: {{agent: {{node: all, boot: true, run: sleep 99}}}}\n{name}: {json.dumps(keys)}", STEPS.replace("true", "false"))
+        more = ""
+        if "has_requests" in keys:
+            keys["has_requests"], more = True, "\nrequests: {program: agent, command: ./ask put $VOTESIM_REQUEST}"
+        write(tmp_path, f"programs: {{agent: {{node: all, boot: true, run: sleep 999}}}}\n{name}: {json.dumps(keys)}{more}", STEPS.replace("true", "false"))
         return dump("s.yaml")
 
-    optional = [example(key) for key, entry in language()["mappings"][name]["keys"].items() if not entry.get("required")]
-    whole = example()
-    assert votesim(program, "shrink", "--programs", "-o", "small.yaml", "s.yaml", cwd=tmp_path).returncode == 0
-    assert dump("small.yaml") == whole not in optional
+    (tmp_path / "ask").symlink_to("/bin/echo")
+    # `agree` has two forms. Each needs its first key, and excludes the others.
+    for needed, *excluded in [("output", "command", "has_requests"), ("command", "output", "until")] if name == "agree" else [(None,)]:
+        optional = [example(key, *excluded) for key, entry in language()["mappings"][name]["keys"].items()
+                    if not entry.get("required") and key not in (needed, *excluded)]
+        whole = example(*excluded)
+        assert votesim(program, "shrink", "--programs", "-o", f"small-{needed}.yaml", "s.yaml", cwd=tmp_path).returncode == 0
+        assert dump(f"small-{needed}.yaml") == whole not in optional
 
 
 def test_lint_takes_a_property_for_an_expectation_and_sees_one_that_cannot_fail(program, tmp_path):

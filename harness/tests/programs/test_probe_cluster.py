@@ -78,7 +78,8 @@ def test_a_wrong_end_and_empty_texts_are_no_pass(program, tmp_path, keys, script
 
 def test_agree_until_leaves_out_a_time_stamp(program, tmp_path):
     line = f"echo state: a at $(hostname); exec {Variant('rank').build(tmp_path)}"
-    whole, cut = (probe(program, tmp_path, ["sh", "-c", line], "--agree", "state:", "--only", "cluster-start", *more) for more in ([], ["--agree-until", " at "]))
+    whole, cut = (probe(program, tmp_path, ["sh", "-c", line], "--agree", "state:", "--only", "cluster-start", *more)
+                  for more in ([], ["--agree-until", " at "]))
     assert (whole.returncode, cut.returncode) == (1, 0) and "--agree-until" in whole.stderr, cut.stderr
 
 

@@ -81,7 +81,8 @@ def test_bad_commands_give_status_2(program, tmp_path, properties, text):
 
 
 def test_rounds_surround_each_fault_and_follow_the_setup(program, tmp_path):
-    run(program, tmp_path, IDLE, keys("true", setup="sleep 2"), [{"pause": 3}, {"resume": 3, "after": "2s"}, {"wait": "2s"}], "run", "--trace", "t", "--trace-all")
+    run(program, tmp_path, IDLE, keys("true", setup="sleep 2"), [{"pause": 3}, {"resume": 3, "after": "2s"}, {"wait": "2s"}],
+        "run", "--trace", "t", "--trace-all")
     events = [json.loads(line) for line in (tmp_path / "t").read_text().splitlines()]
     pause = next(each["t"] for each in events if each.get("event") == "node_paused")
     starts = [each for each in events if "command" in each and "status" not in each]
@@ -139,7 +140,8 @@ def test_shrink_keeps_a_lost_write(program, tmp_path):
 
 # ---- probe ----
 
-@pytest.mark.parametrize("variant", [each if each in ("MINORITY_WRITES", "SEND_GIVES_UP") else pytest.param(each, marks=pytest.mark.full("time")) for each in DEFECTS])
+@pytest.mark.parametrize("variant", [each if each in ("MINORITY_WRITES", "SEND_GIVES_UP") else pytest.param(each, marks=pytest.mark.full("time"))
+                                     for each in DEFECTS])
 def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, variant):
     rule, name = DEFECTS[variant]
     done = votesim(program, "probe", *OPTIONS, "--only", f"cluster-{name}", "-o", "out", "--", build(variant, tmp_path), cwd=tmp_path, timeout=300)

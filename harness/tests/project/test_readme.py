@@ -33,7 +33,7 @@ def document(request) -> str:
     return request.param
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def desk(program, document, tmp_path_factory):
     """A folder as the reader's: ./votesim, the scenario library, the files of the document."""
     folder = tmp_path_factory.mktemp("readme")

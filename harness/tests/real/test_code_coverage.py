@@ -184,7 +184,7 @@ def test_daemons_are_summed_over_nodes_boots_and_runs(program, tree, tmp_path):
     before = files_in(tree)
     done = votesim(program, "run", "--real=.", "-j", "2", "--coverage", str(tmp_path), "s.yaml", cwd=tree)
     assert done.returncode == 0, done.stderr
-    probe = cobertura(tmp_path)["probe.c"]
+    probe = cobertura(tmp_path)["common_lib/probe.c"]
     assert [hits(probe, PROBE, marker) for marker in ("once in each", "never", "a clean stop")] == [8, 0, 2]
     plain = votesim(program, "run", "--real=.", "s.yaml", cwd=tree)
     assert plain.stdout.split("\n")[:2] == done.stdout.split("\n")[:2] and files_in(tree) == before

@@ -64,7 +64,7 @@ DEFECTS = {"four-wait", "four-ties", "five-last", "four-last-alone", "seven", "t
 
 
 # How deep the gate searches where the default takes seconds. `make test-all` checks that the default finds the same.
-DEPTHS = {"votes": 3, "four-wait": 3, "four-ties": 4, "five": 1, "four-last-alone": 3, "six": 1, "sixteen": 1}
+DEPTHS = {"votes": 3, "four-wait": 3, "four-ties": 4, "five": 1, "four-last-alone": 4, "six": 1, "sixteen": 1}
 SHALLOW = ("--depth", "1")
 
 
@@ -709,7 +709,7 @@ def test_a_sequence_that_only_one_search_reaches_is_no_difference(program, tmp_p
 
 
 def test_no_single_setting_is_blamed_for_defects_with_different_causes(program, tmp_path):
-    page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1), "--depth", "3").stdout
+    page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1), "--depth", "4").stdout
     others, split = (words(section(page, heading)) for heading in ("Other rule violations", "Split brain"))
     assert "Each of these sequences depends on one of wait_for_all" in others
     assert "depends on last_man_standing" in split

@@ -216,7 +216,7 @@ def test_what_explore_writes_tells_its_story_and_shrinks_to_it(program, tmp_path
     # a hazard is named in the scenario and in its file
     (tmp_path / "corosync.conf").write_text(conf(4, last_man_standing=1))
     votesim(program, "explore", "corosync.conf", "--format", "list", "--depth", "3", "--output", "hazards", cwd=tmp_path)
-    assert "scenario: found-2-I1-hazard-H1\n" in (tmp_path / "hazards" / "found-2-I1-hazard-H1.yaml").read_text()
+    assert "scenario: found-1-I1-hazard-H1\n" in (tmp_path / "hazards" / "found-1-I1-hazard-H1.yaml").read_text()
     # no longer what it was written for: what it shows now
     text = (tmp_path / "found" / "found-2-I1.yaml").read_text()
     (tmp_path / "changed.yaml").write_text(re.sub(r"steps:.*", "steps: [start: all, {wait: 1s, expect: {quorate: {1: false}}}]\n", text, flags=re.S))
