@@ -106,7 +106,7 @@ def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
         keys = {key: entry["examples"][-1] for key, entry in language()["mappings"][name]["keys"].items() if key not in omitted}
         more = ""
         if "has_requests" in keys:
-            keys["has_requests"], more = True, "\nrequests: {program: agent, command: ./ask put $VOTESIM_REQUEST}"
+            keys["has_requests"], more = True, "\nrequests: {program: agent, command: ./ask put $VOTESIM_REQUEST, within: 60s}"
         write(tmp_path, f"programs: {{agent: {{node: all, boot: true, run: sleep 999}}}}\n{name}: {json.dumps(keys)}{more}", STEPS.replace("true", "false"))
         return dump("s.yaml")
 
