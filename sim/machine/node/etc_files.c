@@ -34,7 +34,8 @@ static bool write_file(const char *store, const char *path, const char *text, si
 	if (!tree_mirror_parents(store, path))
 		return false;
 	is_ok = write_file_once(full_path, text, size, O_CREAT | O_TRUNC, 0644);
-	keep_mark_generated(full_path);
+	if (is_ok) /* else the caller reports errno */
+		keep_mark_generated(full_path);
 	return is_ok;
 }
 
