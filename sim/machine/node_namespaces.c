@@ -434,7 +434,7 @@ void machine_kill(const struct machine *machine)
 {
 	if (machine->init_pid)
 		kill(machine->init_pid, SIGKILL);
-	else if (machine->is_on)
+	else if (machine->is_on && isolation_warning[0]) /* with namespaces, its boot has failed */
 		kill_marked(machine->node);
 }
 
