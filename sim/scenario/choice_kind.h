@@ -29,6 +29,7 @@ enum choice_kind {
 	CHOOSE_ONE_WAY, /* those that do not hear a node: enum cut_sync */
 	CHOOSE_OUTAGE,  /* near a timeout: 0 as modelled, k the k-th node at risk is dropped, last: none is */
 	CHOOSE_PING,    /* the phase of knet's pings: enum join_timing; 1 a ping is lost, or joining rings disagree */
+	CHOOSE_MULTICAST, /* around a fault: 0 as real daemons usually deliver it, 1 the other outcome; see cpg_token.c */
 	CHOOSE_KIND_COUNT
 };
 

@@ -170,7 +170,8 @@ VOCABULARY(words_choices, "choices",
 	{"caller", WORD_OTHER, OPTIONAL},
 	{"one_way", WORD_OTHER, OPTIONAL},
 	{"outage", WORD_OTHER, OPTIONAL},
-	{"ping", WORD_OTHER, OPTIONAL});
+	{"ping", WORD_OTHER, OPTIONAL},
+	{"multicast", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_step, "a step",
 	{"name", WORD_TEXT, OPTIONAL},
 	{"at", WORD_DURATION, OPTIONAL},

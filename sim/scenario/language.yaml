@@ -1067,11 +1067,11 @@ mappings:
           A real daemon usually joins the others immediately if it has the lowest id or the ring has at most four members, and otherwise first forms a ring alone.
       recover:
         value: picks
-        description: How many messages of the old ring are lost with their senders. Also whether a multicast is in time for the token's last trip.
+        description: How many messages of the old ring are lost with their senders.
         examples: [{3: 1}]
       wake:
         value: picks
-        description: How long a client waits before it dispatches, in units of 100 us. Also whether a lone node has all events of a sync ready at once.
+        description: How long a client waits before it dispatches, in units of 100 us.
         examples: [{3: 1}]
       exit:
         value: picks
@@ -1142,6 +1142,10 @@ mappings:
         value: picks
         description: "The phase of knet's pings. The links of a join come up at the usual time (0), the earliest (1) or the latest (2). If a member is lost meanwhile, 1 first forms separate rings. In a short outage, 1 loses a ping."
         examples: [{0: 2}]
+      multicast:
+        value: picks
+        description: "Whether a message of libcpg is in time for the token's last trip, and whether a lone node has all events of a sync ready at once: 0 is the usual outcome, 1 the other."
+        examples: [{0: 1}]
 
   step:
     title: a step

@@ -41,7 +41,7 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 #define ORDER_RATES                                                                                         \
 	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1,  \
 	[CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1, [CHOOSE_RELEASE] = 4, \
-	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
+	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500, [CHOOSE_MULTICAST] = 2
 /* These rates and that of rare answers are those of real daemons: reports/results/conformance.md. */
 #define REAL_RATES \
 	[CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8, [CHOOSE_PING] = 8
@@ -226,6 +226,7 @@ const char *choice_description(uint32_t what)
 		[CHOOSE_ONE_WAY] = "the other nodes notice a one-way cut",
 		[CHOOSE_OUTAGE] = "an outage ends differently, or a quorum device acts at another time",
 		[CHOOSE_PING] = "knet pings in a different phase",
+		[CHOOSE_MULTICAST] = "a multicast around a fault is delivered at a different time",
 	};
 
 	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";

@@ -185,6 +185,12 @@ def test_with_some_seeds_the_token_has_left_already(program, client):
     assert set(seen) == {"old old - -", "new new - -"} and seen.count("old old - -") > 8
 
 
+@pytest.mark.parametrize("kind, expected", [("multicast", "new"), ("recover", "old"), ("wake", "old")])
+def test_the_last_trip_takes_no_choice_of_a_released_kind(program, client, kind, expected):
+    case = scenario(["", "signal send:1:16", "", ""], [IDLE, HALVES, signal(2, after="10ms")])
+    assert arrival(traffic.run(program, client, {**case, "choices": {kind: {"all": 1}}})[1]) == expected
+
+
 def test_steady_traffic_leaves_no_token_for_a_last_trip(program, client):
     steps = [IDLE, signal(3), {"crash": 3, "after": "50ms"}, signal(2, after="10ms")]
     case = scenario(["", "signal send:1:16", "signal echo:100000:1"], steps)

@@ -137,7 +137,7 @@ void cpg_token_request(struct world *world, uint32_t node)
 	    !ring_carries(world, node, holder))
 		return;
 	token->possible_end_ns = 0;
-	if ((now_ns < token->usual_end_ns) != (world_pick(world, 2, CHOOSE_RECOVER) == 1))
+	if ((now_ns < token->usual_end_ns) != (world_pick(world, 2, CHOOSE_MULTICAST) == 1))
 		pass_token(world, holder, now_ns + link_now(world, node, holder).latency_ns);
 }
 
@@ -196,6 +196,6 @@ void cpg_token_new_ring(struct world *world, uint32_t node)
 
 	if (ring->member_count > 1 || connection_next(world, SERVICE_CPG, node, NONE) == NONE)
 		return;
-	if ((!world->knet && ring_awaits_group(world, node)) != (world_pick(world, 4, CHOOSE_WAKE) == 1))
+	if ((!world->knet && ring_awaits_group(world, node)) != (world_pick(world, 2, CHOOSE_MULTICAST) == 1))
 		ring->flags |= RING_INSTANT;
 }
