@@ -27,6 +27,7 @@ struct seen_program {
 	struct process_end held_end;       /* whose warning waits for an exit of the first process; status 0: none */
 	uint32_t lines;                    /* since it started */
 	uint32_t lines_before;             /* of these, before the step started */
+	uint32_t output_step, reserved;    /* see current_output_step() */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
 	uint32_t was_explained;            /* the same, of any of its starts */
 	uint16_t real_only;                /* enum real_only: the last that it has used */
@@ -139,11 +140,24 @@ static void keep_line(struct seen_program *seen, const char *line)
 	memcpy(kept, line, strnlen(line, LINE_BYTES - 1));
 }
 
+/* A group can have thousands of polls, so each line must not search all of them again. */
+static uint32_t current_output_step(const struct judge *judge, uint32_t program)
+{
+	struct seen_program *seen = program_of(judge, program);
+	const uint32_t step = judge->check->step;
+
+	if (!judge->scenario->steps[step].extends_period)
+		return step_for_output(judge->scenario, step, program);
+	if (seen->output_step <= step)
+		seen->output_step = step_for_output(judge->scenario, step, program);
+	return seen->output_step;
+}
+
 static void record_line(const struct judge *judge)
 {
 	uint32_t program = (uint32_t)judge->seen->context;
 	const bool in_step = judge->check->in_step && judge_step(judge, judge->check->step);
-	const uint32_t number = in_step ? step_for_output(judge->scenario, judge->check->step, program) : NOBODY;
+	const uint32_t number = in_step ? current_output_step(judge, program) : NOBODY;
 	const struct step *step = judge_step(judge, number);
 
 	keep_line(program_of(judge, program), judge->seen->text);
@@ -800,7 +814,8 @@ void programs_observe(const struct judge *judge)
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
 		*program_of(judge, program) =
-			(struct seen_program){.was_explained = program_of(judge, program)->was_explained};
+			(struct seen_program){.output_step = program_of(judge, program)->output_step,
+					      .was_explained = program_of(judge, program)->was_explained};
 		break;
 	case OBSERVE_PROGRAM_LINE:
 		record_line(judge);
