@@ -94,7 +94,7 @@ OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
 OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
 OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every node: so many instances of a quorate partition must hold the role of --active")
 OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
-OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 8, PROBE, "with --agree: compare only up to this text, to leave out a time stamp")
+OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 9, PROBE, "with --agree: compare only up to this text, to leave out a time stamp")
 OPTION(REQUEST, "request", 0, TEXT("COMMAND"), 9, PROBE, "also run it on every node, and send requests with this shell command: none may hang or keep failing; $VOTESIM_REQUEST is a unique word")
 OPTION(STATE, "state", 0, TEXT("COMMAND"), 9, PROBE, "this shell command prints an instance's state: the states must agree, and keep the word of each acknowledged request")
 OPTION(SETUP, "setup", 0, TEXT("COMMAND"), 9, PROBE, "with --request: run this shell command once, before the first request")
@@ -106,9 +106,9 @@ OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenari
 OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")
 OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
 	"also fail on warnings, such as a finding that needs an error which corosync 3.1 does not send there")
-OPTION(BASELINE, "baseline", 0, TEXT("FILE"), 8, PROBE,
+OPTION(BASELINE, "baseline", 0, TEXT("FILE"), 9, PROBE,
 	"accept the findings that FILE lists for each scenario, and fail for any other")
-OPTION(BASELINE_UPDATE, "update", 0, NOTHING, 8, PROBE, "with --baseline: accept the present findings, and write them to FILE")
+OPTION(BASELINE_UPDATE, "update", 0, NOTHING, 9, PROBE, "with --baseline: accept the present findings, and write them to FILE")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "print JSON, one object per line")
 TITLE(COMMON, RUN, "Common options:")

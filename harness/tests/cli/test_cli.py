@@ -194,6 +194,7 @@ def test_an_option_whose_value_may_be_left_out(program, folder):
     (["swarm", "--s", "7", "--runs", "200"], ["swarm", "--seed", "7", "--runs", "200"]),
     (["replay", "--s", "7"], ["replay", "--seed", "7"]),
     (["explore", "--exa", "--depth", "1"], ["explore", "--exact", "--depth", "1"]),
+    (["probe", "--agr", "x", "--r", "no/folder", "--s", "7"], ["probe", "--agree", "x", "--report", "no/folder", "--seed", "7"]),
     (["swarm", "--l", "--runs", "200"], ["swarm", "--learn", "--runs", "200"]),
 ])
 def test_short_forms_mean_what_they_always_did(program, folder, short, long):
