@@ -83,6 +83,15 @@ def test_directories_of_1_3_0_add_up(add, tmp_path):
     assert "no input lists functions" in add("run", "--coverage-min=functions=0", status=2).stderr
 
 
+@pytest.mark.needs("time")
+def test_directories_of_1_4_0_give_its_sum(add, tmp_path):
+    with tarfile.open(f"{ROOT}/harness/tests/data/formats/coverage-7.tar.gz") as archive:
+        archive.extractall(tmp_path)
+    add("probe", "run")
+    total, released = report(tmp_path / "total"), report(tmp_path / "sum")
+    assert total["files"] and all(total[key] == released[key] for key in ("runs", "programs", "files"))
+
+
 @pytest.mark.parametrize("first, second, hits", [
     ("/one/src/u.c /one/lib/u.c", "/ci/two/src/u.c /ci/two/lib/u.c", {"src/u.c": 2, "lib/u.c": 2}),
     ("/one/src/u.c /one/lib/u.c", "/two/lib/u.c", {"src/u.c": 1, "lib/u.c": 2}),
