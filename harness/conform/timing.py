@@ -157,6 +157,8 @@ def pair_callbacks(run: Line, recorded: Line, trace: list[Line]) -> dict[tuple[i
             continue
         daemons_ms, simulated_ms = (statistics.median(side) for side in zip(*pairs))
         joins = count_joins(steps, run["steps"][:key[0]])
+        if run["totem"]["transport"] == "knet" and steps[0]["verb"] == "reload":  # a node that it lists joins in the phase of its pings
+            joins += any(begin == key[0] and "members" in json.loads(callback) for begin, _, callback in groups)
         allowed_ms = max(TOLERANCE * max(daemons_ms, simulated_ms), (SLACK_MS + joins * JOIN_MS) * recorded["speed"])
         allowed_ms += device_tolerance_ms(run, run["steps"][:key[0]], steps) + token_tolerance_ms(run, steps)
         allowed_ms += STOP_MS * count_consecutive_stops(steps)

@@ -224,7 +224,7 @@ bool knet_link_carries(const struct world *world, uint32_t node, uint32_t other,
 	uint64_t latency_ns = pair_of(world, node, other)->links[link].latency_ns;
 
 	if (!node_active(world, node) || !node_active(world, other) ||
-	    node_of(world, node)->group != node_of(world, other)->group)
+	    node_of(world, node)->group != node_of(world, other)->group || !nodes_list_each_other(world, node, other))
 		return false;
 	if (!world->links_at)
 		return true;
@@ -394,7 +394,8 @@ static bool update_link(struct world *world, uint32_t node, uint32_t other, uint
 	if (!knet_link_carries(world, node, other, number)) {
 		if (link->silent_ns == NEVER_NS)
 			link->silent_ns = state_of(world)->now_ns;
-		if (!node_of(world, node)->up || !node_of(world, other)->up) {
+		if (!node_of(world, node)->up || !node_of(world, other)->up ||
+		    !nodes_list_each_other(world, node, other)) {
 			link->up_ns = NEVER_NS;
 			link->steady_ns = 0;
 		}

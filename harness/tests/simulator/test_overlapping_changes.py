@@ -46,6 +46,13 @@ def test_the_time_of_one_join(run, totem, low, high):
     assert low <= seconds <= high
 
 
+@pytest.mark.parametrize("head, low, high", [(KNET, 2.0, 3.8), ("", 0, 0.5)])
+def test_the_links_to_a_new_node_come_up_only_after_a_reload_has_listed_it(run, head, low, high):
+    steps = "{reload: {nodes: 3, on: []}}, " + TRACK.replace("wait: 10s", "start: 3") + "{reload: {on: [1, 2]}}"
+    (members, seconds), = rings(run, steps, head=head, cluster="{nodes: 2}")
+    assert members == "123" and low <= seconds <= high
+
+
 def test_a_leave_restarts_consensus_on_the_side_that_hears_it(run):
     (members, seconds), = rings(run, "{crash: 4}, " + TRACK + "{isolate: 3}, {stop: 2, after: 5350ms}", head=KNET, cluster="{nodes: 4}")
     assert members == "1" and 10.5 <= seconds <= 10.9
