@@ -374,6 +374,10 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML repo
 	@harness/make/npm.sh $(REPORT)
 	@cd $(REPORT) && npm run --silent lint
 
+manual:  ## build the manual as a site with navigation and search: build/manual/
+	@harness/setup.sh manual
+	@$(PYTHON) -m harness.tools.manual_site $(BUILD)/manual
+
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
 	@harness/setup.sh npm
@@ -570,7 +574,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint manual report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
 	build-to-install unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

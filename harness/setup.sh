@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
 # usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, bench,
-# deb, wheel, corosync, systems, arm64, live, stacks, report, npm, screenshots)
+# deb, wheel, corosync, systems, arm64, live, stacks, report, npm, screenshots, manual)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
@@ -18,7 +18,7 @@ packages_of() {
 	test-gate) echo python3-hypothesis python3-cloudpickle dlm-controld libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go musl-tools postgresql
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
-		packages_of clang && packages_of live && packages_of lint ;;
+		packages_of clang && packages_of live && packages_of lint && packages_of manual ;;
 	test-all) echo python3-venv cmake lcov valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
 		packages_of stacks && packages_of wheel
@@ -31,6 +31,7 @@ packages_of() {
 	bench) echo corosync corosync-vqsim spin libvotequorum-dev libquorum-dev libcpg-dev python3-yaml pacemaker linux-perf time ;;
 	deb) echo build-essential debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core && packages_of npm ;;
+	manual) echo mkdocs mkdocs-material python3-pymdownx python3-pygments ;;
 	screenshots) echo pngquant ;;
 	npm) # a nodejs from elsewhere has npm in it
 		command -v npm >/dev/null || echo nodejs npm ;;

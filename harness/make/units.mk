@@ -13,7 +13,7 @@ AWK = $(shell command -v mawk || echo awk)
 $(BUILD)/units.mk: harness/make/units.awk $(IN_UNITS) $(ALL_HEADERS) $(BUILD)/units
 	@mkdir -p $(addprefix $(BUILD)/,$(sort $(dir $(IN_UNITS))))
 	@LC_ALL=C $(AWK) -f $< -v build=$(BUILD) -v most=$(UNIT_FILES) -v hot='$(HOT_SOURCES)' $(IN_UNITS) > $@.$$$$ && mv $@.$$$$ $@
-ifneq ($(filter-out clean help release install% uninstall% python-%,$(or $(MAKECMDGOALS),all)),)
+ifneq ($(filter-out clean help manual release install% uninstall% python-%,$(or $(MAKECMDGOALS),all)),)
 include $(BUILD)/units.mk
 endif
 
