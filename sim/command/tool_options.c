@@ -9,6 +9,7 @@ static void print_command(const struct command_row *row)
 	json_open(&json, NULL, '{');
 	json_text(&json, "command", row->name);
 	json_text(&json, "operands", row->takes);
+	json_text(&json, "help", row->says);
 	json_close(&json, '}');
 	putchar('\n');
 }

@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 enum rule_number {
-	/* over the whole cluster: hazards.md's invariants */
+	/* over the whole cluster: the invariants of checks.md */
 	RULE_I1,
 	RULE_I2,
 	RULE_I3,

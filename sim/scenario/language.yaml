@@ -1190,7 +1190,7 @@ mappings:
         default: "false"
       for:
         value: duration
-        description: "With `pause`, `freeze`, `isolate` or `partition`: undo it after this time. It can also be a key of the verb."
+        description: "With `pause`, `freeze`, `isolate` or `partition`: undo it after this time. It can also be a key of the verb. `fault` has its own key `for`."
         examples: [2s]
         manual: |
           With

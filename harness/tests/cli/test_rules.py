@@ -30,7 +30,7 @@ def test_an_id_gives_its_details(program):
 
 
 @pytest.mark.parametrize("given, hint", [("snapshoot", "did you mean 'snapshot'?"), ("last-man", "did you mean 'last-man-standing'?"),
-                                         ("H5", "hazards.md describes it"), ("zzzzzzzz", "'votesim rules' lists them all")])
+                                         ("H5", "defects.md describes it"), ("zzzzzzzz", "'votesim rules' lists them all")])
 def test_an_unknown_id_is_an_error_with_a_hint(program, given, hint):
     done = votesim(program, "rules", "I1", given)
     assert (done.returncode, done.stdout) == (2, "") and hint in done.stderr

@@ -1,8 +1,7 @@
-"""recipes.md links to each recipe or shows it verbatim, and each passes without lint warnings."""
+"""The guide links to each recipe, and each passes without lint warnings."""
 
 import glob
 import os
-import re
 
 import pytest
 
@@ -12,17 +11,11 @@ FILES = sorted(glob.glob(f"{ROOT}/scenarios/recipes/*.yaml"))
 
 
 @pytest.mark.pages
-def test_the_page_links_to_each_file_or_shows_it_as_it_is():
-    with open(f"{ROOT}/reports/manual/recipes.md", encoding="utf-8") as file:
+def test_the_guide_links_to_each_file():
+    with open(f"{ROOT}/reports/manual/guide.md", encoding="utf-8") as file:
         page = file.read()
-    shown = dict(re.findall(r"^```yaml (\S+)\n(.*?)^```$", page, re.M | re.S))
     assert len(FILES) == 5
-    for path in FILES:
-        if f"](../../{os.path.relpath(path, ROOT)})" in page:
-            continue
-        with open(path, encoding="utf-8") as file:
-            assert shown.pop(os.path.basename(path)) == file.read()
-    assert list(shown) == ["systemctl.yaml"]  # it needs programs, and test_readme.py runs it
+    assert [path for path in FILES if f"](../../{os.path.relpath(path, ROOT)})" not in page] == []
 
 
 @pytest.mark.parametrize("path", FILES, ids=os.path.basename)

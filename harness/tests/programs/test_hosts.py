@@ -35,7 +35,7 @@ CLUSTER = {"nodes": 3, "uidgid": {"uid": ["daemon"]}}
 
 
 def is_promised(host, column):
-    table = Path(ROOT, "reports/manual/install.md").read_text().split("## What works where")[1].split("\n#")[0]
+    table = Path(ROOT, "reports/manual/virtual-node.md").read_text().split("## What works where")[1].split("\n#")[0]
     head, *rows = (line.strip("| ").split(" | ") for line in table.splitlines() if line.startswith("| "))
     cell, = (row[head.index(column)] for row in rows if row[0] == ROWS[host])
     return cell.startswith("yes")

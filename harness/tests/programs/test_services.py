@@ -71,7 +71,7 @@ def test_the_examples_print_what_they_print_on_real_daemons(program):
 @pytest.mark.pages
 def test_the_manual_states_what_is_compared_with_real_daemons():
     calls = sum(not line.startswith("  ") for transcript in transcripts.NAMES for line in transcripts.read(transcript))
-    with open(os.path.join(ROOT, "reports", "manual", "programs.md"), encoding="utf-8") as file:
+    with open(os.path.join(ROOT, "reports", "manual", "virtual-node.md"), encoding="utf-8") as file:
         page = file.read()
     assert f" {calls} calls of libcmap, " in page
 

@@ -26,7 +26,7 @@ steps:
 """
 # Each commit token arrives twice.
 DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(40), 2)}}}\n"
-# install.md describes these findings.
+# platforms.md describes these findings.
 VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo", "ring-in-time")}
 CONF = """totem {
     version: 2
@@ -83,7 +83,7 @@ def violated(result):
 def test_the_library_passes_on_its_votequorum(run, tree, release, directories, runs):
     done, result = run(f"--real-core={tree}", *(f"scenarios/{name}" for name in directories))
     assert done.returncode == 0 and len(result["runs"]) > runs, done.stderr
-    assert result["core"]["version"] == release.version, "a new release: run `make clean`, then update releases.py and install.md"
+    assert result["core"]["version"] == release.version, "a new release: run `make clean`, then update releases.py and platforms.md"
 
 
 def test_a_search_on_its_votequorum_passes_without_an_option(program, tree):
@@ -160,7 +160,7 @@ def test_a_release_that_cannot_be_fetched_is_reported(tmp_path):
 
 @pytest.mark.pages
 def test_the_manual_lists_each_release():
-    with open(f"{ROOT}/reports/manual/install.md", encoding="utf-8") as file:
+    with open(f"{ROOT}/reports/results/platforms.md", encoding="utf-8") as file:
         manual = file.read()
     assert all(f"| {release.version} | {release.system} |" in manual for release in releases.RELEASES)
 

@@ -66,8 +66,8 @@ def test_replay_steps_forward_and_back_through_recordings(program, unpacked, rel
 
 
 def corrected_results():
-    """The runs that the upgrade page lists with a reason, as (release, file or "recording", name)."""
-    page = Path(ROOT, "reports", "manual", "upgrade.md").read_text()
+    """The runs that the upgrade pages list with a reason, as (release, file or "recording", name)."""
+    page = "".join(Path(ROOT, "reports", "manual", name).read_text() for name in ("upgrade.md", "changelog.md"))
     rows = re.findall(r"^\| ((?:[0-9a-f]{7,8},? )+)\| `?(\S+\.yaml|recording)`?: (.+?) \| \S.* \|$", page, re.MULTILINE)
     return {(release, file, name) for listed, file, names in rows
             for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}

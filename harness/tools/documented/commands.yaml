@@ -35,16 +35,13 @@ entries:
   - commands: ['^\./autogen\.sh', '^\./configure ']
     not_run: builds corosync, whose source is not here
   - commands: ['^make( clean| -j .*)?$']
-    page: instrumented.md
-    not_run: builds corosync, whose source is not here
-  - commands: ['^make$']
     page: real-corosync.md
     not_run: builds corosync, whose source is not here
   - commands: ['^debootstrap ', '^apt-get ', '^harness/setup\.sh ']
     not_run: downloads and installs packages
   - commands: ['^git config --global ']
     not_run: sets up the job's container
-  - commands: ['^make (test(-gate|-all)?|systems)$']
+  - commands: ['^make (test|systems)$']
     not_run: runs the tests themselves
   - commands: ['^make dist$']
     not_run: takes two more release builds; `make systems` tests its files
@@ -63,6 +60,9 @@ entries:
   - commands: ['^(sudo )?make install$']
     test: project/test_install.py::test_installing_says_one_line
     calls: make("install"
+  - commands: ['^make manual$']
+    test: project/test_site.py::site
+    calls: '["make", "manual"'
   - commands: ['^make uninstall$']
     test: project/test_install.py::test_install_writes_below_destdir_and_uninstall_takes_all_of_it
     calls: make("uninstall"
@@ -193,9 +193,16 @@ entries:
     allow: true
     setup: ln -s "$ROOT/build" . && cc scenarios/programs/leader.c -lvotequorum -o leader
     prints: ' 1 passed in '
+  - commands: ['^cc harness/examples/pytest/elector\.c ']
+    allow: true
+    setup: ln -s "$ROOT/harness" .
+  - commands: [' pytest test_elector\.py$']
+    allow: true
+    setup: ln -s "$ROOT/build" .
+    prints: ' 1 passed in '
   - commands: ['\bpytest( -m partition)?$']
     allow: true
-    setup: ln -sf "$ROOT/build" . && rm scenarios core && cd "$ROOT/harness/examples/pytest" && cp pytest.ini store.py test_store.py test_partitions.yaml "$V"
+    setup: ln -sf "$ROOT/build" . && rm scenarios core test_elector.py && cd "$ROOT/harness/examples/pytest" && cp pytest.ini store.py test_store.py test_partitions.yaml "$V"
     replace: {pytest -m: PYTHONPATH=build/python pytest -m}
     why: the package is not installed
     prints: \d passed

@@ -20,7 +20,7 @@ from harness.support import ROOT, make
 # The reference is generated, and test_schema.py checks its examples.
 DOCUMENTS = ["README.md", "reports/results/accuracy.md", "reports/results/performance.md",
              *sorted(f"reports/manual/{page.name}" for page in pathlib.Path(ROOT, "reports/manual").glob("*.md") if page.name != "reference.md")]
-AT_TERMINAL = ("README.md", "reports/manual/guide.md")  # the others show what a CI log has
+AT_TERMINAL = ("README.md", "reports/manual/guide.md", "reports/manual/failures.md", "reports/manual/real-corosync.md")  # a pipe would show "held"
 SHELL_TIMEOUT_S = 600  # a report on services takes two minutes on an idle host
 CONSOLE = re.compile(r"^```console\n(.*?)^```$", re.M | re.S)
 
@@ -44,7 +44,7 @@ def console_commands(text: str) -> list[tuple[str, str]]:
 
 def needs_pacemaker(document: str) -> bool:
     """Whether the document's commands start a real Pacemaker."""
-    return "--cib" in read(document)
+    return any("--cib" in text for text in CONSOLE.findall(read(document)))
 
 
 def needs_corosync(command: str) -> bool:

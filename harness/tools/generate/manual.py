@@ -25,6 +25,7 @@ class Command:
     name: str
     operands: str
     bit: int
+    help_text: str | None  # None: a second form of the previous command
 
 
 @dataclass(frozen=True)
@@ -84,7 +85,7 @@ def table() -> tuple[list[Command], list[Option]]:
         help_text = row["help"] or help_text  # an option without help text shares the next one's
         limits = (row["low"], row["high"]) if row["number"] and row["high"] < NO_LIMIT else None
         options.insert(0, Option(row["option"], row["letter"], row["value"], row["optional"], limits, row["commands"], help_text))
-    return [Command(row["command"], row["operands"], 1 << i) for i, row in enumerate(commands)], options
+    return [Command(row["command"], row["operands"], 1 << i, row["help"]) for i, row in enumerate(commands)], options
 
 
 # ---- the synopsis ----

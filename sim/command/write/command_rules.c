@@ -85,7 +85,7 @@ static int unknown_id(const struct rule_catalogue *catalogue, const char *id)
 	const char *ids[CATALOGUE_MAX] = {0}, *nearest;
 
 	if (is_unreported_hazard(id))
-		return usage_error("no run reports hazard %s: the manual's page hazards.md describes it", id);
+		return usage_error("no run reports hazard %s: the manual's page defects.md describes it", id);
 	for (uint32_t i = 0; i < catalogue->count; i++)
 		ids[i] = catalogue->entries[i].id;
 	nearest = nearest_word(id, ids, catalogue->count);

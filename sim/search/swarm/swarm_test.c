@@ -141,7 +141,7 @@ static void assert_finds(const char *quorum, uint32_t kind, uint32_t hazard)
 	scenario_free(&set);
 }
 
-/* Hazards of hazards.md, and what exploration found (reports/results/explored.md). */
+/* Hazards of defects.md, and what exploration found (reports/results/explored.md). */
 static void known_findings_are_found(void **state)
 {
 	(void)state;

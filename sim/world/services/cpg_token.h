@@ -1,4 +1,4 @@
-/* What totem's token does to multicasts, as far as clients can see it. reports/manual/messages.md has the rules. */
+/* What totem's token does to multicasts, as far as clients can see it. reports/manual/how-it-works.md has the rules. */
 #ifndef SIM_WORLD_SERVICES_CPG_TOKEN_H
 #define SIM_WORLD_SERVICES_CPG_TOKEN_H
 
