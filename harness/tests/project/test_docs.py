@@ -52,6 +52,21 @@ def test_every_page_that_a_file_names_exists():
     assert [line for line in found if not os.path.exists(f"{ROOT}/{line.partition(':')[2]}")] == []
 
 
+def test_every_bare_name_of_a_page_and_its_anchor_exist():
+    """As in messages, manual pages, sample jobs and comments. Tests make up names, so only their READMEs count."""
+    found = subprocess.run(["grep", "-rIoHE", r"[A-Za-z_-]+\.md\b(#[a-z0-9_-]+)?", "Makefile", "core", "sim", "scenarios", "reports/ci", "reports/site",
+                            "harness/votesim", "harness/examples", "harness/make", "harness/setup.sh", *PAGES],
+                           cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines()
+    known = {os.path.basename(page) + suffix for page in PAGES for suffix in ["", *(f"#{anchor}" for anchor in anchors(page))]}
+    known.add("summary.md")  # the action writes it
+    assert len(found) > 200 and [line for line in found if line.partition(":")[2] not in known] == []
+
+
+def test_a_moved_page_is_gone_and_its_successor_exists():
+    moves = [line.split() for line in read("harness/packaging/moved-pages.txt").splitlines()]
+    assert moves and [(old, new) for old, new in moves if old in PAGES or new not in PAGES] == []
+
+
 @pytest.mark.parametrize("directory", ["reports/manual", "reports/results"])
 def test_the_index_lists_every_page(directory):
     index = f"{directory}/README.md"
