@@ -78,7 +78,7 @@ def test_the_search_index_has_options_and_warnings_but_no_listings(site, word, s
 
 @pytest.mark.full("a browser")
 def test_the_search_finds_an_option_and_an_id_as_they_are_typed(site):
-    need("chromium")
+    need("chromium", "chromium")
     npm("reports/html")
     with ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=site)) as server:
         threading.Thread(target=server.serve_forever).start()
