@@ -12,7 +12,7 @@ import statistics
 from typing import Any, NamedTuple
 
 from . import causes
-from harness.conform.live import player
+from harness.conform.live import device_steps, player
 
 TOLERANCE = 0.15     # daemons detected a loss up to 7 % sooner: the token timer also runs while the token is held
 SLACK_MS = 200       # wall-clock time to create processes and wake clients
@@ -110,7 +110,7 @@ def device_tolerance_ms(run: Line, before: list[Line], phase: list[Line]) -> flo
     """The extra tolerance for real quorum devices in this phase: their longest period."""
     if "qnetd" not in run["cluster"] or not waits_for_device_timer(before, phase):
         return 0.0
-    device = next(node["config"] for node in run["cluster"]["nodes"] if node["config"])["quorum"]["device"]
+    device = device_steps.first_device_section(run)
     timeout_ms = float(device.get("timeout", DEVICE_TIMEOUT_MS))
     heuristics_ms = float(run["cluster"]["qnetd"].get("heuristics.interval", 0))
     return max(HEARTBEAT * timeout_ms, heuristics_ms)

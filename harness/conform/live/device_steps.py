@@ -24,6 +24,13 @@ def is_for_devices(step: Step) -> bool:
     return step["verb"] in DEVICE_VERBS or node_of_link(step) is not None
 
 
+def first_device_section(scenario: Step) -> Step:
+    """The section quorum.device, which a reload may add."""
+    configs = [node["config"] for node in scenario["cluster"]["nodes"]]
+    configs += [config for step in scenario["steps"] for config in step.get("configs", {}).values()]
+    return next((config["quorum"]["device"] for config in configs if config and "device" in config["quorum"]), {})
+
+
 def needs_wire(steps: list[Step]) -> bool:
     """Whether any step does more to a server link than cut or restore both directions at once."""
     changes = [step for step in steps if node_of_link(step) is not None]

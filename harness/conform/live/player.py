@@ -216,6 +216,7 @@ class Player(Ground):
         self.done = []
         self.quiet_s = CALL_QUIET_S
         self.connection_fault = {}
+        self.has_device = {}  # by node id: its file has one
         self.devices = self.device_steps = None
         self.settings = scenario["cluster"].get("qnetd")
         environment = {"LD_PRELOAD": FAKETIME, "FAKETIME": f"+0 x{speed:g}", "FAKETIME_DONT_RESET": "1"} if speed != 1 else {}
@@ -229,7 +230,7 @@ class Player(Ground):
             if "stored_expected_votes" in node:
                 self.cluster.store(node["nodeid"], struct.pack("<I", node["stored_expected_votes"]))
         if self.settings is not None:
-            self._add_devices(next(node["config"] for node in nodes if node["config"])["quorum"]["device"])
+            self._add_devices(device_steps.first_device_section(scenario))
 
     def close(self) -> None:
         """Take clients, devices and cluster down."""
@@ -343,7 +344,7 @@ class Player(Ground):
             for nodeid in some:
                 self._boot(nodeid)
             for nodeid in some if self.devices else []:
-                if self._await(nodeid, PROBE, "init") and nodeid not in self.device_steps.disabled:
+                if self._await(nodeid, PROBE, "init") and self.has_device.get(nodeid) and nodeid not in self.device_steps.disabled:
                     self.devices.start(nodeid)
 
     def _ends_on_request(self, step: dict, nodeid: int) -> bool:
@@ -439,6 +440,7 @@ class Player(Ground):
     def _files(self, configs, refused=None):
         for nodeid, config in configs.items():
             if config:
+                self.has_device[int(nodeid)] = "device" in config["quorum"]
                 self.cluster.configure(self._configuration(config, refused), [int(nodeid)])
 
     # Clients

@@ -35,6 +35,7 @@ SMOKE = [
     ("errors/refused-node-among-others.yaml", None),
     ("qdevice/master-wins.yaml", None),
     ("qdevice/stale-poll.yaml", None),
+    ("qdevice/served-reloads.yaml", "served-device-is-added-by-a-reload"),
     ("qdevice/served-own-settings.yaml", "served-node-wants-another-algorithm"),
     ("qdevice/served-reloads.yaml", "served-reload-takes-the-device-away"),
     ("features/wait-for-all.yaml", None),
