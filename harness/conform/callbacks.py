@@ -26,6 +26,8 @@ from harness.conform.links import LIMIT_S, write_scenario
 from harness.conform.outages import add_program_options, commands
 
 ANSWERED_PERCENT_MIN = 85
+# Without this, --update writes only what holds with every seed, and most exact lists would not be compared.
+USUAL_ORDER = b"choices: {}\n"
 
 
 class Result(NamedTuple):
@@ -36,7 +38,7 @@ class Result(NamedTuple):
     failures: list[str]  # one for each seed that fails on real daemons
 
     def is_contradicted(self) -> bool:
-        """One failing seed is a rare order of events, which --update does not cover without --seeds."""
+        """One failing seed is a rare order of events, which the expectations do not cover."""
         return len(self.failures) >= 2
 
 
@@ -70,10 +72,12 @@ def check(seed: int, programs: tuple[list[str], list[str]], saved: Path | None) 
     scenario = draw_scenario(seed)
     with tempfile.TemporaryDirectory() as name:
         path = write_scenario(Path(name), {**scenario, "steps": [{**step, "expect": {}} for step in scenario["steps"]]}, "")
-        blank = path.read_bytes()
+        blank = path.read_bytes() + USUAL_ORDER
+        path.write_bytes(blank)
         notes = run(programs[0], "--update", path).stderr.replace(str(path), "").splitlines()
         if path.read_bytes() == blank:
             return None
+        path.write_bytes(path.read_bytes().replace(USUAL_ORDER, b""))
         strict = run(programs[0], "--strict", path)
         reasons = [note.partition(" ")[2] for note in notes if "left out" in note] + ["it fails --strict"] * strict.returncode
         result = Result(seed, strict.returncode == 0, "".join(reasons[:1]), real_failures(programs[1], path))
