@@ -60,7 +60,7 @@ COMMAND(COVERAGE, coverage, "INPUT...", "add up the coverage of several runs and
 	"--votesim-coverage, or an lcov tracefile")
 GROUP(PROBE, "Search for failures, without writing scenarios:")
 COMMAND(PROBE, probe, "[CONF] -- PROGRAM [ARG...]", "test your client program: does it cope with every event and error?",
-	"test a client of libvotequorum or libquorum: observe its calls, then put it through every situation, race, error and "
+	"test a client of libvotequorum, libquorum or libcpg: observe its calls, then put it through every situation, race, error and "
 	"outage of corosync that it can meet; CONF is a corosync.conf or a scenario (default: three nodes)")
 COMMAND(EXPLORE, explore, "CONF", "systematic: which failures does your corosync.conf survive?",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
