@@ -439,14 +439,16 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
 
+CONFORM_PARTS = virtual_time 'virtual_time --knet' callbacks outages outage_margin incidents excerpts pacemaker_logs reloads links overlaps calibration
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
+ifdef CONFORM
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.virtual_time --knet && $(PYTHON) -m harness.conform.callbacks)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.outage_margin)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.links && $(PYTHON) -m harness.conform.overlaps && $(PYTHON) -m harness.conform.calibration)
+else
+	@failed=; for part in $(CONFORM_PARTS); do \
+		echo "$(PYTHON) -m harness.conform.$$part"; $(PYTHON) -m harness.conform.$$part || failed="$$failed '$$part'"; \
+	done; test -z "$$failed" || { echo "failed:$$failed" >&2; exit 1; }
+endif
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live
