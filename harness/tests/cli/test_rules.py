@@ -29,6 +29,11 @@ def test_an_id_gives_its_details(program):
     assert json.loads(votesim(program, "rules", "--json", "snapshot").stdout)["group"] == "Tracking flags"
 
 
+@pytest.mark.parametrize("name", ["needs-quorum", "expectation"])
+def test_a_finding_of_probe_that_is_no_rule_is_explained(program, name):
+    assert votesim(program, "rules", name).stdout.startswith(f"failure {name}\n  meaning ")
+
+
 @pytest.mark.parametrize("given, hint", [("snapshoot", "did you mean 'snapshot'?"), ("last-man", "did you mean 'last-man-standing'?"),
                                          ("H5", "defects.md describes it"), ("zzzzzzzz", "'votesim rules' lists them all")])
 def test_an_unknown_id_is_an_error_with_a_hint(program, given, hint):

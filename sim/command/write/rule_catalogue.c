@@ -7,11 +7,14 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/check.h"
 #include "sim/judge/rules.h"
+#include "sim/stage/findings/finding_ids.h"
 #include "sim/writing/lint/lint.h"
 
 struct id_description {
 	const char *id, *description;
 };
+
+#define CLIENT_GROUP "Client programs (votesim probe, client_rules)"
 
 /* In the order of enum rule_number. */
 static const struct {
@@ -30,7 +33,7 @@ static const struct {
 	{RULE_PROCESS_GROUP, "Real daemons (--real)"},
 	{RULE_ASAN, "Real programs built with a sanitizer"},
 	{RULE_CPG_INTEGRITY, "The built-in workload (--real)"},
-	{RULE_CLIENT_CRASH, "Client programs (votesim probe, client_rules)"},
+	{RULE_CLIENT_CRASH, CLIENT_GROUP},
 };
 
 static const struct id_description warnings[] = {
@@ -80,6 +83,14 @@ static const struct id_description failures[] = {
 	{"not-executed", "A daemon or program could not be started, or memory ran out."},
 	{"interrupted", "A signal ended the run."},
 	{"mistake", "A scenario file or the selection has an error, so nothing was run."},
+};
+
+/* An expectation, to which probe gives an id of its own. */
+static const struct catalogue_entry needs_quorum = {
+	.kind = "failure",
+	.group = CLIENT_GROUP,
+	.description = "With `needs_quorum`, a program does not keep its role on a node without quorum.",
+	.effect = "The run fails.",
 };
 
 static void add_entry(struct rule_catalogue *catalogue, const char *id, struct catalogue_entry entry)
@@ -217,6 +228,7 @@ void rule_catalogue_init(struct rule_catalogue *catalogue)
 {
 	catalogue->count = 0;
 	add_rules(catalogue);
+	add_entry(catalogue, NEEDS_QUORUM_ID, needs_quorum);
 	add_hazards(catalogue);
 	add_defects(catalogue);
 	add_waivers(catalogue);

@@ -6,7 +6,6 @@
 #include "sim/judge/known_ids.h"
 #include "sim/stage/findings/probe_baseline.h"
 
-#define NEEDS_QUORUM_ID "needs-quorum"
 #define EXPECTATION_ID "expectation"
 
 /* ---- ids ---- */

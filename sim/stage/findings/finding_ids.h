@@ -7,6 +7,8 @@
 
 #include "sim/stage/run.h"
 
+#define NEEDS_QUORUM_ID "needs-quorum"
+
 /* At the end of a run: sets the ids and causes of its verdicts, and accepts those that are known. */
 void finding_ids_assign(struct run_result *result);
 /* Is it the verdict's id, that of its cause, or one of these in a simpler situation, which this run has had too? */
