@@ -188,7 +188,8 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 		accounts->events_of_steps = accounts->count;
 		accounts->verdicts_of_steps = verdict_count;
 		accounts->are_stopping = accounts->have_steps_ended;
-		accounts->have_steps_ended = is_end_of_steps(scenario, observation);
+		accounts->have_steps_ended = is_end_of_steps(scenario, observation) ||
+					     (scenario->program_count && programs_are_ending(judge)); /* a timeout */
 	}
 	if (observation->kind == OBSERVE_STEP_BEGIN)
 		add_signals(accounts, judge, *observation);

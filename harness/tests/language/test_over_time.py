@@ -130,6 +130,14 @@ def test_a_command_that_never_ends_fails_at_its_timeout(call):
 
 
 @PROGRAMS
+def test_a_timeout_is_one_failure_with_a_debug_line(call):
+    text = THREE + "  - run: {node: 1, command: 'echo asking; sleep 1000', timeout: 10s}\n    expect: {exit: 0}\n  - wait: 1s\n"
+    status, (failure,) = verdicts(call, text, "--programs")
+    assert status == 1 and "VOTESIM_GDB_AT=10." in failure["debug"]
+    assert failure["events"].endswith("prints: asking")
+
+
+@PROGRAMS
 def test_exec_warns_of_a_program_that_it_cuts_short_and_can_wait_for_it(call, program, tmp_path):
     command = ["--node", "1", "--", "sh", "-c", "sleep 60; exit 7"]
     done = call(THREE, "exec", *command)

@@ -296,13 +296,22 @@ static bool exit_holds(const struct judge *judge, const struct exit_pattern *pat
 	       (pattern->status == STATUS_ANY || record->first_status == pattern->status);
 }
 
+static bool is_overdue_command(const struct judge *judge, uint32_t number)
+{
+	const struct scenario_program *program = &judge->scenario->programs[number];
+	const struct instance_record *record = instance_record(judge, number);
+
+	return !program->name && record->phase == INSTANCE_RUNNING &&
+	       judge->seen->time_ns >= record->started_ns + command_timeout_ns(program);
+}
+
 static void check_exit(const struct judge *judge, const struct exit_pattern *pattern)
 {
 	const struct seen_program *program = program_of(judge, pattern->program);
 	const struct instance_record *record = instance_record(judge, pattern->program);
 	struct verdict verdict;
 
-	if (exit_holds(judge, pattern) || program->cannot_execute)
+	if (exit_holds(judge, pattern) || program->cannot_execute || is_overdue_command(judge, pattern->program))
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_EXIT, pattern->at, node_of(judge, pattern->program), NOBODY);
 	verdict.programs[0] = pattern->program + 1;
@@ -500,12 +509,12 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	char limit[DURATION_TEXT];
 	struct verdict verdict;
 
-	if (program->name || record->phase != INSTANCE_RUNNING ||
-	    judge->seen->time_ns < record->started_ns + command_timeout_ns(program))
+	if (!is_overdue_command(judge, number))
 		return false;
 	duration_text(command_timeout_ns(program), limit);
 	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, program->at, record->node, NOBODY);
 	verdict.step = record->step_plus_one - 1;
+	verdict.programs[0] = number + 1;
 	append_program_name(verdict.expected, judge, number);
 	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
 	say(verdict.came, "it is still running, so the run ends here");
