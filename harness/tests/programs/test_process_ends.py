@@ -4,12 +4,13 @@ import json
 import platform
 import re
 import signal
+import subprocess
 
 import pytest
 
 from harness.support import votesim
 
-from .client_programs import build_client
+from .client_programs import CLIENTS, build_client
 from .lives import BACKENDS, prepare, scenario_of
 
 pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
@@ -81,6 +82,13 @@ def test_each_ending_has_one_verdict(run, ending, backend):
         assert {start: list(each) for start, each in found.items()} == dict.fromkeys(STARTS, [verdict] if verdict else [])
         for start in STARTS if verdicts == CRASH and ending != "blocked" else []:
             assert re.search("recurse|on_quorum", found[start][verdict]["stack"]) and "VOTESIM_GDB=app" in found[start][verdict]["debug"]
+
+
+@pytest.mark.parametrize("ending", ["raises", "reraises-at-once"])
+def test_a_crash_is_named_after_the_function_below_its_handler(run, tmp_path, ending):
+    subprocess.run(["gcc", "-g", "-pthread", CLIENTS / "ends.c", "-lquorum", "-o", tmp_path / "ends"], check=True)
+    found = run({"s": watched(f"exec {tmp_path}/ends {ending} 11", LEAVE)})["s"]["program-killed"]
+    assert "crashes (Segmentation fault) in on_quorum" in found["events"] and ("raise_again" in found["stack"]) == (ending != "raises")
 
 
 def expects(status):

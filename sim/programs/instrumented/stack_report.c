@@ -16,7 +16,7 @@ struct taken_stack {
 	FILE *to;
 	bool may_be_in_handler, is_in_wrapper; /* of a signal handler, in the library of an engine */
 	char *runtime_frame; /* the outermost of the C library's frames since the last of the program */
-	char function[200];  /* the innermost one outside the system's libraries */
+	char function[200];  /* the innermost one outside the system's libraries and any signal handler */
 };
 
 static bool is_system_library(const char *module)
@@ -38,8 +38,10 @@ static void take_frame(void *ctx, const struct unwound_frame *frame)
 		free(stack->runtime_frame);
 		stack->runtime_frame = strcmp(basename(frame->module), "turns.so") == 0 ? NULL : text_copy(line);
 	} else {
-		if (stack->is_in_wrapper)
+		if (stack->is_in_wrapper) {
 			(void)fputs("\n" LOG_HANDLER_PART, stack->to);
+			*stack->function = '\0';
+		}
 		stack->may_be_in_handler =
 			strncmp(basename(frame->module), "libqb.", strlen("libqb.")) != 0; /* turns.so wraps it */
 		stack->is_in_wrapper = false;

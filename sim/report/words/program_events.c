@@ -131,10 +131,11 @@ static const char *print_part(const char *text, FILE *to)
 	return end ? end + strlen(LOG_PART_SEPARATOR) : NULL;
 }
 
-/* With the first frame that has a source line: "#1 FUNCTION at FILE:LINE". */
+/* With the first frame below any signal handler that has a source line: "#1 FUNCTION at FILE:LINE". */
 static void print_stack_summary(const char *text, FILE *to)
 {
-	const char *frames = print_part(text, to), *line = frames ? strstr(frames, " at ") : NULL;
+	const char *frames = print_part(text, to), *crashed = strstr(text, LOG_HANDLER_PART);
+	const char *line = frames ? strstr(crashed ? crashed : frames, " at ") : NULL;
 	const char *frame = line ? memrchr(frames, '#', (size_t)(line - frames)) : NULL;
 
 	if (!frame)
