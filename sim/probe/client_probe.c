@@ -295,6 +295,21 @@ static void format_text(const struct client_probe *probe, struct client_scenario
 	free(text);
 }
 
+/* A crash or a loop without any fault leaves one scenario. It stands for those of the selection. NULL: there is none. */
+static const char *broken_scenario(const struct client_probe *probe)
+{
+	if (probe->survey.is_broken && probe->scenarios.count)
+		return probe->scenarios.list->name;
+	return probe->survey.cluster.is_broken && probe_selects_cluster(probe->only) ? PROBE_CLUSTER_START : NULL;
+}
+
+static bool is_selected(const struct client_probe *probe, const char *name)
+{
+	const char *broken = broken_scenario(probe);
+
+	return probe_selects(probe->only, name) || (broken && strcmp(name, broken) == 0);
+}
+
 /* One that --only leaves out is only checked, because -o writes it. */
 static bool add_run(const struct client_probe *probe, const struct run_options *options,
 		    struct client_scenario *written, struct collection *collection)
@@ -307,7 +322,7 @@ static bool add_run(const struct client_probe *probe, const struct run_options *
 		free(path); /* the cluster does not allow one of its steps */
 		return refuse(probe, collection, (struct probe_obstacle){text_copy(error), NULL});
 	}
-	if (!probe_selects(probe->only, written->name)) {
+	if (!is_selected(probe, written->name)) {
 		scenario_free(set);
 		free(path);
 		return true;
@@ -330,7 +345,7 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 	collection->files = allocate(written->count, sizeof *collection->files);
 	collection->runs = allocate(written->count, sizeof(const struct scenario *));
 	for (struct client_scenario *each = written->list; each < written->list + written->count; each++)
-		if ((probe->directory || probe_selects(probe->only, each->name)) &&
+		if ((probe->directory || is_selected(probe, each->name)) &&
 		    !add_run(probe, options, each, collection))
 			return false;
 	if (!collection->run_count && probe->survey.cluster.obstacle && probe_selects_cluster(probe->only))
@@ -385,13 +400,22 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 	probe_findings_merge(&probe->findings, results);
 }
 
+/* Has a crash or a loop kept a selected scenario from running? */
+static bool is_cut_short(const struct client_probe *probe)
+{
+	const bool selects_one = probe->only && !strpbrk(probe->only, "*?[");
+	const char *broken = broken_scenario(probe);
+
+	return broken ? !(selects_one && probe_selects(probe->only, broken))
+		      : probe->evidence.has_runaway && !selects_one;
+}
+
 const char *client_probe_missing_evidence(const struct client_probe *probe)
 {
 	const char *of_cluster = cluster_evidence_missing(&probe->evidence.cluster, &probe->client,
 							  &probe->survey.cluster, probe->only != NULL);
 
-	if (!probe->only &&
-	    (probe->survey.is_broken || probe->survey.cluster.is_broken || probe->evidence.has_runaway))
+	if (is_cut_short(probe))
 		return "a known finding kept the other scenarios from running";
 	if (of_cluster)
 		return of_cluster;

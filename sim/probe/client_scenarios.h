@@ -5,6 +5,7 @@
 #include "sim/probe/client_survey.h"
 
 #define PROBE_PREFIX "probe-" /* of their names */
+#define PROBE_CLUSTER_START PROBE_PREFIX "cluster-start"
 #define PROBE_RUNS_MAX 500u
 
 struct probed_client {
@@ -40,6 +41,7 @@ struct client_scenarios {
 	uint32_t left_out;                           /* beyond PROBE_RUNS_MAX */
 	char *first_left_out;                        /* its name; owned */
 	uint32_t need_more_nodes, need_interception; /* situations of the cluster that are left out */
+	uint32_t need_default_cluster;               /* any situations that are left out */
 	const char *problem;                         /* what of the cluster no scenario can express; NULL: nothing */
 };
 

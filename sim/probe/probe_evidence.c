@@ -103,6 +103,11 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 		fputs("  not checked: whether it resumes after an error; a lone instance does not take the role\n",
 		      to);
 	cluster_evidence_print(to, &evidence->cluster, client, &survey->cluster, scenarios);
+	if (scenarios->need_default_cluster)
+		fprintf(to,
+			"  left out: %u scenarios that change the nodes or add a quorum device; they need the "
+			"default cluster\n",
+			scenarios->need_default_cluster);
 	print_unstarted(to, client->cluster);
 	print_ignored(to, client->cluster);
 	if (survey->is_broken)

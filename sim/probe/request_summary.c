@@ -32,8 +32,11 @@ static void print_requests(FILE *to, const struct request_evidence *total, const
 	const struct cluster_cast *cast = &survey->casts[CLUSTER_AS_GIVEN],
 				  *of_five = &survey->casts[CLUSTER_OF_FIVE];
 
-	fprintf(to, "  requests: %u sent, %u acknowledged; ", total->sent, total->acknowledged);
-	print_claims(to, client, cast);
+	fprintf(to, "  requests: %u sent, %u acknowledged", total->sent, total->acknowledged);
+	if (!survey->is_broken) {
+		fputs("; ", to);
+		print_claims(to, client, cast);
+	}
 	if (of_five->is_served_by_one > cast->is_served_by_one || of_five->lacks_words > cast->lacks_words) {
 		fputs("; on five nodes ", to);
 		print_claims(to, client, of_five);
@@ -65,6 +68,7 @@ void request_summary_print(FILE *to, const struct request_evidence *total, const
 		print_rule(to, "disagree", total->readings_compared, "no two instances printed a state together");
 	print_rule(to, "lost-write", total->readings_with_owed_words,
 		   !client->request || !client->state ? "it needs both --request and --state"
+		   : survey->is_broken                ? "an instance crashes or loops without a fault"
 		   : survey->casts[CLUSTER_AS_GIVEN].lacks_words
 			   ? "even without a fault, the states lack acknowledged words ($VOTESIM_REQUEST)"
 			   : "no state was read while a word was owed");

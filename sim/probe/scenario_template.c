@@ -434,8 +434,7 @@ void probed_cluster_parse(const char *cluster, struct scenario_set *set)
 bool situation_applies(const struct client_writer *writer, const struct situation *situation)
 {
 	const struct probed_client *client = writer->client;
-	const uint32_t excluded = (client->has_default_cluster ? 0u : NEEDS_DEFAULT_CLUSTER) |
-				  (client->leads_on_last ? IF_FIRST_LEADS : IF_LAST_LEADS) |
+	const uint32_t excluded = (client->leads_on_last ? IF_FIRST_LEADS : IF_LAST_LEADS) |
 				  (client->holders ? 0u : NEEDS_HOLDERS) | (client->request ? 0u : NEEDS_REQUESTS) |
 				  (is_device(writer->survey) ? ADDS_DEVICE : 0u) |
 				  (probed_cluster_has_programs(client->cluster) ? AS_FOLLOWER : 0u);
@@ -446,8 +445,13 @@ bool situation_applies(const struct client_writer *writer, const struct situatio
 void situation_add(struct client_writer *writer, const struct situation *situation)
 {
 	struct client_scenarios *scenarios = &writer->scenarios;
-	char *name = text_format(PROBE_PREFIX "%s", situation->name);
+	char *name;
 
+	if (situation->flags & NEEDS_DEFAULT_CLUSTER && !writer->client->has_default_cluster) {
+		scenarios->need_default_cluster++;
+		return;
+	}
+	name = text_format(PROBE_PREFIX "%s", situation->name);
 	for (char *at = name; *at; at++)
 		*at = *at == '_' ? '-' : (char)tolower((unsigned char)*at);
 	if (scenarios->count < PROBE_RUNS_MAX) {

@@ -41,6 +41,37 @@ def test_a_role_that_never_meets_a_loss_is_no_evidence(program, tmp_path, client
     assert all("a known finding kept the other scenarios" in text for text in (done.stdout, (tmp_path / "r.xml").read_text()))
 
 
+# A helper process crashes: at once, or only beside the instance of node 2.
+CRASHES_EARLY = {"leave-and-join": "true", "cluster-start": "[ $(hostname | tr -dc 0-9) = 2 ]"}
+
+
+@pytest.mark.parametrize("broken, only, status", [
+    ("leave-and-join", "leave-and-join", 0), ("leave-and-join", "*", 2), ("leave-and-join", "quorum-lost", 2),
+    ("cluster-start", "probe-cluster-start", 0), ("cluster-start", "cluster-*", 2), ("cluster-start", "cluster-holder-crashed", 2),
+])
+def test_a_crash_without_a_fault_stands_for_the_selected_scenarios(program, tmp_path, client, broken, only, status):
+    command = ["sh", "-c", f"{CRASHES_EARLY[broken]} && sh -c 'sleep 1; kill -SEGV $$' & exec {client}"]
+    options = [*ROLE, "--holders=all", "--grace=5s", "--only", only]
+    found, accepted = (probe(program, tmp_path, command, *options, *known) for known in ([], ["--known=crash"]))
+    assert found.returncode == 1 and f"FAILED probe-{broken}\n" in found.stderr, found.stderr
+    assert accepted.returncode == status and ("kept the other scenarios from running" in accepted.stdout) == (status == 2)
+
+
+def test_a_crash_in_the_cluster_does_not_concern_other_scenarios(program, tmp_path, client):
+    command = ["sh", "-c", f"{CRASHES_EARLY['cluster-start']} && sh -c 'sleep 1; kill -SEGV $$' & exec {client}"]
+    done = probe(program, tmp_path, command, *ROLE, "--holders=all", "--only=quorum-lost", "-o", "out")
+    assert done.returncode == 0 and "\n1 scenario:" in done.stdout, done.stderr
+
+
+def test_the_summary_counts_what_another_cluster_leaves_out(program, tmp_path, client):
+    (tmp_path / "knet.yaml").write_text("{scenario: s, cluster: {nodes: 3}, totem: {transport: knet}, steps: [start: all]}")
+    summaries = [probe(program, tmp_path, [client], *ROLE, "--holders=all", *ONE, "-o", name, *cluster).stdout
+                 for name, cluster in (("default", []), ("knet", ["knet.yaml"]))]
+    left_out = [sum(map(int, re.findall(r"left out: (\d+)", summary))) for summary in summaries]
+    missing = {path.name for path in tmp_path.glob("default/*")} - {path.name for path in tmp_path.glob("knet/*")}
+    assert left_out == [0, len(missing)] and "probe-large-ids.yaml" in missing
+
+
 def test_a_finding_is_reproduced_by_one_run_under_the_name_of_the_executable(program, tmp_path, client):
     (tmp_path / client).rename(tmp_path / "a rather long name")
     done = probe(program, tmp_path, ["sh", "-c", "'./a rather long name' asks-once; exit"], "--grace", "20s", "--only", "corosync-*")

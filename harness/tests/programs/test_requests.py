@@ -160,6 +160,13 @@ def test_the_summary_says_what_was_checked(program, tmp_path, variant):
     assert ("has_requests: false" in done.stdout) == ("not checked: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
 
 
+def test_the_summary_draws_no_conclusion_from_a_run_with_a_crash(program, tmp_path):
+    helper = "while sleep 5; do [ -e /run/asked ] && rm /run/asked && sh -c 'kill -SEGV $$'; done"
+    done = probe(program, tmp_path, ["sh", "-c", f"{helper} & exec {build('SOUND', tmp_path)}"], "--grace=5s", "--only=cluster-start",
+                 "--request", "touch /run/asked; ./ask put $VOTESIM_REQUEST", "--state", "./ask list")
+    assert done.returncode == 1 and "not checked: lost-write; an instance crashes" in done.stdout and "has_requests" not in done.stdout, done.stdout
+
+
 def test_the_node_that_acknowledges_is_the_holder_and_commands_stay_text(program, tmp_path):
     request = "[ $(hostname | tr -dc 0-9) = 2 ] &&\n./ask put \"$VOTESIM_REQUEST\" # {a: 'b'}, <c>; $app | \\"
     done = probe(program, tmp_path, [build("SOUND", tmp_path)], "--request", request, "--only", "cluster-holder-crashed", "-o", "out")
