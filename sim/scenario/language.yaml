@@ -1258,7 +1258,7 @@ mappings:
       kill:
         group: Nodes
         value: kill
-        description: "Kill processes while their machine stays up: corosync and all clients of a node, or one client."
+        description: "Kill processes while their machine stays up: corosync and all simulated clients of a node, or one such client. Real programs only lose their connections."
         examples: [3, {node: 1, client: a}, {node: 3, by: 1}]
         manual: |
           Kill all processes of these nodes while the machines stay up.
