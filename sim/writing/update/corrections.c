@@ -467,9 +467,29 @@ static void name_single_subjects(struct file_rewrite *rewrite, struct value_slot
 	}
 }
 
+/* Is it `app@3: []`, which only leaves a client out of `app`, while `app` gives way to single clients? */
+static bool is_needless_exception(struct file_rewrite *rewrite, struct value_slot entry)
+{
+	const size_t length = strcspn(entry.key->text, "@");
+
+	if ((rewrite->key != EXPECT_CALLBACKS_INCLUDE && rewrite->key != EXPECT_CALLBACKS_LAST) ||
+	    entry.node->kind != NODE_LIST || entry.node->count || !entry.key->text[length])
+		return false;
+	for (uint32_t i = 0; i < entry.parent->count; i++) {
+		const struct value_slot other =
+			inner_slot(rewrite, (struct value_slot){.node = entry.parent, .label = ""}, i);
+
+		if (strncmp(other.key->text, entry.key->text, length) == 0 && !other.key->text[length])
+			return needs_single_subjects(rewrite, other);
+	}
+	return false;
+}
+
 /* Of a mapping by node, client, program or resource. `refused: {1: }` is complete. */
 static bool correct_entry(struct file_rewrite *rewrite, struct value_slot slot)
 {
+	if (is_needless_exception(rewrite, slot))
+		return false;
 	if (needs_single_subjects(rewrite, slot)) {
 		name_single_subjects(rewrite, slot, slot.siblings);
 		return false;
