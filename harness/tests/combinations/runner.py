@@ -101,6 +101,10 @@ class Runner:
         assert outcome.status in (0, 1, 2), "it was killed, or had an internal error"
         if not case.settings:
             assert outcome.status == case.given.status, "the input does not have its status"
+        if case.command == "probe" and case.has("update") and case.has("baseline") and outcome.stdout:  # its client's crash hides all other scenarios
+            assert outcome.status == 2 and "probe.baseline was not written" in outcome.stdout, "an incomplete probe has written a baseline"
+            assert files_of(outcome.directory) == self.original, "an incomplete probe changes no input"
+            return False
         if outcome.status == 2 and case.given.status != 2:
             self._check_refusal(case, outcome)
             return False

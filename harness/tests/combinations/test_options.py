@@ -20,6 +20,7 @@ CHECKPOINT_PERIOD_S = 10
 # No input of these tests suits them. Options that only some backend accepts are not listed.
 NEVER_ACCEPTED = {
     ("campaign", "scheduler"): "test_campaign_dask.py has a scheduler",
+    ("probe", "update"): "it needs a complete probe: test_baseline.py",
     ("record", "live"): "it follows the host's own corosync: test_live.py",
     ("record", "seconds"): "likewise",
     ("explore --cib", "pacemaker"): "it needs unpacked packages: the manual's command has them",
