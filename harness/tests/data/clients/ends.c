@@ -55,7 +55,8 @@ static void on_quorum(quorum_handle_t handle, uint32_t quorate, uint64_t ring, u
 	if (strcmp(ending, "resets") == 0)
 		sigaction(number, &(struct sigaction){.sa_handler = raise_again, .sa_flags = SA_RESETHAND}, NULL);
 	if (strcmp(ending, "reraises-at-once") == 0)
-		sigaction(number, &(struct sigaction){.sa_handler = raise_again, .sa_flags = SA_RESETHAND | SA_NODEFER},
+		sigaction(number,
+			  &(struct sigaction){.sa_handler = raise_again, .sa_flags = SA_RESETHAND | SA_NODEFER},
 			  NULL);
 	if (strcmp(ending, "restores") == 0)
 		signal(number, raise_again);
