@@ -174,7 +174,7 @@ static const struct step *fault_before(const struct step *first, const struct st
 			return NULL;
 		*written_ns += step->after_ns > step[-1].wait_ns ? step->after_ns : step[-1].wait_ns;
 	} while ((--step)->verb == VERB_WAIT);
-	return step + 1 == repair ? NULL : step;
+	return step + 1 == repair || !*written_ns ? NULL : step; /* `wait: 0s` only lets the cluster settle */
 }
 
 static void check_cut(const struct judge *judge, const struct step *repair)

@@ -121,6 +121,19 @@ def test_a_shrunk_session_keeps_the_input_and_the_moved_expect(program, tmp_path
     assert done.returncode == 1 and "exit status 3" in done.stderr, done.stderr
 
 
+def test_a_check_between_a_fault_and_its_repair_claims_no_duration():
+    with Cluster(nodes=3, strict=True) as cluster:
+        cluster.start()
+        cluster.crash(1)
+        cluster.check()
+        cluster.start(1, expect={"quorate": True})
+        cluster.crash(1)
+        cluster.wait("1s")
+        with pytest.raises(CheckFailed, match="long-cut"):
+            cluster.start(1, expect={"quorate": True})
+            cluster.check()
+
+
 @each_backend
 @pytest.mark.parametrize("count", small_and_large(1, 20))
 def test_random_polls_break_no_rule_and_are_saved(create, count):
