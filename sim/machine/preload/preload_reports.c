@@ -5,6 +5,7 @@
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -23,11 +24,12 @@ static void push_own_report(struct process_report *report)
 	report_ring_push(&page->reports, report);
 }
 
+/* The exit is reported after all destructors, when another library's fstat(), such as libfaketime's, may crash. */
 static uint32_t pipe_inode(int fd)
 {
 	struct stat file;
 
-	return fstat(fd, &file) == 0 && S_ISFIFO(file.st_mode) ? (uint32_t)file.st_ino : 0;
+	return REAL(syscall)(SYS_fstat, fd, &file) == 0 && S_ISFIFO(file.st_mode) ? (uint32_t)file.st_ino : 0;
 }
 
 /* False: it has no unread bytes, or is no pipe. */
