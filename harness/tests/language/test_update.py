@@ -464,6 +464,14 @@ def test_what_passes_the_requested_runs_without_a_warning_stays(update, text):
     assert (done.text, done.returncode, done.stderr) == (after, 0, "")
 
 
+@pytest.mark.parametrize("is_tagged", [False, True])
+def test_a_callback_that_depends_on_a_race_is_dropped_unless_a_tag_accepts_it(update, is_tagged):
+    before = library_file("regressions/history-05-expected-votes-rise").replace("6}}, {quorum: {quorate: true", "6}}, {quorum: {quorate: false")
+    done = update(before if is_tagged else before.replace(", undecided", ""), "-q")
+    assert ("{expected_votes: {expected_votes: 6}}" in done.text, done.returncode) == (is_tagged, int(is_tagged)), done.stderr
+    assert ("not updated: callbacks_include: a: it depends on a race" if is_tagged else "6}: some seeds, or outcomes of a race") in done.stderr
+
+
 def test_a_scenario_that_is_not_selected_keeps_its_empty_values(update):
     other = "---\n" + steps("- crash: 1\n  expect: {quorate, callbacks}\n").replace("scenario: s", "scenario: t")
     before, after = versions(EDITS["no client"] + "\n" + other)

@@ -180,7 +180,8 @@ static void note_dropped(struct file_rewrite *rewrite, struct value_slot slot, c
 	note(rewrite, at, "dropped:",
 	     take_format(&rewrite->reading, "%s: %s", slot.label,
 			 item_text(&rewrite->edits, slot.written->items[index])),
-	     "the run does not have it there");
+	     slot.seen->kind == VALUE_SOME ? "some seeds, or outcomes of a race, do not have it there"
+					   : "the run does not have it there");
 }
 
 static bool fill(struct file_rewrite *rewrite, struct value_slot slot, const struct value_tree *value)

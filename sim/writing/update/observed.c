@@ -98,7 +98,7 @@ void observed_add(struct observed *observed, uint32_t step, enum expect_key key,
 	if (observed->is_simulation && !fact->simulated)
 		fact->simulated = value_copy(&observed->arena, shown.seen);
 	if ((observed->is_trial || observed->is_sample) && fact->seen->count != shown.seen->count &&
-	    expect_key_is(key, ABOUT_CLIENT) && key != EXPECT_CALLBACKS)
+	    expect_key_is(key, ABOUT_CLIENT) && key != EXPECT_CALLBACKS && !fact->is_pinned)
 		fact->seen->kind = VALUE_SOME; /* it keeps the callbacks that all runs have */
 	value_intersect(observed->is_simulation ? fact->simulated : fact->seen, shown.seen, reason);
 	if (fact->last) {
