@@ -435,7 +435,7 @@ static void look_for_others(struct world *world, uint32_t node)
 
 	if (misses_members(world, node, true)) {
 		ring->flags |= RING_SLEPT;
-		if (misses_members(world, node, false))
+		if (misses_members(world, node, false) || knet_may_have_heard_drop(world, node))
 			race_may_drop(world, DOUBT_REJOIN, node, false);
 		else if (!state_of(world)->races.open.is_open) /* no race, but stored choices count this question */
 			(void)world_ask(world, 1, CHOOSE_OUTAGE);

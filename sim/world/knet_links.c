@@ -40,7 +40,8 @@ struct knet_node {
 	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
 	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
 	uint32_t presence;        /* enum knet_presence, at the last update */
-	uint32_t is_frozen;       /* its socket has not queued the others' pings */
+	uint16_t is_frozen;       /* its socket has not queued the others' pings */
+	uint16_t heard_drop;      /* see knet_may_have_heard_drop() */
 };
 
 struct knet_state {
@@ -189,6 +190,11 @@ uint64_t knet_resumed_ns(const struct world *world, uint32_t node)
 	return knet_state(world)->nodes[node].resumed_ns;
 }
 
+bool knet_may_have_heard_drop(const struct world *world, uint32_t node)
+{
+	return world->knet && knet_state(world)->nodes[node].heard_drop;
+}
+
 uint64_t knet_met_ns(const struct world *world, uint32_t node)
 {
 	return knet_state(world)->nodes[node].met_ns;
@@ -295,6 +301,17 @@ static uint64_t suspected_ns(const struct knet_link *link, const struct knet_tim
 	return due_ns + backoff_delay_ns(due_ns + BACKOFF_ERROR_NS, link->steady_ns, times->timeout_ns);
 }
 
+/* Can a silent link still be up when totem gives up the peer? That takes a long timeout, or a new link's backoff. */
+static bool may_outlive_ring(const struct knet_link *link, const struct knet_times *times,
+			     const struct totem_times *totem)
+{
+	const uint64_t due_ns = link->silent_ns + times->timeout_ns;
+
+	return link->up_ns <= link->silent_ns &&
+	       times->timeout_ns + backoff_delay_ns(due_ns, link->up_ns + BACKOFF_NS, times->timeout_ns) >=
+		       ring_change_ns(totem);
+}
+
 static bool gathers_by(const struct world *world, uint32_t node, uint64_t time_ns)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
@@ -366,7 +383,10 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	const bool share_ring = node_of(world, node)->ring == node_of(world, other)->ring;
 	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
 	const uint32_t periods = times.pongs - has_resumed;
+	const struct totem_times totem = daemon_times(world, node);
 
+	if (has_resumed && may_outlive_ring(link, &times, &totem))
+		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
 	if (link->up_ns > link->silent_ns || now_ns >= down_ns ||
@@ -660,6 +680,7 @@ static void update_presence(struct world *world, uint32_t index)
 		watch_quick_restart(world, index, presence == KNET_ABSENT);
 	if (presence == KNET_ABSENT)
 		node->timers_token_ms = 0;
+	node->heard_drop &= presence == KNET_ACTIVE;
 	node->steady_ns = presence == KNET_ACTIVE ? backoff_ends_ns(world, index) : 0;
 	node->presence = presence;
 }

@@ -62,5 +62,7 @@ struct join_races *knet_join_races(const struct world *world);
 uint64_t knet_met_ns(const struct world *world, uint32_t node);
 /* When the node's daemon last continued after a pause; 0: never. */
 uint64_t knet_resumed_ns(const struct world *world, uint32_t node);
+/* After a resume: may its socket hold the join message with which the others gave it up? It then forms a ring alone. */
+bool knet_may_have_heard_drop(const struct world *world, uint32_t node);
 
 #endif

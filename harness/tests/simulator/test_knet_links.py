@@ -51,6 +51,16 @@ def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):
     assert ring == [1, 2, 3] and 22 <= seconds <= 22.3  # real daemons: 22.1
 
 
+@pytest.mark.parametrize("options, failure", [(["--strict"], "(rejoin)"), pytest.param(["--real"], "not quorate", marks=pytest.mark.needs("corosync"))],
+                         ids=["simulated", "real"])
+@pytest.mark.parametrize("nodes, token, wait, may_lose", [(2, 1000, "0s", True), (3, 1000, "0s", True), (2, 1000, "12s", False), (3, 3000, "0s", False)])
+def test_a_resumed_node_loses_quorum_only_if_its_link_has_outlived_the_ring(program, tmp_path, options, failure, nodes, token, wait, may_lose):
+    steps = f"start: all, wait: {wait}, pause: 2, {{resume: 2, after: 12s, expect: {{always: {{quorate: {{2: true}}}}}}}}"
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: {nodes}}}\ntotem: {{transport: knet, token: {token}}}\nsteps: [{steps}]\n")
+    done = votesim(program, "run", "-q", *options, "s.yaml", cwd=tmp_path)
+    assert (done.returncode, failure in done.stderr) == (int(may_lose), may_lose), done.stderr
+
+
 FIVE_NODES = "{nodes: 5}\ntotem: {transport: knet}"  # the token timeout is 4.95 s, and the consensus timeout 5.94 s
 
 
