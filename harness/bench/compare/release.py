@@ -6,7 +6,7 @@ Each seed gives one scenario, which both programs run with --strict. It is a reg
   hangs, or takes over 2 CPU seconds;
   crashes, or refuses the scenario;
   loses a failure: an expectation or a rule that fails in the previous release, in its default run or in another outcome of a race,
-  neither fails nor is `undecided` now.
+  neither fails nor is `undecided` now. A race that the upgrade page corrects does not count.
 The previous release is built from the last release commit before HEAD, unless --previous names a program.
 --write DIR saves the scenarios with a regression.
 Exit status: 0; 1 if there is a regression; 2 if the previous release cannot be built, or ran less than 90 % of the scenarios.
@@ -31,6 +31,8 @@ from harness.support import ROOT, make
 CPU_LIMIT_S = 2
 WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
+# By the previous release and the transport: the race that it reports also where real daemons always agree.
+CORRECTED_RACES = {("1.4.0", "knet"): "(rejoin)"}
 
 
 class Outcome(NamedTuple):
@@ -62,7 +64,7 @@ def subject_of(verdict: dict[str, Any]) -> str:
     return f"rule {rule}" if rule else f"line {verdict['line']}"
 
 
-def outcome_of(program: str, path: Path) -> Outcome:
+def outcome_of(program: str, path: Path, ignored_race: str = "") -> Outcome:
     """Runs a scenario within the limits."""
     results = path.with_name("results.json")
     results.unlink(missing_ok=True)
@@ -78,17 +80,21 @@ def outcome_of(program: str, path: Path) -> Outcome:
     result, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     outcome = Outcome("", {"the end of the run"} if result["stuck"] else set(), set())
     for verdict in result["verdicts"]:
+        if ignored_race and ignored_race in verdict["came"]:
+            continue
         if verdict["kind"] in ("breach", "expectation") and verdict.get("warning", "undecided") == "undecided":
             is_shown = "warning" not in verdict or "\nchoices: " in verdict["why"]
             (outcome.failures if is_shown else outcome.doubts).add(subject_of(verdict))
     return outcome
 
 
-def compare(seed: int, previous: str, current: str) -> Comparison:
+def compare(seed: int, previous: str, previous_version: str, current: str) -> Comparison:
     """Runs one scenario with both programs."""
+    scenario = draw_scenario(seed)
+    transport = "knet" if scenario["cluster"]["links"] > 1 else scenario["totem"].get("transport", "udpu")
     with tempfile.TemporaryDirectory() as name:
-        path = write_scenario(Path(name), draw_scenario(seed), "")
-        old, new = outcome_of(previous, path), outcome_of(current, path)
+        path = write_scenario(Path(name), scenario, "")
+        old, new = outcome_of(previous, path, CORRECTED_RACES.get((previous_version, transport), "")), outcome_of(current, path)
     lost = sorted(old.failures - new.failures - new.doubts)
     return Comparison(seed, old, new.error or (f"loses the failure of {', '.join(lost)}" if lost else ""))
 
@@ -120,10 +126,11 @@ def main(arguments: list[str]) -> int:
         return 2
     if not options.votesim:
         make("votesim")
+    version = "".join(run([previous, "--version"], ROOT).stdout.split()[1:2]).partition("+")[0]
+    compare_seed = partial(compare, previous=previous, previous_version=version, current=options.votesim or os.path.join(ROOT, "votesim"))
     comparisons = []
     with ThreadPoolExecutor(options.j) as pool:
-        for each in pool.map(partial(compare, previous=previous, current=options.votesim or os.path.join(ROOT, "votesim")),
-                             range(options.seed, options.seed + options.n)):
+        for each in pool.map(compare_seed, range(options.seed, options.seed + options.n)):
             comparisons.append(each)
             if each.regression:
                 print(f"seed {each.seed}: this build {each.regression}", flush=True)
