@@ -184,7 +184,7 @@ entries:
   - commands: ['^votesim replay service\.recording$']
     setup: votesim run -q --programs --record service.recording service.yaml
     tier: gate
-  - commands: ['^votesim exec split\.yaml .* --speed 1 -- bash$']
+  - commands: ['^votesim exec mine\.yaml .* --speed 1 -- bash$']
     replace: {votesim: echo 'sleep 2; corosync-quorumtool -s' | votesim}
     why: there is no terminal
     prints: 'Quorate: +Yes'
