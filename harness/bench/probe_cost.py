@@ -18,7 +18,6 @@ from harness.support import ROOT
 CLIENTS = ("scenarios/programs/poll.c", "harness/tests/data/clients/exits.c", "harness/tests/data/clients/backoff.c")
 LOOP = "while :; do if corosync-quorumtool -s >/dev/null; then echo OK; else echo CRITICAL; fi; sleep 10; done"
 PROBE = ["probe", "-q", "-j2"]
-WITHOUT_CLUSTER = ["--only", "probe-??[!u]*"]  # only probe-cluster-* has a u there
 
 Figure = tuple[str, str, str, list[str], float]  # what, measured, target, command, value
 
@@ -96,4 +95,4 @@ def loop_figure(program: str) -> Figure:
 
 def pacemaker_figure(program: str) -> Figure:
     with tempfile.TemporaryDirectory() as directory:
-        return cpu_figure("pacemakerd", [program, *PROBE, *WITHOUT_CLUSTER, "--", "pacemakerd"], directory, times=1, status=1)
+        return cpu_figure("pacemakerd", [program, *PROBE, "--", "pacemakerd"], directory, times=1, status=1)
