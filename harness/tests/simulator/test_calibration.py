@@ -16,6 +16,12 @@ def test_only_the_answers_that_a_recording_needs_are_counted():
     assert exact["join"][0].asked > 0 and not any(real.others for real, _ in exact.values())
 
 
+@pytest.mark.parametrize("name, changed", [("explored-token-downscale-five", 1), ("split-swap", 0), ("split-swap.2", 0)])
+def test_a_recording_counts_for_an_outage_if_that_answer_alone_gives_it(name, changed):
+    real, _ = calibration.count(RECORDINGS[name], 1)["outage"]
+    assert (real.runs, real.changed) == (1, changed)
+
+
 @pytest.mark.parametrize("kind, name", [("join", "plain-5-cascade"), ("exit", "downscale-min-3-of-6")])
 def test_seeds_rarely_give_an_answer_that_is_rare_on_real_daemons(kind, name, monkeypatch):
     monkeypatch.setattr(calibration, "SEEDS", 600)

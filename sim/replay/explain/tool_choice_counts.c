@@ -50,6 +50,18 @@ static bool run_matches(const struct scenario *scenario, struct choice choice, u
 	return matches;
 }
 
+/* explain() gives the rings of such a race as moves, so its result does not show whether the race occurred. */
+static bool is_explained_by_outage(const struct scenario *scenario, const struct recording *recording, uint32_t asked)
+{
+	for (uint32_t number = 0; number < asked; number++) {
+		struct choice_marks marks = {.count = 1, .marks = &(struct choice_made){CHOOSE_OUTAGE, number, 1}};
+
+		if (run_matches(scenario, choice_from_marks(&marks), 0, recording))
+			return true;
+	}
+	return false;
+}
+
 /* Only this kind is drawn, so that a difference is due to it. Movers are only asked after a move. */
 static void print_seeded(const struct scenario *scenario, const struct recording *default_run, enum choice_kind kind,
 			 uint64_t first_seed, uint64_t seeds)
@@ -116,6 +128,8 @@ int main(int argc, char **argv)
 
 		for (uint32_t i = 0; i < explanation.choice_count; i++)
 			others += explanation.choices[i].what == kind;
+		if (kind == CHOOSE_OUTAGE && !others && explanation.choice_count)
+			others = is_explained_by_outage(scenario, &real, defaults.asked[kind]);
 		printf("%s %u %u", words_choices.words[kind].name,
 		       explanation.token_order ? explanation.asked[kind] : defaults.asked[kind], others);
 		print_seeded(scenario, &default_run, kind, strtoull(argv[4], NULL, 10), strtoull(argv[5], NULL, 10));
