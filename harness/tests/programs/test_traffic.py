@@ -58,6 +58,18 @@ int main(void)
     drain(votes, votequorum_fd_get, votequorum_dispatch);
 }
 """
+SMALL_BUFFERS = """
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+int socket(int family, int type, int protocol)
+{
+    int fd = syscall(SYS_socket, family, type, protocol);
+
+    setsockopt(fd, SOL_SOCKET, SO_SNDBUF, &(int){4096}, sizeof(int));
+    return fd;
+}
+"""
 READS_CPG_FIRST = r"""
 #include <corosync/cpg.h>
 #include <corosync/quorum.h>
@@ -118,6 +130,14 @@ def test_the_size_of_the_socket_buffer_changes_nothing(program, client):
         return [event for event in traffic.trace(program, client, scenario([f"sndbuf:{size} send:700:16"] * 3, [IDLE])) if "line" in event]
 
     assert events(1) == events(4_000_000) != []
+
+
+def test_without_interception_a_socket_does_not_keep_the_hosts_buffer(program, tmp_path):
+    """The library imitates a host with a small default."""
+    machine_runs.compile_c(tmp_path, "small.so", SMALL_BUFFERS, "-shared", "-fPIC")
+    code = "from socket import *; print(socket(AF_UNIX).getsockopt(SOL_SOCKET, SO_SNDBUF))"
+    steps = [machine_runs.command(f"LD_PRELOAD=$LD_PRELOAD:./small.so /usr/bin/python3 -S -c '{code}'")]
+    assert machine_runs.run([*container("plain+preload"), program], tmp_path, steps) == ["212992"]
 
 
 @backend

@@ -20,6 +20,7 @@
 #include "sim/machine/preload/preload_signals.h"
 #include "sim/machine/preload/preload_spin.h"
 #include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/preload/send_buffer.h"
 
 /* ---- children ---- */
 
@@ -131,6 +132,15 @@ static bool wait_until_ready(int fd, short events, int option)
 	}
 	errno = error;
 	return true;
+}
+
+EXPORT int socket(int family, int type, int protocol)
+{
+	const int fd = REAL(socket)(family, type, protocol), bytes = UNIX_SEND_BUFFER_BYTES;
+
+	if (page && fd >= 0 && family == AF_UNIX)
+		(void)REAL(setsockopt)(fd, SOL_SOCKET, SO_SNDBUF, &bytes, sizeof bytes);
+	return fd;
 }
 
 EXPORT int setsockopt(int fd, int level, int option, const void *value, socklen_t size)

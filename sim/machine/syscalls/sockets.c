@@ -13,6 +13,7 @@
 #include <sys/ioctl.h>
 #include <sys/vfs.h>
 
+#include "sim/machine/preload/send_buffer.h"
 #include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/descriptors.h"
@@ -81,10 +82,9 @@ static long open_ip_socket(int family, int type, int protocol)
 	return kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_RAW ? -EPROTONOSUPPORT : -ESOCKTNOSUPPORT;
 }
 
-/* Linux's default, whatever the host's is: it decides when a client and a real corosync wait for each other. */
 static long with_default_buffer(long fd)
 {
-	const int bytes = 212992 / 2; /* the kernel doubles it */
+	const int bytes = UNIX_SEND_BUFFER_BYTES;
 
 	if (fd >= 0)
 		K(setsockopt, fd, SOL_SOCKET, SO_SNDBUF, &bytes, sizeof bytes);
