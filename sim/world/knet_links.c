@@ -302,14 +302,15 @@ static uint64_t suspected_ns(const struct knet_link *link, const struct knet_tim
 }
 
 /* Can a silent link still be up when totem gives up the peer? That takes a long timeout, or a new link's backoff. */
-static bool may_outlive_ring(const struct knet_link *link, const struct knet_times *times,
-			     const struct totem_times *totem)
+static bool may_outlive_ring(const struct world *world, uint32_t node, const struct knet_link *link,
+			     const struct knet_times *times)
 {
+	const struct totem_times totem = daemon_times(world, node);
 	const uint64_t due_ns = link->silent_ns + times->timeout_ns;
 
 	return link->up_ns <= link->silent_ns &&
 	       times->timeout_ns + backoff_delay_ns(due_ns, link->up_ns + BACKOFF_NS, times->timeout_ns) >=
-		       ring_change_ns(totem);
+		       ring_change_ns(&totem);
 }
 
 static bool gathers_by(const struct world *world, uint32_t node, uint64_t time_ns)
@@ -383,9 +384,8 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	const bool share_ring = node_of(world, node)->ring == node_of(world, other)->ring;
 	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
 	const uint32_t periods = times.pongs - has_resumed;
-	const struct totem_times totem = daemon_times(world, node);
 
-	if (has_resumed && may_outlive_ring(link, &times, &totem))
+	if (has_resumed && may_outlive_ring(world, node, link, &times))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
