@@ -464,7 +464,7 @@ def main() -> int:
             rows += part(options.times)
         except Exception as why:  # the other parts still run
             unmeasured.append(f"{part.__name__}: not measured: {why} {getattr(why, 'stderr', None) or ''}".rstrip())
-    print(f"medians of {options.times} runs, on one core; threads, programs and pages use all cores")
+    print(f"medians of at least {options.times} runs, on one core; threads, programs and pages use all cores")
     print(table(rows))
     if options.json:
         with open(options.json, "w", encoding="utf-8") as file:

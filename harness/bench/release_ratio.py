@@ -12,6 +12,8 @@ from harness.bench.compare.release import previous_release
 from harness.bench.compare.revisions import build_revision
 from harness.support import ROOT
 
+PAIRS_MAX = 101
+
 
 @functools.cache
 def baseline_program() -> str:
@@ -21,13 +23,23 @@ def baseline_program() -> str:
     return os.path.join(build_revision(previous_release(ROOT), ("build-bench",)), "build/release/votesim")
 
 
-def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int) -> tuple[float, float]:
+def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int, limit: float | None = None) -> tuple[float, float]:
     """The median of `one`, and the median of one / other over adjacent measurements, each going first in turn.
 
-    That resolves a few percent on a host whose speed varies.
+    The speed of a shared host can halve within a pair. So with a limit, it goes on until `times` more ratios are on one side of the
+    limit than on the other (a sequential sign test), or it has PAIRS_MAX.
     """
-    pairs = [(one(), other()) if turn % 2 else (other(), one())[::-1] for turn in range(times)]
-    return statistics.median(first for first, _ in pairs), statistics.median(first / second for first, second in pairs)
+    firsts: list[float] = []
+    ratios: list[float] = []
+
+    def is_undecided() -> bool:
+        return limit is not None and abs(sum(1 if ratio > limit else -1 for ratio in ratios)) < times
+
+    while len(ratios) < times or (is_undecided() and len(ratios) < PAIRS_MAX):
+        first, second = (one(), other()) if len(ratios) % 2 else (other(), one())[::-1]
+        firsts.append(first)
+        ratios.append(first / second)
+    return statistics.median(firsts), statistics.median(ratios)
 
 
 def cpu_seconds(command: list[str], directory: str, status: int = 0) -> float:

@@ -59,5 +59,5 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
             name, *arguments = shlex.split(command)
             paths = (each if name == "votesim" else os.path.join(os.path.dirname(each), name) for each in (program, baseline_program()))
             ours, theirs = (functools.partial(cpu_seconds, [path, *arguments], directory) for path in paths)
-            seconds, ratio = side_by_side(ours, theirs, times)
+            seconds, ratio = side_by_side(ours, theirs, times, LIMIT)
             yield f"{what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times the previous release's", f"<= {LIMIT} times", [name, *arguments], ratio
