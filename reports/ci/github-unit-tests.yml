@@ -14,7 +14,8 @@ jobs:
           scenarios: ""
           real-core: false
           programs: true # for tests that run your daemon
-          packages: gcc make libc6-dev pkg-config libvotequorum-dev libcmocka-dev python3-pytest python3-hypothesis
+          # The example test_tickets.py runs corosync-quorumtool.
+          packages: gcc make libc6-dev pkg-config libvotequorum-dev libcmocka-dev python3-pytest python3-hypothesis corosync
       - name: cmocka
         run: make -C tests/cmocka check
       - name: pytest
