@@ -123,6 +123,18 @@ def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     assert "Yann Collet" in (folder / "licenses/libxxhash").read_text() and "==== preact" in (folder / "licenses/html-report").read_text()
 
 
+@pytest.mark.pages
+def test_a_tree_behind_a_symbolic_link_installs_the_same_pages(tmp_path):
+    def installed(tree, target):
+        subprocess.run(["harness/packaging/install-pages", target, "README.md"], cwd=tree, env=os.environ | {"PWD": str(tree)}, check=True)
+        return {str(path.relative_to(target)): path.read_bytes() for path in target.rglob("*") if path.is_file()}
+
+    (tmp_path / "link").symlink_to(ROOT)
+    pages = installed(os.path.realpath(ROOT), tmp_path / "direct")
+    assert "reports/manual/daemon.md" in pages
+    assert installed(tmp_path / "link", tmp_path / "linked") == pages
+
+
 @pytest.mark.parametrize("header", ["<votequorum-core/votequorum.h>", '"core/votequorum.h"', '"votequorum.h"'])
 def test_a_program_finds_the_core_by_pkg_config(stage, tmp_path, header):
     """By each name that released pages have used."""
