@@ -19,6 +19,8 @@ steps:
   - fail: {resource: database, action: start, times: cleanup}
   - fail: database
     expect: {resources: {database: []}}
-  # After a cleanup of both nodes, the database would start on whichever is ready first.
-  - run: {node: 1, command: crm_resource --cleanup --node node1}
+  # A cleanup clears the fail count before it removes the resource from the executor, and a start in between fails.
+  - run: {node: 1, command: crm_attribute --name maintenance-mode --update true}
+  - run: {node: 1, command: crm_resource --cleanup}
+  - run: {node: 1, command: crm_attribute --name maintenance-mode --delete}
     expect: {resources: {database: [1]}}

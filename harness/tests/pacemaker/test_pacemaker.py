@@ -60,6 +60,15 @@ def test_the_examples_pass(program, time_mode):
     assert ": all passed" in done.stdout
 
 
+@pytest.mark.full("the examples again")
+def test_the_cleanup_in_the_examples_does_not_race_with_a_start(program):
+    """A running clock hits such a race too rarely to test it. --preempt hits it with about one seed in three."""
+    done = votesim(program, "run", "--programs", "--preempt", "--seeds", "1..8", "--only", "pacemaker-gives-up-what-cannot-start",
+                   os.path.join(EXAMPLES, "failing.yaml"), timeout=500)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "8 runs of 1 file: all passed" in done.stdout
+
+
 def test_a_scenario_runs_with_speed(program, tmp_path):
     """The clock must not run ahead while Pacemaker's daemons start, or they would time out and be respawned."""
     write_cib(tmp_path)
