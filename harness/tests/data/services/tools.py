@@ -36,7 +36,7 @@ from harness.support import votesim
 from .transcripts import DIRECTORY, START_S, NamedConfiguration
 
 NAMES = sorted(os.path.basename(path)[:-len(".transcript")] for path in glob.glob(os.path.join(DIRECTORY, "tools", "*.transcript")))
-SETTLE_S = 3
+SETTLE_S = 4  # on knet, votequorum can need 3.1 s to report a crash
 TOKEN_MS = 300  # a crash settles within SETTLE_S
 
 Action = tuple[str, str, str]  # "$", node, command; "&", name, command; "*", "", step; "#", "", comment
