@@ -53,8 +53,8 @@ HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/b
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
-COLD = $(addprefix sim/,cib command judge/programs judge/real/workload library logs/diagnose machine/node probe programs replay report \
-	search/outage search/shrink world/real world/services writing)
+COLD = $(addprefix sim/,cib command judge/programs judge/real/workload library machine/node probe programs replay report \
+	search/shrink world/real world/services writing $(addprefix admin/,cluster_report diagnose document outage services_report))
 OPT = $(WARM_OPT)
 WARM_OPT = -Og
 HOT_OPT = -O2
@@ -147,7 +147,8 @@ HOT_SOURCES := $(filter $(HOT:%=%/%) $(HOT:%=%.c),$(LIBRARY))
 UNSANITIZED := $(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))
 KNOW_RULES = sim/search/explore/version.c sim/stage/recorded_run.c
 # These files embed a template or a program.
-EMBEDDING = $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c services/services_html.c document/document_html.c) \
+EMBEDDING = $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c) \
+	$(addprefix sim/admin/,services_report/services_html.c document/document_html.c) \
 	$(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
 
 .DEFAULT_GOAL = all
@@ -214,7 +215,7 @@ $(call objects,$(UNSANITIZED)): private override CPPFLAGS += -fno-sanitize=all
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint, and the run that a stored finding names, are valid only for the same rules: a digest of every source that can change a run.
-NOT_RULES = cib command library logs probe programs/agent replay report search/outage search/shrink search/survey writing
+NOT_RULES = admin cib command library probe programs/agent replay report search/shrink writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(ALL_HEADERS))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $(partial) $(finish)
@@ -224,8 +225,8 @@ $(call objects,$(KNOW_RULES)): private override CPPFLAGS += -include $(BUILD)/ru
 $(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
 $(BUILD)/sim/report/code/source_html.o: reports/coverage/source.css reports/coverage/source.js
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
-$(BUILD)/sim/report/services/services_html.o: reports/services.html
-$(BUILD)/sim/report/document/document_html.o: reports/document.html
+$(BUILD)/sim/admin/services_report/services_html.o: reports/services.html
+$(BUILD)/sim/admin/document/document_html.o: reports/document.html
 
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.

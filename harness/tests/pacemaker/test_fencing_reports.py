@@ -24,7 +24,7 @@ def tools(tmp_path_factory):
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
     directory = tmp_path_factory.mktemp("fencing")
-    for name in ("sim/search/outage/tool_outage", "votesim-agent", "preload.so"):
+    for name in ("sim/admin/outage/tool_outage", "votesim-agent", "preload.so"):
         shutil.copy(os.path.join(ROOT, "build", name), directory)
     return directory
 

@@ -37,7 +37,7 @@ def workspace(tmp_path_factory):
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
     directory = tmp_path_factory.mktemp("outage")
-    for name in ("sim/search/outage/tool_outage", "votesim-agent", "preload.so"):
+    for name in ("sim/admin/outage/tool_outage", "votesim-agent", "preload.so"):
         shutil.copy(os.path.join(ROOT, "build", name), directory)
     (directory / "cib.xml").write_text(CIB)
     (directory / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))

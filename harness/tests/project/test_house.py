@@ -117,18 +117,29 @@ def test_sibling_directories_have_no_dependency_cycle(dependencies):
     assert [cycle for directory in sorted(uses) if (cycle := cycle_from(directory, uses))] == []
 
 
-def modules() -> list[str]:
-    """The directories of sim/, in the order of its README."""
+def modules() -> dict[str, int]:
+    """The directories of sim/, with the levels that its README gives them."""
     with open(f"{ROOT}/sim/README.md", encoding="utf-8") as file:
-        return re.findall(r"^\| `(\w+)/` \|", file.read(), re.M)
+        return {name: int(level) for name, level in re.findall(r"^\| `(\w+)/` \| (\d+) \|", file.read(), re.M)}
+
+
+def uses_between_modules(dependencies) -> list[tuple[str, str, str, str]]:
+    """(module, module that it uses, file, how)"""
+    return [(path.split("/")[1], used.split("/")[1], path, how) for path, used, how in dependencies if path.split("/")[1] != used.split("/")[1]]
 
 
 @pytest.mark.pages
-def test_modules_use_only_those_above_them(dependencies):
-    order = modules()
-    assert order == [name for name in order if os.path.exists(f"{ROOT}/sim/{name}/README.md")]
-    assert sorted(order) == sorted(name for name in os.listdir(f"{ROOT}/sim") if os.path.isdir(f"{ROOT}/sim/{name}"))
-    assert [(path, used, how) for path, used, how in dependencies if order.index(used.split("/")[1]) > order.index(path.split("/")[1])] == []
+def test_modules_use_only_those_with_a_lower_level(dependencies):
+    level = modules()
+    assert [name for name in level if not os.path.exists(f"{ROOT}/sim/{name}/README.md")] == []
+    assert sorted(level) == sorted(name for name in os.listdir(f"{ROOT}/sim") if os.path.isdir(f"{ROOT}/sim/{name}"))
+    assert [use for use in uses_between_modules(dependencies) if level[use[1]] >= level[use[0]]] == []
+
+
+def test_the_code_for_administrators_is_off_the_path_of_a_run(dependencies):
+    uses = uses_between_modules(dependencies)
+    assert {os.path.dirname(path) for _, used, path, _ in uses if used == "admin" and not path.startswith("sim/command/")} == {"sim/writing/lint"}
+    assert [use for use in uses if use[:2] == ("report", "search")] == []
 
 
 def test_file_names_are_unique():

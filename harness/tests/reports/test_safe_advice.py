@@ -94,11 +94,11 @@ NOT_FOR_THE_CLUSTER = {"setting_notes.c": ("crm_attribute", "crm_resource", "crm
                        "outage_sequences.c": ("crm_attribute", "crm_standby", "attrd_updater")}
 
 
-@pytest.mark.parametrize("module", ["conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "logs/diagnose"])
+@pytest.mark.parametrize("module", ["conf", "cib", "admin/outage", "admin/survey", "admin/cluster_report", "admin/services_report", "admin/diagnose"])
 def test_sentences_that_no_file_of_the_project_triggers(module):
     paths = [path for path in Path(ROOT, "sim", module).glob("*.[ch]") if not re.match(r"fake_|fuzz_|.*_test\.c", path.name)]
     found = []
-    for path in paths + [Path(ROOT, "sim/logs/statement_table.h")] * (module == "logs/diagnose"):
+    for path in paths + [Path(ROOT, "sim/admin/logs/statement_table.h")] * (module == "admin/diagnose"):
         tokens = re.findall(r"""/\*.*?\*/|'(?:[^'\\]|\\.)'|((?:"(?:[^"\\\n]|\\.)*"[\s\\]*)+)""", path.read_text(encoding="utf-8"), re.S)
         literals = ("".join(re.findall(r'"((?:[^"\\]|\\.)*)"', token)) for token in tokens)
         found += [(path.name, text) for literal in literals for text in changing(literal) if not text.startswith(NOT_FOR_THE_CLUSTER.get(path.name, ()))]

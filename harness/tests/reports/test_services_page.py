@@ -20,7 +20,7 @@ PASSWORD = "correct-horse-battery"
 def fake_report():
     """The report on made-up outcomes, in the given format. It needs no Pacemaker."""
     def render(form: str) -> str:
-        return subprocess.run([f"{ROOT}/build/sim/report/services/tool_services", form], capture_output=True, text=True, check=True).stdout
+        return subprocess.run([f"{ROOT}/build/sim/admin/services_report/tool_services", form], capture_output=True, text=True, check=True).stdout
     return render
 
 

@@ -11,10 +11,10 @@
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/conf/conf.h"
-#include "sim/logs/diagnose/diagnosis_report.h"
-#include "sim/logs/diagnose/log_directory.h"
-#include "sim/logs/log.h"
-#include "sim/logs/pasted_conf.h"
+#include "sim/admin/diagnose/diagnosis_report.h"
+#include "sim/admin/diagnose/log_directory.h"
+#include "sim/admin/logs/log.h"
+#include "sim/admin/logs/pasted_conf.h"
 #include "sim/report/words/verdicts.h"
 
 #define LINES_KEPT 60000u /* of all files together, which bounds the memory */

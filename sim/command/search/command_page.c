@@ -13,8 +13,8 @@
 #include "sim/command/findings/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
-#include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/cluster_html.h"
+#include "sim/admin/cluster_report/page_words.h"
+#include "sim/admin/cluster_report/cluster_html.h"
 #include "sim/report/words/verdicts.h"
 
 /* ---- files: named first, since the page tells their names ---- */

@@ -5,7 +5,7 @@
 #define SIM_COMMAND_SEARCH_COMMAND_PAGE_H
 
 #include "sim/judge/known_ids.h"
-#include "sim/report/cluster/page.h"
+#include "sim/admin/cluster_report/page.h"
 
 #define PAGE_WAYS_DEFAULT 6u
 

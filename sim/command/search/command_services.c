@@ -17,11 +17,11 @@
 #include "sim/cib/sbd_quorum.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
-#include "sim/search/outage/outage_analysis.h"
-#include "sim/report/services/services_report.h"
+#include "sim/admin/outage/outage_analysis.h"
+#include "sim/admin/services_report/services_report.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
-#include "sim/report/terminal/explore_pace.h"
+#include "sim/command/findings/explore_pace.h"
 #include "sim/report/words/verdicts.h"
 
 #define SEEDS_DEFAULT 3u

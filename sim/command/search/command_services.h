@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "sim/command/options.h"
-#include "sim/search/outage/outcome.h"
+#include "sim/admin/outage/outcome.h"
 
 #define SERVICES_CHANGES_MAX 16u
 #define SERVICES_EVENTS_MAX 2u

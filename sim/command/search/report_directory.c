@@ -7,7 +7,7 @@
 
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"
-#include "sim/logs/diagnose/log_directory.h"
+#include "sim/admin/diagnose/log_directory.h"
 
 #define CONF_BYTES_MAX (1u << 20)
 

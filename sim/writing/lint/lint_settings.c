@@ -7,7 +7,7 @@
 
 #include "sim/writing/lint/lint.h"
 #include "sim/judge/warn_settings.h"
-#include "sim/report/cluster/page_settings.h"
+#include "sim/admin/cluster_report/page_settings.h"
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/node_overrides.h"
 #include "sim/conf/conf.h"
