@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "sim/command/cluster_file.h"
-#include "sim/command/search/command_page.h"
-#include "sim/command/search/command_services.h"
+#include "sim/command/admin/command_page.h"
+#include "sim/command/admin/command_services.h"
 #include "sim/command/commands.h"
 #include "sim/command/search/explore_real.h"
 #include "sim/command/interrupt.h"
@@ -16,7 +16,7 @@
 #include "sim/command/output.h"
 #include "sim/command/backend/real_core_option.h"
 #include "sim/command/backend/real_corosync.h"
-#include "sim/command/search/report_directory.h"
+#include "sim/command/admin/report_directory.h"
 #include "sim/command/search/search_against.h"
 #include "sim/command/findings/search_messages.h"
 #include "sim/base/printable.h"

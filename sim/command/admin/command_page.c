@@ -1,7 +1,7 @@
 /*
  * Make the page, print it, write the scenarios: who has no room for files has the answer.
  */
-#include "sim/command/search/command_page.h"
+#include "sim/command/admin/command_page.h"
 
 #include <stdlib.h>
 #include <unistd.h>

@@ -1,5 +1,5 @@
 /* Runs the fault sequences, prints the report, and writes the HTML report and the scenarios. */
-#include "sim/command/search/command_services.h"
+#include "sim/command/admin/command_services.h"
 
 #include <errno.h>
 #include <stdlib.h>

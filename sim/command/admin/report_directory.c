@@ -1,4 +1,4 @@
-#include "sim/command/search/report_directory.h"
+#include "sim/command/admin/report_directory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
