@@ -48,7 +48,7 @@ else
 HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/base/xxhash \
 	$(addprefix sim/judge/,check cluster_state expectations grammar invariants) \
 	$(addprefix sim/judge/model/,twin twin_comparison twin_messages twin_quorum twin_records) \
-	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/api_session \
+	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/session/api_session \
 	$(addprefix sim/world/,application choice component core_host daemon hash_settled join_races knet_links membership participants partitions \
 		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)

@@ -2,7 +2,7 @@
 #ifndef SIM_LIBRARY_SESSION_END_H
 #define SIM_LIBRARY_SESSION_END_H
 
-#include "sim/stage/api_session.h"
+#include "sim/stage/session/api_session.h"
 
 enum verdict_selection { SELECT_FAILURES, SELECT_WARNINGS, SELECT_OTHER_THAN_FAILURES };
 

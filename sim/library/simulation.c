@@ -15,7 +15,7 @@
 #include "sim/library/session_file.h"
 #include "sim/library/waiting.h"
 #include "sim/stage/core_choice.h"
-#include "sim/stage/session_nodes.h"
+#include "sim/stage/session/session_nodes.h"
 
 static _Thread_local char thread_error[2 * OPEN_ERROR_MAX];
 

@@ -6,7 +6,7 @@
 
 #include "sim/library/library_lock.h"
 #include "sim/library/votesim.h"
-#include "sim/stage/api_session.h"
+#include "sim/stage/session/api_session.h"
 
 /* Of one call. Periodic events, such as a quorum device's polls, would otherwise keep it waiting forever. */
 #define BLOCK_MAX_NS (3600000 * SCENARIO_MS)

@@ -3,7 +3,7 @@
 #define SIM_PROGRAMS_SESSION_BACKEND_H
 
 #include "sim/programs/live_run.h"
-#include "sim/stage/live_session.h"
+#include "sim/stage/session/live_session.h"
 
 struct session_backend {
 	struct session_programs programs;

@@ -1,5 +1,5 @@
 /*
- * A long session forgets old steps, and the others move up (stage/old_steps.c). So whoever stores the index of a step passes
+ * A long session forgets old steps, and the others move up (stage/session/old_steps.c). So whoever stores the index of a step passes
  * it to a visitor, which keeps that step and returns its new index. A `reload` that has run never moves, and needs no visit.
  */
 #ifndef SIM_SCENARIO_STEP_VISITOR_H

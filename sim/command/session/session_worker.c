@@ -11,7 +11,7 @@
 #include "sim/programs/session_backend.h"
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/stage/findings/findings.h"
-#include "sim/stage/session_nodes.h"
+#include "sim/stage/session/session_nodes.h"
 
 struct session_worker {
 	const struct worker_plan *plan;

@@ -1,4 +1,4 @@
-#include "sim/stage/session_tape.h"
+#include "sim/stage/session/session_tape.h"
 
 #include <string.h>
 

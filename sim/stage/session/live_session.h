@@ -5,7 +5,7 @@
 #ifndef SIM_STAGE_LIVE_SESSION_H
 #define SIM_STAGE_LIVE_SESSION_H
 
-#include "sim/stage/api_session.h"
+#include "sim/stage/session/api_session.h"
 
 /* What runs the programs. The functions get outside.ctx. */
 struct session_programs {

@@ -2,7 +2,7 @@
  * A step stays while the world, the checker or a verdict refers to it, and while it is the latest of its kind for one of its
  * nodes, paths or clients, since some checks and warnings search the scenario for that.
  */
-#include "sim/stage/old_steps.h"
+#include "sim/stage/session/old_steps.h"
 
 #include "sim/base/ensure.h"
 #include "sim/judge/check_steps.h"

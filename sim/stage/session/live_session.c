@@ -12,14 +12,14 @@
  * Time passes in a concurrent `wait`. The programs then get the same queries as from the saved file, and real daemons report
  * their state.
  */
-#include "sim/stage/live_session.h"
+#include "sim/stage/session/live_session.h"
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/concurrent_steps.h"
-#include "sim/stage/session_tape.h"
-#include "sim/stage/session_timing.h"
+#include "sim/stage/session/session_tape.h"
+#include "sim/stage/session/session_timing.h"
 #include "sim/stage/sometimes_tally.h"
 #include "sim/world/stepping.h"
 

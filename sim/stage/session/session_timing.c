@@ -1,4 +1,4 @@
-#include "sim/stage/session_timing.h"
+#include "sim/stage/session/session_timing.h"
 
 #include <inttypes.h>
 

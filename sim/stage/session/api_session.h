@@ -7,7 +7,7 @@
 
 #include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/run.h"
-#include "sim/stage/session_trace.h"
+#include "sim/stage/session/session_trace.h"
 
 struct api_session;
 

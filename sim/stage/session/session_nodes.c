@@ -1,4 +1,4 @@
-#include "sim/stage/session_nodes.h"
+#include "sim/stage/session/session_nodes.h"
 
 bool session_peek_info(const struct world *world, uint32_t node, uint32_t of, struct vq_info *info)
 {

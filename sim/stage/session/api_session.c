@@ -6,7 +6,7 @@
  * A long session cannot afford that. It replays once more, with a reserve for later steps, and from then on forgets its old
  * steps at intervals. A step that exceeds the reserve is replayed from the text, for as long as there is one.
  */
-#include "sim/stage/api_session.h"
+#include "sim/stage/session/api_session.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
@@ -15,10 +15,10 @@
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/session/step_schedule.h"
 #include "sim/stage/core_choice.h"
-#include "sim/stage/old_steps.h"
+#include "sim/stage/session/old_steps.h"
 #include "sim/stage/race_trials.h"
-#include "sim/stage/session_timing.h"
-#include "sim/stage/session_trace.h"
+#include "sim/stage/session/session_timing.h"
+#include "sim/stage/session/session_trace.h"
 #include "sim/world/stepping.h"
 
 #define NO_TIME UINT64_MAX

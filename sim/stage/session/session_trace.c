@@ -1,4 +1,4 @@
-#include "sim/stage/session_trace.h"
+#include "sim/stage/session/session_trace.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
