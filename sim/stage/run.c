@@ -16,8 +16,8 @@
 #include "sim/scenario/stepwise.h"
 #include "sim/stage/findings/finding_ids.h"
 #include "sim/stage/node_warnings.h"
-#include "sim/stage/race_warnings.h"
-#include "sim/stage/seed_blame.h"
+#include "sim/stage/races/race_warnings.h"
+#include "sim/stage/races/seed_blame.h"
 #include "sim/world/program_event.h"
 
 #define VERDICTS_KEPT 1000u

@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/stage/rerun.h"
+#include "sim/stage/races/rerun.h"
 
 #define EACH_NODE_MAX 8u /* of more nodes ranges of ids are told */
 

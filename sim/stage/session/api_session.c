@@ -16,7 +16,7 @@
 #include "sim/scenario/session/step_schedule.h"
 #include "sim/stage/core_choice.h"
 #include "sim/stage/session/old_steps.h"
-#include "sim/stage/race_trials.h"
+#include "sim/stage/races/race_trials.h"
 #include "sim/stage/session/session_timing.h"
 #include "sim/stage/session/session_trace.h"
 #include "sim/world/stepping.h"

@@ -7,7 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/check_steps.h"
 #include "sim/judge/warn_expectations.h"
-#include "sim/stage/race_trials.h"
+#include "sim/stage/races/race_trials.h"
 #include "sim/world/stepping.h"
 
 #define RECENT_STEPS 4u /* the checker looks at the neighbours of the current step */

@@ -4,7 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
-#include "sim/stage/race_warnings.h"
+#include "sim/stage/races/race_warnings.h"
 #include "sim/stage/selection.h"
 #include "sim/writing/fmt/fmt.h"
 #include "sim/writing/update/bad_run.h"

@@ -2,7 +2,7 @@
 #ifndef SIM_STAGE_RACE_WARNINGS_H
 #define SIM_STAGE_RACE_WARNINGS_H
 
-#include "sim/stage/race_trials.h"
+#include "sim/stage/races/race_trials.h"
 #include "sim/stage/run.h"
 
 /*

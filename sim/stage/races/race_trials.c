@@ -1,4 +1,4 @@
-#include "sim/stage/race_trials.h"
+#include "sim/stage/races/race_trials.h"
 
 #include "sim/base/ensure.h"
 #include "sim/world/rng.h"

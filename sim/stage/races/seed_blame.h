@@ -2,7 +2,7 @@
 #define SIM_STAGE_SEED_BLAME_H
 
 #include "sim/stage/run.h"
-#include "sim/stage/rerun.h"
+#include "sim/stage/races/rerun.h"
 
 /* For a run that has failed with choices drawn from `source`: says in the `why` of its failures which choice is to blame, if any. */
 void seed_blame(const struct rerun_setup *setup, struct choice source, struct run_result *result);

@@ -8,7 +8,7 @@
 #ifndef SIM_STAGE_RACE_TRIALS_H
 #define SIM_STAGE_RACE_TRIALS_H
 
-#include "sim/stage/rerun.h"
+#include "sim/stage/races/rerun.h"
 #include "sim/world/race_watcher.h"
 
 #define RACE_TRIALS_MAX 256u

@@ -1,4 +1,4 @@
-#include "sim/stage/race_warnings.h"
+#include "sim/stage/races/race_warnings.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-#include "sim/stage/seed_blame.h"
+#include "sim/stage/races/seed_blame.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-#include "sim/stage/rerun.h"
+#include "sim/stage/races/rerun.h"
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
