@@ -12,7 +12,7 @@
 #include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/ensure.h"
-#include "sim/search/explore/unique_names.h"
+#include "sim/search/findings/unique_names.h"
 #include "sim/admin/survey/causes.h"
 #include "sim/admin/cluster_report/failover.h"
 #include "sim/admin/cluster_report/printer.h"

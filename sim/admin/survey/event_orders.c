@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/admin/survey/ways.h"
 
 struct order_watch {

@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "sim/base/text.h"
-#include "sim/search/explore/unique_names.h"
+#include "sim/search/findings/unique_names.h"
 
 #define SHORT_TENTHS 100u /* longer times are rounded to whole seconds */
 

@@ -5,7 +5,7 @@
 #include "sim/base/json_text.h"
 #include "sim/command/backend/real_core_option.h"
 #include "sim/judge/known_ids.h"
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 
 enum case_group { IN_BOTH, ONLY_IN_BASE, ONLY_IN_CHANGED, CASE_GROUPS };
 

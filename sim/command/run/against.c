@@ -13,7 +13,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/stage/core_choice.h"
 #include "sim/judge/verdict_policy.h"

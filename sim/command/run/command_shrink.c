@@ -21,7 +21,7 @@
 #include "sim/command/findings/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/search/explore/told_story.h"
+#include "sim/search/findings/told_story.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/shrink/shrink_real.h"

@@ -23,7 +23,7 @@
 #include "sim/command/search/swarm_identity.h"
 #include "sim/command/search/swarm_output.h"
 #include "sim/base/ensure.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/startup.h"
 #include "sim/base/amount.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/seed.h"

@@ -12,7 +12,7 @@
 #include "sim/report/words/core_words.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/search/explore/start_defects.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/startup.h"
 
 #define REAL_SHRINK_RUNS 8u /* for each new finding */
 

@@ -4,7 +4,7 @@
 #include "sim/search/explore/breach_story.h"
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/told_story.h"
+#include "sim/search/findings/told_story.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/races/rerun.h"
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "sim/search/explore/explore.h"
-#include "sim/search/explore/unique_names.h"
+#include "sim/search/findings/unique_names.h"
 
 /* "1 2 7", and of more than a few nodes "1-16 20" */
 void tell_nodes(const struct scenario *scenario, const struct index_list *nodes, enum naming naming, FILE *file);

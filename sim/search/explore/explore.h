@@ -11,7 +11,7 @@
 
 #include <stdatomic.h>
 
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/search/explore/events.h"
 #include "sim/scenario/scenario.h"
 

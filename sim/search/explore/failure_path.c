@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/unique_names.h"
+#include "sim/search/findings/unique_names.h"
 
 void path_make(struct failure_path *path, uint32_t node_count, uint32_t room)
 {

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/search_finding.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/search_finding.h"
+#include "sim/search/findings/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/judge/sanitizer_rules.h"
 

@@ -7,7 +7,7 @@
 #define SIM_SEARCH_EXPLORE_PROBE_H
 
 #include "sim/search/explore/explore.h"
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/conf/conf.h"
 #include "sim/world/observe.h"
 

@@ -12,7 +12,7 @@
 #ifndef SIM_SEARCH_SHRINK_CAUSE_H
 #define SIM_SEARCH_SHRINK_CAUSE_H
 
-#include "sim/search/explore/find.h"
+#include "sim/search/findings/find.h"
 
 struct cause {
 	struct search_finding found;

@@ -4,7 +4,7 @@
 #ifndef SIM_SEARCH_SHRINK_FAKE_FOUND_H
 #define SIM_SEARCH_SHRINK_FAKE_FOUND_H
 
-#include "sim/search/explore/find.h"
+#include "sim/search/findings/find.h"
 
 /* Fails the test when it is no scenario. */
 void parse(const char *text, struct scenario_set *set);

@@ -5,8 +5,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/search/explore/run_findings.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/run_findings.h"
+#include "sim/search/findings/startup.h"
 #include "sim/search/shrink/shrink.h"
 
 #define MESSAGE_BYTES 512u

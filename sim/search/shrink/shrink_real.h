@@ -5,7 +5,7 @@
 #ifndef SIM_SEARCH_SHRINK_SHRINK_REAL_H
 #define SIM_SEARCH_SHRINK_SHRINK_REAL_H
 
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/search/shrink/shrink_edit.h"
 #include "sim/stage/run.h"
 

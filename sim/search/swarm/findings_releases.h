@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_SWARM_FINDINGS_RELEASES_H
 #define SIM_SEARCH_SWARM_FINDINGS_RELEASES_H
 
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 
 #define FINDINGS_ID_SIZE 64u
 

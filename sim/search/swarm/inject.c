@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/startup.h"
 #include "sim/search/shrink/shrink.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"

@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_SWARM_REAL_OUTCOME_H
 #define SIM_SEARCH_SWARM_REAL_OUTCOME_H
 
-#include "sim/search/explore/run_findings.h"
+#include "sim/search/findings/run_findings.h"
 #include "sim/search/swarm/output_signatures.h"
 
 struct real_outcome { /* zeroed before the run */

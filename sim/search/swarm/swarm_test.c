@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 #include "sim/search/shrink/fake_found.h"
-#include "sim/search/explore/told_story.h"
+#include "sim/search/findings/told_story.h"
 
 static const struct draw_options small = {.nodes_min = 2, .nodes_max = 5, .events_max = 8};
 

@@ -5,7 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
-#include "sim/search/explore/told_story.h"
+#include "sim/search/findings/told_story.h"
 #include "sim/search/swarm/stored_findings.h"
 #include "sim/stage/core_choice.h"
 

@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_EXPLORE_FIND_H
 #define SIM_SEARCH_EXPLORE_FIND_H
 
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/stage/sometimes_tally.h"
 #include "sim/stage/stage.h"
 

@@ -1,4 +1,4 @@
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 
 #include <string.h>
 

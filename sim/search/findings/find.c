@@ -1,7 +1,7 @@
 /*
  * What follows a breach is not told as a lack of quorum: the cluster is no longer to be trusted.
  */
-#include "sim/search/explore/find.h"
+#include "sim/search/findings/find.h"
 
 #include <stdio.h>
 #include <string.h>

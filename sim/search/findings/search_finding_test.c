@@ -1,5 +1,5 @@
 /* When two findings are the same, and their names and titles. */
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-#include "sim/search/explore/run_findings.h"
+#include "sim/search/findings/run_findings.h"
 
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/rules.h"

@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_EXPLORE_RUN_FINDINGS_H
 #define SIM_SEARCH_EXPLORE_RUN_FINDINGS_H
 
-#include "sim/search/explore/search_finding.h"
+#include "sim/search/findings/search_finding.h"
 #include "sim/stage/run.h"
 
 /*

@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "sim/search/explore/find.h"
+#include "sim/search/findings/find.h"
 #include "sim/scenario/write_scenario.h"
 
 struct told_story {

@@ -1,4 +1,4 @@
-#include "sim/search/explore/unique_names.h"
+#include "sim/search/findings/unique_names.h"
 
 #include <string.h>
 

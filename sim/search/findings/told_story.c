@@ -1,5 +1,5 @@
 /* Stories: one more run, seen through getinfo at the end of each step. */
-#include "sim/search/explore/told_story.h"
+#include "sim/search/findings/told_story.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,8 +7,8 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/text_wrap.h"
-#include "sim/search/explore/unique_names.h"
-#include "sim/search/explore/tie.h"
+#include "sim/search/findings/unique_names.h"
+#include "sim/search/findings/tie.h"
 #include "sim/stage/run.h"
 #include "sim/judge/named_verdicts.h"
 

@@ -2,7 +2,7 @@
  * Reasons, the nearest one first: who is not there has no say, then what expects so
  * many votes, then what withholds quorum though they are there.
  */
-#include "sim/search/explore/quorate_why.h"
+#include "sim/search/findings/quorate_why.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* What nodes remember is not asked of them, which could not tell, but followed from their rings. */
-#include "sim/search/explore/tie.h"
+#include "sim/search/findings/tie.h"
 
 #include <stdio.h>
 #include <stdlib.h>

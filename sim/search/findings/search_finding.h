@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "sim/search/explore/quorate_why.h"
+#include "sim/search/findings/quorate_why.h"
 #include "sim/judge/verdict_policy.h"
 
 enum search_finding_kind {

@@ -6,7 +6,7 @@
 #ifndef SIM_SEARCH_EXPLORE_TIE_H
 #define SIM_SEARCH_EXPLORE_TIE_H
 
-#include "sim/search/explore/quorate_why.h"
+#include "sim/search/findings/quorate_why.h"
 
 struct explored_tie {                   /* of one node */
 	const struct vq_config *config; /* that its daemon was started with */

@@ -1,4 +1,4 @@
-#include "sim/search/explore/startup.h"
+#include "sim/search/findings/startup.h"
 
 #include <stdio.h>
 #include <stdlib.h>
