@@ -49,8 +49,8 @@ HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/b
 	$(addprefix sim/judge/,check cluster_state expectations grammar invariants) \
 	$(addprefix sim/judge/model/,twin twin_comparison twin_messages twin_quorum twin_records) \
 	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/session/api_session \
-	$(addprefix sim/world/,application choice component core_host daemon hash_settled join_races knet_links membership participants partitions \
-		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
+	$(addprefix sim/world/,application choice core_host daemon hash_settled participants partitions queue script world \
+		totem/component totem/join_races totem/knet_links totem/membership totem/ring qnetd/qdevice qnetd/qdevices qnetd/server_path \
 		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
 # COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
 COLD = $(addprefix sim/,cib command judge/programs judge/real/workload library machine/node probe programs replay report \

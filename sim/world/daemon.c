@@ -9,9 +9,9 @@
 #include "sim/world/core_ops.h"
 #include "sim/world/clock_drift.h"
 #include "sim/world/daemon_ops.h"
-#include "sim/world/join_checks.h"
-#include "sim/world/knet_links.h"
-#include "sim/world/lossy.h"
+#include "sim/world/totem/join_checks.h"
+#include "sim/world/totem/knet_links.h"
+#include "sim/world/totem/lossy.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/races.h"
 

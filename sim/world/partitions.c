@@ -6,8 +6,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
-#include "sim/world/knet_links.h"
-#include "sim/world/lossy.h"
+#include "sim/world/totem/knet_links.h"
+#include "sim/world/totem/lossy.h"
 #include "sim/world/network.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/races.h"

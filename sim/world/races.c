@@ -2,9 +2,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/doubts.h"
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 #include "sim/world/network.h"
-#include "sim/world/qnetd/device_races.h"
+#include "sim/world/device_races.h"
 
 uint32_t race_ask(struct world *world, enum doubt doubt, enum choice_kind kind, uint32_t count)
 {

@@ -2,7 +2,7 @@
  * A rolling restart: one node after the other stops cleanly, stays down for a while, and starts; the cluster settles
  * before the next one stops. script.part is the progress: 2 for each machine that is back, plus 1 while one is down.
  */
-#include "sim/world/join_races.h"
+#include "sim/world/totem/join_races.h"
 #include "sim/world/participant.h"
 
 /* script.part when the node is selected by a resource: 1 + its index, and this bit once it is back */

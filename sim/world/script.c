@@ -8,7 +8,7 @@
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/world/clock_drift.h"
-#include "sim/world/join_checks.h"
+#include "sim/world/totem/join_checks.h"
 #include "sim/world/daemon_ops.h"
 
 #include <stdio.h>
@@ -19,8 +19,8 @@
 #include "sim/conf/conf.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/world/doubts.h"
-#include "sim/world/knet_links.h"
-#include "sim/world/lossy.h"
+#include "sim/world/totem/knet_links.h"
+#include "sim/world/totem/lossy.h"
 #include "sim/world/races.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/sender_waits.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/consensus.h"
+#include "sim/world/totem/consensus.h"
 #include "sim/world/participant.h"
 #include "sim/world/state.h"
 #include "sim/base/xxhash.h"

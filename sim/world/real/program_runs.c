@@ -4,7 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/tags.h"
-#include "sim/world/join_checks.h"
+#include "sim/world/totem/join_checks.h"
 #include "sim/world/participant.h"
 #include "sim/world/program_event.h"
 #include "sim/world/real/real_workload.h"

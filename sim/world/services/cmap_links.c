@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/network_address.h"
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 #include "sim/world/services/cmap_map.h"
 
 #define PONGS 2u /* needed to bring a link up */

@@ -1,10 +1,10 @@
 /* Requests to the cpg service, and the state of its connections. */
 #include "sim/world/services/cpg.h"
 
-#include "sim/world/ring_traffic.h"
+#include "sim/world/totem/ring_traffic.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/cpg_requests.h"
-#include "sim/world/services/cpg_token.h"
+#include "sim/world/cpg_token.h"
 #include "sim/world/services/wire.h"
 
 #define MEMBERS_MAX 384u /* capacity of the membership_get response */

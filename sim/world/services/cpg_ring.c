@@ -4,7 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
-#include "sim/world/services/cpg_token.h"
+#include "sim/world/cpg_token.h"
 
 struct cpg_ring_header { /* followed by the payload */
 	uint32_t reason; /* enum cpg_reason of a join or leave; 0: a multicast */

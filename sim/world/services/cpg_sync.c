@@ -7,7 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
-#include "sim/world/services/cpg_token.h"
+#include "sim/world/cpg_token.h"
 
 struct group_changes { /* all with the same reason */
 	struct cpg_process *processes;

@@ -1,6 +1,6 @@
 /* The races that a quorum device adds. Most arise because the timers of real ones can be in any phase. */
-#ifndef SIM_WORLD_QNETD_DEVICE_RACES_H
-#define SIM_WORLD_QNETD_DEVICE_RACES_H
+#ifndef SIM_WORLD_DEVICE_RACES_H
+#define SIM_WORLD_DEVICE_RACES_H
 
 #include "sim/world/state.h"
 

@@ -1,4 +1,4 @@
-#include "sim/world/join_checks.h"
+#include "sim/world/totem/join_checks.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

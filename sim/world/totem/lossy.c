@@ -1,5 +1,5 @@
 /* A lossy or slow network as a participant of a run: its state in the block, its events, and when it has settled. */
-#include "sim/world/lossy.h"
+#include "sim/world/totem/lossy.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,16 +6,16 @@
  *
  * A message is pending once sent, ordered once the token reached its sender, and
  * delivered to each member after the packet's delay. Only a whole ring orders,
- * except on the token's last trip (services/cpg_token.c).
+ * except on the token's last trip (../cpg_token.c).
  */
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/network.h"
-#include "sim/world/qnetd/device_races.h"
+#include "sim/world/device_races.h"
 #include "sim/world/races.h"
-#include "sim/world/ring_traffic.h"
-#include "sim/world/services/cpg_token.h"
+#include "sim/world/totem/ring_traffic.h"
+#include "sim/world/cpg_token.h"
 
 /* totem's ring sequence moves in steps of 4, and by one more at a restart
  * (recording two-node: 5, 9, 13, ... and 26 after 21). */

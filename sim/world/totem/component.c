@@ -13,9 +13,9 @@
  */
 #include <string.h>
 
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 #include "sim/world/network.h"
-#include "sim/world/qnetd/device_races.h"
+#include "sim/world/device_races.h"
 #include "sim/world/races.h"
 
 #define SEVERAL (NONE - 1)

@@ -3,7 +3,7 @@
  * nothing meanwhile, and a member that misses the token for the token timeout breaks the ring, so that all form a new
  * one (corosync.conf(5): token, token_retransmit, hold).
  */
-#include "sim/world/lossy.h"
+#include "sim/world/totem/lossy.h"
 #include "sim/world/network.h"
 
 /*

@@ -1,6 +1,6 @@
-#include "sim/world/link_notes.h"
+#include "sim/world/totem/link_notes.h"
 
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 
 static void note(struct world *world, const char *text)
 {

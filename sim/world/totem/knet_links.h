@@ -13,7 +13,7 @@
 #define SIM_WORLD_KNET_LINKS_H
 
 #include "sim/conf/knet_settings.h"
-#include "sim/world/join_races.h"
+#include "sim/world/totem/join_races.h"
 #include "sim/world/participant.h"
 
 /* When a link is set up or goes down, its timeout is this many times as long, and shrinks by one multiple each second. */

@@ -1,6 +1,6 @@
-#include "sim/world/consensus.h"
+#include "sim/world/totem/consensus.h"
 
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 
 struct departures { /* of the members of a node's ring, as that node sees them */
 	uint64_t first_silent_ns, last_silent_ns;

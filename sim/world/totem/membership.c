@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/consensus.h"
-#include "sim/world/knet_links.h"
-#include "sim/world/link_notes.h"
-#include "sim/world/qnetd/device_races.h"
+#include "sim/world/totem/consensus.h"
+#include "sim/world/totem/knet_links.h"
+#include "sim/world/totem/link_notes.h"
+#include "sim/world/device_races.h"
 #include "sim/world/races.h"
 
 #define CONTACT_LATE 3u        /* joins were lost: it takes as long as a lost member */

@@ -1,6 +1,6 @@
 /* What totem's token does to multicasts, as far as clients can see it. reports/manual/how-it-works.md has the rules. */
-#ifndef SIM_WORLD_SERVICES_CPG_TOKEN_H
-#define SIM_WORLD_SERVICES_CPG_TOKEN_H
+#ifndef SIM_WORLD_CPG_TOKEN_H
+#define SIM_WORLD_CPG_TOKEN_H
 
 #include "sim/world/state.h"
 

@@ -1,12 +1,12 @@
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
 #include "sim/world/conf_files.h"
-#include "sim/world/consensus.h"
-#include "sim/world/link_notes.h"
+#include "sim/world/totem/consensus.h"
+#include "sim/world/totem/link_notes.h"
 #include "sim/world/network.h"
 #include "sim/world/races.h"
 

@@ -8,9 +8,9 @@
  * 5. Node 2 sends the message. Nodes 1 and 2 deliver it, with five members and quorum.
  * 6. The token is lost on its way to node 3. Later messages wait for the next ring.
  */
-#include "sim/world/services/cpg_token.h"
+#include "sim/world/cpg_token.h"
 
-#include "sim/world/ring_traffic.h"
+#include "sim/world/totem/ring_traffic.h"
 #include "sim/world/services/cpg.h"
 
 #define STREAM_AFTER_NS (1000 * SCENARIO_MS)

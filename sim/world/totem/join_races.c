@@ -1,7 +1,7 @@
-#include "sim/world/join_races.h"
+#include "sim/world/totem/join_races.h"
 
 #include "sim/world/doubts.h"
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 #include "sim/world/races.h"
 
 struct open_pair { /* an iterator; it begins as all 0 */

@@ -1,7 +1,7 @@
-#include "sim/world/qnetd/device_races.h"
+#include "sim/world/device_races.h"
 
 #include "sim/world/doubts.h"
-#include "sim/world/knet_links.h"
+#include "sim/world/totem/knet_links.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/races.h"
 

@@ -8,8 +8,8 @@
  *
  * The transports udp and udpu have no heartbeats. With them a link counts as down when hardly any token gets through.
  */
-#include "sim/world/knet_links.h"
-#include "sim/world/lossy.h"
+#include "sim/world/totem/knet_links.h"
+#include "sim/world/totem/lossy.h"
 #include "sim/world/network.h"
 
 #define CHECK_NS (KNET_CHECK_MS * SCENARIO_MS)
