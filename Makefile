@@ -46,7 +46,7 @@ INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
 HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/base/xxhash \
-	$(addprefix sim/judge/,check cluster_state expectations grammar invariants) \
+	$(addprefix sim/judge/,check cluster_state expect_callbacks expectations grammar invariants) \
 	$(addprefix sim/judge/model/,twin twin_comparison twin_messages twin_quorum twin_records) \
 	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/session/api_session \
 	$(addprefix sim/world/,application choice core_host daemon hash_settled participants partitions queue script world \

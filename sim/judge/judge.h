@@ -439,7 +439,7 @@ void always_run_end(const struct judge *judge);
 /* In place of expect_report(), for a step with `within`. */
 void within_end(const struct judge *judge, const struct step *step);
 
-/* ---- expectations.c ---- */
+/* ---- expectations.c, and the files of expect_events.h ---- */
 struct expect_sizes {
 	uint32_t streams, entries;
 	bool is_timed;     /* there is an `always`, a `within` or a `sometimes` */

@@ -12,7 +12,7 @@ export interface Pair {
 /** Longer lists are not aligned, only compared line by line. */
 const ALIGNED_MAX = 500;
 const STATES = ["0", "member", "dead", "leaving"];
-/** The first line of a failed expectation of callbacks, as sim/judge/expectations.c writes it. */
+/** The first line of a failed expectation of callbacks, as sim/judge/expect_callbacks.c writes it. */
 export const CALLBACKS_HEAD = /^client [^\n]*? receives(?: (no callback)| exactly:|(, among others and in this order):)(?:\n|$)/;
 
 /** A callback as a scenario writes it: its kind, and the text of each field. */
