@@ -9,6 +9,7 @@
 #include "sim/scenario/read/keys/read_clients.h"
 #include "sim/scenario/read/node_names.h"
 #include "sim/scenario/read/keys/read_fault.h"
+#include "sim/scenario/read/keys/read_program_expect.h"
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/node_groups.h"
 #include "sim/scenario/read/keys/read_repeat.h"

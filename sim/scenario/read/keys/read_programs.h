@@ -1,4 +1,4 @@
-/* Parses `programs` and `pacemaker`, the steps `run`, `fail` and `signal`, and their expectations. */
+/* Parses `programs` and `pacemaker`, and the steps `run`, `fail` and `signal`. */
 #ifndef SIM_SCENARIO_READ_PROGRAMS_H
 #define SIM_SCENARIO_READ_PROGRAMS_H
 
@@ -10,6 +10,8 @@ void read_programs(struct reader *reader, const struct tree *programs);
 void add_idle_commands(struct reader *reader);
 void read_requires(struct reader *reader, const struct tree *packages);
 void read_pacemaker(struct reader *reader, const struct tree *pacemaker);
+/* Rejects `key` in a scenario without `pacemaker`. */
+void require_pacemaker(struct reader *reader, const struct tree *tree, const char *key);
 /* The programs that `app` or `app@2` names. */
 struct program_range find_programs(struct reader *reader, const struct tree *name);
 /* Parses {has: RESOURCE} or {primary: RESOURCE} in place of a node. Returns NULL for anything else. */
@@ -23,14 +25,5 @@ void read_fail_step(struct reader *reader, const struct tree *value, struct step
 void read_signal(struct reader *reader, const struct tree *value, struct step *step);
 /* Call after the steps: adds a client for each libvotequorum and libquorum connection that real programs may open. */
 void add_real_clients(struct reader *reader);
-
-void read_outputs(struct reader *reader, const struct tree *tree, struct step *step);
-void read_output_excludes(struct reader *reader, const struct tree *tree, struct step *step);
-void read_fenced(struct reader *reader, const struct tree *tree, struct step *step);
-void read_exits(struct reader *reader, const struct tree *tree, struct step *step);
-void read_resources(struct reader *reader, const struct tree *tree, struct step *step);
-void read_away(struct reader *reader, const struct tree *tree, struct step *step);
-void read_never_twice(struct reader *reader, const struct tree *tree, struct step *step);
-void read_never_stale(struct reader *reader, const struct tree *tree, struct step *step);
 
 #endif
