@@ -313,6 +313,7 @@ static void forget_node(struct engine *engine, uint32_t node)
 static void send_signal(struct engine *engine, pid_t pid, int number)
 {
 	struct shared *shared = turns_of(engine)->shared;
+	bool is_killed = false;
 
 	stops_expect(shared, (uint32_t)pid, number);
 	kill(pid, number);
@@ -327,7 +328,10 @@ static void send_signal(struct engine *engine, pid_t pid, int number)
 		thread->may_stop |= asks_for_core(number) != 0;
 		if (number == SIGKILL)
 			mark_killed(shared, thread);
+		is_killed = number == SIGKILL;
 	}
+	if (is_killed) /* or else the host would decide when its connections end */
+		wait_for_exit(pid);
 }
 
 static bool can_be_signalled(const struct shared_thread *thread)

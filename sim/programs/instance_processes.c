@@ -17,11 +17,15 @@
 _Static_assert(REPORTED_STATUS_UNKNOWN == PROCESS_STATUS_UNKNOWN, "it is passed on");
 _Static_assert(INSTANCE_PROCESSES == 64, "their numbers are the bits of a mask");
 
+#define SHUTDOWN_NS (10000 * SCENARIO_MS) /* an exit so soon after a signal is its effect */
+
 struct known_process {
 	uint32_t number; /* 0: all were in use */
 	uint32_t pid, host_pid;
 	uint32_t input, output; /* as in its report of exec() */
 	uint32_t crash_signal;
+	uint32_t signal; /* the latest from another process of the instance */
+	uint64_t signalled_ns;
 	int pidfd; /* -1: it has no number, or had ended already */
 	char name[PROCESS_NAME_BYTES];
 	bool has_connected;
@@ -171,6 +175,29 @@ static void note_process_crash(struct backend_program *program, struct known_pro
 		process->crash_signal = report->value;
 }
 
+/* Process groups are not followed, so a signal to one counts for each other process that then ends by it. */
+static void note_sent_signal(struct backend_program *program, const struct process_report *report)
+{
+	const uint32_t target = report->value / SENT_SIGNALS, signal = report->value % SENT_SIGNALS;
+
+	for (uint32_t i = 0; i < program->activity.process_count && signal != SIGCONT; i++) {
+		struct known_process *process = &program->activity.processes[i];
+
+		if (process->pid == report->pid || (target && process->pid != target))
+			continue;
+		process->signal = signal;
+		process->signalled_ns = engine_now_ns(program->backend->engine);
+	}
+}
+
+/* It has died of that signal, or has exited on request. */
+static bool is_ended_by_instance(const struct backend_program *program, const struct known_process *process)
+{
+	return process->signal && engine_now_ns(program->backend->engine) - process->signalled_ns <= SHUTDOWN_NS &&
+	       (program->last_status == 128 + process->signal || process->signal == SIGTERM ||
+		process->signal == SIGINT);
+}
+
 /* A loop of the shell reads a pipe without any exec(). It is still there, or has reported its own end since. */
 static bool has_reader(const struct instance_activity *activity, const struct known_process *writer,
 		       const struct process_report *end)
@@ -213,7 +240,9 @@ static void end_process(struct backend_program *program, const struct process_re
 	program->last_status = process->crash_signal ? 128 + process->crash_signal : end.status;
 	if (program->last_status && !process->feeds_pipe)
 		process->feeds_pipe = has_reader(activity, process, report);
-	activity_add_event(program, process->number, LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u),
+	activity_add_event(program, process->number,
+			   LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u) |
+				   (is_ended_by_instance(program, process) ? LOG_HANDLED : 0u),
 			   text_format(EXACT_END_TEXT "%u", program->last_status));
 	activity->process_count--;
 	memmove(process, process + 1,
@@ -230,6 +259,8 @@ void processes_apply_report(struct backend_program *program, const struct proces
 		note_process_crash(program, process, report);
 	else if (report->action == ACTION_CONNECTS && process)
 		note_connection(program, process, report->value);
+	else if (report->action == ACTION_SIGNALS)
+		note_sent_signal(program, report);
 	else if (report->action == ACTION_ENDS && process)
 		end_process(program, report);
 }

@@ -25,7 +25,8 @@ enum log_flag {
 	LOG_SPIN = 8192,
 	LOG_HOT_RETRY = 16384,
 	LOG_STUCK = 32768,
-	LOG_HANDLED = 1 << 16, /* with LOG_CRASH: the process has exited in its own handler of the signal */
+	/* With LOG_CRASH: it has exited in its own handler. With LOG_PROCESS_ENDS: another of its processes has ended it. */
+	LOG_HANDLED = 1 << 16,
 	LOG_RUNAWAY = 1 << 17, /* with LOG_SPIN: it makes no system call */
 	LOG_CONNECTS = 1 << 18,
 	LOG_CLIENTS_GONE = 1 << 19,

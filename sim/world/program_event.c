@@ -34,7 +34,8 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 {
 	const char *name = strchr(text, '\''), *end = strrchr(text, '\'');
 	struct program_event event = {.count = (uint32_t)strtoul(text + strcspn(text, "0123456789"), NULL, 10),
-				      .was_handled = flags & LOG_HANDLED,
+				      .was_handled = flags & LOG_HANDLED && flags & LOG_CRASH,
+				      .was_dismissed = flags & LOG_HANDLED && flags & LOG_PROCESS_ENDS,
 				      .has_reached_quorum = flags & LOG_TO_QUORUM,
 				      .has_reached_cpg = flags & LOG_TO_CPG,
 				      .feeds_pipe = flags & LOG_FEEDS_PIPE,

@@ -23,7 +23,7 @@ enum program_event_kind {
 	PROGRAM_EXECUTES,        /* process, name */
 	PROGRAM_CONNECTS,        /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name */
 	PROGRAM_CRASHES,         /* process, signal, name, was_handled */
-	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe, is_exact */
+	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe, is_exact, was_dismissed */
 	PROGRAM_FAILS_MULTICAST, /* once or more, with CS_ERR_TRY_AGAIN */
 	PROGRAM_LOSES_CLIENTS,   /* in recordings without processes: the last that had connected has exited */
 				 /* Only with `client_rules`. The observation's text describes them. */
@@ -46,7 +46,8 @@ struct program_event {
 		uint32_t parent;
 	};
 	bool was_handled; /* the process has exited in its own handler of the signal */
-	bool is_runaway;  /* it makes no system call */
+	bool was_dismissed; /* by a signal from another process of the instance; not in recordings of version 1.5 or earlier */
+	bool is_runaway; /* it makes no system call */
 	bool has_reached_cpg;
 	bool has_reached_quorum; /* the service quorum or votequorum is listening */
 	bool feeds_pipe;         /* another process of the instance reads its output */

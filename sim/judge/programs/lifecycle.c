@@ -183,6 +183,7 @@ static struct process_end describe_end(const struct judge *judge, const struct i
 		.is_of_client = (tree->clients & own) != 0,
 		.is_orphan = (tree->orphans & own) != 0,
 		.feeds_pipe = event->feeds_pipe,
+		.was_dismissed = event->was_dismissed,
 		.follows_exit = now_ns - record->process_ended_ns <= PIPELINE_LAG_NS,
 	};
 

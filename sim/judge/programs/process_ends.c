@@ -152,15 +152,15 @@ static bool is_end_expected(const struct judge *judge, uint32_t program, const s
 
 /*
  * 1. A process that soon ends is a tool, whose status is an answer.
- * 2. One that is terminated is a helper, as in `timeout 5 ./monitor`, or in `sleep 99 & ./daemon; kill $!`.
+ * 2. One that is terminated, or that the instance itself ends by any signal, is a helper, as in `timeout 5 ./monitor`, or in `sleep 99 & ./daemon; kill $!`.
  * 3. Any other client is a daemon, however it was started.
  * 4. A process that is no client is a daemon if no parent learns its status: in the background, or before a pipe.
  */
 static bool is_of_daemon(const struct instance_record *record, const struct process_end *end)
 {
 	const bool is_lasting = end->lifetime_ns > PIPELINE_LAG_NS;
-	const bool is_terminated =
-		end->status == 128 + SIGTERM || end->status == 128 + SIGINT || end->status == PROCESS_STATUS_UNKNOWN;
+	const bool is_terminated = end->was_dismissed || end->status == 128 + SIGTERM ||
+				   end->status == 128 + SIGINT || end->status == PROCESS_STATUS_UNKNOWN;
 
 	if (end->feeds_pipe && end->status == 128 + SIGPIPE && !end->is_of_oldest) /* its reader has had enough */
 		return false;

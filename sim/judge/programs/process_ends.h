@@ -20,8 +20,9 @@ struct process_end {
 	uint8_t is_of_client;
 	uint8_t is_orphan; /* the process that has forked it has ended */
 	uint8_t feeds_pipe;
-	uint8_t follows_exit; /* of another process, at once */
-	uint8_t reserved[4];
+	uint8_t follows_exit;  /* of another process, at once */
+	uint8_t was_dismissed; /* by a signal from another process of the instance */
+	uint8_t reserved[3];
 	char name[PROCESS_NAME_BYTES]; /* "": not known */
 };
 

@@ -56,6 +56,21 @@ static void report_exit(int status, void *unused)
 	report_process(ACTION_ENDS, (uint8_t)status);
 }
 
+/* The report precedes the signal, so it also precedes the end of the target. */
+EXPORT int kill(pid_t pid, int number)
+{
+	if (number && is_wrapping())
+		report_process(ACTION_SIGNALS, sent_signal_encode(pid, number));
+	return REAL(kill)(pid, number);
+}
+
+EXPORT int killpg(pid_t group, int number)
+{
+	if (number && is_wrapping())
+		report_process(ACTION_SIGNALS, sent_signal_encode(0, number));
+	return REAL(killpg)(group, number);
+}
+
 EXPORT void _exit(int status)
 {
 	if (is_wrapping())

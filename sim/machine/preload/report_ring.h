@@ -21,6 +21,7 @@ enum process_action {
 	ACTION_FORKED,           /* value: the parent's pid */
 	ACTION_EXECUTES,         /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */
 	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service */
+	ACTION_SIGNALS,          /* another process; value: see sent_signal_encode() */
 	ACTION_CRASHES,          /* value: the signal; name */
 	ACTION_EXITS_IN_HANDLER, /* of a crash; the same */
 	ACTION_ENDS, /* value: its status, or 128 + N after signal N; input; only the first such report counts */
@@ -71,6 +72,14 @@ static inline bool report_ring_pop(struct report_ring *ring, struct process_repo
 	atomic_store(&ring->entries[at % RING_REPORTS].is_ready, 0);
 	atomic_store(&ring->read, at + 1);
 	return true;
+}
+
+#define SENT_SIGNALS 128u
+
+/* The signal is the remainder by SENT_SIGNALS. The quotient is the target's pid, or 0 for a process group. */
+static inline uint32_t sent_signal_encode(long pid, int signal)
+{
+	return (pid > 0 ? (uint32_t)pid : 0) * SENT_SIGNALS + (uint32_t)signal % SENT_SIGNALS;
 }
 
 /* `service` is the name of one of corosync's sockets. Any tool uses cmap and cfg, so those make no process a client. */

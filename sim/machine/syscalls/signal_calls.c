@@ -1,14 +1,17 @@
 /* The system calls that mask signals, wait for them and send them. */
 #include <errno.h>
+#include <poll.h>
 
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/job_control.h"
+#include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/user_memory.h"
 
 #define STACK_AUTODISARM (1u << 31) /* SS_AUTODISARM */
+#define KILL_TIMEOUT_MS 5000        /* of real time; after it, the scheduler reports a process that does not exit */
 
 /* ---- masks and stacks ---- */
 
@@ -160,6 +163,23 @@ static void expect_exit(struct shared_thread *thread)
 		mark_killed(shared, thread);
 }
 
+/* The kernel ends a killed process on another CPU. Whether the caller still finds it, or its sockets, must not depend on that. */
+static void await_killed(void)
+{
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+		struct pollfd exit = {.events = POLLIN};
+
+		if (thread->node != node || atomic_load(&thread->state) != THREAD_PROCESS_EXITING)
+			continue;
+		exit.fd = (int)K(pidfd_open, thread->pid, 0);
+		if (exit.fd < 0)
+			continue;
+		K(poll, &exit, 1, KILL_TIMEOUT_MS);
+		K(close, exit.fd);
+	}
+}
+
 static void mark_may_stop(struct shared_thread *thread)
 {
 	thread->may_stop = 1;
@@ -184,6 +204,10 @@ SYSCALL_HANDLER(sys_kill)
 	}
 	if (result != 0 || !signal)
 		return result;
+	if (signal == SIGKILL)
+		await_killed();
+	if (pid != (long)my_slot()->pid)
+		report_action(ACTION_SIGNALS, sent_signal_encode(pid, signal));
 	if (has_thread || number == SYS_tkill)
 		mark_directed((uint32_t)args[has_thread], signal);
 	wake_node();
