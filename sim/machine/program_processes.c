@@ -25,6 +25,14 @@ void program_adopt(struct shared *shared, uint32_t program, pid_t pid)
 			shared->threads[i].program_plus_one = program + 1;
 }
 
+void command_adopt(struct shared *shared, uint32_t command, pid_t pid, struct command_limits limits)
+{
+	shared->commands[command].limits = limits;
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (is_alive(&shared->threads[i]) && shared->threads[i].host_pid == (uint32_t)pid)
+			shared->threads[i].command_plus_one = command + 1;
+}
+
 uint32_t program_of_process(const struct shared *shared, pid_t pid)
 {
 	for (uint32_t i = 0; i < shared->slots_used && pid; i++)
@@ -58,10 +66,15 @@ void program_report_end(struct shared *shared, const struct shared_thread *threa
 		.action = ACTION_CRASHES, .program = thread->program_plus_one - 1, .pid = thread->pid};
 	struct exit_status end = {.status = 128 + SIGKILL};
 
-	if (!thread->program_plus_one)
+	if (!thread->program_plus_one && thread->command_plus_one - 1 >= SHARED_COMMANDS)
 		return;
 	if (atomic_load(&thread->state) == THREAD_RUNNING)
 		end = exit_status_of(thread->host_pid, -1);
+	if (!thread->program_plus_one) {
+		if (end.crash_signal)
+			shared->commands[thread->command_plus_one - 1].crash_signal = end.crash_signal;
+		return;
+	}
 	report.value = end.crash_signal;
 	if (end.crash_signal)
 		report_ring_push(&shared->reports, &report);
@@ -135,7 +148,11 @@ static uint64_t program_spin_ns(struct engine *engine, uint32_t program)
 		const struct shared_thread *thread = &shared->threads[i];
 		const uint64_t spin_ns = loop_ns(shared, thread);
 
-		if (program_has_thread(thread, program) && spin_ns > longest_ns)
+		if (!program_has_thread(thread, program))
+			continue;
+		if (thread->is_flushing) /* the loop may be waiting for that */
+			return 0;
+		if (spin_ns > longest_ns)
 			longest_ns = spin_ns;
 	}
 	return longest_ns;

@@ -12,6 +12,8 @@
 
 /* Call before the first turn of the process. */
 void program_adopt(struct shared *shared, uint32_t program, pid_t pid);
+/* The same for the first process of a command: see syscalls/command_work.h. */
+void command_adopt(struct shared *shared, uint32_t command, pid_t pid, struct command_limits limits);
 /* UINT32_MAX: it belongs to none. */
 uint32_t program_of_process(const struct shared *shared, pid_t pid);
 /* Is it a thread of the program that has not exited? */

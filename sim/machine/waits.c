@@ -31,6 +31,11 @@ static void print_descriptor(const struct shared_thread *thread, FILE *to)
 			      target);
 }
 
+static bool is_spinning(const struct shared_thread *thread)
+{
+	return thread->spin && thread->spin_until_ns == thread->until_ns;
+}
+
 static void print_wait(const struct shared *shared, const struct shared_thread *thread, FILE *to)
 {
 	const char *call = syscall_name(thread->call);
@@ -44,7 +49,7 @@ static void print_wait(const struct shared *shared, const struct shared_thread *
 		(void)fputs("is stopped", to);
 	else if (thread->tight_loop_ns)
 		(void)fputs("loops without a system call, since it was", to);
-	else if (thread->spin && thread->spin_until_ns == thread->until_ns)
+	else if (is_spinning(thread))
 		(void)fputs("loops without blocking, now", to);
 	else
 		(void)fprintf(to, "waits %.*s", (int)sizeof thread->wait_reason, thread->wait_reason);
@@ -59,27 +64,34 @@ static bool is_blocked_in(const struct shared_thread *thread, uint32_t program)
 	       program_has_thread(thread, program);
 }
 
+/* Threads that loop come first, and otherwise the newest. */
+static uint64_t rank_of(const struct shared_thread *thread)
+{
+	return (uint64_t)(thread->tight_loop_ns || is_spinning(thread)) << 32 | thread->tid;
+}
+
 char *describe_waits(const struct shared *shared, uint32_t program)
 {
 	struct text_stream text;
 	FILE *to = text_open(&text);
-	uint32_t below = UINT32_MAX, count = 0;
+	uint64_t below = UINT64_MAX;
+	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		count += is_blocked_in(&shared->threads[i], program);
 	for (uint32_t shown = 0; shown < count && shown < THREADS_SHOWN; shown++) {
-		const struct shared_thread *newest = NULL;
+		const struct shared_thread *next = NULL;
 
 		for (const struct shared_thread *thread = shared->threads;
 		     thread < shared->threads + shared->slots_used; thread++)
-			if (thread->tid < below && (!newest || thread->tid > newest->tid) &&
+			if (rank_of(thread) < below && (!next || rank_of(thread) > rank_of(next)) &&
 			    is_blocked_in(thread, program))
-				newest = thread;
-		if (!newest)
+				next = thread;
+		if (!next)
 			break;
 		(void)fputs(shown ? ", " : "", to);
-		print_wait(shared, newest, to);
-		below = newest->tid;
+		print_wait(shared, next, to);
+		below = rank_of(next);
 	}
 	if (count > THREADS_SHOWN)
 		(void)fprintf(to, ", and %u more", count - THREADS_SHOWN);

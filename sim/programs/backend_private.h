@@ -63,6 +63,11 @@ struct backend_program {
 	struct instance_activity activity;
 };
 
+struct run_progress { /* in real time */
+	uint64_t started_ns;
+	uint64_t due_ns; /* of the next report, since then; 0: there is none */
+};
+
 struct backend {
 	const struct scenario *scenario; /* with the quorum server as a last node, if anything runs there */
 	const struct scenario *cluster;  /* what the layers see: with that node only for real quorum devices */
@@ -94,6 +99,7 @@ struct backend {
 	struct daemons *daemons;
 	struct pacemaker *pacemaker;
 	struct sender *sender;
+	struct sent_commands *sent_commands; /* the sender's; NULL: it has started none */
 	bool (*mount)(void *pacemaker, uint32_t node, char *why, size_t why_size); /* see machine_boot() */
 
 	struct queued_input *first_input, *last_input, *returned_input;
@@ -104,6 +110,7 @@ struct backend {
 	bool must_collect;      /* a daemon was killed: collect even if no process shows activity */
 	bool reported_deadlock, reported_interrupt, reported_preemption;
 	uint32_t reported_refusals;
+	struct run_progress progress;
 	uint64_t debug_ns; /* gdb opens after the events of that time; UINT64_MAX: it does not, or no more */
 };
 
@@ -151,6 +158,11 @@ void backend_signal_processes(const struct backend_program *program, int number)
 /* sender/sender_schedule.c */
 /* Ends the run if the process, which does not stop computing, belongs to one of the sender's commands. */
 void sender_refuse_runaway(struct backend *backend, pid_t pid);
+
+/* run_progress.c */
+/* Call often. Both print only for a scenario of probe. */
+void backend_report_progress(struct backend *backend);
+void backend_report_interruption(const struct backend *backend);
 
 /* backend_conf.c */
 /* False: the scenario's `uidgid` has a name that the host does not know. */

@@ -11,6 +11,7 @@
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/daemons.h"
+#include "sim/programs/sender/sent_commands.h"
 #include "sim/scenario/node_name.h"
 
 #define RUNAWAY_STEP_NS 1000000ull
@@ -108,6 +109,7 @@ static bool collect(struct backend *backend)
 	backend_warn_of_refusals(backend);
 	found = backend_warn_of_memory(backend);
 	found |= client_monitor_collect(backend->clients);
+	found |= backend->sent_commands && sent_commands_refuse_loops(backend->sent_commands);
 	found |= backend_collect_programs(backend, has_activity);
 	is_quiet = !has_activity && !found;
 	backend->is_drained &= is_quiet;
@@ -327,8 +329,11 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 	while (!(input = pop_input(backend))) {
 		if (backend->reported_interrupt)
 			return false;
+		backend_report_progress(backend);
 		if (engine_is_interrupted()) {
 			backend->reported_interrupt = true;
+			if (!engine_abort_reason())
+				backend_report_interruption(backend);
 			collect(backend);
 			if (engine_abort_reason())
 				backend_fail(backend,

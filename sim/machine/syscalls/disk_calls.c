@@ -13,6 +13,7 @@
 
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/file_writes.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/user_memory.h"
 
 /* Older headers lack these. */
@@ -140,7 +141,9 @@ static uint32_t await_disk(void)
 	const uint64_t start_ns = now_ns();
 
 	while (now_ns() < start_ns + condition()->flush_ns) {
+		my_slot()->is_flushing = 1;
 		yield_turn(start_ns + condition()->flush_ns, WAIT_TIME, "for its slow disk");
+		spin_end_flush();
 		(void)pending_signal();
 	}
 	return condition()->error ? DISK_FAILS : 0;

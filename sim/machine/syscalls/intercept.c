@@ -110,6 +110,7 @@ void handle_call(ucontext_t *context)
 	if (memory_is_tight())
 		memory_count_faults();
 	spin_count_call();
+	command_work_count_call();
 	if (shared->preemption.budget_bits)
 		preemption_point();
 	charge_cpu_time(CALL_CPU_NS, CALL_CPU_NS);

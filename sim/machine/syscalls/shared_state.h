@@ -14,6 +14,7 @@
 
 #include "sim/machine/preload/program_reports.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/command_work.h"
 #include "sim/machine/syscalls/disk_protocol.h"
 #include "sim/machine/syscalls/ipc_tap.h"
 #include "sim/machine/syscalls/memory_protocol.h"
@@ -90,6 +91,8 @@ struct shared_thread {
 	uint32_t node, pid, tid;               /* pid and tid in the node's namespace */
 	uint32_t host_pid;                     /* pid in votesim's namespace */
 	uint32_t program_plus_one;             /* see ../program_processes.h */
+	uint32_t command_plus_one;             /* see command_work.h */
+	uint32_t is_flushing;                  /* it waits for a slow disk */
 	uint32_t kind;                         /* enum wait_kind */
 	uint64_t until_ns;                     /* in virtual time; the other times here are node times */
 	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */
@@ -273,6 +276,7 @@ struct shared {
 	struct shared_exit exits[SHARED_EXITS];
 	struct shared_crash crash;
 	struct shared_client clients[SHARED_CLIENTS]; /* by program */
+	struct shared_command commands[SHARED_COMMANDS];
 	struct report_ring reports;
 	struct shared_ipc_tap ipc_tap;
 	struct tapped_thread tapped_threads[SHARED_THREADS]; /* by slot */

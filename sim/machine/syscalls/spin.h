@@ -25,5 +25,7 @@ void spin_count_hangups(const struct pollfd *fds, long count);
 void spin_delay_poll(long result, enum wait_kind kind);
 /* sched_yield(2) */
 void spin_yield(void);
+/* After a slow flush. The other threads of the program may have looped for it, so their loops count from now on. */
+void spin_end_flush(void);
 
 #endif

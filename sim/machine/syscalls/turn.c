@@ -44,6 +44,7 @@ struct shared_thread *alloc_thread_slot(uint32_t pid)
 		thread->image = current_image();
 		thread->process_bit = has_slot ? my_slot()->process_bit : 0;
 		thread->program_plus_one = has_slot ? my_slot()->program_plus_one : 0;
+		thread->command_plus_one = has_slot ? my_slot()->command_plus_one : 0;
 		thread->blocks_sigsys = has_slot && my_slot()->blocks_sigsys;
 		thread->can_be_sampled = has_slot;
 		thread->lineage = has_slot ? my_slot()->lineage : 0;

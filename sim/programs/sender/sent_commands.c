@@ -7,8 +7,25 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/machine/program_ops.h"
+#include "sim/machine/program_processes.h"
+#include "sim/machine/turns.h"
 
 #define SENT_OUTPUT_MAX (1u << 20)
+#define OPEN_COMMANDS_SHOWN 20u
+
+_Static_assert(SENDER_COMMANDS_MAX <= SHARED_COMMANDS, "the engine counts the work of each");
+
+/* A state or setup command may well start a process for each item. */
+static const struct command_limits request_limits = {.calls = 400000, .failures = 200},
+				   state_limits = {.calls = 2000000, .failures = 2000};
+
+/* NULL: the engine does not follow commands. */
+static struct shared_command *work_of(const struct sent_commands *commands, const struct sent_command *command)
+{
+	const struct engine *engine = commands->backend->engine;
+
+	return engine->intercepts_calls ? &turns_shared_state(engine)->commands[command->number] : NULL;
+}
 
 /* ---- output ---- */
 
@@ -84,6 +101,52 @@ void sent_commands_refuse_runaway(struct sent_commands *commands, pid_t pid)
 		}
 }
 
+bool sent_commands_refuse_loops(struct sent_commands *commands)
+{
+	bool found = false;
+
+	for (struct sent_command *command = commands->first; command; command = command->next) {
+		struct shared_command *work = work_of(commands, command);
+
+		if (!work || !work->is_looping)
+			continue;
+		sent_command_refuse(
+			commands, command,
+			"retries without a pause, so virtual time cannot pass: let it sleep between attempts");
+		work->is_looping = 0;
+		if (command->process.pid)
+			turns_signal_group(commands->backend->engine, command->process.pid, SIGKILL);
+		found = true;
+	}
+	return found;
+}
+
+void sent_commands_print_open(const struct sent_commands *commands, FILE *to)
+{
+	const struct backend *backend = commands->backend;
+	uint32_t count = 0;
+
+	for (const struct sent_command *command = commands->first; command; command = command->next) {
+		const unsigned long long age_ms =
+			(engine_now_ns(backend->engine) - command->started_ns) / SCENARIO_MS;
+		char id[NODE_ROOM];
+
+		if (!command->process.pid || ++count > OPEN_COMMANDS_SHOWN)
+			continue;
+		if (sent_is_request(command->kind))
+			fprintf(to, "  the request " WORD_FORMAT, command->number);
+		else
+			fprintf(to, "  the %s command", sent_kind_name(command->kind));
+		fprintf(to, " on node %s has been open for %llu.%03llu s\n",
+			node_called(backend->scenario, sent_instance(commands, command->instance)->node, id),
+			age_ms / 1000, age_ms % 1000);
+	}
+	if (count > OPEN_COMMANDS_SHOWN)
+		fprintf(to, "  and %u more\n", count - OPEN_COMMANDS_SHOWN);
+	if (!count)
+		fputs("  no request is open\n", to);
+}
+
 void sent_commands_report_overdue(struct sent_commands *commands, uint64_t instances)
 {
 	struct backend *backend = commands->backend;
@@ -152,6 +215,9 @@ static bool spawn_command(struct backend *backend, struct sent_command *command,
 	for (uint32_t i = 0; i < 2 && is_running; i++)
 		engine_add_output_pipe(backend->engine, command->process.outputs[i].fd);
 	engine_add_process(backend->engine, command->process.pid);
+	if (is_running && backend->engine->intercepts_calls)
+		command_adopt(turns_shared_state(backend->engine), command->number, command->process.pid,
+			      sent_is_request(command->kind) ? request_limits : state_limits);
 	free(variables);
 	free(word);
 	return is_running;
@@ -168,12 +234,14 @@ void sent_commands_start(struct sent_commands *commands, enum sent_kind kind, ui
 						   SENDER_COMMANDS_MAX));
 	if (commands->is_over)
 		return;
+	commands->backend->sent_commands = commands;
 	while (*last)
 		last = &(*last)->next;
 	*last = allocate(1, sizeof **last);
 	**last = (struct sent_command){.kind = kind,
 				       .number = commands->count++,
 				       .instance = instance,
+				       .started_ns = engine_now_ns(commands->backend->engine),
 				       .instance_pid = sent_instance(commands, instance)->first_pid};
 	if (spawn_command(commands->backend, *last, why))
 		report_command(commands, *last, SENDER_STARTS_COMMAND, 0, "");
@@ -208,6 +276,7 @@ static void end_command(struct sent_commands *commands, struct sent_command *com
 
 static bool collect_command(struct sent_commands *commands, struct sent_command *command, bool is_killed)
 {
+	const struct shared_command *work = work_of(commands, command);
 	int status;
 	const bool has_ended = process_reap(&command->process, is_killed, &status);
 	/* Past the limit, the full pipe stops it. */
@@ -220,6 +289,8 @@ static bool collect_command(struct sent_commands *commands, struct sent_command 
 	}
 	if (command->printed_bytes > SENT_OUTPUT_MAX)
 		sent_command_refuse(commands, command, "has printed more than the limit of 1 MiB: filter its output");
+	if (has_ended && work && work->crash_signal) /* a pipe or `|| true` would hide it */
+		status = 128 + (int)work->crash_signal;
 	if (has_ended)
 		end_command(commands, command, (uint32_t)status);
 	if (has_read) /* it may be blocked on the full pipe */

@@ -11,6 +11,7 @@ struct sent_command {
 	struct process process; /* its pipes stay open for the children that it leaves behind */
 	enum sent_kind kind;
 	uint32_t number, instance;
+	uint64_t started_ns;
 	pid_t instance_pid; /* it identifies one life of the instance */
 	size_t printed_bytes, state_bytes;
 	char *state;                           /* what a state command has printed; owned; NULL: nothing */
@@ -40,6 +41,10 @@ uint32_t sent_commands_count_open(const struct sent_commands *commands, uint32_t
 void sent_commands_report_overdue(struct sent_commands *commands, uint64_t instances);
 /* Ends the run if the process belongs to a command: the grace period would take as long in real time. */
 void sent_commands_refuse_runaway(struct sent_commands *commands, pid_t pid);
+/* The same for a command that retries without a pause. True: there was one. */
+bool sent_commands_refuse_loops(struct sent_commands *commands);
+/* A line for each open command, with its age. */
+void sent_commands_print_open(const struct sent_commands *commands, FILE *to);
 /* Ends the run without a verdict. `problem` completes "the setup command ...". */
 void sent_command_refuse(struct sent_commands *commands, struct sent_command *command, const char *problem);
 
