@@ -6,6 +6,7 @@
 #include "sim/judge/model/twin_comparison.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
+#define OMITTED_NODES_NAMED 8u
 #define GETS_SNAPSHOT (VQ_TRACK_CURRENT | VQ_TRACK_CHANGES)
 
 static const char *name_of(const struct judge *judge, uint32_t client)
@@ -219,19 +220,59 @@ static const struct vq_entry *entry_of(const struct callback_pattern *pattern, u
 	return NULL;
 }
 
+/* Does the pattern omit a node that a quorum callback of this client lists? */
+static bool omits_node(const struct callback_failure *failure, uint32_t node)
+{
+	const struct judge *judge = failure->judge;
+	struct vq_info info;
+
+	return !entry_of(failure->pattern, judge_id(judge, node)) &&
+	       (set_has(judge_ring(judge, failure->node), node) ||
+		judge->view->getinfo(judge->view->world, failure->node, judge_id(judge, node), &info) == VQ_OK);
+}
+
+static void explain_omitted_nodes(const struct callback_failure *failure, char why[WHY_MAX])
+{
+	const struct judge *judge = failure->judge;
+	uint32_t count = 0, named = 0;
+
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++)
+		count += omits_node(failure, i);
+	why_append(why, "'nodes' must list every node; ");
+	for (uint32_t i = 0; i < judge->scenario->node_count && named < OMITTED_NODES_NAMED; i++)
+		if (omits_node(failure, i)) {
+			named++;
+			why_append(why, "%s" NODE_ID,
+				   named == 1       ? ""
+				   : named == count ? " and "
+						    : ", ",
+				   judge_id(judge, i));
+		}
+	if (count > named)
+		why_append(why, " and %u more", count - named);
+	why_append(why, count == 1 ? " is missing" : " are missing");
+}
+
 static bool explain_members(const struct callback_failure *failure, char why[WHY_MAX])
 {
 	const struct judge *judge = failure->judge;
 	const struct callback_pattern *pattern = failure->pattern;
+	bool omits_member = false;
 
 	for (uint32_t i = 0; i < judge->scenario->node_count && !*why; i++) {
 		const struct vq_entry *entry = entry_of(pattern, judge_id(judge, i));
 		const bool is_wanted = entry && (pattern->given & PATTERN_MEMBERS || entry->state == VQ_STATE_MEMBER);
 
-		if (is_wanted != set_has(judge_ring(judge, failure->node), i))
+		if (is_wanted == set_has(judge_ring(judge, failure->node), i))
+			continue;
+		if (!entry && !(pattern->given & PATTERN_MEMBERS))
+			omits_member = true; /* `nodes` says "not a member" with `dead` */
+		else
 			(void)why_state(judge,
 					(struct wanted_state){failure->node, WANTS_MEMBER, is_wanted, i, false}, why);
 	}
+	if (!*why && omits_member)
+		explain_omitted_nodes(failure, why);
 	return *why;
 }
 

@@ -2480,19 +2480,19 @@ mappings:
       output:
         value: "{name: [text | regex]} | [text | regex] | null"
         label: mapping of programs to lists of texts, or a list
-        description: "By program: substrings of lines that it has printed since the step started, in this order. Other lines may occur in between, and runs of spaces count as one. A `wait` step also sees the lines of the previous step, if that step expects none. A bare list refers to the step's own command."
+        description: "By program: substrings of lines that it has printed since the step started, in this order. Other lines may occur in between, and runs of spaces count as one. A `wait` step also sees the lines of the previous step, if that step expects none. name@others is on the running nodes that are not named, and that the step does not restart. A bare list refers to the step's own command."
         examples: [{agent: [quorum lost]}, ["Quorate: Yes"]]
         group: Real programs
       output_exclude:
         value: "{name: [text | regex]} | [text | regex]"
         label: mapping of programs to lists of texts, or a list
-        description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees. The list of name@node replaces that of name on this node: repeat the texts that both need. A bare list refers to the step's own command."
+        description: "By program: texts that no line of the step may contain. It sees the lines that `output` sees, and takes name@others too. The list of name@node replaces that of name on this node: repeat the texts that both need. A bare list refers to the step's own command."
         examples: [{agent: [panic]}]
         group: Real programs
       exit:
         value: "{name: exitStatus} | exitStatus | null"
         label: mapping of programs to statuses, or a status
-        description: "By program: its exit status (128 plus the signal number if a signal killed it), `any` for any status, or `running` if it must not have exited. A bare status refers to the step's own command."
+        description: "By program: its exit status (128 plus the signal number if a signal killed it), `any` for any status, or `running` if it must not have exited. It takes name@others, as `output` does. A bare status refers to the step's own command."
         examples: [{agent: 0}, 0, {agent: running}]
         group: Real programs
       delayed:

@@ -501,9 +501,9 @@ steps:
   - run: {node: 1, command: 'echo one; echo two; exit 1'}
     expect: {exit: ‹0›1», output‹›: [one, two]»}
   - run: app
-    expect: {within: 10s, exit‹›: {app: 3}», output: {app: [up‹, never›»]}}
+    expect: {within: 10s, exit‹›: {app: 3}», output: {app: [up]}}
   - run: {node: 1, command: [echo, "a: b"]}
-    expect: {output: [‹other›"a: b"»]}
+    expect: {output: ‹›["a: b"]»}
   - run: app@1
   - wait: 6s
     expect: {output: {app@1: ‹›[up, "costs "]»}}
@@ -524,9 +524,9 @@ def test_the_output_and_status_of_programs(update):
     ("kill -SEGV $$", "", "exit: {app: 0}", "s has a crash of app (line 3, signal 11"),
     ("kill -TRAP $$", "", "exit: {app: any}, output: {app: [ready]}", "s has a crash of app"),
     ("kill -ABRT $$", "", "quorate", "s has a crash of app"),
-    ("kill -SEGV $$", "", "exit: {app: 139}, output: {app: [‹ready›panic»]}", "dropped: output: app: ready"),
+    ("kill -SEGV $$", "", "exit: {app: 139}, output: {app: ‹›[panic]»}", ""),
     ("sleep 99", "never: {output: {app: [panic]}}", "output: {app: [ready]}", "s fails the property on line 4"),
-    ("sleep 99", "never: {output: {app: [fatal]}}", "output: {app: [panic‹, no write lost›»]}", 'dropped: output: app: "no write lost"'),
+    ("sleep 99", "never: {output: {app: [fatal]}}", "output: {app: ‹›[panic]»}", ""),
 ])
 def test_nothing_is_learnt_from_a_crash_or_a_failed_property(update, command, more, expect, message):
     before, after = versions(f"scenario: s\ncluster: {{nodes: 1}}\nprograms: {{app: {{node: 1, boot: true, run: 'sleep 3; echo panic; {command}'}}}}\n"

@@ -11,8 +11,8 @@ from harness.support import votesim
 
 FAULTS = [["crash: 3", "start: 3"], ["isolate: 3", "heal: all"], ["isolate: pair", "heal: all"], ["restart: 2"], ["stop: 2..3", "start: 2..3"],
           ["getinfo: {node: 1, client: admin}"], ["setexpected: {node: 1, client: admin, votes: 1}"]]
-PROGRAM = "programs:\n  service: {node: all, boot: true, run: echo up on $(hostname); exec sleep 9999}\n"
-COMMAND = "run: {node: 1, command: corosync-quorumtool -l}"
+PROGRAM = "programs:\n  service: {node: all, boot: true, run: echo up on $(hostname | tr 3-9 x); exec sleep 9999}\n"
+COMMAND = "run: {node: 1, command: corosync-quorumtool -l | grep local}"
 STATES = ["", " {}", " {quorate, members, callbacks}", " {members: , info: , callbacks: , quorate: } # all", "\n      quorate: # who\n      callbacks:"]
 
 

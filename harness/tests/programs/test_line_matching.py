@@ -77,12 +77,13 @@ def test_a_command_runs_once_and_the_suggested_loop_polls(run):
 
 
 @pytest.mark.parametrize("name, later", [("app", []), ("app@2", [WAIT])])
-@pytest.mark.parametrize("line, status, kept", [("active", 1, [ACTIVE]), ("renamed", 0, ["other"])])
-def test_update_keeps_a_line_that_is_only_late(run, tmp_path, name, later, line, status, kept):
-    assert run(f"echo other; sleep 2; echo {line}; sleep 999", [{"expect": {"output": {name: [ACTIVE]}}}, *later], "--update")[0] == status
-    assert json.loads((tmp_path / "s.yaml").read_text())["steps"][2]["expect"] == {"output": {name: kept}}
+@pytest.mark.parametrize("line, note", [("active", "wait for it with 'within'"), ("renamed", "an expected line is missing")])
+def test_update_says_whether_a_line_is_only_late(run, tmp_path, name, later, line, note):
+    status, output = run(f"echo other; sleep 2; echo {line}; sleep 999", [{"expect": {"output": {name: [ACTIVE]}}}, *later], "--update")
+    assert status == 1 and note in output
+    assert json.loads((tmp_path / "s.yaml").read_text())["steps"][2]["expect"] == {"output": {name: [ACTIVE]}}
 
 
 def test_update_keeps_a_regex_that_matches(run, tmp_path):
-    assert run("echo active", [{"expect": {"output": {"app": ["gone", ACTIVE]}}}], "--update")[0] == 0
-    assert json.loads((tmp_path / "s.yaml").read_text())["steps"][2]["expect"] == LINES
+    assert run("echo active", [{"expect": LINES | {"quorate": False}}], "--update")[0] == 0
+    assert json.loads((tmp_path / "s.yaml").read_text())["steps"][2]["expect"] == LINES | {"quorate": True}

@@ -11,6 +11,7 @@
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/output_exclusions.h"
+#include "sim/judge/programs/output_matches.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/judge/programs/uncaught_errors.h"
 #include "sim/judge/real_only.h"
@@ -58,7 +59,7 @@ size_t programs_size(const struct scenario *scenario)
 	if (!scenario_has_programs(scenario))
 		return 0;
 	return sizeof(struct programs) + scenario->program_count * sizeof(struct seen_program) +
-	       (count_outputs(scenario, 0, scenario->step_count) + 1) / 2 * 2 * sizeof(uint32_t);
+	       count_outputs(scenario, 0, scenario->step_count) * sizeof(struct output_match);
 }
 
 static struct programs *programs_of(const struct judge *judge)
@@ -71,10 +72,10 @@ static struct seen_program *program_of(const struct judge *judge, uint32_t progr
 	return (struct seen_program *)(void *)(programs_of(judge) + 1) + program;
 }
 
-/* The count of matched lines for `output` expectation `number` of the current step or a later one. */
-static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t number)
+/* Of `output` expectation `number` of the current step or a later one. */
+static struct output_match *match_of(const struct judge *judge, uint32_t step, uint32_t number)
 {
-	return (uint32_t *)(void *)program_of(judge, judge->scenario->program_count) +
+	return (struct output_match *)(void *)program_of(judge, judge->scenario->program_count) +
 	       programs_of(judge)->first_output + count_outputs(judge->scenario, judge->check->step, step) + number;
 }
 
@@ -161,14 +162,9 @@ static void record_line(const struct judge *judge)
 	const struct step *step = judge_step(judge, number);
 
 	keep_line(program_of(judge, program), judge->seen->text);
-	for (uint32_t i = 0; step && i < step->expect.output_count; i++) {
-		const struct output_pattern *output = &step->expect.outputs[i];
-		uint32_t *matched = matched_of(judge, number, i);
-
-		if (output->program == program && *matched < output->count &&
-		    line_contains(judge->seen->text, output->lines[*matched]))
-			++*matched;
-	}
+	for (uint32_t i = 0; step && i < step->expect.output_count; i++)
+		if (step->expect.outputs[i].program == program)
+			output_match_line(match_of(judge, number, i), &step->expect.outputs[i], judge->seen->text);
 }
 
 static const char *name_of(const struct judge *judge, uint32_t program)
@@ -267,7 +263,8 @@ static bool explain_by_cluster(const struct judge *judge, uint32_t program, stru
 
 static void check_output(const struct judge *judge, uint32_t number, const struct output_pattern *output)
 {
-	uint32_t matched = *matched_of(judge, judge->check->step, number);
+	const struct output_match *match = match_of(judge, judge->check->step, number);
+	const uint32_t matched = match->count;
 	struct verdict verdict;
 
 	if (matched == output->count || program_of(judge, output->program)->cannot_execute)
@@ -281,7 +278,8 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 	if (matched)
 		say(verdict.expected, " after one with " LINE_TEXT, LINE_TEXT_ARGUMENTS(output->lines[matched - 1]));
 	append_last_lines(&verdict, judge, output->program);
-	if (!explain_by_cluster(judge, output->program, &verdict))
+	if (!output_explain_miss(judge, match, output, verdict.why) &&
+	    !explain_by_cluster(judge, output->program, &verdict))
 		why_within(judge, output->program, &verdict);
 	judge_tell(judge, &verdict);
 }
@@ -742,7 +740,7 @@ bool programs_hold(const struct judge *judge, uint32_t step)
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 
 	for (uint32_t i = 0; i < expect->output_count; i++)
-		if (*matched_of(judge, step, i) < expect->outputs[i].count)
+		if (match_of(judge, step, i)->count < expect->outputs[i].count)
 			return false;
 	for (uint32_t i = 0; i < expect->exit_count; i++)
 		if (!exit_holds(judge, &expect->exits[i]))

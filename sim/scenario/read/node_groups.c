@@ -214,3 +214,25 @@ bool names_several_nodes(const struct reader *reader, const struct tree *nodes)
 	return nodes->kind == TREE_LIST || is_group(reader, nodes) ||
 	       (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0);
 }
+
+bool is_others(struct reader *reader, const struct tree *key)
+{
+	uint32_t nodeid;
+
+	return strcmp(key->text, "others") == 0 && !is_group(reader, key) &&
+	       !find_nodeid(reader, key, "others", &nodeid);
+}
+
+const struct tree *name_at_others(struct reader *reader, const struct tree *key)
+{
+	const char *mark = strchr(key->text, '@');
+
+	if (mark == NULL || !is_others(reader, new_scalar(reader, key->at, mark + 1)))
+		return NULL;
+	return new_scalar(reader, key->at, take_text(&reader->reading, key->text, (size_t)(mark - key->text)));
+}
+
+bool node_stays_up(const struct reader *reader, const struct step *step, uint32_t node)
+{
+	return reader->running[node] && !(step->verb == VERB_RESTART && index_list_has(&step->nodes, node));
+}

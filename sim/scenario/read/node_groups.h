@@ -24,4 +24,11 @@ const char *list_groups(struct reader *reader);
 /* Is it `all`, a group or a list, and not one node? */
 bool names_several_nodes(const struct reader *reader, const struct tree *nodes);
 
+/* Is it the word `others`, and no node or group has that name? */
+bool is_others(struct reader *reader, const struct tree *key);
+/* The name in `app@others`; NULL for any other key. */
+const struct tree *name_at_others(struct reader *reader, const struct tree *key);
+/* Can `app@others` mean this node? It is running after the step, which does not restart it. */
+bool node_stays_up(const struct reader *reader, const struct step *step, uint32_t node);
+
 #endif

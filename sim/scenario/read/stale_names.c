@@ -237,11 +237,8 @@ static bool has_others(struct pruning *pruning, const struct tree *own, const ch
 		}
 	}
 	for (uint32_t node = 0; node < reader->scenario->node_count; node++) {
-		const bool restarts =
-			pruning->step->verb == VERB_RESTART && index_list_has(&pruning->step->nodes, node);
-
 		if (reader->running[node] && !is_named[node] &&
-		    (!name || (!restarts && has_subject(reader, name, (int)node))))
+		    (!name || (node_stays_up(reader, pruning->step, node) && has_subject(reader, name, (int)node))))
 			return true;
 	}
 	pruning->why = "no other running node is left";

@@ -82,7 +82,7 @@ static bool is_needed_elsewhere(const struct node *node)
 	return has_reference(node) || node->anchor;
 }
 
-static bool is_others(const struct node *node)
+static bool is_others_key(const struct node *node)
 {
 	return node->kind == NODE_SCALAR && strcmp(node->text, "others") == 0;
 }
@@ -220,7 +220,7 @@ static bool correct_pairs(struct file_rewrite *rewrite, struct value_slot slot, 
 		struct value_slot pair = inner_slot(rewrite, slot, i);
 
 		if (strcmp(pair.key->text, "<<") != 0) {
-			pair.siblings = items[is_others(pair.key) ? i : i + 1].before;
+			pair.siblings = items[is_others_key(pair.key) ? i : i + 1].before;
 			items[i].is_removed = !correct_pair(rewrite, pair);
 			removed += items[i].is_removed;
 			added += value_is_shown(pair.siblings);
@@ -379,7 +379,7 @@ static const struct subject_fact *place_of(const struct file_rewrite *rewrite, s
 
 static bool is_for_the_rest(const struct node *key, const struct subject_fact *place)
 {
-	return is_others(key) || (place->group && strcmp(key->text, place->group) == 0);
+	return is_others_key(key) || (place->group && strcmp(key->text, place->group) == 0);
 }
 
 /* `exceptions` gets the subjects that need a key of their own. NULL: there is no place for one. */
@@ -392,6 +392,9 @@ static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, 
 	rewrite->place = place;
 	if (!place || (!has_empty && !is_wrong_anywhere(place)))
 		return true;
+	for (const struct subject_fact *fact = place; fact; fact = fact->next)
+		if (fact->lacks_line)
+			return leave_alone(rewrite, slot, fact->seen->unknown);
 	if (!exceptions || !place->next || slot.node->uses > slot.key->uses || has_reference(slot.key) ||
 	    is_of_matrix)
 		return correct_to(rewrite, slot, place->written, common_value(place)) &&
@@ -744,7 +747,7 @@ static struct node_words words_of_cluster(struct arena *arena, const struct scen
 {
 	const struct node *groups = cluster ? value_named(cluster, "groups") : NULL;
 	const struct node_words words = {value_new(arena, VALUE_FIELDS),
-					 cluster && !contains(cluster, is_others) &&
+					 cluster && !contains(cluster, is_others_key) &&
 						 scenario_find_node(scenario, "others") < 0};
 
 	for (size_t i = 0; groups && i < groups->count; i++) {

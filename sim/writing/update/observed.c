@@ -7,12 +7,14 @@
 const char observed_race[] = "it depends on a race of real daemons";
 const char observed_seeds[] = "it differs between seeds";
 const char observed_order[] = "it differs between seeds, which change the order of events";
+const char observed_missing_line[] =
+	"an expected line is missing; to expect what the program prints instead, empty the list";
 const char observed_sequel[] = "it follows callbacks that differ between runs";
 
 /* A requested seed that fails another kind of claim may have found a defect, so that claim stays. */
 bool fact_yields_to(const struct subject_fact *fact, const char *reason)
 {
-	if (fact->is_pinned)
+	if (fact->is_pinned || fact->lacks_line)
 		return false;
 	if (reason == observed_seeds)
 		return fact->is_undecided || fact->key == EXPECT_CALLBACKS;
@@ -113,6 +115,7 @@ void observed_add(struct observed *observed, uint32_t step, enum expect_key key,
 	if (observed->is_trial || observed->is_sample || observed->is_simulation)
 		return;
 	fact->is_wrong |= shown.is_wrong;
+	fact->lacks_line |= shown.seen->unknown == observed_missing_line;
 	fact->is_idle &= shown.is_idle;
 	fact->is_restarted |= shown.is_restarted;
 	fact->count++;

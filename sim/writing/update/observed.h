@@ -23,6 +23,7 @@ struct subject_fact {
 	enum expect_key key;
 	bool is_pinned;               /* its scenario has the tag undecided */
 	bool is_undecided;            /* it has the warning of that name, so it is wrong too */
+	bool lacks_line;              /* of `output`, in a requested run: it stays as it is written */
 	uint32_t count;               /* of times that it was seen in such runs */
 	uint32_t variant, run;        /* of the first time */
 	struct value_tree *simulated; /* with real daemons: what the simulator shows */
@@ -49,6 +50,7 @@ struct observed { /* all zero: empty */
 
 /* Reasons why a value is unknown: a race, a seed that the user has asked for, and any other seed. */
 extern const char observed_race[], observed_seeds[], observed_order[];
+extern const char observed_missing_line[];
 extern const char observed_sequel[]; /* of an exact list after callbacks that no step can check */
 
 /* Is what the file claims removed if it is wrong, and its value is unknown for this reason? */

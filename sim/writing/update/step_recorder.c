@@ -9,6 +9,7 @@
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/scenario/write/expect_values.h"
+#include "sim/writing/update/time_stamps.h"
 #include "sim/writing/update/value_match.h"
 #include "sim/scenario/program_clients.h"
 
@@ -299,7 +300,8 @@ static bool see_lines(const struct step_recorder *recorder, enum expect_key key,
 
 		found += found < fact->written->count && line_contains(event->text, texts[found]->text);
 		if (event->kind != OBSERVE_LOG)
-			put_line(lines, event->text, fact->written);
+			put_line(lines, key == EXPECT_OUTPUT ? after_time_stamp(event->text) : event->text,
+				 fact->written);
 		else if (next && strstr(event->text, next) &&
 			 !log_is_of_a_notice(next)) /* real daemons log much else */
 			(void)value_put(lines, NULL, texts[lines->count]);
@@ -328,17 +330,20 @@ static void drop_repeated_lines(struct value_tree *lines)
 	lines->count = kept;
 }
 
+/* Only an empty list is filled in. A written line that is missing is what the scenario is there to find. */
 static bool see_output(const struct step_recorder *recorder, uint32_t program, struct subject_fact *fact)
 {
 	const bool passes = see_lines(recorder, EXPECT_OUTPUT, program, fact);
-	struct value_tree *all = fact->seen;
 
-	fact->seen = passes && fact->written->count ? fact->written : some_events(fact->written, fact->seen);
-	if (fact->seen == all)
-		drop_repeated_lines(all);
-	if (fact->seen->count > OUTPUT_LINES_MAX + fact->written->count)
+	if (fact->written->count) {
+		fact->seen = passes ? fact->written : unknown_value(recorder, VALUE_LIST, observed_missing_line);
+		return passes;
+	}
+	fact->seen = some_events(fact->written, fact->seen);
+	drop_repeated_lines(fact->seen);
+	if (fact->seen->count > OUTPUT_LINES_MAX)
 		fact->seen->unknown = "there are too many lines";
-	return passes;
+	return true;
 }
 
 static void see_refusal(const struct step_recorder *recorder, uint32_t node, struct subject_fact *fact)

@@ -77,14 +77,6 @@ static _Noreturn void reject_all(struct reader *reader, const struct tree *key)
 		"no node is running at this step: nodes begin powered off, so make '- start: all' the first step");
 }
 
-static bool is_others(struct reader *reader, const struct tree *key)
-{
-	uint32_t nodeid;
-
-	return strcmp(key->text, "others") == 0 && !is_group(reader, key) &&
-	       !find_nodeid(reader, key, "others", &nodeid);
-}
-
 struct node_entry { /* of a mapping by node */
 	struct expect_node_item head;
 	const struct tree *key, *value;
@@ -473,16 +465,6 @@ static bool is_checked_in(const struct reader *reader, const struct flat_step *f
 	return flat->part_nodes[node] ? node == reader->clients[step->client].node : !flat->is_continued;
 }
 
-/* The name in `app@others`; NULL for any other key. */
-static const struct tree *name_at_others(struct reader *reader, const struct tree *key)
-{
-	const char *mark = strchr(key->text, '@');
-
-	if (mark == NULL || !is_others(reader, new_scalar(reader, key->at, mark + 1)))
-		return NULL;
-	return new_scalar(reader, key->at, take_text(&reader->reading, key->text, (size_t)(mark - key->text)));
-}
-
 /* Leaves those clients of key `own` that are on other running nodes than those of the other keys, and of a restart. */
 static void keep_others(struct reader *reader, const struct tree *map, struct index_list *lists, uint32_t own,
 			const struct step *step)
@@ -492,8 +474,7 @@ static void keep_others(struct reader *reader, const struct tree *map, struct in
 
 	for (uint32_t k = 0; k < lists[own].count; k++) {
 		const uint32_t client = lists[own].index[k], node = reader->clients[client].node;
-		bool is_other =
-			reader->running[node] && !(step->verb == VERB_RESTART && index_list_has(&step->nodes, node));
+		bool is_other = node_stays_up(reader, step, node);
 
 		for (uint32_t j = 0; j < map->count; j++)
 			is_other = is_other && (j == own || !index_list_has(&lists[j], client));

@@ -63,25 +63,63 @@ struct program_entry {
 	const struct tree *key, *value;
 };
 
+/* `count` if the program has none. */
+static uint32_t find_entry(const struct program_entry *entries, uint32_t count, uint32_t program)
+{
+	uint32_t at = 0;
+
+	while (at < count && entries[at].program != program)
+		at++;
+	return at;
+}
+
+/* For `app@others`: adds the instances that have no entry yet, and whose node stays up. Returns the new count. */
+static uint32_t add_other_instances(struct reader *reader, const struct step *step, struct program_entry others,
+				    struct program_entry *entries, uint32_t count)
+{
+	const struct program_range range = find_programs(reader, name_at_others(reader, others.key));
+	const uint32_t named = count;
+
+	for (others.program = range.first; others.program < range.first + range.count; others.program++) {
+		const uint32_t node = reader->scenario->programs[others.program].node;
+
+		if (node != SERVER_INDEX && node_stays_up(reader, step, node) &&
+		    find_entry(entries, named, others.program) == named)
+			entries[count++] = others;
+	}
+	if (count == named)
+		mistake(&reader->reading, others.key->at,
+			"%s: no such instance is left: each is named here, or its node is down or restarted by this "
+			"step",
+			quoted(&reader->reading, others.key->text, others.key->size));
+	return count;
+}
+
 /* The entries of a mapping by program, one for each instance. `app@2` takes precedence over `app`. */
-static struct program_entry *read_program_entries(struct reader *reader, const struct tree *map, uint32_t *count)
+static struct program_entry *read_program_entries(struct reader *reader, const struct tree *map,
+						  const struct step *step, uint32_t *count)
 {
 	struct program_entry *entries = take(&reader->reading, reader->scenario->program_count + 1, sizeof(*entries));
 
 	*count = 0;
 	for (size_t i = 0; i < map->count; i++) {
 		const struct tree *key = map->items[2 * i];
-		const struct program_range range = find_programs(reader, key);
+		const struct program_range range =
+			name_at_others(reader, key) != NULL ? (struct program_range){0} : find_programs(reader, key);
 
 		for (uint32_t program = range.first; program < range.first + range.count; program++) {
-			uint32_t at = 0;
+			const uint32_t at = find_entry(entries, *count, program);
 
-			while (at < *count && entries[at].program != program)
-				at++;
 			if (at == *count || (range.count == 1 && strchr(key->text, '@') != NULL))
 				entries[at] = (struct program_entry){program, key, map->items[2 * i + 1]};
 			*count += at == *count;
 		}
+	}
+	for (size_t i = 0; i < map->count; i++) {
+		const struct program_entry others = {.key = map->items[2 * i], .value = map->items[2 * i + 1]};
+
+		if (name_at_others(reader, others.key) != NULL)
+			*count = add_other_instances(reader, step, others, entries, *count);
 	}
 	return entries;
 }
@@ -112,7 +150,7 @@ static const struct output_pattern *read_output_patterns(struct reader *reader, 
 
 	*count = 1;
 	if (tree->kind == TREE_MAP)
-		entries = read_program_entries(reader, tree, count);
+		entries = read_program_entries(reader, tree, step, count);
 	else
 		own.program = require_command_step(reader, tree, step, key, as_lines(reader, tree));
 	outputs = take(&reader->reading, *count + 1, sizeof(*outputs));
@@ -158,7 +196,7 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 {
 	uint32_t count = 1;
 	const struct program_entry *entries =
-		tree->kind == TREE_MAP ? read_program_entries(reader, tree, &count) : NULL;
+		tree->kind == TREE_MAP ? read_program_entries(reader, tree, step, &count) : NULL;
 	struct exit_pattern *exits = take(&reader->reading, count + 1, sizeof(*exits));
 
 	if (tree->kind != TREE_MAP) {
