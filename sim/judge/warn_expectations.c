@@ -224,17 +224,25 @@ static bool starts_program(const struct step *step, const struct scenario_progra
 	       (program->node == SERVER_INDEX || index_list_has(&step->nodes, program->node));
 }
 
+uint32_t first_start_of_program(const struct scenario *scenario, uint32_t program)
+{
+	uint32_t step = 0;
+
+	while (step < scenario->step_count &&
+	       !starts_program(&scenario->steps[step], &scenario->programs[program], program))
+		step++;
+	return step;
+}
+
 static void find_unstarted_program(const struct finder *finder, uint32_t number)
 {
 	const struct scenario *scenario = finder->scenario;
 	const struct scenario_program *program = &scenario->programs[number];
 	char fix[200];
 
-	if (!program->name || program->trigger != PROGRAM_BY_STEP)
+	if (!program->name || program->trigger != PROGRAM_BY_STEP ||
+	    first_start_of_program(scenario, number) < scenario->step_count)
 		return;
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (starts_program(&scenario->steps[i], program, number))
-			return;
 	(void)snprintf(fix, sizeof fix, "add the step 'run: %.64s', or give the program 'boot: true'", program->name);
 	found(finder, WARNING_PROGRAM_NOT_STARTED, program->at,
 	      program->boots ? "start that node, or remove the program" : fix,

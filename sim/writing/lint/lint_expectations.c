@@ -80,6 +80,33 @@ static void repeated(struct lint *lint, const struct scenario *scenario, uint32_
 		}
 }
 
+/* One entry in the file may be about several instances, of which one is enough. */
+static bool is_any_started(const struct scenario *scenario, uint32_t step, struct position entry)
+{
+	const struct expectation *expect = &scenario->steps[step].expect;
+
+	for (uint32_t i = 0; i < expect->output_exclude_count; i++)
+		if (memcmp(&expect->output_excludes[i].at, &entry, sizeof entry) == 0 &&
+		    first_start_of_program(scenario, expect->output_excludes[i].program) <= step)
+			return true;
+	return false;
+}
+
+static void find_early_exclusions(struct lint *lint, const struct scenario *scenario, uint32_t step)
+{
+	const struct expectation *expect = &scenario->steps[step].expect;
+
+	for (uint32_t i = 0; i < expect->output_exclude_count; i++) {
+		const struct output_pattern *excluded = &expect->output_excludes[i];
+		const char *name = scenario->programs[excluded->program].name;
+
+		if (name && !is_any_started(scenario, step, excluded->at))
+			lint_add(lint, lint_check_of(WARNING_CANNOT_FAIL), excluded->at,
+				 "start the program first, or remove the expectation",
+				 "output_exclude cannot fail: no step so far starts %s", name);
+	}
+}
+
 static void add_weakness(void *lint, const struct weakness *weakness)
 {
 	lint_add(lint, lint_check_of(weakness->kind), weakness->at, weakness->fix, "%s", weakness->what);
@@ -90,6 +117,8 @@ void lint_expectations(struct lint *lint, const struct scenario *scenario)
 {
 	weaknesses_find(scenario, add_weakness, lint);
 	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.at.line)
+		if (scenario->steps[i].expect.at.line) {
 			repeated(lint, scenario, i);
+			find_early_exclusions(lint, scenario, i);
+		}
 }

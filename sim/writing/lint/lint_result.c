@@ -12,6 +12,28 @@ static void add_warning(struct lint *lint, const struct scenario *scenario, cons
 	verdict_words_free(&words);
 }
 
+/*
+ * lint starts no programs. With them, steps take other times, votes change, and nodes are fenced or shut down. So of a
+ * scenario that has programs, only the warnings count that none of this can remove.
+ */
+static bool holds_with_programs(const struct verdict *verdict)
+{
+	if (verdict->kind != VERDICT_WARNING)
+		return false;
+	switch (verdict->warning) {
+	case WARNING_SETTING:
+	case WARNING_LONG_CUT:
+	case WARNING_MACHINE_STAYS_UP:
+	case WARNING_NO_NODE_STARTED:
+	case WARNING_UNUSED_FAULT: /* the checker leaves out those that a program may use */
+		return true;
+	case WARNING_NO_CONNECTION:
+		return !verdict->programs[0];
+	default:
+		return false;
+	}
+}
+
 void lint_result(struct lint *lint, const struct scenario *scenario, const struct run_result *result)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
@@ -19,6 +41,8 @@ void lint_result(struct lint *lint, const struct scenario *scenario, const struc
 		struct verdict_words words;
 		const struct step *step;
 
+		if (scenario_has_programs(scenario) && !holds_with_programs(verdict))
+			continue;
 		if (verdict->kind == VERDICT_WARNING)
 			add_warning(lint, scenario, verdict);
 		if (verdict->kind != VERDICT_INERT || verdict->step >= scenario->step_count)
