@@ -93,7 +93,7 @@ enum expectation_kind {
 	EXPECTED_LIBRARY,
 };
 
-/* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */
+/* How a verdict about a real core compares with other runs of the same inputs (sim/stage/control_runs.h). */
 enum verdict_comparison {
 	VERDICT_OF_REAL_CORE = 1,  /* without it, the others are not set */
 	VERDICT_IN_BUILT_IN = 2,   /* the built-in core has it too */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/stage/baseline.h"
+#include "sim/stage/control_runs.h"
 #include "sim/stage/core_choice.h"
 
 static void add_judge(struct stage *stage, check_report *report, void *ctx)
@@ -50,7 +50,7 @@ static bool needs_checker(const struct scenario *scenario)
 /* Commands leave out the scenarios that need the built-in core before they get here. */
 static struct real_core_build *core_for(const struct stage_plan *plan)
 {
-	struct real_core_build *core = plan->core || plan->is_baseline ? plan->core : core_default();
+	struct real_core_build *core = plan->core || plan->is_control ? plan->core : core_default();
 
 	if (!core || plan->scenario->daemons)
 		return NULL;
@@ -69,9 +69,9 @@ void stage_open(struct stage *stage, const struct stage_plan *plan)
 		world_open(stage->world, plan->outside);
 	for (uint32_t i = 0; i < plan->observer_count; i++)
 		stage_observe(stage, plan->observers[i]);
-	if (plan->report && stage->core && !plan->is_baseline) {
-		stage->baselines = baselines_open(stage, plan);
-		add_judge(stage, baselines_report, stage->baselines);
+	if (plan->report && stage->core && !plan->is_control) {
+		stage->controls = control_runs_open(stage, plan);
+		add_judge(stage, control_runs_report, stage->controls);
 	} else if (plan->report)
 		add_judge(stage, plan->report, plan->ctx);
 	else if (needs_checker(plan->scenario))
@@ -80,8 +80,8 @@ void stage_open(struct stage *stage, const struct stage_plan *plan)
 
 void stage_close(struct stage *stage)
 {
-	if (stage->baselines)
-		baselines_close(stage->baselines);
+	if (stage->controls)
+		control_runs_close(stage->controls);
 	world_destroy(stage->world);
 	free(stage->check);
 	memset(stage, 0, sizeof *stage);
@@ -127,8 +127,8 @@ void stage_save(const struct stage *stage, struct stage_copy *copy)
 		copy->world = allocate(1, copy->room);
 	}
 	world_save(stage->world, copy->world);
-	if (stage->baselines)
-		baselines_save(stage->baselines, &copy->baselines);
+	if (stage->controls)
+		control_runs_save(stage->controls, &copy->controls);
 	if (!stage->check)
 		return;
 	if (!copy->check)
@@ -141,20 +141,20 @@ void stage_restore(struct stage *stage, const struct stage_copy *copy)
 	world_restore(stage->world, copy->world, copy->world_bytes);
 	if (stage->check)
 		memcpy(stage->check, copy->check, stage->check_bytes);
-	if (stage->baselines)
-		baselines_restore(stage->baselines, copy->baselines);
+	if (stage->controls)
+		control_runs_restore(stage->controls, copy->controls);
 }
 
 size_t stage_copy_bytes(const struct stage *stage, const struct stage_copy *copy)
 {
 	return copy->room + stage->check_bytes +
-	       (copy->baselines ? baselines_copy_bytes(stage->baselines, copy->baselines) : 0);
+	       (copy->controls ? control_runs_copy_bytes(stage->controls, copy->controls) : 0);
 }
 
 void stage_copy_free(struct stage_copy *copy)
 {
-	if (copy->baselines)
-		baselines_copy_free(copy->baselines);
+	if (copy->controls)
+		control_runs_copy_free(copy->controls);
 	free(copy->world);
 	free(copy->check);
 	memset(copy, 0, sizeof *copy);

@@ -18,7 +18,7 @@ struct stage_plan {
 	uint32_t observer_count;
 	struct outside outside;       /* real programs, or what they did once; next is NULL: none */
 	struct real_core_build *core; /* NULL: core_default() */
-	bool is_baseline;             /* baseline.h: then a NULL core is the built-in one */
+	bool is_control;             /* control_runs.h: then a NULL core is the built-in one */
 	bool steady;                  /* world_steady() */
 };
 
@@ -29,7 +29,7 @@ struct stage {
 	struct check *check;          /* NULL: nobody judges */
 	size_t check_bytes;
 	struct judge judge;
-	struct baselines *baselines; /* NULL unless a real core is checked */
+	struct control_runs *controls; /* NULL unless a real core is checked */
 };
 
 /* The stage is the caller's, zeroed, and stays where it is. */
@@ -50,7 +50,7 @@ void stage_take_step(struct stage *stage, uint32_t step);
 struct stage_copy { /* zeroed before first use, may be used again */
 	size_t world_bytes, room;
 	uint8_t *world, *check;
-	struct baselines_copy *baselines;
+	struct control_runs_copy *controls;
 };
 void stage_save(const struct stage *stage, struct stage_copy *copy);
 void stage_restore(struct stage *stage, const struct stage_copy *copy);

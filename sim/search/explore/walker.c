@@ -12,7 +12,7 @@
 #include "sim/search/explore/interleave.h"
 #include "sim/search/explore/shortcut.h"
 #include "sim/search/explore/symmetry.h"
-#include "sim/stage/baseline.h"
+#include "sim/stage/control_runs.h"
 #include "sim/stage/stage.h"
 #include "sim/world/hash_served.h"
 #include "sim/world/world.h"
@@ -210,7 +210,7 @@ static void hash_state(const struct walker *walker, uint64_t hash[2])
 		symmetry_hash(walker->symmetry, walker->essences, walker->groups, hash);
 	else
 		shortcut_hash(walker->nodes, walker->node_count, hash);
-	if (walker->stage.baselines && baselines_have_diverged(walker->stage.baselines))
+	if (walker->stage.controls && control_runs_have_diverged(walker->stage.controls))
 		hash_real_cores(walker, hash);
 }
 

@@ -8,7 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/known_ids.h"
-#include "sim/stage/baseline.h"
+#include "sim/stage/control_runs.h"
 
 struct finding_run {
 	const struct scenario *scenario;
@@ -89,8 +89,8 @@ static void restless(struct finding_run *run, const struct world *world)
 	found.verdict.node = found.verdict.client = UINT32_MAX;
 	strcpy(found.verdict.expected, "the cluster settles");
 	strcpy(found.verdict.came, world_stuck(world));
-	if (run->stage.baselines)
-		baselines_compare_stuck(run->stage.baselines, &found.verdict);
+	if (run->stage.controls)
+		control_runs_compare_stuck(run->stage.controls, &found.verdict);
 	run->report(run->ctx, &found);
 }
 
