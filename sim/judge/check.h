@@ -101,6 +101,15 @@ enum verdict_comparison {
 	VERDICT_IS_NEW = 8,        /* which does not have it */
 };
 
+/* Why a verdict does not fail its run. A later reason replaces an earlier one. */
+enum acceptance {
+	NOT_ACCEPTED,
+	ACCEPTED_BY_SCENARIO, /* `findings` names its rule */
+	ACCEPTED_AS_KNOWN,
+	ACCEPTED_WITH_CAUSE, /* it follows from an accepted verdict */
+	ACCEPTED_BY_BASELINE,
+};
+
 #define FINDING_ID_BYTES 128u
 
 struct verdict {
@@ -123,12 +132,13 @@ struct verdict {
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
 	uint32_t comparison;  /* bits of enum verdict_comparison */
+	uint32_t reported_kind; /* its kind before verdict_decide(); 0: that has not seen it */
+	uint32_t acceptance;    /* enum acceptance */
 	bool depends_on_seed; /* the run without the seed's choices does not have it */
 	/* Only in the scenarios of probe: see sim/stage/findings/finding_ids.h. */
 	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
 	uint32_t situations;       /* all that have preceded it */
 	bool has_late_role;        /* it has learned of quorum, and has taken its role only after the loss */
-	bool is_in_baseline;       /* and therefore accepted */
 	uint32_t cause_plus_one;   /* the verdict of its run from which it follows */
 	/* Set by probe, which reports each finding once, by its best example. */
 	uint32_t is_duplicate; /* another verdict is that example, or the cause of this one */

@@ -17,17 +17,26 @@ static bool is_named_finding(const struct scenario *scenario, const struct verdi
 	return false;
 }
 
-/* probe's steps avoid corosync's known defects, but a program may reach one, for example by resetting its node. */
+/* probe's steps avoid corosync's known defects, but its client may reach one, for example by resetting its node. */
 static bool is_beside_probe(const struct scenario *scenario, const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_BREACH && verdict->rule == RULE_I2 && verdict->defect && scenario &&
-	       scenario_is_from_probe(scenario);
+	       scenario_probes_client(scenario);
+}
+
+void verdict_accept(struct verdict *verdict, enum acceptance reason)
+{
+	verdict->kind = VERDICT_FINDING;
+	verdict->acceptance = reason > verdict->acceptance ? reason : verdict->acceptance;
 }
 
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict)
 {
-	if (is_named_finding(policy->scenario, verdict) || known_ids_accept(policy->known, verdict)) {
-		verdict->kind = VERDICT_FINDING;
+	verdict->reported_kind = verdict->kind;
+	if (is_named_finding(policy->scenario, verdict)) {
+		verdict_accept(verdict, ACCEPTED_BY_SCENARIO);
+	} else if (known_ids_accept(policy->known, verdict)) {
+		verdict_accept(verdict, ACCEPTED_AS_KNOWN);
 	} else if (is_beside_probe(policy->scenario, verdict)) {
 		verdict->kind = VERDICT_REMARK;
 	} else if (policy->strict && verdict->kind == VERDICT_WARNING) {

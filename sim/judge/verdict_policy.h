@@ -15,7 +15,9 @@ struct verdict_policy {
  * violation becomes a VERDICT_FINDING, and what fails only in strict mode a VERDICT_EXPECTATION.
  */
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict);
-/* The same answer in a search, where only --known can accept a violation. The verdict stays as it is. */
+/* The only function that turns a verdict into an accepted finding. For a counted verdict, use run_result_accept(). */
+void verdict_accept(struct verdict *verdict, enum acceptance reason);
+/* The answer of verdict_decide() in a search, where only --known can accept a violation. The verdict stays as it is. */
 bool verdict_fails_search(const struct known_ids *known, const struct verdict *verdict);
 /* The one that stands for a run: what `known` accepts hides no other, nor does a known defect. NULL: there is none. */
 const struct verdict *worst_violation(const struct known_ids *known, const struct verdict *verdicts, uint32_t count);

@@ -22,7 +22,7 @@ static bool belongs_to(const struct probe_finding *finding, const struct verdict
 {
 	const struct verdict *example = &finding->verdict;
 
-	if (example->is_in_baseline != verdict->is_in_baseline)
+	if ((example->acceptance == ACCEPTED_BY_BASELINE) != (verdict->acceptance == ACCEPTED_BY_BASELINE))
 		return false;
 	if (!*example->id || !*verdict->id) /* a remark, or a run that did not end */
 		return !*example->id && !*verdict->id && example->kind == verdict->kind &&

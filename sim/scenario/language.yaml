@@ -206,7 +206,7 @@ mappings:
       tags:
         value: "[text] | text"
         label: list of words
-        description: Words for --tag. The id of a warning suppresses that warning. `votesim-session` marks a saved Python test with programs, and makes it run as the test did.
+        description: Words for --tag. The id of a warning suppresses that warning. `votesim-session` marks a saved Python test with programs, and makes it run as the test did. `probe` marks a file of `probe -o`; checks.md lists its effects.
         examples: [[partition]]
         default: none
       findings:

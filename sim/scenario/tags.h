@@ -7,7 +7,12 @@
 struct scenario;
 
 bool scenario_has_tag(const struct scenario *scenario, const char *tag);
-/* Also true for the files of `probe -o`, on which `run` must repeat probe's verdicts. */
+/*
+ * The tag `probe`, which has no effect without real programs. By it, `run` repeats probe's verdicts on the files of
+ * `probe -o`. reports/manual/checks.md lists its effects.
+ */
 bool scenario_is_from_probe(const struct scenario *scenario);
+/* That, and a program has `client_rules`. */
+bool scenario_probes_client(const struct scenario *scenario);
 
 #endif

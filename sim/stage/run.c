@@ -16,11 +16,11 @@
 #include "sim/scenario/stepwise.h"
 #include "sim/stage/findings/finding_ids.h"
 #include "sim/stage/node_warnings.h"
+#include "sim/stage/result_counts.h"
 #include "sim/stage/races/race_warnings.h"
 #include "sim/stage/races/seed_blame.h"
 #include "sim/world/program_event.h"
 
-#define VERDICTS_KEPT 1000u
 #define RUN_WORDS_MAX 1024u
 
 struct run {
@@ -57,21 +57,6 @@ struct run {
 static const char without_memory[] = "memory ran out before the run ended; use fewer parallel runs (-j), omit "
 				     "--trace and --report, shorten the scenario, or let its clients dispatch";
 
-/* So many failures, and as many of all else: no failure is lost among remarks. */
-static void append_verdict(struct run_result *result, const struct verdict *verdict)
-{
-	uint32_t failures = result->failures < VERDICTS_KEPT ? result->failures : VERDICTS_KEPT;
-	/* A session applies `strict` at its end, so other notes leave space for what may then fail. */
-	const bool is_minor =
-		result->scenario->is_open && verdict->kind != VERDICT_WARNING && verdict->kind != VERDICT_HAZARD;
-
-	if (verdict_fails(verdict) ? result->failures > VERDICTS_KEPT
-				   : result->verdict_count - failures >= VERDICTS_KEPT / (is_minor ? 2 : 1))
-		return;
-	result->verdicts = doubled(result->verdicts, result->verdict_count, sizeof *verdict);
-	result->verdicts[result->verdict_count++] = *verdict;
-}
-
 /* Each further second of a storm takes many real ones. The owner of a session decides when that ends. */
 static void note_storm(struct run *run, struct verdict *storm)
 {
@@ -88,10 +73,9 @@ static void note_storm(struct run *run, struct verdict *storm)
 static void keep_verdict(void *ctx, const struct verdict *given)
 {
 	struct run *run = ctx;
-	struct run_result *result = run->result;
 	struct verdict verdict = *given;
 
-	result->failures += verdict_decide(&run->policy, &verdict);
+	(void)verdict_decide(&run->policy, &verdict);
 	if (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM)
 		note_storm(run, &verdict);
 	/* A daemon may retry the request without a pause, which is as slow. */
@@ -101,14 +85,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 		run->shown[verdict.rule] = true;
 		run->has_accepted = run->has_accepted || known_ids_accept(run->policy.known, given);
 	}
-	result->hazards += given->kind == VERDICT_HAZARD && verdict.kind != VERDICT_FINDING;
-	result->warnings += given->kind == VERDICT_WARNING;
-	result->findings += verdict.kind == VERDICT_FINDING;
-	result->inert += verdict.kind == VERDICT_INERT;
-	result->remarks += verdict.kind == VERDICT_REMARK;
-	result->vacuous = result->vacuous || verdict.kind == VERDICT_VACUOUS;
-	result->unheard = result->unheard || verdict.kind == VERDICT_UNHEARD;
-	append_verdict(result, &verdict);
+	run_result_add(run->result, &verdict);
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
 		if (run->watching[i].watcher->judged)
 			run->watching[i].watcher->judged(run->watching[i].ctx, &verdict);
@@ -129,8 +106,7 @@ static void findings_missing(struct run *run, uint64_t now_ns)
 		snprintf(verdict.expected, sizeof verdict.expected, "finding %s: a violation of that rule",
 			 finding->rule);
 		snprintf(verdict.came, sizeof verdict.came, "expected finding %s did not occur", finding->rule);
-		run->result->failures++;
-		append_verdict(run->result, &verdict);
+		run_result_add(run->result, &verdict);
 	}
 }
 
@@ -249,7 +225,7 @@ void run_complete(struct run *run)
 	finding_ids_assign(result);
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
-	result->failures += result->stuck != NULL;
+	run_result_count_stuck(result);
 	trace_hash(&run->trace, result->hash);
 	if (run->all_events)
 		event_hash_end(run->all_events, result->hash, result->events_hash);
@@ -570,7 +546,7 @@ void run_scenario(const struct scenario *scenario, const struct run_options *opt
 	memset(result->hash, '0', sizeof result->hash - 1);
 	MAYBE(memory_lasts(end_run, &whole));
 	result->not_executed = true;
-	result->failures += result->failures == 0;
+	run_result_count_stuck(result);
 }
 
 const char *run_end_expected(const struct run_result *result)

@@ -78,7 +78,7 @@ struct run_result {
 
 	uint32_t verdict_count;
 	struct verdict *verdicts; /* owned */
-	uint32_t failures;        /* breaches and expectations */
+	uint32_t failures;        /* breaches and expectations; result_counts.h changes these counters */
 	uint32_t hazards;
 	uint32_t findings; /* breaches that the scenario is there to show */
 	uint32_t warnings;
@@ -89,6 +89,7 @@ struct run_result {
 	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */
 	bool is_skipped;     /* likewise, but the verdict says why the backend cannot run it */
 	const char *stuck;   /* NULL: the run came to its end */
+	bool is_stuck_counted; /* in `failures` */
 	uint32_t stuck_step; /* the step that did not end; UINT32_MAX: none had begun */
 	bool not_executed; /* `stuck` is an error, and no verdict about the cluster: nothing started, or memory ran out */
 	bool interrupted;   /* by run_options.stop */

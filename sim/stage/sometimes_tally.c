@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/stage/run.h"
+#include "sim/stage/result_counts.h"
 
 #define DESCRIPTION_BYTES 480u
 
@@ -33,8 +33,6 @@ void sometimes_fail_unreached(const struct sometimes_tally *tally, uint32_t runs
 			(void)snprintf(verdict.came, sizeof verdict.came, "it was never true");
 		else
 			(void)snprintf(verdict.came, sizeof verdict.came, "it was true in none of the %u runs", runs);
-		last->failures++;
-		last->verdicts = doubled(last->verdicts, last->verdict_count, sizeof verdict);
-		last->verdicts[last->verdict_count++] = verdict;
+		run_result_add(last, &verdict);
 	}
 }

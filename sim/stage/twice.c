@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/xxhash.h"
+#include "sim/stage/result_counts.h"
 
 #define SHOWN_BYTES 400u   /* of an event */
 #define CONTEXT_BYTES 100u /* before the difference, if the event is longer */
@@ -167,10 +168,10 @@ static bool is_complete(const struct run_result *result)
 /* Nothing was compared, so the first run must not pass either. */
 static void inherit_error(struct run_result *result, const struct run_result *second)
 {
-	result->failures += !result->stuck;
 	free(result->words);
 	result->words = text_format("in the second run (--twice): %s", second->stuck);
 	result->stuck = result->words;
+	run_result_count_stuck(result);
 	result->stuck_step = second->stuck_step;
 	result->not_executed = second->not_executed;
 	result->interrupted = second->interrupted;
@@ -202,9 +203,7 @@ static void run_again(const struct run_options *first_options, struct run_result
 		inherit_error(result, &second);
 	} else if (find_difference(result, &second, &verdict)) {
 		blame_host(result->scenario, options.programs, &verdict);
-		result->failures++;
-		result->verdicts = doubled(result->verdicts, result->verdict_count, sizeof verdict);
-		result->verdicts[result->verdict_count++] = verdict;
+		run_result_add(result, &verdict);
 	}
 	run_result_free(&second);
 }

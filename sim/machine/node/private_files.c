@@ -21,10 +21,7 @@
 
 bool scenario_has_private_files(const struct scenario *scenario)
 {
-	for (uint32_t i = 0; i < scenario->program_count; i++)
-		if (scenario->programs[i].grace_ns)
-			return scenario_is_from_probe(scenario);
-	return false;
+	return scenario_probes_client(scenario);
 }
 
 bool private_files_set_root(const char *path, enum root_kind kind)

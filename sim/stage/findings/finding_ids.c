@@ -5,6 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/known_ids.h"
 #include "sim/stage/findings/probe_baseline.h"
+#include "sim/stage/result_counts.h"
 
 #define EXPECTATION_ID "expectation"
 
@@ -153,16 +154,6 @@ static const struct verdict *find_first_cause(const struct run_result *result, c
 
 /* ---- --known ---- */
 
-static void accept_verdict(struct run_result *result, struct verdict *verdict)
-{
-	if (verdict->kind == VERDICT_FINDING)
-		return;
-	result->failures -= verdict_fails(verdict);
-	result->warnings -= verdict->warning != WARNING_NONE;
-	result->findings++;
-	verdict->kind = VERDICT_FINDING;
-}
-
 static bool is_known_finding(const struct known_ids *known, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; known && i < known->finding_count; i++)
@@ -179,15 +170,17 @@ static void apply_baseline(struct run_result *result, const struct probe_baselin
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 
-		verdict->is_in_baseline = *verdict->id && baseline_accepts(baseline, scenario, verdict);
+		if (*verdict->id && baseline_accepts(baseline, scenario, verdict))
+			run_result_accept(result, verdict, ACCEPTED_BY_BASELINE);
 	}
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 		const bool follows_accepted =
-			verdict->cause_plus_one && result->verdicts[verdict->cause_plus_one - 1].is_in_baseline;
+			verdict->cause_plus_one &&
+			result->verdicts[verdict->cause_plus_one - 1].acceptance == ACCEPTED_BY_BASELINE;
 
-		if (verdict->is_in_baseline || (follows_accepted && !baseline_lists(baseline, scenario, NULL)))
-			accept_verdict(result, verdict);
+		if (follows_accepted && !baseline_lists(baseline, scenario, NULL))
+			run_result_accept(result, verdict, ACCEPTED_WITH_CAUSE);
 		else if (follows_accepted && verdict->kind != VERDICT_FINDING)
 			verdict->cause_plus_one = 0;
 	}
@@ -195,8 +188,7 @@ static void apply_baseline(struct run_result *result, const struct probe_baselin
 
 void finding_ids_assign(struct run_result *result)
 {
-	if (!result->scenario->program_count || result->scenario->is_open ||
-	    !scenario_is_from_probe(result->scenario))
+	if (result->scenario->is_open || !scenario_is_from_probe(result->scenario))
 		return;
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
@@ -210,7 +202,7 @@ void finding_ids_assign(struct run_result *result)
 				       "a deadlock: its callback waits for a lock that is never released");
 		ALWAYS(finding_id_is_valid(verdict->id) && finding_id_covers(verdict->id, verdict));
 		if (is_known_finding(result->known, verdict))
-			accept_verdict(result, verdict);
+			run_result_accept(result, verdict, ACCEPTED_AS_KNOWN);
 	}
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
@@ -218,7 +210,7 @@ void finding_ids_assign(struct run_result *result)
 
 		verdict->cause_plus_one = cause ? (uint32_t)(cause - result->verdicts) + 1 : 0;
 		if (cause && cause->kind == VERDICT_FINDING)
-			accept_verdict(result, verdict);
+			run_result_accept(result, verdict, ACCEPTED_WITH_CAUSE);
 	}
 	if (result->known && result->known->baseline)
 		apply_baseline(result, result->known->baseline);
