@@ -13,7 +13,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 8, or 9 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 9, or 10 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -90,8 +90,8 @@ OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program at step K (defaul
 OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the program exits, and return its status")
 OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of the node (default: root)")
 OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
-	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync, and resume afterwards")
-OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
+	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync, and resume afterwards; may be repeated")
+OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits; may be repeated")
 OPTION(HOLDERS, "holders", 0, ONE_OF("one|all"), 8, PROBE, "also run it on every node: so many instances of a quorate partition must hold the role of --active")
 OPTION(AGREE, "agree", 0, TEXT("TEXT"), 8, PROBE, "also run it on every node: the instances must agree on what follows this text in their last such line")
 OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 9, PROBE, "with --agree: compare only up to this text, to leave out a time stamp")
@@ -105,7 +105,7 @@ OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every sce
 OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenarios that probe wrote there before")
 OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")
 OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
-	"also fail on warnings, such as a finding that needs an error which corosync 3.1 does not send there")
+	"also fail on warnings, and on anything that was asked for but not checked")
 OPTION(BASELINE, "baseline", 0, TEXT("FILE"), 9, PROBE,
 	"accept the findings that FILE lists for each scenario, and fail for any other")
 OPTION(BASELINE_UPDATE, "update", 0, NOTHING, 9, PROBE, "with --baseline: accept the present findings, and write them to FILE")
@@ -120,6 +120,8 @@ OPTION(TAG, "tag", 0, TEXT("TAG"), 4, RUN,
 OPTION(SKIP_TAG, "skip-tag", 0, TEXT("TAG"), 6, RUN, "leave out the scenarios with this tag; accepts * and ?; may be repeated")
 OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line, and run nothing; -v adds files and tags")
 OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
+OPTION(PROBE_FAIL_FAST, "fail-fast", 'x', NOTHING, 10, PROBE, "stop at the first scenario with a finding that is not accepted")
+OPTION(SHARD, "shard", 0, TEXT("K/N"), 10, RUN | PROBE, "run only part K of N disjoint parts, for N parallel jobs")
 OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")
 OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
 OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | PROBE | LINT, "run N scenarios in parallel (default 1, for probe auto: one per core)")

@@ -327,6 +327,8 @@ static bool is_repeatable(enum command command, enum option_id option)
 {
 	static const enum option_id options[] = {OPTION_SKIP_TAG,
 						 OPTION_TAG,
+						 OPTION_ACTIVE,
+						 OPTION_INACTIVE,
 						 OPTION_RUN_SEEDS,
 						 OPTION_COVERAGE_MIN,
 						 OPTION_SHARE,

@@ -186,10 +186,14 @@ struct client_evidence check_client_evidence(const struct check *check)
 static void report_if_untested(const struct judge *judge, const struct checker *checker, uint32_t number)
 {
 	struct untested_claim claim = {0};
+	const uint16_t bit = (uint16_t)(claim_is_made(judge->scenario, checker->claim, number) << checker->claim);
 	struct verdict verdict;
 
-	if (checker->was_tested(judge, number, &claim))
+	if (checker->was_tested(judge, number, &claim)) {
+		judge->check->evidence.tested_claims |= bit;
 		return;
+	}
+	judge->check->evidence.untested_claims |= bit;
 	ALWAYS(*claim.reason && claim.fix);
 	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, claim.at))
 		return;

@@ -235,11 +235,23 @@ uint32_t check_waived(const struct check *check, uint32_t waiver);
 /* Callbacks delivered so far, except to corosync-qdevice, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
-struct request_evidence { /* of `requests`, and of `agree` with `command` */
+struct service_evidence {   /* of the requests in checks, or of the state commands; a bit for each instance */
+	uint64_t serving;   /* a command has succeeded */
+	uint64_t refusing;  /* all its tries in one check have failed */
+	uint64_t is_shared; /* several instances have served in one check */
+};
+struct request_evidence {       /* of `requests`, and of `agree` with `command` */
 	uint64_t acknowledging; /* a bit for each instance that has acknowledged a request */
+	struct service_evidence of_requests, of_states;
 	uint32_t sent, acknowledged;
 	uint32_t checks_begun, checks_made;
-	uint32_t readings_with_lines, readings_compared, readings_with_owed_words, reserved;
+	uint32_t readings_with_lines, readings_compared, readings_with_owed_words;
+	uint8_t has_words;   /* a state has had a word */
+	uint8_t has_gap;     /* a state has lacked a word, although it or another state had an older or the same one */
+	uint8_t has_outgrown_loss; /* the last state lacks only what an early one did, and is far larger than that was */
+	uint8_t has_effect;  /* a state has changed after a request */
+	uint8_t lacks_effect; /* a state has stayed the same after one */
+	uint8_t reserved[7];
 };
 struct client_evidence {             /* what a run has shown of its client programs */
 	struct request_evidence requests;
@@ -248,9 +260,14 @@ struct client_evidence {             /* what a run has shown of its client progr
 	uint32_t losses;               /* of quorum or corosync, that met a holder and lasted for `within` */
 	uint32_t quorum_losses;        /* those of them in which corosync kept running */
 	uint32_t exits;                /* of programs with `client_rules`, before the last step had ended */
-	uint32_t kept_roles, reserved; /* losses after which it still had the role */
-	uint8_t holders_were_due, agree_was_due;
+	uint32_t kept_roles;           /* losses after which it still had the role */
+	uint32_t printed_until;        /* a bit for each of the role's first `until` texts that a line has had */
+	uint16_t tested_claims, untested_claims; /* a bit for each enum claim_kind */
+	uint8_t has_lacked_quorum;     /* a running corosync under the role's program has lost it for `within` */
+	/* With `resumes`, on a quorate node of an incomplete cluster: it has held the role; has not for `within`. */
+	uint8_t has_served_incomplete, has_idled_incomplete;
 	uint8_t has_given_up, has_exited_zero; /* also without `check_exits` */
+	uint8_t reserved[3];
 };
 struct client_evidence check_client_evidence(const struct check *check);
 /* The conditions of `sometimes` that have been true so far, as a bit mask. */

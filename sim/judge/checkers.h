@@ -3,6 +3,7 @@
 #define SIM_JUDGE_CHECKERS_H
 
 #include "sim/judge/check.h"
+#include "sim/judge/claims.h"
 
 /* An event is an enum observation_kind, or this: an OBSERVE_LOG about a program, which no daemon has written. */
 #define EVENT_INSTANCE_LOG 0
@@ -35,12 +36,13 @@ struct checker {
 	/* For claims about programs that have a deadline, a window or an excuse. If false, it has filled in `claim`. */
 	uint32_t (*count_claims)(const struct scenario *scenario);
 	bool (*was_tested)(const struct judge *judge, uint32_t number, struct untested_claim *claim);
+	enum claim_kind claim;
 };
 
 extern const struct checker checkers[];
 extern const uint32_t checker_count;
 
-/* Warns of each claim that was never due. */
+/* Notes in the evidence which claims were tested, and warns of each that was never due. */
 void checkers_report_untested(const struct judge *judge);
 
 #endif

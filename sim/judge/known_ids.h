@@ -37,6 +37,11 @@ struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint6
 /* Is the verdict explained by a defect that no version of corosync has fixed? */
 bool verdict_is_in_every_corosync(const struct verdict *verdict);
 
+static inline bool verdict_is_crash_of_command(const struct verdict *verdict)
+{
+	return verdict->rule == RULE_CLIENT_CRASH && verdict->command_plus_one;
+}
+
 static inline bool verdict_is_loss_without_quorum(const struct verdict *verdict)
 {
 	return verdict->rule == RULE_LOST_WRITE && verdict->variant == LOST_WITHOUT_QUORUM;

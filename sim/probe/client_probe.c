@@ -11,6 +11,7 @@
 #include "sim/judge/known_ids.h"
 #include "sim/probe/file_watch.h"
 #include "sim/probe/portable_command.h"
+#include "sim/probe/probe_account.h"
 #include "sim/probe/probe_files.h"
 #include "sim/programs/live_run.h"
 #include "sim/scenario/program_clients.h"
@@ -245,13 +246,19 @@ static bool run_surveys(struct client_probe *probe, const struct run_options *op
 
 /* ---- from texts to runs ---- */
 
+static void put_repeated_option(FILE *to, const char *option, const char *const *values)
+{
+	for (; values && *values; values++) {
+		fputs(option, to);
+		put_shell_word(to, *values);
+	}
+}
+
 /* Without the options for reports, which it would overwrite. The caller frees it. */
 static char *reproducing_command(const struct client_probe *probe, const struct run_options *options,
 				 const char *name)
 {
-	const char *const given[][2] = {{" --active ", probe->client.active},
-					{" --inactive ", probe->client.inactive},
-					{" --holders ", holders_name(probe->client.holders)},
+	const char *const given[][2] = {{" --holders ", holders_name(probe->client.holders)},
 					{" --agree ", probe->client.agree},
 					{" --agree-until ", probe->client.agree_until},
 					{" --grace ", probe->grace},
@@ -267,10 +274,9 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	if (probe->client.program.checks_exits)
 		fputs(" --check-exits", to);
 	known_ids_print(options->known, to);
-	for (const char *const *log = probe->client.program.logs; log && *log; log++) {
-		fputs(" --log ", to);
-		put_shell_word(to, *log);
-	}
+	put_repeated_option(to, " --log ", probe->client.program.logs);
+	put_repeated_option(to, " --active ", probe->client.active);
+	put_repeated_option(to, " --inactive ", probe->client.inactive);
 	for (size_t i = 0; i < sizeof given / sizeof *given; i++)
 		if (given[i][1]) {
 			fputs(given[i][0], to);
@@ -295,18 +301,20 @@ static void format_text(const struct client_probe *probe, struct client_scenario
 	free(text);
 }
 
-/* A crash or a loop without any fault leaves one scenario. It stands for those of the selection. NULL: there is none. */
-static const char *broken_scenario(const struct client_probe *probe)
+const char *client_probe_broken_scenario(const struct client_probe *probe)
 {
 	if (probe->survey.is_broken && probe->scenarios.count)
 		return probe->scenarios.list->name;
 	return probe->survey.cluster.is_broken && probe_selects_cluster(probe->only) ? PROBE_CLUSTER_START : NULL;
 }
 
+/* A failure without any fault would pass for a milder one that is accepted in the selected scenarios. */
 static bool is_selected(const struct client_probe *probe, const char *name)
 {
-	const char *broken = broken_scenario(probe);
+	const char *broken = client_probe_broken_scenario(probe);
 
+	if (!broken && probe->survey.cluster.casts->fails_without_fault && probe_selects_cluster(probe->only))
+		broken = PROBE_CLUSTER_START;
 	return probe_selects(probe->only, name) || (broken && strcmp(name, broken) == 0);
 }
 
@@ -391,45 +399,53 @@ void client_probe_announce(struct client_probe *probe, const struct run_result *
 	}
 }
 
-void client_probe_merge_results(struct client_probe *probe, struct results *results)
+/* The advice to step down would mislead if the program does, and --inactive has a typo. */
+static void explain_unprinted_texts(const struct client_probe *probe, struct run_result *result)
+{
+	const char *const *inactive = probe->client.inactive;
+	uint32_t i = 0;
+
+	while (inactive && inactive[i] && probe->evidence.printed_inactive >> i & 1)
+		i++;
+	for (struct verdict *each = result->verdicts;
+	     inactive && inactive[i] && each < result->verdicts + result->verdict_count; each++) {
+		char *why;
+
+		if (each->expectation != EXPECTED_NEEDS_QUORUM && each->rule != RULE_TWO_HOLDERS)
+			continue;
+		why = text_format("no run printed \"%.*s\": compare --inactive with the output. Otherwise: %s",
+				  (int)utf8_cut(inactive[i], strlen(inactive[i]), 32), inactive[i], each->why);
+		(void)snprintf(each->why, sizeof each->why, "%.*s",
+			       (int)utf8_cut(why, strlen(why), sizeof each->why - 1), why);
+		memset(each->why_ids, 0, sizeof each->why_ids);
+		free(why);
+	}
+}
+
+void client_probe_merge_results(struct client_probe *probe, struct results *results, bool is_interrupted)
 {
 	for (uint32_t i = 0; i < results->count; i++)
 		probe_evidence_add(&probe->evidence, &results->runs[i]);
-	probe->evidence.is_interrupted |=
-		!probe->only && !probe->evidence.has_runaway && results->count < probe->scenarios.count;
+	probe->evidence.is_interrupted |= is_interrupted && results->unrun_count;
+	for (uint32_t i = 0; i < results->count; i++)
+		explain_unprinted_texts(probe, &results->runs[i]);
 	probe_findings_merge(&probe->findings, results);
+	probe_account_fill(&results->account, probe);
 }
 
-/* Has a crash or a loop kept a selected scenario from running? */
-static bool is_cut_short(const struct client_probe *probe)
+bool client_probe_has_scenario(const struct client_probe *probe, const char *name)
 {
-	const bool selects_one = probe->only && !strpbrk(probe->only, "*?[");
-	const char *broken = broken_scenario(probe);
-
-	return broken ? !(selects_one && probe_selects(probe->only, broken))
-		      : probe->evidence.has_runaway && !selects_one;
+	for (uint32_t i = 0; i < probe->scenarios.count; i++)
+		if (strcmp(probe->scenarios.list[i].name, name) == 0)
+			return true;
+	return false;
 }
 
-const char *client_probe_missing_evidence(const struct client_probe *probe)
+void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts)
 {
-	const char *of_cluster = cluster_evidence_missing(&probe->evidence.cluster, &probe->client,
-							  &probe->survey.cluster, probe->only != NULL);
-
-	if (is_cut_short(probe))
-		return "a known finding kept the other scenarios from running";
-	if (of_cluster)
-		return of_cluster;
-	if (probe->client.program.checks_exits && probe->client.is_repeated)
-		return "--check-exits cannot check a tool, which always exits";
-	return probe->client.active && !probe->evidence.losses && !probe->only
-		       ? "the role of --active was never tested"
-		       : NULL;
-}
-
-void client_probe_print(struct client_probe *probe, struct verdicts *verdicts)
-{
-	probe_findings_print(&probe->findings, verdicts, command_word(probe));
-	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, &probe->scenarios);
+	probe_findings_print(&probe->findings, verdicts, command_word(probe), probe->evidence.is_interrupted);
+	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, &probe->scenarios,
+			     account);
 }
 
 void client_probe_free(struct client_probe *probe)

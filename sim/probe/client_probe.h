@@ -12,6 +12,7 @@ struct client_probe {
 	char **arguments;                            /* the program's */
 	const char *conf, *directory, *only, *grace; /* as given; NULL: not given */
 	bool is_verbose;
+	bool is_shard; /* the caller runs only some of the selected scenarios */
 	struct probed_client client;
 
 	char name[PROBED_NAME_BYTES + 16];
@@ -30,10 +31,13 @@ bool client_probe_collect(struct client_probe *probe, const struct run_options *
 /* Prints a line for each rule that this run is the first to violate. */
 void client_probe_announce(struct client_probe *probe, const struct run_result *result,
 			   const struct verdicts *verdicts);
-void client_probe_merge_results(struct client_probe *probe, struct results *results);
-/* What the options ask for, but no run has checked. NULL: nothing. */
-const char *client_probe_missing_evidence(const struct client_probe *probe);
-void client_probe_print(struct client_probe *probe, struct verdicts *verdicts);
+/* Also fills in the account of the results. */
+void client_probe_merge_results(struct client_probe *probe, struct results *results, bool is_interrupted);
+/* A crash or a loop without any fault leaves one scenario. It stands for those of the selection. NULL: there is none. */
+const char *client_probe_broken_scenario(const struct client_probe *probe);
+/* Whether or not it was selected. */
+bool client_probe_has_scenario(const struct client_probe *probe, const char *name);
+void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts);
 void client_probe_free(struct client_probe *probe);
 
 #endif

@@ -7,12 +7,13 @@
 #define PROBE_PREFIX "probe-" /* of their names */
 #define PROBE_CLUSTER_START PROBE_PREFIX "cluster-start"
 #define PROBE_RUNS_MAX 500u
+#define PROBE_TEXTS_MAX 16u /* of --active, and of --inactive */
 
 struct probed_client {
 	const struct scenario *cluster; /* its programs with `boot` run too */
 	char *conf_path; /* of its corosync.conf, of which a program may read any key; NULL: it has none */
 	struct scenario_program program;
-	const char *active, *inactive; /* for `needs_quorum`; NULL: not given */
+	const char *const *active, *const *inactive; /* for `needs_quorum`; each ends with NULL; NULL: not given */
 	enum role_holders holders;
 	const char *agree, *agree_until; /* NULL: not given */
 	bool has_default_cluster, has_interception;

@@ -1,6 +1,6 @@
 #include "sim/probe/cluster_evidence.h"
 
-#include "sim/base/printable.h"
+#include "sim/judge/claims.h"
 #include "sim/judge/rules.h"
 #include "sim/probe/request_summary.h"
 
@@ -25,26 +25,13 @@ void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_re
 	if (!result->scenario->programs[PROBED_PROGRAM].instance_of)
 		return;
 	evidence->runs++;
-	request_summary_add(&evidence->requests, &shown->requests);
+	evidence->runs_on_five += probed_node_count(result->scenario) >= 5;
+	request_summary_add(&evidence->requests, result);
 	evidence->runs_without_holder += lacks_holder(result);
-	evidence->runs_with_holders += shown->holders_were_due;
-	evidence->runs_with_agree += shown->agree_was_due;
+	evidence->runs_with_holders += shown->tested_claims >> CLAIM_HOLDERS & 1u;
+	evidence->runs_with_agree += shown->tested_claims >> CLAIM_AGREE & 1u;
 	keep_longest(&evidence->failover, shown->longest_failover_ns, result->scenario);
 	keep_longest(&evidence->overlap, shown->longest_overlap_ns, result->scenario);
-}
-
-const char *cluster_evidence_missing(const struct cluster_evidence *evidence, const struct probed_client *client,
-				     const struct cluster_survey *survey, bool is_selection)
-{
-	if (is_selection && !evidence->runs)
-		return NULL;
-	if (survey->obstacle && (client->holders || client->agree))
-		return "the program cannot run as several instances";
-	if (client->holders && !evidence->runs_with_holders)
-		return "--holders was never checked";
-	if (client->agree && !evidence->runs_with_agree)
-		return "--agree was never checked";
-	return request_summary_missing(&evidence->requests, client);
 }
 
 static void print_longest(FILE *to, const char *what, const struct longest_time *longest, const char *advice)
@@ -58,9 +45,11 @@ static void print_longest(FILE *to, const char *what, const struct longest_time 
 		fprintf(to, "  longest %s: none occurred\n", what);
 }
 
-static void print_checks(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			 const struct cluster_survey *survey)
+void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
+			    const struct check_account *account)
 {
+	if (!evidence->runs)
+		return;
 	fprintf(to, "  it ran on every node in %u run%s", evidence->runs, evidence->runs == 1 ? "" : "s");
 	if (client->holders)
 		fprintf(to, "; --holders was checked in %u", evidence->runs_with_holders);
@@ -71,7 +60,7 @@ static void print_checks(FILE *to, const struct cluster_evidence *evidence, cons
 		      : ", because it joins a process group; --holders and --agree compare its instances\n",
 	      to);
 	if (probed_client_has_commands(client))
-		request_summary_print(to, &evidence->requests, client, survey);
+		request_summary_print(to, &evidence->requests, client, account);
 	if (client->holders == HOLDERS_ONE) {
 		if (evidence->runs_without_holder)
 			fprintf(to, "  longest failover: over the grace period, in %u run%s\n",
@@ -80,37 +69,4 @@ static void print_checks(FILE *to, const struct cluster_evidence *evidence, cons
 			print_longest(to, "failover", &evidence->failover, "");
 		print_longest(to, "overlap", &evidence->overlap, "; the property 'exclusive' forbids any");
 	}
-	if (survey->never_agrees)
-		fputs("  not checked: --agree; even without a fault, its lines keep changing and are never equal. "
-		      "Print a line at each change of the state, and cut off a time stamp with --agree-until\n",
-		      to);
-	else if (client->agree && !evidence->runs_with_agree)
-		fputs("  not checked: --agree; no instance with peers printed a line with that text, and a state "
-		      "after it\n",
-		      to);
-}
-
-void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			    const struct cluster_survey *survey, const struct client_scenarios *scenarios)
-{
-	if (survey->obstacle) {
-		fputs("  not checked: the cluster, because it cannot run as several instances: ", to);
-		put_printable(to, survey->obstacle);
-		fputc('\n', to);
-	} else if (!evidence->runs) {
-		fputs(survey->has_run || probed_client_needs_cluster(client)
-			      ? "  not checked: the cluster; no scenario probe-cluster-* was run\n"
-			      : "  it ran as one instance; --holders and --agree test an instance on every node\n",
-		      to);
-	} else {
-		print_checks(to, evidence, client, survey);
-	}
-	if (survey->is_broken)
-		fputs("  no fault was tried in the cluster, because an instance crashes or loops without one\n", to);
-	if (scenarios->need_more_nodes)
-		fprintf(to, "  left out: %u cluster scenarios that need more nodes%s\n", scenarios->need_more_nodes,
-			survey->is_limited_to_three ? ", because it does not run on five" : "");
-	if (scenarios->need_interception)
-		fprintf(to, "  left out: %u cluster scenarios that need system call interception\n",
-			scenarios->need_interception);
 }

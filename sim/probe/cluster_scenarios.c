@@ -225,15 +225,14 @@ void cluster_scenarios_add(struct client_writer *writer)
 	const uint32_t nodes = probed_node_count(writer->client->cluster);
 	const size_t count =
 		writer->survey->cluster.is_broken ? 1 : sizeof cluster_situations / sizeof *cluster_situations;
+	struct situation start = cluster_situations->situation;
 
-	if (writer->survey->cluster.is_broken && writer->client->request) { /* it may take many requests */
-		struct situation start = cluster_situations->situation;
-
-		start.steps = LONG_USE;
-		add_for_cluster(writer, start, CLUSTER_AS_GIVEN);
-		return;
-	}
-	for (const struct cluster_situation *each = cluster_situations; each < cluster_situations + count; each++) {
+	if (writer->client->request &&
+	    (writer->survey->cluster.is_broken || writer->survey->cluster.casts->fails_without_fault))
+		start.steps = LONG_USE; /* the failure may take many requests */
+	add_for_cluster(writer, start, CLUSTER_AS_GIVEN);
+	for (const struct cluster_situation *each = cluster_situations + 1; each < cluster_situations + count;
+	     each++) {
 		if (!situation_applies(writer, &each->situation) ||
 		    (each->situation.flags & FAILS_MULTICASTS && !writer->survey->cluster.has_multicast))
 			continue;

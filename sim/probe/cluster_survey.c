@@ -198,11 +198,11 @@ static bool conclude_requests(const struct cluster_surveyor *surveyor, const str
 		cast->is_served_by_one = cast->lacks_words = true;
 		return true;
 	}
-	if (request_survey_weaken(result, cast))
+	if (request_survey_weaken(result, is_as_given ? CLUSTER_AS_GIVEN : CLUSTER_OF_FIVE, cast))
 		return false;
 	survey->obstacle = explain_missing_instance(surveyor);
-	if (!survey->obstacle)
-		survey->obstacle = request_survey_obstacle(result);
+	if (!survey->obstacle && is_as_given) /* commands that work on three nodes must work on five */
+		survey->obstacle = request_survey_obstacle(result, cast);
 	if (acknowledging && !(acknowledging >> cast->holder & 1)) {
 		cast->holder = (uint32_t)__builtin_ctzll(acknowledging);
 		cast->successor = cast->holder == 0;

@@ -15,6 +15,8 @@ struct cluster_cast {
 	uint64_t takeover_ns;       /* from the stop of the holder's corosync until the role was taken again */
 	uint64_t handback_ns;       /* from its return until the role next changed; 0: it did not */
 	bool is_served_by_one, lacks_words; /* the values of `served_by` and `has_requests` */
+	bool has_newest_words;              /* with lacks_words: the states are bounded; otherwise they are digests */
+	bool fails_without_fault;           /* the survey has violated a rule for requests */
 };
 
 struct cluster_survey {
@@ -22,7 +24,7 @@ struct cluster_survey {
 	bool has_run;
 	bool has_holder;
 	bool has_multicast;
-	bool is_limited_to_three; /* it has an obstacle only on five nodes */
+	bool is_limited_to_three; /* an instance exits, or never connects, only on five nodes */
 	bool disagrees;           /* before anything failed, which can explain why there is no holder */
 	bool never_agrees;        /* the lines of `agree` keep changing, and are never equal */
 	bool is_broken;           /* an instance has crashed or looped before anything failed */

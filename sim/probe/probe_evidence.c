@@ -1,7 +1,10 @@
 #include "sim/probe/probe_evidence.h"
 
+#include <string.h>
+
+#include "sim/judge/claims.h"
+#include "sim/judge/rules.h"
 #include "sim/scenario/program_clients.h"
-#include "sim/probe/portable_command.h"
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
 {
@@ -11,7 +14,17 @@ void probe_evidence_add(struct probe_evidence *evidence, const struct run_result
 	evidence->runs_exiting_zero += result->clients.has_exited_zero;
 	evidence->runs_with_exit += result->clients.exits > 0;
 	evidence->losses += result->clients.losses;
-	evidence->has_lost_quorum |= result->clients.quorum_losses > 0;
+	evidence->quorum_losses += result->clients.quorum_losses;
+	evidence->printed_inactive |= result->clients.printed_until;
+	evidence->runs_with_client_rules += result->clients.tested_claims >> CLAIM_CLIENT_RULES & 1u;
+	evidence->runs_with_check_exits += result->clients.tested_claims >> CLAIM_CHECK_EXITS & 1u;
+	evidence->runs_with_resume += result->exercised && result->exercised[RULE_NO_RESUME];
+	if (strcmp(result->scenario->name, PROBE_PREFIX "quorum-lost") == 0 && !result->stuck)
+		evidence->has_lasting_quorum = !result->clients.has_lacked_quorum;
+	if (strcmp(result->scenario->name, PROBE_PREFIX "absent-node") == 0) {
+		evidence->waits_for_node = result->clients.has_idled_incomplete;
+		evidence->serves_without_node = result->clients.has_served_incomplete && !evidence->waits_for_node;
+	}
 	if (result->clients.slowest_release_ns > evidence->slowest_release_ns)
 		evidence->slowest_release_ns = result->clients.slowest_release_ns;
 	evidence->kept_roles += result->clients.kept_roles;
@@ -23,18 +36,8 @@ static void print_role(FILE *to, const struct probe_evidence *evidence)
 {
 	const unsigned long long ms = (evidence->slowest_release_ns + SCENARIO_MS - 1) / SCENARIO_MS;
 
-	if (!evidence->losses) {
-		fputs("  not checked: whether it gives up its role; it never held the role at a loss that outlasted "
-		      "the grace period\n",
-		      to);
-		return;
-	}
-	if (!evidence->has_lost_quorum)
-		fputs("  not checked: whether it gives up its role when quorum is lost; no run took quorum from a "
-		      "running corosync while it had the role\n",
-		      to);
 	fprintf(to, "  it lost %scorosync %u time%s while it had the role, and ",
-		evidence->has_lost_quorum ? "quorum or " : "", evidence->losses, evidence->losses == 1 ? "" : "s");
+		evidence->quorum_losses ? "quorum or " : "", evidence->losses, evidence->losses == 1 ? "" : "s");
 	if (evidence->kept_roles)
 		fprintf(to, "kept the role after %u of these losses\n", evidence->kept_roles);
 	else
@@ -46,15 +49,6 @@ static void print_exits(FILE *to, const char *how, uint32_t runs)
 	if (runs)
 		fprintf(to, "  it exited %s in %u run%s; --check-exits makes that a finding\n", how, runs,
 			runs == 1 ? "" : "s");
-}
-
-static void print_ignored(FILE *to, const struct scenario *scenario)
-{
-#define PRINT_PROPERTY(name, count, ...) \
-	if (count)                       \
-		fputs("  not checked: the scenario's '" #name "'; probe ignores its properties and steps\n", to);
-	SCENARIO_CHECKS(SKIP_ROW, PRINT_PROPERTY)
-#undef PRINT_PROPERTY
 }
 
 static void print_unstarted(FILE *to, const struct scenario *cluster)
@@ -70,18 +64,32 @@ static void print_unstarted(FILE *to, const struct scenario *cluster)
 		fputs("  not started: the scenario's Pacemaker\n", to);
 }
 
+static void print_left_out(FILE *to, const struct client_scenarios *scenarios, const struct cluster_survey *survey)
+{
+	if (scenarios->need_more_nodes && !survey->is_limited_to_three)
+		fprintf(to, "  left out: %u cluster scenarios that need more nodes\n", scenarios->need_more_nodes);
+	if (scenarios->need_interception)
+		fprintf(to, "  left out: %u cluster scenarios that need system call interception\n",
+			scenarios->need_interception);
+	if (scenarios->need_default_cluster)
+		fprintf(to,
+			"  left out: %u scenarios that change the nodes or add a quorum device; they need the "
+			"default cluster\n",
+			scenarios->need_default_cluster);
+	if (scenarios->left_out)
+		fprintf(to, "  left out: %u scenarios above the limit of %u, from %s on\n", scenarios->left_out,
+			PROBE_RUNS_MAX, scenarios->first_left_out);
+}
+
 void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct client_scenarios *scenarios)
+			  const struct client_survey *survey, const struct client_scenarios *scenarios,
+			  const struct check_account *account)
 {
 	if (evidence->is_interrupted)
 		fputs("  probe was interrupted: the scenarios that it cut short count as failed, and later ones were "
 		      "not run\n",
 		      to);
-	if (client->is_repeated)
-		fputs("  it exits with 0 by itself, or at the end of its standard input: as a tool, it was started "
-		      "again every " TOOL_PAUSE_S " s\n",
-		      to);
-	else
+	if (!client->is_repeated)
 		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
 			evidence->runs == 1 ? "" : "s");
 	if (survey->polls_with_tools && !client->is_repeated)
@@ -91,33 +99,14 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 		print_exits(to, "after a single CS_ERR_TRY_AGAIN", evidence->runs_giving_up);
 		print_exits(to, "with status 0 after an error", evidence->runs_exiting_zero);
 	}
-	if (client->active)
+	if (evidence->losses)
 		print_role(to, evidence);
-	else
-		fputs("  not checked: what it does with a callback; --active and --inactive name the lines that show "
-		      "it\n",
-		      to);
 	if (client->leads_on_last)
 		fputs("  a lone instance ran on the last node, because it does not take the role on the first\n", to);
-	if (survey->lacks_role)
-		fputs("  not checked: whether it resumes after an error; a lone instance does not take the role\n",
-		      to);
-	cluster_evidence_print(to, &evidence->cluster, client, &survey->cluster, scenarios);
-	if (scenarios->need_default_cluster)
-		fprintf(to,
-			"  left out: %u scenarios that change the nodes or add a quorum device; they need the "
-			"default cluster\n",
-			scenarios->need_default_cluster);
+	if (!survey->cluster.has_run && !probed_client_needs_cluster(client))
+		fputs("  it ran as one instance; --holders and --agree test an instance on every node\n", to);
+	cluster_evidence_print(to, &evidence->cluster, client, account);
+	check_account_print(account, to);
+	print_left_out(to, scenarios, &survey->cluster);
 	print_unstarted(to, client->cluster);
-	print_ignored(to, client->cluster);
-	if (survey->is_broken)
-		fputs("  no other situation and no error was tried, because it crashes or loops when nothing has "
-		      "failed\n",
-		      to);
-	else if (evidence->has_runaway)
-		fputs("  no later scenario was run, because each loop without system calls takes seconds to detect\n",
-		      to);
-	if (scenarios->left_out)
-		fprintf(to, "  left out: %u scenarios above the limit of %u, from %s on\n", scenarios->left_out,
-			PROBE_RUNS_MAX, scenarios->first_left_out);
 }

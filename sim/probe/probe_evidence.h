@@ -1,4 +1,4 @@
-/* What the runs of probe have shown together, and what they have not. */
+/* What the runs of probe have shown together. */
 #ifndef SIM_PROBE_PROBE_EVIDENCE_H
 #define SIM_PROBE_PROBE_EVIDENCE_H
 
@@ -10,11 +10,17 @@ struct probe_evidence {
 	struct cluster_evidence cluster;
 	uint32_t losses, kept_roles;
 	uint64_t slowest_release_ns;
-	bool has_lost_quorum, is_interrupted, has_runaway;
+	uint32_t quorum_losses; /* of the losses, those in which corosync kept running */
+	uint32_t runs_with_client_rules, runs_with_check_exits, runs_with_resume; /* which have tested these */
+	uint32_t printed_inactive; /* a bit for each text of --inactive */
+	bool has_lasting_quorum;   /* the lone instance's node has kept quorum when all others failed */
+	bool serves_without_node, waits_for_node; /* with quorum, while one node has not started yet */
+	bool is_interrupted, has_runaway;
 };
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result);
 void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct client_scenarios *scenarios);
+			  const struct client_survey *survey, const struct client_scenarios *scenarios,
+			  const struct check_account *account);
 
 #endif

@@ -198,7 +198,8 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 	(void)fflush(to);
 }
 
-void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program)
+void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program,
+			  bool is_interrupted)
 {
 	uint32_t failures = 0, warnings = 0, known = 0;
 
@@ -214,8 +215,12 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 		if (verdict_fails(&findings->list[i].verdict))
 			print_finding(&findings->list[i], verdicts);
 	put_printable_first(verdicts->out, program);
-	fprintf(verdicts->out, ": %u finding%s, %u warning%s", failures, failures == 1 ? "" : "s", warnings,
-		warnings == 1 ? "" : "s");
+	fputs(is_interrupted ? ": interrupted, so the result is incomplete" : ":", verdicts->out);
+	if (failures || !is_interrupted)
+		fprintf(verdicts->out, "%s %u finding%s", is_interrupted ? "; so far" : "", failures,
+			failures == 1 ? "" : "s");
+	if (warnings || !is_interrupted)
+		fprintf(verdicts->out, ", %u warning%s", warnings, warnings == 1 ? "" : "s");
 	if (known)
 		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);

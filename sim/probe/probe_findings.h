@@ -12,6 +12,7 @@ struct probe_findings {
 
 /* Marks the duplicates in the results, whose scenarios must be generated. The findings point into them. */
 void probe_findings_merge(struct probe_findings *findings, struct results *results);
-void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program);
+void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program,
+			  bool is_interrupted);
 
 #endif

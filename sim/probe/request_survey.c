@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/requests/request_evidence.h"
 #include "sim/judge/rules.h"
 #include "sim/scenario/request_keys.h"
 
@@ -14,14 +15,25 @@ static const struct verdict *find_violation(const struct run_result *result, enu
 	return NULL;
 }
 
-bool request_survey_weaken(const struct run_result *result, struct cluster_cast *cast)
+bool request_survey_weaken(const struct run_result *result, enum cluster_size size, struct cluster_cast *cast)
 {
+	const struct request_evidence *evidence = &result->clients.requests;
 	const struct cluster_cast before = *cast;
 
-	if (result->stuck || !result->clients.requests.acknowledged || find_violation(result, RULE_REQUEST_HANGS))
+	if (result->stuck || !evidence->acknowledged || find_violation(result, RULE_REQUEST_HANGS) ||
+	    evidence_lacks_effect(evidence))
 		return false;
-	cast->is_served_by_one |= find_violation(result, RULE_REQUEST_FAILS) != NULL;
-	cast->lacks_words |= find_violation(result, RULE_LOST_WRITE) != NULL;
+	if (find_violation(result, RULE_REQUEST_FAILS)) {
+		cast->fails_without_fault |= evidence_has_unsteady_service(evidence);
+		cast->is_served_by_one |= !evidence_has_unsteady_service(evidence);
+	}
+	if (find_violation(
+		    result,
+		    RULE_LOST_WRITE)) { /* a bound would have shown in the longer run before the one on five nodes */
+		cast->lacks_words = size == CLUSTER_AS_GIVEN && !evidence->has_gap && !evidence->has_outgrown_loss;
+		cast->has_newest_words = evidence->has_words;
+		cast->fails_without_fault |= !cast->lacks_words;
+	}
 	return cast->is_served_by_one != before.is_served_by_one || cast->lacks_words != before.lacks_words;
 }
 
@@ -36,7 +48,7 @@ static char *describe_violation(const struct verdict *verdict, const char *advic
 	return text_close(&text);
 }
 
-char *request_survey_obstacle(const struct run_result *result)
+char *request_survey_obstacle(const struct run_result *result, const struct cluster_cast *cast)
 {
 	static const struct {
 		enum rule_number rule;
@@ -53,6 +65,8 @@ char *request_survey_obstacle(const struct run_result *result)
 
 	if (result->stuck)
 		return text_copy(result->stuck);
+	if (cast->fails_without_fault) /* the scenarios report that */
+		return NULL;
 	for (size_t i = 0; i < sizeof violations / sizeof *violations; i++)
 		if ((verdict = find_violation(result, violations[i].rule)))
 			return describe_violation(verdict, violations[i].advice);
@@ -61,5 +75,9 @@ char *request_survey_obstacle(const struct run_result *result)
 				 "most nodes");
 	if (scenario_state_command(result->scenario) && !evidence->readings_with_lines)
 		return text_copy("the state is always empty: --state must print it to standard output");
+	if (evidence_lacks_effect(evidence))
+		return text_copy("no acknowledged request has changed the state, so --state would check nothing. "
+				 "Each request must write $" REQUEST_VARIABLE
+				 ": put the command in single quotes, and write $$ for $ in a variable of GitLab");
 	return NULL;
 }

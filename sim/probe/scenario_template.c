@@ -144,6 +144,30 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 	return false;
 }
 
+/* `output` demands all of its texts, so several become one pattern. In a text, a run of blanks matches any other. */
+static void write_any_text(FILE *to, const char *const *texts)
+{
+	struct text_stream pattern;
+
+	if (!texts[1]) {
+		yaml_text(&(struct yaml){.to = to}, NULL, *texts);
+		return;
+	}
+	text_open(&pattern);
+	for (const char *const *text = texts; *text; text++) {
+		fputs(text == texts ? "" : "|", pattern.file);
+		for (const char *at = *text; *at; at++)
+			if (!isblank((unsigned char)*at))
+				fprintf(pattern.file, "%s%c", strchr("\\^$.|?*+()[{", *at) ? "\\" : "", *at);
+			else if (!isblank((unsigned char)at[1]))
+				fputs("[[:blank:]]+", pattern.file);
+	}
+	fputs("{regex: ", to);
+	yaml_text(&(struct yaml){.to = to}, NULL, text_close(&pattern));
+	fputc('}', to);
+	free(pattern.text);
+}
+
 static void write_variable(FILE *to, const struct template_values *values, const char *name)
 {
 	if (strcmp(name, "others") == 0)
@@ -163,7 +187,7 @@ static void write_variable(FILE *to, const struct template_values *values, const
 	else if (strcmp(name, "app") == 0)
 		yaml_text(&(struct yaml){.to = to}, NULL, values->client->program.name);
 	else if (strcmp(name, "active") == 0)
-		yaml_text(&(struct yaml){.to = to}, NULL, values->client->active);
+		write_any_text(to, values->client->active);
 	else
 		ALWAYS_GETS(write_number(to, values, name));
 }
@@ -307,6 +331,15 @@ static void add_commands(const struct template_values *values, struct program_ra
 					   .within_ns = client->program.grace_ns};
 }
 
+static struct text_list list_of_texts(const char *const *texts)
+{
+	struct text_list list = {0, texts};
+
+	while (texts && texts[list.count])
+		list.count++;
+	return list;
+}
+
 /* A lone instance must resume only on the node on which the survey has seen it lead. */
 static const char *write_head(FILE *to, const struct template_values *values, const struct situation *situation,
 			      const char *name)
@@ -318,8 +351,8 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 		.programs = instances, client->agree, client->program.grace_ns, .until = client->agree_until};
 	const struct quorum_need need = {{.range_count = 1,
 					  .ranges = &instances,
-					  .from = {1, &client->active},
-					  .until = {client->inactive != NULL, &client->inactive}},
+					  .from = list_of_texts(client->active),
+					  .until = list_of_texts(client->inactive)},
 					 client->program.grace_ns,
 					 .resumes = !(situation->flags & (AS_FOLLOWER | ON_ALL_NODES)) &&
 						    !values->survey->lacks_role,

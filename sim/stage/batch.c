@@ -55,7 +55,7 @@ static bool run_index(void *ctx, uint64_t index, uint32_t thread)
 	/* Real programs have side effects, and must not run twice. */
 	if (result->out_of_memory && work->slots > 1 && !scenario_has_programs(scenario))
 		retry_alone(work, scenario, result);
-	if (batch->ends_batch && batch->ends_batch(result) && index < work->first_failure)
+	if (batch->ends_batch && batch->ends_batch(batch->ctx, result) && index < work->first_failure)
 		work->first_failure = index;
 	pthread_cond_broadcast(&work->changed);
 	pthread_mutex_unlock(&work->lock);
@@ -69,7 +69,7 @@ static void deliver(void *ctx, uint64_t index)
 	struct run_result *result = &work->results[index % work->slots];
 
 	if (result->scenario && !work->failure_delivered) {
-		work->failure_delivered = batch->ends_batch && batch->ends_batch(result);
+		work->failure_delivered = batch->ends_batch && batch->ends_batch(batch->ctx, result);
 		batch->done(batch->ctx, result);
 	} else {
 		batch->skipped(batch->ctx, batch->scenarios[index]);

@@ -13,7 +13,7 @@ from .test_probe import ROLE, probe
 
 pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 
-HEADER = "# votesim baseline 1\n"
+HEADER = "# votesim baseline 2\n"
 
 
 @pytest.fixture
@@ -28,7 +28,7 @@ def check(program, tmp_path):
 
 
 def failures(path):
-    return [line for line in path.read_text().splitlines()[1:] if not line.endswith(" passes")]
+    return [line for line in path.read_text().splitlines() if line.startswith("probe-") and not line.endswith(" passes")]
 
 
 def test_only_the_listed_findings_are_accepted(check, tmp_path):
@@ -48,7 +48,7 @@ def test_an_id_is_accepted_only_in_its_scenarios_and_in_unlisted_ones(check, tmp
     scenario = failures(file)[0].split()[0]
     file.write_text(file.read_text().replace(f"{scenario} ", "probe-other "))
     done = check("crashes-at-loss")
-    assert "1 scenario is not in the baseline" in done.stdout and "--update" in done.stdout
+    assert "1 new scenario; known findings are accepted in it" in done.stdout and "--update" in done.stdout
     file.write_text(f"{file.read_text()}{scenario} passes\n")
     assert ids(check("crashes-at-loss", status=1)) == ["crash:on_quorum"]
 
@@ -57,12 +57,14 @@ def test_an_update_keeps_comments_and_the_scenarios_that_only_leaves_out(check, 
     text = HEADER + "# first\nprobe-a leak leak:no-fault # ticket 7\n%s# why\nprobe-z passes\n# last\n"
     (tmp_path / "file").write_text((text % "\nprobe-leave-and-join leak leak:no-fault\n").replace("\n", "\r\n"))
     check("", "--update", selection=["--only=leave-and-join"])
-    assert (tmp_path / "file").read_bytes().decode() == text % "probe-leave-and-join passes\n"
+    written = (tmp_path / "file").read_bytes().decode().splitlines(keepends=True)
+    assert "".join(line for line in written if not line.startswith("checked ")) == text % "probe-leave-and-join passes\n"
 
 
 @pytest.mark.parametrize("text, error", [
-    ("notes\n", "file:1: this is not a baseline"), ("# notes\n", "file:1: this is not a baseline"), ("# votesim baseline 2\n", "file:1: this votesim reads"),
-    (HEADER + "\n# c\nprobe-a\n", "file:4: expected"), (HEADER + "probe-a leak\n", "file:2: expected"), (HEADER + "<<<<<<< HEAD\n", "file:2: expected"),
+    ("notes\n", "file:1: this is not a baseline"), ("# notes\n", "file:1: this is not a baseline"), ("# votesim baseline 3\n", "file:1: this votesim reads"),
+    (HEADER + "\n# c\nprobe-a\n", "file:4: expected"), (HEADER + "probe-a leak\n", "file:2: expected"), (HEADER + "=======\n", "file:2: expected"),
+    (HEADER + "fact served_by some\n", "file:2: expected a fact"), (HEADER + "checked\n", "file:2: expected 'checked ID'"),
     (HEADER + "a passes\n", "file:2: expected the name"), (HEADER + "probe-a lek lek:no-fault\n", "file:2: no finding"),
     (HEADER + "probe-a deaf leak:no-fault\n", "file:2: the second word"), (HEADER + "probe-a passes\0\n", "file:2: expected text"),
 ])

@@ -157,7 +157,7 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
 def test_the_summary_says_what_was_checked(program, tmp_path, variant):
     done = probe(program, tmp_path, [build(variant, tmp_path)], *OPTIONS, "--strict", "--only", "cluster-all-apart")
     assert done.returncode == 0 and "checks: 1 made, 1 skipped" in done.stdout, done.stderr + done.stdout
-    assert ("has_requests: false" in done.stdout) == ("not checked: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
+    assert ("has_requests: false" in done.stdout) == ("not applicable: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
 
 
 def test_the_summary_draws_no_conclusion_from_a_run_with_a_crash(program, tmp_path):

@@ -1,21 +1,18 @@
 #include "sim/command/run/baseline_option.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
-#include "sim/base/text_set.h"
-#include "sim/base/text_wrap.h"
 #include "sim/base/whole_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
 
 #define BASELINE_BYTES_MAX (1u << 20)
-#define CHANGES_WIDTH 100u
-#define CHANGES_INDENT 4u
 
 int baseline_option_read(struct baseline_option *option)
 {
@@ -45,132 +42,119 @@ int baseline_option_read(struct baseline_option *option)
 
 void baseline_option_add_run(struct baseline_option *option, const struct run_result *result)
 {
-	if (option->path && !result->stuck)
-		baseline_add_run(&option->present, result);
+	const struct probe_baseline *stored = &option->stored;
+
+	if (!option->path || result->stuck)
+		return;
+	baseline_add_run(&option->present, result);
+	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++)
+		if (*each->id && strcmp(each->scenario, result->scenario->name) == 0 &&
+		    !baseline_rule_was_checked(result, each->id) &&
+		    !baseline_lists(&option->present, each->scenario, each->key))
+			(void)baseline_add(&option->unchecked, each->scenario, each->key, each->id);
 }
 
-/* A scenario that has not run keeps its entries, unless the program no longer has that scenario. */
-static void keep_unrun_entries(struct baseline_option *option)
+/* Has --only or --shard left out what would decide this line? */
+static bool is_left_out(const struct baseline_option *option, const struct scenario_source *source,
+			const struct check_account *account, const struct baseline_entry *line)
 {
-	const uint32_t count = option->present.count;
+	const struct check_entry *check = check_account_find(account, line->key);
 
-	for (uint32_t i = 0; i < option->stored.count; i++) {
-		const struct baseline_entry *entry = &option->stored.entries[i];
-		const struct probe_baseline of_runs = {.entries = option->present.entries, .count = count};
-
-		if (!baseline_lists(&of_runs, entry->scenario, NULL))
-			(void)baseline_add(&option->present, entry->scenario, entry->key, entry->id);
-	}
+	if (baseline_entry_is_run(line))
+		return option->is_selection || source->has_scenario(source->ctx, line->scenario);
+	if (strcmp(line->scenario, BASELINE_FACT) == 0)
+		return option->is_selection && !check_account_fact(account, line->key);
+	if (!check || (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_NONE))
+		return option->is_selection;
+	return check->state == STATE_NOT_CHECKED && check->demand == DEMAND_LEFT_OUT;
 }
 
-int baseline_option_finish(struct baseline_option *option, bool is_complete)
+/* Adds to `lines` what the runs have shown, and the stored lines of which they say nothing. */
+static int merge_lines(const struct baseline_option *option, const struct scenario_source *source,
+		       const struct check_account *account, struct probe_baseline *lines)
+{
+	const struct probe_baseline *present = &option->present, *stored = &option->stored;
+
+	for (const struct baseline_entry *each = present->entries; each < present->entries + present->count; each++)
+		(void)baseline_add(lines, each->scenario, each->key, each->id);
+	for (uint32_t i = 0; i < account->count; i++)
+		if (account->entries[i].state == STATE_CHECKED &&
+		    strncmp(account->entries[i].id, BASELINE_CHECK_ID, strlen(BASELINE_CHECK_ID)) != 0)
+			(void)baseline_add(lines, BASELINE_CHECKED, account->entries[i].id, "");
+	for (uint32_t i = 0; i < account->fact_count; i++)
+		(void)baseline_add(lines, BASELINE_FACT, account->facts[i].name, account->facts[i].value);
+	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++) {
+		if (baseline_lists(present, each->scenario, NULL) || !is_left_out(option, source, account, each))
+			continue;
+		if (each->conflict)
+			return input_error("votesim: %s:%u: this merge conflict is about scenarios that were not "
+					   "selected: run --update without %s",
+					   option->path, each->conflict, option->is_shard ? "--shard" : "--only");
+		(void)baseline_add(lines, each->scenario, each->key, each->id);
+	}
+	baseline_sort(lines);
+	return 0;
+}
+
+static int write_lines(const struct baseline_option *option, const struct probe_baseline *lines)
 {
 	struct text_stream text;
 	int status = 0;
 
-	option->is_complete = is_complete;
-	if (option->is_selection || !is_complete)
-		keep_unrun_entries(option);
-	baseline_sort(&option->present);
-	if (!option->updates || !is_complete)
-		return 0;
-	baseline_write(text_open(&text), &option->present, &option->stored);
+	baseline_write(text_open(&text), lines, &option->stored);
 	(void)text_close(&text);
-	if (output_parent(option->path) != 0 || whole_file_write(option->path, text.text, text.size, NULL) != 0)
+	if (whole_file_write(option->path, text.text, text.size, NULL) != 0)
 		status = cannot_write(option->path);
-	option->is_written = status == 0;
 	free(text.text);
 	return status;
 }
 
-/* ---- the summary ---- */
-
-struct baseline_difference { /* the failures that `own` lists, and `other` does not */
-	const char *label;
-	const struct probe_baseline *own, *other;
-	bool needs_scenario; /* only in scenarios that `other` lists */
-};
-
-static bool is_in_difference(const struct baseline_difference *difference, uint32_t index)
+/* Shards may run side by side. The file itself is replaced, so its directory has the lock. -1: there is none. */
+static int lock_directory(const char *path)
 {
-	const struct baseline_entry *entry = &difference->own->entries[index];
+	char *directory = text_format("%.*s.", (int)(basename(path) - path), path);
+	const int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-	return *entry->id && !baseline_lists(difference->other, entry->scenario, entry->key) &&
-	       (!difference->needs_scenario || baseline_lists(difference->other, entry->scenario, NULL));
+	free(directory);
+	if (fd >= 0)
+		(void)flock(fd, LOCK_EX);
+	return fd;
 }
 
-static void print_scenarios_of_key(FILE *to, const struct baseline_difference *difference, const char *key)
+int baseline_option_finish(struct baseline_option *option, const struct scenario_source *source,
+			   const struct check_account *account, bool is_complete)
 {
-	const struct baseline_entry *entries = difference->own->entries;
-	const char *last = "";
-	struct text_stream text;
+	struct baseline_option latest;
+	struct probe_baseline lines = {0};
+	int lock, status;
 
-	fprintf(text_open(&text), "%s: %s, in", difference->label, key);
-	for (uint32_t i = 0; i < difference->own->count; i++) {
-		if (strcmp(entries[i].key, key) != 0 || strcmp(entries[i].scenario, last) == 0 ||
-		    !is_in_difference(difference, i))
-			continue;
-		fputs(*last ? ", " : " ", text.file);
-		last = entries[i].scenario;
-		put_printable(text.file, last);
-	}
-	fputs("  ", to);
-	print_wrapped(to, text_close(&text), CHANGES_INDENT, CHANGES_INDENT, CHANGES_WIDTH);
-	free(text.text);
-}
-
-/* Returns the number of its keys. */
-static uint32_t print_baseline_difference(FILE *to, struct baseline_difference difference)
-{
-	struct texts keys = {0};
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < difference.own->count; i++) {
-		const char *key = difference.own->entries[i].key;
-
-		if (is_in_difference(&difference, i) && texts_number(&keys, key, strlen(key)) == count) {
-			print_scenarios_of_key(to, &difference, key);
-			count++;
-		}
-	}
-	texts_free(&keys);
-	return count;
-}
-
-static uint32_t count_unlisted_scenarios(const struct baseline_option *option)
-{
-	const struct baseline_entry *entries = option->present.entries;
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < option->present.count; i++)
-		if (!i || strcmp(entries[i - 1].scenario, entries[i].scenario) != 0)
-			count += !baseline_lists(&option->stored, entries[i].scenario, NULL);
-	return count;
-}
-
-void baseline_option_print(const struct baseline_option *option, FILE *to)
-{
-	const uint32_t unlisted = option->updates ? 0 : count_unlisted_scenarios(option);
-	uint32_t changes = unlisted;
-
-	changes += print_baseline_difference(
-		to, (struct baseline_difference){"new since the baseline", &option->present, &option->stored, true});
-	changes += print_baseline_difference(
-		to, (struct baseline_difference){"no longer fails", &option->stored, &option->present, false});
-	if (unlisted)
-		fprintf(to, "  %u scenario%s not in the baseline, so any of its ids is accepted there\n", unlisted,
-			unlisted == 1 ? " is" : "s are");
-	if (option->is_written)
-		print_escaped_line(to, "wrote the baseline %s", option->path);
-	else if (option->updates)
-		print_escaped_line(to, "the baseline %s was not written%s", option->path,
-				   option->is_complete ? "" : ", because the probe is incomplete");
-	else if (changes)
-		print_escaped_line(to, "--update writes these changes to %s", option->path);
+	option->is_complete = is_complete;
+	baseline_sort(&option->present);
+	if (!option->updates || !is_complete)
+		return 0;
+	if (output_parent(option->path) != 0)
+		return cannot_write(option->path);
+	lock = lock_directory(option->path);
+	latest = *option;
+	latest.stored = (struct probe_baseline){0};
+	status = baseline_option_read(&latest);
+	if (status == 0)
+		status = merge_lines(&latest, source, account, &lines);
+	if (status == 0)
+		status = write_lines(&latest, &lines);
+	if (lock >= 0)
+		(void)close(lock);
+	option->is_written = status == 0;
+	baseline_free(&latest.stored);
+	baseline_free(&lines);
+	return status;
 }
 
 void baseline_option_free(struct baseline_option *option)
 {
 	baseline_free(&option->stored);
 	baseline_free(&option->present);
+	baseline_free(&option->unchecked);
+	baseline_free(&option->unrun);
+	free(option->weaker);
 }

@@ -10,7 +10,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/command/run/against.h"
-#include "sim/command/run/baseline_option.h"
+#include "sim/command/run/baseline_changes.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/cores.h"
@@ -25,6 +25,7 @@
 #include "sim/command/run/run_update.h"
 #include "sim/command/run/scenario_source.h"
 #include "sim/command/run/seed_list.h"
+#include "sim/command/run/shard.h"
 #include "sim/command/findings/sometimes_report.h"
 #include "sim/report/coverage/minimum.h"
 #include "sim/report/coverage/cells_watch.h"
@@ -58,6 +59,7 @@ struct run_command {
 	const char *trace_path;
 	struct selection selection; /* its lists are owned */
 	struct seed_list seeds;
+	struct shard shard;
 	FILE *trace;
 	struct report_file { /* by format */
 		const char *path;
@@ -131,6 +133,7 @@ static int take_run_option(void *ctx, const struct option_given *given)
 		command->source ? command->source->parse_option(command->source->ctx, given) : OPTION_IS_OF_RUN;
 
 	command->baseline.is_selection |= given->option == OPTION_PROBE_ONLY;
+	command->baseline.is_shard |= given->option == OPTION_SHARD;
 	if (status != OPTION_IS_OF_RUN)
 		return status;
 	switch (given->option) {
@@ -162,8 +165,11 @@ static int take_run_option(void *ctx, const struct option_given *given)
 		command->list = true;
 		return 0;
 	case OPTION_FAIL_FAST:
+	case OPTION_PROBE_FAIL_FAST:
 		command->fail_fast = true;
 		return 0;
+	case OPTION_SHARD:
+		return shard_parse(&command->shard, given->text);
 	case OPTION_RUN_SEEDS:
 		return seed_list_parse(&command->seeds, given->text);
 	case OPTION_TWICE:
@@ -264,6 +270,8 @@ static int parse_run(struct run_command *command, int argc, char **argv)
 			return usage_error("--watch requires files or directories: it cannot watch standard input");
 	if (status == 0 && command->update && (command->against || command->list))
 		return usage_error("--update cannot be combined with --%s", command->list ? "list" : "against");
+	if (status == 0 && command->update && command->shard.count)
+		return usage_error("--update corrects a scenario from all its runs: it cannot be combined with --shard");
 	if (status == 0 && command->update && (command->programs.record || command->programs.keep.directory))
 		return usage_error("--update runs a scenario several times: update it first, then run it with --%s",
 				   command->programs.record ? "record" : "keep");
@@ -322,21 +330,24 @@ static void skip_run(struct run_command *command, struct skipped_run skipped)
 	results_skip(&command->results, skipped);
 }
 
-static bool has_failed(const struct run_result *result)
+static bool ends_batch(void *ctx, const struct run_result *result)
 {
-	return result->failures > 0;
+	const struct run_command *command = ctx;
+
+	return (command->fail_fast && result->failures) || (command->source && command->source->ends_batch(result));
 }
 
 static void skip_remaining(void *ctx, const struct scenario *scenario)
 {
 	struct run_command *command = ctx;
 	const bool interrupted = atomic_load(command->stop) != 0;
+	const bool has_failed_fast = command->fail_fast && command->verdicts.failed;
 
-	command->cut_short += !interrupted && command->fail_fast;
+	command->cut_short += !interrupted && has_failed_fast;
 	seed_tally_skip(&command->tally);
 	skip_run(command,
 		 (struct skipped_run){scenario, interrupted          ? "votesim was interrupted"
-						: command->fail_fast ? "--fail-fast stopped at the first failure"
+						: has_failed_fast ? "--fail-fast stopped at the first failure"
 								     : "probe stopped at an earlier finding"});
 }
 
@@ -564,10 +575,55 @@ static int check_coverage(struct run_command *command, const char *path)
 	return status;
 }
 
+/* A failed run has priority, because it is often why something was not checked. Returns whether the job fails. */
+static bool fail_unchecked(struct run_command *command, enum check_demand demand, const char *path)
+{
+	const struct check_account *account = &command->results.account;
+	const uint32_t before = command->results.failure_count;
+
+	for (const struct check_entry *each = account->entries; each < account->entries + account->count && !command->verdicts.failed; each++) {
+		if (each->state != STATE_NOT_CHECKED || each->demand != demand)
+			continue;
+		if (demand == DEMAND_ALWAYS) { /* the first explains the others */
+			fail_job(command, (struct job_failure){JOB_NOTHING_RUN, "each check comes due", path, text_copy(each->failure)}, each->failure);
+			break;
+		} else {
+			struct job_failure failure = {JOB_NOT_CHECKED, .path = path, .message = check_entry_text(each)};
+
+			(void)snprintf(failure.name, sizeof failure.name, "check %.*s", (int)sizeof failure.name - 8, each->id);
+			fail_job(command, failure, "not everything was checked (--strict)");
+		}
+	}
+	return command->results.failure_count > before;
+}
+
+/* Decides the status from the account, to which a baseline adds its own lines. */
+static int decide_from_account(struct run_command *command, const char *path, bool has_run_all, int status)
+{
+	struct baseline_option *baseline = &command->baseline;
+	char *weaker = NULL;
+
+	if (baseline->path && has_run_all)
+		weaker = baseline_compare(baseline, command->source, &command->results.account);
+	if (!command->results.failure_count && fail_unchecked(command, DEMAND_ALWAYS, path))
+		status = EXIT_USAGE;
+	if (weaker && !baseline->updates)
+		fail_job(command, (struct job_failure){JOB_WEAKER_THAN_BASELINE, "the checks of the baseline apply", path, weaker}, "less was checked than in the baseline");
+	else
+		free(weaker);
+	if (baseline_option_finish(baseline, command->source, &command->results.account, status == EXIT_HELD && !command->verdicts.failed && has_run_all)) {
+		fail_job(command, (struct job_failure){JOB_OUTPUT_UNWRITTEN, "the baseline is written", path, text_copy("the baseline could not be written")}, "a file could not be written");
+		status = EXIT_USAGE;
+	}
+	if (command->options.strict && status == EXIT_HELD && has_run_all)
+		(void)fail_unchecked(command, DEMAND_STRICT, path);
+	return status;
+}
+
 /* Everything but the runs' own failures that decides the status, so that each report can show it. */
 static int check_job(struct run_command *command, const char *path)
 {
-	const char *missing = command->source ? command->source->missing_evidence(command->source->ctx) : NULL;
+	const bool has_run_all = !command->verdicts.not_run && !atomic_load(command->stop);
 	int status = command->not_executed ? EXIT_USAGE : EXIT_HELD;
 
 	if (atomic_load(command->stop) && !command->verdicts.failed)
@@ -581,20 +637,7 @@ static int check_job(struct run_command *command, const char *path)
 			 NULL);
 		status = EXIT_USAGE;
 	}
-	if (missing && !command->verdicts.failed && !command->results.failure_count) {
-		fail_job(command,
-			 (struct job_failure){JOB_NOTHING_RUN, "each check comes due", path, text_copy(missing)},
-			 missing);
-		status = EXIT_USAGE;
-	}
-	if (baseline_option_finish(&command->baseline, status == EXIT_HELD && !command->verdicts.failed &&
-							       !command->verdicts.not_run && !atomic_load(command->stop))) {
-		fail_job(command,
-			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "the baseline is written", path,
-					      text_copy("the baseline could not be written")},
-			 "a file could not be written");
-		status = EXIT_USAGE;
-	}
+	status = decide_from_account(command, path, has_run_all, status);
 	if (check_kept_files(&command->programs) != 0 || command->unwritten) {
 		fail_job(command,
 			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "all files are written", path,
@@ -617,9 +660,7 @@ static int run_all(struct run_command *command, const struct collection *collect
 												   : command->jobs,
 		.options = command->options,
 		.done = scenario_run_done,
-		.ends_batch = command->source      ? command->source->ends_batch
-			      : command->fail_fast ? has_failed
-						   : NULL,
+		.ends_batch = ends_batch,
 		.skipped = skip_remaining,
 		.progress = command->progress ? progress : NULL,
 		.ctx = command,
@@ -638,7 +679,9 @@ static int run_all(struct run_command *command, const struct collection *collect
 	batch_run(&batch);
 	verdicts_end_progress(&command->verdicts);
 	if (command->source)
-		command->source->merge_results(command->source->ctx, &command->results);
+		command->source->merge_results(command->source->ctx, &command->results, atomic_load(command->stop));
+	else
+		check_account_add_runs(&command->results.account, command->results.runs, command->results.count);
 	for (uint32_t i = 0; i < collection->skipped_count; i++)
 		if (collection->run_count && skip_fails(command, &collection->skipped[i]))
 			fail_skipped(command, collection->skipped[i]);
@@ -652,8 +695,8 @@ static int run_all(struct run_command *command, const struct collection *collect
 		status = EXIT_USAGE;
 	}
 	if (command->source)
-		command->source->print_verdicts(command->source->ctx, &command->verdicts);
-	baseline_option_print(&command->baseline, command->verdicts.out);
+		command->source->print_verdicts(command->source->ctx, &command->results.account, &command->verdicts);
+	baseline_print_changes(&command->baseline, command->verdicts.out);
 	verdicts_end(&command->verdicts);
 	end_coverage(command);
 	results_free(&command->results);
@@ -746,6 +789,8 @@ static int run_recorded(struct run_command *command, const char *path)
 		status = usage_error("%s is a recording, which starts no daemon: use --real with the scenario", path);
 	else if (core_default())
 		status = usage_error("%s is a recording: use --real-core with the scenario", path);
+	else if (command->shard.count > 1)
+		status = usage_error("%s is a recording of one run: use --shard with scenarios", path);
 	else if (asked.twice)
 		status = usage_error("%s is a recording, which starts no program: use --twice with the scenario",
 				     path);
@@ -823,6 +868,8 @@ static int run_files(struct run_command *command, char **paths, int count, bool 
 	} else if (command->list) {
 		status = seed_list_expand(&command->seeds, &collection);
 		if (status == 0)
+			status = shard_apply(&command->shard, &collection);
+		if (status == 0)
 			status = list_runs(command, &collection);
 	} else {
 		status = refuse_programs(&command->programs, &collection, paths, count);
@@ -832,6 +879,8 @@ static int run_files(struct run_command *command, char **paths, int count, bool 
 			status = real_core_option_select(&collection, paths, count);
 		if (status == 0)
 			status = seed_list_expand(&command->seeds, &collection);
+		if (status == 0)
+			status = shard_apply(&command->shard, &collection);
 		enable_programs(&command->programs, &command->options);
 		if (status == 0 && command->against)
 			status = compare_builds(command, &collection);
@@ -895,7 +944,7 @@ int run_from_source(const struct scenario_source *source, int argc, char **argv)
 	}
 	if (collection.mistakes)
 		status = write_mistakes(&command, &collection);
-	else if (status == 0)
+	else if (status == 0 && (collection.run_count == 1 || (status = shard_apply(&command.shard, &collection)) == 0))
 		status = play_scenarios(&command, &collection);
 	baseline_option_free(&command.baseline);
 	collection_free(&collection);

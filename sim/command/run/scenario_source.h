@@ -16,12 +16,12 @@ struct scenario_source {
 	/* `options` can start programs. 0, or EXIT_USAGE after a message; the collection's errors reach the reports. */
 	int (*collect)(void *ctx, char **operands, int count, const struct run_options *options,
 		       struct collection *collection);
-	/* After the runs, whose verdicts are not printed: before the reports are written; and before the summary. */
-	void (*merge_results)(void *ctx, struct results *results);
-	void (*print_verdicts)(void *ctx, struct verdicts *verdicts);
+	/* After the runs, whose verdicts are not printed: before the reports are written, with the account; and before the summary. */
+	void (*merge_results)(void *ctx, struct results *results, bool is_interrupted);
+	void (*print_verdicts)(void *ctx, const struct check_account *account, struct verdicts *verdicts);
 	bool (*ends_batch)(const struct run_result *result);
-	/* After the runs, if none has failed. It completes "3 passed, but"; NULL: they are evidence. */
-	const char *(*missing_evidence)(void *ctx);
+	/* After collect(). Also true for one that was not selected. */
+	bool (*has_scenario)(const void *ctx, const char *name);
 	/* After collect(). True: the runs use the same files, so they must not overlap. */
 	bool (*runs_share_files)(void *ctx);
 	/* After each run, in their order. */

@@ -27,6 +27,7 @@ struct probe_command {
 	bool is_forced;
 	const char *logs[PROGRAM_LOGS_MAX + 1];
 	uint32_t log_count;
+	const char *active[PROBE_TEXTS_MAX + 1], *inactive[PROBE_TEXTS_MAX + 1];
 	struct scenario_set cluster;
 	struct absolute_scenario relocated; /* the cluster, with paths that are valid where the scenarios are */
 };
@@ -37,6 +38,29 @@ static int parse_text(const struct option_given *given, const char **text)
 	if (!given->text[strspn(given->text, " ")] || strchr(given->text, '\n'))
 		return bad_value(given, "a part of one line of the program's output");
 	return 0;
+}
+
+static int add_role_text(const struct option_given *given, const char **texts, const char *const **list)
+{
+	uint32_t count = 0;
+
+	while (texts[count] && strcmp(texts[count], given->text) != 0)
+		count++;
+	if (count == PROBE_TEXTS_MAX)
+		return usage_error("--%s may be given at most %u times", option_table[given->option].name,
+				   PROBE_TEXTS_MAX);
+	*list = texts;
+	return parse_text(given, &texts[count]);
+}
+
+/* Is no text among those of --inactive and of --active? */
+static bool are_roles_apart(const struct probed_client *client)
+{
+	for (const char *const *inactive = client->inactive; *inactive; inactive++)
+		for (const char *const *active = client->active; *active; active++)
+			if (strcmp(*active, *inactive) == 0)
+				return false;
+	return true;
 }
 
 /* Arguments and commands become texts of a scenario. Frees `name`. */
@@ -86,9 +110,9 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	case OPTION_PROBE_LOG:
 		return add_log(command, given);
 	case OPTION_ACTIVE:
-		return parse_text(given, &probe->client.active);
+		return add_role_text(given, command->active, &probe->client.active);
 	case OPTION_INACTIVE:
-		return parse_text(given, &probe->client.inactive);
+		return add_role_text(given, command->inactive, &probe->client.inactive);
 	case OPTION_AGREE:
 		return parse_text(given, &probe->client.agree);
 	case OPTION_AGREE_UNTIL:
@@ -114,6 +138,9 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	case OPTION_PROBE_FORCE:
 		command->is_forced = true;
 		return 0;
+	case OPTION_SHARD:
+		probe->is_shard = true;
+		return OPTION_IS_OF_RUN;
 	case OPTION_VERBOSE:
 		probe->is_verbose = true;
 		return OPTION_IS_OF_RUN;
@@ -196,7 +223,7 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 
 	if (count > 1)
 		return usage_error("probe takes one corosync.conf or scenario before --, not also '%s'", operands[1]);
-	if (client->inactive && (!client->active || strcmp(client->active, client->inactive) == 0))
+	if (client->inactive && (!client->active || !are_roles_apart(client)))
 		return usage_error(
 			"--inactive requires --active, with the other text by which the program takes its role");
 	if (client->agree_until && !client->agree)
@@ -229,19 +256,19 @@ static void announce_findings(void *ctx, const struct run_result *result, const 
 	client_probe_announce(&((struct probe_command *)ctx)->probe, result, verdicts);
 }
 
-static void merge_results(void *ctx, struct results *results)
+static void merge_results(void *ctx, struct results *results, bool is_interrupted)
 {
-	client_probe_merge_results(&((struct probe_command *)ctx)->probe, results);
+	client_probe_merge_results(&((struct probe_command *)ctx)->probe, results, is_interrupted);
 }
 
-static const char *missing_evidence(void *ctx)
+static bool has_scenario(const void *ctx, const char *name)
 {
-	return client_probe_missing_evidence(&((struct probe_command *)ctx)->probe);
+	return client_probe_has_scenario(&((const struct probe_command *)ctx)->probe, name);
 }
 
-static void print_verdicts(void *ctx, struct verdicts *verdicts)
+static void print_verdicts(void *ctx, const struct check_account *account, struct verdicts *verdicts)
 {
-	client_probe_print(&((struct probe_command *)ctx)->probe, verdicts);
+	client_probe_print(&((struct probe_command *)ctx)->probe, account, verdicts);
 }
 
 static bool runs_share_files(void *ctx)
@@ -252,9 +279,9 @@ static bool runs_share_files(void *ctx)
 int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.probe.client.program = {.grace_ns = CLIENT_GRACE_NS}};
-	const struct scenario_source source = {
-		COMMAND_PROBE,  &command,        parse_probe_option, collect_runs,     merge_results,
-		print_verdicts, run_has_runaway, missing_evidence,   runs_share_files, announce_findings};
+	const struct scenario_source source = {COMMAND_PROBE,    &command,         parse_probe_option, collect_runs,
+					       merge_results,    print_verdicts,   run_has_runaway,    has_scenario,
+					       runs_share_files, announce_findings};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)

@@ -151,7 +151,7 @@ static void compare_states(const struct judge *judge, const struct agreement *ag
 			(pair[1] != NOBODY || (watch->has_state && watch->states[pair[0]].digest)),
 		pair[1] == NOBODY);
 	if (result != CLOCK_RUNS && !watch->was_due) {
-		watch->was_due = judge->check->evidence.agree_was_due = 1;
+		watch->was_due = 1;
 		judge_exercise(judge, RULE_DISAGREE);
 	}
 	if (result == CLOCK_IS_OVERDUE && !watch->is_reported)

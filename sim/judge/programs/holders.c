@@ -145,7 +145,7 @@ static void report_none(const struct judge *judge, const struct quorum_need *nee
 static bool note_result(const struct judge *judge, const struct quorum_need *need, enum clock_result result)
 {
 	if (result != CLOCK_RUNS && !holders_watch(judge, need)->was_due) {
-		holders_watch(judge, need)->was_due = judge->check->evidence.holders_were_due = 1;
+		holders_watch(judge, need)->was_due = 1;
 		judge_exercise(judge, RULE_NO_HOLDER);
 		if (need->holders == HOLDERS_ONE)
 			judge_exercise(judge, RULE_TWO_HOLDERS);

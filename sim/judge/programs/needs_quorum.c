@@ -38,6 +38,7 @@ struct need_holder {
 struct need_watch {            /* of one entry of `needs_quorum` */
 	uint64_t disturbed_ns; /* the last moment at which the cluster was incomplete, or there was a fault */
 	uint64_t held_ns;      /* likewise at which the role was held, after `within` had passed since then */
+	uint64_t changed_ns;   /* of the last fault or new ring */
 	uint64_t seen_ns;      /* of the previous observation */
 	uint8_t loss_was_due, resume_was_due, reported_kinds;
 	uint8_t reserved[5];
@@ -172,6 +173,7 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 	}
 	if (!holder->node_had_quorum || now_ns <= deadline_ns || programs_are_ending(judge))
 		return;
+	judge->check->evidence.has_lacked_quorum |= node->up && node->boot == holder->quorate_boot;
 	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
 	holder->is_exposed &= !instance_record(judge, program)->has_looped;
 	judge->check->evidence.losses += holder->is_exposed;
@@ -218,8 +220,12 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 	else if (change == ROLE_BEGINS)
 		take_role(judge, need, holder, text);
 	check_holder(judge, need, program, holder);
-	if (change == ROLE_ENDS)
-		give_up(judge, holder, seen->time_ns);
+	if (change != ROLE_ENDS)
+		return;
+	give_up(judge, holder, seen->time_ns);
+	for (uint32_t i = 0; i < need->role.until.count && i < 32; i++)
+		judge->check->evidence.printed_until |= (uint32_t)line_contains(seen->text, need->role.until.texts[i])
+							<< i;
 }
 
 /* ---- resuming ---- */
@@ -327,6 +333,23 @@ static void report_vacancy(const struct judge *judge, const struct quorum_need *
 	client_violation_report(judge, program, &verdict);
 }
 
+/* Some daemons wait for all nodes by design, so this is only evidence. */
+static void note_incomplete_cluster(const struct judge *judge, const struct quorum_need *need)
+{
+	const uint32_t program = need->role.ranges[0].first;
+	const struct need_watch *watch = need_watch(judge, need);
+	const struct instance_record *record = instance_record(judge, program);
+	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
+	const uint64_t since_ns = record->started_ns > watch->changed_ns ? record->started_ns : watch->changed_ns;
+
+	if (!instance_lives(record) || !node->up || !node->quorate || is_cluster_complete(judge))
+		return;
+	if (watch->holders[program].hold.is_held)
+		judge->check->evidence.has_served_incomplete = 1;
+	else if (judge->seen->time_ns - since_ns > need->within_ns)
+		judge->check->evidence.has_idled_incomplete = 1;
+}
+
 /* Checks the time since the previous observation, during which no holder has changed. */
 static void follow_vacancy(const struct judge *judge, const struct quorum_need *need)
 {
@@ -334,6 +357,7 @@ static void follow_vacancy(const struct judge *judge, const struct quorum_need *
 	const uint64_t now_ns = judge->seen->time_ns;
 	uint32_t candidate = NOBODY;
 
+	note_incomplete_cluster(judge, need);
 	watch->disturbed_ns = last_disturbance_ns(judge, need);
 	ALWAYS(watch->disturbed_ns <= now_ns);
 	if (now_ns - watch->disturbed_ns <= need->within_ns)
@@ -374,7 +398,7 @@ void needs_quorum_observe(const struct judge *judge)
 			follow_vacancy(judge, need);
 		watch->seen_ns = seen->time_ns;
 		if (seen->kind == OBSERVE_RING || (step && step_is_fault(step)))
-			watch->disturbed_ns = seen->time_ns;
+			watch->disturbed_ns = watch->changed_ns = seen->time_ns;
 		for (uint32_t k = 0; k < scenario->program_count; k++)
 			if (role_has_program(&need->role, k))
 				follow_holder(judge, need, k);

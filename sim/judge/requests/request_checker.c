@@ -6,16 +6,19 @@
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/quorate_partitions.h"
+#include "sim/judge/requests/request_evidence.h"
 #include "sim/judge/requests/request_verdicts.h"
 
 #define TOOL_LIFE_NS (1000 * SCENARIO_MS) /* a client of corosync that exits sooner is not the daemon */
 
 struct request_checker {
-	uint64_t present, calm_ns; /* of the quorate partition that has most of the instances; 0: there is none */
+	uint64_t present, calm_ns; /* of the quorate partitions that a check applies to; 0: there is none */
+	uint64_t is_half;          /* each of them has exactly half of the instances */
 	uint64_t check_ns;         /* when the current check began */
 	uint32_t first_command;    /* see checked_reading */
 	uint16_t is_counted;       /* that check, as made */
 	uint16_t has_changed;      /* rings, instances or words, at the present time */
+	struct state_trend trend;
 	struct request_findings findings;
 	struct request_history history;
 };
@@ -111,6 +114,17 @@ static void note_partitions(const struct judge *judge, struct request_history *h
 			history_note_partition(history, instances_on_ring(judge, node));
 }
 
+/*
+ * Half of the nodes have quorum only by two_node, a tie breaker or a device, whose purpose is that they keep serving.
+ * They need not have each word, and the other half may be quorate too.
+ */
+static bool is_complete_half(const struct judge *judge, const struct request_history *history,
+			     const struct quorate_partition *partition)
+{
+	return 2 * partition->living == history->cluster_size &&
+	       (uint32_t)__builtin_popcountll(instances_on_ring(judge, partition->node)) == partition->living;
+}
+
 void request_checker_find_partition(const struct judge *judge)
 {
 	const struct program_range instances = sender_instances(judge->scenario);
@@ -122,11 +136,14 @@ void request_checker_find_partition(const struct judge *judge)
 		return;
 	if (checker->has_changed) /* not at once: a node's new ring is observed before its loss of quorum */
 		note_partitions(judge, &checker->history);
-	checker->present = checker->has_changed = 0;
+	checker->present = checker->calm_ns = checker->has_changed = 0;
 	for (; quorate_partition_find(judge, &partition); partition.node++) {
-		if (!partition.knows_peers || 2 * partition.living <= checker->history.cluster_size)
+		const bool is_half = is_complete_half(judge, &checker->history, &partition);
+
+		if (!partition.knows_peers || (2 * partition.living <= checker->history.cluster_size && !is_half))
 			continue;
-		checker->calm_ns = partition.calm_ns;
+		checker->is_half = is_half;
+		checker->calm_ns = partition.calm_ns > checker->calm_ns ? partition.calm_ns : checker->calm_ns;
 		for (uint32_t i = 0; i < instances.count; i++)
 			checker->present |= (uint64_t)partition_has_instance(judge, &partition, instances.first + i)
 					    << i;
@@ -154,7 +171,7 @@ static void check_states(const struct judge *judge, struct request_checker *chec
 		lines += states->states[i].count;
 	for (uint32_t i = 0; i < history->count && scenario_state_command(judge->scenario)->has_requests; i++)
 		owed += word_is_owed(&history->commands[i], reading);
-	evidence->readings_with_lines += lines > 0;
+	evidence->readings_with_lines += lines || states->digest;
 	if (lines && __builtin_popcountll(states->readers) > 1) {
 		evidence->readings_compared++;
 		judge_exercise(judge, RULE_DISAGREE);
@@ -163,6 +180,7 @@ static void check_states(const struct judge *judge, struct request_checker *chec
 		evidence->readings_with_owed_words++;
 		judge_exercise(judge, RULE_LOST_WRITE);
 	}
+	evidence_note_states(evidence, &checker->trend, history, reading);
 	request_verdicts_of_states(judge, history, reading, &checker->findings);
 }
 
@@ -173,6 +191,7 @@ static void check_commands(const struct judge *judge, struct request_checker *ch
 
 	judge_exercise(judge, RULE_REQUEST_HANGS);
 	judge_exercise(judge, RULE_REQUEST_FAILS);
+	evidence_note_service(&judge->check->evidence.requests, &checker->history, reading);
 	request_verdicts_of_commands(judge, &checker->history, reading, &checker->findings);
 	if (checker->is_counted || (!is_last && had_hang == checker->findings.has_hang)) /* a hang may end the run */
 		return;
@@ -193,14 +212,16 @@ static void check_reading(const struct judge *judge, struct request_checker *che
 					  .is_served_by_all = !requests || requests->is_served_by_all};
 
 	checker->first_command = history->count;
-	if (!history_is_majority(history, reading.present) ||
+	if (!reading.present ||
+	    (checker->is_half ? reading.present != checker->present
+			      : !history_is_majority(history, reading.present)) ||
 	    checker->calm_ns + sender_grace_ns(judge->scenario) > checker->check_ns)
 		return;
 	state_reading_parse(&reading.states, judge->seen->text, state ? judge->seen->size : 0, reading.present,
 			    state && state->has_requests);
 	if (rules_expect_service(history, &reading))
 		check_commands(judge, checker, &reading, is_last);
-	if (rules_trust_states(history, &reading)) {
+	if (!checker->is_half && rules_trust_states(history, &reading)) {
 		if (reading.states.readers)
 			check_states(judge, checker, &reading);
 		history_note_reading(history, &reading, judge->seen->step);
@@ -238,6 +259,7 @@ static void note_command(const struct judge *judge, struct request_checker *chec
 	if (event.status)
 		copy_cut(checker->findings.errors[instance][event.kind == SENT_FOR_STATE], SENDER_LINE_BYTES,
 			 seen->text);
+	request_verdict_of_crash(judge, history, &history->commands[number], &checker->findings);
 	if (command_is_acknowledged(&history->commands[number])) {
 		evidence->acknowledged++;
 		evidence->acknowledging |= instance_bit(instance);
@@ -316,7 +338,7 @@ bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct
 
 	if (!state                ? evidence->checks_made
 	    : state->has_requests ? evidence->readings_with_owed_words
-				  : evidence->readings_compared)
+				  : evidence->readings_compared && !evidence_lacks_effect(evidence))
 		return true;
 	claim->at = state ? state->at : judge->scenario->requests->at;
 	if (!evidence->checks_made) {
@@ -331,6 +353,10 @@ bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct
 	} else if (state->has_requests) {
 		say(claim->reason, "agree checked no word: no state was read while an acknowledged word was owed");
 		claim->fix = "let both commands exit with status 0 when they succeed";
+	} else if (evidence->readings_compared) {
+		say(claim->reason, "agree checked nothing: no acknowledged request has changed the state");
+		claim->fix = "let each request write its word, $" REQUEST_VARIABLE
+			     ", and let the command print what it changes";
 	} else {
 		say(claim->reason, "agree checked nothing: %s",
 		    evidence->readings_with_lines ? "only one instance had a state" : "the states were always empty");

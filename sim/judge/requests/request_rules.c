@@ -39,7 +39,7 @@ const struct command_record *rule_request_hangs(const struct request_history *hi
 	return NULL;
 }
 
-static const struct command_record *find_failure(const struct request_history *history,
+const struct command_record *find_failed_command(const struct request_history *history,
 						 const struct checked_reading *reading, enum sent_kind kind,
 						 uint64_t *failing)
 {
@@ -57,15 +57,19 @@ static const struct command_record *find_failure(const struct request_history *h
 		if (!example || command->instance < example->instance)
 			example = command;
 	}
-	return reading->is_served_by_all || *failing == reading->present ? example : NULL;
+	return example;
 }
 
 const struct command_record *rule_request_fails(const struct request_history *history,
 						const struct checked_reading *reading, uint64_t *failing)
 {
-	const struct command_record *request = find_failure(history, reading, SENT_IN_CHECK, failing);
+	for (enum sent_kind kind = SENT_IN_CHECK; kind <= SENT_FOR_STATE; kind++) {
+		const struct command_record *command = find_failed_command(history, reading, kind, failing);
 
-	return request ? request : find_failure(history, reading, SENT_FOR_STATE, failing);
+		if (command && (reading->is_served_by_all || *failing == reading->present))
+			return command;
+	}
+	return NULL;
 }
 
 /* ---- states ---- */

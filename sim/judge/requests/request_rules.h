@@ -5,7 +5,7 @@
 #include "sim/judge/requests/request_history.h"
 #include "sim/judge/requests/state_reading.h"
 
-struct checked_reading { /* in a calm, quorate partition that has most of the instances */
+struct checked_reading { /* in a calm, quorate partition that has at least half of the instances */
 	uint64_t now_ns;
 	uint64_t present;       /* its living instances */
 	uint32_t first_command; /* since the check began, or since its previous reading */
@@ -19,7 +19,11 @@ bool rules_expect_service(const struct request_history *history, const struct ch
 /* The oldest. */
 const struct command_record *rule_request_hangs(const struct request_history *history,
 						const struct checked_reading *reading);
-/* The last failure of the first instance in *failing. */
+/* Sets *failing to the instances on which all tries of this kind have failed. Returns the last failure of the first. */
+const struct command_record *find_failed_command(const struct request_history *history,
+						 const struct checked_reading *reading, enum sent_kind kind,
+						 uint64_t *failing);
+/* Likewise, if the instances of `served_by` have failed. */
 const struct command_record *rule_request_fails(const struct request_history *history,
 						const struct checked_reading *reading, uint64_t *failing);
 

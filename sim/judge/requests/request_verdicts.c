@@ -5,6 +5,7 @@
 #include "sim/base/printable.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/lifecycle.h"
 
 #define NAMES_SHOWN 5u
 #define LINES_SHOWN 2u
@@ -110,7 +111,29 @@ static void report_failure(struct request_violation *violation, const struct com
 	append_time(verdict->came, "; at ", command->ended_ns);
 	say(verdict->came, " it exited with status %u", command->status);
 	append_last_line(verdict->came, findings->errors[command->instance][command->kind == SENT_FOR_STATE]);
-	report_violation(violation, "a correct daemon serves again once it has quorum and most of its peers");
+	report_violation(violation, "a correct daemon serves again once its node has quorum");
+}
+
+void request_verdict_of_crash(const struct judge *judge, const struct request_history *history,
+			      const struct command_record *command, struct request_findings *findings)
+{
+	const char *signal = command->status > 128 ? crash_signal_name(command->status - 128u) : NULL;
+	struct request_violation violation = {judge, history, .reading = NULL};
+	struct verdict *verdict;
+
+	if (!signal || findings->has_crash)
+		return;
+	findings->has_crash = 1;
+	verdict = begin_violation(&violation, RULE_CLIENT_CRASH, instance_bit(command->instance), command);
+	verdict->variant = UINT8_MAX; /* it is another finding than any crash of the daemon */
+	say(verdict->expected, "the %s command does not crash", sent_kind_name(command->kind));
+	say(verdict->came, "the %s command for ", sent_kind_name(command->kind));
+	append_instances(verdict->came, judge, instance_bit(command->instance));
+	append_time(verdict->came, " began at ", command->started_ns);
+	say(verdict->came, ", and was killed by %s", signal);
+	append_time(verdict->came, " at ", command->ended_ns);
+	append_last_line(verdict->came, findings->errors[command->instance][command->kind == SENT_FOR_STATE]);
+	report_violation(&violation, "a correct client exits with an error if its daemon refuses it or goes away");
 }
 
 void request_verdicts_of_commands(const struct judge *judge, const struct request_history *history,

@@ -6,13 +6,16 @@
 #include "sim/judge/requests/request_rules.h"
 
 struct request_findings {
-	uint8_t has_hang, has_failure, has_difference, has_loss[2], reserved[3];
+	uint8_t has_hang, has_failure, has_difference, has_crash, has_loss[2], reserved[2];
 	/* What the verdicts quote. */
 	uint64_t overdue_plus_one; /* the command that the next two are about */
 	char overdue_line[SENDER_LINE_BYTES], waits[200];
 	char errors[REQUEST_INSTANCES_MAX][2][SENDER_LINE_BYTES]; /* of the last failed request, and state command */
 };
 
+/* At the end of a command. A shell reports a signal as a status, so the two cannot be told apart. */
+void request_verdict_of_crash(const struct judge *judge, const struct request_history *history,
+			      const struct command_record *command, struct request_findings *findings);
 void request_verdicts_of_commands(const struct judge *judge, const struct request_history *history,
 				  const struct checked_reading *reading, struct request_findings *findings);
 void request_verdicts_of_states(const struct judge *judge, const struct request_history *history,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/xxhash.h"
 #include "sim/world/sender_event.h"
 
 /* False: the line has none. */
@@ -35,11 +36,14 @@ static void add_state(struct state_reading *reading, char *text, uint64_t instan
 
 	state->instances = instances;
 	reading->readers |= instances;
-	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+		if (reading->count == 1)
+			reading->digest += XXH3_64bits(line, strlen(line));
 		if (note_words(reading, line, instances) || !only_words) {
 			state->lines = doubled(state->lines, state->count, sizeof *state->lines);
 			state->lines[state->count++] = line;
 		}
+	}
 	if (state->count)
 		qsort(state->lines, state->count, sizeof *state->lines, by_line);
 }

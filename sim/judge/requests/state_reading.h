@@ -15,6 +15,7 @@ struct state_reading {
 	uint32_t count;
 	struct sorted_state states[REQUEST_INSTANCES_MAX];
 	uint64_t *holders; /* by command: the instances whose state has its word */
+	uint64_t digest;   /* of all lines of the first state, in any order */
 	char *text;
 };
 

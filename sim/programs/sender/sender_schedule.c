@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/programs/fault_steps.h"
+#include "sim/judge/requests/state_reading.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/sender/sent_commands.h"
 #include "sim/scenario/stepwise.h"
@@ -54,7 +55,7 @@ struct sender {
 	uint64_t phase_ns;
 	uint32_t phase_command; /* the first that this phase has started */
 	uint32_t awaited;       /* open setup and state commands of this phase */
-	bool is_last_reading;
+	bool is_last_reading, has_read_states;
 };
 
 static void report_sender(const struct sender *sender, enum sender_action action, const char *data, size_t size)
@@ -233,7 +234,34 @@ static void await_reading(struct sender *sender)
 		}
 }
 
-static void report_states(const struct sender *sender)
+/*
+ * Words are the same in each run, so one that an earlier run has left would hide its loss. Later readings are exempt,
+ * because a torn write can make up a word.
+ */
+static void refuse_old_words(struct sender *sender, const char *states, size_t size)
+{
+	struct state_reading reading;
+	uint32_t word = sender->commands.count;
+
+	sender->has_read_states = true;
+	state_reading_parse(&reading, states, size, UINT64_MAX, true);
+	while (word < SENDER_COMMANDS_MAX && !reading.holders[word])
+		word++;
+	state_reading_free(&reading);
+	if (word < SENDER_COMMANDS_MAX) {
+		char *why = text_format("a state has the word " WORD_FORMAT
+					" before its request was sent, so its loss could not be seen. An earlier run "
+					"has probably left its words in a data file: remove them, or keep the data "
+					"below /var/lib, which each run finds empty",
+					word);
+
+		backend_fail(sender->commands.backend, LOST_ERROR, why);
+		sender->commands.is_over = true;
+		free(why);
+	}
+}
+
+static void report_states(struct sender *sender)
 {
 	const struct sender_target *targets = sender->targets;
 	struct text_stream text;
@@ -251,8 +279,11 @@ static void report_states(const struct sender *sender)
 		reported |= equal;
 	}
 	(void)text_close(&text);
-	report_sender(sender, sender->is_last_reading ? SENDER_HAS_LAST_STATES : SENDER_HAS_FIRST_STATES, text.text,
-		      text.size);
+	if (reported && !sender->has_read_states && sender->commands.backend->scenario->requests)
+		refuse_old_words(sender, text.text, text.size);
+	if (!sender->commands.is_over)
+		report_sender(sender, sender->is_last_reading ? SENDER_HAS_LAST_STATES : SENDER_HAS_FIRST_STATES,
+			      text.text, text.size);
 	free(text.text);
 }
 

@@ -300,9 +300,30 @@ static uint32_t put_unrun(FILE *file, const struct results *results, uint32_t fi
 	return end;
 }
 
-static void put_job_failures(FILE *file, const struct results *results)
+static void put_account(FILE *file, const struct check_account *account)
+{
+	fputs("    <properties>\n", file);
+	for (uint32_t i = 0; i < account->count; i++) {
+		char *text = check_entry_text(&account->entries[i]);
+
+		fprintf(file, "      <property name=\"%s:", check_state_name(account->entries[i].state));
+		put_text(file, account->entries[i].id);
+		fputs("\" value=\"", file);
+		put_text(file, text);
+		fputs("\"/>\n", file);
+		free(text);
+	}
+	for (uint32_t i = 0; i < account->fact_count; i++)
+		fprintf(file, "      <property name=\"fact:%s\" value=\"%s\"/>\n", account->facts[i].name, account->facts[i].value);
+	fputs("    </properties>\n", file);
+}
+
+/* What belongs to no run. */
+static void put_job_suite(FILE *file, const struct results *results)
 {
 	put_suite_head(file, "votesim", results->failure_count, results->failure_count, 0, 0);
+	if (results->account.count)
+		put_account(file, &results->account);
 	for (uint32_t i = 0; i < results->failure_count; i++) {
 		const struct job_failure *failure = &results->failures[i];
 
@@ -331,7 +352,7 @@ void report_junit(FILE *file, const struct results *results)
 		i = put_suite(file, results, i);
 	for (uint32_t i = 0; i < results->unrun_count;)
 		i = put_unrun(file, results, i);
-	if (results->failure_count)
-		put_job_failures(file, results);
+	if (results->failure_count || results->account.count)
+		put_job_suite(file, results);
 	fputs("</testsuites>\n", file);
 }

@@ -92,7 +92,9 @@ const char *job_failure_id(const struct job_failure *failure)
 	static const char *const ids[] = {[JOB_COVERAGE_TOO_LOW] = "coverage-min",
 					  [JOB_NOTHING_RUN] = "nothing-run",
 					  [JOB_INTERRUPTED] = "interrupted",
-					  [JOB_OUTPUT_UNWRITTEN] = "output"};
+					  [JOB_OUTPUT_UNWRITTEN] = "output",
+[JOB_NOT_CHECKED] = "not-checked",
+[JOB_WEAKER_THAN_BASELINE] = "baseline"};
 
 	return ids[failure->kind];
 }
@@ -108,6 +110,7 @@ void results_free(struct results *results)
 	for (uint32_t i = 0; i < results->failure_count; i++)
 		free(results->failures[i].message);
 	free(results->failures);
+	check_account_free(&results->account);
 	for (uint32_t i = 0; i < results->coverage_count; i++)
 		free(results->coverage[i].name);
 	free(results->coverage);

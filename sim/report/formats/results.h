@@ -4,10 +4,11 @@
 #ifndef SIM_REPORT_FORMATS_RESULTS_H
 #define SIM_REPORT_FORMATS_RESULTS_H
 
+#include "sim/report/formats/check_account.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/run.h"
 
-enum job_failure_kind { JOB_COVERAGE_TOO_LOW, JOB_NOTHING_RUN, JOB_INTERRUPTED, JOB_OUTPUT_UNWRITTEN };
+enum job_failure_kind { JOB_COVERAGE_TOO_LOW, JOB_NOTHING_RUN, JOB_INTERRUPTED, JOB_OUTPUT_UNWRITTEN, JOB_NOT_CHECKED, JOB_WEAKER_THAN_BASELINE };
 
 /* What sets the exit status without being the failure of a run. */
 struct job_failure {
@@ -35,6 +36,7 @@ struct results {
 	uint32_t unrun_count;
 	struct job_failure *failures; /* owned */
 	uint32_t failure_count;
+	struct check_account account;
 	struct coverage_figure *coverage; /* owned; none unless it was measured */
 	uint32_t coverage_count;
 	char *coverage_excluded; /* how much code the figures leave out; owned; NULL: none */

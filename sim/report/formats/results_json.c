@@ -248,6 +248,30 @@ static void put_job_failures(struct json *json, const struct results *results, p
 	json_close(json, ']');
 }
 
+static void put_account(struct json *json, const struct check_account *account, put_json_text *put)
+{
+	json_open(json, "checks", '[');
+	for (const struct check_entry *each = account->entries; each < account->entries + account->count; each++) {
+		json_open(json, NULL, '{');
+		put(json, "id", each->id);
+		json_text(json, "state", check_state_name(each->state));
+		if (each->state == STATE_CHECKED) {
+			json_number(json, "count", each->count);
+			json_text(json, "unit", each->unit);
+		} else {
+			put(json, "reason", each->reason);
+		}
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+	if (!account->fact_count)
+		return;
+	json_open(json, "facts", '{');
+	for (uint32_t i = 0; i < account->fact_count; i++)
+		json_text(json, account->facts[i].name, account->facts[i].value);
+	json_close(json, '}');
+}
+
 void json_shown_text(struct json *json, const char *key, const char *text)
 {
 	char *shown = text ? printable_lines_copy(text) : NULL;
@@ -271,6 +295,8 @@ void put_results(struct json *json, const struct results *results, put_json_text
 		put_unrun(json, results, put);
 	if (results->failure_count)
 		put_job_failures(json, results, put);
+	if (results->account.count)
+		put_account(json, &results->account, put);
 	json_close(json, '}');
 }
 

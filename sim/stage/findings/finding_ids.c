@@ -104,6 +104,8 @@ enum failure_stage {
 
 static enum failure_stage stage_of(const struct verdict *verdict)
 {
+	if (verdict_is_crash_of_command(verdict))
+		return STAGE_NONE;
 	if (rule_is_listed(RULE_LIST(RULE_CLIENT_CRASH, RULE_ASAN, RULE_CLIENT_SPIN, RULE_CLIENT_HOT_RETRY,
 				     RULE_GIVES_UP, RULE_EXIT_ZERO),
 			   verdict->rule) ||

@@ -282,6 +282,10 @@ void finding_place_add(const struct run_result *result, struct verdict *verdict)
 		strcpy(verdict->id, LOST_WITHOUT_QUORUM_ID);
 		return;
 	}
+	if (verdict_is_crash_of_command(verdict)) {
+		append_to_id(verdict, "client-command");
+		return;
+	}
 	if (*frame.function && !strchr(frame.function, '-')) { /* as the name of each situation has */
 		append_to_id(verdict, frame.function);
 		return;

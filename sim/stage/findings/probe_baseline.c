@@ -5,10 +5,11 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/judge/rules.h"
 #include "sim/stage/findings/finding_ids.h"
 
 #define BASELINE_HEADER "# votesim baseline "
-#define BASELINE_FORMAT "1"
+#define BASELINE_FORMAT "2"
 #define NOT_A_BASELINE "this is not a baseline: expected the line '" BASELINE_HEADER BASELINE_FORMAT "'"
 #define BLANKS " \t\r"
 
@@ -66,6 +67,45 @@ void baseline_sort(struct probe_baseline *baseline)
 		qsort(baseline->entries, baseline->count, sizeof *baseline->entries, by_entry_text);
 }
 
+bool baseline_entry_is_run(const struct baseline_entry *entry)
+{
+	return strcmp(entry->scenario, BASELINE_CHECKED) != 0 && strcmp(entry->scenario, BASELINE_FACT) != 0;
+}
+
+bool baseline_rule_was_checked(const struct run_result *result, const char *id)
+{
+	const struct scenario *scenario = result->scenario;
+	char name[FINDING_ID_BYTES];
+	uint32_t rule;
+
+	(void)snprintf(name, sizeof name, "%.*s", (int)strcspn(id, ":"), id);
+	rule = check_rule_find(name);
+	if (strcmp(name, NEEDS_QUORUM_ID) == 0)
+		return scenario->quorum_need_count > 0;
+	if (rule == RULE_NO_RESUME) /* to exit is a fix too, after which the rule is never due */
+		return scenario->quorum_need_count && scenario->quorum_needs->resumes;
+	if (rule == RULE_GIVES_UP || rule == RULE_EXIT_ZERO)
+		return scenario->programs->checks_exits;
+	return !rule_is_listed(RULE_LIST(RULE_TWO_HOLDERS, RULE_NO_HOLDER, RULE_DISAGREE, RULE_REQUEST_HANGS,
+					 RULE_REQUEST_FAILS, RULE_LOST_WRITE),
+			       rule) ||
+	       result->exercised[rule];
+}
+
+int baseline_fact_strength(const char *name, const char *value)
+{
+	static const char *const facts[][2] = {/* each from its weakest value to its strongest */
+					       {"served_by", "one"},
+					       {"served_by", "all"},
+					       {"has_requests", "false"},
+					       {"has_requests", "true"}};
+
+	for (int i = 0; i < (int)(sizeof facts / sizeof *facts); i++)
+		if (strcmp(facts[i][0], name) == 0 && strcmp(facts[i][1], value) == 0)
+			return i;
+	return -1;
+}
+
 bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key)
 {
 	for (uint32_t i = 0; i < baseline->count; i++)
@@ -84,7 +124,8 @@ bool baseline_accepts(const struct probe_baseline *baseline, const char *scenari
 	if (baseline_lists(baseline, scenario, NULL))
 		return baseline_lists(baseline, scenario, key_of_verdict(verdict, key));
 	for (uint32_t i = 0; i < baseline->count; i++)
-		if (*baseline->entries[i].id && finding_id_covers(baseline->entries[i].id, verdict))
+		if (*baseline->entries[i].id && baseline_entry_is_run(&baseline->entries[i]) &&
+		    finding_id_covers(baseline->entries[i].id, verdict))
 			return true;
 	return false;
 }
@@ -130,6 +171,12 @@ static const char *check_entry(const struct baseline_entry *entry, bool has_more
 	const size_t length = strlen(entry->key);
 	const bool passes = strcmp(entry->key, BASELINE_PASSES) == 0;
 
+	if (strcmp(entry->scenario, BASELINE_CHECKED) == 0)
+		return length && !*entry->id ? NULL : "expected '" BASELINE_CHECKED " ID'";
+	if (strcmp(entry->scenario, BASELINE_FACT) == 0)
+		return !has_more_words && baseline_fact_strength(entry->key, entry->id) >= 0
+			       ? NULL
+			       : "expected a fact that probe derives, such as '" BASELINE_FACT " served_by all'";
 	if (has_more_words || passes != !*entry->id)
 		return "expected 'SCENARIO " BASELINE_PASSES "' or 'SCENARIO RULE ID'";
 	if (fnmatch("probe-?*", entry->scenario, 0) != 0)
@@ -142,12 +189,13 @@ static const char *check_entry(const struct baseline_entry *entry, bool has_more
 	return NULL;
 }
 
-static const char *parse_baseline_entry(struct probe_baseline *baseline, char *line)
+static const char *parse_baseline_entry(struct probe_baseline *baseline, char *line, uint32_t conflict)
 {
 	char *words = strsep(&line, "#");
 	const char *scenario = pop_entry_word(&words), *key = pop_entry_word(&words), *id = pop_entry_word(&words);
 	struct baseline_entry *entry = baseline_add(baseline, scenario, key, id);
 
+	entry->conflict = conflict;
 	entry->beside = line ? text_copy(line) : NULL;
 	entry->above = baseline->last_comments;
 	baseline->last_comments = NULL;
@@ -171,10 +219,28 @@ static const char *format_in_header(const char *line)
 	return line[strspn(line, "0123456789")] ? NULL : line;
 }
 
+struct merge_conflict {
+	uint32_t line;   /* of its first marker; 0: there is none */
+	bool is_in_base; /* the lines of the common ancestor, which both sides have replaced */
+};
+
+/* Follows git's markers. True: the line is one, or is not part of either side. */
+static bool skip_in_conflict(struct merge_conflict *conflict, const char *line, uint32_t number)
+{
+	const bool is_marker = *line && strchr("<|=>", *line) && strspn(line, (char[]){*line, '\0'}) >= 7;
+
+	if (!is_marker || (*line != '<' && !conflict->line))
+		return conflict->is_in_base;
+	conflict->line = *line == '<' ? number : *line == '>' ? 0 : conflict->line;
+	conflict->is_in_base = *line == '|';
+	return true;
+}
+
 const char *baseline_parse(struct probe_baseline *baseline, char *text, size_t size, uint32_t *number)
 {
 	const bool is_binary = strlen(text) != size;
 	const char *error = NULL;
+	struct merge_conflict conflict = {0};
 	bool has_header = false;
 
 	text += utf8_mark(text, size);
@@ -184,8 +250,12 @@ const char *baseline_parse(struct probe_baseline *baseline, char *text, size_t s
 
 		if (!text && is_binary)
 			error = "expected text, not binary data";
-		else if (format && strcmp(format, BASELINE_FORMAT) != 0)
-			error = "this votesim reads only format " BASELINE_FORMAT
+		else if (skip_in_conflict(&conflict, line, *number + 1))
+			error = baseline->accepts_all
+					? NULL
+					: "this is a merge conflict: run probe with --update to resolve it";
+		else if (format && strcmp(format, BASELINE_FORMAT) != 0 && strcmp(format, "1") != 0)
+			error = "this votesim reads only formats 1 and " BASELINE_FORMAT
 				": use the version that wrote the file";
 		else if (format)
 			has_header = true;
@@ -193,7 +263,7 @@ const char *baseline_parse(struct probe_baseline *baseline, char *text, size_t s
 			append_comment_line(baseline->count ? &baseline->last_comments : &baseline->first_comments,
 					    line);
 		else if (*line)
-			error = has_header ? parse_baseline_entry(baseline, line) : NOT_A_BASELINE;
+			error = has_header ? parse_baseline_entry(baseline, line, conflict.line) : NOT_A_BASELINE;
 	}
 	baseline_sort(baseline);
 	if (error || has_header)

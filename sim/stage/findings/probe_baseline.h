@@ -1,6 +1,6 @@
 /*
- * The file of `probe --baseline`: the accepted findings, by scenario. After its header, each line is
- * "SCENARIO passes" or "SCENARIO RULE[:FUNCTION] ID".
+ * The file of `probe --baseline`: what probe has checked, and the accepted findings. After its header, each line is
+ * "checked ID", "fact NAME VALUE", "SCENARIO passes" or "SCENARIO RULE[:FUNCTION] ID". Format 1 lacks the first two.
  */
 #ifndef SIM_STAGE_FINDINGS_PROBE_BASELINE_H
 #define SIM_STAGE_FINDINGS_PROBE_BASELINE_H
@@ -10,19 +10,23 @@
 #include "sim/stage/run.h"
 
 #define BASELINE_PASSES "passes"
+/* These take the place of a scenario. */
+#define BASELINE_CHECKED "checked"
+#define BASELINE_FACT "fact"
 
 struct baseline_entry { /* owns its texts */
 	char *scenario;
 	char *key;            /* RULE[:FUNCTION], or BASELINE_PASSES */
 	char *id;             /* "" if it passes */
 	char *above, *beside; /* the user's comments: whole lines, and the end of its own line; or NULL */
+	uint32_t conflict;    /* the line that begins the merge conflict which it is in; 0: there is none */
 };
 
 struct probe_baseline { /* all zero: empty */
 	struct baseline_entry *entries;
 	uint32_t count;
 	char *first_comments, *last_comments; /* around all entries; or NULL */
-	bool accepts_all;                     /* during --update */
+	bool accepts_all;                     /* during --update, which also resolves merge conflicts */
 };
 
 /* Changes `text`, which ends with a NUL after `size`. Returns NULL, or what is wrong in line `*number`. */
@@ -34,6 +38,12 @@ struct baseline_entry *baseline_add(struct probe_baseline *baseline, const char 
 				    const char *id);
 void baseline_add_run(struct probe_baseline *baseline, const struct run_result *result);
 void baseline_sort(struct probe_baseline *baseline);
+/* Is it about a scenario? */
+bool baseline_entry_is_run(const struct baseline_entry *entry);
+/* Has the run checked the rule of this id, so that it would have shown the finding? */
+bool baseline_rule_was_checked(const struct run_result *result, const char *id);
+/* Higher for a value with which probe checks more; -1: the fact cannot have this value. */
+int baseline_fact_strength(const char *name, const char *value);
 /* `key` NULL: any. */
 bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key);
 /* In a listed scenario, it accepts the listed keys. In any other, it accepts its ids as --known does. */

@@ -1,0 +1,80 @@
+#include "sim/judge/requests/request_evidence.h"
+
+static void note_service(struct service_evidence *service, const struct request_history *history,
+			 const struct checked_reading *reading, enum sent_kind kind)
+{
+	uint64_t serving = 0, refusing;
+
+	for (uint32_t i = reading->first_command; i < history->count; i++)
+		if (history->commands[i].kind == kind && history->commands[i].result == RESULT_SUCCEEDED)
+			serving |= instance_bit(history->commands[i].instance) & reading->present;
+	(void)find_failed_command(history, reading, kind, &refusing);
+	service->serving |= serving;
+	service->refusing |= refusing;
+	service->is_shared |= __builtin_popcountll(serving) > 1;
+}
+
+void evidence_note_service(struct request_evidence *evidence, const struct request_history *history,
+			   const struct checked_reading *reading)
+{
+	note_service(&evidence->of_requests, history, reading, SENT_IN_CHECK);
+	note_service(&evidence->of_states, history, reading, SENT_FOR_STATE);
+}
+
+/* Concurrent requests may be applied in any order, so a word is older only if it was acknowledged before the other began. */
+static bool has_gap(const struct request_history *history, const struct state_reading *states)
+{
+	uint64_t oldest_ns = UINT64_MAX;
+
+	for (uint32_t i = 0; i < history->count; i++)
+		if (command_is_acknowledged(&history->commands[i]) && states->holders[i] &&
+		    history->commands[i].ended_ns < oldest_ns)
+			oldest_ns = history->commands[i].ended_ns;
+	for (uint32_t i = 0; i < history->count; i++)
+		if (command_is_acknowledged(&history->commands[i]) && states->holders[i] != states->readers &&
+		    (states->holders[i] || history->commands[i].started_ns > oldest_ns))
+			return true;
+	return false;
+}
+
+void evidence_note_states(struct request_evidence *evidence, struct state_trend *trend,
+			  const struct request_history *history, const struct checked_reading *reading)
+{
+	const struct state_reading *states = &reading->states;
+	uint32_t acknowledged = 0, missing = 0;
+
+	for (uint32_t i = 0; i < history->count; i++) {
+		acknowledged += command_is_acknowledged(&history->commands[i]);
+		missing += command_is_acknowledged(&history->commands[i]) && !states->holders[i];
+	}
+	evidence->has_words |= missing < acknowledged;
+	evidence->has_gap |= has_gap(history, states);
+	if (missing && !trend->first_missing) {
+		trend->first_missing = missing;
+		trend->first_acknowledged = acknowledged;
+	}
+	evidence->has_outgrown_loss =
+		missing && missing == trend->first_missing && acknowledged - missing > 2 * trend->first_acknowledged;
+	if (trend->has_reading && acknowledged > trend->acknowledged) {
+		evidence->has_effect |= states->digest != trend->digest;
+		evidence->lacks_effect |= states->digest == trend->digest;
+	}
+	trend->has_reading = 1;
+	trend->digest = states->digest;
+	trend->acknowledged = acknowledged;
+}
+
+static bool is_unsteady(const struct service_evidence *service)
+{
+	return service->is_shared && service->serving & service->refusing;
+}
+
+bool evidence_has_unsteady_service(const struct request_evidence *evidence)
+{
+	return is_unsteady(&evidence->of_requests) || is_unsteady(&evidence->of_states);
+}
+
+bool evidence_lacks_effect(const struct request_evidence *evidence)
+{
+	return evidence->lacks_effect && !evidence->has_effect && !evidence->has_words;
+}

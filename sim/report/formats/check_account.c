@@ -1,0 +1,134 @@
+#include "sim/report/formats/check_account.h"
+
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/judge/claims.h"
+
+void check_account_add(struct check_account *account, struct check_entry entry)
+{
+	if (entry.state != STATE_NOT_APPLICABLE)
+		entry.state = entry.count ? STATE_CHECKED : STATE_NOT_CHECKED;
+	ALWAYS(entry.state == STATE_CHECKED ? entry.unit != NULL : entry.reason != NULL);
+	ALWAYS(entry.demand != DEMAND_ALWAYS || entry.failure);
+	entry.subject = text_copy(entry.subject ? entry.subject : entry.id);
+	entry.id = text_copy(entry.id);
+	entry.reason = entry.state == STATE_CHECKED ? NULL : text_copy(entry.reason);
+	account->entries = doubled(account->entries, account->count, sizeof *account->entries);
+	account->entries[account->count++] = entry;
+}
+
+void check_account_add_fact(struct check_account *account, const char *name, const char *value)
+{
+	struct derived_fact fact = {.name = name};
+
+	(void)snprintf(fact.value, sizeof fact.value, "%s", value);
+	account->facts = doubled(account->facts, account->fact_count, sizeof *account->facts);
+	account->facts[account->fact_count++] = fact;
+}
+
+/* A claim that one run has left untested is not checked, whatever the other runs have done. */
+static void add_claim(struct check_account *account, enum claim_kind kind, const struct run_result *runs,
+		      uint32_t count)
+{
+	const struct run_result *example = NULL;
+	uint32_t tested = 0, untested = 0;
+	char *reason;
+
+	for (const struct run_result *run = runs; run < runs + count; run++) {
+		if (!(run->clients.untested_claims >> kind & 1))
+			tested += run->clients.tested_claims >> kind & 1u;
+		else if (untested++ == 0)
+			example = run;
+	}
+	if (!tested && !example)
+		return;
+	reason = example ? text_format("it could not have failed in %u of %u runs, such as %s", untested,
+				       tested + untested, example->scenario->name)
+			 : NULL;
+	check_account_add(account, (struct check_entry){claim_name(kind), .count = example ? 0 : tested,
+							.unit = "run", .reason = reason, .is_quiet = true});
+	free(reason);
+}
+
+/* Those of the claims above have no step. */
+static void add_idle_expectations(struct check_account *account, const struct run_result *runs, uint32_t count)
+{
+	for (const struct run_result *run = runs; run < runs + count; run++)
+		for (const struct verdict *each = run->verdicts; each < run->verdicts + run->verdict_count; each++) {
+			char *reason;
+
+			if (each->warning != WARNING_CANNOT_FAIL || each->step == UINT32_MAX)
+				continue;
+			reason = text_format("in %s, %s", run->scenario->name, each->came);
+			check_account_add(account,
+					  (struct check_entry){"expectations", .reason = reason, .is_quiet = true});
+			free(reason);
+			return;
+		}
+}
+
+void check_account_add_runs(struct check_account *account, const struct run_result *runs, uint32_t count)
+{
+	for (enum claim_kind kind = 0; kind < CLAIM_KIND_COUNT; kind++)
+		add_claim(account, kind, runs, count);
+	add_idle_expectations(account, runs, count);
+}
+
+const struct check_entry *check_account_find(const struct check_account *account, const char *id)
+{
+	for (uint32_t i = 0; i < account->count; i++)
+		if (strcmp(account->entries[i].id, id) == 0)
+			return &account->entries[i];
+	return NULL;
+}
+
+const char *check_account_fact(const struct check_account *account, const char *name)
+{
+	for (uint32_t i = 0; i < account->fact_count; i++)
+		if (strcmp(account->facts[i].name, name) == 0)
+			return account->facts[i].value;
+	return NULL;
+}
+
+const char *check_state_name(enum check_state state)
+{
+	return state == STATE_CHECKED ? "checked" : state == STATE_NOT_APPLICABLE ? "not-applicable" : "not-checked";
+}
+
+char *check_entry_text(const struct check_entry *entry)
+{
+	if (entry->state == STATE_CHECKED)
+		return text_format("%s was checked in %u %s%s", entry->subject, entry->count, entry->unit,
+				   entry->count == 1 ? "" : "s");
+	return text_format("not %s: %s; %s", entry->state == STATE_NOT_CHECKED ? "checked" : "applicable",
+			   entry->subject, entry->reason);
+}
+
+void check_account_print(const struct check_account *account, FILE *to)
+{
+	for (uint32_t i = 0; i < account->count; i++) {
+		char *text = account->entries[i].is_quiet ? NULL : check_entry_text(&account->entries[i]);
+
+		if (!text)
+			continue;
+		fputs("  ", to);
+		put_printable(to, text);
+		fputc('\n', to);
+		free(text);
+	}
+}
+
+void check_account_free(struct check_account *account)
+{
+	for (uint32_t i = 0; i < account->count; i++) {
+		free((void *)(uintptr_t)account->entries[i].id);
+		free((void *)(uintptr_t)account->entries[i].subject);
+		free((void *)(uintptr_t)account->entries[i].reason);
+	}
+	free(account->entries);
+	free(account->facts);
+	*account = (struct check_account){0};
+}
