@@ -1,14 +1,12 @@
 """The recordings and scenario libraries of earlier releases still work (harness/tests/data/recordings/README.md)."""
 
 import json
-import re
-from pathlib import Path
 
 import pytest
 
 from harness.tests.data.recordings import releases
-from harness.tests.data.recordings.releases import TIMINGS, with_timing
-from harness.support import ROOT, votesim
+from harness.tests.data.recordings.releases import TIMINGS, corrected_results, with_timing
+from harness.support import votesim
 from harness.tests.sizes import sampled
 
 RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in releases.STORED.glob("*.tar.xz"))
@@ -21,11 +19,8 @@ def unpacked(tmp_path_factory):
     found = {}
     for release in RELEASES:
         directory = tmp_path_factory.mktemp(release)
-        files = releases.read_archive(releases.STORED / f"{release}.tar.xz")
-        for name, data in files.items():
-            (directory / name).parent.mkdir(parents=True, exist_ok=True)
-            (directory / name).write_bytes(data)
-        found[release] = directory, json.loads(files["results.json"])
+        releases.unpack(releases.STORED / f"{release}.tar.xz", directory)
+        found[release] = directory, json.loads((directory / "results.json").read_text())
     return found
 
 
@@ -65,14 +60,6 @@ def test_replay_steps_forward_and_back_through_recordings(program, unpacked, rel
         assert "the run ends" in done.stdout and lines[again:] == lines[:len(lines) - again], name
 
 
-def corrected_results():
-    """The runs that the upgrade pages list with a reason, as (release, file or "recording", name)."""
-    page = "".join(Path(ROOT, "reports", "manual", name).read_text() for name in ("upgrade.md", "changelog.md"))
-    rows = re.findall(r"^\| ((?:[0-9a-f]{7,8},? )+)\| `?(\S+\.yaml|recording)`?: (.+?) \| \S.* \|$", page, re.MULTILINE)
-    return {(release, file, name) for listed, file, names in rows
-            for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}
-
-
 @pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
 @pytest.mark.pages
 def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
@@ -83,4 +70,4 @@ def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(progra
     assert today.keys() == results["scenarios"].keys()
     changed = {(release, *run.removeprefix("scenarios/").split(" [")[0].split(": ")): (verdict, today[run])
                for run, verdict in results["scenarios"].items() if today[run] != verdict}
-    assert changed.keys() == {each for each in corrected_results() if each[0] == release and each[1] != "recording"}, changed
+    assert changed.keys() == {each for each in corrected_results() if each[0] == release and each[1].endswith(".yaml")}, changed

@@ -149,6 +149,20 @@ def read_archive(path: Path) -> dict[str, bytes]:
         return {member.name: file.read() for member in archive if (file := archive.extractfile(member))}
 
 
+def unpack(path: Path, directory: Path) -> None:
+    for name, data in read_archive(path).items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_bytes(data)
+
+
+def corrected_results() -> set[tuple[str, str, str]]:
+    """The runs that the upgrade pages list with a reason, as (release, source, name). A source is a file, "recording", or a stored probe."""
+    page = "".join(Path(ROOT, "reports", "manual", name).read_text(encoding="utf-8") for name in ("upgrade.md", "changelog.md"))
+    rows = re.findall(r"^\| ((?:[0-9a-f]{7,8},? )+)\| `?([^\s`]+)`?: (.+?) \| \S.* \|$", page, re.MULTILINE)
+    return {(release, source, name) for listed, source, names in rows
+            for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("name")
