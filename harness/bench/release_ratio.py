@@ -5,10 +5,11 @@ import os
 import shutil
 import statistics
 import subprocess
+import sys
 import time
 from collections.abc import Callable
 
-from harness.bench.compare.release import previous_release
+from harness.bench.compare.release import previous_release, versions
 from harness.bench.compare.revisions import build_revision
 from harness.support import ROOT
 
@@ -18,9 +19,10 @@ PAIRS_MAX = 101
 @functools.cache
 def baseline_program() -> str:
     """The optimized votesim of the previous release, or $VOTESIM_BASELINE. Raises RevisionError."""
-    if given := os.environ.get("VOTESIM_BASELINE"):
-        return os.path.abspath(given)
-    return os.path.join(build_revision(previous_release(ROOT), ("build-bench",)), "build/release/votesim")
+    program = os.environ.get("VOTESIM_BASELINE") or f"{build_revision(previous_release(ROOT), ('build-bench',))}/build/release/votesim"
+    program = os.path.abspath(program)
+    print(versions(f"{ROOT}/build/release/votesim", program), file=sys.stderr)
+    return program
 
 
 def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int, limit: float | None = None) -> tuple[float, float]:

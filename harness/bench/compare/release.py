@@ -6,15 +6,17 @@ Each seed gives one scenario, which both programs run with --strict. It is a reg
   hangs, or takes over 2 CPU seconds;
   crashes, or refuses the scenario;
   loses a failure: an expectation or a rule that fails in the previous release, in its default run or in another outcome of a race,
-  neither fails nor is `undecided` now. A race that the upgrade page corrects does not count.
-The previous release is built from the last release commit before HEAD, unless --previous names a program.
+  neither fails nor is `undecided` now. CORRECTED_SEEDS has the exceptions.
+The previous release is built from its commit, unless --previous names a program.
 --write DIR saves the scenarios with a regression.
-Exit status: 0; 1 if there is a regression; 2 if the previous release cannot be built, or ran less than 90 % of the scenarios.
+Exit status: 0; 1 if there is a regression or an unused exception;
+2 if the previous release cannot be built, or ran less than 90 % of the scenarios.
 """
 
 import argparse
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -31,8 +33,10 @@ from harness.support import ROOT, make
 CPU_LIMIT_S = 2
 WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
-# By the previous release and the transport: the race that it reports also where real daemons always agree.
-CORRECTED_RACES = {("1.4.0", "knet"): "(rejoin)"}
+# The seeds whose failure in the previous release was wrong, and is listed as corrected in upgrade.md. A seed that loses no failure fails.
+CORRECTED_SEEDS: set[int] = set()
+VERSION_FILE = "harness/make/release.mk"
+LOST = "loses the failure of"
 
 
 class Outcome(NamedTuple):
@@ -50,11 +54,30 @@ class Comparison(NamedTuple):
 
 
 def previous_release(tree: str) -> str:
-    """Its commit. HEAD itself does not count, since the release check runs on the new release's commit."""
-    log = run(["git", "log", "-1", "--format=%H", "--extended-regexp", r"--grep=^release: (version )?[0-9]+\.[0-9]+\.[0-9]+$", "HEAD^"], tree)
-    if not log.stdout:
-        raise RevisionError("no earlier commit has a subject such as 'release: 1.1.0': fetch the whole history, or use --previous")
-    return log.stdout.strip()
+    """The commit of the last release that is worth comparing with.
+
+    A candidate whose version a later commit took back is no release. The previous release of a release commit has a lower version.
+    A release with the C code of the working tree would be compared with itself.
+    """
+    head = run(["git", "rev-parse", "HEAD"], tree).stdout.strip()
+    later: list[list[int]] = []
+    own = None
+    for line in run(["git", "log", "--format=%H %s", "--", VERSION_FILE], tree).stdout.splitlines():
+        commit, _, subject = line.partition(" ")
+        version = [int(number) for number in re.findall(r"\d+", run(["git", "show", f"{commit}:{VERSION_FILE}"], tree).stdout.partition("VERSION =")[2])]
+        if re.fullmatch(r"release: (version )?\d+\.\d+\.\d+", subject):
+            if commit == head:
+                own = version
+            elif version != own and all(version <= each for each in later) and run(["git", "diff", "--name-only", commit, "--", "core", "sim"], tree).stdout:
+                return commit
+        later.append(version)
+    raise RevisionError("no earlier commit has a subject such as 'release: 1.1.0': fetch the whole history, or use --previous")
+
+
+def versions(current: str, previous: str) -> str:
+    """A sentence that names both programs."""
+    new, old = (run(["prlimit", f"--cpu={CPU_LIMIT_S}", program, "--version"], ROOT).stdout.strip() or program for program in (current, previous))
+    return f"Comparing {new} with {old}"
 
 
 def subject_of(verdict: dict[str, Any]) -> str:
@@ -64,7 +87,7 @@ def subject_of(verdict: dict[str, Any]) -> str:
     return f"rule {rule}" if rule else f"line {verdict['line']}"
 
 
-def outcome_of(program: str, path: Path, ignored_race: str = "") -> Outcome:
+def outcome_of(program: str, path: Path) -> Outcome:
     """Runs a scenario within the limits."""
     results = path.with_name("results.json")
     results.unlink(missing_ok=True)
@@ -80,23 +103,27 @@ def outcome_of(program: str, path: Path, ignored_race: str = "") -> Outcome:
     result, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     outcome = Outcome("", {"the end of the run"} if result["stuck"] else set(), set())
     for verdict in result["verdicts"]:
-        if ignored_race and ignored_race in verdict["came"]:
-            continue
         if verdict["kind"] in ("breach", "expectation") and verdict.get("warning", "undecided") == "undecided":
             is_shown = "warning" not in verdict or "\nchoices: " in verdict["why"]
             (outcome.failures if is_shown else outcome.doubts).add(subject_of(verdict))
     return outcome
 
 
-def compare(seed: int, previous: str, previous_version: str, current: str) -> Comparison:
+def compare(seed: int, previous: str, current: str) -> Comparison:
     """Runs one scenario with both programs."""
     scenario = draw_scenario(seed)
-    transport = "knet" if scenario["cluster"]["links"] > 1 else scenario["totem"].get("transport", "udpu")
     with tempfile.TemporaryDirectory() as name:
         path = write_scenario(Path(name), scenario, "")
-        old, new = outcome_of(previous, path, CORRECTED_RACES.get((previous_version, transport), "")), outcome_of(current, path)
+        old, new = outcome_of(previous, path), outcome_of(current, path)
     lost = sorted(old.failures - new.failures - new.doubts)
-    return Comparison(seed, old, new.error or (f"loses the failure of {', '.join(lost)}" if lost else ""))
+    return Comparison(seed, old, new.error or (f"{LOST} {', '.join(lost)}" if lost else ""))
+
+
+def with_exception(comparison: Comparison) -> Comparison:
+    """For one of CORRECTED_SEEDS. Only a lost failure is excused."""
+    if comparison.regression.startswith(LOST):
+        return comparison._replace(regression="")
+    return comparison._replace(regression=comparison.regression or "loses no failure: remove the seed from CORRECTED_SEEDS")
 
 
 def summarize(comparisons: list[Comparison]) -> int:
@@ -126,11 +153,14 @@ def main(arguments: list[str]) -> int:
         return 2
     if not options.votesim:
         make("votesim")
-    version = "".join(run([previous, "--version"], ROOT).stdout.split()[1:2]).partition("+")[0]
-    compare_seed = partial(compare, previous=previous, previous_version=version, current=options.votesim or os.path.join(ROOT, "votesim"))
+    current = options.votesim or os.path.join(ROOT, "votesim")
+    print(versions(current, previous), flush=True)
+    compare_seed = partial(compare, previous=previous, current=current)
     comparisons = []
     with ThreadPoolExecutor(options.j) as pool:
         for each in pool.map(compare_seed, range(options.seed, options.seed + options.n)):
+            if each.seed in CORRECTED_SEEDS and not options.previous:
+                each = with_exception(each)
             comparisons.append(each)
             if each.regression:
                 print(f"seed {each.seed}: this build {each.regression}", flush=True)

@@ -1,5 +1,6 @@
 """The comparison with the previous release (harness/bench/compare/release.py)."""
 
+import re
 import subprocess
 
 import pytest
@@ -21,7 +22,7 @@ def test_no_scenario_hangs_is_slow_or_loses_a_failure(program):
 
 def test_a_build_has_no_regression_against_itself(program, capsys):
     assert release.main(["-n", "10", "--previous", program, "--votesim", program]) == 0
-    assert "finished 10" in capsys.readouterr().out
+    assert re.match(r"Comparing votesim \S+ with votesim \S+\n10 scenarios; the previous release finished 10", capsys.readouterr().out)
 
 
 @pytest.mark.parametrize("script, count, message", [
@@ -40,9 +41,21 @@ def test_a_previous_release_that_runs_nothing_is_no_pass(program, tmp_path):
     assert release.main(["-n", "2", "--previous", wrapper(tmp_path, "exit 2"), "--votesim", program]) == 2
 
 
-def test_a_release_commit_is_compared_with_the_release_before(tmp_path):
+@pytest.mark.parametrize("regression, left", [(f"{release.LOST} line 7", ""), ("hangs", "hangs"), ("", "loses no failure")])
+def test_an_exception_excuses_only_a_lost_failure_and_must_be_used(regression, left):
+    assert release.with_exception(release.Comparison(1, None, regression)).regression.partition(":")[0] == left
+
+
+@pytest.mark.parametrize("history, previous", [
+    ("1.9.0 fix 1.10.0", 0), ("1.0.0 fix 1.1.0 fix", 2), ("1.0.0 fix 1.1.0 page", 0), ("1.0.0 fix 1.1.0 fix 1.1.0", 0),
+    ("1.0.0 fix 1.1.0 back fix 1.1.0", 0), ("1.0.0 fix 1.1.0 back fix", 0), ("1.0.0 fix 1.1.0 back fix 1.2.0", 0), ("1.0.0 fix 1.1.0 back fix 1.1.0 fix", 5)])
+def test_the_previous_release_is_neither_this_one_nor_a_withdrawn_candidate(tmp_path, history, previous):
     git = ["git", "-C", tmp_path, "-c", "user.name=test", "-c", "user.email=test@example.invalid"]
     subprocess.run([*git, "init", "-q"], check=True)
-    for subject in ("release: 1.0.0", "release: 1.0.1", "release: add a check", "release: 1.1.0"):
-        subprocess.run([*git, "commit", "-q", "--allow-empty", "-m", subject], check=True)
-    assert release.previous_release(str(tmp_path)) == subprocess.check_output([*git, "rev-parse", "HEAD~2"], text=True).strip()
+    for number, word in enumerate(history.split()):
+        path = tmp_path / {"fix": "sim/a.c", "page": "README.md"}.get(word, release.VERSION_FILE)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f"# {number}\nVERSION = {word.replace('back', '1.0.0')}\n")
+        subprocess.run([*git, "add", "-A"], check=True)
+        subprocess.run([*git, "commit", "-qm", f"release: {word}"], check=True)
+    assert release.previous_release(str(tmp_path)) == subprocess.check_output([*git, "rev-list", "--reverse", "HEAD"], text=True).split()[previous]
