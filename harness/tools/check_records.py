@@ -1,4 +1,4 @@
-"""Remembers which long checks have passed, by their inputs: for `make release-check` and `make systems`."""
+"""Remembers which long checks have passed, by their inputs: for `make release-check`, `make conform` and `make systems`."""
 
 import hashlib
 import os
@@ -7,13 +7,22 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
+from harness.support import BUILD
+
+RECORDS = Path(BUILD, "release-check", "records")
+# A check names the paths that it does not read, as pathspecs of git. So a file in a new place repeats every check.
+PAGES = ("*.md",)
+TEST_MODULES = "harness/tests/*/test_*.py"
+# A comparison, search or benchmark builds with `make all`, and imports no test. It may read the tests' data.
+NOT_READ_BY_MEASUREMENTS = (*PAGES, TEST_MODULES, "harness/packaging", "reports/results")
 BUILD_VARIABLES = ("CC", "AR", "CFLAGS", "CPPFLAGS", "LDFLAGS", "CONFIG")
 VERSIONS = """${CC:-gcc} --version; make --version; /usr/bin/python3 --version; uname -rm; dpkg-query -W"""
 
 
-def files_digest(tree: Path, pattern: str = ":!*.md") -> str:
-    """The names, modes and contents of the files that match a pathspec of git: by default, all but the pages."""
-    names = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", pattern], cwd=tree)
+def files_digest(tree: Path, unread: Iterable[str] = PAGES, within: str = ".") -> str:
+    """The names, modes and contents of the files that match the pathspec `within`, and none of `unread`."""
+    paths = [within, *(f":!{path}" for path in unread)]
+    names = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths], cwd=tree)
     digest = hashlib.sha256()
     for name in sorted(filter(None, names.split(b"\0"))):
         path = tree / os.fsdecode(name)
@@ -25,6 +34,10 @@ def files_digest(tree: Path, pattern: str = ":!*.md") -> str:
 
 def tool_versions() -> set[str]:
     return set(subprocess.run(["sh", "-c", VERSIONS], capture_output=True, text=True, check=False).stdout.splitlines())
+
+
+def duration(seconds: float) -> str:
+    return f"{seconds:.0f} s" if seconds < 120 else f"{seconds / 60:.0f} min"
 
 
 class Record:
@@ -48,6 +61,11 @@ class Record:
         partial.write_text(text, encoding="utf-8")
         partial.replace(path)
 
-    def add_pass(self, output: str = "") -> None:
+    def add_pass(self, seconds: float, output: str = "") -> None:
         self.write(self.tools, "\n".join(sorted(tool_versions())))
+        self.write(self.directory / "duration", duration(seconds))
         self.write(self.passed, output)
+
+    def earlier(self) -> str:
+        """How long the recorded pass took."""
+        return f"earlier, in {(self.directory / 'duration').read_text(encoding='utf-8')}"

@@ -4,14 +4,15 @@ import importlib.util
 import re
 import shutil
 import signal
+import subprocess
 from pathlib import Path
 
 import pytest
 
 from harness.support import ROOT
-from harness.tools import check_records, systems
+from harness.tools import check_records, release_check, systems
 from harness.tools.coverage.__main__ import table
-from harness.tools.release_check import CHECKS, check, git
+from harness.tools.release_check import CHECKS, git
 
 
 @pytest.fixture
@@ -26,7 +27,13 @@ def tree(tmp_path):
     return tree
 
 
+def check(tree, directory, commands):
+    """As the check of that name, or else as one that reads no page."""
+    return release_check.check(tree, directory, {name: CHECKS.get(name, CHECKS["test-all"])._replace(command=each) for name, each in commands.items()})
+
+
 def commit(tree, edited="source.c"):
+    (tree / edited).parent.mkdir(parents=True, exist_ok=True)
     with (tree / edited).open("a") as file:
         file.write("more\n")
     git(tree, "add", "-A")
@@ -56,7 +63,7 @@ def test_it_continues_after_an_interruption_but_not_with_other_sources(tree, tmp
     checks = {name: ["sh", "-c", f"echo {name} >>{runs}; {rest}"] for name, rest in (
         ("first", "touch built"), ("second", f"test -e {flag} || {{ touch {flag}; kill -INT $PPID; exec sleep 60; }}"), ("third", "test -e built"))}
     assert [check(tree, tmp_path / "out", checks) for _ in range(2)] == [130, 0]
-    assert runs.read_text().split() == ["first", "second", "second", "third"] and "passed  first  (earlier)" in capsys.readouterr().out
+    assert runs.read_text().split() == ["first", "second", "second", "third"] and "passed  first  (earlier, in " in capsys.readouterr().out
     runs.unlink()
     commit(tree)
     assert check(tree, tmp_path / "out", checks) == 0 and runs.read_text().split() == ["first", "second", "third"]
@@ -66,7 +73,7 @@ def test_it_continues_after_the_clone_was_deleted(tree, tmp_path, capsys):
     checks = {"first": ["true"], "second": ["sh", "-c", f"test -e .gitignore && ! mkdir {tmp_path}/attempted"]}
     assert check(tree, tmp_path / "out", checks) == 1
     shutil.rmtree(next((tmp_path / "out").glob("*/clone")))
-    assert check(tree, tmp_path / "out", checks) == 0 and "passed  first  (earlier)" in capsys.readouterr().out
+    assert check(tree, tmp_path / "out", checks) == 0 and "passed  first  (earlier, in " in capsys.readouterr().out
 
 
 def test_checking_another_commit_deletes_the_clone_but_keeps_the_record(tree, tmp_path):
@@ -87,40 +94,60 @@ def test_a_failed_first_check_is_repeated_in_a_fresh_clone_and_named_as_flaky(tr
     assert "it is flaky" in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("run, test, status", [("touch ran", "test -e ran", 0), ("false", "true", 1), ("true", "git rev-parse HEAD", 1)])
-def test_the_source_archive_must_build_and_pass_without_git(tree, tmp_path, run, test, status):
+SLOW = ["links", "mutants-real-core", "sensitivity", "previous-release", "speed"]
+
+
+@pytest.mark.parametrize("edited, kept", [
+    ("reports/manual/guide.md", [*SLOW, "test-all", "coverage", "mutants"]), ("harness/tests/cli/test_cli.py", SLOW), ("harness/packaging/make-deb", SLOW),
+    ("reports/results/explored.tsv", SLOW), ("core/quorum.c", []), ("sim/world/queue.h", []), ("harness/tests/data/clients/exits.c", []),
+    ("scenarios/new.yaml", []), ("harness/conform/links.py", []), ("Makefile", []), ("new/file", [])])
+def test_a_change_keeps_only_the_records_of_checks_that_do_not_read_it(tree, tmp_path, monkeypatch, capsys, edited, kept):
+    monkeypatch.setattr(check_records, "tool_versions", lambda: {"gcc 12"})
+    assert check(tree, tmp_path / "out", dict.fromkeys(CHECKS, ["true"])) == 0
+    commit(tree, edited)
+    assert check(tree, tmp_path / "out", dict.fromkeys(CHECKS, ["true"])) == 0
+    assert sorted(re.findall(r"^passed  (\S+)  \(earlier, in \d+ s\)", capsys.readouterr().out, re.M)) == sorted(kept)
+
+
+def test_no_measurement_names_a_test_module_or_the_packaging():
+    """Its record would outlast a change of these."""
+    sources = [path for name in ("conform", "mutation", "bench") for path in Path(ROOT, "harness", name).rglob("*.py")]
+    assert len(sources) > 50 and [path for path in sources if re.search(r"harness.tests.*\btest_|harness.packaging", path.read_text())] == []
+
+
+@pytest.mark.parametrize("run, test, passes", [("touch ran", "test -e ran", True), ("false", "true", False), ("true", "git rev-parse HEAD", False)])
+def test_the_source_archive_must_build_and_pass_without_git(tree, tmp_path, run, test, passes):
     (tree / "Makefile").write_text(f"run:; {run}\ntest:; {test}\n")
-    git(tree, "add", "Makefile")
     commit(tree)
-    assert check(tree, tmp_path / "out", {"source-archive": CHECKS["source-archive"]}) == status
+    script = systems.commands("debian-12/make-test")[0][-1].replace("apt-get", ":").replace("/root", str(tmp_path))
+    assert (subprocess.run(["sh", "-c", script], cwd=tree, capture_output=True, check=False).returncode == 0) == passes
 
 
 def test_a_check_is_repeated_only_if_its_inputs_have_changed(tree, tmp_path, monkeypatch):
     runs, tools = tmp_path / "runs", {"gcc 12"}
     monkeypatch.setattr(check_records, "tool_versions", lambda: tools)
-    checks = {name: ["sh", "-c", f"echo {name} >>{runs}"] for name in ("gate", "pages")}
+    checks = {name: ["sh", "-c", f"echo {name} >>{runs}"] for name in ("coverage", "pages")}
 
     def repeated():
         runs.write_text("")
         assert check(tree, tmp_path / "out", checks) == 0
         return runs.read_text().split()
-    assert repeated() == ["gate", "pages"] and repeated() == []
-    (tree / "manual").mkdir()
+    assert repeated() == ["coverage", "pages"] and repeated() == []
     commit(tree, "manual/guide.md")
     assert repeated() == ["pages"]
     (tree / "source.c").chmod(0o755)
     commit(tree, "README.md")
-    assert repeated() == ["gate", "pages"]
-    checks["gate"].append("another argument")
-    assert repeated() == ["gate"]
+    assert repeated() == ["coverage", "pages"]
+    checks["coverage"].append("another argument")
+    assert repeated() == ["coverage"]
     tools.add("valgrind 3")
     assert repeated() == []
     tools = {"gcc 13", "valgrind 3"}
-    assert repeated() == ["gate", "pages"]
+    assert repeated() == ["coverage", "pages"]
 
 
 def test_a_check_that_a_corrected_page_fixes_is_not_flaky(tree, tmp_path, capsys):
-    checks = {"gate": ["test", "-e", "guide.md"]}
+    checks = {"coverage": ["test", "-e", "guide.md"]}
     assert check(tree, tmp_path / "out", checks) == 1
     commit(tree, "guide.md")
     assert check(tree, tmp_path / "out", checks) == 0 and "it is flaky" not in capsys.readouterr().out
@@ -141,8 +168,11 @@ def test_a_system_is_repeated_only_if_its_inputs_have_changed(tree, tmp_path, mo
     assert executed("debian-13") == executed("arm64") == [] and executed("debian-13/make-test") == ["make test MARKS=pages"]
     (tree / "README.md").touch()
     assert executed("arm64")
+    assert executed("debian-12/github.yml")
+    commit(tree, "harness/tests/cli/test_cli.py")
+    assert executed("debian-12/github.yml") == [] and executed("debian-13")
     (tree / "source.c").unlink()
-    assert executed("debian-13") and executed("debian-13/make-test") == ["make test"]
+    assert executed("debian-12/github.yml") and executed("debian-13") and executed("debian-13/make-test") == ["make test"]
 
 
 def test_the_tests_that_read_pages_are_marked():
@@ -160,8 +190,8 @@ def test_uncommitted_changes_are_refused(tree, tmp_path):
 
 def test_its_targets_exist():
     with open(f"{ROOT}/Makefile", encoding="utf-8") as file:
-        assert {command[1] for command in CHECKS.values() if command[0] == "make"} <= set(re.findall(r"^([a-z-]+):", file.read(), re.M))
-    modules = [command[2] for command in CHECKS.values() if command[1] == "-m"]
+        assert {command[1] for command, _ in CHECKS.values() if command[0] == "make"} <= set(re.findall(r"^([a-z-]+):", file.read(), re.M))
+    modules = [command[2] for command, _ in CHECKS.values() if command[1] == "-m"]
     assert modules and all(map(importlib.util.find_spec, modules))
 
 

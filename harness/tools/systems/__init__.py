@@ -1,9 +1,10 @@
 """Tests votesim on fresh Debian systems: the commands that users run, the unmodified sample jobs of reports/ci, and the files of `make dist`.
 
-usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml, debian-11/dist and so on;
+usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-12/github.yml, debian-11/dist and so on;
                                                       arm64, rhel-8 (default: all); here: this host, as it is
 
-A sample job runs twice: without a cache, and on another fresh system with the cache that it left. `dist` needs build/dist.
+A sample job runs on the release that it names, twice: without a cache, and on another fresh system with the cache that it left.
+`dist` needs build/dist. debian-12/make-test runs in a source archive.
 A part that has passed is repeated only if its inputs have changed. To repeat all, as for newer packages of Debian, delete build/systems.
 The results of real programs, of Pacemaker and of the services report must be the same on all systems. The last lines of a failed part are
 printed. Exit status: 1 if a part fails; 77 if none fails but a system could not be created, which needs root and Debian's packages.
@@ -19,7 +20,7 @@ import time
 from pathlib import Path
 
 from harness.support import BUILD, ROOT
-from harness.tools.check_records import Record, files_digest
+from harness.tools.check_records import PAGES, TEST_MODULES, Record, duration, files_digest
 
 from . import scripts
 
@@ -61,6 +62,16 @@ set -e
 apt-get update -q
 apt-get install -y -q --no-install-recommends make
 make test"""
+# The archive is unpacked outside /src, whose repository git would find.
+MAKE_TEST_IN_ARCHIVE = """\
+set -e
+apt-get update -q
+apt-get install -y -q --no-install-recommends git make
+mkdir /root/archive
+git archive HEAD | tar -x -C /root/archive
+cd /root/archive
+make run
+make test"""
 
 
 def commands(part: str, only_pages: bool = False) -> list[list[str]]:
@@ -70,7 +81,7 @@ def commands(part: str, only_pages: bool = False) -> list[list[str]]:
         return [OTHER_SYSTEMS[part]]
     if part == HERE:
         return [["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]]
-    make_test = MAKE_TEST + " MARKS=pages" * only_pages
+    make_test = (MAKE_TEST_IN_ARCHIVE if system == "debian-12" else MAKE_TEST) + " MARKS=pages" * only_pages
     texts = {"": [FULL_CHECK], "make-test": [make_test], "dist": [scripts.DOWNLOADS]}.get(name) or [scripts.job(name, False), scripts.job(name, True)]
     return [[f"{ROOT}/harness/tools/systems/debian.sh", RELEASES[system], text] for text in texts]
 
@@ -88,11 +99,11 @@ def execute(command: list[str], exchange_dir: str) -> tuple[int, str]:
 
 def inputs(part: str) -> list[list[str]]:
     """Without pages, and with those that the part reads."""
-    sources = [files_digest(Path(ROOT)), repr(commands(part))]
+    sources = [files_digest(Path(ROOT), (*PAGES, TEST_MODULES) if os.path.basename(part) in scripts.USERS else PAGES), repr(commands(part))]
     if part.endswith("/dist"):
         sources.append(Path(BUILD, "dist/SHA256SUMS").read_text(encoding="utf-8"))
     pages = {"make-test": ["*.md"], "arm64": ["README.md"]}.get(os.path.basename(part), [])
-    return [sources, sources + [files_digest(Path(ROOT), pattern) for pattern in pages]]
+    return [sources, sources + [files_digest(Path(ROOT), (), pattern) for pattern in pages]]
 
 
 def run(part: str) -> tuple[int, str]:
@@ -100,7 +111,7 @@ def run(part: str) -> tuple[int, str]:
     before = inputs(part)
     without_pages, whole = (Record(Path(BUILD, "systems", part), each) for each in before)
     if whole.passed.exists():
-        print(f"passed   {part}  (earlier)", flush=True)
+        print(f"passed   {part}  ({whole.earlier()})", flush=True)
         return 0, whole.passed.read_text(encoding="utf-8")
     begin = time.monotonic()
     with tempfile.TemporaryDirectory() as scratch:
@@ -109,13 +120,14 @@ def run(part: str) -> tuple[int, str]:
             if status:
                 break
     word = {0: "passed ", NO_SYSTEM: "skipped"}.get(status, "FAILED ")
-    print(f"{word}  {part}  ({time.monotonic() - begin:.0f} s)", flush=True)
+    seconds = time.monotonic() - begin
+    print(f"{word}  {part}  ({duration(seconds)})", flush=True)
     if status:
         print("\n".join("    " + line for line in output.splitlines()[-30:]), flush=True)
     compared = output.partition(f"{MARKER}\n")[2]
     if status == 0 and inputs(part) == before:  # it uses the working tree, which may have been edited meanwhile
-        without_pages.add_pass(compared)
-        whole.add_pass(compared)
+        without_pages.add_pass(seconds, compared)
+        whole.add_pass(seconds, compared)
     return status, compared
 
 
@@ -141,7 +153,7 @@ def is_same(outputs: dict[str, str]) -> bool:
 
 def main() -> int:
     """Runs every part, even after a failure."""
-    all_parts = [*BUILD_SYSTEMS, *(f"{system}/{name}" for system in BUILD_SYSTEMS for name in ["make-test", *scripts.USERS]),
+    all_parts = [*BUILD_SYSTEMS, *(f"{system}/make-test" for system in BUILD_SYSTEMS), *(f"debian-12/{name}" for name in scripts.USERS),
                  *(f"{system}/dist" for system in RELEASES), *OTHER_SYSTEMS]
     parts = sys.argv[1:] or all_parts
     unknown = [part for part in parts if part not in [HERE, *all_parts]]
