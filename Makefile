@@ -440,16 +440,9 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
 
-CONFORM_PARTS = virtual_time 'virtual_time --knet' callbacks outages outage_margin incidents excerpts pacemaker_logs reloads links overlaps calibration
-conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
+conform:  ## all comparisons of the simulator with real daemons in virtual time; CONFORM=options compares only scenarios
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
-ifdef CONFORM
-	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
-else
-	@failed=; for part in $(CONFORM_PARTS); do \
-		echo "$(PYTHON) -m harness.conform.$$part"; $(PYTHON) -m harness.conform.$$part || failed="$$failed '$$part'"; \
-	done; test -z "$$failed" || { echo "failed:$$failed" >&2; exit 1; }
-endif
+	$(PYTHON) -m harness.conform$(if $(CONFORM),.virtual_time $(CONFORM))
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live

@@ -8,11 +8,10 @@ import tempfile
 import time
 from collections.abc import Iterator
 
-from harness.bench import release_ratio
+from harness.bench import release_ratio, vqsim
 from harness.bench.release_ratio import side_by_side
 from harness.conform.live.cluster import Configuration
 from harness.support import ROOT, WITH_PROGRAMS, scenario_files
-from harness.conform.vqsim import ground
 
 LARGEST = "scenarios/partitions/big-clusters.yaml"
 VQSIM_CHANGES = 100
@@ -30,13 +29,13 @@ def changes_per_second(program: str, *options: str) -> float:
 
 def vqsim_changes_per_second() -> float:
     """With `sync on`, its prompt returns when all nodes have reported the new ring."""
-    if reason := ground.why_unavailable():
+    if reason := vqsim.why_unavailable():
         raise ValueError(reason)
-    with ground.Vqsim(Configuration([{"id": node} for node in (1, 2, 3)], []), all_up=True) as vqsim:
-        vqsim.command("sync on")
+    with vqsim.Vqsim(Configuration([{"id": node} for node in (1, 2, 3)], [])) as cluster:
+        cluster.command("sync on")
         begin = time.perf_counter()
         for change in range(VQSIM_CHANGES):
-            vqsim.command("join 0 1" if change % 2 else "split 1:3")
+            cluster.command("join 0 1" if change % 2 else "split 1:3")
         return VQSIM_CHANGES / (time.perf_counter() - begin)
 
 

@@ -1,30 +1,29 @@
 """Checks each statement of `votesim diagnose` about excerpts of real daemons' logs against what happened.
 
-usage: python3 -m harness.conform.excerpts [-n RUNS] [--excerpts N] [--seed N] [--keep DIR] [--votesim PATH]
-
 Each run injects up to three faults. Its logs are then cut as people paste them: some hosts only, without the beginning or the end, filtered with
-grep, or truncated by a pager. claims.py checks the diagnosis of each excerpt. --keep DIR saves the scenarios, and the excerpts that failed.
-Exit status: 0; 1 if a statement is false or has no check; 2 if a run could not be made.
+grep, or truncated by a pager. claims.py checks the diagnosis of each excerpt.
 """
 
+import itertools
 import json
 import random
 import re
 import subprocess
 import sys
-import tempfile
-from pathlib import Path
+from collections.abc import Iterator
 from typing import Any
 
 from harness.conform.claims import COROSYNC, Checks, Fault, History, Line, false_claims
-from harness.conform.incidents import KINDS, fault_steps, parse_options, run_real
+from harness.conform.driver import Comparison, Context, Limit
+from harness.conform.incidents import KINDS, fault_steps, run_real
 
+EXCERPTS = 50  # of each run
 FILTERS = ("TOTEM", "KNET", "QUORUM", "TOTEM|QUORUM", "TOTEM|KNET", "TOTEM|MAIN", "^(?!.KNET)", "membership", "link:",
            "is down", "(?i)token", "(?i)fail|left|down")
 PAGER_WIDTHS = (80, 100, 120)
 
 
-def run_faults(votesim: str, rng: random.Random, directory: str) -> History:
+def run_faults(context: Context, rng: random.Random) -> History:
     """A cluster with knet, and faults one after another. A node that is down may stay so, and the last fault may last."""
     size, token_ms = rng.choice((2, 3, 3, 4, 5)), rng.choice((1000, 3000, 3000, 5000))
     timeout_ms, running = token_ms + (size - 2) * 650, list(range(1, size + 1))
@@ -41,8 +40,8 @@ def run_faults(votesim: str, rng: random.Random, directory: str) -> History:
             running.remove(node)
         faults.append((kind, node, causes, len(steps), None if lasts else len(steps) + len(own) - 1))
         steps += [*own[:-1 if lasts else None], f"{{wait: {timeout_ms * rng.choice((5, 20, 200))}ms, after: 0s}}"]
-    trace = run_real(votesim, f"scenario: excerpts\ncluster: {{nodes: {size}, links: {links}}}\n"
-                     f"totem: {{transport: knet, token: {token_ms}ms, config_version: 3}}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps), directory)
+    trace = run_real(context, f"scenario: excerpts\ncluster: {{nodes: {size}, links: {links}}}\n"
+                     f"totem: {{transport: knet, token: {token_ms}ms, config_version: 3}}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
     times = {event["step"]: event["t"] / 1e9 for event in trace if event.get("event") == "step_begin"}
     return History(size, token_ms, timeout_ms / 1000,
                    [Fault(kind, node, causes, times[first], times[last] if last else float("inf")) for kind, node, causes, first, last in faults],
@@ -87,37 +86,38 @@ def diagnose(votesim: str, text: str) -> dict[str, Any]:
     return dict(json.loads(done.stdout))
 
 
-def check_excerpt(votesim: str, checks: Checks, history: History, excerpt: tuple[list[Line], str], path: Path) -> bool:
-    """Is the diagnosis of these lines, pasted as this text, true? If not, prints why and saves the text."""
+def check_excerpt(context: Context, checks: Checks, history: History, excerpt: tuple[list[Line], str], number: int) -> bool:
+    """Is the diagnosis of these lines, pasted as this text, true? If not, notes why and saves the text."""
     lines, text = excerpt
     try:
-        errors = false_claims(checks, history, lines, diagnose(votesim, text))
+        errors = false_claims(checks, history, lines, diagnose(context.votesim, text))
     except ValueError as error:
         errors = [str(error)]
     for one in dict.fromkeys(errors):
-        print(f"{path.parent.name}/{path.name}: {one}", flush=True)
-    if errors:
-        path.write_text(text, encoding="utf-8")
+        context.note("FALSE", f"{number}.log: {one}")
+        (context.directory / f"{number}.log").write_text(text, encoding="utf-8")
     return not errors
 
 
-def main() -> int:
-    """Prints each false statement. Returns the exit status."""
-    options, failed = parse_options(__doc__, "--excerpts", 50), 0
-    with tempfile.TemporaryDirectory() as scratch:
-        for run in range(options.n):
-            rng, directory = random.Random(f"{options.seed} {run}"), f"{options.keep or scratch}/{run}"
-            try:
-                history = run_faults(options.votesim, rng, directory)
-            except ValueError as error:
-                print(error, file=sys.stderr)
-                return 2
-            for number in range(options.excerpts):
-                lines = cut(history, rng, FILTERS)
-                failed += not check_excerpt(options.votesim, COROSYNC, history, (lines, paste(lines, rng)), Path(f"{directory}/{number}.log"))
-    print(f"{failed} of {options.n * options.excerpts} excerpts with a false or unchecked statement")
-    return 1 if failed else 0
+def draw(seed: int, _votesim: str) -> Iterator[str]:
+    """The seed of each run."""
+    return (f"{seed} {run}" for run in itertools.count())
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+def check(seed: str, context: Context) -> int:
+    """The number of excerpts with a false or unchecked statement."""
+    rng = random.Random(seed)
+    history = run_faults(context, rng)
+    excerpts = (cut(history, rng, FILTERS) for _ in range(EXCERPTS))
+    return sum(not check_excerpt(context, COROSYNC, history, (lines, paste(lines, rng)), number) for number, lines in enumerate(excerpts))
+
+
+def summary(failed: list[int]) -> str:
+    return f"{sum(failed)} of {EXCERPTS * len(failed)} excerpts get a false or unchecked statement."
+
+
+def limits(failed: list[int]) -> list[Limit]:
+    return [Limit("excerpts with a false or unchecked statement", sum(failed), EXCERPTS * len(failed))]
+
+
+COMPARISON = Comparison(check, summary, limits, draw, count=20, page="conformance.md")

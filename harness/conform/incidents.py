@@ -1,25 +1,19 @@
 """Injects random faults into real daemons in virtual time, and checks that `votesim diagnose` names them from the logs alone.
 
-usage: python3 -m harness.conform.incidents [-n INCIDENTS] [--seed N] [-j N] [--keep DIR] [--votesim PATH]
-
 An incident is named if the diagnosis has the injected cause, and the node that it was injected into. A diagnosis is wrong if it states another
-cause as certain. --keep DIR saves each scenario with its logs.
-Exit status: 0; 1 if fewer than nine in ten are named, or one is wrong; 2 if a run could not be made.
+cause as certain.
 """
 
-import argparse
+import itertools
 import json
-import os
 import random
 import subprocess
-import sys
-import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from harness.support import ROOT, make
+from harness.conform.driver import Comparison, Context, Limit
 
-NAMED_MIN = 0.9
+UNNAMED_PERCENT_MAX = 10
 KINDS = ("cut", "short-cut", "split", "pause", "short-pause", "freeze", "crash", "kill", "stop", "link", "flaps", "old-file", "loss")
 
 
@@ -56,7 +50,7 @@ def fault_steps(kind: str, node: int, others: list[int], token_ms: int, timeout_
     return steps[kind]
 
 
-def draw(rng: random.Random) -> Incident:
+def draw_incident(rng: random.Random) -> Incident:
     """A cluster with knet, and one fault."""
     kind, nodes, token_ms = rng.choice(KINDS), rng.choice((2, 3, 3, 4, 5)), rng.choice((1000, 3000, 3000, 5000))
     nodes = max(nodes, 3) if kind == "old-file" else nodes
@@ -68,73 +62,55 @@ def draw(rng: random.Random) -> Incident:
     return Incident(kind, node, text, causes, {"old-file": ("clean-stop",), "loss": ("network-outage",)}.get(kind, ()))
 
 
-def run_real(votesim: str, scenario: str, directory: str, *options: str) -> list[dict[str, Any]]:
+def run_real(context: Context, scenario: str, *options: str) -> list[dict[str, Any]]:
     """The trace of a scenario on real daemons, with what they logged. Raises ValueError."""
-    os.makedirs(directory, exist_ok=True)
-    with open(f"{directory}/incident.yaml", "w", encoding="utf-8") as file:
-        file.write(scenario)
-    command = [votesim, "run", "-q", "--real", *options, "--trace-all", "--trace", "-", file.name]
+    path = context.directory / "incident.yaml"
+    path.write_text(scenario, encoding="utf-8")
+    command = [*context.real, "-q", *options, "--trace-all", "--trace", "-", str(path)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1):
         raise ValueError(done.stderr)
     return [event for event in map(json.loads, done.stdout.splitlines()) if not event.get("text", "").startswith("votesim:")]
 
 
-def write_logs(votesim: str, incident: Incident, directory: str) -> list[str]:
+def write_logs(incident: Incident, context: Context) -> list[str]:
     """Runs the incident, and writes what each daemon logged. Raises ValueError."""
     logs: dict[str, list[str]] = {}
-    for event in run_real(votesim, incident.text, directory):
+    for event in run_real(context, incident.text):
         if event.get("event") == "log":
-            logs.setdefault(f"{directory}/{event['node']}.log", []).append(event["text"] + "\n")
+            logs.setdefault(f"{context.directory}/{event['node']}.log", []).append(event["text"] + "\n")
     for path, lines in logs.items():
         with open(path, "w", encoding="utf-8") as file:
             file.writelines(lines)
     return sorted(logs)
 
 
-def judge(votesim: str, incident: Incident, directory: str) -> tuple[str, str]:
-    """The verdict (named, missed or wrong), and the diagnosis in one line."""
-    done = subprocess.run([votesim, "diagnose", "--format", "json", *write_logs(votesim, incident, directory)], capture_output=True, text=True, check=True)
+def draw(seed: int, _votesim: str) -> Iterator[tuple[int, Incident]]:
+    rng = random.Random(seed)
+    return ((number, draw_incident(rng)) for number in itertools.count())
+
+
+def check(case: tuple[int, Incident], context: Context) -> str:
+    """The verdict: named, missed or wrong."""
+    incident = case[1]
+    done = subprocess.run([context.votesim, "diagnose", "--format", "json", *write_logs(incident, context)], capture_output=True, text=True, check=True)
     found = json.loads(done.stdout)["incidents"]
     two_nodes = "nodes: 2," in incident.text  # nothing shows which end of their link has failed
     is_named = any(one["cause"] in incident.causes and (incident.node in one["nodes"] or (two_nodes and one["cause"] == "network-outage")) for one in found)
     is_wrong = any(one["confidence"] == "certain" and one["cause"] not in incident.causes + incident.effects for one in found)
-    return "wrong" if is_wrong else "named" if is_named else "missed", "; ".join(f"{one['cause']} {one['nodes']} ({one['confidence']})" for one in found)
+    verdict = "wrong" if is_wrong else "named" if is_named else "missed"
+    context.note(verdict, "; ".join(f"{one['cause']} {one['nodes']} ({one['confidence']})" for one in found) or "nothing found", verdict == "named")
+    return verdict
 
 
-def parse_options(usage: str | None, option: str, default: int) -> argparse.Namespace:
-    """The command line, with one more numeric option. Builds votesim unless --votesim names one."""
-    parser = argparse.ArgumentParser(description=usage, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("-n", type=int, default=20, metavar="N")
-    parser.add_argument("--seed", type=int, default=1, metavar="N")
-    parser.add_argument(option, type=int, default=default, metavar="N")
-    parser.add_argument("--keep", metavar="DIR")
-    parser.add_argument("--votesim", metavar="PATH")
-    options = parser.parse_args()
-    if min(options.n, getattr(options, option.lstrip("-"))) < 1:
-        parser.error(f"-n and {option} must be at least 1")
-    if not options.votesim:
-        make("all")
-        options.votesim = os.path.join(ROOT, "votesim")
-    return options
+def summary(verdicts: list[str]) -> str:
+    return f"{verdicts.count('named')} of {len(verdicts)} incidents are named; {verdicts.count('wrong')} get a wrong cause that is stated as certain."
 
 
-def main() -> int:
-    """Prints a line for each incident. Returns the exit status."""
-    options = parse_options(__doc__, "-j", 2)
-    rng, votesim, verdicts = random.Random(options.seed), options.votesim, []
-    incidents = [draw(rng) for _ in range(options.n)]
-    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(options.j) as pool:
-        try:
-            for number, (verdict, found) in enumerate(pool.map(lambda i: judge(votesim, incidents[i], f"{options.keep or scratch}/{i}"), range(options.n))):
-                print(f"{verdict:7}{number:3}  {incidents[number].kind} of node {incidents[number].node}: {found or 'nothing found'}", flush=True)
-                verdicts.append(verdict)
-        except ValueError as error:
-            print(error, file=sys.stderr)
-            return 2
-    print(f"{verdicts.count('named')} of {options.n} named, {verdicts.count('wrong')} with a wrong cause stated as certain")
-    return 0 if verdicts.count("named") >= NAMED_MIN * options.n and "wrong" not in verdicts else 1
+def limits(verdicts: list[str]) -> list[Limit]:
+    count = len(verdicts)
+    return [Limit("wrong diagnoses", verdicts.count("wrong"), count),
+            Limit("incidents that are not named", count - verdicts.count("named"), count, UNNAMED_PERCENT_MAX * count / 100)]
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary, limits, draw, name_of="{0[0]}, {0[1].kind} of node {0[1].node}".format, count=20, page="conformance.md")

@@ -11,7 +11,7 @@ from typing import Any
 
 TIMING, OUTCOME = "timing", "outcome"
 EXCUSES = {TIMING: {TIMING}, OUTCOME: {TIMING, OUTCOME}}
-KNET, LIVE, VQSIM = (Path(__file__).with_name(f"{name}_differences.txt") for name in ("knet", "live", "vqsim"))
+KNET, LIVE = (Path(__file__).with_name(f"{name}_differences.txt") for name in ("knet", "live"))
 
 
 def read(path: Path) -> dict[str, set[str]]:

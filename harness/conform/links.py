@@ -1,22 +1,12 @@
 """Checks that the outcome of real daemons is among the simulator's, on random link faults, pauses, reloads and quorum devices.
 
-usage: python3 -m harness.conform.links [-n COUNT] [--seed FIRST] [--store FILE] [--write DIR] [--repeat] [-v] [-j N]
-       [--corosync PATH] [--votesim PATH]
-
 Each seed gives one scenario. It gets every expectation that the default run meets: the members, quorum, votes and flags of each running
 node at the end of each settled step, and `always` for each node that stays quorate through a step. A scenario is
   contradicted  if real daemons, in virtual time, fail one of these that has no warning `undecided`;
   included      if one `choices:` line gives all the real states, and each real loss of quorum occurs with some such line;
   unsimulated   if a warning has no `choices:` line: it states a doubt, and not another outcome. That never counts as inclusion.
---store FILE keeps the results of real daemons, and reuses those that it has. Delete it when corosync or `--real` has changed.
---write DIR saves the scenarios that are contradicted or not included. -v also lists the unsimulated ones.
---repeat takes no simulator: it counts the scenarios in which real daemons differ from themselves when each wait is 100 ms longer.
-Exit status: 0; 1 if more than 0.4 % are contradicted, 4 % not included, or 10 % unsimulated (each rounded up);
-2 if a run could not be made, or more than 2 % did not finish on real daemons.
 """
 
-import argparse
-import hashlib
 import json
 import math
 import re
@@ -24,20 +14,17 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, TypedDict
 
+from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.link_faults import CONF, draw_scenario
-from harness.conform.outages import add_program_options, commands
 
 CONTRADICTED_PERCENT_MAX = 0.4
 EXCLUDED_PERCENT_MAX = 4
 UNSIMULATED_PERCENT_MAX = 10
 UNFINISHED_PERCENT_MAX = 2
 LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
-DELAY_MS = 100
 VIOLATED_RULE = re.compile(r"Another outcome violates (\S+):")
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}
@@ -66,14 +53,13 @@ class Warnings(NamedTuple):
 
 
 class Result(NamedTuple):
-    """Of one scenario."""
-    seed: int
-    is_complete: bool
-    contradicted: list[Claim]
-    excluded: list[Claim]  # the expectations that the real outcome fails, unless it is included
-    doubts: list[str]
-    has_warning: bool
-    differs: bool
+    """Numbers of scenarios: 0 or 1 in the result of one."""
+    compared: int
+    contradicted: int
+    excluded: int  # not included
+    unsimulated: int
+    undecided: int
+    differs: int  # from the default run
 
 
 def with_probes(scenario: dict[str, Any]) -> dict[str, Any]:
@@ -216,25 +202,6 @@ def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims:
     return Warnings(with_choices, under_doubt, rules, passing)
 
 
-class Store:
-    """The results of real daemons, by the hash of their scenario."""
-
-    def __init__(self, path: str | None):
-        self.path = Path(path) if path else None
-        lines = self.path.read_text(encoding="utf-8").splitlines() if self.path and self.path.exists() else []
-        self.results: dict[str, list[StepEnd]] = dict(map(json.loads, lines))
-
-    def observe(self, command: list[str], scenario: dict[str, Any], conf: str) -> list[StepEnd]:
-        """Runs the scenario, unless its result is stored."""
-        key = hashlib.sha256(json.dumps([command[2:], scenario, conf]).encode()).hexdigest()
-        if key not in self.results:
-            self.results[key] = observe(command, scenario, conf)
-            if self.path:
-                with self.path.open("a", encoding="utf-8") as file:
-                    file.write(json.dumps([key, self.results[key]]) + "\n")
-        return self.results[key]
-
-
 def all_warnings(command: list[str], scenario: dict[str, Any], conf: str, claims: list[Claim]) -> Warnings:
     """An `always` reports only its first violation, so each node gets a run of its own."""
     found = Warnings({}, {}, set(), "")
@@ -252,93 +219,47 @@ def has_states(command: list[str], scenario: dict[str, Any], conf: str, states: 
     return bool(choices) and list(state_claims(scenario["steps"], observe(command, {"choices": choices, **scenario}, conf))) == states
 
 
-def check(seed: int, programs: tuple[list[str], list[str]], store: Store) -> Result:
+def check(seed: int, context: Context) -> Result:
     """Runs one scenario on both backends."""
     scenario, conf = draw_scenario(seed)
     steps = scenario["steps"]
-    simulated, real = observe(programs[0], scenario, conf), store.observe(programs[1], scenario, conf)
+    simulated, real = observe(context.simulated, scenario, conf), context.stored(observe, scenario, conf)
     if not simulated:
         raise ValueError(f"seed {seed}: the simulated run did not reach its end")
     claims = [*state_claims(steps, simulated), *always_claims(steps, simulated)]
-    warnings = all_warnings(programs[0], scenario, conf, claims)
+    warnings = all_warnings(context.simulated, scenario, conf, claims)
     failed = failed_claims(steps, claims, real) if real else []
     excluded = [claim for claim in failed if claim.key == "always" and claim not in warnings.with_choices]
     states = [claim for claim in failed if claim.key != "always"]
-    if states and not has_states(programs[0], scenario, conf, list(state_claims(steps, real))):
+    if states and not has_states(context.simulated, scenario, conf, list(state_claims(steps, real))):
         excluded = sorted(excluded + states)
     contradicted = [claim for claim in failed if claim not in warnings.with_choices and claim not in warnings.under_doubt]
-    return Result(seed, bool(real), sorted(contradicted), excluded, sorted(set(warnings.under_doubt.values())),
-                  bool(warnings.with_choices or warnings.under_doubt or warnings.rules), bool(failed))
+    doubts = sorted(set(warnings.under_doubt.values()))
+    write_scenario(context.directory, scenario, conf)
+    if not real:
+        context.note("unfinished", "on real daemons")
+    for claim in (sorted(contradicted) or excluded)[:1]:
+        context.note("CONTRADICTED" if contradicted else "not included", f"step {claim.step}, {claim.key}: {{{claim.node}: {claim.value}}}")
+    if doubts:
+        context.note("unsimulated", ", ".join(doubts), is_minor=True)
+    return Result(bool(real), bool(contradicted), bool(excluded), bool(doubts), any(warnings), bool(failed))
 
 
-def differs_when_repeated(seed: int, command: list[str], store: Store) -> bool:
-    """Does the outcome on real daemons depend on the exact moment of a fault?"""
-    scenario, conf = draw_scenario(seed)
-    steps = [{"wait": f"{int(step['wait'].removesuffix('ms')) + DELAY_MS}ms"} if "wait" in step else step for step in scenario["steps"]]
-    first, second = store.observe(command, scenario, conf), store.observe(command, {**scenario, "steps": steps}, conf)
-    return bool(first and second) and list(state_claims(steps, first)) != list(state_claims(steps, second))
+def summary(results: list[Result]) -> str:
+    total = Result(*map(sum, zip(*results)))
+    return (f"- {total.compared} of {len(results)} scenarios finished on real daemons, and were compared.\n"
+            f"- {total.contradicted} have an expectation that passes `--strict` and that real daemons contradict.\n"
+            f"- {total.compared - total.excluded} have a real outcome that is among the simulator's; "
+            f"in {total.compared - total.differs} it is the default run.\n"
+            f"- {total.undecided} have the warning `undecided`; {total.unsimulated} of them for an outcome that is not simulated.")
 
 
-def report(result: Result, options: argparse.Namespace) -> None:
-    """Prints the first expectation that real daemons fail, and saves the scenario."""
-    if not result.is_complete:
-        print(f"{'unfinished':13}seed {result.seed}, on real daemons", flush=True)
-    if options.write and (result.excluded or result.contradicted or not result.is_complete):
-        write_scenario(Path(options.write, str(result.seed)), *draw_scenario(result.seed))
-    for claim in (result.contradicted or result.excluded)[:1]:
-        label = "CONTRADICTED" if result.contradicted else "not included"
-        print(f"{label:13}seed {result.seed}, step {claim.step}, {claim.key}: {{{claim.node}: {claim.value}}}", flush=True)
-    if options.v and result.doubts:
-        print(f"{'unsimulated':13}seed {result.seed}, {', '.join(result.doubts)}", flush=True)
+def limits(results: list[Result]) -> list[Limit]:
+    total, count = Result(*map(sum, zip(*results))), len(results)
+    return [Limit("scenarios that did not finish", count - total.compared, count, UNFINISHED_PERCENT_MAX * count / 100, status=2),
+            Limit("contradicted scenarios", total.contradicted, total.compared, math.ceil(CONTRADICTED_PERCENT_MAX * count / 100)),
+            Limit("real outcomes that the simulator lacks", total.excluded, total.compared, math.ceil(EXCLUDED_PERCENT_MAX * count / 100)),
+            Limit("scenarios with an unsimulated outcome", total.unsimulated, count, math.ceil(UNSIMULATED_PERCENT_MAX * count / 100))]
 
 
-def summarize(results: list[Result]) -> int:
-    """Prints the totals. Returns the exit status."""
-    total, compared = len(results), [result for result in results if result.is_complete]
-    contradicted = sum(bool(result.contradicted) for result in compared)
-    included = sum(not result.excluded for result in compared)
-    unsimulated = sum(bool(result.doubts) for result in results)
-    print(f"{len(compared)} of {total} scenarios compared\n"
-          f"{contradicted} have an expectation that passes --strict and that real daemons contradict\n"
-          f"{included} have a real outcome that is among the simulator's; in {sum(not result.differs for result in compared)} it is the default run\n"
-          f"{sum(result.has_warning for result in results)} have the warning undecided; {unsimulated} of them for an outcome that is not simulated")
-    if 100 * (total - len(compared)) > UNFINISHED_PERCENT_MAX * total:
-        return 2
-    limits = ((contradicted, CONTRADICTED_PERCENT_MAX), (len(compared) - included, EXCLUDED_PERCENT_MAX), (unsimulated, UNSIMULATED_PERCENT_MAX))
-    return int(any(count > math.ceil(percent * total / 100) for count, percent in limits))
-
-
-def main() -> int:
-    """Runs, compares and reports. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, usage=argparse.SUPPRESS)
-    parser.add_argument("-n", type=int, default=500)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--store")
-    parser.add_argument("--write")
-    parser.add_argument("--repeat", action="store_true")
-    parser.add_argument("-v", action="store_true")
-    add_program_options(parser)
-    options = parser.parse_args()
-    if options.n < 1:
-        parser.error("-n must be at least 1")
-    if not (programs := commands(options)):
-        return 2
-    store, seeds, results = Store(options.store), range(options.seed, options.seed + options.n), []
-    with ThreadPoolExecutor(options.j) as pool:
-        try:
-            if options.repeat:
-                count = sum(pool.map(partial(differs_when_repeated, command=programs[1], store=store), seeds))
-                print(f"real daemons differ from themselves in {count} of {len(seeds)} scenarios")
-                return 0
-            for result in pool.map(partial(check, programs=programs, store=store), seeds):
-                report(result, options)
-                results.append(result)
-        except ValueError as error:
-            pool.shutdown(cancel_futures=True)
-            print(error, file=sys.stderr)
-            return 2
-    return summarize(results)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary, limits, count=500, page="accuracy.md")

@@ -1,25 +1,23 @@
-"""Finds the shortest outage that drops a node from a cluster with knet, on real daemons in virtual time and in the simulator.
+"""Compares the shortest outage that drops a node from a cluster with knet, on real daemons in virtual time and in the simulator.
 
-usage: python3 -m harness.conform.outages [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH]
-
-The simulator's limit may be at most 5 % above the real one, which is the unsafe side, and at most 25 % below it.
--k TEXT selects the cases whose name contains it.
-Exit status: 0; 1 if a limit is out of bounds; 2 if a run could not be made.
+For each of CASES, the simulator's limit may be at most 5 % above the real one, which is the unsafe side, and at most 25 % below it.
+Random samples then draw a cluster, a cut or a pause, its start, and its length as a share of the simulator's limit. Any real ring that lacks
+a node counts, also one without a bystander. The report on a corosync.conf calls 80 % of its limits safe, so no shorter sample may have one.
 """
 
-import argparse
 import json
-import os
-import shutil
+import random
 import subprocess
-import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterator
 from typing import NamedTuple
 
-from harness.support import ROOT, make
+from harness.conform.driver import Comparison, Context, Limit
 
 ABOVE_MAX, BELOW_MAX = 0.05, 0.25
+SAFE_PERCENT = 80
+BANDS = (range(40, SAFE_PERCENT), range(SAFE_PERCENT, 90), range(90, 100))
+SAMPLES = 30  # in each band
 RESOLUTION = 0.01
 TOKEN_COEFFICIENT_MS = 650
 VERBS = {"cut": ("isolate: {node}", "heal: all"), "pause": ("pause: {node}", "resume: {node}"), "freeze": ("freeze: {node}", "resume: {node}")}
@@ -34,7 +32,7 @@ class Case(NamedTuple):
     timings: int = 1  # the limit is the shortest of this many starts of the outage
 
     def name(self) -> str:
-        """The case as the table shows it."""
+        """The case as the output shows it."""
         return f"{self.fault}, {self.nodes} nodes, token: {self.token_ms}" + (f", {self.knet}" if self.knet else "") + (
             f"; shortest of {self.timings} timings" if self.timings > 1 else "")
 
@@ -45,6 +43,23 @@ class Case(NamedTuple):
     def timeout_ms(self) -> int:
         """The token timeout in force."""
         return self.token_ms + (self.nodes - 2) * TOKEN_COEFFICIENT_MS
+
+
+class Sample(NamedTuple):
+    """An outage that is shorter than the simulator's limit."""
+    case: Case
+    idle_ms: int
+    percent: int
+
+    def name(self) -> str:
+        return f"{self.percent} % of the limit after {self.idle_ms} ms, for a {self.case.name()}"
+
+
+class Result(NamedTuple):
+    """Of a case or a sample."""
+    is_bad: bool  # the limit is out of bounds, or the membership has changed
+    percent: int = 0  # of a sample
+    difference: float = 0  # of the simulator's limit from the real one, as a share
 
 
 CASES = [Case(fault, nodes, token_ms) for fault in ("cut", "pause") for nodes, token_ms in
@@ -97,56 +112,43 @@ def limit_ms(command: list[str], case: Case) -> int:
     return dropped_ms
 
 
-def compare(simulated: list[str], real: list[str], case: Case) -> tuple[str, bool]:
-    """The case's row of the table, and whether its limit is within bounds."""
-    real_ms, simulated_ms = limit_ms(real, case), limit_ms(simulated, case)
+def draw(seed: int, _votesim: str) -> Iterator[Case | Sample]:
+    yield from CASES
+    chance = random.Random(seed)
+    for band in BANDS:
+        for _ in range(SAMPLES):
+            case = Case(chance.choice(("cut", "cut", "pause")), chance.randint(2, 8), chance.choice((1000, 3000, 3000, 5000, 10000)),
+                        chance.choice(("", "", "token_coefficient: 0ms")))
+            yield Sample(case, 15000 + chance.randrange(2 * case.timeout_ms()), chance.choice(band))
+
+
+def check(case: Case | Sample, context: Context) -> Result:
+    if isinstance(case, Sample):
+        rings = rings_after_outage(context.real, case.case, case.idle_ms, limit_ms(context.simulated, case.case) * case.percent // 100)
+        result = Result(any(len(members) < case.case.nodes for _, members in rings), case.percent)
+        context.note("changed" if result.is_bad else "unchanged", is_minor=not result.is_bad)
+        return result
+    real_ms, simulated_ms = limit_ms(context.real, case), limit_ms(context.simulated, case)
     difference = simulated_ms / real_ms - 1
     is_within = -BELOW_MAX <= difference <= ABOVE_MAX
-    verdict = f"{difference * 100:+.0f} %{'' if is_within else ', out of bounds'}"
-    return f"| {case.name()} | {real_ms / 1000:.2f} s | {simulated_ms / 1000:.2f} s | {verdict} |", is_within
+    context.note("within" if is_within else "OUT OF RANGE", f"real daemons drop the node from {real_ms / 1000:.2f} s, "
+                 f"the simulator from {simulated_ms / 1000:.2f} s ({difference * 100:+.0f} %)")
+    return Result(not is_within, difference=difference)
 
 
-def add_program_options(parser: argparse.ArgumentParser) -> None:
-    """The options that commands() reads, and -j."""
-    parser.add_argument("-j", type=int, default=2, metavar="N")
-    for option in ("--corosync", "--votesim"):
-        parser.add_argument(option, metavar="PATH")
+def summary(results: list[Result]) -> str:
+    differences = [100 * result.difference for result in results if not result.percent]
+    lines = [f"- In {len(differences)} cases, the simulator's limit is {min(differences):+.0f} % to {max(differences):+.0f} % from that of real daemons."
+             ] if differences else []
+    for band in BANDS:
+        if own := [result.is_bad for result in results if result.percent in band]:
+            lines.append(f"- At {band.start} % to {band.stop} % of the simulator's limit, {sum(own)} of {len(own)} outages changed the real membership.")
+    return "\n".join(lines)
 
 
-def commands(options: argparse.Namespace) -> tuple[list[str], list[str]] | None:
-    """The commands that run a scenario in the simulator and on real daemons. None if there is no corosync."""
-    if not options.corosync and not shutil.which("corosync", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
-        print("cannot compare: corosync is not installed", file=sys.stderr)
-        return None
-    if not options.votesim:
-        make("all")
-    simulated = [options.votesim or os.path.join(ROOT, "votesim"), "run"]
-    return simulated, [*simulated, f"--real={options.corosync}" if options.corosync else "--real"]
+def limits(results: list[Result]) -> list[Limit]:
+    cases, safe = ([result.is_bad for result in results if result.percent in band] for band in (range(1), BANDS[0]))
+    return [Limit("limits that are out of range", sum(cases), len(cases)), Limit("safe outages that changed the membership", sum(safe), len(safe))]
 
 
-def main() -> int:
-    """Prints the table. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("-k", default="", metavar="TEXT")
-    add_program_options(parser)
-    options = parser.parse_args()
-    if not (cases := [case for case in CASES if options.k in case.name()]):
-        parser.error(f"no case has {options.k!r} in its name")
-    if not (programs := commands(options)):
-        return 2
-    simulated, real = programs
-    all_within = True
-    print("| outage | real daemons drop the node from | the simulator from | difference |\n|---|---|---|---|")
-    try:
-        with ThreadPoolExecutor(options.j) as pool:
-            for row, is_within in pool.map(lambda case: compare(simulated, real, case), cases):
-                print(row, flush=True)
-                all_within &= is_within
-    except ValueError as error:
-        print(error, file=sys.stderr)
-        return 2
-    return 0 if all_within else 1
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary, limits, draw, name_of=lambda case: case.name(), page="conformance.md")

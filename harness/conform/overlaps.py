@@ -1,30 +1,21 @@
 """Checks that real daemons on knet do what passes --strict, when two changes of members overlap.
 
-usage: python3 -m harness.conform.overlaps [-n COUNT] [--seed FIRST] [--write DIR] [-v] [-j N] [--corosync PATH] [--votesim PATH]
-
 Each seed gives one scenario. Its default run gives these claims:
   quorum     a quorate node that runs throughout keeps quorum, or loses it
   callbacks  the exact callbacks of a node that runs throughout, in the step of each change
   settled    the members and quorum of all running nodes in the end
 A claim without the warning `undecided` is contradicted if real daemons, in virtual time, fail it in two of three phases of the pings.
---write DIR saves each contradicted claim as a scenario. -v also lists the undecided ones, and those that fail in one phase.
-Exit status: 0; 1 if a claim about quorum or the settled state is contradicted, or more than 2 % of those about callbacks;
-2 if a run could not be made, or all claims are undecided.
 """
 
-import argparse
 import json
-import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from harness.conform.callbacks import run
+from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.overlapping_changes import draw_scenarios
 from harness.conform.links import write_scenario
-from harness.conform.outages import add_program_options, commands
 
 CONTRADICTED_PERCENT_MAX = {"quorum": 0, "callbacks": 2, "settled": 0}
 Json = dict[str, Any]
@@ -38,12 +29,9 @@ class Claim(NamedTuple):
 
 class Result(NamedTuple):
     """Of one claim."""
-    seed: int
     kind: str
-    subject: str
     is_undecided: bool
     failed_phases: int
-    scenario: Json  # with the claim as its expectations
 
     def is_contradicted(self) -> bool:
         """One failed phase may be a rare order of events."""
@@ -113,67 +101,41 @@ def is_undecided(command: list[str], scenario: Json) -> bool:
     return any(verdict.get("warning") == "undecided" for verdict in verdicts)
 
 
-def check(seed: int, programs: tuple[list[str], list[str]]) -> list[Result]:
+def check(seed: int, context: Context) -> list[Result]:
     """Runs one scenario in the simulator, and in each phase on real daemons."""
     phases, results = draw_scenarios(seed), []
-    real = [claims_of(phase, trace_of(programs[1], phase)) for phase in phases]
-    for key, claim in claims_of(phases[0], trace_of(programs[0], phases[0])).items():
+    real = [claims_of(phase, context.stored(trace_of, phase)) for phase in phases]
+    for key, claim in claims_of(phases[0], trace_of(context.simulated, phases[0])).items():
         steps = [{**step, "expect": claim.expects[index]} if index in claim.expects else step for index, step in enumerate(phases[0]["steps"])]
         scenario = {**phases[0], "steps": steps}
         failed = sum(key not in claims or claims[key].value != claim.value for claims in real)
-        results.append(Result(seed, *key, is_undecided(programs[0], scenario), failed, scenario))
+        results.append(result := Result(key[0], is_undecided(context.simulated, scenario), failed))
+        if label := "CONTRADICTED" if result.is_contradicted() else "undecided" if result.is_undecided else "one phase" if failed else "":
+            context.note(label, " of ".join(key), is_minor=not result.is_contradicted())
+            write_scenario(context.directory / "-".join(key), scenario, "")
     return results
 
 
-def report(result: Result, options: argparse.Namespace) -> None:
-    """Prints a contradicted claim, and saves it."""
-    label = "CONTRADICTED" if result.is_contradicted() else "undecided" if result.is_undecided else "one phase" if result.failed_phases else ""
-    if result.is_contradicted() or (label and options.v):
-        print(f"{label:13}seed {result.seed}, {result.kind} of {result.subject}", flush=True)
-    if result.is_contradicted() and options.write:
-        write_scenario(options.write / f"{result.seed}-{result.kind}-{result.subject}", result.scenario, "")
+def of_kind(results: list[list[Result]], kind: str) -> tuple[list[Result], list[Result]]:
+    """All its claims, and the decided ones."""
+    own = [result for found in results for result in found if result.kind == kind]
+    return own, [result for result in own if not result.is_undecided]
 
 
-def summarize(results: list[Result]) -> int:
-    """Prints the totals. Returns the exit status."""
-    status = 0
-    print("| claim | claims | `undecided` | decided | of these, fail in one phase | contradicted |\n|---|---|---|---|---|---|")
-    for kind, percent_max in CONTRADICTED_PERCENT_MAX.items():
-        own = [result for result in results if result.kind == kind]
-        decided = [result for result in own if not result.is_undecided]
-        contradicted, undecided = sum(result.is_contradicted() for result in own), len(own) - len(decided)
-        print(f"| {kind} | {len(own)} | {undecided} ({100 * undecided / max(len(own), 1):.0f} %) | {len(decided)} | "
-              f"{sum(result.failed_phases == 1 for result in decided)} | {contradicted} |")
-        status |= 100 * contradicted > percent_max * len(decided)
-    return 2 if all(result.is_undecided for result in results) else status
+def summary(results: list[list[Result]]) -> str:
+    rows = ["| claim | claims | `undecided` | decided | of these, fail in one phase | contradicted |", "|---|---|---|---|---|---|"]
+    for kind in CONTRADICTED_PERCENT_MAX:
+        own, decided = of_kind(results, kind)
+        undecided = len(own) - len(decided)
+        rows.append(f"| {kind} | {len(own)} | {undecided} ({100 * undecided / max(len(own), 1):.0f} %) | {len(decided)} | "
+                    f"{sum(result.failed_phases == 1 for result in decided)} | {sum(result.is_contradicted() for result in decided)} |")
+    return "\n".join(rows)
 
 
-def main() -> int:
-    """Runs, compares and reports. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, usage=argparse.SUPPRESS)
-    parser.add_argument("-n", type=int, default=200)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--write", type=Path)
-    parser.add_argument("-v", action="store_true")
-    add_program_options(parser)
-    options = parser.parse_args()
-    if options.n < 1:
-        parser.error("-n must be at least 1")
-    if not (programs := commands(options)):
-        return 2
-    results: list[Result] = []
-    with ThreadPoolExecutor(options.j) as pool:
-        try:
-            for found in pool.map(partial(check, programs=programs), range(options.seed, options.seed + options.n)):
-                for result in found:
-                    report(result, options)
-                results += found
-        except ValueError as error:
-            pool.shutdown(cancel_futures=True)
-            print(error, file=sys.stderr)
-            return 2
-    return summarize(results)
+def limits(results: list[list[Result]]) -> list[Limit]:
+    decided = {kind: of_kind(results, kind)[1] for kind in CONTRADICTED_PERCENT_MAX}
+    return [Limit(f"contradicted claims ({kind})", sum(result.is_contradicted() for result in own), len(own), CONTRADICTED_PERCENT_MAX[kind] * len(own) / 100)
+            for kind, own in decided.items()]
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary, limits, count=200, page="accuracy.md")

@@ -1,28 +1,24 @@
 """Injects random faults into a running Pacemaker, and checks each statement of `votesim diagnose` about its logs against what happened.
 
-usage: python3 -m harness.conform.pacemaker_logs [-n RUNS] [--excerpts N] [--seed N] [--keep DIR] [--votesim PATH]
-
 Each run has a random size, a kind of fencing, and one or two faults. Its logs are written as a journal, as pacemaker.log alone, and as pacemaker.log
-with corosync.log: those of all hosts, of each host, and N excerpts. pacemaker_claims.py checks each diagnosis. From the logs of all hosts, a fault
-is named, left open (the diagnosis says that it cannot tell), or missed. --keep DIR saves the scenarios, and the logs that failed.
-Exit status: 0; 1 if a statement is false or has no check, or more than a fifth of the faults are missed; 2 if a run could not be made.
+with corosync.log: those of all hosts, of each host, and excerpts. pacemaker_claims.py checks each diagnosis. From the logs of all hosts, a fault
+is named, left open (the diagnosis says that it cannot tell), or missed.
 """
 
 import random
 import re
-import sys
-import tempfile
 from collections import Counter
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any, NamedTuple
 
 from harness.conform.claims import Fault, Line
-from harness.conform.excerpts import check_excerpt, clock, cut, diagnose
-from harness.conform.incidents import parse_options, run_real
+from harness.conform.driver import Comparison, Context, Limit
+from harness.conform.excerpts import check_excerpt, clock, cut, diagnose, draw
+from harness.conform.incidents import run_real
 from harness.conform.pacemaker_claims import PACEMAKER, Cluster
 
 MISSED_MAX = 0.2
+EXCERPTS = 20  # of each run
 FENCING = ("works", "works", "works", "second-level", "fails", "hangs", "unlisted", "no-device", "off", "off")
 FORMS = ("journal", "pacemaker.log", "both logs")
 FILTERS = ("^pacemaker", "(?i)fenc|stonith", "error|warning|crit", "schedulerd", "controld", "fenced", "TOTEM|QUORUM|fenc", "database")
@@ -124,21 +120,20 @@ def lines_of(trace: list[dict[str, Any]]) -> Iterator[Line]:
             yield Line(event["t"] / 1e9, event["node"], re.sub(r"\bnode(?=\d)", "n", found[1] or found[2]).rstrip())
 
 
-def run_faults(votesim: str, rng: random.Random, directory: Path) -> Cluster:
+def run_faults(context: Context, rng: random.Random) -> Cluster:
     """Raises ValueError."""
     size, fencing = rng.choice((2, 2, 3, 3, 3, 4, 5)), rng.choice(FENCING)
     steps, faults = ["start: {nodes: all, together: true}", "wait: 20s"], []
     for kind, victims, own in draw_faults(size, fencing, rng):
         faults.append((kind, victims, len(steps), len(steps) + len(own) - 1 if re.search("start: |heal|resume", own[-1]) else None))
         steps += [*own, f"wait: {rng.choice((45, 45, 150))}s"]
-    directory.mkdir(parents=True, exist_ok=True)
-    (directory / "cib.xml").write_text(cib(size, fencing), encoding="utf-8")
-    trace = run_real(votesim, f"scenario: fencing-{fencing}\ncluster: {{nodes: {size}{', quorum: {two_node: 1}' * (size == 2)}}}\ntotem: {{transport: knet}}\n"
+    (context.directory / "cib.xml").write_text(cib(size, fencing), encoding="utf-8")
+    trace = run_real(context, f"scenario: fencing-{fencing}\ncluster: {{nodes: {size}{', quorum: {two_node: 1}' * (size == 2)}}}\ntotem: {{transport: knet}}\n"
                      f"pacemaker: {{cib: cib.xml, agents: stand-ins{', durations: [fencing reboot 500]' * (fencing == 'hangs')}}}\nsteps:\n"
-                     + "".join(f"  - {step}\n" for step in steps), str(directory), "--programs")
+                     + "".join(f"  - {step}\n" for step in steps), "--programs")
     times = {event["step"]: event["t"] / 1e9 for event in trace if event.get("event") == "step_begin"}
     if len(times) < len(steps):
-        raise ValueError(f"{directory}/incident.yaml: the run ended in step {len(times)} of {len(steps)}")
+        raise ValueError(f"the run ended in step {len(times)} of {steps}")
     return Cluster(size, fencing, [Fault(kind, node, KINDS[kind].causes, times[first], times[last] if last else float("inf"))
                                    for kind, victims, first, last in faults for node in victims], list(lines_of(trace)), trace)
 
@@ -172,38 +167,38 @@ def verdicts(votesim: str, cluster: Cluster) -> Iterator[tuple[str, str]]:
         yield f"{fault.kind} of n{fault.node}", "named" if causes & set(fault.causes) else "open" if is_open else "missed"
 
 
-def excerpts(cluster: Cluster, count: int, rng: random.Random) -> Iterator[tuple[list[Line], str]]:
+def excerpts(cluster: Cluster, rng: random.Random) -> Iterator[tuple[list[Line], str]]:
     """The logs of all hosts and of each one in every form, and then cut ones."""
     for form in FORMS:
         yield paste(cluster.lines, form)
         for node in range(1, cluster.size + 1):
             yield paste([line for line in cluster.lines if line.node == node], form)
-    for _ in range(count):
+    for _ in range(EXCERPTS):
         yield paste(cut(cluster, rng, FILTERS), rng.choice(FORMS))
 
 
-def main() -> int:
-    """Prints a line for each run, and each false statement. Returns the exit status."""
-    options = parse_options(__doc__, "--excerpts", 20)
-    counts: Counter[str] = Counter()
-    with tempfile.TemporaryDirectory() as scratch:
-        for run in range(options.n):
-            rng, directory = random.Random(f"{options.seed} {run}"), Path(options.keep or scratch, str(run))
-            try:
-                cluster = run_faults(options.votesim, rng, directory)
-                found = list(verdicts(options.votesim, cluster))
-            except ValueError as error:
-                print(error, file=sys.stderr)
-                return 2
-            print(f"{run}: {cluster.size} nodes, fencing {cluster.fencing}: {', '.join(map(' '.join, reversed(found))) or 'no fault'}", flush=True)
-            counts.update(verdict for _, verdict in found)
-            for number, excerpt in enumerate(excerpts(cluster, options.excerpts, rng)):
-                counts["true" if check_excerpt(options.votesim, PACEMAKER, cluster, excerpt, directory / f"{number}.log") else "false"] += 1
-    faults = counts["named"] + counts["open"] + counts["missed"]
-    print(f"of {faults} faults, {counts['named']} named, {counts['open']} left open, {counts['missed']} missed")
-    print(f"{counts['false']} of {counts['true'] + counts['false']} logs and excerpts with a false or unchecked statement")
-    return 1 if counts["false"] or counts["missed"] > MISSED_MAX * faults else 0
+def check(seed: str, context: Context) -> Counter[str]:
+    """The faults by their verdicts, and the texts by whether their diagnosis is true."""
+    rng = random.Random(seed)
+    cluster = run_faults(context, rng)
+    found = list(verdicts(context.votesim, cluster))
+    counts = Counter(verdict for _, verdict in found)
+    context.note("missed" if counts["missed"] else "diagnosed",
+                 f"{cluster.size} nodes, fencing {cluster.fencing}: {', '.join(map(' '.join, reversed(found))) or 'no fault'}", not counts["missed"])
+    truths = [check_excerpt(context, PACEMAKER, cluster, excerpt, number) for number, excerpt in enumerate(excerpts(cluster, rng))]
+    return counts + Counter(faults=len(found), texts=len(truths), false=truths.count(False))
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+def summary(results: list[Counter[str]]) -> str:
+    counts: Counter[str] = sum(results, Counter())
+    return ("- Of {faults} faults, {named} are named, {open} are left open, and {missed} are missed.\n"
+            "- {false} of {texts} logs and excerpts get a false or unchecked statement.").format_map(counts)
+
+
+def limits(results: list[Counter[str]]) -> list[Limit]:
+    counts: Counter[str] = sum(results, Counter())
+    return [Limit("texts with a false or unchecked statement", counts["false"], counts["texts"]),
+            Limit("missed faults", counts["missed"], counts["faults"], MISSED_MAX * counts["faults"])]
+
+
+COMPARISON = Comparison(check, summary, limits, draw, count=20, page="conformance.md")

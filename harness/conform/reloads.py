@@ -1,22 +1,15 @@
 """Compares reloads beside a quorum device on real daemons in virtual time with the simulator.
 
-usage: python3 -m harness.conform.reloads [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH]
-
 Each case changes votes, expected votes or the nodelist, with ffsplit and with lms. Once the cluster has settled, and again
 after a node has crashed, getinfo must return the same on every node.
--k TEXT selects the cases whose name contains it. Exit status: 0; 1 if a case differs; 2 if a run could not be made.
 """
 
-import argparse
 import json
-import os
 import subprocess
-import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
-from harness.support import ROOT, make
+from harness.conform.driver import Comparison, Context, Limit
 
 LIMIT_S = 300
 DEVICES = {"ffsplit": "model: net, timeout: 2000, sync_timeout: 6000, net: {algorithm: ffsplit}",
@@ -93,40 +86,15 @@ def replies(command: list[str], case: Case) -> list[dict[str, Any]]:
     return found
 
 
-def difference(program: str, real: str, case: Case) -> str:
-    """The first reply that differs; empty if none does."""
-    for on_daemons, simulated in zip(replies([program, "run", real], case), replies([program, "run"], case)):
-        if on_daemons != simulated:
-            return f"\n  real       {json.dumps(on_daemons)}\n  simulated  {json.dumps(simulated)}"
-    return ""
+def check(case: Case, context: Context) -> bool:
+    """Whether a reply differs."""
+    for real, simulated in zip(replies(context.real, case), replies(context.simulated, case)):
+        if real != simulated:
+            context.note("DIFFERENT", f"\n  real       {json.dumps(real)}\n  simulated  {json.dumps(simulated)}")
+            (context.directory / "scenario.yaml").write_text(scenario(case), encoding="utf-8")
+            return True
+    return False
 
 
-def main(arguments: list[str] | None = None) -> int:
-    """Runs, compares and reports. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, usage=argparse.SUPPRESS)
-    parser.add_argument("-k", default="")
-    parser.add_argument("-j", type=int, default=os.cpu_count())
-    parser.add_argument("--corosync")
-    parser.add_argument("--votesim")
-    options = parser.parse_args(arguments)
-    cases = [case for case in CASES if options.k in case.name()]
-    if not cases:
-        parser.error(f"no case has {options.k!r} in its name")
-    if not options.votesim:
-        make("all")
-    program, real = options.votesim or os.path.join(ROOT, "votesim"), f"--real={options.corosync}" if options.corosync else "--real"
-    different = 0
-    try:
-        with ThreadPoolExecutor(options.j) as pool:
-            for case, why in zip(cases, pool.map(lambda case: difference(program, real, case), cases)):
-                print(f"{'different' if why else 'same':10}{case.name()}{why}", flush=True)
-                different += bool(why)
-    except (ValueError, subprocess.TimeoutExpired) as error:
-        print(error, file=sys.stderr)
-        return 2
-    print(f"{len(cases)} reloads beside a quorum device: {different} different")
-    return 1 if different else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary=lambda differ: f"{sum(differ)} of {len(differ)} reloads beside a quorum device differ.",
+                        limits=lambda differ: [Limit("different reloads", sum(differ), len(differ))], draw=lambda *_: CASES, name_of=Case.name)

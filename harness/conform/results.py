@@ -1,7 +1,7 @@
-"""The results of playing the scenario library elsewhere, on daemons or corosync-vqsim: the table, files for a CI server, and a page of the docs.
+"""The results of playing the scenario library on real daemons: the table, files for a CI server, and a page of the docs.
 
 A result is {"path", "title", "verdict": one of ORDER, "why", "seconds"}, and where it was played twice "first": the verdict,
-reason and lateness of the first time. "stopped": why it was played no further than it was; empty when to its end.
+reason and lateness of the first time.
 "transport" and "difference" are for known_differences.py.
 """
 
@@ -30,6 +30,11 @@ def first_line(*command: str, environment: dict | None = None) -> str:
     except OSError as error:
         return str(error)
     return ((done.stdout or done.stderr).splitlines() or ["unknown"])[0].strip()
+
+
+def plain_version(line: str) -> str:
+    """The version that corosync or votesim prints, without other words or a commit id."""
+    return re.sub(r"^Corosync .* version '|'$|^votesim |\.g[0-9a-f]+", "", line)
 
 
 def versions(program: str, **grounds: str) -> dict[str, str]:
@@ -91,10 +96,12 @@ def skipped(results: list[dict]) -> list[tuple[int, str]]:
     return [(count, why) for why, count in sorted(reasons.items(), key=lambda item: (-item[1], item[0]))]
 
 
-def in_part(results: list[dict]) -> list[tuple[int, str]]:
-    """How many were not played to their end for each reason, the most first."""
-    reasons = collections.Counter(result["stopped"] for result in results if result.get("stopped"))
-    return [(count, why) for why, count in sorted(reasons.items(), key=lambda item: (-item[1], item[0]))]
+def totals(results: list[dict]) -> str:
+    """The number of runs with each verdict, as a sentence."""
+    count = collections.Counter(result["verdict"] for result in results)
+    settled = f" {count['settled']} with only the same settled states," if count["settled"] else ""
+    return (f"{len(results)} runs: {count['same']} identical, {count['explained']} with another event order,{settled} "
+            f"{count['different']} different, {count['skipped']} not run.")
 
 
 def write_json(path: str, results: list[dict], found: dict, note: str = "") -> None:
@@ -147,15 +154,13 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     def listed(head, kind, text):
         chosen = [result for result in results if kind(result)]
         return [f"### {head}", "", *(f"- `{result['path'].removeprefix('scenarios/')}` {result['title']}: {text(result)}" for result in chosen), ""] if chosen else []
-    stated = {key: re.sub(r"^Corosync .* version '(.*)'$", r"\1", value) for key, value in found.items() if key not in ("kernel", "machine")}
-    lines = [", ".join(f"{key} {value}" for key, value in stated.items()) + ".", "", *([note, ""] if note else [])]
+    stated = ", ".join(f"{key} {plain_version(value)}" for key, value in found.items() if key not in ("kernel", "machine"))
+    lines = [f"{totals(results)} Measured with {stated}.", "", *([note, ""] if note else [])]
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
-    lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: r["why"].partition("\n")[0])
+    lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: r["why"].partition("\n")[0].removesuffix(":"))
     if repeated := sum("first" in result for result in results):
         lines += [f"Runs that count with their second try: {repeated}.", ""]
-    if partial := sum(count for count, _ in in_part(results)):
-        lines += [f"{partial} runs were compared only up to their first unsupported step.", ""]
     reasons = skipped(results)
     lines += ["### Skipped runs", "", *(f"- {count}: {why}" for count, why in reasons[:PAGE_REASONS])]
     if others := sum(count for count, _ in reasons[PAGE_REASONS:]):
@@ -174,15 +179,17 @@ def write_explained(path: str, results: list[dict]) -> None:
         os.remove(path)
 
 
+def replace_between(path: Path, begin: str, end: str, text: str) -> None:
+    """Replaces what stands between two lines of a page. Raises ValueError unless it has each once."""
+    page = path.read_text(encoding="utf-8")
+    if page.count(begin) != 1 or page.count(end) != 1:
+        raise ValueError(f"{path}: cannot insert the results: expected one {begin} line and one {end} line")
+    path.write_text(f"{page[:page.index(begin)]}{begin}\n{text}\n{page[page.index(end):]}", encoding="utf-8")
+
+
 def write_page(path: str, results: list[dict], found: dict, note: str = "") -> None:
     """Put the results between the marks of PAGE.md, and the explained runs into PAGE-explained.tsv. Raises ValueError without marks."""
-    with open(path, encoding="utf-8") as file:
-        text = file.read()
-    if text.count(BEGIN) != 1 or text.count(END) != 1:
-        raise ValueError(f"{path}: cannot insert the results: expected one {BEGIN} line and one {END} line")
-    head, _, rest = text.partition(BEGIN)
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(f"{head}{BEGIN}\n{markdown(results, found, note)}\n{END}{rest.partition(END)[2]}")
+    replace_between(Path(path), BEGIN, END, markdown(results, found, note))
     write_explained(f"{path.removesuffix('.md')}-explained.tsv", results)
 
 
@@ -190,8 +197,6 @@ def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "",
     """Prints skips, versions, the table and `note`, writes what `options` (json, junit, page) ask for; the exit status:
     1 if a run is different and the list `known` does not excuse it, 2 if no run was compared, else 0.
     """
-    for count, why in in_part(came):
-        print(f"partial    {count} runs: {why}")
     for count, why in skipped(came):
         print(f"skipped    {count} runs: {why}")
     print(", ".join(f"{key} {value}" for key, value in found.items()))

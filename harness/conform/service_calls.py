@@ -1,7 +1,5 @@
 """Compares libvotesim-services with corosync's libraries on real daemons, on random sequences of libcmap, libcfg and libcpg calls.
 
-usage: python3 -m harness.conform.service_calls [FIRST_SEED [LAST_SEED]]
-
 A seed selects a cluster, a fault, and the calls that a client on node 1 makes before and after that fault. The real daemons run in virtual time.
 """
 
@@ -17,7 +15,8 @@ import sys
 import tempfile
 from collections.abc import Callable
 
-from ..support import BUILD, ROOT, votesim
+from harness.conform.driver import Comparison, Context, Limit
+from harness.support import BUILD, ROOT, votesim
 
 CLUSTERS: list[dict] = [
     {"cluster": {"nodes": 3}, "totem": {"transport": "knet"}},
@@ -130,7 +129,7 @@ def _steps(case: Case) -> tuple[list[dict], list[dict]]:
     return [{"start": "all"}, {"wait": "20s"}, {"wait": "0s"}], [{**case.fault[0], "after": f"{FAULT_AT_S}s"}, *case.fault[1:]]
 
 
-def on_real_daemons(program: str, case: Case) -> list[str]:
+def on_real_daemons(program: str, case: Case, real: str) -> list[str]:
     """What the client prints. Raises ValueError with votesim's output if the client does not finish."""
     setup, fault = _steps(case)
     with tempfile.TemporaryDirectory() as directory:
@@ -139,7 +138,7 @@ def on_real_daemons(program: str, case: Case) -> list[str]:
         command = ["sh", "-c", 'cd "$1" && exec "$2" -B -m "$3" < "$4"', "sh", ROOT, sys.executable, CLIENT, str(calls)]
         scenario.write_text(json.dumps({"scenario": "calls", **case.head, "programs": {"client": {"node": 1, "run": command}},
                                         "steps": [*setup, {"run": "client"}, *fault, {"wait": f"{END_AT_S - FAULT_AT_S}s"}]}), encoding="utf-8")
-        done = votesim(program, "run", "--real", "--programs", "--trace", "-", str(scenario))
+        done = votesim(program, "run", real, "--programs", "--trace", "-", str(scenario))
     events = [event for line in done.stdout.splitlines() if line.startswith("{") and (event := json.loads(line)).get("program") == "client"]
     if not any(event.get("exit") == 0 for event in events):
         raise ValueError("\n".join([*map(str, events[-5:]), done.stderr]))
@@ -162,26 +161,19 @@ def _without_mtu(lines: list[str]) -> list[str]:
     return [re.sub(r"( link \d{6}) \d+", r"\1", line) for line in lines]
 
 
-def differences(program: str, case: Case) -> list[str]:
+def differences(program: str, case: Case, real: str = "--real") -> list[str]:
     """A diff from the real answers to the simulated ones; empty if they are the same."""
-    return list(difflib.unified_diff(_without_mtu(on_real_daemons(program, case)), _without_mtu(in_session(case)),
+    return list(difflib.unified_diff(_without_mtu(on_real_daemons(program, case, real)), _without_mtu(in_session(case)),
                                      "real", "simulated", n=1, lineterm=""))
 
 
-def main() -> int:
-    """Returns 1 if any seed differs."""
-    first = int(sys.argv[1]) if len(sys.argv) > 1 else 0
-    seeds = range(first, 1 + (int(sys.argv[-1]) if len(sys.argv) > 1 else SEEDS - 1))
-    differing = calls = 0
-    for seed in seeds:
-        case = make_case(seed)
-        calls += sum(not line.startswith(("sleep", "until")) for line in case.calls)
-        if diff := differences(os.path.join(ROOT, "votesim"), case):
-            differing += 1
-            print(f"seed {seed}: {json.dumps(case.head)}, {json.dumps(case.fault)}", *diff, sep="\n")
-    print(f"{differing} of {len(seeds)} sequences differ ({calls} calls)")
-    return int(differing > 0)
+def check(seed: int, context: Context) -> bool:
+    """Whether an answer differs."""
+    case = make_case(seed)
+    if diff := differences(context.votesim, case, context.real[-1]):
+        context.note("DIFFERENT", "\n".join([f"{json.dumps(case.head)}, {json.dumps(case.fault)}", *diff]))
+    return bool(diff)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+COMPARISON = Comparison(check, summary=lambda differ: f"{sum(differ)} of {len(differ)} sequences of calls get different answers.",
+                        limits=lambda differ: [Limit("different sequences", sum(differ), len(differ))], count=SEEDS, seed=0)

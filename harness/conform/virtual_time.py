@@ -14,6 +14,7 @@ Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or no ru
 """
 
 import argparse
+import dataclasses
 import json
 import os
 import re
@@ -26,7 +27,8 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from typing import Any
 
-from . import expanded, real_time, results, timing
+from . import expanded, known_differences, real_time, results, timing
+from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.live import player, processes
 from harness.conform.live.cluster import Build
 from harness.support import ROOT, make
@@ -96,7 +98,7 @@ def run_real(program: str, run: Line, options: argparse.Namespace, searches: rea
     real = "--real" if options.corosync == "corosync" else f"--real={Build(options.corosync).path}"
     with tempfile.TemporaryDirectory() as directory:
         path, which = run["path"], ["--only", expanded.title(run)]
-        if options.knet or "seed" in run:  # with the seed, real daemons would lose single packets, unlike simulated ones
+        if "is_switched" in run or "seed" in run:  # with the seed, real daemons would lose single packets, unlike simulated ones
             path, which = f"{directory}/run.yaml", []
             with open(path, "w", encoding="utf-8") as file:
                 file.write(expanded.scenario(run))
@@ -160,22 +162,44 @@ def with_knet(runs: list[Line]) -> list[Line]:
     def switched(part: Line) -> Line:
         return {**part, "totem": {**part["totem"], "transport": "knet"}} if "totem" in part else part
 
-    return [{**switched(run), "steps": list(map(switched, run["steps"]))} for run in runs
+    return [{**switched(run), "is_switched": True, "steps": list(map(switched, run["steps"]))} for run in runs
             if run["totem"]["transport"] == "udpu" and not names_transport(run) and "qnetd" not in run["cluster"]]
+
+
+def result_of(program: str, run: Line, options: argparse.Namespace, searches: real_time.Searches) -> Line:
+    """In the form that results.py describes."""
+    judgement, seconds = compare_run(program, run, options, searches)
+    return {"path": run["path"], "title": expanded.title(run), "verdict": judgement.verdict, "why": judgement.why,
+            "difference": judgement.difference, "transport": run["totem"]["transport"], "losses": judgement.losses, "seconds": round(seconds, 3)}
 
 
 def compare_all(runs: list[Line], program: str, options: argparse.Namespace) -> Iterator[Line]:
     """Yields each run's result as it finishes."""
     searches, pool = real_time.Searches(), ThreadPoolExecutor(options.jobs)
     try:
-        tasks = {pool.submit(compare_run, program, run, options, searches): run for run in runs}
-        for task in as_completed(tasks):
-            run, (judgement, seconds) = tasks[task], task.result()
-            yield {"path": run["path"], "title": expanded.title(run), "verdict": judgement.verdict, "why": judgement.why,
-                   "difference": judgement.difference, "transport": run["totem"]["transport"], "losses": judgement.losses, "seconds": round(seconds, 3)}
+        yield from (task.result() for task in as_completed([pool.submit(result_of, program, run, options, searches) for run in runs]))
     finally:
         searches.end()
         pool.shutdown(cancel_futures=True)
+
+
+def draw(_seed: int, program: str) -> list[Line]:
+    return real_time.chosen(expanded.read(program, ["scenarios"]), parse_options([]))
+
+
+def check(run: Line, context: Context) -> Line:
+    options = parse_options(["--corosync", context.real[-1].partition("=")[2] or "corosync"])
+    result = result_of(context.votesim, run, options, real_time.Searches())
+    context.note(result["verdict"], result["why"].replace("\n", "\n    "), is_minor=result["verdict"] not in ("different", "settled"))
+    return result
+
+
+def limits(found: list[Line]) -> list[Limit]:
+    return [Limit("runs with a new difference", len(known_differences.unexcused(found, None)), sum(result["verdict"] != "skipped" for result in found))]
+
+
+LIBRARY = Comparison(check, results.totals, limits, draw, name_of=lambda run: f"{run['path']}: {expanded.title(run)}", page="accuracy.md")
+LIBRARY_WITH_KNET = dataclasses.replace(LIBRARY, draw=lambda seed, program: with_knet(draw(seed, program)))
 
 
 def main(arguments: list[str] | None = None) -> int:

@@ -2,10 +2,11 @@
 a summary in Markdown, and the steps as tab-separated values.
 """
 
-import time
 from typing import Any, NamedTuple
 
 from harness.conform import cibs
+from harness.conform.results import first_line, plain_version
+from harness.support import ROOT
 from .services_read import Case
 
 OR = " OR "
@@ -222,8 +223,8 @@ def render_report(results: list[Result], versions: str, steps_file: str = "") ->
     sometimes = sum(len(result.sometimes_differing_rows()) for result in results)
     partly = f" ({sometimes} of them in only one of two real runs)" if sometimes else ""
     lines = ["# Resources and fencing on real Pacemaker clusters", "",
-             f"Measured results of {time.strftime('%Y-%m-%d')}. "
-             "To reproduce them: `python3 -m harness.conform.live.services SCENARIO... -o PAGE` (needs root).", "",
+             f"Measured with votesim {plain_version(first_line(f'{ROOT}/votesim', '--version'))}. "
+             "To reproduce the results: `python3 -m harness.conform.live.services SCENARIO... -o PAGE` (needs root).", "",
              f"Each of {len(results)} scenarios ran in votesim and on real daemons ({versions}), with the same CIB. "
              "Both used the same stub agents for anything that the scenario does not really start, such as fencing devices.", "",
              f"**{steps - differing} of {steps} steps had the same outcome**{partly}.", "",

@@ -669,20 +669,20 @@ def test_record_writes_no_empty_scenario(program, tmp_path):
 
 @pytest.mark.full("corosync, and half a minute")
 def test_faults_of_real_daemons_are_named(program):
-    done = votesim([sys.executable, "-m", "harness.conform.incidents"], "-j", "1", "--votesim", program, timeout=900)
+    done = votesim([sys.executable, "-m", "harness.conform", "incidents"], "-j", "1", "--votesim", program, timeout=900)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
 @pytest.mark.full("corosync, and a minute")
 def test_statements_about_excerpts_of_real_logs_are_true(program: str) -> None:
-    done = votesim([sys.executable, "-m", "harness.conform.excerpts"], "-n", "10", "--votesim", program, timeout=900)
+    done = votesim([sys.executable, "-m", "harness.conform", "excerpts"], "-n", "10", "--votesim", program, timeout=900)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
 @pytest.mark.needs("Pacemaker")
 @pytest.mark.full("half a minute")
 def test_statements_about_a_running_pacemaker_are_true(program: str) -> None:
-    done = votesim([sys.executable, "-m", "harness.conform.pacemaker_logs"], "-n", "5", "--excerpts", "5", "--votesim", program, timeout=900)
+    done = votesim([sys.executable, "-m", "harness.conform", "pacemaker-logs"], "-n", "5", "--votesim", program, timeout=900)
     assert done.returncode == 0, done.stdout + done.stderr
 
 

@@ -31,7 +31,7 @@ def test_the_list_for_knet_excuses_no_run_with_udpu():
 
 def test_each_entry_names_a_run_of_the_library(program):
     titles = {title for run in expanded.read(program, ["scenarios"]) for title in (run["scenario"], expanded.title(run))}
-    assert {title for path in (known_differences.KNET, known_differences.LIVE, known_differences.VQSIM) for title in known_differences.read(path)} <= titles
+    assert {title for path in (known_differences.KNET, known_differences.LIVE) for title in known_differences.read(path)} <= titles
 
 
 @pytest.mark.parametrize("change, difference", [({}, ""), ({"t": 60 * 10**9}, "timing"), ({"quorate": 0}, "outcome")])
@@ -48,19 +48,10 @@ def test_comparing_nothing_is_no_pass():
     assert [status(None), status(None, {"verdict": "skipped"}), status(None, {"verdict": "skipped"}, {"verdict": "same"})] == [2, 2, 0]
 
 
-@pytest.mark.parametrize("name", ["real_time", "virtual_time", "links", "overlaps", "callbacks", "outages", "outage_margin", "vqsim.compare",
-                                  "live.statements", "wild.servers"])
+@pytest.mark.parametrize("name", ["real_time", "virtual_time", "__main__", "live.statements", "wild.servers"])
 def test_a_comparison_without_daemons_is_no_pass(monkeypatch, capsys, name):
     main = importlib.import_module(f"harness.conform.{name}").main
     monkeypatch.setattr(shutil, "which", lambda *arguments, **keywords: None)
     monkeypatch.setattr(sys, "argv", [name])
     assert (main([]) if inspect.signature(main).parameters else main()) == 2
     assert capsys.readouterr().err.count("\n") == 1
-
-
-@pytest.mark.parametrize("name, options", [("outages", ["-k", "no such case"]), ("outage_margin", ["-n", "0"]), ("incidents", ["-n", "0"]),
-                                           ("excerpts", ["--excerpts", "0"]), ("pacemaker_logs", ["-n", "0"])])
-def test_an_empty_selection_is_refused(monkeypatch, name, options):
-    monkeypatch.setattr(sys, "argv", [name, *options])
-    with pytest.raises(SystemExit, match="2"):
-        importlib.import_module(f"harness.conform.{name}").main()

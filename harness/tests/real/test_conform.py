@@ -147,7 +147,7 @@ def test_a_page_of_the_docs_gets_the_results(tmp_path):
     telling.write_page(str(page), RESULTS, {"corosync": "3.1.7", "date": "2026-11-22"})
     text = page.read_text(encoding="utf-8")
     assert text.startswith("before\n") and text.endswith("after\n") and "old" not in text
-    assert "corosync 3.1.7, date 2026-11-22." in text
+    assert "3 runs: 1 identical, 1 with another" in text and "corosync 3.1.7, date 2026-11-22." in text
     assert "flags/b.yaml\tb\tstep 3 (start): the token passed 1 of 3 senders\n" in (tmp_path / "page-explained.tsv").read_text(encoding="utf-8")
     assert "count with their second try: 1." in text
     assert "- 1: no such thing" in text

@@ -1,4 +1,4 @@
-"""How: runs on real daemons, recordings of them and runs on corosync-vqsim are ended at ten random moments each, from set-up to tear-down, by SIGINT,
+"""How: runs on real daemons and recordings of them are ended at ten random moments each, from set-up to tear-down, by SIGINT,
 SIGTERM and SIGKILL in turn. Whatever belongs to a run has a mark in its environment, and makes folders in a directory
 of its own: so nothing is overlooked, and other runs on the machine do not disturb. Skipped in one line where they cannot run.
 """
@@ -16,7 +16,6 @@ import pytest
 
 from harness.conform.live import processes
 from harness.support import ROOT
-from harness.conform.vqsim import ground
 
 pytestmark = pytest.mark.real_time
 
@@ -45,7 +44,6 @@ CASE = {"name": "two", "nodes": 2, "quorum": [], "steps": [["startall", 1, 2], [
 GROUNDS = {  # a name to: the command, its input, why it cannot run
     "live": (["harness.conform.real_time", "-j", "2", "--seconds", "5"], SCENARIOS, processes.why_unavailable()),
     "record": (["harness.conform.live.record", "-o", os.devnull], json.dumps(CASE), processes.why_unavailable()),
-    "vqsim": (["harness.conform.vqsim.compare"], SCENARIOS, ground.why_unavailable()),
 }
 FOLDERS = ["/dev/shm", "/run", "/run/netns", "/var/lib/corosync", "/var/log/corosync", "/etc/corosync"]
 OF_CLUSTERS = ("qb-", "corosync", "votesim")  # in folders that are others', too
@@ -176,5 +174,5 @@ def test_a_run_that_is_ended_at_any_moment_leaves_nothing(program, kind, tmp_pat
         if how == signal.SIGKILL:
             run.clean()
         assert gone(lambda: left_on_host(run.folder, before), 0.5) == {}, what
-    assert seen & {"corosync", "corosync-vqsim"}, f"none of {seen} is corosync: the moments prove nothing"
+    assert "corosync" in seen, f"none of {seen} is corosync: the moments prove nothing"
     shutil.rmtree(run.folder)

@@ -3,7 +3,7 @@
 import pytest
 
 from harness.conform import traffic
-from harness.conform.traffic.__main__ import BACKENDS, check
+from harness.conform.traffic.comparison import BACKENDS, check_run
 from harness.conform.traffic.guarantees import violations
 
 SOUND = ["sent 3", "got 1 1 3", "got 2 1 3", "done"]
@@ -13,7 +13,7 @@ SOUND = ["sent 3", "got 1 1 3", "got 2 1 3", "done"]
 @pytest.mark.parametrize("backend", BACKENDS)
 @pytest.mark.parametrize("seed", [pytest.param(seed, marks=[pytest.mark.full("more seeds")] * (seed not in (1, 4, 6))) for seed in range(28)])
 def test_random_traffic(program, tmp_path, seed, backend):
-    deliveries, wrong = check(program, traffic.build_client(tmp_path), seed, backend)
+    deliveries, wrong = check_run(program, traffic.build_client(tmp_path), seed, backend)
     assert wrong == [] and deliveries > 0
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from harness.conform import calibration
+from harness.conform import calibration, driver
 from harness.conform.calibration import Counts
 from harness.conform.truth import status
 
@@ -31,5 +31,10 @@ def test_seeds_rarely_give_an_answer_that_is_rare_on_real_daemons(kind, name, mo
 
 def test_a_kind_that_changes_far_more_runs_than_on_real_daemons_is_too_frequent():
     real = Counts(runs=547, changed=1)
-    assert calibration.is_too_frequent(real, Counts(runs=5470, changed=246))
-    assert not calibration.is_too_frequent(real, Counts(runs=5470, changed=27))
+    assert [driver.verdict(calibration.limits([{"join": (real, Counts(runs=5470, changed=changed))}]))[0] for changed in (61, 60)] == [1, 0]
+
+
+@pytest.mark.parametrize("recordings, word", [(3, "**no**"), (4, "yes")])
+def test_a_kind_with_too_few_recordings_is_not_calibrated(recordings, word):
+    results = [{"ping": (Counts(asked=1, runs=recordings), Counts(asked=40, runs=40, changed=40))}]
+    assert f"| {word} |" in calibration.summary(results) and driver.verdict(calibration.limits(results))[0] == (1 if word == "yes" else 2)

@@ -107,5 +107,5 @@ def test_a_slow_link_does_not_delay_the_other_between_real_daemons(program, tmp_
 
 @pytest.mark.full("corosync, and half a minute")
 def test_the_limits_are_those_of_real_daemons(program):
-    done = votesim([sys.executable, "-m", "harness.conform.outages"], "-j", "1", "-k", "3 nodes, token: 1000", "--votesim", program, timeout=900)
+    done = votesim([sys.executable, "-m", "harness.conform", "outages"], "-j", "1", "-k", "3 nodes, token: 1000", "--votesim", program, timeout=900)
     assert done.returncode == 0 and "pause, 3 nodes" in done.stdout, done.stdout + done.stderr

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from harness.conform import links
+from harness.conform import driver, links
 from harness.conform.generator import section
 from harness.support import votesim
 from harness.tests.sizes import small_and_large
@@ -141,51 +141,37 @@ def test_a_short_loss_of_quorum_fails_only_the_always_of_its_step():
     assert links.failed_claims(steps, claims, [step_end(), step_end(), step_end(lost="1")]) == [(2, "always", "1", "true")]
 
 
-class OtherAnswers:
-    """Stands for real daemons: the simulator with these choices."""
-
-    def __init__(self, program, choices, change=("", "")):
-        self.command, self.choices, self.change = [str(program), "run"], choices, change
-
-    def observe(self, _command, scenario, conf):
-        ends = links.observe(self.command, {"choices": self.choices, **scenario}, conf)
-        ends[-1]["states"] = {node: state.replace(*self.change) for node, state in ends[-1]["states"].items()}
+def check_with_other_answers(program, directory, choices, change=("", "")):
+    """The simulator with these choices stands for real daemons. Seed 80 cuts nodes 1 and 3 of three apart."""
+    def observe(_run, scenario, conf):
+        ends = links.observe(context.simulated, {"choices": choices, **scenario}, conf)
+        ends[-1]["states"] = {node: state.replace(*change) for node, state in ends[-1]["states"].items()}
         return ends
+    context = driver.Context([str(program), "run"], [], directory)
+    context.stored = observe
+    return links.check(80, context)
 
 
-def test_the_check_includes_another_outcome_of_a_race_and_no_invented_one(program):
-    """Seed 80 cuts nodes 1 and 3 of three apart."""
-    programs = ([str(program), "run"], [])
-    raced = links.check(80, programs, OtherAnswers(program, "{caller: {0: 2}}"))
-    assert raced.differs and raced.has_warning and not (raced.contradicted or raced.excluded or raced.doubts)
-    invented = links.check(80, programs, OtherAnswers(program, "{}", ("highest_expected: 3", "highest_expected: 9")))
-    assert invented.excluded and links.summarize([invented] * 2) == 1
+def test_the_check_includes_another_outcome_of_a_race_and_no_invented_one(program, tmp_path):
+    raced = check_with_other_answers(program, tmp_path, "{caller: {0: 2}}")
+    assert raced.differs and raced.undecided and not (raced.contradicted or raced.excluded or raced.unsimulated)
+    invented = check_with_other_answers(program, tmp_path, "{}", ("highest_expected: 3", "highest_expected: 9"))
+    assert invented.excluded and driver.verdict(links.limits([invented] * 2))[0] == 1
 
 
 @pytest.mark.needs("corosync")
 @pytest.mark.parametrize("count", small_and_large(10, 25))
 def test_random_scenarios_agree_with_real_daemons(program, count):
     """make conform runs 500."""
-    done = votesim([sys.executable, "-m", "harness.conform.links"], "-n", str(count), "-j", "1", "--votesim", program, timeout=900)
-    assert done.returncode == 0 and f"{count} of {count} scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
-
-
-@pytest.mark.parametrize("members, differs", [("1", False), ("1 2", True)])
-def test_a_repeated_run_has_longer_waits_and_is_compared_with_the_first(members, differs):
-    waits = []
-
-    class Results:
-        def observe(self, _command, scenario, _conf):
-            waits.append(scenario["steps"][-1]["wait"])
-            return [{"states": {"1": f"members {members if waits[1:] else '1'}; quorum 1;"}}]
-    assert links.differs_when_repeated(1, [], Results()) == differs and waits[0] != waits[1]
+    done = votesim([sys.executable, "-m", "harness.conform", "links"], "-n", str(count), "-j", "1", "--votesim", program, timeout=900)
+    assert done.returncode == 0 and f"{count} of {count} scenarios finished on real daemons, and were compared.\n- 0 have" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync")
 def test_a_step_lasts_until_a_ring_has_finished_its_sync(program):
     """This seed ends a cut during which no sync finished. The last ring that clients know of is then the one that the step waits for."""
-    done = votesim([sys.executable, "-m", "harness.conform.links"], "--seed", "700099", "-n", "1", "--votesim", program)
-    assert done.returncode == 0 and "1 of 1 scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
+    done = votesim([sys.executable, "-m", "harness.conform", "links"], "--seed", "700099", "-n", "1", "--votesim", program)
+    assert done.returncode == 0 and "1 of 1 scenarios finished on real daemons, and were compared.\n- 0 have" in done.stdout, done.stdout + done.stderr
 
 
 def test_an_unfinished_run_is_reported_with_its_reason(program, capsys, monkeypatch):

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from harness.conform import callbacks
+from harness.conform import callbacks, driver
 from harness.support import votesim
 
 TRANSPORTS = "udpu", "knet"
@@ -80,8 +80,8 @@ def test_callbacks_race_when_a_node_joins_with_other_expected_votes(program, tmp
 
 
 @pytest.mark.needs("corosync")
-def test_the_comparison_of_callbacks_notices_a_difference(program):
+def test_the_comparison_of_callbacks_notices_a_difference(program, tmp_path):
     simulated = [program, "run"]
-    sound = callbacks.check(46, (simulated, [*simulated, "--real"]), None)
     without_quorum = ["sh", "-c", 'for path; do :; done; sed -i "s/quorate: true/quorate: false/" "$path"; exec "$@"', "-", *simulated]
-    assert (callbacks.summarize([sound]), callbacks.summarize([callbacks.check(46, (simulated, without_quorum), None)])) == (0, 1)
+    results = [callbacks.check(46, driver.Context(simulated, real, tmp_path)) for real in ([*simulated, "--real"], without_quorum)]
+    assert [driver.verdict(callbacks.limits([result]))[0] for result in results] == [0, 1]

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from harness.conform import expanded, overlaps
+from harness.conform import driver, expanded, overlaps
 from harness.conform.live import player
 from harness.support import votesim
 from harness.tests.simulator.test_races import KNET, choices, fixture_run, ids  # noqa: F401
@@ -131,8 +131,9 @@ def test_a_new_scenario_shows_the_line_that_selects_knet(program, tmp_path):
     assert done.returncode == 0 and "Transport: knet." in done.stdout
 
 
-def test_the_comparison_fails_if_nodes_join_at_once(program):
+def test_the_comparison_fails_if_nodes_join_at_once(program, tmp_path):
     """The simulator takes the place of real daemons: as it is, and with udpu."""
     simulated = [program, "run"]
     with_udpu = ["sh", "-c", 'for path; do :; done; sed -i s/knet/udpu/ "$path"; exec "$@"', "-", *simulated]
-    assert [overlaps.summarize(overlaps.check(41, (simulated, real))) for real in (simulated, with_udpu)] == [0, 1]
+    results = [overlaps.check(41, driver.Context(simulated, real, tmp_path)) for real in (simulated, with_udpu)]
+    assert [driver.verdict(overlaps.limits([result]))[0] for result in results] == [0, 1]
