@@ -16,4 +16,4 @@ from .constants import *  # noqa: F401, F403
 from .exceptions import CallError as CallError, CheckFailed as CheckFailed, InputError as InputError  # noqa: F401
 from .exceptions import VotesimError as VotesimError, VotesimWarning as VotesimWarning  # noqa: F401
 from .locate import library_path as library_path, program_path as program_path  # noqa: F401
-from .records import Callback as Callback, Callbacks as Callbacks, Info as Info, Line as Line, Reply as Reply, Ring as Ring  # noqa: F401
+from .records import Callback as Callback, Callbacks as Callbacks, Info as Info, Line as Line, Lines as Lines, Reply as Reply, Ring as Ring  # noqa: F401

@@ -16,14 +16,14 @@ import threading
 import traceback
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypeVar, Union, overload
+from typing import TYPE_CHECKING, Any, Literal, TypeVar, Union, cast, overload
 
-from . import pickled_call, program
+from . import conditions, pickled_call, program
 from .client import Client, Node
 from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
 from .live_session import LiveSession
-from .records import Callback, Info, Line, Reply
+from .records import Callback, Info, Lines, Reply
 from .session import TOO_LONG, Session, save
 from .verbs import STEP_KEYS, Duration, Handler, Nodes, Verbs
 from .yaml_text import duration, flow, nanoseconds
@@ -257,26 +257,41 @@ class Cluster(Verbs):
         self._run_verb(verb, value, keys)
         self._call_handlers()
 
-    def wait_until(self, condition: Callable[[], Result | None], within: Duration = "1m", every: Duration = "1s") -> Result:
+    def wait_until(self, condition: Callable[[], Result | None], within: Duration = "1m", every: Duration = "1s", *,
+                   ignore: conditions.Ignored = ()) -> Result:
         """Returns the first true value of condition(), or raises CheckFailed. It polls now, at each multiple of `every`, and at `within`.
 
         A begun step goes on meanwhile. Commands and library calls in the condition do not wait for the cluster to settle.
+        ignore: an exception class, or a tuple of them. A poll that raises one counts as false.
         """
         if not callable(condition):
             raise InputError(f"wait_until() needs a function, not {condition!r}: write wait_until(lambda: ...)")
+        conditions.check_ignored(ignore)
         start_ns, within_ns, every_ns = self.now_ns, nanoseconds(within, "within"), nanoseconds(every, "every")
         if not every_ns:
             raise InputError("every: cannot be 0: write a duration such as 100ms")
+        limit, last_error = flow(duration(within)), None
         while True:
-            with self._polling():
-                value = condition()
+            value, has_raised = None, False
+            try:
+                with self._polling():
+                    value = condition()
+            except conditions.NEVER_IGNORED:
+                raise
+            except ignore as error:
+                last_error, has_raised = error, True
+            conditions.reject_always_true(value)
             passed_ns = self.now_ns - start_ns
-            if value and passed_ns <= within_ns + every_ns:  # the last poll takes time too
+            if value and passed_ns <= within_ns + conditions.allowance_ns(within_ns):
                 return value
             if passed_ns >= within_ns:
-                outcome = f"became true only after {passed_ns / 1e9:g}s, not within" if value else f"is still {value!r} after"
-                raise CheckFailed(f"wait_until(): the condition {outcome} {flow(duration(within))}", self._scenario_if_kept())
+                break
             self._advance_to(start_ns + min((passed_ns // every_ns + 1) * every_ns, within_ns))
+        outcome = (f"became true only after {passed_ns / 1e9:g}s, not within {limit}" if value
+                   else f"still raises an exception after {limit}" if has_raised else f"is still {value!r} after {limit}")
+        if last_error is not None:
+            outcome += f"; its last error was {type(last_error).__name__}: {last_error}"
+        raise CheckFailed(f"wait_until(): the condition {outcome}", self._scenario_if_kept()) from last_error
 
     # ---- programs ----
 
@@ -339,15 +354,21 @@ class Cluster(Verbs):
         It never waits for the cluster to settle. All values travel by pickle; a lambda or a local function needs cloudpickle.
         """
         __tracebackhide__ = True
-        self._programs("call")
+        live = self._programs("call")
         done = self._run_command(node, pickled_call.COMMAND, {"input": pickled_call.encode(function, arguments, keywords), "during": True})
         sys.stderr.write(done.stderr)
-        result: Result = pickled_call.decode(done.stdout, f"{pickled_call.name_of(function)} on node {node}")
-        return result
+        result, error = pickled_call.decode(done.stdout, f"{pickled_call.name_of(function)} on node {node}")
+        live.output.add_call(self.now_ns, pickled_call.describe(node, function, arguments, keywords, result, error))
+        if error is not None:
+            raise error
+        return cast(Result, result)
 
     @_locked
-    def output(self, program: str, node: Node | None = None) -> list[Line]:
-        """What the program has printed or logged so far, on one node or on all. It is no step, and works after close() too."""
+    def output(self, program: str, node: Node | None = None) -> Lines:
+        """What the program has printed or logged so far, on one node or on all. It is no step, and works after close() too.
+
+        The result is a list of Line. `"text" in` that list is true if a line contains the text.
+        """
         output = self._programs("output").output
         if node is None and "@" in str(program) and not output.has(program):
             program, _, node = program.rpartition("@")
@@ -620,6 +641,13 @@ class Cluster(Verbs):
         return self._conclude(failures)
 
     @_locked
+    def _check_after_failure(self) -> None:
+        """The final checks let a begun step end. What the programs do meanwhile does not belong into the report of the failure."""
+        if self._live and not self._is_checked:
+            self._live.keep_description()
+        self._check(calls_handlers=False)
+
+    @_locked
     def _check_last(self) -> list[str]:
         """Like _check(), but it also stops the programs, so no step can follow."""
         if not self._live:
@@ -668,6 +696,6 @@ class Cluster(Verbs):
         try:
             with contextlib.suppress(VotesimError):
                 if issubclass(exception_type, Exception):
-                    self._check(calls_handlers=False)
+                    self._check_after_failure()
         finally:
             self.close(check=False)

@@ -58,6 +58,7 @@ class LiveSession:
         self._failure_ids: set[int] = set()
         self._accepted_errors: list[str] = []
         self._accounts: list[Event] = []
+        self._kept_description: str | None = None  # of the programs when the test failed
         self._debug_by_failure: dict[str, str] = {}
         self._last_step_ns = 0  # when it returned; the final checks may let more time pass
         try:
@@ -74,7 +75,7 @@ class LiveSession:
             raise InputError(in_python_terms(reply["error"]))
         self._state |= reply
         if "notes" not in reply:
-            self._last_step_ns = reply["now"]
+            self._last_step_ns, self._kept_description = reply["now"], None
         self._text.append(reply["scenario"])
         self._trace += _trace_of(reply)
         self.output.add(reply["programs"], reply["events"])
@@ -105,7 +106,7 @@ class LiveSession:
             if self.output.events:
                 self.warnings.append(f"{rejection['error']}, {RESTARTED}")
             self._child, child = child, self._child
-            self._text, self._trace, self.output = [opened["scenario"]], [], ProgramOutput()
+            self._text, self._trace, self.output = [opened["scenario"]], [], ProgramOutput(self.output.calls)
             return reply
         finally:
             child.close()
@@ -191,14 +192,18 @@ class LiveSession:
         return ["env", *words] if words else []
 
     def _fetch_accounts(self) -> None:
-        if self._child.close.alive and self.output.events:
+        if self._child.close.alive and self.output.events and self._kept_description is None:
             with contextlib.suppress(VotesimError):
                 self._accounts = self._child.ask("explain", str(self._last_step_ns))["accounts"]
 
     def describe_programs(self) -> str:
         """Their last lines and events before they were stopped, and the stack of a crash."""
         self._fetch_accounts()
-        return self.output.describe(self._accounts)
+        return self.output.describe(self._accounts) if self._kept_description is None else self._kept_description
+
+    def keep_description(self) -> None:
+        """Until the next step, describe_programs() and debug_variables() describe this moment."""
+        self._kept_description = self.describe_programs()
 
     def debug_variables(self, exception: str) -> list[str]:
         """After describe_programs(): prefixes that open gdb at the failures in this message, or else on each instance at the test's end."""

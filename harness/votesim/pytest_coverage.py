@@ -8,6 +8,7 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import tempfile
 import weakref
@@ -130,4 +131,5 @@ class SuiteCoverage:
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         if self.output:
             terminalreporter.section("votesim coverage")
-            terminalreporter.line(self.output.replace(f"{self.saved}/flag-gaps/", "flag-gaps/").rstrip())  # sessions are not kept
+            text = self.output.replace(f"{self.saved}/flag-gaps/", "flag-gaps/")  # sessions are not kept
+            terminalreporter.line(re.sub(r"^-v adds .*\n", "", text, flags=re.M).rstrip())  # that is votesim's -v, not pytest's

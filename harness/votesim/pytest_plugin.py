@@ -16,6 +16,7 @@ from typing import Any
 
 import pytest
 
+from . import pickled_call
 from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
@@ -232,11 +233,11 @@ def _save_directory(item: pytest.Item) -> pathlib.Path:
 
 
 def _abridge(scenario: str) -> list[str]:
-    """wait_until() adds one to four steps for each poll, and call() a long line."""
+    """wait_until() adds one to four steps for each poll."""
     def fold(match: re.Match[str]) -> str:
         return f"{match[1]}  # ... {len(match[0]) // len(match[1]) - 1} more times\n"
 
-    folded = re.sub(r"^((?:  - .*\n(?:    .*\n)*){1,4}?)\1{2,}(?!    )", fold, scenario, flags=re.M)
+    folded = re.sub(r"^((?:  [-#] .*\n(?:    .*\n)*){1,4}?)\1{2,}(?!    )", fold, pickled_call.without_pickles(scenario), flags=re.M)
     lines = [line[:REPORTED_CHARACTERS] + "..." * (len(line) > REPORTED_CHARACTERS) for line in folded.splitlines()]
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
@@ -249,7 +250,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
     try:
         if not cluster.closed:
-            cluster._check(calls_handlers=False)
+            cluster._check_after_failure()
     except VotesimError as error:
         verdict = str(error)
     programs, death = (cluster._live.describe_programs(), cluster._live.death) if cluster._live else ("", "")

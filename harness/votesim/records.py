@@ -6,10 +6,10 @@ import dataclasses
 import functools
 import sys
 from collections.abc import Iterator, Sequence
-from typing import Any, Generic, Literal, NamedTuple, TypeVar, overload
+from typing import Any, Generic, Literal, NamedTuple, SupportsIndex, TypeVar, overload
 
 from .constants import Error, InfoFlag, NodeState
-from .exceptions import VotesimError
+from .exceptions import InputError, VotesimError
 
 Event = dict[str, Any]  # a line of a trace
 STATES: dict[int, int] = {state.value: state for state in NodeState}  # the quorum device has state 0, which has no name
@@ -183,3 +183,31 @@ class Line:
     node: int
     text: str
     time_ns: int = dataclasses.field(default=0, compare=False)
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, str):  # or `"text" not in lines` would be true of any plain list of lines
+            raise InputError(f"a Line never equals a text such as {other!r}: compare its .text")
+        return (self.node, self.text) == (other.node, other.text) if isinstance(other, Line) else NotImplemented
+
+
+class Lines(list[Line]):
+    """The lines of a program. `in` and count() also take a text, and search for it in each line."""
+
+    def __contains__(self, item: object) -> bool:
+        return self.count(item) > 0
+
+    def count(self, item: object) -> int:
+        if isinstance(item, str):
+            return sum(item in line.text for line in self)
+        if not isinstance(item, Line):
+            raise InputError(f"expected a text or a Line to search for, not {item!r}")
+        return super().count(item)
+
+    @overload
+    def __getitem__(self, index: SupportsIndex) -> Line: ...
+
+    @overload
+    def __getitem__(self, index: slice) -> Lines: ...
+
+    def __getitem__(self, index: SupportsIndex | slice) -> Line | Lines:
+        return Lines(super().__getitem__(index)) if isinstance(index, slice) else super().__getitem__(index)
