@@ -216,8 +216,11 @@ static void find_undispatched(struct finder *finder, uint32_t number)
 
 /* ---- programs that never start ---- */
 
-static bool starts_program(const struct step *step, const struct scenario_program *program, uint32_t number)
+bool step_starts_program(const struct scenario *scenario, uint32_t index, uint32_t number)
 {
+	const struct scenario_program *program = &scenario->programs[number];
+	const struct step *step = &scenario->steps[index];
+
 	if (step->verb == VERB_RUN)
 		return range_has_program(step_programs(step), number);
 	return program->boots && (step->verb == VERB_START || step->verb == VERB_RESTART) &&
@@ -228,8 +231,7 @@ uint32_t first_start_of_program(const struct scenario *scenario, uint32_t progra
 {
 	uint32_t step = 0;
 
-	while (step < scenario->step_count &&
-	       !starts_program(&scenario->steps[step], &scenario->programs[program], program))
+	while (step < scenario->step_count && !step_starts_program(scenario, step, program))
 		step++;
 	return step;
 }

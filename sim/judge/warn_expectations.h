@@ -17,7 +17,9 @@ typedef void weakness_report(void *ctx, const struct weakness *weakness);
 void weaknesses_find(const struct scenario *scenario, weakness_report *report, void *ctx);
 /* Its name in warnings, if it passes for a client that receives nothing; else NULL. */
 const char *silence_name(const struct callbacks_expected *expected);
-/* The first step that starts the program, or boots its node for it; step_count if none does. */
+/* Does the step run the program, or start the node with which it boots? */
+bool step_starts_program(const struct scenario *scenario, uint32_t index, uint32_t number);
+/* The first such step; step_count if there is none. */
 uint32_t first_start_of_program(const struct scenario *scenario, uint32_t program);
 
 #endif

@@ -10,6 +10,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/search/findings/startup.h"
 #include "sim/search/shrink/shrink.h"
+#include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"
 
@@ -42,10 +43,8 @@ static void *watch_begin(const struct scenario *scenario, const void *settings)
 	if (observer->baseline)
 		return observer;
 	inject_timeline_init(&observer->recorded.timeline, scenario);
-	observer->recorded.statuses = allocate(programs + 1, sizeof(uint32_t));
 	observer->recorded.failures = allocate(programs + 1, sizeof(uint32_t));
 	observer->recorded.resources = allocate(RESOURCES_MAX, sizeof *observer->recorded.resources);
-	memset(observer->recorded.statuses, 0xff, programs * sizeof(uint32_t));
 	return observer;
 }
 
@@ -67,6 +66,41 @@ static bool was_ended_by_step(const struct instance_record *record)
 	       (record->signal && record->signal != SIGSTOP && record->signal != SIGCONT);
 }
 
+struct inject_life *inject_find_life(const struct inject_baseline *baseline, uint32_t program, uint32_t own_step)
+{
+	for (uint32_t i = baseline->life_count; i-- > 0;)
+		if (baseline->lives[i].program == program && baseline->lives[i].first_step <= own_step)
+			return &baseline->lives[i];
+	return NULL;
+}
+
+static void record_life(struct inject_baseline *recorded, const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+	struct inject_life *life;
+
+	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED) {
+		recorded->lives = doubled(recorded->lives, recorded->life_count, sizeof *recorded->lives);
+		recorded->lives[recorded->life_count++] =
+			(struct inject_life){.program = program,
+					     .first_step = count_own_steps(judge->scenario, judge->seen->step),
+					     .status = STATUS_RUNNING};
+	} else if (judge->seen->kind == OBSERVE_PROGRAM_ENDED &&
+		   (life = inject_find_life(recorded, program, UINT32_MAX))) {
+		life->last_step = count_own_steps(judge->scenario, judge->seen->step);
+		life->status = record->first_status;
+		life->was_ended_by_step = was_ended_by_step(record);
+	}
+}
+
+static bool exits_so_without_faults(const struct inject_baseline *baseline, uint32_t program, uint32_t status)
+{
+	for (const struct inject_life *life = baseline->lives; life < baseline->lives + baseline->life_count; life++)
+		if (life->program == program && life->status == status && !life->was_ended_by_step)
+			return true;
+	return baseline->failures[program] == status;
+}
+
 static void watch_instance(void *ctx, const struct judge *judge)
 {
 	struct inject_observer *observer = ctx;
@@ -79,8 +113,8 @@ static void watch_instance(void *ctx, const struct judge *judge)
 
 	if (is_recording && record->changes & LIFE_ENDS)
 		inject_timeline_end_program(&observer->recorded.timeline, observation);
-	if (is_recording && observation->kind == OBSERVE_PROGRAM_ENDED)
-		observer->recorded.statuses[program] = record->first_status;
+	if (is_recording)
+		record_life(&observer->recorded, judge, program);
 	if (!(record->changes & (LIFE_CRASHES | LIFE_FAILS)))
 		return;
 	if ((!record->failure.is_of_first ||
@@ -93,12 +127,14 @@ static void watch_instance(void *ctx, const struct judge *judge)
 	if (is_recording && !record->failure.is_of_first)
 		observer->recorded.failures[program] = status;
 	if (!wants_finding(observer) || was_ended_by_step(record) ||
-	    observer->baseline->statuses[program] == status || observer->baseline->failures[program] == status)
+	    exits_so_without_faults(observer->baseline, program, status))
 		return;
 	*finding = (struct search_finding){.kind = FINDING_EXIT,
 					   .rule = UINT32_MAX,
 					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
 	finding->verdict.node = record->node;
+	if (record->step_plus_one <= observation->step)
+		finding->exit_after_ns = observation->time_ns - judge->check->began_ns + 1;
 	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u%s",
 		       inject_first_instance(judge->scenario, program), status,
 		       record->failure.is_of_first ? "" : SUBJECT_OF_OTHER_PROCESS);
@@ -273,7 +309,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 void inject_baseline_free(struct inject_baseline *baseline)
 {
 	inject_timeline_free(&baseline->timeline);
-	free(baseline->statuses);
+	free(baseline->lives);
 	free(baseline->failures);
 	free(baseline->resources);
 }

@@ -103,14 +103,25 @@ struct inject_resource {
 	bool was_multiple_active;  /* it ran on more nodes than it may */
 };
 
+struct inject_life { /* of a program's first process, from one start */
+	uint32_t program;
+	uint32_t first_step, last_step; /* as count_own_steps() numbers them */
+	uint32_t status;                /* STATUS_RUNNING: it has not exited */
+	bool was_ended_by_step;
+};
+
 /* What the scenario does without injected faults. */
 struct inject_baseline {
 	struct inject_resource *resources; /* their state at its end */
 	uint32_t resource_count;
 	struct inject_timeline timeline;
-	uint32_t *statuses; /* by program: its exit status; UINT32_MAX: it did not exit */
+	struct inject_life *lives; /* in the order of their starts */
+	uint32_t life_count;
 	uint32_t *failures; /* by program: the status of its last failure in another process than the first */
 };
+
+/* The last that has begun by this own step; NULL: none has. */
+struct inject_life *inject_find_life(const struct inject_baseline *baseline, uint32_t program, uint32_t own_step);
 
 struct inject_target {
 	const struct scenario *scenario;

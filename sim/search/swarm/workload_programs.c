@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
@@ -74,55 +75,6 @@ static void add_expectation(struct inject_scenario *built, uint32_t kind, const 
 	}
 }
 
-/* The instances of a program share their subject. */
-static uint32_t exited_instance(const struct scenario *scenario, const struct search_finding *finding)
-{
-	const uint32_t first = (uint32_t)strtoul(finding->subject + strlen("program "), NULL, 10);
-	const uint32_t node = finding->verdict.node < scenario->node_count ? finding->verdict.node : SERVER_INDEX;
-
-	for (uint32_t i = first; i < scenario->program_count; i++)
-		if (scenario->programs[i].node == node && inject_first_instance(scenario, i) == first)
-			return i;
-	return first;
-}
-
-/* Adds the expectation of an exit status: that of the run without faults. */
-static void expect_exit(struct inject_scenario *built, const struct inject_baseline *baseline,
-			const struct search_finding *finding, struct exit_pattern *pattern)
-{
-	const uint32_t program = exited_instance(&built->scenario, finding);
-	struct step *step = NULL;
-
-	if (strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
-		return;
-	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
-		struct step *other = &built->steps[i];
-
-		if (other->verb == VERB_RUN && other->program == program)
-			step = other;
-		for (uint32_t k = 0; k < other->expect.exit_count; k++)
-			if (other->expect.exits[k].program == program &&
-			    other->expect.exits[k].status != STATUS_ANY && i >= finding->verdict.step)
-				return;
-	}
-	if (built->scenario.programs[program].boots && baseline->statuses[program] == UINT32_MAX &&
-	    finding->verdict.step < built->scenario.step_count &&
-	    !built->steps[finding->verdict.step].expect.at.line) {
-		step = &built->steps[finding->verdict.step]; /* a later `start` would run it again */
-	} else if (built->scenario.programs[program].name) {
-		step = &built->steps[built->scenario.step_count++];
-		*step = (struct step){.verb = VERB_NONE, .settle = true};
-	}
-	if (!step)
-		return;
-	*pattern = (struct exit_pattern){
-		.program = program,
-		.status = baseline->statuses[program] == UINT32_MAX ? STATUS_RUNNING : baseline->statuses[program]};
-	step->expect.at = (struct position){.line = 1};
-	step->expect.exits = pattern;
-	step->expect.exit_count = 1;
-}
-
 /* `exit` sees only the first process. Another gets a warning, unless `client_rules` allow its exit. Returns the programs to free. */
 static struct scenario_program *make_warning_fail(struct scenario *scenario)
 {
@@ -173,7 +125,6 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 {
 	const struct inject_target *target = options->target;
 	struct inject_scenario built;
-	struct exit_pattern exit;
 
 	if (result->title) /* group_by_cause() has shrunk it */
 		return;
@@ -186,7 +137,7 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 		inject_shrink(target, &result->plan, &result->finding.found);
 	inject_scenario_build(target->scenario, &target->baseline, &result->plan, &built);
 	if (result->finding.found.kind == FINDING_EXIT) /* it may add a step */
-		expect_exit(&built, &target->baseline, &result->finding.found, &exit);
+		add_exit_expectation(&built, &target->baseline, &result->finding.found);
 	result->has_scenario = true;
 	real_result_describe(result, &built.scenario);
 	inject_scenario_free(&built);
@@ -286,18 +237,17 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	const struct resource_pattern resource = {.name = finding->subject};
 	const struct away_pattern away = {.name = finding->subject};
 	const char **notes = allocate(result->steps, sizeof *notes);
-	struct exit_pattern exit;
 	struct inject_scenario built;
 	struct scenario_program *programs = NULL;
 	char *head;
 
 	inject_scenario_build(options->target->relocated, &options->target->baseline, &result->plan, &built);
-	for (uint32_t i = 1; i < built.scenario.step_count; i++)
-		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
 	built.steps[0].sometimes = NULL; /* once the defect is fixed, this one run must pass */
 	drop_split_outputs(&built, finding);
 	if (finding->kind == FINDING_EXIT)
-		expect_exit(&built, &options->target->baseline, finding, &exit);
+		add_exit_expectation(&built, &options->target->baseline, finding);
+	for (uint32_t i = 1; i < built.scenario.step_count; i++)
+		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
 	if (finding->kind == FINDING_EXIT && strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
 		programs = make_warning_fail(&built.scenario);
 	add_expectation(&built, finding->kind, &resource, &away);
