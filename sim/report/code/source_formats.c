@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/base/xml_text.h"
 #include "sim/report/code/source_manifest.h"
+#include "sim/report/formats/repository.h"
 
 void write_markup_text(FILE *to, const char *text)
 {
@@ -215,7 +216,56 @@ static void write_rates(FILE *to, struct code_tally tally)
 	fputs(" complexity=\"0\">\n", to);
 }
 
-static void write_class(FILE *to, const struct source_coverage *coverage, const struct covered_file *file)
+/*
+ * By file: the end of its path that is its `filename`. What comes before is a <source>, because CI servers join the
+ * two. That is the repository's root. The files outside repositories share one directory. The caller frees the list.
+ */
+static const char **cobertura_names(const struct source_coverage *coverage)
+{
+	const char **names = (const char **)allocate(coverage->file_count + 1, sizeof *names);
+	char *common = NULL;
+	size_t length;
+
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		const char *path = coverage->files[i].path;
+
+		names[i] = *path == '/' ? path_in_repository(path) : path;
+		if (names[i])
+			continue;
+		common = common ? common : text_copy(path);
+		path_cut_to_common_directory(common, path);
+	}
+	length = strlen(coverage->root);
+	if (common && (!length || strncmp(common, coverage->root, length) != 0))
+		length = strlen(common);
+	for (uint32_t i = 0; i < coverage->file_count; i++)
+		names[i] = names[i] ? names[i] : coverage->files[i].path + length;
+	free(common);
+	return names;
+}
+
+static void write_sources(FILE *to, const struct source_coverage *coverage, const char *const *names)
+{
+	struct texts written = {0};
+
+	fputs("<sources>", to);
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		const char *path = coverage->files[i].path;
+		char *source = text_format("%.*s", (int)(names[i] - path), path);
+		const uint32_t known = written.count;
+
+		if (texts_number(&written, source, strlen(source)) == known) {
+			fputs("<source>", to);
+			write_markup_text(to, source);
+			fputs("</source>", to);
+		}
+		free(source);
+	}
+	fputs("</sources>\n", to);
+	texts_free(&written);
+}
+
+static void write_class(FILE *to, const struct covered_file *file, const char *name)
 {
 	struct code_tally tally = {0};
 
@@ -223,7 +273,7 @@ static void write_class(FILE *to, const struct source_coverage *coverage, const 
 	fputs("<class name=\"", to);
 	write_markup_text(to, basename(file->path));
 	fputs("\" filename=\"", to);
-	write_markup_text(to, source_coverage_name(coverage, file));
+	write_markup_text(to, name);
 	fputc('"', to);
 	write_rates(to, tally);
 	fputs("<methods/>\n<lines>\n", to);
@@ -251,10 +301,10 @@ static bool have_same_directory(const struct covered_file *one, const struct cov
 }
 
 /* Writes the package of this file, unless an earlier file has done so. */
-static void write_package(FILE *to, const struct source_coverage *coverage, uint32_t first)
+static void write_package(FILE *to, const struct source_coverage *coverage, const char *const *names, uint32_t first)
 {
 	const struct covered_file *files = coverage->files;
-	const char *name = source_coverage_name(coverage, &files[first]), *slash = strrchr(name, '/');
+	const char *name = names[first], *slash = strrchr(name, '/');
 	struct code_tally tally = {0};
 	char *directory;
 
@@ -274,13 +324,14 @@ static void write_package(FILE *to, const struct source_coverage *coverage, uint
 	fputs("<classes>\n", to);
 	for (uint32_t i = first; i < coverage->file_count; i++)
 		if (have_same_directory(&files[i], &files[first]))
-			write_class(to, coverage, &files[i]);
+			write_class(to, &files[i], names[i]);
 	fputs("</classes>\n</package>\n", to);
 }
 
 void source_coverage_write_cobertura(FILE *to, const struct source_coverage *coverage)
 {
 	const struct code_tally tally = source_coverage_tally(coverage);
+	const char **names = cobertura_names(coverage);
 
 	fprintf(to,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<coverage version=\"votesim\" timestamp=\"0\" "
@@ -288,12 +339,12 @@ void source_coverage_write_cobertura(FILE *to, const struct source_coverage *cov
 		"\" branches-valid=\"%" PRIu64 "\"",
 		tally.lines_hit, tally.lines, tally.branches_hit, tally.branches);
 	write_rates(to, tally);
-	fputs("<sources><source>", to);
-	write_markup_text(to, coverage->root);
-	fputs("</source></sources>\n<packages>\n", to);
+	write_sources(to, coverage, names);
+	fputs("<packages>\n", to);
 	for (uint32_t i = 0; i < coverage->file_count; i++)
-		write_package(to, coverage, i);
+		write_package(to, coverage, names, i);
 	fputs("</packages>\n</coverage>\n", to);
+	free((void *)names);
 }
 
 /* ---- lcov's tracefile, which lcov can merge with others ---- */

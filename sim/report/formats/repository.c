@@ -78,15 +78,20 @@ static const char *path_below_git_root(const char *absolute)
 	return NULL;
 }
 
-char *repository_path(const char *path)
+const char *path_in_repository(const char *absolute)
 {
-	char *cwd = getcwd(NULL, 0), *absolute = join_path(*path == '/' || !cwd ? "" : cwd, path), *found;
 	const char *rest = path_below(absolute, getenv("GITHUB_WORKSPACE"));
 
 	if (!rest)
 		rest = path_below(absolute, getenv("CI_PROJECT_DIR"));
-	if (!rest)
-		rest = path_below_git_root(absolute);
+	return rest ? rest : path_below_git_root(absolute);
+}
+
+char *repository_path(const char *path)
+{
+	char *cwd = getcwd(NULL, 0), *absolute = join_path(*path == '/' || !cwd ? "" : cwd, path), *found;
+	const char *rest = path_in_repository(absolute);
+
 	if (!rest)
 		rest = path_below(absolute, cwd);
 	found = text_copy(rest && *rest ? rest : path);
