@@ -10,6 +10,7 @@ variables:
   VOTESIM_CI_PACKAGES: gcc libc6-dev libvotequorum-dev libdw1 corosync pacemaker pacemaker-cli-utils
   # Write this file once, and commit it: votesim probe --baseline probe.baseline --update -- ./mydaemon
   VOTESIM_CI_PROBE: --baseline probe.baseline -- ./mydaemon
+  # With requests: --request './ask put $VOTESIM_REQUEST' --state './ask list' -- ./mydaemon. Write any other $ as $$.
   VOTESIM_CI_SCENARIOS: scenarios
   VOTESIM_CI_COVERAGE_MIN: lines=80
   # VOTESIM_CI_OPTIONS: --coverage-exclude 'third_party/*'

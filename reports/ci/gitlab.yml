@@ -7,6 +7,9 @@
 # Each input of action/action.yml is a variable here: real-core is VOTESIM_CI_REAL_CORE.
 votesim:
   image: debian:12
+  variables:
+    # GitLab expands $NAME in VOTESIM_CI_PROBE. steps.sh turns this marker back into $VOTESIM_REQUEST; write any other $ as $$.
+    VOTESIM_REQUEST: "@VOTESIM_REQUEST@"
   cache:
     key: votesim-$VOTESIM_VERSION-$CI_JOB_NAME_SLUG-$VOTESIM_CI_PROGRAMS-$VOTESIM_CI_REAL_CORE
     paths: [.votesim]

@@ -114,7 +114,8 @@ def github_script(name: str, source: str) -> str:
 
 def gitlab_script(name: str, source: str) -> str:
     found = job(name)
-    variables = job_file(name).get("variables", {}) | {"VOTESIM_REPOSITORY": source, "VOTESIM_VERSION": "HEAD", "CI_JOB_NAME_SLUG": "votesim"}
+    variables = job_file(name).get("variables", {}) | found.get("variables", {})
+    variables |= {"VOTESIM_REPOSITORY": source, "VOTESIM_VERSION": "HEAD", "CI_JOB_NAME_SLUG": "votesim"}
     (cached,), (artifact,) = found["cache"]["paths"], found["artifacts"]["paths"]
     reports = " ".join(path for kind, path in found["artifacts"]["reports"].items() if kind != "coverage_report")  # that needs a program
     return "\n".join([

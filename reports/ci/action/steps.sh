@@ -25,6 +25,13 @@ real_core=$(boolean VOTESIM_CI_REAL_CORE true)
 programs=$(boolean VOTESIM_CI_PROGRAMS false)
 [ -z "${VOTESIM_CI_PROBE:-}" ] || [ "$programs" = true ] || fail "probe needs virtual nodes: set programs (VOTESIM_CI_PROGRAMS) to true"
 
+# GitLab expands $VOTESIM_REQUEST in a variable, before probe can. So gitlab.yml defines it as this marker, which is turned back here.
+request_marker=@VOTESIM_REQUEST@
+if [ "${VOTESIM_REQUEST:-}" = $request_marker ]; then
+	unset VOTESIM_REQUEST
+	VOTESIM_CI_PROBE=$(sed -E "s/$request_marker([[:alnum:]_])/\${VOTESIM_REQUEST}\\1/g; s/$request_marker/\$VOTESIM_REQUEST/g" <<<"${VOTESIM_CI_PROBE:-}")
+fi
+
 checkout() {
 	cd "$(dirname "$0")/../../.."
 }
@@ -139,6 +146,21 @@ extract_exclusions() {
 	words+=("$@")
 }
 
+# A job cannot follow these two pieces of advice. The runs on corosync's own votequorum discard their counters on purpose.
+drop_advice() {
+	sed -u -e '/^-v adds /d' -e "/^votesim: a program's coverage counters were discarded/d"
+}
+
+# Runs votesim, and keeps its status and its two streams.
+votesim_without_advice() {
+	{ votesim "$@" 2>&1 >&3 3>&- | drop_advice >&2; } 3>&1 | drop_advice
+}
+
+# A command prints its coverage last. If there is a sum, the log shows only that.
+without_coverage() {
+	if [ "$has_sum" = true ]; then sed -u -E '/^(code|program|flag) coverage(:| of |$)/,$d'; else cat; fi
+}
+
 # usage: run_on DIRECTORY TITLE COMMAND ARGUMENT...
 run_on() {
 	local to=$results/$1 core=${1%-core} title=$2 command=$3 result=0 format=(--gitlab "$results/$1/code-quality.json")
@@ -148,7 +170,8 @@ run_on() {
 	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github "$to/annotations")
 	echo "Running the scenarios on $title"
 	rm -rf "$to"
-	votesim "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${format[@]}" "$@" || result=$?
+	votesim_without_advice "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" \
+		"${format[@]}" "$@" | without_coverage || result=$?
 	# GitLab keeps only one of the test cases that have the same name.
 	[ ! -e "$to/junit.xml" ] || sed -i -E "s/^( *<testcase classname=\"[^\"]*\" name=\"[^\"]*)\"/\\1 ($core core)\"/" "$to/junit.xml"
 	[ ! -e "$to/annotations" ] || annotations+=("core=the $core core" "$to/annotations")
@@ -197,7 +220,7 @@ add_up_coverage() {
 	[ ${#inputs[@]} != 0 ] || [ "$status" = 0 ] || return 0
 	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github -)
 	echo "Adding up the coverage"
-	votesim coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
+	votesim_without_advice coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
 		"${thresholds[@]}" "${exclusions[@]}" "${inputs[@]}" || result=$?
 	{
 		printf '# All tests together\n\n'
