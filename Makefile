@@ -533,13 +533,16 @@ install: build-to-install  ## install the program, library, documentation and sc
 	@# The dynamic linker finds libraries in /usr/local/lib only through its cache.
 	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then PATH=$$PATH:/sbin ldconfig || true; fi
 	@echo "votesim $(FULL_VERSION) is installed in $(call to, $(prefix))"
+	@$(if $(DESTDIR),,$(PACKAGING)/install-advice '$(prefix)' '$(bindir)' '$(pkgconfigdir)' '$(pythondir)' '$(PYTHON)')
 SCENARIOS = $(sort $(shell find scenarios -type f ! -name '*.md'))
 EXAMPLES = $(sort $(shell cd harness && find examples -type f ! -path '*/__pycache__/*' ! -path '*/.*'))
-FILL_IN = sed $(if $(PORTABLE),$(RELOCATE)) -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
+FILL_IN = sed $(if $(PORTABLE),$(RELOCATE)) $(if $(PORTABLE)$(filter-out /usr/lib% /lib%,$(libdir)),$(RPATH)) \
+	-e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
 	-e 's|@UP@|$(call relative,$(cmakedir)/votesim,$(prefix))|; s|@LIB@|$(call relative,$(prefix),$(libdir))|' \
 	-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g; s|@SONAME@|$(SONAME)|'
-RELOCATE = -e 's|@PREFIX@|$${pcfiledir}/$(call relative,$(pkgconfigdir),$(prefix))|; s|@LIBDIR@|$${prefix}/@LIB@|; s|@INCLUDEDIR@|$${prefix}/@INCLUDE@|' \
-	-e '/^Libs:.* -lvotesim$$/s|$$| -Wl,-rpath,$${libdir}|'
+RELOCATE = -e 's|@PREFIX@|$${pcfiledir}/$(call relative,$(pkgconfigdir),$(prefix))|; s|@LIBDIR@|$${prefix}/@LIB@|; s|@INCLUDEDIR@|$${prefix}/@INCLUDE@|'
+# Outside the system's directories, a test finds the libraries without LD_LIBRARY_PATH only by an rpath.
+RPATH = -e '/^Libs:.* -lvotesim$$/s|$$| -Wl,-rpath,$${libdir}|'
 install_licenses = CC='$(CC) $(CPPFLAGS)' $(PACKAGING)/install-licenses $1 $(if $(STATIC_YAML),libyaml)
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
