@@ -80,3 +80,17 @@ def test_ignore_hides_no_failed_check():
         for wrong in (CheckFailed, "OSError", [OSError], OSError(), KeyboardInterrupt):
             with pytest.raises(InputError, match="ignore: "):
                 cluster.wait_until(lambda: True, ignore=wrong)
+
+
+@needs_nodes
+def test_a_line_that_an_exclusion_has_missed_fails_unless_the_test_awaits_it():
+    def isolate(then):
+        with Cluster(nodes=3, strict=True, programs={"app": {"node": 3, "boot": True, "run": "sleep 20; echo MASTER; sleep 999"}}) as cluster:
+            cluster.start()
+            cluster.isolate(3, expect={"output_exclude": {"app": ["MASTER"]}})
+            then(cluster)
+
+    isolate(lambda cluster: cluster.wait_until(lambda: "MASTER" in cluster.output("app")))
+    isolate(lambda cluster: cluster.wait(60) or cluster.expect(output={"app": ["MASTER"]}))
+    with pytest.raises(CheckFailed, match="has missed a line"):
+        isolate(lambda cluster: cluster.wait(60))
