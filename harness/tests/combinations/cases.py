@@ -17,7 +17,7 @@ BY_PLACEHOLDER = {
     "N": ["2"], "K": ["1"], "A..B": ["1..2"], "N|A..B": ["2..3"], "NAME": [NAME], "TAG": [NAME], "PROGRAM": [COROSYNC], "DURATION": ["2s"],
     "TIME": ["10m"], "VERSION": ["3.1.9"], "ID": ["I1"], "CONF": ["two-node.conf"], "CIB": ["cib.xml"], "COMMANDS": ["end; back 2"], "COMMAND": ["echo state"],
     "KIND=PERCENT|FILE": ["flags=1", "flags=100"], "FLAG,...": ["CHANGES_ONLY"], "FEATURE": ["wait_for_all"], "FAULT": ["crash"], "WHAT": ["fencing"],
-    "CALL": ["trackstart"], "ERROR": ["EXIST"], "PATTERN": ["third_party/*"],
+    "CALL": ["trackstart"], "ERROR": ["EXIST"], "PATTERN": ["third_party/*"], "K/N": ["1/1"],
 }
 # Where that value would be invalid, and paths that an option reads. Any other FILE or DIR is one that it writes.
 BY_OPTION: dict[str, list[str | None]] = {
