@@ -227,9 +227,13 @@ static void tell_message(void *ctx, const struct look_message *message)
 	facts_number(facts, "from", id_of(teller, message->sender));
 	facts_number(facts, "order", message->number);
 	facts_number(facts, "not_delivered_to", message->left);
-	if (message->barrier || message->of_programs ||
+	if (message->barrier || message->of_programs || message->is_reload ||
 	    !vq_message_read_as(teller->scenario->version, &read, message->bytes, message->size)) {
-		facts_text(facts, "kind", message->barrier ? "barrier" : message->of_programs ? "cpg" : "unknown");
+		facts_text(facts, "kind",
+			   message->barrier       ? "barrier"
+			   : message->of_programs ? "cpg"
+			   : message->is_reload   ? "reload"
+						  : "unknown");
 		facts_end(facts);
 		return;
 	}

@@ -14,6 +14,7 @@
 #include "sim/world/totem/lossy.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/races.h"
+#include "sim/world/reloads.h"
 
 /* A clean stop takes this long beyond the time its last message needs, and a ring of the others forms 50 ms later. */
 #define STOP_NS 1000000u
@@ -617,6 +618,9 @@ void daemon_deliver(struct world *world, uint32_t node, const struct message *me
 	case MESSAGE_CPG:
 	case MESSAGE_CPG_NAMED:
 		participants_deliver(world, node, message);
+		break;
+	case MESSAGE_RELOAD:
+		reload_deliver(world, node, message);
 		break;
 	case MESSAGE_INJECTED:
 		deliver_injected(world, node, message);

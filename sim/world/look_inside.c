@@ -95,6 +95,7 @@ static void each_message(const struct world *world, uint32_t reference, bool is_
 			.left = message->left,
 			.barrier = message->kind >= MESSAGE_BARRIER_EARLY,
 			.of_programs = message->kind == MESSAGE_CPG || message->kind == MESSAGE_CPG_NAMED,
+			.is_reload = message->kind == MESSAGE_RELOAD,
 			.bytes = message + 1,
 			.size = message->size,
 		};

@@ -53,6 +53,7 @@ struct look_message {
 	uint32_t left;    /* members that have not had it */
 	bool barrier;     /* of the sync, no bytes */
 	bool of_programs; /* closed process groups */
+	bool is_reload;
 	const void *bytes;
 	size_t size;
 };

@@ -5,7 +5,6 @@
  * when the next one is about to begin.
  */
 #include "sim/scenario/concurrent_steps.h"
-#include "sim/scenario/config_version.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/world/clock_drift.h"
 #include "sim/world/totem/join_checks.h"
@@ -22,6 +21,7 @@
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/totem/lossy.h"
 #include "sim/world/races.h"
+#include "sim/world/reloads.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/sender_waits.h"
 
@@ -68,54 +68,6 @@ static void each_node(struct world *world, const struct step *step)
 		else
 			world->daemon_ops->cancel_wait_for_all(world, node);
 	}
-}
-
-/* On each ring the node that is named first has told the others to reload, and reads its own file last
- * (recordings reload-votes, reload-from-second-node). */
-static void callers_speak_last(struct world *world, const struct step *step)
-{
-	memset(world->chosen, 0, world->node_count + 1); /* by ring */
-	for (uint32_t i = 0; i < step->nodes.count; i++) {
-		uint32_t caller = step->nodes.index[i], slot = node_of(world, caller)->ring;
-
-		if (slot == NONE || world->chosen[slot])
-			continue;
-		world->chosen[slot] = 1;
-		ring_speak_from(world, slot, caller + 1);
-		ring_lose_dropped(world, slot, caller);
-	}
-}
-
-/* Is it on the ring of one that reloads? */
-static bool hears_of_reload(const struct world *world, const struct step *step, uint32_t node)
-{
-	for (uint32_t i = 0; i < step->nodes.count; i++)
-		if (world->daemon_ops->shares_ring(world, node, step->nodes.index[i]))
-			return true;
-	return false;
-}
-
-/* Who has no new file yet reads the old one again. */
-static void reload_as_told(struct world *world, uint32_t index)
-{
-	const struct step *step = step_of(world, index);
-	bool agreed = daemons_agree_on_nodelist(world);
-
-	for (uint32_t node = 0; node < world->node_count; node++)
-		if (index_list_has(&step->nodes, node))
-			node_reload(world, node, index + 1);
-		else if (hears_of_reload(world, step, node))
-			node_reload(world, node, node_of(world, node)->file_config);
-	callers_speak_last(world, step);
-	daemons_reloaded(world, agreed);
-}
-
-static void new_files(struct world *world, uint32_t step)
-{
-	for (uint32_t node = 0; node < world->node_count; node++)
-		if (step_of(world, step)->configs[node] &&
-		    !reload_skips_node(world->scenario, step_of(world, step), node))
-			node_of(world, node)->file_config = step + 1;
 }
 
 static void remark(struct world *world, const char *text)
@@ -190,9 +142,7 @@ static void act(struct world *world, uint32_t index, const struct step *step)
 		clock_step(world, step);
 		return;
 	case VERB_RELOAD:
-		reload_as_told(world, index);
-		if (step->refused == RELOAD_TAKEN)
-			new_files(world, index);
+		reload_step(world, index);
 		return;
 	case VERB_STOP:
 	case VERB_CRASH:

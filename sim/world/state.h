@@ -177,6 +177,7 @@ enum message_kind {
 	MESSAGE_VOTEQUORUM,
 	MESSAGE_INJECTED,
 	MESSAGE_CPG, /* closed process groups: joins, leaves, what their members say */
+	MESSAGE_RELOAD,
 	/* of one sync: on another ring they mean nothing, and their order among themselves shows nowhere */
 	MESSAGE_CPG_NAMED, /* who is in which group at the sender's node */
 	MESSAGE_BARRIER_EARLY,
@@ -727,8 +728,8 @@ void daemon_tell_config(struct world *world, enum observation_kind kind, uint32_
 const char *daemon_refusal(const struct corosync_conf *conf, char words[CONF_WORDS_MAX]);
 /* A reload on one node, of which its quorum device hears too. file: see conf_files.h */
 void node_reload(struct world *world, uint32_t node, uint32_t file);
-/* Call it after reloads. agreed: daemons_agree_on_nodelist() before them. */
-void daemons_reloaded(struct world *world, bool agreed);
+/* Does it list other running nodes than it did with that file? */
+bool daemon_lists_other_peers(const struct world *world, uint32_t node, uint32_t file);
 /* The part of the simulated daemon. */
 void daemon_reload(struct world *world, uint32_t node, uint32_t reload);
 /* EVENT_DROP */

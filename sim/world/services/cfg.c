@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/reloads.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 #include "sim/world/services/cfg_requests.h"
@@ -165,7 +166,7 @@ static struct cfg_node *cfg_node(const struct world *world, uint32_t node)
 }
 
 /* Event codes. EVENT_TIMEOUT + N is the timeout of the Nth shutdown request. */
-enum { EVENT_STOP, EVENT_KILL, EVENT_RELOAD, EVENT_TIMEOUT };
+enum { EVENT_STOP, EVENT_KILL, EVENT_TIMEOUT };
 
 static void schedule(struct world *world, uint32_t node, uint64_t after_ns, uint32_t code)
 {
@@ -274,39 +275,20 @@ static void request_reload(struct world *world, uint32_t connection)
 {
 	connection_of(world, connection)->state |= RELOADING;
 	connection_defer_response(world, connection);
-	schedule(world, connection_of(world, connection)->node, world->scenario->network.latency_ns, EVENT_RELOAD);
+	reload_request_by_program(world, connection_of(world, connection)->node);
 }
 
-/* Each node of the caller's ring reads its own file. As in a `reload` step, the caller announces its votes last. */
-static int reload_ring(struct world *world, uint32_t caller)
+/* Reads the node's file. The caller's node then responds to the clients that requested a reload. */
+void cfg_reload(struct world *world, uint32_t node, bool is_caller)
 {
-	const uint32_t ring = node_of(world, caller)->ring;
-	const bool agreed = daemons_agree_on_nodelist(world);
-	int result = VQ_OK;
+	int error;
 
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		int error;
-
-		if (!node_of(world, node)->up || node_of(world, node)->ring != ring)
-			continue;
-		if (node_of(world, node)->file_config != node_of(world, node)->running_config)
-			cmap_refresh(world, node); /* an unfilled map would record the reload twice */
-		node_reload(world, node, node_of(world, node)->file_config);
-		error = cmap_reloaded(world, node);
-		result = node == caller ? error : result;
-	}
-	world_reserve_call(world);
-	ring_speak_from(world, ring, caller + 1);
-	ring_lose_dropped(world, ring, caller);
-	daemons_reloaded(world, agreed);
-	return result;
-}
-
-/* Reloads, and responds to the local clients that requested it. */
-static void cfg_reload(struct world *world, uint32_t node)
-{
-	const int error = reload_ring(world, node);
-
+	if (node_of(world, node)->file_config != node_of(world, node)->running_config)
+		cmap_refresh(world, node); /* an unfilled map would record the reload twice */
+	node_reload(world, node, node_of(world, node)->file_config);
+	error = cmap_reloaded(world, node);
+	if (!is_caller)
+		return;
 	EACH_CONNECTION(i, world, SERVICE_CFG, node) {
 		if (!(connection_of(world, i)->state & RELOADING))
 			continue;
@@ -325,9 +307,6 @@ static void cfg_event(struct world *world, uint32_t node, uint32_t code)
 		break;
 	case EVENT_KILL:
 		daemon_crash(world, node, &kill_step);
-		break;
-	case EVENT_RELOAD:
-		cfg_reload(world, node);
 		break;
 	default:
 		if (code == EVENT_TIMEOUT + cfg_node(world, node)->shutdown_count)

@@ -14,6 +14,7 @@
 #include "sim/world/network.h"
 #include "sim/world/device_races.h"
 #include "sim/world/races.h"
+#include "sim/world/reloads.h"
 #include "sim/world/totem/ring_traffic.h"
 #include "sim/world/cpg_token.h"
 
@@ -613,7 +614,8 @@ static void deliver_instantly(struct world *world, uint32_t slot)
 	uint32_t reference, before;
 
 	ring_of(world, slot)->flags &= ~(uint32_t)RING_INSTANT;
-	while ((reference = first_ready(world, ring_of(world, slot), &before))) {
+	while ((reference = first_ready(world, ring_of(world, slot), &before)) &&
+	       message_at(world, reference)->kind != MESSAGE_RELOAD) {
 		deliver_to(world, slot, order_message(world, slot, reference, before)->sender, reference);
 		drop_delivered(world, ring_of(world, slot));
 	}
@@ -649,7 +651,7 @@ void ring_send_to_partition(struct world *world, uint32_t node, uint32_t count)
 void ring_deliver(struct world *world, const struct event *event)
 {
 	uint32_t slot = event->a, reference = find_under_way(world, event);
-	uint32_t members = ring_of(world, slot)->member_count;
+	uint32_t members = ring_of(world, slot)->member_count, reloader;
 
 	if (!reference)
 		return;
@@ -660,7 +662,12 @@ void ring_deliver(struct world *world, const struct event *event)
 	else
 		for (uint32_t i = 0; i < members; i++)
 			deliver_to(world, slot, ring_members(world, slot)[i], reference);
+	reloader = message_at(world, reference)->kind == MESSAGE_RELOAD && !message_at(world, reference)->left
+			   ? message_at(world, reference)->sender
+			   : NONE;
 	drop_delivered(world, ring_of(world, slot));
+	if (reloader != NONE)
+		reload_complete(world, slot, reloader);
 }
 
 void ring_resume(struct world *world, uint32_t slot)
