@@ -25,7 +25,7 @@ steps:
 ---
 scenario: client-attaches-before-the-nodelist
 description: On a slow network, a client attaches after the ring has formed but before the nodelist is sent. It gets the new members with the old quorum state, then all callbacks of the sync.
-tags: [clients, sync, tracking]
+tags: [clients, sync, tracking, undecided]
 simulated_only: the client attaches 1110 ms after the crash, a moment that only the simulator's sync has
 cluster: {nodes: 3}
 totem: {token: 500ms, token_coefficient: 0ms}
@@ -51,7 +51,7 @@ steps:
 ---
 scenario: client-attaches-after-the-nodelist
 description: Clients attach between the nodelist callback and the end of the sync. CHANGES_ONLY gets a quorum callback without a nodelist; CURRENT gets only its snapshot.
-tags: [clients, sync, tracking]
+tags: [clients, sync, tracking, undecided]
 simulated_only: the clients attach 1130 ms after the crash, a moment that only the simulator's sync has
 matrix:
   flags: [[CHANGES], [CHANGES, CURRENT, CHANGES_ONLY]]

@@ -1,6 +1,6 @@
 scenario: setexpected-during-a-join
 description: A setexpected at the start of a sync overtakes the caller's nodeinfo. The joining node does not know the caller yet, and still notifies its tracker.
-tags: [features, setexpected]
+tags: [features, setexpected, undecided]
 simulated_only: the call must come within the first rotation of the new ring
 cluster: {nodes: 3}
 steps:

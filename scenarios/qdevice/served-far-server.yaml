@@ -38,7 +38,7 @@ steps:
 ---
 scenario: served-short-cut-costs-quorum
 description: The last node is cut off from qnetd for 0.85 s. The message that corosync-qdevice sent meanwhile is retransmitted 1.4 s after it was lost, just after qnetd has timed out the client.
-tags: [qdevice, qnetd]
+tags: [qdevice, qnetd, undecided]
 simulated_only: it depends on the exact moment at which TCP retransmits one segment
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500}}}
 totem: {token: 1000, token_coefficient: 0}

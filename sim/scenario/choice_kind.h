@@ -28,8 +28,9 @@ enum choice_kind {
 	CHOOSE_CALLER, /* after a partial cut: 2k the k-th division into rings, 2k + 1 the same with a stalled sync */
 	CHOOSE_ONE_WAY, /* those that do not hear a node: enum cut_sync */
 	CHOOSE_OUTAGE,  /* near a timeout: 0 as modelled, k the k-th node at risk is dropped, last: none is */
-	CHOOSE_PING,    /* the phase of knet's pings: enum join_timing; 1 a ping is lost, or joining rings disagree */
+	CHOOSE_PING,    /* the phase of knet's pings: enum window_answer; 1 a ping is lost, or joining rings disagree */
 	CHOOSE_MULTICAST, /* around a fault: 0 as real daemons usually deliver it, 1 the other outcome; see cpg_token.c */
+	CHOOSE_WINDOW,    /* when an event falls in its time window: enum window_answer */
 	CHOOSE_KIND_COUNT
 };
 

@@ -29,7 +29,7 @@ enum expect_trait {
 
 	RACE_AT_END = 1 << 16,      /* undecided by a race whose effect lasts until the step ends */
 	RACE_DURING = 1 << 17,      /* by any race in the step */
-	RACE_VIA_PROGRAM = 1 << 18, /* like RACE_AT_END, if a program uses corosync */
+	RACE_VIA_PROGRAM = 1 << 18, /* like RACE_DURING, if a program uses corosync */
 	RACE_NEVER = 1 << 19,
 };
 /* clang-format on */

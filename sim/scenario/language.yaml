@@ -1146,6 +1146,10 @@ mappings:
         value: picks
         description: "Whether a message of libcpg is in time for the token's last trip, and whether a lone node has all events of a sync ready at once: 0 is the usual outcome, 1 the other."
         examples: [{0: 1}]
+      window:
+        value: picks
+        description: "When a ring forms, or when qnetd and a device give each other up: at the usual time (0), the earliest (1), the latest (2), or after one to three quarters of the time window (3 to 5)."
+        examples: [{0: 2}]
 
   step:
     title: a step
@@ -1910,7 +1914,8 @@ mappings:
           In each partition,
           .Ic corosync-cfgtool -R
           runs on the first listed node, which notifies the others and sends its own messages last.
-          A node that is in a sync, for example while waiting for a quorum device, refuses to reload and keeps its old settings.
+          If that node is in a sync, for example while waiting for a quorum device, it refuses the request, and its partition keeps the old settings.
+          While the token is lost, the request waits for the end of the next sync.
         default: every node
       links:
         value: 1..8

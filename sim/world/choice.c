@@ -44,7 +44,7 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500, [CHOOSE_MULTICAST] = 2
 /* These rates and that of rare answers are those of real daemons: reports/results/conformance.md. */
 #define REAL_RATES \
-	[CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8, [CHOOSE_PING] = 8
+	[CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8, [CHOOSE_PING] = 8, [CHOOSE_WINDOW] = 2
 #define RARE_ONE_IN 64u
 
 static const struct choice_rates seeded_rates = {{ORDER_RATES, REAL_RATES, [CHOOSE_CONTACT] = 4}, RARE_ONE_IN};
@@ -169,6 +169,13 @@ struct choice choice_recorded(struct choice_recorder *recorder)
 	return (struct choice){recorder, choose_recorded};
 }
 
+bool choice_has_windows(struct choice choice)
+{
+	if (choice.choose == choose_recorded)
+		return choice_has_windows(((const struct choice_recorder *)choice.ctx)->source);
+	return choice_draws_chance(choice);
+}
+
 struct choice choice_for_second_world(struct choice choice)
 {
 	if (choice.choose == choose_recorded)
@@ -227,6 +234,7 @@ const char *choice_description(uint32_t what)
 		[CHOOSE_OUTAGE] = "an outage ends differently, or a quorum device acts at another time",
 		[CHOOSE_PING] = "knet pings in a different phase",
 		[CHOOSE_MULTICAST] = "a multicast around a fault is delivered at a different time",
+		[CHOOSE_WINDOW] = "a ring forms, or qnetd decides, at another time of its window",
 	};
 
 	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";

@@ -72,6 +72,9 @@ struct choice choice_recorded(struct choice_recorder *recorder);
 /* By kind, then number: as a scenario has them. */
 void choice_recorder_sort(struct choice_recorder *recorder);
 
+/* Is it asked for CHOOSE_WINDOW? Not if it enumerates the orders of events. */
+bool choice_has_windows(struct choice choice);
+
 /* For a second world: the same choices without a trace in the source. If the source has a state of its own, choice_token. */
 struct choice choice_for_second_world(struct choice choice);
 

@@ -15,6 +15,7 @@
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/races.h"
 #include "sim/world/reloads.h"
+#include "sim/world/time_windows.h"
 
 /* A clean stop takes this long beyond the time its last message needs, and a ring of the others forms 50 ms later. */
 #define STOP_NS 1000000u
@@ -302,15 +303,30 @@ void daemon_stop_now(struct world *world, uint32_t node)
 		world->daemon_ops->begin_stop(world, node);
 }
 
+/* When its goodbye is sent. The others form their ring a join timeout later. */
+static uint64_t choose_leave_ns(struct world *world, uint32_t node, uint64_t unload_ns)
+{
+	const uint32_t member_count = ring_of(world, node_of(world, node)->ring)->member_count;
+	const uint64_t earliest_ns = state_of(world)->now_ns + 4 * world->scenario->network.latency_ns + STOP_NS;
+	const uint64_t usual_ns = earliest_ns + unload_ns + (world_pick(world, 2, CHOOSE_STOP) ? LATE_STOP_NS : 0);
+	const uint64_t join_ns = daemon_times(world, node).join_ms * SCENARIO_MS;
+	uint64_t latest_ns;
+
+	if (member_count == 1 || !windows_are_chosen(world))
+		return usual_ns;
+	latest_ns = earliest_ns + unload_ns + LATE_STOP_NS + window_latency_ns(world, member_count);
+	return window_draw_ns(world, WINDOW_LEAVE,
+			      (struct window_times){earliest_ns + join_ns, usual_ns + join_ns, latest_ns + join_ns}) -
+	       join_ns;
+}
+
 static void simulated_begin_stop(struct world *world, uint32_t node)
 {
 	uint64_t unload_ns = ring_awaits_group(world, node) ? 0 : UNLOAD_NS;
 
 	core_leave(world, node);
 	tell_held(world, node);
-	event_push(world,
-		   state_of(world)->now_ns + 4 * world->scenario->network.latency_ns + STOP_NS + unload_ns +
-			   (world_pick(world, 2, CHOOSE_STOP) ? LATE_STOP_NS : 0),
+	event_push(world, choose_leave_ns(world, node, unload_ns),
 		   (struct event){.kind = EVENT_LEAVE, .a = node, .b = node_of(world, node)->boots});
 }
 
@@ -440,7 +456,8 @@ static void look_for_others(struct world *world, uint32_t node)
 			race_may_drop(world, DOUBT_REJOIN, node, false);
 		else if (!state_of(world)->races.open.is_open) /* no race, but stored choices count this question */
 			(void)world_ask(world, 1, CHOOSE_OUTAGE);
-		ring->broken_ns = state_of(world)->now_ns - daemon_times(world, node).token_ms * SCENARIO_MS;
+		ring->broken_ns = (world->knet ? knet_resumed_ns(world, node) : state_of(world)->now_ns) -
+				  daemon_times(world, node).token_ms * SCENARIO_MS;
 	} else
 		ring->flags |= RING_FIRST | (hurries(world, node) ? RING_HURRIES : 0u);
 }
@@ -512,6 +529,7 @@ void daemon_timer(struct world *world, uint32_t node, enum vq_timer timer, uint3
 	state->due_ns = NEVER_NS;
 	if (timer == VQ_TIMER_LAST_MAN_STANDING)
 		join_races_overlap(world, node);
+	windows_note_effect(world);
 	core_timer(world, node, timer);
 	tell_held(world, node);
 }
@@ -527,6 +545,7 @@ void daemon_ring(struct world *world, uint32_t node, struct vq_ring_id id, const
 
 static void activate(struct world *world, uint32_t node)
 {
+	windows_note_effect(world);
 	core_activate(world, node);
 	ring_synced(world, node);
 	participants_sync(world, SYNC_ENDS, node);

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/qnetd/qdevice.h"
+#include "sim/world/time_windows.h"
 
 #define BIT(doubt) (1u << (doubt))
 
@@ -49,6 +50,12 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 		 "the others may first form a ring without either, after up to three consensus timeouts"},
 	[DOUBT_LOST_PING] = {"lost-ping", "a short outage may cover one of knet's pings",
 			     "the link may go down, and the same members then form a new ring"},
+	[DOUBT_CHANGE_IN_WINDOW] = {"change-in-window", "another change falls into that window",
+				    "it may come before or after that event"},
+	[DOUBT_STEP_IN_WINDOW] = {"step-in-window", "a step begins or ends in that window",
+				  "that event may fall into either step"},
+	[DOUBT_DEADLINE_IN_WINDOW] = {"deadline-in-window", "a deadline falls into that window",
+				      "that event may come before or after it"},
 	[DOUBT_TANGLED_CUT] = {"tangled-cut",
 			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
@@ -151,6 +158,37 @@ static bool lms_has_rivals(const struct world *world)
 	return false;
 }
 
+/* Do devices on different rings ask for the vote, and does every running node have such a device? */
+static bool lms_serves_several_rings(const struct world *world)
+{
+	uint32_t ring = NONE;
+	bool has_several = false;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!node_active(world, node))
+			continue;
+		if (!is_served(world, node) || device_of(world, node)->algorithm != QNETD_LMS)
+			return false;
+		has_several |= ring != NONE && ring != node_of(world, node)->ring;
+		ring = node_of(world, node)->ring;
+	}
+	return has_several;
+}
+
+/* After a heal, the first device to report may be refused. That shows only if the nodes lack quorum without its vote. */
+static bool needs_no_device(const struct world *world)
+{
+	struct vq_info info;
+	bool needs_none = world_at_rest(world);
+
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (node_info(world, node, &info) &&
+		    info.total_votes - (info.flags & VQ_INFO_QDEVICE_CAST_VOTE ? info.qdevice_votes : 0) <
+			    info.quorum)
+			needs_none = false;
+	return needs_none;
+}
+
 /* The two sides then report their rings at different times. */
 static bool cuts_one_way(const struct step *step)
 {
@@ -188,7 +226,9 @@ void doubts_before_action(struct world *world, const struct step *action)
 		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
-	if (devices(world) && step_changes_members(action) && lms_has_rivals(world))
+	if (devices(world) && action->verb == VERB_HEAL && world_at_rest(world) && lms_serves_several_rings(world))
+		races->heals_lms_rivals = true;
+	else if (devices(world) && step_changes_members(action) && lms_has_rivals(world))
 		races->had_lms_rivals = true;
 }
 
@@ -274,11 +314,22 @@ static uint32_t remembered_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
-	const uint32_t doubts = (races->lasting | races->passing) & ~(BIT(DOUBT_SYNC_ORDER) | BIT(DOUBT_LOST_PING));
+	const uint32_t doubts = (races->lasting | races->passing) &
+				~(BIT(DOUBT_SYNC_ORDER) | BIT(DOUBT_LOST_PING) | DOUBTS_OF_MOMENT);
 
 	if (!doubts || is_one_ring_of_all(world))
 		return 0;
 	return has_flag(world, flags) ? doubts : doubts & (BIT(DOUBT_SERVER_RETURNS) | BIT(DOUBT_VOTE_ORDER));
+}
+
+/* The polls of a test go on until they succeed, so they do not depend on a window unless they expect something. */
+static bool ends_at_own_time(const struct world *world, uint32_t index)
+{
+	const struct step *step = &world->scenario->steps[index];
+
+	if (index + 1 == world->scenario->step_count || step[1].settle)
+		return false;
+	return !step[1].is_in_group || (step->expect.at.line && !step->extends_period);
 }
 
 void doubts_step_ends(struct world *world, uint32_t index)
@@ -286,22 +337,30 @@ void doubts_step_ends(struct world *world, uint32_t index)
 	struct races *races = &state_of(world)->races;
 	const struct step *step = &world->scenario->steps[index];
 	struct step_doubts doubts = {.end_ns = state_of(world)->now_ns};
+	const bool ends_in_window =
+		ends_at_own_time(world, index) && windows_meet_step(world, step_changes_cluster(step + 1));
 
 	if (devices(world) && step_may_form_ring(world) &&
-	    (races->had_lms_rivals || (cuts_one_way(step) && lms_has_rivals(world)) ||
-	     joins_holder_of_lms_vote(world, step)))
+	    (races->had_lms_rivals || (races->heals_lms_rivals && !needs_no_device(world)) ||
+	     (cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step)))
 		doubt_passes(world, DOUBT_LMS_ORDER);
 	doubts.at_end = standing_doubts(world) | remembered_doubts(world);
 	doubts.during = doubts.at_end | races->lasting | races->passing;
 	races->lasting = doubts.at_end;
-	races->was_reloaded = races->had_lms_rivals = false;
+	races->was_reloaded = races->had_lms_rivals = races->heals_lms_rivals = false;
 	races->ring_generation = state_of(world)->ring_generation;
 	if (world_at_rest(world)) {
 		races->passing = 0;
 	} else {
-		races->passing = doubts.during;
-		doubts.at_end = doubts.during;
+		races->passing = doubts.during & ~DOUBTS_OF_MOMENT;
+		doubts.at_end = races->passing;
 	}
+	if (ends_in_window) {
+		doubts.during |= BIT(DOUBT_STEP_IN_WINDOW);
+		doubts.at_end |= BIT(DOUBT_STEP_IN_WINDOW);
+	}
+	doubts.window = state_of(world)->windows.note;
+	state_of(world)->windows.note = (struct window_note){0};
 	if (is_cut_short_at_limit(world, index)) {
 		doubts.during |= BIT(DOUBT_OUTAGE_AT_LIMIT);
 		doubts.at_end |= BIT(DOUBT_OUTAGE_AT_LIMIT);

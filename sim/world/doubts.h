@@ -22,6 +22,12 @@ static inline bool step_changes_members(const struct step *step)
 	       (step->verb != VERB_LINK || step->link_has_up);
 }
 
+static inline bool step_changes_cluster(const struct step *step)
+{
+	return (step->verb >= VERB_START && step->verb <= VERB_LINK) || step->verb == VERB_RELOAD ||
+	       step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES;
+}
+
 /* These require a race watcher. */
 void doubts_before_action(struct world *world, const struct step *action);
 void doubts_step_ends(struct world *world, uint32_t index);

@@ -31,6 +31,9 @@ enum doubt {
 	DOUBT_LINKS_COME_UP,
 	DOUBT_LOSS_IN_JOIN,
 	DOUBT_LOST_PING,
+	DOUBT_CHANGE_IN_WINDOW,
+	DOUBT_STEP_IN_WINDOW,
+	DOUBT_DEADLINE_IN_WINDOW,
 	/* The other outcomes are not simulated. */
 	DOUBT_TANGLED_CUT,
 	DOUBT_OUTAGE_AT_LIMIT,
@@ -42,6 +45,9 @@ enum doubt {
 	DOUBT_COUNT
 };
 #define DOUBTS_WITH_CHOICE ((1u << DOUBT_TANGLED_CUT) - 1)
+/* These concern only the moment at which something is observed, so they leave nothing behind. */
+#define DOUBTS_OF_MOMENT (1u << DOUBT_STEP_IN_WINDOW | 1u << DOUBT_DEADLINE_IN_WINDOW)
+#define DOUBTS_OF_WINDOW (DOUBTS_OF_MOMENT | 1u << DOUBT_CHANGE_IN_WINDOW)
 
 struct doubt_text {
 	const char *id;
@@ -57,10 +63,30 @@ struct race_question {
 	uint64_t stream; /* of its kind, before it was asked */
 };
 
+/* The events whose time is a window: see time_windows.h. */
+enum window_kind {
+	WINDOW_LOSS,
+	WINDOW_LEAVE,
+	WINDOW_MERGE,
+	WINDOW_LINKS,
+	WINDOW_DEVICE_LOST,
+	WINDOW_SERVER_LOST,
+	WINDOW_KIND_COUNT
+};
+
+struct window_note {                /* the window that a step or a deadline has fallen into */
+	uint64_t from_ns, until_ns; /* since `step` began */
+	uint64_t safe_ns;           /* the shortest safe `within`, or wait since `step` began; 0: there is no note */
+	uint32_t step;
+	uint16_t kind; /* enum window_kind */
+	uint16_t is_deadline;
+};
+
 struct step_doubts {     /* a bit for each enum doubt */
 	uint32_t during; /* at some time in the step: its events and their times are uncertain */
 	uint32_t at_end; /* so is the state in which it ends */
 	uint64_t end_ns;
+	struct window_note window;
 };
 
 struct race_watcher {

@@ -5,6 +5,7 @@
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/network.h"
 #include "sim/world/device_races.h"
+#include "sim/world/qnetd/qdevice.h"
 
 uint32_t race_ask(struct world *world, enum doubt doubt, enum choice_kind kind, uint32_t count)
 {
@@ -283,6 +284,8 @@ void races_after_action(struct world *world, const struct step *action)
 	}
 	if (races->open.is_open && ask_drop(world))
 		membership_changed(world);
+	if (devices(world))
+		devices_choose_phase(world);
 }
 
 void races_step_begins(struct world *world)

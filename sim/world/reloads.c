@@ -8,8 +8,10 @@
 
 /* The message of a step has one of these for each node. That of a program is empty. */
 struct reload_file {
-	uint32_t to_read; /* a refused file is on the disk only for its reload, and a node outside `on` gets its file later */
-	uint32_t on_disk; /* when the step has acted; if the disk has another file by the delivery, that one is read */
+	uint32_t
+		to_read; /* a refused file is on the disk only for its reload, and a node outside `on` gets its file later */
+	uint32_t
+		on_disk; /* when the step has acted; if the disk has another file by the delivery, that one is read */
 };
 
 static uint32_t file_to_read(const struct world *world, uint32_t index, uint32_t node)
@@ -70,7 +72,8 @@ static void request_in_partitions(struct world *world, uint32_t index)
 	struct reload_file *files = allocate(world->node_count, sizeof *files);
 
 	for (uint32_t node = 0; node < world->node_count; node++)
-		files[node] = (struct reload_file){file_to_read(world, index, node), file_on_disk(world, index, node)};
+		files[node] =
+			(struct reload_file){file_to_read(world, index, node), file_on_disk(world, index, node)};
 	for (uint32_t i = 0; i < step->nodes.count; i++)
 		if (makes_request(world, step, i))
 			send_request(world, step->nodes.index[i], files, world->node_count * sizeof *files);

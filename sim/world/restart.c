@@ -2,8 +2,8 @@
  * A rolling restart: one node after the other stops cleanly, stays down for a while, and starts; the cluster settles
  * before the next one stops. script.part is the progress: 2 for each machine that is back, plus 1 while one is down.
  */
-#include "sim/world/totem/join_races.h"
 #include "sim/world/participant.h"
+#include "sim/world/time_windows.h"
 
 /* script.part when the node is selected by a resource: 1 + its index, and this bit once it is back */
 #define LOCATED_DONE (1u << 31)
@@ -82,8 +82,10 @@ bool restart_next(struct world *world, const struct step *step)
 		script_found_nobody(world);
 		return true;
 	}
-	if (!is_down && script->part != 0)
-		join_races_close(world);
+	if (is_down && step->has_down)
+		(void)windows_meet_step(world, true);
+	else if (script->part != 0)
+		windows_settle(world, false);
 	start_or_stop(world, step, node, is_down);
 	script = &state_of(world)->script;
 	if (step->located)

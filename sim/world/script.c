@@ -24,6 +24,7 @@
 #include "sim/world/reloads.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/sender_waits.h"
+#include "sim/world/time_windows.h"
 
 /* A cluster that is still busy after so much virtual time will not come to rest.
  * With thousands of nodes a single change of rings takes hours. */
@@ -195,7 +196,7 @@ static uint64_t patience_ns(const struct world *world)
 }
 
 /* True: the step's `within` is not met yet, and the step waits for it. */
-static bool sample(const struct world *world)
+static bool sample(struct world *world)
 {
 	const struct state *state = state_of(world);
 	const struct observation now = {.step = state->script.step, .time_ns = world_now_ns(world)};
@@ -205,6 +206,7 @@ static bool sample(const struct world *world)
 		if (world->observers[i].sample)
 			is_unmet =
 				world->observers[i].sample(world->observers[i].ctx, &world->view, &now) || is_unmet;
+	windows_meet_deadline(world, is_unmet);
 	return is_unmet && state->now_ns < state->script.began_ns + patience_ns(world);
 }
 
@@ -250,7 +252,9 @@ static void begin_step(struct world *world)
 		world_switch_links(world);
 	tell_step(world, OBSERVE_STEP_BEGIN);
 	if (step->settle && !script->behind)
-		join_races_close(world);
+		windows_settle(world, step->verb == VERB_NONE);
+	else if (!step->is_in_group)
+		(void)windows_meet_step(world, step_changes_cluster(step));
 	if (step->verb != VERB_NONE && !step_is_concurrent(step))
 		races_step_begins(world);
 	act_step(world, script->step);
@@ -279,7 +283,7 @@ static bool start_next(struct world *world)
 	if (daemon_still_stops(world, step->nodes.index[script->part]))
 		return false;
 	if (script->part > 0 && !step->together)
-		join_races_close(world);
+		windows_settle(world, false);
 	if (world->lossy)
 		lossy_unsettle(world);
 	daemon_start(world, step->nodes.index[script->part]);

@@ -150,6 +150,7 @@ enum ring_flag {
 	RING_TURNS_RACE = 16384, /* see race_for_turn() */
 	RING_INSTANT = 32768,    /* its only member runs the sync, and delivers what waited for it, in one event */
 	RING_DISAGREES = 65536,  /* since contact_ns: see join_races_contest() */
+	RING_MERGE_TIMED = 131072, /* since contact_ns, the time of its merge is chosen */
 };
 
 struct ring_state {
@@ -159,6 +160,9 @@ struct ring_state {
 	uint64_t resent_ns;
 	uint64_t contact_ns; /* since when another ring, or a leave, is known */
 	uint64_t quiet_ns;   /* since when nothing is sent on it */
+	int64_t shift_ns;    /* by which a time window moves the ring that follows it */
+	uint32_t window;     /* the number of the window that its lost token has opened; 0: none */
+	uint32_t reserved;
 	uint32_t generation;
 	uint32_t flags;
 	uint32_t member_count;        /* as installed */
@@ -312,8 +316,38 @@ struct races {
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
 	uint8_t was_reloaded;
+	uint8_t heals_lms_rivals;
 	uint8_t had_lms_rivals;   /* when this step acted */
 	uint32_t ring_generation; /* when it began */
+};
+
+#define WINDOWS_MAX 6u
+
+struct window_choice {
+	uint64_t stream; /* of its kind of choice, before it was asked */
+	uint32_t number; /* from 1 */
+	uint8_t kind;    /* enum window_kind */
+	uint8_t answer;  /* enum window_answer */
+	uint16_t reserved;
+};
+
+struct time_window {
+	struct window_choice choice;
+	uint64_t earliest_ns, chosen_ns, latest_ns;
+	uint64_t origin_ns;  /* when its step began */
+	uint64_t exposed_ns; /* from then on, its phase matters to another change */
+	uint32_t step;
+	uint32_t is_reported;
+};
+
+struct time_windows { /* time_windows.c; they are kept only for a race watcher */
+	uint64_t effect_ns;
+	uint64_t deadline_from_ns;
+	uint32_t opened, settled; /* the numbers of the last window, and of the last that no step can fall into */
+	uint32_t count;
+	uint32_t awaits_deadline;
+	struct window_note note; /* of the current step */
+	struct time_window open[WINDOWS_MAX];
 };
 
 struct state { /* the head of the block */
@@ -333,6 +367,7 @@ struct state { /* the head of the block */
 	struct lasting_faults lasting;
 	struct races races;
 	struct pool pool;
+	struct time_windows windows;
 };
 
 struct needs { /* at most */
@@ -374,6 +409,7 @@ struct world {
 	struct real_cores *real_cores;       /* NULL with the built-in one */
 	struct choice choice;
 	bool draws_chance;                /* choice_draws_chance() */
+	bool chooses_windows;             /* choice_has_windows() */
 	struct race_watcher race_watcher; /* step_ended is NULL: none */
 	struct observer observers[OBSERVERS_MAX];
 	struct world_view view, passive_view; /* what they may ask */
@@ -647,6 +683,8 @@ uint64_t ring_token_age_ns(const struct world *world, uint32_t ring);
  * token_retransmit): a cut that comes first goes on with the one before. */
 void ring_await_token(struct world *world, uint32_t ring, const struct totem_times *times);
 void ring_has_token(struct world *world, uint32_t ring);
+/* The script has waited for the cluster to settle, which on real daemons includes the return of each token. */
+void rings_settle(struct world *world);
 /* Its members are not all there, and miss the token since it came last. */
 void ring_lose_token(struct world *world, uint32_t ring);
 void ring_send(struct world *world, uint32_t node, enum message_kind kind, const void *bytes, size_t size);

@@ -1,6 +1,6 @@
 /* Undoes a pause or a partition that has `for`. script.part is 1 once that is done. */
 #include "sim/base/ensure.h"
-#include "sim/world/state.h"
+#include "sim/world/time_windows.h"
 
 /* Continues where the last call has stopped, so that each step is looked at once in a run. */
 static struct lasting_faults lasting_before(struct world *world, const struct step *end)
@@ -42,6 +42,7 @@ bool temporary_fault_undo(struct world *world, const struct step *step)
 	if (script->part || state_of(world)->now_ns < script->until_ns)
 		return false;
 	script->part = 1;
+	(void)windows_meet_step(world, true);
 	if (step->verb == VERB_PARTITION)
 		restore_network(world, script->step, step);
 	else

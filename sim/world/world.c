@@ -435,6 +435,7 @@ void world_choose(struct world *world, struct choice choice)
 {
 	world->choice = choice;
 	world->draws_chance = choice_draws_chance(choice);
+	world->chooses_windows = choice_has_windows(choice);
 }
 
 void world_observe(struct world *world, struct observer observer)

@@ -95,7 +95,7 @@ def test_a_race_is_undecided_and_its_choices_show_the_other_outcome(run, race, s
     assert run(steps, head=f"{KNET}\n{choices(done)}").failures
 
 
-@pytest.mark.parametrize("after_ms, races", [(7250, {"links-come-up"}), (7400, set())])
+@pytest.mark.parametrize("after_ms, races", [(7250, {"links-come-up"}), (7340, set())])
 def test_a_real_timeout_may_be_later_than_the_simulated_one(run, after_ms, races):
     """It is at most 8.03 s after the crash, and the links need at least 0.7 s."""
     done = run(SPARE + f"{{crash: 2}}, {{start: 3, after: {after_ms}ms, {LOSES}}}", head="totem: {knet_ping_interval: 200, knet_ping_timeout: 1000}")

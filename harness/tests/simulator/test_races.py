@@ -196,7 +196,7 @@ def test_a_passing_doubt_covers_only_the_events_of_its_step(run):
     ("link: {between: [1, 2], number: 0, up: false}", set()),
     ("crash: 3", set()),
     ("restart: 3", {"lms-order"}),
-    ("heal: all", {"lms-order"}),
+    ("heal: all", set()),
 ])
 def test_lms_has_no_race_without_a_new_ring(run, fault, expected):
     done = run(f"{{wait: 20s}}, {{isolate: 3}}, {{wait: 20s}}, {{{fault}, {KEEPS % 1}}}", head=KNET, cluster=devices(3, "lms", links=2))

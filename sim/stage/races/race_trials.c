@@ -3,7 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/rng.h"
 
-#define WORK_MAX 8000000u /* of all trials together: about a second */
+#define WORK_MAX 8000000u /* of the trials of each budget together: about a second */
 
 struct step_end { /* as some trial has reached it */
 	uint64_t digest;
@@ -14,9 +14,10 @@ struct trial_search {
 	const struct rerun_setup *setup;
 	struct race_trials *trials;
 	struct race_log *log;
-	uint32_t departures[RACE_TRIALS_MAX]; /* how many questions each outcome has settled */
-	uint64_t *usual;                      /* by step: world_outcome() in the first trial */
-	uint32_t *first_end;                  /* by step: 1 + an index into ends */
+	uint32_t departures[TRIALS_MAX]; /* how many questions each outcome has settled */
+	uint32_t queued[2];              /* by moves_window */
+	uint64_t *usual;                 /* by step: world_outcome() in the first trial */
+	uint32_t *first_end;             /* by step: 1 + an index into ends */
 	struct step_end *ends;
 	uint32_t end_count;
 	/* the trial under way */
@@ -35,12 +36,16 @@ void race_log_add(struct race_log *log, uint32_t step, struct step_doubts doubts
 		log->steps[step].end_ns = doubts.end_ns;
 	log->steps[step].during |= doubts.during;
 	log->steps[step].at_end |= doubts.at_end;
+	if (doubts.window.is_deadline > log->steps[step].window.is_deadline ||
+	    (doubts.window.is_deadline == log->steps[step].window.is_deadline &&
+	     doubts.window.safe_ns > log->steps[step].window.safe_ns))
+		log->steps[step].window = doubts.window;
 }
 
-static void leave_untried(struct race_trials *trials, uint32_t step)
+static void leave_untried(struct race_trials *trials, const struct race_outcome *outcome)
 {
-	if (step < trials->untried_step)
-		trials->untried_step = step;
+	if (!outcome->is_optional && outcome->step < trials->untried_step)
+		trials->untried_step = outcome->step;
 }
 
 static void queue_other_answers(void *ctx, const struct race_question *question)
@@ -51,24 +56,30 @@ static void queue_other_answers(void *ctx, const struct race_question *question)
 	const uint32_t step = world_step(search->trial.stage.world);
 	/* choice_from_marks() counts the questions of a kind in its stream */
 	const uint32_t number = (uint32_t)(question->stream - rng_choices(search->trial.marks.seed, question->kind));
+	const bool moves_window = own->moves_window || DOUBTS_OF_WINDOW >> question->doubt & 1;
+	struct race_outcome other = {.doubt = question->doubt,
+				     .step = step,
+				     .moves_window = moves_window,
+				     .is_optional = moves_window && search->index};
 
 	ALWAYS(question->answer < question->answer_count);
 	if (search->asked++ < search->departures[search->index] || search->has_converged)
 		return;
 	if (search->index == 0 && search->asked == 1)
-		*own = (struct race_outcome){own->marks, question->doubt, step};
+		*own = (struct race_outcome){.marks = own->marks, .doubt = question->doubt, .step = step};
 	for (uint32_t answer = 0; answer < question->answer_count; answer++) {
 		const struct choice_made mark = {question->kind, number, answer};
 
 		if (answer == question->answer)
 			continue;
-		if (trials->outcome_count == RACE_TRIALS_MAX) {
-			leave_untried(trials, step);
+		if (search->queued[moves_window] == (moves_window ? WINDOW_TRIALS_MAX : RACE_TRIALS_MAX - 1)) {
+			leave_untried(trials, &other);
 			return;
 		}
+		search->queued[moves_window]++;
+		other.marks = mark_list_copy(own->marks.marks, own->marks.count, &mark);
 		search->departures[trials->outcome_count] = search->asked;
-		trials->outcomes[trials->outcome_count++] = (struct race_outcome){
-			mark_list_copy(own->marks.marks, own->marks.count, &mark), question->doubt, step};
+		trials->outcomes[trials->outcome_count++] = other;
 	}
 }
 
@@ -84,6 +95,15 @@ static bool revisits(struct trial_search *search, uint32_t step, uint64_t digest
 	return false;
 }
 
+/* A test that looks at a changing cluster mostly polls until it succeeds. The time of an event then changes only how often. */
+static bool is_poll(const struct trial_search *search, uint32_t step)
+{
+	const struct scenario *scenario = search->setup->scenario;
+
+	return search->trials->outcomes[search->index].moves_window && step + 1 < scenario->step_count &&
+	       !scenario->steps[step + 1].settle;
+}
+
 static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts)
 {
 	struct trial_search *search = ctx;
@@ -96,7 +116,7 @@ static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts
 		race_log_add(search->log, step, doubts);
 	if (search->index == 0) {
 		search->usual[step] = world_outcome(world);
-	} else if (search->setup->is_session && step + 1 > trials->differing_step + 1 &&
+	} else if (search->setup->is_session && !is_poll(search, step) && step + 1 > trials->differing_step + 1 &&
 		   world_outcome(world) != search->usual[step]) {
 		trials->differing_step = step;
 		trials->differing = search->index;
@@ -128,7 +148,7 @@ static void keep_failures(struct trial_search *search)
 	bool passes = true;
 
 	if (!search->trial.is_complete) {
-		leave_untried(trials, trials->outcomes[search->index].step);
+		leave_untried(trials, &trials->outcomes[search->index]);
 		return;
 	}
 	trials->complete_count++;
@@ -174,16 +194,19 @@ struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race
 	struct trial_search search = {&strict, trials, log,
 				      .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
 				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
-	uint64_t work = 0;
+	uint64_t work[2] = {0}; /* by moves_window */
 
 	strict.policy.strict = true; /* a warning must not depend on --strict, so hazards always count */
 	trials->passing = trials->untried_step = trials->differing_step = UINT32_MAX;
 	trials->outcomes[trials->outcome_count++].marks = marks_without_races(setup->scenario);
-	for (; search.index < trials->outcome_count; search.index++)
-		if (work < WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
-			work += run_trial(&search, WORK_MAX - work);
+	for (; search.index < trials->outcome_count; search.index++) {
+		uint64_t *done = &work[trials->outcomes[search.index].moves_window];
+
+		if (*done < WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
+			*done += run_trial(&search, WORK_MAX - *done);
 		else
-			leave_untried(trials, trials->outcomes[search.index].step);
+			leave_untried(trials, &trials->outcomes[search.index]);
+	}
 	free(search.usual);
 	free(search.first_end);
 	free(search.ends);

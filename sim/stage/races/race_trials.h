@@ -4,6 +4,9 @@
  * Each trial runs the whole scenario. Its later races are varied only until a step ends as it did in an earlier trial: with the
  * same members, votes and flags at each node. So races that leave no trace add up, and do not multiply. All trials share
  * one budget of events, and one that exhausts it counts as untried.
+ *
+ * Trials that move an event in its time window have a budget of their own. Each window is tried by itself, and in
+ * combination with other windows and races as far as that budget lasts.
  */
 #ifndef SIM_STAGE_RACE_TRIALS_H
 #define SIM_STAGE_RACE_TRIALS_H
@@ -12,6 +15,8 @@
 #include "sim/world/race_watcher.h"
 
 #define RACE_TRIALS_MAX 256u
+#define WINDOW_TRIALS_MAX 256u
+#define TRIALS_MAX (RACE_TRIALS_MAX + WINDOW_TRIALS_MAX)
 
 struct race_log {
 	uint32_t step_count;
@@ -23,6 +28,8 @@ struct race_outcome { /* of one trial */
 	struct mark_list marks;
 	enum doubt doubt; /* of its last other answer; in the first trial, of the first race */
 	uint32_t step;    /* in which that was asked */
+	bool moves_window;
+	bool is_optional; /* a combination with a window: nothing counts as untried without it */
 };
 
 struct trial_failure { /* what would fail a strict run in some trial: an expectation, or a rule */
@@ -33,7 +40,7 @@ struct trial_failure { /* what would fail a strict run in some trial: an expecta
 
 struct race_trials {
 	uint32_t outcome_count, complete_count;
-	struct race_outcome outcomes[RACE_TRIALS_MAX];
+	struct race_outcome outcomes[TRIALS_MAX];
 	uint32_t failure_count;
 	struct trial_failure *failures;
 	uint32_t passing;      /* the first outcome that met all expectations; UINT32_MAX: none did */

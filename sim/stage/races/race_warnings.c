@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/callback_diff.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/stage/races/window_words.h"
 
 #define ACCEPT "expect only what all outcomes share, or add the tag undecided"
 #define ACCEPT_OF_LIST "expect only what all outcomes share, as with callbacks_last, or add the tag undecided"
@@ -72,18 +73,45 @@ static void say_failure(struct verdict *warning, const struct verdict *other)
 
 /* ---- verdicts that another answer changes ---- */
 
+/* The window that the last step up to this one has met; NULL: none has. */
+static const struct window_note *window_by(const struct race_warner *warner, uint32_t step)
+{
+	for (step = step < warner->log->step_count ? step + 1 : warner->log->step_count; step-- > 0;)
+		if (warner->log->steps[step].window.safe_ns)
+			return &warner->log->steps[step].window;
+	return NULL;
+}
+
+static const struct window_note *window_of(const struct race_warner *warner, const struct race_outcome *outcome)
+{
+	const struct window_note *window = window_by(warner, outcome->step);
+
+	if (outcome->doubt ==
+	    DOUBT_LINKS_COME_UP) /* it is also a race if two windows overlap, without a step in them */
+		return window && window->kind == WINDOW_LINKS && window->step + 1 >= outcome->step ? window : NULL;
+	return DOUBTS_OF_WINDOW >> outcome->doubt & 1 ? window : NULL;
+}
+
 static void say_race(const struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome)
 {
-	(void)snprintf(warning->came, sizeof warning->came, "real daemons race in line %u, where %s (%s). ",
-		       warner->setup->scenario->steps[outcome->step].at.line, doubt_texts[outcome->doubt].condition,
-		       doubt_texts[outcome->doubt].id);
+	const struct window_note *window = window_of(warner, outcome);
+
+	if (window)
+		window_describe(warner->setup->scenario, window, outcome->doubt, warning->came, sizeof warning->came);
+	else
+		(void)snprintf(warning->came, sizeof warning->came, "real daemons race in line %u, where %s (%s). ",
+			       warner->setup->scenario->steps[outcome->step].at.line,
+			       doubt_texts[outcome->doubt].condition, doubt_texts[outcome->doubt].id);
 }
 
 static void report_with_choices(const struct race_warner *warner, struct verdict *warning,
 				const struct race_outcome *outcome, const char *fix)
 {
 	char *choices = mark_list_text(outcome->marks);
+	char advice[WINDOW_ADVICE_MAX];
 
+	if (window_of(warner, outcome))
+		fix = window_advise(warner->setup->scenario, window_of(warner, outcome), advice);
 	if ((size_t)snprintf(warning->why, sizeof warning->why,
 			     "%s. To see that outcome, run without a seed and with\n%s", fix,
 			     choices) >= sizeof warning->why)
@@ -157,26 +185,37 @@ static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t
 	const struct step_doubts doubts =
 		step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
 
-	return (struct step_doubts){doubts.during & open, doubts.at_end & open, doubts.end_ns};
+	return (struct step_doubts){
+		.during = doubts.during & open, .at_end = doubts.at_end & open, .end_ns = doubts.end_ns};
 }
 
 static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t step, struct position at)
 {
 	const uint32_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
+	const struct window_note *window = doubts & ~DOUBTS_OF_WINDOW ? NULL : window_by(warner, step);
+	const char *reason = unsimulated                 ? "votesim simulates only one outcome"
+			     : warner->setup->can_repeat ? "There are too many outcomes to try them all"
+			     : warner->setup->is_session
+				     ? "The session is too long to try the other outcomes"
+				     : "With real programs, votesim does not try the other outcomes";
 	const struct doubt_text *text;
 	struct verdict warning;
 
 	if (!doubts || !begin_warning(warner, &warning, step, at))
 		return;
 	text = &doubt_texts[__builtin_ctz(unsimulated ? unsimulated : doubts)];
-	(void)snprintf(warning.came, sizeof warning.came, "real daemons may contradict this, because %s (%s): %s. %s",
-		       text->condition, text->id, text->outcome,
-		       unsimulated                 ? "votesim simulates only one outcome"
-		       : warner->setup->can_repeat ? "There are too many outcomes to try them all"
-		       : warner->setup->is_session ? "The session is too long to try the other outcomes"
-						   : "With real programs, votesim does not try the other outcomes");
-	(void)snprintf(warning.why, sizeof warning.why,
-		       "check it with --real, expect it after the race is over, or add the tag undecided");
+	if (window) {
+		window_describe(warner->setup->scenario, window, (enum doubt)(text - doubt_texts), warning.came,
+				sizeof warning.came);
+		say_more(&warning, reason, NULL);
+		(void)window_advise(warner->setup->scenario, window, warning.why);
+	} else {
+		(void)snprintf(warning.came, sizeof warning.came,
+			       "real daemons may contradict this, because %s (%s): %s. %s", text->condition, text->id,
+			       text->outcome, reason);
+		(void)snprintf(warning.why, sizeof warning.why,
+			       "check it with --real, expect it after the race is over, or add the tag undecided");
+	}
 	warner->report(warner->ctx, &warning);
 }
 
@@ -215,21 +254,86 @@ struct step_doubts race_open_doubts(const struct scenario *scenario, const struc
 				    .at_end = open_doubts(&warner, step).at_end};
 }
 
+/* Those of the steps from `first` to `last` that can leave something behind. */
+static uint32_t doubts_since(const struct race_warner *warner, uint32_t first, uint32_t last)
+{
+	uint32_t doubts = 0;
+
+	for (uint32_t step = first; step <= last && step < warner->log->step_count; step++)
+		doubts |= open_doubts(warner, step).during;
+	return doubts & ~DOUBTS_OF_MOMENT;
+}
+
+/* The last step up to this one that runs the program; 0 if it starts with its node. */
+static uint32_t step_that_runs(const struct scenario *scenario, uint32_t program, uint32_t step)
+{
+	for (; step > 0; step--) {
+		const struct step *run = &scenario->steps[step];
+
+		if (run->verb == VERB_RUN && program >= run->program && program <= run->program + run->more_instances)
+			break;
+	}
+	return step;
+}
+
+/* A program that a race has ended is still gone in later steps. A client that dispatches by hand still has its callbacks. */
+static uint32_t doubts_left_behind(const struct race_warner *warner, uint32_t step)
+{
+	const struct scenario *scenario = warner->setup->scenario;
+	const struct expectation *expect = &scenario->steps[step].expect;
+	uint32_t doubts = 0;
+
+	for (uint32_t i = 0; warner->programs_use_corosync && i < expect->exit_count; i++)
+		doubts |= doubts_since(warner, step_that_runs(scenario, expect->exits[i].program, step), step);
+	if (scenario->steps[step].verb == VERB_DISPATCH && expect->callbacks_count) {
+		uint32_t first = step;
+
+		while (first > 0 && (scenario->steps[first - 1].verb != VERB_DISPATCH ||
+				     scenario->steps[first - 1].client != scenario->steps[step].client))
+			first--;
+		doubts |= doubts_since(warner, first, step);
+	}
+	return doubts;
+}
+
+static bool is_about_events(const struct race_warner *warner, const struct expectation *expect)
+{
+	return expect_total(expect, RACE_DURING | (warner->programs_use_corosync ? RACE_VIA_PROGRAM : 0));
+}
+
 static void warn_in_step(struct race_warner *warner, uint32_t step)
 {
 	const struct step *steps = warner->setup->scenario->steps;
 	const struct expectation *expect = &steps[step].expect;
+	const uint32_t during = expect->at.line ? doubts_during(warner, step) : 0;
 
 	if (step > 0 && steps[0].always_after)
-		warn_of_doubt(warner, open_doubts(warner, step).during, step, steps[0].always_after->at);
+		warn_of_doubt(warner, open_doubts(warner, step).during & ~DOUBTS_OF_MOMENT, step,
+			      steps[0].always_after->at);
 	if (!expect->at.line)
 		return;
 	if (open_doubts(warner, step).at_end && is_about_state(warner, expect))
 		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, expect->at);
-	else if (expect_total(expect, RACE_DURING) || expect->within_at.line)
-		warn_of_doubt(warner, doubts_during(warner, step), step, expect->at);
+	else if (during && (is_about_events(warner, expect) || expect->within_at.line))
+		warn_of_doubt(warner, during, step, expect->at);
+	else if (doubts_left_behind(warner, step))
+		warn_of_doubt(warner, doubts_left_behind(warner, step), step, expect->at);
 	else if (expect->always)
-		warn_of_doubt(warner, doubts_during(warner, step), step, expect->always->at);
+		warn_of_doubt(warner, during, step, expect->always->at);
+}
+
+/* The top-level `never` forbids a line in any step. */
+static void warn_of_forbidden_lines(struct race_warner *warner)
+{
+	const struct scenario *scenario = warner->setup->scenario;
+	uint32_t step = 0;
+
+	if (!warner->programs_use_corosync)
+		return;
+	while (step < warner->log->step_count && !doubts_since(warner, step, step))
+		step++;
+	for (uint32_t i = 0; step < scenario->step_count && i < scenario->never_count; i++)
+		warn_of_doubt(warner, doubts_since(warner, step, step), step, scenario->never[i].at);
 }
 
 /* ---- a test's own assertions ---- */
@@ -257,7 +361,8 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 	}
 	for (uint32_t step = unchecked; step < scenario->step_count && !warner->warned_count; step++)
 		if (step + 1 == scenario->step_count || !scenario->steps[step + 1].is_in_group) /* it polls on */
-			warn_of_doubt(warner, open_doubts(warner, step).at_end, step, scenario->steps[step].at);
+			warn_of_doubt(warner, open_doubts(warner, step).at_end & ~DOUBTS_OF_MOMENT, step,
+				      scenario->steps[step].at);
 }
 
 /* ---- all ---- */
@@ -293,6 +398,7 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 	}
 	for (uint32_t step = 0; step < setup->scenario->step_count; step++)
 		warn_in_step(&warner, step);
+	warn_of_forbidden_lines(&warner);
 	if (setup->is_session)
 		warn_of_assertions(&warner, trials);
 	else if (trials && trials->untried_step != UINT32_MAX && !scenario_checks_something(setup->scenario, 0))

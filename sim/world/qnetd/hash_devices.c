@@ -37,6 +37,7 @@ static void add_device(const struct world *world, XXH3_state_t *hash, uint32_t n
 		device.starts = (struct device_starts){0};
 	device.starts.first_ns = device.starts.count ? from_now(world, device.starts.first_ns) : 0;
 	client.heard_ns = client.connection ? from_now(world, client.heard_ns) : 0;
+	client.spoke_ns = 0; /* it only bounds a time window */
 	XXH3_128bits_update(hash, &device, sizeof device);
 	XXH3_128bits_update(hash, &client, sizeof client);
 }

@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/clock_drift.h"
+#include "sim/world/time_windows.h"
 
 #define NAME "Qdevice"
 
@@ -130,8 +131,10 @@ static void cast(struct world *world, uint32_t node)
 	poll->request.cast_vote = device->holds == QNETD_ACK;
 	poll->request.ring = device->ring;
 	device->said = device->holds;
-	if (is_new)
+	if (is_new) {
+		windows_note_effect(world);
 		observe_device(world, node, poll->request.cast_vote ? DEVICE_CASTS_VOTE : DEVICE_CASTS_NO_VOTE, NULL);
+	}
 	switch (call_votequorum(world, node, poll)) {
 	case VQ_ERR_NOT_EXIST: /* a message of the node's own has undone the registration */
 		device_end(world, node, DEVICE_DIES);

@@ -69,7 +69,8 @@ struct device_state {                        /* of a node */
 	uint8_t algorithm;  /* enum qnetd_algorithm: that it asks its server for */
 	uint8_t elsewhere;  /* its server is none of the scenario's */
 	uint8_t is_disabled;
-	uint8_t reserved[2];
+	uint8_t is_silent; /* it and its server have lost each other, and the phase of their heartbeats is chosen */
+	uint8_t reserved;
 	uint32_t lag_ns;   /* by which a race delays each message to and from the server */
 	uint64_t takes_ns; /* that its heuristics run */
 	struct device_starts starts;
@@ -77,6 +78,7 @@ struct device_state {                        /* of a node */
 
 struct server_client { /* of a node */
 	uint64_t heard_ns;
+	uint64_t spoke_ns;    /* the same without echo requests */
 	uint32_t connection;  /* that is open; 0: none is */
 	uint32_t wait;        /* of lms, qnetd_timer(): an event is under way */
 	uint64_t answer_ring; /* the vote that it was given or refused last, and for which ring */
@@ -241,6 +243,13 @@ void server_hear(struct world *world, uint32_t node, const struct server_parcel 
 bool server_takes(const struct world *world, uint32_t node);
 /* Does it still wait for something that time alone brings? */
 bool server_rests(const struct world *world, uint32_t node);
+
+/* How long a device may be silent. */
+uint64_t server_silence_ns(const struct world *world, uint32_t node);
+
+/* ---- heartbeat_phase.c ---- */
+/* After an action of the script: opens a time window if devices and the server have lost each other silently. */
+void devices_choose_phase(struct world *world);
 
 /* ---- qdevice.c ---- */
 void device_hear(struct world *world, uint32_t node, const struct server_parcel *parcel);

@@ -6,14 +6,14 @@
 #include "sim/world/conf_files.h"
 #include "sim/world/qnetd/qnetd_rules.h"
 #include "sim/world/qnetd/qdevice.h"
+#include "sim/world/time_windows.h"
 
 static struct server_client *client_at(const struct world *world, uint32_t node)
 {
 	return &server_of(world)->clients[node];
 }
 
-/* How long a device may be silent. */
-static uint64_t silence_ns(const struct world *world, uint32_t node)
+uint64_t server_silence_ns(const struct world *world, uint32_t node)
 {
 	return device_settings(world, node)->times.heartbeat_ns * 3 / 2;
 }
@@ -136,7 +136,7 @@ static void accept_qdevice(struct world *world, uint32_t node, const struct serv
 	*client = (struct server_client){
 		.heard_ns = state_of(world)->now_ns, .connection = hello->connection, .place = count_clients(world)};
 	qnetd_accept(qnetd_of(world), node, hello->ring, &rules);
-	device_expect(world, state_of(world)->now_ns + silence_ns(world, node), DEVICE_SERVER_DROPS, node,
+	device_expect(world, state_of(world)->now_ns + server_silence_ns(world, node), DEVICE_SERVER_DROPS, node,
 		      hello->connection, 0);
 	tell_qdevice(world, node, PARCEL_WELCOME, hello->connection);
 }
@@ -153,7 +153,7 @@ static void lose_qdevice(struct world *world, uint32_t node)
 void server_drop(struct world *world, uint32_t node, uint32_t connection)
 {
 	const struct server_client *client = client_at(world, node);
-	uint64_t due_ns = client->heard_ns + silence_ns(world, node);
+	uint64_t due_ns = client->heard_ns + server_silence_ns(world, node);
 
 	if (client->connection != connection || server_of(world)->paused)
 		return;
@@ -161,6 +161,7 @@ void server_drop(struct world *world, uint32_t node, uint32_t connection)
 		device_expect(world, due_ns, DEVICE_SERVER_DROPS, node, connection, 0);
 		return;
 	}
+	windows_note_effect(world);
 	observe_device(world, node, DEVICE_IS_DROPPED, NULL);
 	tell_qdevice(world, node, PARCEL_CLOSE, connection);
 	lose_qdevice(world, node);
@@ -260,6 +261,8 @@ void server_hear(struct world *world, uint32_t node, const struct server_parcel 
 		lose_qdevice(world, node);
 	} else {
 		client_at(world, node)->heard_ns = state_of(world)->now_ns;
+		if (parcel->kind != PARCEL_ECHO)
+			client_at(world, node)->spoke_ns = state_of(world)->now_ns;
 		hear_qdevice(world, node, parcel, members);
 	}
 }

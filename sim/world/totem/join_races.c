@@ -1,5 +1,6 @@
 #include "sim/world/totem/join_races.h"
 
+#include "sim/base/ensure.h"
 #include "sim/world/doubts.h"
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/races.h"
@@ -23,7 +24,7 @@ static bool next_open(const struct world *world, struct open_pair *pair)
 		if (pair->high == world->node_count)
 			break;
 		pair->window = knet_join_window(world, pair->high, pair->low);
-		if (pair->window->choice.number > races->settled_number && now_ns < pair->window->latest_ns)
+		if (pair->window->choice.time.number > races->settled_number && now_ns < pair->window->latest_ns)
 			return true;
 	}
 	return false;
@@ -48,51 +49,29 @@ static bool next_current(const struct world *world, struct open_pair *pair, uint
 	return false;
 }
 
-static void notify_watcher(const struct world *world, const struct join_choice *choice)
-{
-	const struct race_question question = {DOUBT_LINKS_COME_UP, CHOOSE_PING, JOIN_TIMING_COUNT, choice->timing,
-					       choice->stream};
-
-	if (world->race_watcher.asked)
-		world->race_watcher.asked(world->race_watcher.ctx, &question);
-}
-
-enum join_timing join_races_open(struct world *world, struct join_window *window, uint64_t earliest_ns,
-				 uint64_t latest_ns)
+uint64_t join_races_open(struct world *world, struct join_window *window, struct window_times link, uint64_t ring_ns)
 {
 	const struct state *state = state_of(world);
 	struct join_races *races = knet_join_races(world);
 	struct join_choice *choice = &races->chosen;
+	uint64_t earliest_ns = link.earliest_ns, latest_ns = link.latest_ns + ring_ns, up_ns;
 
-	if (choice->number == races->settled_number || races->chosen_ns != state->now_ns ||
+	if (choice->time.number == races->settled_number || races->chosen_ns != state->now_ns ||
 	    races->chosen_step != state->script.step) {
-		*choice = (struct join_choice){.stream = state->streams[CHOOSE_PING], .number = choice->number + 1};
-		choice->timing = (uint8_t)world_pick(world, JOIN_TIMING_COUNT, CHOOSE_PING);
+		*choice = (struct join_choice){.time = window_choose(world, WINDOW_LINKS)};
 		races->chosen_ns = state->now_ns;
 		races->chosen_step = state->script.step;
-		/* A trial must meet the question that it answers, even if its answer avoids the overlap. */
-		choice->is_reported = choice->timing != JOIN_USUAL;
-		if (choice->is_reported)
-			notify_watcher(world, choice);
 	}
-	if (window->choice.number == choice->number) { /* the fastest of several links decides */
+	up_ns = window_time_ns(choice->time, link);
+	ALWAYS(up_ns >= state->now_ns && choice->time.number > races->settled_number);
+	window_open(world, choice->time, earliest_ns, up_ns + ring_ns, latest_ns);
+	if (window->choice.time.number == choice->time.number) { /* the fastest of several links decides */
 		earliest_ns = sooner(earliest_ns, window->earliest_ns);
 		latest_ns = sooner(latest_ns, window->latest_ns);
 	}
 	*window = (struct join_window){earliest_ns, latest_ns, *choice};
 	races->open_until_ns = later_of(races->open_until_ns, latest_ns);
-	return (enum join_timing)choice->timing;
-}
-
-/* Declares an earlier choice a race, so that its other answers are tried. */
-static void report_timing(struct world *world, struct join_choice choice)
-{
-	doubt_passes(world, DOUBT_LINKS_COME_UP);
-	if (choice.is_reported)
-		return;
-	notify_watcher(world, &choice);
-	for (struct open_pair pair = {0}; next_open(world, &pair);)
-		pair.window->choice.is_reported |= pair.window->choice.number == choice.number;
+	return up_ns;
 }
 
 static bool has_timeout_before(const struct world *world, uint64_t time_ns)
@@ -112,26 +91,27 @@ void join_races_links_up(struct world *world)
 
 	for (struct open_pair pair = {0}; next_current(world, &pair, ANY_NODE);) {
 		latest_ns = later_of(latest_ns, pair.window->latest_ns);
-		number = pair.window->choice.number;
+		number = pair.window->choice.time.number;
 	}
 	overlaps = has_timeout_before(world, latest_ns);
 	for (struct open_pair pair = {0}; !overlaps && next_open(world, &pair);)
-		overlaps = pair.window->earliest_ns < latest_ns && pair.window->choice.number != number;
+		overlaps = pair.window->earliest_ns < latest_ns && pair.window->choice.time.number != number;
 	for (struct open_pair pair = {0}; overlaps && next_open(world, &pair);)
 		if (pair.window->earliest_ns < latest_ns)
-			report_timing(world, pair.window->choice);
+			window_report(world, pair.window->choice.time.number, DOUBT_LINKS_COME_UP);
 }
 
 void join_races_overlap(struct world *world, uint32_t node)
 {
 	for (struct open_pair pair = {0}; next_current(world, &pair, node);)
-		report_timing(world, pair.window->choice);
+		window_report(world, pair.window->choice.time.number, DOUBT_LINKS_COME_UP);
 }
 
 static void make_disagree(struct world *world, uint32_t node)
 {
 	struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
 
+	ALWAYS(node_of(world, node)->up && ring->flags & RING_USED);
 	ring->flags |= RING_DISAGREES | RING_REFORM;
 	ring->contact_ns = state_of(world)->now_ns;
 }
@@ -154,7 +134,7 @@ bool join_races_contest(struct world *world, uint32_t node)
 			continue;
 		disagrees = race_ask(world, DOUBT_LOSS_IN_JOIN, CHOOSE_PING, 2) != 0;
 		for (struct open_pair peer = {0}; next_open(world, &peer);) {
-			if (peer.window->choice.number != choice.number)
+			if (peer.window->choice.time.number != choice.time.number)
 				continue;
 			peer.window->choice.is_contested = true;
 			if (disagrees) {
@@ -173,6 +153,6 @@ void join_races_close(struct world *world)
 
 	if (!races)
 		return;
-	races->settled_number = races->chosen.number;
+	races->settled_number = races->chosen.time.number;
 	races->open_until_ns = 0;
 }

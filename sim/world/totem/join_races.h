@@ -1,21 +1,16 @@
 /*
  * The races of a join with knet. Each real node pings in its own phase, so the links between two rings come up at any time
- * of a window. That time is a choice of every join, but a race only if another change falls into the window.
+ * of a window. This file finds the other changes that fall into the window of a pair of nodes.
  */
 #ifndef SIM_WORLD_JOIN_RACES_H
 #define SIM_WORLD_JOIN_RACES_H
 
-#include "sim/world/state.h"
+#include "sim/world/time_windows.h"
 
-enum join_timing { JOIN_USUAL, JOIN_EARLIEST, JOIN_LATEST, JOIN_TIMING_COUNT };
-
-struct join_choice {     /* shared by all links that one action brings back */
-	uint64_t stream; /* of CHOOSE_PING, before it was asked */
-	uint32_t number; /* from 1 */
-	uint8_t timing;  /* enum join_timing */
-	uint8_t is_reported;
-	uint8_t is_contested; /* it has been asked whether the rings give each other up */
-	uint8_t reserved;
+struct join_choice { /* shared by all links that one action brings back */
+	struct window_choice time;
+	uint32_t is_contested; /* it has been asked whether the rings give each other up */
+	uint32_t reserved;
 };
 
 struct join_window {          /* of two nodes; all 0: there is none */
@@ -32,9 +27,8 @@ struct join_races {
 	uint32_t settled_number; /* the script has waited for the joins up to this one */
 };
 
-/* Opens the window of two nodes on different rings, and chooses their time in it. */
-enum join_timing join_races_open(struct world *world, struct join_window *window, uint64_t earliest_ns,
-				 uint64_t latest_ns);
+/* Opens the window of two nodes on different rings. Returns when their link is up. Their ring follows within ring_ns. */
+uint64_t join_races_open(struct world *world, struct join_window *window, struct window_times link, uint64_t ring_ns);
 /* Links between different rings have just come up. */
 void join_races_links_up(struct world *world);
 
@@ -44,7 +38,7 @@ void join_races_links_up(struct world *world);
 void join_races_overlap(struct world *world, uint32_t node);
 /* The same if it goes, or waits for a silent member. True: rings have got RING_DISAGREES. */
 bool join_races_contest(struct world *world, uint32_t node);
-/* The script has waited for the cluster to settle, so real daemons have joined too. */
+/* For windows_settle(). */
 void join_races_close(struct world *world);
 
 #endif

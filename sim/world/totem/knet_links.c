@@ -20,6 +20,8 @@ struct knet_link {
 	uint64_t up_ns;      /* from when knet considers it up; NEVER_NS: a daemon has not started */
 	uint64_t latency_ns; /* set by a step for this link alone; 0: none */
 	uint64_t steady_ns;  /* the end of its backoff since it last went down */
+	uint64_t
+		pinged_ns; /* by when its pings have brought it up; a late up_ns also covers the wait for an announcement */
 };
 
 struct knet_pair {
@@ -40,7 +42,8 @@ struct knet_node {
 	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
 	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
 	uint32_t presence;        /* enum knet_presence, at the last update */
-	uint16_t is_frozen;       /* its socket has not queued the others' pings */
+	uint8_t gathers_alone;    /* it was paused then */
+	uint8_t is_frozen;        /* its socket has not queued the others' pings */
 	uint16_t heard_drop;      /* see knet_may_have_heard_drop() */
 };
 
@@ -313,17 +316,42 @@ static bool may_outlive_ring(const struct world *world, uint32_t node, const str
 		       ring_change_ns(&totem);
 }
 
+static uint64_t token_timeout_ns(const struct world *world, uint32_t node)
+{
+	return ring_of(world, node_of(world, node)->ring)->broken_ns +
+	       daemon_times(world, node).token_ms * SCENARIO_MS;
+}
+
 static bool gathers_by(const struct world *world, uint32_t node, uint64_t time_ns)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
 
-	return ring->broken_ns != NEVER_NS && ring->member_count > 1 &&
-	       ring->broken_ns + daemon_times(world, node).token_ms * SCENARIO_MS <= time_ns;
+	return ring->broken_ns != NEVER_NS && ring->member_count > 1 && token_timeout_ns(world, node) <= time_ns;
+}
+
+/* The pong that a daemon has got between two pauses still counts. */
+static bool keeps_pong(const struct world *world, uint32_t node, uint32_t other, uint32_t periods)
+{
+	const struct knet_node *nodes = knet_state(world)->nodes;
+
+	return periods > 1 && (nodes[node].gathers_alone || nodes[other].gathers_alone);
+}
+
+/* One announcement reaches every node whose link is up by then. So a join cannot overtake one whose pings are over. */
+static void keep_order_of_joins(struct world *world, uint32_t node, uint64_t earliest_ns, uint64_t up_ns)
+{
+	for (uint32_t other = 0; other < world->node_count; other++)
+		for (uint32_t i = 0; other != node && i < world->knet->link_count; i++) {
+			struct knet_link *link = &pair_of(world, node, other)->links[i];
+
+			if (link->silent_ns == NEVER_NS && link->pinged_ns && link->pinged_ns <= earliest_ns)
+				link->up_ns = sooner(link->up_ns, up_ns);
+		}
 }
 
 /* When a link between two rings is up, if it needs so many more pings. */
-static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, const struct knet_times *times,
-			     uint32_t periods)
+static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, struct knet_link *link,
+			     const struct knet_times *times, uint32_t periods)
 {
 	const struct knet_node *nodes = knet_state(world)->nodes;
 	const struct totem_times totem = daemon_times(world, node);
@@ -331,29 +359,32 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	const uint64_t boot_ns = nodes[node].presence == KNET_ABSENT || nodes[other].presence == KNET_ABSENT
 					 ? KNET_SETUP_MS * SCENARIO_MS
 					 : 0;
-	uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1) * times->period_ns;
-	const uint64_t usual_ns = later_of(now_ns + periods * times->period_ns,
+	const bool has_pong = keeps_pong(world, node, other, periods);
+	uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1 - has_pong) * times->period_ns;
+	const uint64_t usual_ns = later_of(now_ns + (periods - has_pong) * times->period_ns,
 					   boot_ns ? earliest_ns + KNET_CHECK_MS * SCENARIO_MS : 0);
-	uint64_t latest_ns = later_of(usual_ns, now_ns + boot_ns + periods * times->period_ns);
+	uint64_t latest_ns = later_of(usual_ns, now_ns + boot_ns + periods * times->period_ns), up_ns;
 
+	if (has_pong && link->up_ns <= link->silent_ns + times->period_ns) /* only the last one was missing */
+		earliest_ns = now_ns + 1;
+	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
 		latest_ns += (totem.token_ms / 4 - sooner(totem.join_ms, totem.token_ms / 4)) * SCENARIO_MS;
 	consensus_widen(world, node, &earliest_ns, &latest_ns);
 	consensus_widen(world, other, &earliest_ns, &latest_ns);
-	switch (join_races_open(world, knet_join_window(world, node, other), earliest_ns,
-				latest_ns + totem.join_ms * SCENARIO_MS)) {
-	case JOIN_EARLIEST:
-		return earliest_ns;
-	case JOIN_LATEST:
-		return latest_ns;
-	default:
-		return usual_ns;
-	}
+	latest_ns += window_latency_ns(world, world->node_count);
+	up_ns = join_races_open(world, knet_join_window(world, node, other),
+				(struct window_times){sooner(earliest_ns, usual_ns), usual_ns, latest_ns},
+				totem.join_ms * SCENARIO_MS);
+	keep_order_of_joins(world, node, earliest_ns, up_ns);
+	keep_order_of_joins(world, other, earliest_ns, up_ns);
+	return up_ns;
 }
 
-struct link_update {           /* what one update of all pairs has found */
-	uint32_t ping_is_lost; /* the answer to that race; NONE: it has not been asked */
+struct link_update {             /* what one update of all pairs has found */
+	uint32_t ping_is_lost;   /* the answer to that race; NONE: it has not been asked */
+	uint32_t pong_is_recent; /* likewise */
 	bool rings_have_met;
 };
 
@@ -373,6 +404,24 @@ static bool race_for_ping(struct world *world, uint32_t node, const struct knet_
 	return update->ping_is_lost != 0;
 }
 
+/*
+ * A daemon that resumes answers the pings in its socket. Its link has gone down only if the last pong before the pause is older
+ * than the timeout by then. The model assumes the oldest.
+ */
+static bool race_for_pong(struct world *world, uint32_t node, const struct knet_link *link,
+			  const struct knet_times *times, struct link_update *update)
+{
+	const struct totem_times totem = daemon_times(world, node);
+	const uint64_t pause_ns = state_of(world)->now_ns - link->silent_ns;
+
+	if (!windows_are_chosen(world) || pause_ns >= times->detect_ns ||
+	    pause_ns + times->pongs * times->period_ns < (totem.token_ms - totem.hold_ms) * SCENARIO_MS)
+		return false;
+	if (update->pong_is_recent == NONE)
+		update->pong_is_recent = race_ask(world, DOUBT_LOST_PING, CHOOSE_WINDOW, 2);
+	return update->pong_is_recent != 0;
+}
+
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number,
 			 struct link_update *update)
 {
@@ -385,14 +434,19 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
 	const uint32_t periods = times.pongs - has_resumed;
 
+	ALWAYS(link->silent_ns <= now_ns && times.pongs > 0);
+	link->pinged_ns = 0;
 	if (has_resumed && may_outlive_ring(world, node, link, &times))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
-	if (link->up_ns > link->silent_ns || now_ns >= down_ns ||
+	if (link->up_ns > link->silent_ns ||
+	    (now_ns >= down_ns && !(has_resumed && share_ring && race_for_pong(world, node, link, &times, update))) ||
 	    (was_cut_off && share_ring && !has_resumed && race_for_ping(world, node, link, &times, update)))
-		link->up_ns = was_cut_off && !share_ring ? choose_up_ns(world, node, other, &times, periods)
-							 : now_ns + periods * times.period_ns;
+		link->up_ns =
+			was_cut_off && !share_ring
+				? choose_up_ns(world, node, other, link, &times, periods)
+				: now_ns + (periods - keeps_pong(world, node, other, periods)) * times.period_ns;
 	if (link->up_ns > now_ns && share_ring)
 		link->up_ns = allow_for_token_hold(world, node, link, link->up_ns);
 	link->silent_ns = NEVER_NS;
@@ -589,6 +643,7 @@ static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other, 
 	pair->latency_ns = use.latency_ns;
 	note_contact(world, node, other, use.is_wired && !is_blocked);
 	if (is_blocked != (pair->is_blocked != 0)) {
+		ALWAYS(is_blocked || knet_state(world)->blocked_pairs);
 		pair->is_blocked = is_blocked;
 		knet_state(world)->blocked_pairs += is_blocked ? 1u : -1u;
 		reach_path_changed(world, node, other);
@@ -610,7 +665,7 @@ static uint64_t update_pairs(struct world *world)
 {
 	const struct knet_state *state = knet_state(world);
 	bool updates_all = state->network_has_changed || state->due_ns <= state_of(world)->now_ns;
-	struct link_update update = {.ping_is_lost = NONE};
+	struct link_update update = {.ping_is_lost = NONE, .pong_is_recent = NONE};
 	uint64_t due_ns = NEVER_NS;
 
 	for (uint32_t node = 0; node < world->node_count; node++) {
@@ -667,15 +722,35 @@ static void watch_quick_restart(struct world *world, uint32_t index, bool has_ex
 	}
 }
 
+/*
+ * Has it resumed, given up its token, and heard nobody since? Its consensus timeout then runs on through a further pause, and
+ * may end before its links are up.
+ */
+static bool gathers_alone(const struct world *world, uint32_t node)
+{
+	const uint64_t resumed_ns = knet_resumed_ns(world, node);
+
+	if (!resumed_ns || !gathers_by(world, node, state_of(world)->now_ns))
+		return false;
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (other != node && pair_of(world, node, other)->contact.ended_ns >= resumed_ns)
+			return false;
+	return true;
+}
+
 static void update_presence(struct world *world, uint32_t index)
 {
 	struct knet_node *node = &knet_state(world)->nodes[index];
 	const enum knet_presence presence = presence_of(world, index);
 
 	if (node->presence == KNET_PAUSED) {
-		node->resumed_ns = presence == KNET_ACTIVE ? state_of(world)->now_ns : 0;
+		if (presence != KNET_ACTIVE || !node->gathers_alone)
+			node->resumed_ns = presence == KNET_ACTIVE ? state_of(world)->now_ns : 0;
 		node->is_frozen = 0;
 	}
+	node->gathers_alone = presence == KNET_PAUSED && gathers_alone(world, index);
+	if (node->gathers_alone)
+		node->resumed_ns = later_of(node->resumed_ns, token_timeout_ns(world, index));
 	if ((presence == KNET_ABSENT) != (node->presence == KNET_ABSENT))
 		watch_quick_restart(world, index, presence == KNET_ABSENT);
 	if (presence == KNET_ABSENT)
@@ -685,8 +760,28 @@ static void update_presence(struct world *world, uint32_t index)
 	node->presence = presence;
 }
 
+/* What the model relies on. Only the links of an active pair carry packets, and only such a pair can be blocked. */
+static void assert_consistent(const struct world *world)
+{
+	uint32_t blocked_pairs = 0;
+
+	for (uint32_t node = 1; node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++) {
+			const struct knet_pair *pair = pair_of(world, node, other);
+
+			blocked_pairs += pair->is_blocked != 0;
+			NEVER(pair->is_blocked && pair->contact.is_open);
+			ALWAYS(!(pair->is_blocked || pair->contact.is_open) ||
+			       (node_active(world, node) && node_active(world, other)));
+			ALWAYS(pair->window.earliest_ns <= pair->window.latest_ns);
+		}
+	ALWAYS(blocked_pairs == knet_state(world)->blocked_pairs);
+	ALWAYS(!blocked_pairs || knet_state(world)->due_ns != NEVER_NS); /* or the cluster would settle apart */
+}
+
 void knet_links_update(struct world *world)
 {
+	const bool has_updated_all = knet_state(world)->network_has_changed; /* the check is as costly as that */
 	uint64_t due_ns = update_pairs(world), now_ns = state_of(world)->now_ns;
 	struct knet_state *state = knet_state(world);
 
@@ -696,11 +791,14 @@ void knet_links_update(struct world *world)
 			update_presence(world, i);
 	if (state->due_ns <= now_ns)
 		state->due_ns = NEVER_NS;
-	if (due_ns >= state->due_ns)
-		return;
-	state->due_ns = due_ns;
-	world_reserve(world, 1, 0);
-	participant_event(world, &knet_links, due_ns, false, (struct event){0});
+	if (due_ns < state->due_ns) {
+		ALWAYS(due_ns > now_ns);
+		state->due_ns = due_ns;
+		world_reserve(world, 1, 0);
+		participant_event(world, &knet_links, due_ns, false, (struct event){0});
+	}
+	if (has_updated_all)
+		assert_consistent(world);
 }
 
 void knet_links_catch_up(struct world *world)

@@ -14,6 +14,7 @@
 #include "sim/world/totem/link_notes.h"
 #include "sim/world/device_races.h"
 #include "sim/world/races.h"
+#include "sim/world/time_windows.h"
 
 #define CONTACT_LATE 3u        /* joins were lost: it takes as long as a lost member */
 #define STAGES_MAX 3u          /* rings on the way to one of all, at most */
@@ -63,6 +64,7 @@ static void list_rings(struct world *world, uint32_t component, struct component
 		world->list[rings] = ring;
 		world->list[world->node_count + rings++] = node;
 	}
+	ALWAYS(rings > 0 && ring != NONE); /* every active node is on a ring */
 	*found = (struct component){
 		.first_ready_ns = NEVER_NS,
 		.rings = rings,
@@ -172,6 +174,7 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 	const uint64_t missed_ns = state_of(world)->now_ns - ring->broken_ns;
 	bool forms_anew = missed_ns >= ms(times.token_ms);
 
+	ALWAYS(ring->broken_ns <= state_of(world)->now_ns);
 	if (!forms_anew)
 		ring_await_token(world, slot, &times);
 	if (!(ring->flags & RING_REFORM)) {
@@ -184,6 +187,7 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 	if (forms_anew)
 		ring->flags |= RING_REFORM;
 	ring->broken_ns = NEVER_NS;
+	window_cancel(world, ring->window);
 }
 
 /* Does a node of the component wait for some that went while it was paused? It calls the others, who wait with it. */
@@ -290,6 +294,8 @@ static bool look_at_component(struct world *world, uint32_t component, struct co
 		return false;
 	ring->contact_ns = NEVER_NS;
 	ring->stages = 0;
+	ring->shift_ns = 0;
+	ring->flags &= ~(uint32_t)RING_MERGE_TIMED;
 	if (found->has_met)
 		forget_meeting(world, component);
 	return true;
@@ -355,6 +361,46 @@ static uint64_t note_meeting(struct world *world, uint32_t component)
 	return met_ns;
 }
 
+/*
+ * Without knet, rings find each other when one announces itself. An idle ring does so each time that its token comes round,
+ * and a new one at once.
+ */
+static void choose_merge_time(struct world *world, uint32_t component, const struct component *found)
+{
+	const struct totem_times times = daemon_times(world, component);
+	const uint64_t now_ns = state_of(world)->now_ns;
+	uint64_t latest_ns = now_ns + ms(times.hold_ms + times.join_ms), chosen_ns;
+	bool is_timed = true;
+
+	for (uint32_t i = 0; i < found->rings; i++) {
+		is_timed &= (ring_of(world, world->list[i])->flags & RING_MERGE_TIMED) != 0;
+		latest_ns = ring_of(world, world->list[i])->ordered ? latest_ns : 0;
+	}
+	if (is_timed || found->ready_ns <= now_ns)
+		return;
+	latest_ns = later_of(latest_ns, found->ready_ns) + window_latency_ns(world, found->size);
+	chosen_ns = window_draw_ns(world, WINDOW_MERGE,
+				   (struct window_times){sooner(now_ns + ms(times.join_ms), found->ready_ns),
+							 found->ready_ns, latest_ns});
+	for (uint32_t i = 0; i < found->rings; i++) {
+		ring_of(world, world->list[i])->flags |= RING_MERGE_TIMED;
+		ring_of(world, world->list[i])->shift_ns = (int64_t)chosen_ns - (int64_t)found->ready_ns;
+	}
+}
+
+static void apply_windows(struct world *world, uint32_t component, struct component *found)
+{
+	int64_t shift_ns = found->has_lost ? 0 : INT64_MIN;
+
+	if (!world->knet && found->rings > 1 && !found->has_lost && found->first_ready_ns == NEVER_NS)
+		choose_merge_time(world, component, found);
+	for (uint32_t i = 0; i < found->rings; i++)
+		if (ring_of(world, world->list[i])->shift_ns > shift_ns)
+			shift_ns = ring_of(world, world->list[i])->shift_ns;
+	if (shift_ns >= 0 || found->ready_ns > (uint64_t)-shift_ns)
+		found->ready_ns += (uint64_t)shift_ns;
+}
+
 /* When the component's rings, which are in world->list, are ready to form one. */
 static void find_ready(struct world *world, uint32_t component, struct component *found)
 {
@@ -375,6 +421,8 @@ static void find_ready(struct world *world, uint32_t component, struct component
 		found->ready_ns = later_of(ready.lost, ready.merge);
 	else
 		found->ready_ns = ready.early != NEVER_NS ? ready.early : ready.merge;
+	if (windows_are_chosen(world))
+		apply_windows(world, component, found);
 	/* A node that was paused has only waited for consensus since it continued. */
 	if (world->knet && ready.lost && found->size == 1 && knet_resumed_ns(world, component))
 		found->ready_ns = later_of(found->ready_ns, knet_resumed_ns(world, component) +
@@ -626,6 +674,7 @@ static void open_chosen(struct world *world)
 			world->list[count++] = node;
 		node_of(world, node)->moves = 0;
 	}
+	ALWAYS(count > 0 && state_of(world)->forming.stages <= STAGES_MAX);
 	slot = ring_open(world, world->list, count);
 	ring_of(world, slot)->stages = state_of(world)->forming.stages;
 	ring_of(world, slot)->flags |= state_of(world)->forming.flags;

@@ -15,6 +15,7 @@
 #include "sim/world/device_races.h"
 #include "sim/world/races.h"
 #include "sim/world/reloads.h"
+#include "sim/world/time_windows.h"
 #include "sim/world/totem/ring_traffic.h"
 #include "sim/world/cpg_token.h"
 
@@ -329,6 +330,9 @@ static uint32_t find_next(struct world *world, uint32_t slot, uint32_t *before)
 	if (ring->by_token && !is_of_sync(message_at(world, reference)->kind) &&
 	    message_at(world, reference)->kind != MESSAGE_INJECTED)
 		ring->token_at = place_of(world, slot, message_at(world, reference)->sender);
+	/* The caller of a reload has passed the token on before it reads its file. */
+	if (ring->by_token && message_at(world, reference)->kind == MESSAGE_RELOAD)
+		ring->token_at = (ring->token_at + 1) % ring->member_count;
 	return reference;
 }
 
@@ -431,17 +435,55 @@ void ring_has_token(struct world *world, uint32_t slot)
 	ring_of(world, slot)->missed_ns = ring_of(world, slot)->resent_ns = NEVER_NS;
 }
 
+void rings_settle(struct world *world)
+{
+	for (uint32_t slot = 0; slot <= world->node_count; slot++)
+		if (ring_of(world, slot)->flags & RING_WHOLE)
+			ring_has_token(world, slot);
+}
+
+static bool has_goodbye(const struct world *world, uint32_t slot)
+{
+	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++)
+		if (node_of(world, ring_members(world, slot)[i])->leaving == LEFT)
+			return true;
+	return false;
+}
+
+/*
+ * When the members last saw the token. The ring without a silent member forms a token and a consensus timeout later. An idle
+ * token may be anywhere in its hold, unless the ring has only just become idle. After an outage, it may not be back yet.
+ */
+static uint64_t choose_broken_ns(struct world *world, uint32_t slot)
+{
+	struct ring_state *ring = ring_of(world, slot);
+	const uint64_t now_ns = state_of(world)->now_ns;
+	const uint64_t age_ns = ring->missed_ns != NEVER_NS && now_ns < ring->resent_ns ? now_ns - ring->missed_ns
+											: ring_token_age_ns(world, slot);
+	struct totem_times times;
+	uint64_t oldest_ns, due_ns, latest_ns, chosen_ns;
+
+	if (ring->member_count == 1 || !windows_are_chosen(world) || has_goodbye(world, slot))
+		return now_ns - age_ns;
+	times = daemon_times(world, ring_members(world, slot)[0]);
+	oldest_ns = later_of(age_ns, sooner(ring_hold_ns(world, slot), now_ns - ring->quiet_ns));
+	due_ns = now_ns + (times.token_ms + times.consensus_ms) * SCENARIO_MS;
+	latest_ns = due_ns + times.join_ms * SCENARIO_MS + window_latency_ns(world, ring->member_count);
+	chosen_ns = window_draw_ns(world, WINDOW_LOSS,
+				   (struct window_times){due_ns - oldest_ns, due_ns - age_ns, latest_ns});
+	ring->window = state_of(world)->windows.opened;
+	ring->shift_ns = (int64_t)(later_of(chosen_ns, due_ns) - due_ns);
+	return now_ns - (due_ns - sooner(chosen_ns, due_ns));
+}
+
 void ring_lose_token(struct world *world, uint32_t slot)
 {
 	struct ring_state *ring = ring_of(world, slot);
-	uint64_t now_ns = state_of(world)->now_ns;
 
 	ring->flags &= ~(uint32_t)RING_WHOLE;
 	if (ring->broken_ns == NEVER_NS) {
 		cpg_token_ring_breaks(world, slot);
-		ring->broken_ns = ring->missed_ns != NEVER_NS && now_ns < ring->resent_ns
-					  ? ring->missed_ns
-					  : now_ns - ring_token_age_ns(world, slot);
+		ring->broken_ns = choose_broken_ns(world, slot);
 	}
 	ring_has_token(world, slot);
 }

@@ -136,7 +136,7 @@ static uint32_t observe_outcomes(struct update *update, struct scenario scenario
 static void mark_doubted(struct update *update, const struct scenario *scenario, uint32_t untried_step,
 			 bool has_warning)
 {
-	const uint32_t of_state = RACE_AT_END | (update->uses_corosync ? RACE_VIA_PROGRAM : 0);
+	const uint32_t of_events = RACE_DURING | (update->uses_corosync ? RACE_VIA_PROGRAM : 0);
 
 	for (uint32_t i = 0; update->races.step_count && i < update->observed.use_count; i++) {
 		const struct fact_use *use = &update->observed.uses[i];
@@ -145,9 +145,9 @@ static void mark_doubted(struct update *update, const struct scenario *scenario,
 		const bool is_query =
 			use->key == EXPECT_REPLY && (step->verb == VERB_GETINFO || step->verb == VERB_GETQUORATE);
 
-		if (is_query || expect_key_is(use->key, of_state)
+		if (is_query || expect_key_is(use->key, RACE_AT_END)
 			    ? doubts.at_end
-			    : doubts.during && expect_key_is(use->key, RACE_DURING)) {
+			    : doubts.during && expect_key_is(use->key, of_events)) {
 			use->fact->seen->unknown = observed_race;
 			if (has_warning &&
 			    (!is_query || step->expect.reply.has_quorate || step->expect.reply.info.given))
