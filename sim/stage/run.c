@@ -51,6 +51,7 @@ struct run {
 	bool is_set_up;
 	struct race_log races;
 	bool has_gaps;             /* its scenario has forgotten steps */
+	struct choice_recorder *recorder; /* not owned; NULL: the cluster's choices are not kept */
 	struct rerun_setup reruns; /* scenario is NULL: other choices are not tried */
 };
 
@@ -375,12 +376,16 @@ static void open_stage(struct run *run, const struct run_options *options)
 								     .observe = run->watching[i].watcher->observe,
 								     .sees = run->watching[i].watcher->sees,
 								     .is_passive = true};
+	run->choice = plan.choice;
+	if (run->recorder) {
+		run->recorder->source = plan.choice;
+		plan.choice = choice_recorded(run->recorder);
+	}
 	stage_open(&run->stage, &plan);
 	if (run->scenario->program_count)
 		stage_observe(&run->stage,
 			      (struct observer){.ctx = run, .observe = follow_instance, .is_passive = true});
 	run->stage.judge.warns = true;
-	run->choice = plan.choice;
 	if (!options->tries_choices || run->scenario->daemons)
 		return;
 	run->reruns = (struct rerun_setup){run->scenario, options->core, options->stop,
@@ -534,8 +539,16 @@ static void end_run(void *ctx)
 void run_scenario(const struct scenario *scenario, const struct run_options *options, struct run_result *result)
 {
 	struct whole_run whole = {make_run(scenario, result), options};
+	struct choice_recorder recorder = {0};
+	bool has_ended;
 
-	if (memory_lasts(play_on_stage, &whole)) {
+	if (seed_blame_needs_programs(scenario, options))
+		whole.run->recorder = &recorder;
+	has_ended = memory_lasts(play_on_stage, &whole);
+	if (has_ended && recorder.count && result->failures && !result->stuck)
+		seed_blame_programs(options, &recorder, result);
+	free(recorder.made);
+	if (has_ended) {
 		if (options->tries_choices && scenario->daemons && !result->plain && !result->stuck &&
 		    run_choice(scenario, options, &(struct choice_marks){0}).ctx != choice_noisy.ctx)
 			seed_blame_packets(options, result);

@@ -3,11 +3,13 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
+#include "sim/scenario/tags.h"
 #include "sim/world/real/client_protocol.h"
 
 #define SHRINK_RUNS_MAX 128u
 #define SHRINK_WORK_MAX 4000000u
 #define RERUN_WORK_MAX 64000000u
+#define PROGRAM_RUNS_MAX 8u /* to shrink the choices of a run with real programs */
 #define CHOICES_TEXT_MAX 80u
 #define PACKET_FAULTS_MAX 256u /* with so many, each run is expensive */
 
@@ -89,22 +91,26 @@ static uint32_t most_unusual_kind(struct mark_list list)
 	return list.marks[0].kind;
 }
 
+static char *name_choices(struct mark_list needed, bool passes)
+{
+	char *choices = mark_list_text(needed);
+	const bool is_short = strlen(choices) <= CHOICES_TEXT_MAX;
+	char *text = text_format("the seed made an unusual choice: %s. Without it, %s%s%s",
+				 choice_description(most_unusual_kind(needed)),
+				 passes ? "the run passes" : "only other checks fail", is_short ? "\n" : "",
+				 is_short ? choices : "");
+
+	free(choices);
+	return text;
+}
+
 static char *describe(struct blame *blame, struct choice source, bool passes)
 {
-	char *choices, *text = NULL;
+	char *text;
 
 	blame->needed = record_choices(blame, source);
 	shrink(blame);
-	choices = mark_list_text(blame->needed);
-	if (blame->needed.count) {
-		const bool is_short = strlen(choices) <= CHOICES_TEXT_MAX;
-
-		text = text_format("the seed made an unusual choice: %s. Without it, %s%s%s",
-				   choice_description(most_unusual_kind(blame->needed)),
-				   passes ? "the run passes" : "only other checks fail", is_short ? "\n" : "",
-				   is_short ? choices : "");
-	}
-	free(choices);
+	text = blame->needed.count ? name_choices(blame->needed, passes) : NULL;
 	free(blame->needed.marks);
 	return text;
 }
@@ -151,6 +157,105 @@ void seed_blame(const struct rerun_setup *setup, struct choice source, struct ru
 	rerun_close(&plain);
 }
 
+/* ---- real programs ---- */
+
+static bool fails_again(const struct scenario *scenario, struct run_options options, const struct verdict *failure,
+			bool *passes)
+{
+	struct run_result result;
+	bool fails;
+
+	options.is_repetition = true;
+	options.tries_choices = options.trace = false;
+	memset(options.watchers, 0, sizeof options.watchers);
+	run_scenario(scenario, &options, &result);
+	fails = result.stuck != NULL;
+	for (uint32_t i = 0; i < result.verdict_count; i++)
+		fails |= verdicts_match(&result.verdicts[i], failure, BY_PLACE);
+	*passes = !result.failures;
+	run_result_free(&result);
+	return fails;
+}
+
+/* Runs the programs again, without a seed and with these choices. */
+static bool fails_with(struct mark_list list, struct run_options options, const struct run_result *result,
+		       const struct verdict *failure, bool *passes)
+{
+	struct scenario scenario = *result->scenario;
+
+	scenario.has_choices = true;
+	scenario.choice_count = list.count;
+	scenario.choices = list.marks;
+	scenario.seed = result->seed;
+	options.has_seed = options.strict = false;
+	return fails_again(&scenario, options, failure, passes);
+}
+
+/* Of the cluster's choices, only these kinds can change members, votes or deliveries. */
+static struct mark_list keep_races(struct choice_recorder *recorder)
+{
+	struct mark_list list = {0, recorder->made};
+
+	choice_recorder_sort(recorder);
+	for (uint32_t i = 0; i < recorder->count; i++) {
+		const uint32_t kind = recorder->made[i].kind;
+
+		if (kind >= CHOOSE_CALLER || kind == CHOOSE_MOVE || kind == CHOOSE_MOVER || kind == CHOOSE_CONTACT ||
+		    kind == CHOOSE_JOIN || kind == CHOOSE_RECOVER)
+			list.marks[list.count++] = recorder->made[i];
+	}
+	return list;
+}
+
+static struct verdict *first_failed_claim(struct run_result *result)
+{
+	for (struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
+	     verdict++)
+		if (verdict->kind == VERDICT_EXPECTATION && verdict_fails(verdict) && !verdict->warning)
+			return verdict;
+	return NULL;
+}
+
+bool seed_blame_needs_programs(const struct scenario *scenario, const struct run_options *options)
+{
+	return options->tries_choices && options->programs && !options->inputs && !scenario->daemons &&
+	       scenario_has_programs(scenario) && !scenario_is_from_probe(scenario) &&
+	       (options->has_seed || (scenario->has_seed && !scenario->has_choices));
+}
+
+void seed_blame_programs(const struct run_options *options, struct choice_recorder *recorder,
+			 struct run_result *result)
+{
+	struct verdict *failure = first_failed_claim(result);
+	struct mark_list needed = keep_races(recorder);
+	bool passes, is_ignored;
+	char *reason;
+
+	if (!failure || !needed.count || fails_with((struct mark_list){0}, *options, result, failure, &passes) ||
+	    !fails_with(needed, *options, result, failure, &is_ignored))
+		return;
+	for (uint32_t end = needed.count, runs = 0; end > 0 && needed.count > 1 && runs < PROGRAM_RUNS_MAX;
+	     end--, runs++) {
+		struct mark_list rest = mark_list_copy(needed.marks, needed.count, NULL);
+
+		memmove(&rest.marks[end - 1], &rest.marks[end], (--rest.count - (end - 1)) * sizeof *rest.marks);
+		if (fails_with(rest, *options, result, failure, &is_ignored)) {
+			memcpy(needed.marks, rest.marks, rest.count * sizeof *rest.marks);
+			needed.count = rest.count;
+		}
+		free(rest.marks);
+	}
+	if (options->stop && atomic_load(options->stop))
+		return;
+	/* What the checker has guessed, such as a missing `within`, is not the cause. */
+	failure->why[0] = '\0';
+	memset(failure->why_ids, 0, sizeof failure->why_ids);
+	failure->depends_on_seed = true;
+	reason = name_choices(needed, passes);
+	add_reason(failure, reason);
+	free(reason);
+}
+
 /* ---- real daemons ---- */
 
 /* Counts from 1. NULL: the run had fewer. */
@@ -169,19 +274,10 @@ static const struct incoming *packet_fault(const struct inputs *inputs, uint32_t
 static bool fails_without(uint32_t number, struct run_options options, const struct scenario *scenario,
 			  const struct verdict *failure)
 {
-	struct run_result result;
-	bool fails;
+	bool passes;
 
 	options.first_spared_packet = number;
-	options.is_repetition = true;
-	options.tries_choices = options.trace = false;
-	memset(options.watchers, 0, sizeof options.watchers);
-	run_scenario(scenario, &options, &result);
-	fails = result.stuck != NULL;
-	for (uint32_t i = 0; i < result.verdict_count; i++)
-		fails |= verdicts_match(&result.verdicts[i], failure, BY_PLACE);
-	run_result_free(&result);
-	return fails;
+	return fails_again(scenario, options, failure, &passes);
 }
 
 /* Runs are equal up to the first fault that one omits, so bisection finds a fault that turns the result. */

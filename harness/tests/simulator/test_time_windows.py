@@ -1,0 +1,209 @@
+"""Events whose time is a window, reloads as messages, and what a race leaves behind in a program."""
+
+import re
+import subprocess
+
+import pytest
+
+from harness.tests.simulator.test_races import KEEPS, KNET, choices, devices, fixture_run, ids  # noqa: F401
+
+TRACK = "{wait: 10s}, {trackstart: {node: 2, client: app, flags: CHANGES_ONLY, callbacks: [nodelist, quorum]}}, "
+OLD_SNAPSHOT = "{trackstart: {node: 1, client: new, flags: CURRENT}, after: %s, expect: {callbacks: {new: [nodelist: {members: [1, 2, 3]}, quorum]}}}"
+SILENT = "{trackstart: {node: 1, client: new, flags: CHANGES_ONLY}, after: %s, expect: {callbacks: {new: []}}}"
+FFSPLIT, SLOW = devices(2, "ffsplit"), KNET + "\nnetwork: {latency: 20ms}"
+
+
+def advice(done):
+    return re.search(r"(?:within: |wait until )(\w+)", done.undecided[0]["why"])[1]
+
+
+# ---- reloads ----
+
+@pytest.mark.parametrize("head", ["", KNET])
+@pytest.mark.parametrize("nodes, steps, callbacks", [
+    (4, "{crash: [3, 4]}, {reload: {nodes: 2}, after: 2s, %s}", "nodelist: {members: [1, 2]}, quorum: {quorate: false}, quorum: {quorate: true}"),
+    (3, "{crash: 3}, {reload: {nodes: 4}, after: 2s, %s}", "nodelist: {members: [1, 2]}, quorum: {quorate: true}, quorum: {quorate: false}"),
+    (3, "{crash: 3}, {reload: {nodes: 4}, %s}", "quorum: {quorate: false}"),
+])
+def test_a_reload_waits_for_the_next_sync_while_the_token_is_lost(run, head, nodes, steps, callbacks):
+    done = run(TRACK + steps % f"expect: {{callbacks: {{app: [{callbacks}]}}}}", "--strict", head=head, cluster=f"{{nodes: {nodes}}}")
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("stopped, expected", [(1, 5), (3, 4)])
+def test_a_waiting_reload_is_lost_with_its_caller(run, stopped, expected):
+    steps = f"{{crash: 5}}, {{reload: {{nodes: 4}}, after: 2s}}, {{stop: {stopped}, after: 1s, expect: {{info: {{2: {{highest_expected: {expected}}}}}}}}}"
+    assert not run(TRACK + steps, head=KNET, cluster="{nodes: 5}").failures
+
+
+@pytest.mark.parametrize("second, memberships", [("3s", [[2], [1, 2, 3]]), ("200ms", [[1, 2, 3]])])
+def test_the_consensus_timeout_runs_on_through_a_second_pause(run, second, memberships):
+    rings = ", ".join(f"nodelist: {{members: {members}}}, quorum" for members in memberships)
+    steps = "{pause: 2}, {resume: 2, after: 12s}, {pause: 2, after: 800ms}, " + f"{{resume: 2, after: {second}, expect: {{callbacks: {{app: [{rings}]}}}}}}"
+    done = run(TRACK + steps, "--strict", head=KNET)
+    assert done.returncode == 0, done.stderr
+
+
+# ---- windows ----
+
+@pytest.mark.parametrize("head, steps, outside, inside, window", [
+    (KNET, "{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.09 s"),
+    ("", "{wait: 10280ms}, {isolate: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.09 s"),
+    ("", "{wait: 10s}, {stop: 3}, " + OLD_SNAPSHOT, "10ms", "200ms", "0.05 s to 0.41 s"),
+    (KNET, "{stop: 3}, {wait: 10s}, {start: 3}, " + SILENT, "5s", "3100ms", "2.30 s to 4.22 s"),
+    ("", "{isolate: 3}, {wait: 10s}, {heal: all}, " + SILENT, "1s", "400ms", "0.05 s to 0.74 s"),
+])
+def test_a_call_in_a_window_is_undecided(run, head, steps, outside, inside, window):
+    assert run(steps % outside, "--strict", head=head).returncode == 0
+    done = run(steps % inside, head=head)
+    assert (done.failures, ids(done)) == ([], {"step-in-window"}) and window in done.undecided[0]["came"]
+    assert run(steps % inside, head=f"{head}\n{choices(done)}").failures
+    assert not run(steps % advice(done), head=head).undecided
+
+
+def test_a_claim_that_holds_anywhere_in_the_window_is_decided(run):
+    steps = "{wait: 10s}, {crash: 3}, {getinfo: {node: 1}, after: 7700ms, expect: {reply: {quorum: 2}, always: {quorate: {1: true}}}}"
+    assert run(steps, "--strict").returncode == 0
+
+
+@pytest.mark.parametrize("head, cluster, steps, limit, safe", [
+    (KNET, "{nodes: 3}", "{wait: 10s}, {crash: 3, expect: {within: %s, members: {1: [1, 2]}}}", "7900ms", "8100ms"),
+    (KNET, "{nodes: 3}", "{wait: 10s}, {crash: 3}, {expect: {within: %s, members: {1: [1, 2]}}}", "7900ms", "8100ms"),
+    (SLOW, "{nodes: 3}", "{stop: 3}, {wait: 10s}, {start: 3, expect: {within: %s, members: [1, 2, 3]}}", "4500ms", "5200ms"),
+    (SLOW, "{nodes: 3}", "{wait: 10s}, {stop: 3, expect: {within: %s, members: {1: [1, 2]}}}", "1s", "1500ms"),
+    (KNET, FFSPLIT, TRACK + "{wait: 11s}, {crash: 1, expect: {within: %s, callbacks: {app: [nodelist, quorum: {quorate: true}]}}}", "8s", "12600ms"),
+])
+def test_a_deadline_in_a_window_is_undecided_and_the_advice_is_safe(run, head, cluster, steps, limit, safe):
+    done = run(steps % limit, head=head, cluster=cluster)
+    assert (done.failures, ids(done), advice(done)) == ([], {"deadline-in-window"}, safe)
+    assert run(steps % safe, "--strict", head=head, cluster=cluster).returncode == 0
+
+
+def test_a_timeout_that_counts_from_the_ring_moves_with_its_window(run):
+    steps = "{wait: 10s}, {crash: 3}, {getinfo: {node: 1}, after: %s, expect: {reply: {highest_expected: 2}}}"
+    cluster = "{nodes: 3, quorum: {last_man_standing: 1}}"
+    assert ids(run(steps % "17900ms", cluster=cluster)) == {"step-in-window"}
+    assert run(steps % "18200ms", "--strict", cluster=cluster).returncode == 0
+
+
+@pytest.mark.parametrize("after, expected", [("8s", {"change-in-window"}), ("15s", set())])
+def test_a_restart_may_meet_the_old_connection_to_qnetd(run, after, expected):
+    done = run(TRACK + f"{{wait: 12s}}, {{crash: 1}}, {{start: 1, after: {after}, {KEEPS % 2}}}", head=KNET, cluster=devices(2, "lms"))
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+@pytest.mark.parametrize("after, expected", [("12s", {"step-in-window"}), ("20s", set())])
+def test_a_device_notices_a_silent_server_at_its_next_heartbeats(run, after, expected):
+    steps = f"{{wait: 23s}}, {{stop: 2}}, {{wait: 8s}}, {{crash: qnetd}}, {{getinfo: {{node: 1}}, after: {after}, expect: {{reply: {{total_votes: 1}}}}}}"
+    assert ids(run(steps, cluster=FFSPLIT)) == expected
+
+
+def test_a_short_pause_may_leave_the_links_up(run):
+    steps = TRACK + "{pause: {node: 1, for: %s}, expect: {callbacks: {app: [nodelist: {members: [1, 2, 3]}, quorum]}}}"
+    assert ids(run(steps % "1300ms", head=KNET)) == {"lost-ping"}
+    assert run(steps % "2500ms", "--strict", head=KNET).returncode == 0
+
+
+def test_seeds_draw_from_the_window(run):
+    done = run("{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT % "7700ms", "--seeds", "1..40")
+    assert 2 <= len(done.failures) <= 20
+    assert "at another time of its window" in " ".join(done.stderr.split())
+
+
+def test_without_deadlines_or_timed_steps_a_window_is_no_race(run):
+    steps = "{crash: 1, expect: {callbacks: {app: [nodelist, quorum]}}}, {start: 1, expect: {callbacks: {app: [nodelist, quorum]}}}, {stop: 1, %s}"
+    assert run(TRACK + steps % (KEEPS % 2), "--strict", head=SLOW, cluster=FFSPLIT).returncode == 0
+
+
+def test_the_token_is_back_when_the_cluster_has_settled(run):
+    steps = "{wait: 10s}, {isolate: {node: 3, for: 2s}}, {crash: 3}, " + OLD_SNAPSHOT % "7s"
+    assert run(steps, "--strict").returncode == 0
+
+
+# ---- needless warnings, and those that are not ----
+
+@pytest.mark.parametrize("nodes, before, expected", [(2, "", set()), (3, "", set()), (3, "{stop: 3}, ", {"lms-order"})])
+def test_a_heal_with_lms_is_a_race_only_if_quorum_needs_the_device(run, nodes, before, expected):
+    groups = [[1], list(range(2, nodes + 1))]
+    winner = 2 if nodes == 3 and not before else 1
+    done = run(f"{{wait: 22s}}, {before}{{partition: {groups}}}, {{heal: all, after: 30s, {KEEPS % winner}}}", head=KNET, cluster=devices(nodes, "lms"))
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+BOOTS = TRACK.replace("node: 2", "node: 1") + "{stop: [2, 3]}, {wait: 13660ms}, {start: 2}, {start: 3, after: 1s, expect: {%s}}"
+ONE_BY_ONE = "callbacks_include: {app: [nodelist: {members: [1, 2]}]}"
+
+
+def test_a_later_boot_may_catch_up_but_does_not_overtake(run):
+    assert run(BOOTS % "callbacks_exclude: {app: [nodelist: {members: [1, 3]}]}", "--strict", head=KNET).returncode == 0
+    assert ids(run(BOOTS % ONE_BY_ONE, head=KNET)) == {"links-come-up"}
+
+
+@pytest.mark.needs("corosync")
+def test_real_daemons_that_boot_a_second_apart_can_join_together(run):
+    assert run(BOOTS % ONE_BY_ONE, "--real", head=KNET).failures
+
+
+# ---- real programs ----
+
+WATCHER = """
+#include <corosync/quorum.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+static int exits;
+
+static void changed(quorum_handle_t handle, uint32_t quorate, uint64_t ring, uint32_t count, uint32_t *nodes)
+{
+	printf("%s with %u\\n", quorate ? "serving" : "suspended", count);
+	if (exits && !quorate)
+		exit(0);
+}
+
+int main(int argc, char **argv)
+{
+	quorum_callbacks_t callbacks = {changed};
+	quorum_handle_t handle;
+	uint32_t type;
+
+	exits = argc > 1;
+	setlinebuf(stdout);
+	if (quorum_initialize(&handle, &callbacks, &type) == CS_OK && quorum_trackstart(handle, CS_TRACK_CHANGES) == CS_OK)
+		quorum_dispatch(handle, CS_DISPATCH_BLOCKING);
+	return 1;
+}
+"""
+PAUSE, NO_LOSS = "{run: app}, {pause: {node: 3, for: 20s}", "expect: {output_exclude: {app: [suspended]}}"
+
+
+@pytest.fixture(name="watcher", scope="module")
+def fixture_watcher(tmp_path_factory):
+    path = tmp_path_factory.mktemp("watcher") / "watcher"
+    subprocess.run(["cc", "-x", "c", "-", "-o", path, "-lquorum"], input=WATCHER, text=True, check=True)
+    return path
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("head, steps, expected", [
+    ("", f"{PAUSE}, {NO_LOSS}}}", {"rejoin"}),
+    ("", PAUSE + ", expect: {exit: {app: running}}}", {"rejoin"}),
+    ("", PAUSE + "}, {wait: 1s, expect: {exit: {app: running}}}", {"rejoin"}),
+    ("never: {output: {app: [suspended]}}", PAUSE + "}", {"rejoin"}),
+    ("", f"{PAUSE}}}, {{wait: 1s, {NO_LOSS}}}", set()),
+    (KNET, f"{PAUSE}, {NO_LOSS}}}", set()),
+    ("", "{pause: {node: 3, for: 20s}}, {run: app, expect: {exit: {app: running}, output: {app: [serving]}}}", set()),
+    ("", "{run: app}, {wait: 10s}, {crash: 1, expect: {within: 7900ms, output: {app: [serving with 2]}}}", {"deadline-in-window"}),
+    ("", "{run: app}, {wait: 10s}, {crash: 1, expect: {within: 8100ms, output: {app: [serving with 2]}}}", set()),
+    ("", f"{{run: app}}, {{wait: 10s}}, {{crash: 1}}, {{start: 1, after: 20s, {NO_LOSS}}}", set()),
+])
+def test_a_race_counts_for_what_it_leaves_behind(run, watcher, head, steps, expected):
+    done = run(steps, "--programs", head=f"{head}\nprograms: {{app: {{node: 3, run: {watcher} exit}}}}")
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+@pytest.mark.needs("corosync")
+def test_the_failure_of_a_program_names_the_choice_of_its_seed(run, watcher):
+    head, steps = f"programs: {{app: {{node: 3, run: {watcher}}}}}", f"{PAUSE}, {NO_LOSS}}}"
+    done = run(steps, "--programs", "--seeds", "1..8", head=head)
+    assert done.failures and all("the seed made an unusual choice" in failure["why"] for failure in done.failures)
+    assert run(steps, "--programs", head=f"{head}\n{choices(done)}").failures
