@@ -10,6 +10,7 @@ from pathlib import Path
 
 from harness.conform import (calibration, callbacks, driver, excerpts, incidents, links, outages, overlaps, pacemaker_logs, reloads, service_calls,
                              virtual_time)
+from harness.conform.generator import operation_claims
 from harness.conform.traffic import comparison as traffic
 from harness.support import make
 from harness.tools.check_records import RECORDS
@@ -20,6 +21,7 @@ COMPARISONS = {
     "links": links.COMPARISON,
     "callbacks": callbacks.COMPARISON,
     "overlaps": overlaps.COMPARISON,
+    **operation_claims.COMPARISONS,
     "outages": outages.COMPARISON,
     "reloads": reloads.COMPARISON,
     "traffic": traffic.COMPARISON,

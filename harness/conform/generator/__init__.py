@@ -6,6 +6,7 @@ client_calls    every votequorum feature and library call, for harness.conform.w
 large_timeouts  link faults with expectations, for harness.bench.compare.release
 
 overlapping_changes draws exactly two changes, for harness.conform.overlaps, and needs no profile.
+operations has five families of what operators do, and operation_claims compares them with real daemons.
 """
 
 import random
