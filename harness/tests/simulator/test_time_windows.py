@@ -47,8 +47,8 @@ def test_the_consensus_timeout_runs_on_through_a_second_pause(run, second, membe
 # ---- windows ----
 
 @pytest.mark.parametrize("head, steps, outside, inside, window", [
-    (KNET, "{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.09 s"),
-    ("", "{wait: 10280ms}, {isolate: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.09 s"),
+    (KNET, "{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.04 s"),
+    ("", "{wait: 10280ms}, {isolate: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.04 s"),
     ("", "{wait: 10s}, {stop: 3}, " + OLD_SNAPSHOT, "10ms", "200ms", "0.05 s to 0.41 s"),
     (KNET, "{stop: 3}, {wait: 10s}, {start: 3}, " + SILENT, "5s", "3100ms", "2.30 s to 4.22 s"),
     ("", "{isolate: 3}, {wait: 10s}, {heal: all}, " + SILENT, "1s", "400ms", "0.05 s to 0.74 s"),

@@ -349,6 +349,20 @@ static void keep_order_of_joins(struct world *world, uint32_t node, uint64_t ear
 		}
 }
 
+/*
+ * How long after their links are up two rings may begin to form one. With a third node, the commit token can meet a link that
+ * is still down, and is then sent again.
+ */
+static uint64_t announcement_ns(const struct world *world, const struct totem_times *totem)
+{
+	const uint64_t resent_ms = totem->token_ms / 4 - sooner(totem->join_ms, totem->token_ms / 4);
+	uint32_t active_count = 0;
+
+	for (uint32_t node = 0; node < world->node_count && active_count <= 2; node++)
+		active_count += node_active(world, node);
+	return (active_count > 2 ? resent_ms : sooner(resent_ms, totem->hold_ms)) * SCENARIO_MS;
+}
+
 /* When a link between two rings is up, if it needs so many more pings. */
 static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, struct knet_link *link,
 			     const struct knet_times *times, uint32_t periods)
@@ -370,7 +384,7 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
-		latest_ns += (totem.token_ms / 4 - sooner(totem.join_ms, totem.token_ms / 4)) * SCENARIO_MS;
+		latest_ns += announcement_ns(world, &totem);
 	consensus_widen(world, node, &earliest_ns, &latest_ns);
 	consensus_widen(world, other, &earliest_ns, &latest_ns);
 	latest_ns += window_latency_ns(world, world->node_count);
