@@ -310,14 +310,18 @@ static uint64_t choose_leave_ns(struct world *world, uint32_t node, uint64_t unl
 	const uint64_t earliest_ns = state_of(world)->now_ns + 4 * world->scenario->network.latency_ns + STOP_NS;
 	const uint64_t usual_ns = earliest_ns + unload_ns + (world_pick(world, 2, CHOOSE_STOP) ? LATE_STOP_NS : 0);
 	const uint64_t join_ns = daemon_times(world, node).join_ms * SCENARIO_MS;
-	uint64_t latest_ns;
+	const uint64_t last_leave_ns = earliest_ns + unload_ns + LATE_STOP_NS;
+	struct window_times ring;
+	uint64_t leave_ns;
 
 	if (member_count == 1 || !windows_are_chosen(world))
 		return usual_ns;
-	latest_ns = earliest_ns + unload_ns + LATE_STOP_NS + window_latency_ns(world, member_count);
-	return window_draw_ns(world, WINDOW_LEAVE,
-			      (struct window_times){earliest_ns + join_ns, usual_ns + join_ns, latest_ns + join_ns}) -
-	       join_ns;
+	ring = (struct window_times){earliest_ns + join_ns, usual_ns + join_ns,
+				     last_leave_ns + join_ns + window_sync_ns(world, member_count)};
+	leave_ns = window_draw_ns(world, WINDOW_LEAVE, ring) - join_ns;
+	if (leave_ns > last_leave_ns) /* the rest delays the ring */
+		ring_of(world, node_of(world, node)->ring)->leave_shift_ns = (uint32_t)sooner(leave_ns - last_leave_ns, UINT32_MAX);
+	return sooner(leave_ns, last_leave_ns);
 }
 
 static void simulated_begin_stop(struct world *world, uint32_t node)
@@ -384,6 +388,8 @@ void daemon_left(struct world *world, uint32_t node, uint32_t boots)
 		wipe_disk(world, node);
 	if (world->knet)
 		knet_links_leave(world, node);
+	if (ring_of(world, state->ring)->leave_shift_ns)
+		ring_of(world, state->ring)->shift_ns = ring_of(world, state->ring)->leave_shift_ns;
 	go_down(world, node, DOWN_STOP, is_heard(world, node) ? LEFT : STAYS, false, NULL);
 }
 

@@ -162,7 +162,7 @@ struct ring_state {
 	uint64_t quiet_ns;   /* since when nothing is sent on it */
 	int64_t shift_ns;    /* by which a time window moves the ring that follows it */
 	uint32_t window;     /* the number of the window that its lost token has opened; 0: none */
-	uint32_t reserved;
+	uint32_t leave_shift_ns; /* becomes shift_ns when a member that stops has said goodbye */
 	uint32_t generation;
 	uint32_t flags;
 	uint32_t member_count;        /* as installed */

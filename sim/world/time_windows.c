@@ -9,8 +9,8 @@
 #include "sim/world/totem/knet_links.h"
 
 /* The commit token, recovery and the sync of all services took 14.5 rotations (corosync 3.1.7, at 20 ms and 40 ms). */
-#define ROTATIONS_PER_RING 15U
-#define SIMULATED_SYNC_PACKETS 4U
+#define HALF_ROTATIONS_PER_RING 29U
+#define SIMULATED_SYNC_PACKETS 2U
 
 static struct time_windows *windows_of(const struct world *world)
 {
@@ -68,7 +68,8 @@ uint64_t window_time_ns(struct window_choice choice, struct window_times times)
 	return choice.answer == WINDOW_EARLIEST ? times.earliest_ns : times.latest_ns;
 }
 
-uint64_t window_latency_ns(const struct world *world, uint32_t member_count)
+/* A real device takes so long to answer that the token has begun to rest, and the sync goes on only with the token. */
+uint64_t window_sync_ns(const struct world *world, uint32_t member_count)
 {
 	uint64_t latency_ns = world->scenario->network.latency_ns;
 
@@ -77,7 +78,9 @@ uint64_t window_latency_ns(const struct world *world, uint32_t member_count)
 
 		latency_ns = later_of(latency_ns, link_now(world, node, next).latency_ns);
 	}
-	return (latency_ns + world->scenario->network.jitter_ns) * member_count * ROTATIONS_PER_RING;
+	return (latency_ns + world->scenario->network.jitter_ns) *
+		       (member_count * HALF_ROTATIONS_PER_RING / 2 - SIMULATED_SYNC_PACKETS) +
+	       (devices(world) ? daemon_times(world, 0).hold_ms * SCENARIO_MS : 0);
 }
 
 /* ---- open windows ---- */
@@ -120,8 +123,9 @@ void window_open(struct world *world, struct window_choice choice, uint64_t earl
 		window->latest_ns = later_of(window->latest_ns, latest_ns);
 		return;
 	}
-	if (windows->count == WINDOWS_MAX) { /* the cluster has been changing for long, so the oldest may matter */
-		report(world, windows->open, DOUBT_CHANGE_IN_WINDOW);
+	if (windows->count == WINDOWS_MAX) {
+		if (state_of(world)->races.passing & DOUBTS_OF_WINDOW)
+			report(world, windows->open, DOUBT_CHANGE_IN_WINDOW);
 		remove_window(windows, windows->open);
 	}
 	windows->open[windows->count++] = (struct time_window){.choice = choice,
@@ -269,7 +273,7 @@ static uint64_t next_timeout_ns(const struct world *world)
 /* From the event to its last callback. A sync that a device has held goes on only with the token. */
 static uint64_t sync_ns(const struct world *world)
 {
-	return SCENARIO_MS + SIMULATED_SYNC_PACKETS * world->scenario->network.latency_ns +
+	return SCENARIO_MS + 2 * SIMULATED_SYNC_PACKETS * world->scenario->network.latency_ns +
 	       (devices(world) ? 2 * daemon_times(world, 0).hold_ms * SCENARIO_MS : 0);
 }
 

@@ -108,10 +108,14 @@ def find_undecided(command: list[str], scenarios: list[Json]) -> list[bool]:
     return [any(verdict.get("warning") == "undecided" for verdict in verdicts[scenario["scenario"]]) for scenario in scenarios]
 
 
-def check(family: str, seed: int, context: Context) -> list[Checked]:
-    """Runs one scenario in the simulator, and in each phase on real daemons."""
+def check(family: str, seed: int, context: Context) -> list[Checked] | None:
+    """Runs one scenario in the simulator, and in each phase on real daemons. None if a real daemon ends in the first step."""
     phases, results = draw_scenarios(family, seed), []
-    real = [claims_of(phase, context.stored(trace_of, phase)) for phase in phases]
+    traces = [context.stored(trace_of, phase) for phase in phases]
+    if any(line["step"] == 0 and line.get("event") == "node_down" for trace in traces for line in trace):
+        context.note("replaced", "a daemon aborted while the cluster started")
+        return None
+    real = [claims_of(phase, trace) for phase, trace in zip(phases, traces)]
     claims = claims_of(phases[0], trace_of(context.simulated, phases[0]))
     scenarios = [with_claim(phases[0], key, claim) for key, claim in claims.items()]
     for key, scenario, is_undecided in zip(claims, scenarios, find_undecided(context.simulated, scenarios)):
@@ -132,18 +136,21 @@ def count_contradicted(results: list[list[Checked]], scopes: tuple[str, ...]) ->
     return sum(any(claim.is_contradicted() and claim.scope in scopes for claim in claims) for claims in results)
 
 
-def summary(family: str, results: list[list[Checked]]) -> str:
+def summary(family: str, drawn: list[list[Checked] | None]) -> str:
     """One paragraph."""
+    results = [claims for claims in drawn if claims]
+    replaced = f" Replaced, because a real daemon aborted in the first step: {len(drawn) - len(results)}." * (None in drawn)
     claims = [claim for own in results for claim in own]
     once = sum(any(claim.failed_phases == 1 and not claim.is_undecided for claim in own) for own in results)
     return (f"**{FAMILIES[family].title}:** {len(results)} scenarios, {count_strict(results)} of them without `undecided`; "
             f"{len(claims)} claims, {sum(claim.is_undecided for claim in claims)} of them `undecided`. "
             f"Scenarios contradicted about the whole run or the settled state: {count_contradicted(results, ('run', 'settled'))}; "
-            f"about a step: {count_contradicted(results, ('step',))}; in one phase only: {once}.")
+            f"about a step: {count_contradicted(results, ('step',))}; in one phase only: {once}.{replaced}")
 
 
-def limits(results: list[list[Checked]]) -> list[Limit]:
+def limits(drawn: list[list[Checked] | None]) -> list[Limit]:
     """A step may be contradicted in a few scenarios, since real daemons have rare orders of events."""
+    results = [claims for claims in drawn if claims]
     strict = count_strict(results)
     return [Limit("scenarios contradicted about the whole run or the settled state", count_contradicted(results, ("run", "settled")), len(results)),
             Limit("scenarios contradicted about a step", count_contradicted(results, ("step",)), strict, STEP_PERCENT_MAX * strict / 100)]

@@ -68,6 +68,8 @@ static void time_echo(struct world *world, uint32_t node, struct window_choice c
 	window_open(world, choice, now_ns + interval_ns,
 		    later_of(device_of(world, node)->due_ns[DEVICE_ECHO], now_ns) + interval_ns,
 		    later_of(device_of(world, node)->due_ns[DEVICE_ECHO], now_ns + interval_ns) + interval_ns);
+	/* A server that is back by the next echo request resets the connection then. */
+	window_expose(world, choice.number, now_ns);
 }
 
 void devices_choose_phase(struct world *world)

@@ -387,7 +387,7 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 		latest_ns += announcement_ns(world, &totem);
 	consensus_widen(world, node, &earliest_ns, &latest_ns);
 	consensus_widen(world, other, &earliest_ns, &latest_ns);
-	latest_ns += window_latency_ns(world, world->node_count);
+	latest_ns += window_sync_ns(world, world->node_count);
 	up_ns = join_races_open(world, knet_join_window(world, node, other),
 				(struct window_times){sooner(earliest_ns, usual_ns), usual_ns, latest_ns},
 				totem.join_ms * SCENARIO_MS);

@@ -378,7 +378,7 @@ static void choose_merge_time(struct world *world, uint32_t component, const str
 	}
 	if (is_timed || found->ready_ns <= now_ns)
 		return;
-	latest_ns = later_of(latest_ns, found->ready_ns) + window_latency_ns(world, found->size);
+	latest_ns = later_of(latest_ns, found->ready_ns) + window_sync_ns(world, found->size);
 	chosen_ns = window_draw_ns(world, WINDOW_MERGE,
 				   (struct window_times){sooner(now_ns + ms(times.join_ms), found->ready_ns),
 							 found->ready_ns, latest_ns});

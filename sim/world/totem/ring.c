@@ -468,7 +468,7 @@ static uint64_t choose_broken_ns(struct world *world, uint32_t slot)
 	times = daemon_times(world, ring_members(world, slot)[0]);
 	oldest_ns = later_of(age_ns, sooner(ring_hold_ns(world, slot), now_ns - ring->quiet_ns));
 	due_ns = now_ns + (times.token_ms + times.consensus_ms) * SCENARIO_MS;
-	latest_ns = due_ns + window_latency_ns(world, ring->member_count);
+	latest_ns = due_ns + window_sync_ns(world, ring->member_count - 1);
 	chosen_ns = window_draw_ns(world, WINDOW_LOSS,
 				   (struct window_times){due_ns - oldest_ns, due_ns - age_ns, latest_ns});
 	ring->window = state_of(world)->windows.opened;
