@@ -161,14 +161,20 @@ def decode(output: str, subject: str) -> tuple[Any, BaseException | None]:
 # ---- reports ----
 
 
+def _quote(value: object) -> str:
+    short = reprlib.Repr()
+    short.maxstring = short.maxother = QUOTED_VALUE_CHARACTERS
+    try:
+        return short.repr(value)
+    except Exception:  # as for a huge int; a call must not fail for its report
+        return f"<{type(value).__name__}>"
+
+
 def describe(node: object, function: object, arguments: tuple[object, ...], keywords: dict[str, object], result: object,
              error: BaseException | None) -> str:
     """As in: call(2, fetch, 'http://node1/') returned 200"""
-    short = reprlib.Repr()
-    short.maxstring = short.maxother = QUOTED_VALUE_CHARACTERS
-    words = [str(node), name_of(function).rpartition(".")[2], *map(short.repr, arguments),
-             *(f"{key}={short.repr(value)}" for key, value in keywords.items())]
-    return f"call({', '.join(words)}) " + (f"returned {short.repr(result)}" if error is None else f"raised {short.repr(error)}")
+    words = [str(node), name_of(function).rpartition(".")[2], *map(_quote, arguments), *(f"{key}={_quote(value)}" for key, value in keywords.items())]
+    return f"call({', '.join(words)}) " + (f"returned {_quote(result)}" if error is None else f"raised {_quote(error)}")
 
 
 def without_pickles(scenario: str) -> str:

@@ -45,7 +45,7 @@ def test_the_file_passes_after_a_fix(program, tmp_path, script, keys, steps):
     compile_c(tmp_path, "app", SOURCE, "-lvotequorum")
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 1}}\nprograms: {{app: {{node: 1, {keys}, run: '{script}'}}}}\n"
                                      f"steps: [start: all, {steps}]\n")
-    search = votesim(program, "swarm", "--programs", "--runs=8", "-o", "found", "s.yaml", cwd=tmp_path)
+    search = votesim(program, "swarm", "--programs", "--runs=12", "-o", "found", "s.yaml", cwd=tmp_path)
     assert "app exits with status 3" in search.stdout, search.stdout + search.stderr
     paths = [path for path in (tmp_path / "found").glob("*.yaml") if "exits with status 3" in path.read_text()]
     assert paths

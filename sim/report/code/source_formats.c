@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 #include "sim/base/xml_text.h"
 #include "sim/report/code/source_manifest.h"

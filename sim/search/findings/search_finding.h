@@ -29,9 +29,10 @@ struct search_finding {
 	uint32_t why;     /* enum why */
 	uint32_t refusal; /* of WHY_REFUSED: enum vq_refusal */
 	struct verdict verdict;
-	char reason[WHY_TEXT];  /* `why` as text */
-	char subject[80];       /* what it is about: a position, a program or a resource; may be "" */
-	uint64_t exit_after_ns; /* since its step began, of a program that an earlier step has started; else 0 */
+	char reason[WHY_TEXT]; /* `why` as text */
+	char subject[80];      /* what it is about: a position, a program or a resource; may be "" */
+	uint64_t exit_after_ns,
+		exit_age_ns; /* of an exit: the time since its step began, and since its program did */
 };
 
 /* For a failure, a hazard or an accepted violation. */

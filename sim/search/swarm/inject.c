@@ -87,7 +87,7 @@ static void record_life(struct inject_baseline *recorded, const struct judge *ju
 					     .status = STATUS_RUNNING};
 	} else if (judge->seen->kind == OBSERVE_PROGRAM_ENDED &&
 		   (life = inject_find_life(recorded, program, UINT32_MAX))) {
-		life->last_step = count_own_steps(judge->scenario, judge->seen->step);
+		life->duration_ns = judge->seen->time_ns - record->started_ns;
 		life->status = record->first_status;
 		life->was_ended_by_step = was_ended_by_step(record);
 	}
@@ -133,8 +133,8 @@ static void watch_instance(void *ctx, const struct judge *judge)
 					   .rule = UINT32_MAX,
 					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
 	finding->verdict.node = record->node;
-	if (record->step_plus_one <= observation->step)
-		finding->exit_after_ns = observation->time_ns - judge->check->began_ns + 1;
+	finding->exit_after_ns = observation->time_ns - judge->check->began_ns;
+	finding->exit_age_ns = observation->time_ns - record->started_ns;
 	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u%s",
 		       inject_first_instance(judge->scenario, program), status,
 		       record->failure.is_of_first ? "" : SUBJECT_OF_OTHER_PROCESS);

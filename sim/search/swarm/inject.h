@@ -105,8 +105,9 @@ struct inject_resource {
 
 struct inject_life { /* of a program's first process, from one start */
 	uint32_t program;
-	uint32_t first_step, last_step; /* as count_own_steps() numbers them */
-	uint32_t status;                /* STATUS_RUNNING: it has not exited */
+	uint32_t first_step; /* as count_own_steps() numbers it */
+	uint64_t duration_ns;
+	uint32_t status; /* STATUS_RUNNING: it has not exited */
 	bool was_ended_by_step;
 };
 
