@@ -54,6 +54,12 @@ static void put_number(struct proc_text *text, uint64_t number, const char *suff
 	put_string(text, suffix);
 }
 
+static void put_signed(struct proc_text *text, int number, const char *suffix)
+{
+	put_string(text, number < 0 ? "-" : "");
+	put_number(text, (uint64_t)(number < 0 ? -number : number), suffix);
+}
+
 static void put_hex(struct proc_text *text, uint64_t number, unsigned digits, const char *suffix)
 {
 	while (digits--)
@@ -189,14 +195,29 @@ static uint64_t cpu_time_ns(const struct proc_text *text, unsigned index)
 	return index == 16 ? text->thread->children_time.user_ns : text->thread->children_time.system_ns;
 }
 
+/* Fields 18, 19 and 39 to 41: priority, nice value, CPU, real-time priority and policy. */
+static int scheduling_field(const struct shared_thread *thread, unsigned index)
+{
+	const struct thread_priority priority = thread ? thread->priority : (struct thread_priority){0};
+
+	switch (index) {
+	case 18:
+		return priority.level ? -1 - priority.level : 20 + priority.nice;
+	case 19:
+		return priority.nice;
+	case 39: /* the lowest of its two */
+		return thread && thread->excluded_cpus & 1;
+	default:
+		return index == 40 ? priority.level : priority.policy;
+	}
+}
+
 /* `index` as in proc_pid_stat(5). False: the kernel's value stays. */
 static bool put_stat_field(struct proc_text *text, unsigned index, const char *in_kernel)
 {
 	static const char fixed[][10] = {
-		[10] = "0",  [11] = "0", [12] = "0",           [13] = "0",
-		[18] = "20", [19] = "0", [23] = VIRTUAL_BYTES, [24] = RESIDENT_PAGES,
-		[29] = "0",  [30] = "0", [32] = "0",           [35] = "0",
-		[39] = "0",  [41] = "0", [42] = "0",
+		[10] = "0", [11] = "0", [12] = "0", [13] = "0", [23] = VIRTUAL_BYTES, [24] = RESIDENT_PAGES,
+		[29] = "0", [30] = "0", [32] = "0", [35] = "0", [42] = "0",
 	};
 	const char state = state_of(text, *in_kernel);
 
@@ -204,6 +225,8 @@ static bool put_stat_field(struct proc_text *text, unsigned index, const char *i
 		put_bytes(text, &state, 1);
 	else if (index >= 14 && index <= 17)
 		put_number(text, cpu_time_ns(text, index) / TICK_NS, "");
+	else if (index == 18 || index == 19 || (index >= 39 && index <= 41))
+		put_signed(text, scheduling_field(text->thread, index), "");
 	else if (index == 22)
 		put_number(text, start_ticks(text->thread), "");
 	else if (!text->thread && ((index >= 26 && index <= 28) || (index >= 45 && index <= 51)))
@@ -327,10 +350,7 @@ static void print_smaps(struct proc_text *text)
 
 static void print_oom_score(struct proc_text *text)
 {
-	const int score = text->thread ? text->thread->oom_score : 0;
-
-	put_string(text, score < 0 ? "-" : "");
-	put_number(text, (uint64_t)(score < 0 ? -score : score), "\n");
+	put_signed(text, text->thread ? text->thread->oom_score : 0, "\n");
 }
 
 /* ---- which file is it? ---- */

@@ -45,7 +45,8 @@ static void respond_addresses(struct world *world, uint32_t connection, uint32_t
 		if (!node_has_link(world, node, link))
 			continue;
 		address = link_address(world, node, link);
-		wire_set_u32(bytes, 24, address.is_ipv6 ? AF_INET6 : AF_INET);
+		if (!count) /* the response has one family, so corosync garbles the addresses of another */
+			wire_set_u32(bytes, 24, address.is_ipv6 ? AF_INET6 : AF_INET);
 		memcpy(bytes + 32 + 16 * (size_t)count++, address.bytes, sizeof address.bytes);
 	}
 	wire_set_header(bytes, response_ids[ADDRESSES], 32 + 16 * (size_t)count,

@@ -154,8 +154,8 @@ enum tracker_match { MATCH_EXACT = 1, MATCH_PREFIX = 2, MATCH_BOTH = 3 };
 void trackers_notify(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
 		     enum tracker_match match);
 /* For statistics that appear or disappear: notifies prefix trackers immediately. */
-void trackers_notify_stats(struct world *world, uint32_t node, const char *key, struct value before,
-			   struct value after);
+void trackers_notify_stats(struct world *world, uint32_t node, const char *key, enum key_change change,
+			   struct value value);
 /* Notifies trackers of single statistics that changed since the last poll. False if there are no such trackers. */
 bool trackers_poll_stats(struct world *world, uint32_t node);
 bool values_equal(struct value one, struct value other);

@@ -133,10 +133,10 @@ void stats_connection(struct world *world, uint32_t connection, bool opens)
 	describe_connection(world, connection, stem, list);
 	for (uint32_t i = 0; i < CONNECTION_STATISTICS; i++) {
 		uint64_t storage;
-		struct value value = value_of(&list[i], &storage), none = {0};
+		struct value value = value_of(&list[i], &storage);
 
 		snprintf(name, sizeof name, "%.200s%s", stem, list[i].name);
-		trackers_notify_stats(world, node, name, opens ? none : value, opens ? value : none);
+		trackers_notify_stats(world, node, name, opens ? CHANGE_ADD : CHANGE_DELETE, value);
 	}
 }
 

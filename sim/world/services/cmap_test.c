@@ -150,7 +150,7 @@ static void tracker_sees_a_link_go_down(void **state)
 	event = programs_read(&programs, map, OUT_EVENT);
 	assert_response(event, 9, 336 + 1 + 1, VQ_OK);
 	assert_string_equal((const char *)event->bytes + 40, "stats.knet.node3.link0.connected");
-	assert_memory_equal(event->bytes + 336, "\0\1", 2);
+	assert_memory_equal(event->bytes + 336, "\0\0", 2); /* corosync passes the new value as the old one too */
 	assert_null(programs_read(&programs, map, OUT_EVENT));
 	programs_close(&programs);
 }

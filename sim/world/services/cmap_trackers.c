@@ -157,17 +157,22 @@ void trackers_notify(struct world *world, uint32_t node, const char *key, struct
 
 /* ---- statistics ---- */
 
-void trackers_notify_stats(struct world *world, uint32_t node, const char *key, struct value before,
-			   struct value after)
+/* corosync 3.1.7 passes a statistic's current value as both the new and the old one, in every kind of event. */
+static void send_statistic(struct world *world, const struct cmap_tracker *tracker, const char *key,
+			   enum key_change change, struct value value)
 {
-	enum key_change change = after.type ? CHANGE_ADD : CHANGE_DELETE;
+	send_event(world, tracker, key, change, value, value);
+}
 
+void trackers_notify_stats(struct world *world, uint32_t node, const char *key, enum key_change change,
+			   struct value value)
+{
 	for (uint32_t i = cmap_node(world, node)->trackers; i; i = tracker_at(world, i)->next) {
 		const struct cmap_tracker *tracker = tracker_at(world, i);
 
 		if (tracker->changes & CHANGE_STATISTICS && tracker->changes & CHANGE_PREFIX &&
 		    tracker->changes & (uint32_t)change && strncmp(key, tracker->key, strlen(tracker->key)) == 0)
-			send_event(world, tracker, key, change, before, after);
+			send_statistic(world, tracker, key, change, value);
 	}
 }
 
@@ -179,7 +184,7 @@ static void poll_tracker(struct world *world, uint32_t node, struct cmap_tracker
 		     before = {tracker->last.type, tracker->last.size, tracker->last.bytes};
 
 	if (before.type && now.type && !values_equal(before, now))
-		send_event(world, tracker, tracker->key, CHANGE_MODIFY, before, now);
+		send_statistic(world, tracker, tracker->key, CHANGE_MODIFY, now);
 	tracker->last.type = now.type;
 	tracker->last.size = now.size < sizeof tracker->last.bytes ? now.size : (uint32_t)sizeof tracker->last.bytes;
 	if (now.type)

@@ -67,6 +67,7 @@ struct ring_position {        /* of the last ring message that a local client ca
 	uint32_t number;      /* of the message in the ring's order */
 	uint32_t connections; /* how many the node has had */
 	uint32_t is_in_sync;
+	uint32_t pid; /* of that client; 0: unknown */
 };
 
 static struct ring_position *last_sent(const struct world *world, uint32_t node)
@@ -324,11 +325,11 @@ static uint32_t last_pending(const struct world *world, uint32_t node)
 	return node_of(world, node)->ring == NONE ? 0 : ring_of(world, node_of(world, node)->ring)->pending_last;
 }
 
-static void record_sent(struct world *world, uint32_t node)
+static void record_sent(struct world *world, uint32_t node, uint32_t pid)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
 	struct ring_position sent = {ring->generation, ring->ordered, last_sent(world, node)->connections,
-				     last_sent(world, node)->is_in_sync};
+				     last_sent(world, node)->is_in_sync, pid};
 
 	for (uint32_t i = ring->pending_first; i; i = message_at(world, i)->next)
 		sent.number++;
@@ -361,7 +362,7 @@ static void serve_request(struct world *world, uint32_t number, const struct que
 	else
 		kind->request(world, number, bytes, request->size);
 	if (last_pending(world, node) != last && !(kind->invisible_requests >> id & 1u))
-		record_sent(world, node);
+		record_sent(world, node, connection_counts(world, number)->pid);
 }
 
 /* Whether the node's daemon is reading its sockets. */
@@ -491,14 +492,16 @@ static void accept_or_refuse(struct world *world, uint32_t number)
 /*
  * On a real node, starting a program takes longer than a token rotation, so earlier clients' requests have been
  * delivered by the time it connects. Here programs start in zero time, so a new connection waits for that instead.
+ * The sender itself needs no start, so it can connect again while its own request is still on the ring.
  */
-static bool has_undelivered_requests(const struct world *world, uint32_t index)
+static bool has_undelivered_requests(const struct world *world, uint32_t number)
 {
+	const uint32_t index = connection_of(world, number)->node;
 	const struct node_state *node = node_of(world, index);
 	const struct ring_position *sent = last_sent(world, index);
 	const struct ring_state *ring;
 
-	if (!node->up)
+	if (!node->up || (sent->pid && sent->pid == connection_counts(world, number)->pid))
 		return false;
 	ring = ring_of(world, node->ring);
 	return sent->generation == ring->generation && node->barriers == ring->member_count &&
@@ -511,7 +514,7 @@ static void accept_when_ready(struct world *world, uint32_t number)
 
 	if (connection_of(world, number)->release_ns)
 		return;
-	if (has_undelivered_requests(world, node))
+	if (has_undelivered_requests(world, number))
 		schedule_resume(world, node, world->scenario->network.latency_ns + 1);
 	else
 		accept_or_refuse(world, number);
