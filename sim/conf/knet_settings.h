@@ -12,7 +12,7 @@
 
 #define KNET_CHECK_MS 200u /* knet looks at its links this often */
 #define KNET_SETUP_MS 300u /* from the start of a daemon until it has set its links up */
-/* Of a simulated limit. Above it, links that return one by one can break a real ring (harness.conform.outage_margin). */
+/* Of a simulated limit. Above it, links that return one by one can break a real ring (harness.conform.outages). */
 #define KNET_SAFE_PERCENT 80u
 
 struct knet_settings {                    /* as configured */
