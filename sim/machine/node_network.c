@@ -199,6 +199,7 @@ void network_close(struct node_network *network)
 
 	if (!network)
 		return;
+	network->watch.report_addresses = NULL; /* the daemons are closed first */
 	for (uint32_t i = 0; i < network->host_count; i++)
 		network_node_off(network, i);
 	for (uint32_t i = 0; i < network->host_count; i++) {

@@ -49,6 +49,8 @@ struct daemon_watch {
 	void (*report_storm)(void *ctx, uint32_t node, uint32_t packets);
 	/* A datagram of the node does not arrive as usual, although its path is open. */
 	void (*report_fault)(void *ctx, uint32_t node, enum packet_fate fate);
+	/* The node's addresses have changed. In the cluster, `count` configured ones are now down, missing or on another node. */
+	void (*report_addresses)(void *ctx, uint32_t node, uint32_t count);
 	uint32_t storm_limit;
 	uint32_t faults_left; /* after so many reported faults, CHOOSE_PACKET is no longer asked */
 };

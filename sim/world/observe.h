@@ -20,7 +20,8 @@ enum observation_kind {
 	OBSERVE_NODE_DOWN,    /* node; number: enum down_cause; text: why, for an abort */
 	OBSERVE_NODE_PAUSED,  /* node */
 	OBSERVE_NODE_RESUMED, /* node */
-	OBSERVE_REACH,        /* who can reach whom has changed: ask world_view.reaches */
+	OBSERVE_REACH,        /* who can reach whom has changed: ask world_view.reaches. With a node: its programs have
+				 changed real daemons' addresses, and `number` of these are now down or away */
 	OBSERVE_RELOADED,     /* node; config */
 	OBSERVE_CANCEL_WFA,   /* node: the key was set here */
 	/* ground truth: rings (totem and the sync engine, not votequorum) */

@@ -191,6 +191,7 @@ struct ring_clock {
 	uint8_t limits_size;     /* a path has an MTU */
 	uint8_t has_timed_out;   /* the world's last wait for the delivery of all messages */
 	uint8_t is_restless;     /* and the rings were complete for long before */
+	uint32_t lost_addresses; /* of corosync, which programs have taken down or away; the world does not know */
 	uint32_t cut_links;      /* numbers of the links that have been cut somewhere since the last heal, as bits */
 };
 

@@ -179,7 +179,8 @@ static enum network_state assess_network(const struct judge *judge)
 	struct ring_timeouts current = {0};
 	uint64_t hop_ns = clock->link_delay_ns;
 	/* Cuts of two links may leave a path open in both directions, but with no link that works in both. */
-	bool is_even = paths_are_even(judge, &hop_ns) && !(clock->cut_links & (clock->cut_links - 1));
+	bool is_even = paths_are_even(judge, &hop_ns) && !(clock->cut_links & (clock->cut_links - 1)) &&
+		       !clock->lost_addresses;
 
 	clock->shortest_token_ns = clock->shortest_consensus_ns = NEVER_NS;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
@@ -608,6 +609,8 @@ void ring_clock_observe(const struct judge *judge)
 		(void)follow_reach(judge);
 		break;
 	case OBSERVE_REACH: /* a path may also have changed its latency, or one of its links */
+		if (seen->node < judge->check->node_count)
+			clock_of(judge)->lost_addresses = (uint32_t)seen->number;
 		if (!follow_reach(judge))
 			ring_clock_change(judge, CHANGE_MIXED);
 		break;

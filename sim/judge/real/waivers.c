@@ -189,8 +189,9 @@ const struct waiver check_waivers[] = {
 	 "The token cannot rotate eight times within its timeout.", "paths or timeouts change",
 	 "A ring may break at any moment."},
 	{"uneven-paths", WAIVER_SKIPS, OF_TIMING | OF(SETTLED_RINGS) | OF_DELIVERED, paths_are_uneven,
-	 "Paths work in one direction only, or do not form separate partitions.", "they are healed",
-	 "Totem promises no stable ring on them."},
+	 "Paths work in one direction only, or do not form separate partitions, or a program has taken an address "
+	 "of corosync down.",
+	 "they are healed", "Totem promises no stable ring on them."},
 	{"undelivered", WAIVER_SKIPS, OF_SETTLED | OF_DELIVERED, delivery_has_timed_out,
 	 "A step has timed out before all messages were delivered, amid lost packets or a backlog.",
 	 "they are delivered", "Each loss can cost a timeout."},

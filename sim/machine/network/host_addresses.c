@@ -20,16 +20,19 @@ static void add_address(struct network_host *host, const struct interface_addres
 	host->addresses[host->address_count++] = *address;
 }
 
-static void compare_with_configuration(struct node_network *network)
+/* Only the addresses of node `changed` have changed. */
+static void compare_with_configuration(struct node_network *network, uint32_t changed)
 {
 	struct shared_network *shared = &network->shared->network;
+	uint32_t count = 0;
 
-	shared->addresses_differ = 0;
 	for (uint32_t i = 0; i < shared->address_count && i < SHARED_ADDRESSES; i++)
 		for (uint32_t node = 0; node < network->host_count; node++)
-			if (host_answers_for(&network->hosts[node], shared->addresses[i].bytes) !=
-			    (node == shared->addresses[i].node))
-				shared->addresses_differ = 1;
+			count += host_answers_for(&network->hosts[node], shared->addresses[i].bytes) !=
+				 (node == shared->addresses[i].node);
+	if (count != shared->addresses_differ && network->watch.report_addresses)
+		network->watch.report_addresses(network->watch.ctx, changed, count);
+	shared->addresses_differ = count;
 }
 
 /* As node/interfaces.c assigns it: the bytes that all nodes share on the link, but no node is the broadcast address. */
@@ -63,7 +66,7 @@ void host_reset_addresses(struct node_network *network, uint32_t node)
 		add_address(host, &address);
 	}
 	if (shared->addresses_differ)
-		compare_with_configuration(network);
+		compare_with_configuration(network, node);
 }
 
 /* ---- reading them from the kernel ---- */
@@ -127,7 +130,7 @@ void host_read_addresses(struct node_network *network, uint32_t node)
 		freeifaddrs(list);
 	}
 	machine_network_leave();
-	compare_with_configuration(network);
+	compare_with_configuration(network, node);
 }
 
 long host_setting(const struct node_network *network, uint32_t node, const char *name, int index, long fallback)

@@ -213,13 +213,16 @@ static long answer_for_socket(struct node_network *network, struct ip_socket *so
 	}
 }
 
-static void after_address_change(struct node_network *network, uint32_t node)
+static long after_address_change(struct node_network *network, uint32_t node)
 {
+	const uint32_t misplaced = network->shared->network.addresses_differ;
+
 	host_read_addresses(network, node);
 	for (uint32_t i = 0; i < network->slot_count; i++)
 		if (network->slots[i].socket)
 			socket_publish(network, network->slots[i].socket);
 	engine_wake_node(network->plan.engine, node); /* for those who monitor netlink */
+	return !network->watch.report_addresses && network->shared->network.addresses_differ > misplaced;
 }
 
 long server_answer(struct node_network *network, struct network_call *call)
@@ -237,8 +240,7 @@ long server_answer(struct node_network *network, struct network_call *call)
 	case CALL_IS_LINGERING:
 		return is_lingering(network, call);
 	case CALL_ADDRESSES_CHANGED:
-		after_address_change(network, call->node);
-		return 0;
+		return after_address_change(network, call->node);
 	case CALL_EMPTY_TAP: /* as before any call */
 		return 0;
 	case CALL_LIST_SOCKETS:

@@ -89,9 +89,9 @@ enum network_call_kind {
 	CALL_SET_OPTION,
 	CALL_GET_OPTION,
 	CALL_TAKE_ERROR,
-	CALL_READ_ERROR_QUEUE, /* `data` is a received_header and the payload */
-	CALL_UNSENT_BYTES,     /* args[0]: includes those that were sent but not acknowledged */
-	CALL_ADDRESSES_CHANGED,
+	CALL_READ_ERROR_QUEUE,  /* `data` is a received_header and the payload */
+	CALL_UNSENT_BYTES,      /* args[0]: includes those that were sent but not acknowledged */
+	CALL_ADDRESSES_CHANGED, /* returns 1 if that would cut off a real corosync, and the simulated one runs */
 	CALL_EMPTY_TAP,
 	CALL_LIST_SOCKETS, /* a part of /proc/net/tcp or the like. args: enum proc_table, offset */
 };
@@ -152,7 +152,7 @@ struct shared_address {
 struct shared_network {
 	uint32_t outbox_used;
 	uint32_t carriers;         /* a counter */
-	uint32_t addresses_differ; /* a node has lost its configured address, or taken another node's */
+	uint32_t addresses_differ; /* how often a node has lost a configured address, or taken another node's */
 	uint32_t address_count;
 	struct shared_address addresses[SHARED_ADDRESSES]; /* as configured */
 	struct network_call call;

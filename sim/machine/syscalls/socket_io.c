@@ -5,8 +5,6 @@
 #include "sim/machine/syscalls/sockets.h"
 
 #include <errno.h>
-#include <linux/netlink.h>
-#include <linux/rtnetlink.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
@@ -16,6 +14,7 @@
 #include "sim/machine/syscalls/corosync_socket.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/interface_changes.h"
 #include "sim/machine/syscalls/log_calls.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -198,19 +197,6 @@ static long try_send_stream(const struct socket_transfer *transfer, const struct
 	return result;
 }
 
-static void after_route_request(const struct msghdr *message)
-{
-	const struct nlmsghdr *request = message->msg_iovlen ? message->msg_iov->iov_base : NULL;
-	int type = request && message->msg_iov->iov_len >= sizeof *request ? request->nlmsg_type : RTM_NEWADDR;
-
-	if (type == RTM_NEWROUTE || type == RTM_NEWRULE || type == RTM_NEWNEIGH || type == RTM_NEWQDISC)
-		refuse_because(0, "adding a route, rule, neighbor or qdisc",
-			       "it has no effect on the simulated network; use a partition or link step");
-	if (type == RTM_NEWADDR || type == RTM_DELADDR || type == RTM_NEWLINK || type == RTM_DELLINK ||
-	    type == RTM_SETLINK)
-		network_call(CALL_ADDRESSES_CHANGED, 0);
-}
-
 static long try_send_native(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
 {
 	const long flags = transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0);
@@ -230,7 +216,7 @@ static long try_send_native(const struct socket_transfer *transfer, const struct
 	else
 		wake_peer(transfer->fd);
 	if (mark_kind(transfer->mark) == SOCKET_ROUTE)
-		after_route_request(message);
+		interface_changed_by_netlink(message);
 	if (transfer->total == 1 && !message->msg_name)
 		corosync_socket_after_send(transfer->fd);
 	return result;

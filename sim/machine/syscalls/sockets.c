@@ -18,6 +18,7 @@
 #include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/interface_changes.h"
 #include "sim/machine/syscalls/log_calls.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -512,8 +513,8 @@ static long interface_ioctl(uint32_t request, long argument)
 		return real;
 	result = K(ioctl, real, request, argument);
 	K(close, real);
-	if (result == 0 && (request == SIOCSIFADDR || request == SIOCSIFFLAGS || request == SIOCSIFNETMASK))
-		network_call(CALL_ADDRESSES_CHANGED, 0);
+	if (result == 0)
+		interface_changed_by_ioctl(request, (const void *)argument);
 	return result;
 }
 

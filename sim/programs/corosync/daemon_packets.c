@@ -156,11 +156,21 @@ static void report_fault(void *ctx, uint32_t node, enum packet_fate fate)
 		daemon_report(plan, node, &(struct real_message){.kind = REAL_MSG_PACKET_FAULT, .value = fate});
 }
 
+static void report_addresses(void *ctx, uint32_t node, uint32_t count)
+{
+	const struct daemons_plan *plan = ((const struct daemon_packets *)ctx)->plan;
+
+	/* The count is about the whole cluster, so any node can report that of the quorum server's machine. */
+	daemon_report(plan, node < plan->scenario->node_count ? node : 0,
+		      &(struct real_message){.kind = REAL_MSG_ADDRESSES, .value = count});
+}
+
 struct daemon_watch daemon_packets_watch(struct daemon_packets *packets)
 {
 	return (struct daemon_watch){.ctx = packets,
 				     .tap = read_packet,
 				     .report_storm = report_storm,
 				     .report_fault = report_fault,
+				     .report_addresses = report_addresses,
 				     .storm_limit = storm_limit(packets->plan->scenario)};
 }

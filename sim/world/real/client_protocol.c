@@ -62,6 +62,7 @@ static const struct {
 	[REAL_MSG_EXIT_SPINS] = {"exit spins", {U32(value)}},
 	[REAL_MSG_EXIT_HANGS] = {"exit hangs", {U32(value)}},
 	[REAL_MSG_PACKET_FAULT] = {"fault", {U32(value)}},
+	[REAL_MSG_ADDRESSES] = {"addresses", {U32(value)}},
 	[REAL_MSG_RUNAWAY] = {.keyword = "runaway"},
 	[REAL_MSG_STORM] = {"storm", {U32(packets), U32(packet_limit)}},
 	[REAL_MSG_GATHER] = {"gather", {U32(value), FIELD(WORD)}},

@@ -109,6 +109,7 @@ enum real_message_kind {
 	/* about a node's traffic, from the network */
 	REAL_MSG_STORM,        /* packets, packet_limit */
 	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */
+	REAL_MSG_ADDRESSES,    /* value: how many of the cluster's addresses are down, missing or on another node */
 	/* from its daemon's packets, in the order of enum srp_event */
 	REAL_MSG_GATHER,      /* value, text */
 	REAL_MSG_RECOVERY,    /* ring, entries: only their nodeid */

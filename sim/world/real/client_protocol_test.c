@@ -45,6 +45,7 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_EXIT_SPINS] = "exit spins 10",
 		[REAL_MSG_EXIT_HANGS] = "exit hangs 2005",
 		[REAL_MSG_PACKET_FAULT] = "fault 1",
+		[REAL_MSG_ADDRESSES] = "addresses 2",
 		[REAL_MSG_RUNAWAY] = "runaway",
 		[REAL_MSG_STORM] = "storm 9000 4783",
 		[REAL_MSG_GATHER] = "gather 4 node 2 has left",

@@ -763,6 +763,9 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 	case REAL_MSG_PACKET_FAULT:
 		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
 		break;
+	case REAL_MSG_ADDRESSES:
+		observe_node(world, OBSERVE_REACH, node, message->value, NULL);
+		break;
 	case REAL_MSG_GATHER:
 	case REAL_MSG_RECOVERY:
 	case REAL_MSG_OPERATIONAL:
