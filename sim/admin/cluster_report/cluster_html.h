@@ -1,6 +1,6 @@
 /* The cluster report as one self-contained HTML file without scripts. */
-#ifndef SIM_REPORT_CLUSTER_CLUSTER_HTML_H
-#define SIM_REPORT_CLUSTER_CLUSTER_HTML_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_CLUSTER_HTML_H
+#define SIM_ADMIN_CLUSTER_REPORT_CLUSTER_HTML_H
 
 #include "sim/admin/cluster_report/page.h"
 

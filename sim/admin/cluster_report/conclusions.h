@@ -1,6 +1,6 @@
 /* What the results mean, decided once, so that the summary, the guides and the diagrams cannot disagree. */
-#ifndef SIM_REPORT_CLUSTER_CONCLUSIONS_H
-#define SIM_REPORT_CLUSTER_CONCLUSIONS_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_CONCLUSIONS_H
+#define SIM_ADMIN_CLUSTER_REPORT_CONCLUSIONS_H
 
 #include <stdbool.h>
 #include <stdint.h>

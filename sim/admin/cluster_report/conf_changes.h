@@ -1,6 +1,6 @@
 /* The changes to a corosync.conf that the report can recommend: applied to its text, and described. */
-#ifndef SIM_REPORT_CLUSTER_CONF_CHANGES_H
-#define SIM_REPORT_CLUSTER_CONF_CHANGES_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_CONF_CHANGES_H
+#define SIM_ADMIN_CLUSTER_REPORT_CONF_CHANGES_H
 
 #include "sim/scenario/scenario.h"
 

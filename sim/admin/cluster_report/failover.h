@@ -1,6 +1,6 @@
 /* Failover time: how long no partition can work after a failure, and whether a watchdog expires in that time. */
-#ifndef SIM_REPORT_CLUSTER_FAILOVER_H
-#define SIM_REPORT_CLUSTER_FAILOVER_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_FAILOVER_H
+#define SIM_ADMIN_CLUSTER_REPORT_FAILOVER_H
 
 #include "sim/admin/cluster_report/page.h"
 

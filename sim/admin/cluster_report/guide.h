@@ -1,6 +1,6 @@
 /* Answers to administrators' common questions, for this cluster and the software that runs on it. */
-#ifndef SIM_REPORT_CLUSTER_GUIDE_H
-#define SIM_REPORT_CLUSTER_GUIDE_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_GUIDE_H
+#define SIM_ADMIN_CLUSTER_REPORT_GUIDE_H
 
 #include "sim/base/ensure.h"
 

@@ -2,8 +2,8 @@
  * The page for administrators: what failures do to a cluster, asked of nothing but its
  * configuration. What it says does not depend on the time or the machine.
  */
-#ifndef SIM_REPORT_CLUSTER_PAGE_H
-#define SIM_REPORT_CLUSTER_PAGE_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_PAGE_H
+#define SIM_ADMIN_CLUSTER_REPORT_PAGE_H
 
 #include <stdio.h>
 

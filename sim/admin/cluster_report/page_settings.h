@@ -1,8 +1,8 @@
 /*
  * A configuration in words: what each setting does, and what the manual warns of.
  */
-#ifndef SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
-#define SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_PAGE_SETTINGS_H
+#define SIM_ADMIN_CLUSTER_REPORT_PAGE_SETTINGS_H
 
 #include "sim/search/explore/classes.h"
 #include "sim/admin/cluster_report/software.h"

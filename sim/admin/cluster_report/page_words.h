@@ -1,8 +1,8 @@
 /*
  * Small pieces of text that the page and the comparison share. They live as long as the page.
  */
-#ifndef SIM_REPORT_CLUSTER_PAGE_WORDS_H
-#define SIM_REPORT_CLUSTER_PAGE_WORDS_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_PAGE_WORDS_H
+#define SIM_ADMIN_CLUSTER_REPORT_PAGE_WORDS_H
 
 #include <stdio.h>
 

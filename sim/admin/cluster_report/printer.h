@@ -1,6 +1,6 @@
 /* The sections of the cluster report, and their helpers. */
-#ifndef SIM_REPORT_CLUSTER_PRINTER_H
-#define SIM_REPORT_CLUSTER_PRINTER_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_PRINTER_H
+#define SIM_ADMIN_CLUSTER_REPORT_PRINTER_H
 
 #include "sim/base/json_text.h"
 #include "sim/admin/cluster_report/page.h"

@@ -1,6 +1,6 @@
 /* Changes to the corosync.conf that cure a problem, each with its simulated effect. */
-#ifndef SIM_REPORT_CLUSTER_RECOMMENDATIONS_H
-#define SIM_REPORT_CLUSTER_RECOMMENDATIONS_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_RECOMMENDATIONS_H
+#define SIM_ADMIN_CLUSTER_REPORT_RECOMMENDATIONS_H
 
 #include <stdbool.h>
 #include <stdint.h>

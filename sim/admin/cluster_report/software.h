@@ -1,6 +1,6 @@
 /* The software on top of corosync, which determines the consequences of losing quorum. */
-#ifndef SIM_REPORT_CLUSTER_SOFTWARE_H
-#define SIM_REPORT_CLUSTER_SOFTWARE_H
+#ifndef SIM_ADMIN_CLUSTER_REPORT_SOFTWARE_H
+#define SIM_ADMIN_CLUSTER_REPORT_SOFTWARE_H
 
 #include "sim/scenario/scenario.h"
 

@@ -1,6 +1,6 @@
 /* What the diagnosis claims about an incident, as an id with arguments. Only claim_text.c turns claims into sentences. */
-#ifndef SIM_LOGS_DIAGNOSE_CLAIM_H
-#define SIM_LOGS_DIAGNOSE_CLAIM_H
+#ifndef SIM_ADMIN_DIAGNOSE_CLAIM_H
+#define SIM_ADMIN_DIAGNOSE_CLAIM_H
 
 #include "sim/admin/diagnose/log_timeline.h"
 

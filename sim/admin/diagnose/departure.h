@@ -1,6 +1,6 @@
 /* A ring without some nodes, as the node that logged it saw that. Shared by the departure*.c files only. */
-#ifndef SIM_LOGS_DIAGNOSE_DEPARTURE_H
-#define SIM_LOGS_DIAGNOSE_DEPARTURE_H
+#ifndef SIM_ADMIN_DIAGNOSE_DEPARTURE_H
+#define SIM_ADMIN_DIAGNOSE_DEPARTURE_H
 
 #include "sim/admin/diagnose/incident.h"
 

@@ -1,6 +1,6 @@
 /* A diagnosis as a document for the terminal or a browser, and as JSON. */
-#ifndef SIM_LOGS_DIAGNOSE_DIAGNOSIS_REPORT_H
-#define SIM_LOGS_DIAGNOSE_DIAGNOSIS_REPORT_H
+#ifndef SIM_ADMIN_DIAGNOSE_DIAGNOSIS_REPORT_H
+#define SIM_ADMIN_DIAGNOSE_DIAGNOSIS_REPORT_H
 
 #include "sim/admin/diagnose/incident.h"
 #include "sim/admin/document/document.h"

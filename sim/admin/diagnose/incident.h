@@ -1,6 +1,6 @@
 /* What went wrong at one time, with its cause and its evidence. */
-#ifndef SIM_LOGS_DIAGNOSE_INCIDENT_H
-#define SIM_LOGS_DIAGNOSE_INCIDENT_H
+#ifndef SIM_ADMIN_DIAGNOSE_INCIDENT_H
+#define SIM_ADMIN_DIAGNOSE_INCIDENT_H
 
 #include "sim/admin/diagnose/claim.h"
 

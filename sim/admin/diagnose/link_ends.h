@@ -1,6 +1,6 @@
 /* The nodes that several failed links have in common. */
-#ifndef SIM_LOGS_DIAGNOSE_LINK_ENDS_H
-#define SIM_LOGS_DIAGNOSE_LINK_ENDS_H
+#ifndef SIM_ADMIN_DIAGNOSE_LINK_ENDS_H
+#define SIM_ADMIN_DIAGNOSE_LINK_ENDS_H
 
 #include "sim/admin/diagnose/incident.h"
 

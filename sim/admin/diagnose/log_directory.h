@@ -1,6 +1,6 @@
 /* The logs, the corosync.conf and the CIB in a directory, such as an unpacked sosreport or crm_report. */
-#ifndef SIM_LOGS_DIAGNOSE_LOG_DIRECTORY_H
-#define SIM_LOGS_DIAGNOSE_LOG_DIRECTORY_H
+#ifndef SIM_ADMIN_DIAGNOSE_LOG_DIRECTORY_H
+#define SIM_ADMIN_DIAGNOSE_LOG_DIRECTORY_H
 
 #include "sim/admin/logs/fact.h"
 

@@ -1,6 +1,6 @@
 /* The facts of all logs in one order of time, each once, and what they show of the cluster as a whole. */
-#ifndef SIM_LOGS_DIAGNOSE_LOG_TIMELINE_H
-#define SIM_LOGS_DIAGNOSE_LOG_TIMELINE_H
+#ifndef SIM_ADMIN_DIAGNOSE_LOG_TIMELINE_H
+#define SIM_ADMIN_DIAGNOSE_LOG_TIMELINE_H
 
 #include "sim/admin/logs/log_clocks.h"
 #include "sim/admin/logs/statement.h"

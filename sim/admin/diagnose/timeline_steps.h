@@ -1,6 +1,6 @@
 /* The steps of timeline_build() that have files of their own. */
-#ifndef SIM_LOGS_DIAGNOSE_TIMELINE_STEPS_H
-#define SIM_LOGS_DIAGNOSE_TIMELINE_STEPS_H
+#ifndef SIM_ADMIN_DIAGNOSE_TIMELINE_STEPS_H
+#define SIM_ADMIN_DIAGNOSE_TIMELINE_STEPS_H
 
 #include "sim/admin/diagnose/log_timeline.h"
 

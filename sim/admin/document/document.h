@@ -4,8 +4,8 @@
  * Each builder appends a node to `parent`, copies its text, and returns the new node. The HTML writer escapes all text.
  * The text writer does not, so users' text must already be printable (sim/base/printable.h).
  */
-#ifndef SIM_REPORT_DOCUMENT_DOCUMENT_H
-#define SIM_REPORT_DOCUMENT_DOCUMENT_H
+#ifndef SIM_ADMIN_DOCUMENT_DOCUMENT_H
+#define SIM_ADMIN_DOCUMENT_DOCUMENT_H
 
 #include <stdbool.h>
 #include <stdint.h>

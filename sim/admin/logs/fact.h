@@ -2,8 +2,8 @@
  * What a daemon has said about its cluster: the few lines of its log that matter here, one struct each. The reader of
  * logs and the tracker of a live session both end in these.
  */
-#ifndef SIM_LOGS_FACT_H
-#define SIM_LOGS_FACT_H
+#ifndef SIM_ADMIN_LOGS_FACT_H
+#define SIM_ADMIN_LOGS_FACT_H
 
 #include <stdbool.h>
 #include <stdint.h>

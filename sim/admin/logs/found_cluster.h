@@ -1,6 +1,6 @@
 /* What the logs show of the cluster, where no corosync.conf says it. */
-#ifndef SIM_LOGS_FOUND_CLUSTER_H
-#define SIM_LOGS_FOUND_CLUSTER_H
+#ifndef SIM_ADMIN_LOGS_FOUND_CLUSTER_H
+#define SIM_ADMIN_LOGS_FOUND_CLUSTER_H
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* Turns an entry of journalctl -o json into the line that -o short-iso-precise prints for it. */
-#ifndef SIM_LOGS_JOURNAL_JSON_H
-#define SIM_LOGS_JOURNAL_JSON_H
+#ifndef SIM_ADMIN_LOGS_JOURNAL_JSON_H
+#define SIM_ADMIN_LOGS_JOURNAL_JSON_H
 
 #include <stdbool.h>
 

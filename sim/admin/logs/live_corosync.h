@@ -1,6 +1,6 @@
 /* A running corosync on this machine, as a tracker of its votequorum sees it. */
-#ifndef SIM_LOGS_LIVE_COROSYNC_H
-#define SIM_LOGS_LIVE_COROSYNC_H
+#ifndef SIM_ADMIN_LOGS_LIVE_COROSYNC_H
+#define SIM_ADMIN_LOGS_LIVE_COROSYNC_H
 
 #include "sim/admin/logs/fact.h"
 

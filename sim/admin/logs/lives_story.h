@@ -1,6 +1,6 @@
 /* What happened to the cluster, as steps: what the logs say, and where they leave it open, the likeliest. */
-#ifndef SIM_LOGS_LIVES_STORY_H
-#define SIM_LOGS_LIVES_STORY_H
+#ifndef SIM_ADMIN_LOGS_LIVES_STORY_H
+#define SIM_ADMIN_LOGS_LIVES_STORY_H
 
 #include "sim/admin/logs/log_nodes.h"
 #include "sim/scenario/scenario.h"

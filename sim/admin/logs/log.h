@@ -1,6 +1,6 @@
 /* Logs of corosync: its own file's format, syslog's, and what journalctl prints. */
-#ifndef SIM_LOGS_LOG_H
-#define SIM_LOGS_LOG_H
+#ifndef SIM_ADMIN_LOGS_LOG_H
+#define SIM_ADMIN_LOGS_LOG_H
 
 #include "sim/admin/logs/fact.h"
 

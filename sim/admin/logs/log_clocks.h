@@ -1,6 +1,6 @@
 /* Puts all logs on one clock, for `record` and `diagnose`. */
-#ifndef SIM_LOGS_LOG_CLOCKS_H
-#define SIM_LOGS_LOG_CLOCKS_H
+#ifndef SIM_ADMIN_LOGS_LOG_CLOCKS_H
+#define SIM_ADMIN_LOGS_LOG_CLOCKS_H
 
 #include "sim/admin/logs/fact.h"
 

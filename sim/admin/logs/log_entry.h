@@ -1,6 +1,6 @@
 /* Splits a line of syslog, the journal, corosync.log or pacemaker.log into time, host, program and message. */
-#ifndef SIM_LOGS_LOG_ENTRY_H
-#define SIM_LOGS_LOG_ENTRY_H
+#ifndef SIM_ADMIN_LOGS_LOG_ENTRY_H
+#define SIM_ADMIN_LOGS_LOG_ENTRY_H
 
 #include "sim/admin/logs/fact.h"
 #include "sim/admin/logs/stamp.h"

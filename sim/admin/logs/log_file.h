@@ -1,6 +1,6 @@
 /* Reads a log of any size line by line, in constant memory. Compressed files are unpacked by gzip, xz, zstd or bzip2. */
-#ifndef SIM_LOGS_LOG_FILE_H
-#define SIM_LOGS_LOG_FILE_H
+#ifndef SIM_ADMIN_LOGS_LOG_FILE_H
+#define SIM_ADMIN_LOGS_LOG_FILE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* Whose log is whose, on one clock; and when each node was up. */
-#ifndef SIM_LOGS_LOG_NODES_H
-#define SIM_LOGS_LOG_NODES_H
+#ifndef SIM_ADMIN_LOGS_LOG_NODES_H
+#define SIM_ADMIN_LOGS_LOG_NODES_H
 
 #include "sim/admin/logs/fact.h"
 #include "sim/scenario/scenario.h"

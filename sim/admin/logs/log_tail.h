@@ -1,6 +1,6 @@
 /* The latest lines of a log that matter, so that memory does not grow with its size. */
-#ifndef SIM_LOGS_LOG_TAIL_H
-#define SIM_LOGS_LOG_TAIL_H
+#ifndef SIM_ADMIN_LOGS_LOG_TAIL_H
+#define SIM_ADMIN_LOGS_LOG_TAIL_H
 
 #include "sim/admin/logs/fact.h"
 #include "sim/admin/logs/statement.h"

@@ -1,6 +1,6 @@
 /* Names of months in logs. */
-#ifndef SIM_LOGS_MONTH_H
-#define SIM_LOGS_MONTH_H
+#ifndef SIM_ADMIN_LOGS_MONTH_H
+#define SIM_ADMIN_LOGS_MONTH_H
 
 #include <stddef.h>
 

@@ -1,6 +1,6 @@
 /* Collects a corosync.conf that stands between the lines of a log, as in a forum post. */
-#ifndef SIM_LOGS_PASTED_CONF_H
-#define SIM_LOGS_PASTED_CONF_H
+#ifndef SIM_ADMIN_LOGS_PASTED_CONF_H
+#define SIM_ADMIN_LOGS_PASTED_CONF_H
 
 #include <stdbool.h>
 #include <stddef.h>

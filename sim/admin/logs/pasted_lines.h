@@ -1,6 +1,6 @@
 /* Restores the lines of a log that mail programs, forums and terminals have wrapped, run together or marked up. */
-#ifndef SIM_LOGS_PASTED_LINES_H
-#define SIM_LOGS_PASTED_LINES_H
+#ifndef SIM_ADMIN_LOGS_PASTED_LINES_H
+#define SIM_ADMIN_LOGS_PASTED_LINES_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,6 +1,6 @@
 /* What forums, web pages and terminals add to a line of a log. */
-#ifndef SIM_LOGS_PASTED_MARKUP_H
-#define SIM_LOGS_PASTED_MARKUP_H
+#ifndef SIM_ADMIN_LOGS_PASTED_MARKUP_H
+#define SIM_ADMIN_LOGS_PASTED_MARKUP_H
 
 /* Removes colour sequences, and makes tabs and no-break spaces plain. */
 void pasted_markup_clean(char *line);

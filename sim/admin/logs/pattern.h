@@ -8,8 +8,8 @@
  * %r          the id of a ring, and the nodes that joined and left it
  * %a, %f      the action of a resource, which sets detail; the result of one that has failed
  */
-#ifndef SIM_LOGS_PATTERN_H
-#define SIM_LOGS_PATTERN_H
+#ifndef SIM_ADMIN_LOGS_PATTERN_H
+#define SIM_ADMIN_LOGS_PATTERN_H
 
 #include "sim/admin/logs/fact.h"
 

@@ -1,6 +1,6 @@
 /* What was made of the logs, played: does it come to what they say? */
-#ifndef SIM_LOGS_PROOF_H
-#define SIM_LOGS_PROOF_H
+#ifndef SIM_ADMIN_LOGS_PROOF_H
+#define SIM_ADMIN_LOGS_PROOF_H
 
 #include "sim/admin/logs/skeleton.h"
 

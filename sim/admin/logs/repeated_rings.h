@@ -1,6 +1,6 @@
 /* Rings that come again and again, with the same members. */
-#ifndef SIM_LOGS_REPEATED_RINGS_H
-#define SIM_LOGS_REPEATED_RINGS_H
+#ifndef SIM_ADMIN_LOGS_REPEATED_RINGS_H
+#define SIM_ADMIN_LOGS_REPEATED_RINGS_H
 
 #include "sim/admin/logs/log_nodes.h"
 #include "sim/admin/logs/lives_story.h"

@@ -1,6 +1,6 @@
 /* Who was in each ring, from what stands around it in the log. */
-#ifndef SIM_LOGS_RINGS_H
-#define SIM_LOGS_RINGS_H
+#ifndef SIM_ADMIN_LOGS_RINGS_H
+#define SIM_ADMIN_LOGS_RINGS_H
 
 #include "sim/admin/logs/fact.h"
 

@@ -1,6 +1,6 @@
 /* What the logs say of the cluster at the end of each step. */
-#ifndef SIM_LOGS_SEEN_H
-#define SIM_LOGS_SEEN_H
+#ifndef SIM_ADMIN_LOGS_SEEN_H
+#define SIM_ADMIN_LOGS_SEEN_H
 
 #include "sim/admin/logs/lives_story.h"
 

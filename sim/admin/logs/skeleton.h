@@ -1,6 +1,6 @@
 /* A story as a scenario with comments, fit to be run and to be gone on with. */
-#ifndef SIM_LOGS_SKELETON_H
-#define SIM_LOGS_SKELETON_H
+#ifndef SIM_ADMIN_LOGS_SKELETON_H
+#define SIM_ADMIN_LOGS_SKELETON_H
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* When a line of a log was written, in the forms that corosync, syslog and journalctl give. */
-#ifndef SIM_LOGS_STAMP_H
-#define SIM_LOGS_STAMP_H
+#ifndef SIM_ADMIN_LOGS_STAMP_H
+#define SIM_ADMIN_LOGS_STAMP_H
 
 #include <stdbool.h>
 #include <stddef.h>

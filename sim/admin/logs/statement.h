@@ -1,6 +1,6 @@
 /* Messages that state a problem all by themselves. symptoms.c has their wording; statement_table.h explains them. */
-#ifndef SIM_LOGS_STATEMENT_H
-#define SIM_LOGS_STATEMENT_H
+#ifndef SIM_ADMIN_LOGS_STATEMENT_H
+#define SIM_ADMIN_LOGS_STATEMENT_H
 
 enum statement {
 	STATEMENT_NONE,

@@ -1,6 +1,6 @@
 /* The messages that votesim knows: of corosync, the kernel, systemd, Pacemaker, sbd and Proxmox VE. */
-#ifndef SIM_LOGS_SYMPTOMS_H
-#define SIM_LOGS_SYMPTOMS_H
+#ifndef SIM_ADMIN_LOGS_SYMPTOMS_H
+#define SIM_ADMIN_LOGS_SYMPTOMS_H
 
 #include "sim/admin/logs/fact.h"
 

@@ -1,6 +1,6 @@
 /* Joins the rows into which a terminal has broken long lines, even within words. The first rows show its width. */
-#ifndef SIM_LOGS_TERMINAL_ROWS_H
-#define SIM_LOGS_TERMINAL_ROWS_H
+#ifndef SIM_ADMIN_LOGS_TERMINAL_ROWS_H
+#define SIM_ADMIN_LOGS_TERMINAL_ROWS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* The lines of cluster software, its agents and its units that no pattern explains. `diagnose` quotes them. */
-#ifndef SIM_LOGS_WARNING_LINES_H
-#define SIM_LOGS_WARNING_LINES_H
+#ifndef SIM_ADMIN_LOGS_WARNING_LINES_H
+#define SIM_ADMIN_LOGS_WARNING_LINES_H
 
 #include "sim/admin/logs/log_entry.h"
 

@@ -1,6 +1,6 @@
 /* Shared by the files that produce advice. */
-#ifndef SIM_SEARCH_OUTAGE_ADVICE_LIST_H
-#define SIM_SEARCH_OUTAGE_ADVICE_LIST_H
+#ifndef SIM_ADMIN_OUTAGE_ADVICE_LIST_H
+#define SIM_ADMIN_OUTAGE_ADVICE_LIST_H
 
 #include "sim/admin/outage/outage_text.h"
 

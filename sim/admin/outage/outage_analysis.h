@@ -1,6 +1,6 @@
 /* The analysis of an outcome: groups of services, the impact of each failure on each group, and the findings. */
-#ifndef SIM_SEARCH_OUTAGE_OUTAGE_ANALYSIS_H
-#define SIM_SEARCH_OUTAGE_OUTAGE_ANALYSIS_H
+#ifndef SIM_ADMIN_OUTAGE_OUTAGE_ANALYSIS_H
+#define SIM_ADMIN_OUTAGE_OUTAGE_ANALYSIS_H
 
 #include "sim/admin/outage/outcome.h"
 

@@ -1,6 +1,6 @@
 /* Generates the fault sequences, each with its scenario. */
-#ifndef SIM_SEARCH_OUTAGE_OUTAGE_SEQUENCES_H
-#define SIM_SEARCH_OUTAGE_OUTAGE_SEQUENCES_H
+#ifndef SIM_ADMIN_OUTAGE_OUTAGE_SEQUENCES_H
+#define SIM_ADMIN_OUTAGE_OUTAGE_SEQUENCES_H
 
 #include "sim/admin/outage/outcome.h"
 

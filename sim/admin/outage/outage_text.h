@@ -1,6 +1,6 @@
 /* Descriptions of failures and findings, and the advice for them. All strings live in the analysis's arena. */
-#ifndef SIM_SEARCH_OUTAGE_OUTAGE_TEXT_H
-#define SIM_SEARCH_OUTAGE_OUTAGE_TEXT_H
+#ifndef SIM_ADMIN_OUTAGE_OUTAGE_TEXT_H
+#define SIM_ADMIN_OUTAGE_OUTAGE_TEXT_H
 
 #include "sim/admin/outage/outage_analysis.h"
 

@@ -5,8 +5,8 @@
  * Times are virtual, from the start of the run. Nodes and services (primitive resources) are identified by their
  * index.
  */
-#ifndef SIM_SEARCH_OUTAGE_OUTCOME_H
-#define SIM_SEARCH_OUTAGE_OUTCOME_H
+#ifndef SIM_ADMIN_OUTAGE_OUTCOME_H
+#define SIM_ADMIN_OUTAGE_OUTCOME_H
 
 #include <stdatomic.h>
 

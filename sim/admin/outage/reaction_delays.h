@@ -1,6 +1,6 @@
 /* The settings that delay a cluster's reaction to a failure. */
-#ifndef SIM_SEARCH_OUTAGE_REACTION_DELAYS_H
-#define SIM_SEARCH_OUTAGE_REACTION_DELAYS_H
+#ifndef SIM_ADMIN_OUTAGE_REACTION_DELAYS_H
+#define SIM_ADMIN_OUTAGE_REACTION_DELAYS_H
 
 #include "sim/admin/outage/outcome.h"
 

@@ -1,6 +1,6 @@
 /* A watcher that records one run as a struct outcome_run. */
-#ifndef SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
-#define SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
+#ifndef SIM_ADMIN_OUTAGE_SERVICE_RECORD_H
+#define SIM_ADMIN_OUTAGE_SERVICE_RECORD_H
 
 #include "sim/admin/outage/outage_sequences.h"
 #include "sim/stage/watcher.h"

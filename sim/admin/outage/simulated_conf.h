@@ -1,6 +1,6 @@
 /* The cluster's nodes and corosync.conf, in the form in which corosync 3 runs them on virtual nodes. */
-#ifndef SIM_SEARCH_OUTAGE_SIMULATED_CONF_H
-#define SIM_SEARCH_OUTAGE_SIMULATED_CONF_H
+#ifndef SIM_ADMIN_OUTAGE_SIMULATED_CONF_H
+#define SIM_ADMIN_OUTAGE_SIMULATED_CONF_H
 
 #include "sim/admin/outage/outcome.h"
 

@@ -2,8 +2,8 @@
  * Made-up outcomes for tests of the report: two nodes without fencing, whose services run twice; and the same
  * nodes with fencing, where they fence each other in one of two runs.
  */
-#ifndef SIM_REPORT_SERVICES_FAKE_OUTCOMES_H
-#define SIM_REPORT_SERVICES_FAKE_OUTCOMES_H
+#ifndef SIM_ADMIN_SERVICES_REPORT_FAKE_OUTCOMES_H
+#define SIM_ADMIN_SERVICES_REPORT_FAKE_OUTCOMES_H
 
 #include "sim/admin/outage/outcome.h"
 

@@ -1,6 +1,6 @@
 /* The report of `votesim explore --cib`, in each of its formats. Strings and lists live in the analysis's arena. */
-#ifndef SIM_REPORT_SERVICES_SERVICES_REPORT_H
-#define SIM_REPORT_SERVICES_SERVICES_REPORT_H
+#ifndef SIM_ADMIN_SERVICES_REPORT_SERVICES_REPORT_H
+#define SIM_ADMIN_SERVICES_REPORT_SERVICES_REPORT_H
 
 #include "sim/admin/document/document.h"
 #include "sim/admin/outage/outage_text.h"

@@ -2,8 +2,8 @@
  * A way to grief names nodes, and others like them may do as well. Where there are few
  * such choices each is tried, and from what comes of them follows which nodes matter.
  */
-#ifndef SIM_SEARCH_SURVEY_ALIKE_NODES_H
-#define SIM_SEARCH_SURVEY_ALIKE_NODES_H
+#ifndef SIM_ADMIN_SURVEY_ALIKE_NODES_H
+#define SIM_ADMIN_SURVEY_ALIKE_NODES_H
 
 #include "sim/search/explore/failure_path.h"
 

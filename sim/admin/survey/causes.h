@@ -2,8 +2,8 @@
  * What brings a breach, told as the settings of this very file, with their lines.
  * Texts are the caller's to free().
  */
-#ifndef SIM_SEARCH_SURVEY_CAUSES_H
-#define SIM_SEARCH_SURVEY_CAUSES_H
+#ifndef SIM_ADMIN_SURVEY_CAUSES_H
+#define SIM_ADMIN_SURVEY_CAUSES_H
 
 #include "sim/judge/rules.h"
 #include "sim/scenario/scenario.h"

@@ -1,6 +1,6 @@
 /* Does a quorum device help at all? The same failures are tried on the cluster without it. */
-#ifndef SIM_SEARCH_SURVEY_DEVICE_BENEFIT_H
-#define SIM_SEARCH_SURVEY_DEVICE_BENEFIT_H
+#ifndef SIM_ADMIN_SURVEY_DEVICE_BENEFIT_H
+#define SIM_ADMIN_SURVEY_DEVICE_BENEFIT_H
 
 #include "sim/admin/survey/survive.h"
 

@@ -2,8 +2,8 @@
  * What the order of things adds: ways to grief of which the usual order of messages and
  * rings shows nothing. Every event goes all its ways (interleave.h), within a budget of runs.
  */
-#ifndef SIM_SEARCH_SURVEY_EVENT_ORDERS_H
-#define SIM_SEARCH_SURVEY_EVENT_ORDERS_H
+#ifndef SIM_ADMIN_SURVEY_EVENT_ORDERS_H
+#define SIM_ADMIN_SURVEY_EVENT_ORDERS_H
 
 #include "sim/search/explore/explore.h"
 

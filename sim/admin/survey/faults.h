@@ -1,8 +1,8 @@
 /*
  * What stops a cluster for a while: after each fault, how long it takes until others go on, and who does.
  */
-#ifndef SIM_SEARCH_SURVEY_FAULTS_H
-#define SIM_SEARCH_SURVEY_FAULTS_H
+#ifndef SIM_ADMIN_SURVEY_FAULTS_H
+#define SIM_ADMIN_SURVEY_FAULTS_H
 
 #include "sim/admin/survey/trial.h"
 

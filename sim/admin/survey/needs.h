@@ -2,8 +2,8 @@
  * Which settings a defect takes: the same failures, in the same cluster without one of them,
  * do not lead there.
  */
-#ifndef SIM_SEARCH_SURVEY_NEEDS_H
-#define SIM_SEARCH_SURVEY_NEEDS_H
+#ifndef SIM_ADMIN_SURVEY_NEEDS_H
+#define SIM_ADMIN_SURVEY_NEEDS_H
 
 #include "sim/admin/survey/ways.h"
 

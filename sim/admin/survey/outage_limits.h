@@ -1,6 +1,6 @@
 /* Which outage and which pause a node survives, and what a second link is worth, found by simulated runs. */
-#ifndef SIM_SEARCH_SURVEY_OUTAGE_LIMITS_H
-#define SIM_SEARCH_SURVEY_OUTAGE_LIMITS_H
+#ifndef SIM_ADMIN_SURVEY_OUTAGE_LIMITS_H
+#define SIM_ADMIN_SURVEY_OUTAGE_LIMITS_H
 
 #include "sim/scenario/scenario.h"
 

@@ -2,8 +2,8 @@
  * The quorum device of a configuration: does corosync-qdevice start with it, and whom does
  * its server vote for?
  */
-#ifndef SIM_SEARCH_SURVEY_PAGE_DEVICE_H
-#define SIM_SEARCH_SURVEY_PAGE_DEVICE_H
+#ifndef SIM_ADMIN_SURVEY_PAGE_DEVICE_H
+#define SIM_ADMIN_SURVEY_PAGE_DEVICE_H
 
 #include "sim/world/qnetd/qnetd_answers.h"
 #include "sim/conf/conf.h"

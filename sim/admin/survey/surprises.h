@@ -1,6 +1,6 @@
 /* What a cluster with this quorum device does that few expect, each found in a run. */
-#ifndef SIM_SEARCH_SURVEY_SURPRISES_H
-#define SIM_SEARCH_SURVEY_SURPRISES_H
+#ifndef SIM_ADMIN_SURVEY_SURPRISES_H
+#define SIM_ADMIN_SURVEY_SURPRISES_H
 
 #include "sim/admin/survey/faults.h"
 

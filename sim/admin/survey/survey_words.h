@@ -1,6 +1,6 @@
 /* Formatting that the survey shares with the cluster report. The caller frees each result. */
-#ifndef SIM_SEARCH_SURVEY_SURVEY_WORDS_H
-#define SIM_SEARCH_SURVEY_SURVEY_WORDS_H
+#ifndef SIM_ADMIN_SURVEY_SURVEY_WORDS_H
+#define SIM_ADMIN_SURVEY_SURVEY_WORDS_H
 
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"

@@ -4,8 +4,8 @@
  * every set, order and split is tried; beyond, those in the orders of the ids and of
  * the votes, up and down, which have the best and the worst for all that depends on votes.
  */
-#ifndef SIM_SEARCH_SURVEY_SURVIVE_H
-#define SIM_SEARCH_SURVEY_SURVIVE_H
+#ifndef SIM_ADMIN_SURVEY_SURVIVE_H
+#define SIM_ADMIN_SURVEY_SURVIVE_H
 
 #include "sim/base/arena.h"
 #include "sim/search/explore/classes.h"

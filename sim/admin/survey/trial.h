@@ -2,8 +2,8 @@
  * The cluster with its quorum devices at work (sim/world/qnetd/qdevice.h): a few events, and what each node does
  * then and since when. Nodes are named as a range of them, in the order of their ids.
  */
-#ifndef SIM_SEARCH_SURVEY_TRIAL_H
-#define SIM_SEARCH_SURVEY_TRIAL_H
+#ifndef SIM_ADMIN_SURVEY_TRIAL_H
+#define SIM_ADMIN_SURVEY_TRIAL_H
 
 #include "sim/conf/conf.h"
 #include "sim/scenario/scenario.h"

@@ -4,8 +4,8 @@
  * lessened (a step, a node, a part of a split less) as far as the same still comes of it,
  * and ways that differ only in which of several like nodes they name are told once.
  */
-#ifndef SIM_SEARCH_SURVEY_WAYS_H
-#define SIM_SEARCH_SURVEY_WAYS_H
+#ifndef SIM_ADMIN_SURVEY_WAYS_H
+#define SIM_ADMIN_SURVEY_WAYS_H
 
 #include "sim/admin/survey/survive.h"
 

@@ -1,8 +1,8 @@
 /*
  * votesim explore CONF: the page for administrators, and the comparison of two.
  */
-#ifndef SIM_COMMAND_SEARCH_COMMAND_PAGE_H
-#define SIM_COMMAND_SEARCH_COMMAND_PAGE_H
+#ifndef SIM_COMMAND_ADMIN_COMMAND_PAGE_H
+#define SIM_COMMAND_ADMIN_COMMAND_PAGE_H
 
 #include "sim/judge/known_ids.h"
 #include "sim/admin/cluster_report/page.h"

@@ -1,6 +1,6 @@
 /* votesim explore CONF --cib CIB: the effect of failures on a cluster's resources. */
-#ifndef SIM_COMMAND_SEARCH_COMMAND_SERVICES_H
-#define SIM_COMMAND_SEARCH_COMMAND_SERVICES_H
+#ifndef SIM_COMMAND_ADMIN_COMMAND_SERVICES_H
+#define SIM_COMMAND_ADMIN_COMMAND_SERVICES_H
 
 #include <stdatomic.h>
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 /* The input files of explore in an unpacked sosreport or crm_report. */
-#ifndef SIM_COMMAND_SEARCH_REPORT_DIRECTORY_H
-#define SIM_COMMAND_SEARCH_REPORT_DIRECTORY_H
+#ifndef SIM_COMMAND_ADMIN_REPORT_DIRECTORY_H
+#define SIM_COMMAND_ADMIN_REPORT_DIRECTORY_H
 
 #include <limits.h>
 

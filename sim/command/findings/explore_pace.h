@@ -2,8 +2,8 @@
  * How an exploration gets on, for who watches it and for who measures it. Of the files
  * of the simulator only this and the benchmark look at a clock.
  */
-#ifndef SIM_REPORT_TERMINAL_EXPLORE_PACE_H
-#define SIM_REPORT_TERMINAL_EXPLORE_PACE_H
+#ifndef SIM_COMMAND_FINDINGS_EXPLORE_PACE_H
+#define SIM_COMMAND_FINDINGS_EXPLORE_PACE_H
 
 #include <stdio.h>
 

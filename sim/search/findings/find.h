@@ -1,6 +1,6 @@
 /* One run under the judge, for programs that run very many. */
-#ifndef SIM_SEARCH_EXPLORE_FIND_H
-#define SIM_SEARCH_EXPLORE_FIND_H
+#ifndef SIM_SEARCH_FINDINGS_FIND_H
+#define SIM_SEARCH_FINDINGS_FIND_H
 
 #include "sim/search/findings/search_finding.h"
 #include "sim/stage/sometimes_tally.h"

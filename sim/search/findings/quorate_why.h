@@ -2,8 +2,8 @@
  * Why a node is quorate, or is not, in words: from what it would answer to getinfo, its
  * corosync.conf, and what was done to the cluster.
  */
-#ifndef SIM_SEARCH_EXPLORE_QUORATE_WHY_H
-#define SIM_SEARCH_EXPLORE_QUORATE_WHY_H
+#ifndef SIM_SEARCH_FINDINGS_QUORATE_WHY_H
+#define SIM_SEARCH_FINDINGS_QUORATE_WHY_H
 
 #include "sim/world/observe.h"
 

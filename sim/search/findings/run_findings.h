@@ -1,6 +1,6 @@
 /* What a search makes of the result of a run with real programs. */
-#ifndef SIM_SEARCH_EXPLORE_RUN_FINDINGS_H
-#define SIM_SEARCH_EXPLORE_RUN_FINDINGS_H
+#ifndef SIM_SEARCH_FINDINGS_RUN_FINDINGS_H
+#define SIM_SEARCH_FINDINGS_RUN_FINDINGS_H
 
 #include "sim/search/findings/search_finding.h"
 #include "sim/stage/run.h"

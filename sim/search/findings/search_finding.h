@@ -1,6 +1,6 @@
 /* The findings of all searches: when two are the same, and their titles and file names. */
-#ifndef SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
-#define SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
+#ifndef SIM_SEARCH_FINDINGS_SEARCH_FINDING_H
+#define SIM_SEARCH_FINDINGS_SEARCH_FINDING_H
 
 #include <stdio.h>
 

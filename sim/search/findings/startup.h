@@ -2,8 +2,8 @@
  * Checks that the daemons, the programs and Pacemaker of a run started. If they did not, fault injection finds
  * nothing, and that must not count as a pass.
  */
-#ifndef SIM_SEARCH_EXPLORE_STARTUP_H
-#define SIM_SEARCH_EXPLORE_STARTUP_H
+#ifndef SIM_SEARCH_FINDINGS_STARTUP_H
+#define SIM_SEARCH_FINDINGS_STARTUP_H
 
 #include "sim/stage/run.h"
 

@@ -3,8 +3,8 @@
  * when its votes last sufficed, or the first of a list that is here and what came before
  * it. So two sides may each have their own.
  */
-#ifndef SIM_SEARCH_EXPLORE_TIE_H
-#define SIM_SEARCH_EXPLORE_TIE_H
+#ifndef SIM_SEARCH_FINDINGS_TIE_H
+#define SIM_SEARCH_FINDINGS_TIE_H
 
 #include "sim/search/findings/quorate_why.h"
 

@@ -2,8 +2,8 @@
  * What happens in a scenario, in words: after each step who is with whom, what each
  * node believes and why; at the end what was found.
  */
-#ifndef SIM_SEARCH_EXPLORE_TOLD_STORY_H
-#define SIM_SEARCH_EXPLORE_TOLD_STORY_H
+#ifndef SIM_SEARCH_FINDINGS_TOLD_STORY_H
+#define SIM_SEARCH_FINDINGS_TOLD_STORY_H
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* What people call a node: its name in corosync.conf, else its address there. */
-#ifndef SIM_SEARCH_EXPLORE_UNIQUE_NAMES_H
-#define SIM_SEARCH_EXPLORE_UNIQUE_NAMES_H
+#ifndef SIM_SEARCH_FINDINGS_UNIQUE_NAMES_H
+#define SIM_SEARCH_FINDINGS_UNIQUE_NAMES_H
 
 #include <stdio.h>
 

@@ -8,8 +8,8 @@
  * Trials that move an event in its time window have a budget of their own. Each window is tried by itself, and in
  * combination with other windows and races as far as that budget lasts.
  */
-#ifndef SIM_STAGE_RACE_TRIALS_H
-#define SIM_STAGE_RACE_TRIALS_H
+#ifndef SIM_STAGE_RACES_RACE_TRIALS_H
+#define SIM_STAGE_RACES_RACE_TRIALS_H
 
 #include "sim/stage/races/rerun.h"
 #include "sim/world/race_watcher.h"

@@ -1,6 +1,6 @@
 /* The warning `undecided`: real daemons may contradict an expectation, or violate a rule. */
-#ifndef SIM_STAGE_RACE_WARNINGS_H
-#define SIM_STAGE_RACE_WARNINGS_H
+#ifndef SIM_STAGE_RACES_RACE_WARNINGS_H
+#define SIM_STAGE_RACES_RACE_WARNINGS_H
 
 #include "sim/stage/races/race_trials.h"
 #include "sim/stage/run.h"

@@ -1,6 +1,6 @@
 /* One more run of a scenario with other choices, of which only the failures are kept. */
-#ifndef SIM_STAGE_RERUN_H
-#define SIM_STAGE_RERUN_H
+#ifndef SIM_STAGE_RACES_RERUN_H
+#define SIM_STAGE_RACES_RERUN_H
 
 #include <stdatomic.h>
 

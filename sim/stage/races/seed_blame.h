@@ -1,5 +1,5 @@
-#ifndef SIM_STAGE_SEED_BLAME_H
-#define SIM_STAGE_SEED_BLAME_H
+#ifndef SIM_STAGE_RACES_SEED_BLAME_H
+#define SIM_STAGE_RACES_SEED_BLAME_H
 
 #include "sim/stage/run.h"
 #include "sim/stage/races/rerun.h"

@@ -2,8 +2,8 @@
  * A run that is driven step by step, by a test instead of a file. It is always equivalent to the scenario of its steps so far:
  * running its text gives the same trace.
  */
-#ifndef SIM_STAGE_API_SESSION_H
-#define SIM_STAGE_API_SESSION_H
+#ifndef SIM_STAGE_SESSION_API_SESSION_H
+#define SIM_STAGE_SESSION_API_SESSION_H
 
 #include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/run.h"

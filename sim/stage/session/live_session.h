@@ -2,8 +2,8 @@
  * A session with real programs or real daemons, which stand still between its steps. Like that of api_session.h, it is
  * always equivalent to the scenario of its steps so far. It lasts as long as its process.
  */
-#ifndef SIM_STAGE_LIVE_SESSION_H
-#define SIM_STAGE_LIVE_SESSION_H
+#ifndef SIM_STAGE_SESSION_LIVE_SESSION_H
+#define SIM_STAGE_SESSION_LIVE_SESSION_H
 
 #include "sim/stage/session/api_session.h"
 

@@ -1,6 +1,6 @@
 /* Keeps the scenario of a long session short, by forgetting the steps that can no longer matter. */
-#ifndef SIM_STAGE_OLD_STEPS_H
-#define SIM_STAGE_OLD_STEPS_H
+#ifndef SIM_STAGE_SESSION_OLD_STEPS_H
+#define SIM_STAGE_SESSION_OLD_STEPS_H
 
 #include "sim/scenario/session/open_scenario.h"
 #include "sim/stage/run.h"

@@ -1,6 +1,6 @@
 /* The state of a session's nodes. Reading it is no step. If `world` is NULL, all nodes are down. */
-#ifndef SIM_STAGE_SESSION_NODES_H
-#define SIM_STAGE_SESSION_NODES_H
+#ifndef SIM_STAGE_SESSION_SESSION_NODES_H
+#define SIM_STAGE_SESSION_SESSION_NODES_H
 
 #include "sim/base/json_text.h"
 #include "sim/world/world.h"

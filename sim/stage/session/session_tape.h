@@ -2,8 +2,8 @@
  * What the programs of a live session have done so far. A new world replays the tape without them. It may take them over
  * once it has asked and sent exactly what the previous world had.
  */
-#ifndef SIM_STAGE_SESSION_TAPE_H
-#define SIM_STAGE_SESSION_TAPE_H
+#ifndef SIM_STAGE_SESSION_SESSION_TAPE_H
+#define SIM_STAGE_SESSION_SESSION_TAPE_H
 
 #include "sim/stage/inputs.h"
 #include "sim/world/world.h"

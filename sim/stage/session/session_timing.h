@@ -1,6 +1,6 @@
 /* Writes the steps of a session so that the saved file starts each of them when the session did. */
-#ifndef SIM_STAGE_SESSION_TIMING_H
-#define SIM_STAGE_SESSION_TIMING_H
+#ifndef SIM_STAGE_SESSION_SESSION_TIMING_H
+#define SIM_STAGE_SESSION_SESSION_TIMING_H
 
 #include "sim/scenario/session/open_scenario.h"
 

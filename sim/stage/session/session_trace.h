@@ -1,6 +1,6 @@
 /* A session's trace, of which the beginning may be dropped. Offsets and sizes count from the start of the session. */
-#ifndef SIM_STAGE_SESSION_TRACE_H
-#define SIM_STAGE_SESSION_TRACE_H
+#ifndef SIM_STAGE_SESSION_SESSION_TRACE_H
+#define SIM_STAGE_SESSION_SESSION_TRACE_H
 
 #include "sim/stage/trace.h"
 

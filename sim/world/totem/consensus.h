@@ -1,8 +1,8 @@
 /*
  * When the members that remain of a broken ring agree on who is gone (corosync.conf(5): token, consensus).
  */
-#ifndef SIM_WORLD_CONSENSUS_H
-#define SIM_WORLD_CONSENSUS_H
+#ifndef SIM_WORLD_TOTEM_CONSENSUS_H
+#define SIM_WORLD_TOTEM_CONSENSUS_H
 
 #include "sim/world/state.h"
 

@@ -1,6 +1,6 @@
 /* Why a daemon that has started does not stay with the others: an old config_version, or an island (scenario.h). */
-#ifndef SIM_WORLD_JOIN_CHECKS_H
-#define SIM_WORLD_JOIN_CHECKS_H
+#ifndef SIM_WORLD_TOTEM_JOIN_CHECKS_H
+#define SIM_WORLD_TOTEM_JOIN_CHECKS_H
 
 #include "sim/world/state.h"
 

@@ -2,8 +2,8 @@
  * The races of a join with knet. Each real node pings in its own phase, so the links between two rings come up at any time
  * of a window. This file finds the other changes that fall into the window of a pair of nodes.
  */
-#ifndef SIM_WORLD_JOIN_RACES_H
-#define SIM_WORLD_JOIN_RACES_H
+#ifndef SIM_WORLD_TOTEM_JOIN_RACES_H
+#define SIM_WORLD_TOTEM_JOIN_RACES_H
 
 #include "sim/world/time_windows.h"
 

@@ -9,8 +9,8 @@
  *
  * Without knet none of this exists, and world->knet is NULL.
  */
-#ifndef SIM_WORLD_KNET_LINKS_H
-#define SIM_WORLD_KNET_LINKS_H
+#ifndef SIM_WORLD_TOTEM_KNET_LINKS_H
+#define SIM_WORLD_TOTEM_KNET_LINKS_H
 
 #include "sim/conf/knet_settings.h"
 #include "sim/world/totem/join_races.h"

@@ -1,6 +1,6 @@
 /* Notes on outages, restarts and reloads whose effect depends on the transport, or on a known defect. */
-#ifndef SIM_WORLD_LINK_NOTES_H
-#define SIM_WORLD_LINK_NOTES_H
+#ifndef SIM_WORLD_TOTEM_LINK_NOTES_H
+#define SIM_WORLD_TOTEM_LINK_NOTES_H
 
 #include "sim/world/state.h"
 

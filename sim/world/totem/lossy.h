@@ -3,8 +3,8 @@
  * heartbeats go unanswered, and a token that is lost too often in a row breaks its ring. If all links are healthy
  * none of this exists, and world->lossy is NULL.
  */
-#ifndef SIM_WORLD_LOSSY_H
-#define SIM_WORLD_LOSSY_H
+#ifndef SIM_WORLD_TOTEM_LOSSY_H
+#define SIM_WORLD_TOTEM_LOSSY_H
 
 #include "sim/conf/knet_settings.h"
 #include "sim/world/participant.h"

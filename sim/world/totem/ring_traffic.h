@@ -1,6 +1,6 @@
 /* The functions of ring.c that only cpg needs. */
-#ifndef SIM_WORLD_RING_TRAFFIC_H
-#define SIM_WORLD_RING_TRAFFIC_H
+#ifndef SIM_WORLD_TOTEM_RING_TRAFFIC_H
+#define SIM_WORLD_TOTEM_RING_TRAFFIC_H
 
 #include "sim/world/state.h"
 
