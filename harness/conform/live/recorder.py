@@ -28,7 +28,7 @@ class Recorder(Ground):
         """Make the cluster for `case`. Raises CaseError, NetworkError. Close it, or use it in a `with`."""
         self.case = case
         nodes = node_list(case["nodes"])
-        self.configuration = Configuration(nodes, case["quorum"], debug=debug)
+        self.configuration = Configuration(nodes, case["quorum"], debug=debug, transport=case.get("transport", "udpu"))
         ids = [node["id"] for node in nodes]
         for step in case["steps"]:
             if step[0] == "nodes":

@@ -128,9 +128,9 @@ def stored_votes(content) -> int:
     return content or 0
 
 
-def conf_text(nodes: list[dict], lines: list[str]) -> str:
+def conf_text(nodes: list[dict], lines: list[str], transport: str) -> str:
     """A corosync.conf with this quorum section. `nodes`: as of node_list()."""
-    text = f"totem {{\n  version: 2\n  token: {TOKEN_MS}\n}}\nquorum {{\n  provider: corosync_votequorum\n"
+    text = f"totem {{\n  version: 2\n  token: {TOKEN_MS}\n  transport: {transport}\n}}\nquorum {{\n  provider: corosync_votequorum\n"
     text += "".join(f"  {line}\n" for line in lines) + "}\nnodelist {\n"
     for node in nodes:
         votes = "" if node["votes"] is None else f"    quorum_votes: {node['votes']}\n"
@@ -168,7 +168,7 @@ class Converter:
         except ConversionError:
             self.quorum, plain_votes = {}, False
         if not plain_votes:
-            self.conf = conf_text(self.nodes, case["quorum"])
+            self.conf = conf_text(self.nodes, case["quorum"], case.get("transport", "udpu"))
         self.incarnation = {}
         self.up = set()
         self.group = {}
@@ -195,7 +195,7 @@ class Converter:
                 "cluster:", f"  corosync_conf: {self.case['name']}.conf" if self.conf else f"  nodes: {flow(nodes_yaml(self.nodes))}"]
         head += [f"  quorum: {flow(self.quorum)}"] if self.quorum else []
         head += [f"  stored_expected_votes: {flow(self.result.stored)}"] if self.result.stored else []
-        head += [f"totem: {{token: {TOKEN_MS}ms}}", "steps:"]
+        head += [f"totem: {{token: {TOKEN_MS}ms{', transport: knet' * (self.case.get('transport') == 'knet')}}}", "steps:"]
         self.result.conf = self.conf
         for self.number, step in steps:
             self._step(step, settle=True)
