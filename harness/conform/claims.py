@@ -177,6 +177,9 @@ STATEMENTS: dict[str, Check] = {
     rf"{WHO} left the membership, and these logs show no return":
         lambda c, who: c.left(who) and not c.shown_after(RING, f"Members joined:[ 0-9]* {min(ids(who))}[ 0-9]*$", c.end - c.cited[-1].time),
     rf"{WHO} left the membership": Context.left,
+    rf"{WHO} left the membership, and rejoined at an unknown time(?:, at most .* later)?: rings are missing from the log":
+        lambda c, who: c.left(who) and c.returned(who, None),
+    r"The two sides formed one ring again at an unknown time(?:, at most .* later)?: rings are missing from the log": lambda c: c.returned("", None),
     r"(?:These|After the last time, these) logs do not show that the link came up again": lambda c: not c.shows_link_again(),
     rf"These logs do not show that the link (?:from {WHO} )?to node (\d) came up again": Context.ends_with_link_down,
     r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),

@@ -47,6 +47,8 @@ NOTE(RETURN_IN_STATUS, .effect = "{who} left the membership. The status output s
 NOTE(REJOINED, .effect = "{who} left the membership, and rejoined [{time} {?timed}]later.")
 NOTE(LAST_REJOINED,
 	.effect = "{who} left the membership, and [the last of them rejoined {time}{?timed}|rejoined] later.")
+NOTE(RETURN_NOT_LOGGED, .effect = "{who} left the membership, and rejoined at an unknown time[, at most {time} later{?timed}]: "
+	"rings are missing from the log.")
 NOTE(REJOINED_AT_ONCE, .effect = "{who} dropped out of the membership, and rejoined.")
 NOTE(LAST_TIME_OPEN, .effect = "After the last time, these logs show no return.")
 NOTE(ORDER_GUESSED, .doubt = "[{before} ]The times count from each host's boot, so the order of events between hosts "
@@ -191,6 +193,8 @@ NOTE(EXTRA_VOTES, .effect = "In corosync.conf, {who} has {n} votes.")
 NOTE(LOST_QUORUM, .effect = "[{who}|This node] lost quorum.")
 NOTE(LATER_RING_IN_STATUS, .effect = "The status output shows a later ring with quorum.")
 NOTE(STILL_APART, .effect = "These logs do not show that the two sides met again.")
+NOTE(MERGE_NOT_LOGGED, .effect = "The two sides formed one ring again at an unknown time[, at most {time} later{?timed}]: "
+	"rings are missing from the log.")
 NOTE(ONE_RING_AGAIN, .effect = "The two sides formed one ring again[ {time} later{?timed}].")
 NOTE(DEAD_LINK,
 	.effect = "Link {n} to {who} had gone down {time} earlier, and these logs do not show that it came up again.")
@@ -357,6 +361,7 @@ NOTE(QUORATE_AT_BOOT, .effect = "With two_node: 1 and wait_for_all: 0, a node th
 	"fences a peer that it cannot see.")
 VARIANT(TO_BE_FENCED, FENCING, CERTAIN, "{who} was to be fenced")
 VARIANT(FENCED, FENCING, CERTAIN, "{who} was fenced")
+NOTE(FENCED_THROUGH_DISK, .effect = "Another node has sent that request through sbd's shared disk.")
 VARIANT(FENCING_FAILED, FENCING, CERTAIN, "fencing {who} failed")
 VARIANT(FENCING_BLOCKS, FENCING, CERTAIN, "fencing {who} failed, which keeps its resources from moving")
 NOTE(STARTUP_FENCING, .doubt = "The node that decided this had just started. Pacemaker then fences the nodes that it "

@@ -18,6 +18,7 @@ static void absorb_stop(struct incident *whole, const struct incident *part)
 	CLAIM(whole, NOTE_SAME_EPISODE, .part = part);
 	whole->confidence = part->confidence < whole->confidence ? part->confidence : whole->confidence;
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
+	whole->lacks_return |= part->lacks_return;
 	/* Those that remain after the last of them decide. */
 	if (part->remaining <= whole->remaining) {
 		whole->remaining = part->remaining;

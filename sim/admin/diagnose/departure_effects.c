@@ -182,7 +182,7 @@ static void note_separation(const struct departure *departure, struct incident *
 	else if (!back)
 		CLAIM(incident, NOTE_STILL_APART);
 	else
-		CLAIM(incident, NOTE_ONE_RING_AGAIN,
+		CLAIM(incident, incident->lacks_return ? NOTE_MERGE_NOT_LOGGED : NOTE_ONE_RING_AGAIN,
 		      .ms = back == departure->ring ? NO_TIME : back->ms - departure->ring->ms);
 }
 

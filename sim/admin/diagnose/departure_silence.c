@@ -32,7 +32,7 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 			const struct log_event *back, bool was_fenced)
 {
 	struct log_event *start = find_start(departure, node, back ? back->ms : NO_TIME);
-	const uint64_t gap = back ? sequence_gap(departure, back) : 0;
+	const uint64_t gap = back && !incident->lacks_return ? sequence_gap(departure, back) : 0;
 	const bool has_ended = node->last_ms <= departure->ring->ms;
 	enum claim_id variant = incident->nodes.count > 1 ? VARIANT_SILENT_TOGETHER : VARIANT_SILENT;
 
@@ -41,7 +41,7 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 	} else if (start && (covers_time_before(departure, start) || start->ms <= departure->ring->ms + SLACK_MS)) {
 		variant = start->fact->kind == FACT_BOOT ? VARIANT_STARTED_WITHOUT_STOP
 							 : VARIANT_BOOTED_WITHOUT_SHUTDOWN;
-	} else if (back && !start && was_silent(departure, node, back)) {
+	} else if (back && !start && !incident->lacks_return && was_silent(departure, node, back)) {
 		variant = VARIANT_STOOD_STILL;
 	} else if (start || (gap % 4 && gap < RESTART_GAP_MAX)) {
 		variant = back ? VARIANT_BACK_RESTARTED : VARIANT_STARTED_LATER;

@@ -91,7 +91,8 @@ static struct log_event *find_return(const struct departure *departure, uint32_t
 			break;
 		if (ring->node == departure->ring->node && ids_have(&fact->joined, nodeid))
 			return ring;
-		if (!elsewhere && fact->seq > departure->ring->fact->seq && fact->joined.count &&
+		if (!elsewhere && fact->seq > departure->ring->fact->seq &&
+		    (fact->joined.count || (ring->node == departure->ring->node && fact->list.count)) &&
 		    has_both_sides(departure, ring, nodeid))
 			elsewhere = ring;
 	}
@@ -124,12 +125,49 @@ static bool is_covered(const struct departure *departure, uint32_t nodeid)
 	return false;
 }
 
-static struct incident *open_departure(const struct departure *departure, const struct log_event *back)
+/* A node that joins, although the log has it as a member already, shows that rings are missing before this one. */
+static bool follows_missing_rings(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	const struct log_event *before = node_state(timeline, STATE_MEMBER, ring->node, -NO_TIME, ring->ms - 1);
+	const struct fact *fact = ring->fact;
+
+	for (const struct log_event *event = before; event && event != ring; event = event->next_ring)
+		before = event->node == ring->node ? event : before;
+	for (uint32_t i = 0; before && before->fact->kind == FACT_RING && i < fact->joined.count; i++)
+		if (fact->joined.list[i] != ring->node->nodeid &&
+		    ids_have(&before->fact->list, fact->joined.list[i]) &&
+		    !ids_have(&fact->left, fact->joined.list[i]))
+			return true;
+	return false;
+}
+
+/* If neither side joins in the first ring that has both, they have met in an earlier one. */
+static bool is_return_missing(const struct departure *departure, const struct log_event *back, uint32_t nodeid)
+{
+	const struct ids *joined = &back->fact->joined;
+
+	if (back == departure->ring)
+		return false;
+	if (back->node == departure->ring->node)
+		return !ids_have(joined, nodeid) || follows_missing_rings(departure->timeline, back);
+	return back->fact->list.count && !ids_have(joined, nodeid) && !ids_have(joined, own_side_id(departure));
+}
+
+/* back: the result of find_return() for this node. */
+static void set_return(const struct departure *departure, struct incident *incident, const struct log_event *back,
+		       uint32_t nodeid)
+{
+	incident->end_ms = back ? back->ms : NO_TIME;
+	incident->lacks_return = back && is_return_missing(departure, back, nodeid);
+}
+
+static struct incident *open_departure(const struct departure *departure, const struct log_event *back,
+				       uint32_t nodeid)
 {
 	struct incident *incident = incident_open_at(departure->diagnosis, departure->ring);
 
 	incident->begin_ms = departure->begin_ms;
-	incident->end_ms = back ? back->ms : NO_TIME;
+	set_return(departure, incident, back, nodeid);
 	incident->was_dropped = true;
 	incident_cite(incident, departure->token);
 	return incident;
@@ -162,7 +200,7 @@ static bool may_follow_fencing(const struct departure *departure, const struct i
 static void explain_other_node(const struct departure *departure, struct log_node *node)
 {
 	struct log_event *back = find_return(departure, node->nodeid);
-	struct incident *incident = open_departure(departure, back);
+	struct incident *incident = open_departure(departure, back, node->nodeid);
 	enum fact_kind fencing = FACT_NONE;
 
 	incident_add_node(incident, node);
@@ -189,14 +227,14 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 }
 
 /* One of the others may stay away for a reason of its own. */
-static struct log_event *find_return_of_any(const struct departure *departure)
+static uint32_t find_any_that_returns(const struct departure *departure)
 {
 	const struct ids *left = &departure->ring->fact->left;
-	struct log_event *back = NULL;
+	uint32_t i = 0;
 
-	for (uint32_t i = 0; !back && i < left->count; i++)
-		back = find_return(departure, left->list[i]);
-	return back;
+	while (i + 1 < left->count && !find_return(departure, left->list[i]))
+		i++;
+	return left->list[i];
 }
 
 /* Nodes that were each alone can return one by one. */
@@ -210,7 +248,7 @@ static struct log_event *extend_to_last_return(const struct departure *departure
 
 		if (own && own > back) {
 			back = own;
-			incident->end_ms = own->ms;
+			set_return(departure, incident, own, nodeid);
 		}
 	}
 	return back;
@@ -220,8 +258,9 @@ static void explain_own_side(const struct departure *departure)
 {
 	const struct ids *left = &departure->ring->fact->left;
 	struct log_node *node = departure->ring->node;
-	struct log_event *back = find_return_of_any(departure);
-	struct incident *incident = open_departure(departure, back);
+	const uint32_t first_back = find_any_that_returns(departure);
+	struct log_event *back = find_return(departure, first_back);
+	struct incident *incident = open_departure(departure, back, first_back);
 	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms,
 					  departure->ring->ms + departure->timeline->consensus_ms};
 	const struct log_event *other_side = NULL;
@@ -307,7 +346,7 @@ static bool continue_fencing(const struct departure *departure, const struct log
 		back = find_return(departure, node->nodeid);
 		incident_cite(incident, departure->ring);
 		CLAIM(incident, NOTE_FENCING_CONTINUED);
-		incident->end_ms = back ? back->ms : NO_TIME;
+		set_return(departure, incident, back, node->nodeid);
 		explain_absence(departure, incident, node);
 		return true;
 	}

@@ -284,6 +284,8 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	      .name = target);
 	if (reason)
 		CLAIM(incident, NOTE_FENCE_REASON, .name = reason);
+	if (result == FACT_FENCED && !last->fact->name && !last->fact->detail)
+		CLAIM(incident, NOTE_FENCED_THROUGH_DISK);
 	explain_events(timeline, KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms);
 	EACH_MATCH(timeline, lost, departures)
 		lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;

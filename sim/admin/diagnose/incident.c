@@ -124,6 +124,8 @@ void incident_note_absence(struct incident *incident, const struct log_node *nod
 		claim.id = status_shows_return(timeline, &incident->nodes, incident->event) ? NOTE_RETURN_IN_STATUS
 			   : may_hide_return(timeline, incident->event)                     ? NOTE_LEFT
 											    : NOTE_NO_RETURN;
+	else if (incident->lacks_return)
+		claim.id = NOTE_RETURN_NOT_LOGGED;
 	else if (incident->end_ms == incident->event->ms)
 		claim.id = NOTE_REJOINED_AT_ONCE;
 	else if (incident->is_plain_stop && incident->nodes.count > 1)

@@ -45,6 +45,7 @@ struct incident {
 	int64_t nic_down_ms;    /* a lower bound of an outage whose duration is not known; 0: none */
 	bool may_be_shorter;    /* that duration is only an upper bound */
 	bool was_dropped;       /* from the membership */
+	bool lacks_return;      /* the logs lack that ring, so end_ms is only an upper bound */
 	bool cost_quorum;       /* of the nodes that remained */
 	uint32_t remaining;     /* with that: how many they are */
 	bool is_after_event;    /* which is only the last message before it */

@@ -259,7 +259,8 @@ void measure_outage(struct incident *incident, int64_t until_ms)
 	int64_t end_ms = up ? up->ms : until_ms, period_ms = (int64_t)times.period_ns / NS_PER_MS;
 
 	/* Without a line about the token, only its timeout shows when the outage began. */
-	if (until_ms == NO_TIME || timeline->lacks_times || has_restart(timeline, incident, end_ms) ||
+	if (until_ms == NO_TIME || incident->lacks_return || timeline->lacks_times ||
+	    has_restart(timeline, incident, end_ms) ||
 	    (timeline->is_token_assumed && !first_event(timeline, KINDS_TOKEN, NULL, begin_ms, until_ms)))
 		return;
 	if (up)
