@@ -563,8 +563,9 @@ static void check_nodes(struct conf_check *check)
 			    "No interfaces defined");
 	if (check->own == NULL)
 		conf_refuse(file, CONF_CHECK, 0,
-			    file->place_count > 0
-				    ? "give every node a ring0_addr"
+			    file->place_count > 0 ? "give every node a ring0_addr"
+			    : file->interface_count > 1
+				    ? "list the nodes in a nodelist, each with its name, its nodeid, and an address on each link"
 				    : "list the nodes in a nodelist, each with its ring0_addr and nodeid",
 			    "No valid name found for local host");
 }
@@ -691,7 +692,7 @@ static void check_cluster(struct conf_check *check, bool crypto)
 	static const char *const modes[] = {"active", "passive", "rr", NULL};
 	const struct conf_value *mode = checked_value(check, "totem.link_mode");
 
-	if (check->links == 0 || check->file->place_count == 0)
+	if (check->links == 0 || (check->file->place_count == 0 && !check->file->conf->is_corosync2))
 		return; /* told */
 	if (link_count(check) > 1) {
 		check_names(check);
@@ -826,13 +827,13 @@ static void check_times(struct conf_check *check)
 			    "%s", fault.words);
 }
 
-void conf_check(struct conf_file *file)
+static void check_with_transport(struct conf_file *file, const char *transport)
 {
 	struct conf_check check = {.file = file};
 	const struct conf_value *folder = conf_map_get(&file->map, "system.state_dir");
 	bool crypto;
 
-	check.transport = checked_text(&check, "totem.transport", "knet");
+	check.transport = transport;
 	check.ip_version = checked_text(&check, "totem.ip_version", is_udp(&check) ? "ipv4" : "ipv6-4");
 	find_own(&check);
 	check_logging_keys(&check, "logging.", true);
@@ -859,4 +860,15 @@ void conf_check(struct conf_file *file)
 	check_times(&check);
 	check_cluster(&check, crypto);
 	check_start(&check);
+}
+
+/* The list of changes for a file of corosync 2 must include what its own advice entails. */
+void conf_check(struct conf_file *file)
+{
+	check_with_transport(file, checked_text(&(struct conf_check){.file = file}, "totem.transport", "knet"));
+	if (file->refusal.words != NULL || !conf_is_advised_knet(file))
+		return;
+	file->is_checked_with_knet = true;
+	check_with_transport(file, "knet");
+	file->is_checked_with_knet = false;
 }

@@ -57,18 +57,42 @@ static const struct {
 	{"Knet requires", NULL},
 };
 
+#define OBJECTION_COUNT (sizeof objections / sizeof *objections)
+
+bool conf_is_advised_knet(const struct conf_file *file)
+{
+	for (size_t kind = 0; kind < OBJECTION_COUNT; kind++)
+		if (file->objections >> kind & 1 && objections[kind].instead &&
+		    strstr(objections[kind].instead, "transport: knet"))
+			return true;
+	return false;
+}
+
+static bool has_advice(const struct conf *conf, const struct conf_refusal *refusal)
+{
+	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++)
+		if (strcmp(one->words, refusal->words) == 0 ||
+		    (refusal->instead && strcmp(one->instead, refusal->instead) == 0))
+			return true;
+	return false;
+}
+
 bool conf_excuse_for_corosync2(struct conf_file *file)
 {
 	struct conf *conf = file->conf;
 	size_t kind = 0;
+	bool is_new;
 
-	while (kind < sizeof objections / sizeof *objections && !strstr(file->refusal.words, objections[kind].start))
+	while (kind < OBJECTION_COUNT && !strstr(file->refusal.words, objections[kind].start))
 		kind++;
-	if (kind == sizeof objections / sizeof *objections)
+	if (kind == OBJECTION_COUNT && !file->is_checked_with_knet)
 		return false;
-	if (objections[kind].instead)
+	if (kind < OBJECTION_COUNT && objections[kind].instead)
 		file->refusal.instead = objections[kind].instead;
-	if (!(file->objections >> kind & 1) && conf->objection_count < CONF_OBJECTIONS_MAX)
+	is_new = kind < OBJECTION_COUNT ? !(file->objections >> kind & 1) : !has_advice(conf, &file->refusal);
+	if (!file->refusal.instead)
+		file->refusal.instead = "change it for knet";
+	if (is_new && conf->objection_count < CONF_OBJECTIONS_MAX)
 		conf->objections[conf->objection_count++] = file->refusal;
 	file->objections |= 1u << kind;
 	return true;

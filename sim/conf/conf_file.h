@@ -42,6 +42,7 @@ struct conf_file {
 	const char *slip; /* what to write so that nodes have addresses; NULL: they lack for another reason */
 	struct conf_refusal refusal; /* the first; words NULL: none */
 	uint32_t objections;         /* of conf_corosync2.c: a bit for each kind that it has recorded */
+	bool is_checked_with_knet;   /* once more, as if that advice had been followed */
 };
 
 /* The first one stays. `instead`: NULL when the words say what to do. */
@@ -76,6 +77,8 @@ void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstac
 bool conf_looks_like_corosync1(const struct conf *conf);
 /* True: corosync 2 does not refuse what file->refusal says, which is now among the objections. */
 bool conf_excuse_for_corosync2(struct conf_file *file);
+/* Has one of these objections advised knet? */
+bool conf_is_advised_knet(const struct conf_file *file);
 
 /* ---- nodes ---- */
 

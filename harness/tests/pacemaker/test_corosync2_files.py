@@ -1,5 +1,6 @@
 """`explore` with files of corosync 2, which corosync 3 would refuse."""
 
+import re
 import subprocess
 
 import pytest
@@ -58,3 +59,30 @@ def test_a_missing_provider_is_named(program, tmp_path):
     (tmp_path / "corosync.conf").write_text(old_conf((), "").replace("provider: corosync_votequorum", ""))
     done = votesim(program, "explore", "corosync.conf", cwd=tmp_path)
     assert done.returncode == 2 and "quorum.provider is missing" in done.stderr
+
+
+def file_for_corosync3(changes: set[str], ids: str, rings: int) -> str:
+    """A file of corosync 2 with encryption on udpu, after the changes that `changes` names."""
+    def node(number: int) -> str:
+        nodeid = number if "nodeid" in changes or ids == "small" else LARGE[number - 1] * (ids == "large")
+        return ("node {\n" + "".join(f"ring{ring}_addr: 10.0.{ring}.{number}\n" for ring in range(rings)) + f"nodeid: {nodeid}\n" * bool(nodeid)
+                + f"name: n{number}\n" * ("name" in changes) + "}\n")
+
+    interfaces = "".join(f"interface {{\nringnumber: {ring}\nbindnetaddr: 10.0.{ring}.0\n}}\n" for ring in range(rings))
+    members = f"nodelist {{\n{node(1)}{node(2)}}}\n" * (ids != "no nodelist" or "nodelist" in changes)
+    return (f"totem {{\nversion: 2\ncluster_name: old\ntransport: {'knet' if 'knet' in changes else 'udpu'}\nsecauth: on\n{interfaces}}}\n{members}"
+            "quorum {\nprovider: corosync_votequorum\nexpected_votes: 2\n}\n")
+
+
+@pytest.mark.parametrize("rings", [1, 2])
+@pytest.mark.parametrize("ids", ["small", "none", "large", "no nodelist"])
+def test_a_file_with_all_its_listed_changes_starts(program, tmp_path, ids, rings):
+    def listed_changes(changes):
+        (tmp_path / "corosync.conf").write_text(file_for_corosync3(changes, ids, rings))
+        done = votesim(program, "explore", "corosync.conf", cwd=tmp_path)
+        assert done.returncode < 2, done.stderr
+        advice = " ".join(done.stdout.partition("would refuse the file:")[2].partition("The cluster")[0].split())
+        return {word for word in ("knet", "nodeid", "name", "nodelist") if re.search(rf"\([^()]*\b{word}\b[^()]*\)", advice)}
+
+    changes = listed_changes(set())
+    assert "knet" in changes and ("nodeid" in changes) == (ids != "small") and not listed_changes(changes)
