@@ -13,6 +13,7 @@
 enum signals_client {                   /* in the order in which a signal is offered */
 		      SIGNALS_TSC,      /* a trapped read of the time stamp counter */
 		      SIGNALS_GUARD,    /* a crash or an endless loop of a real core */
+		      SIGNALS_DEBUGGER, /* the terminal's, while gdb is open */
 		      SIGNALS_PROGRAMS, /* the process that runs real programs */
 		      SIGNALS_RECORDER, /* record --live */
 		      SIGNALS_INTERRUPT,

@@ -8,10 +8,12 @@
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 
 struct debug_outcome {
 	atomic_bool is_reached;
+	atomic_int open_debuggers; /* only of DEBUG_OPENED */
 	char reason[512];
 };
 
@@ -40,6 +42,18 @@ static bool read_debug_time(const char *text, bool has_name)
 	return !error;
 }
 
+/* The terminal signals gdb and all of votesim's processes. As with system(3), only gdb reacts. */
+static bool leave_to_debugger(int number, siginfo_t *info, void *context)
+{
+	(void)number, (void)info, (void)context;
+	return atomic_load(&outcomes[DEBUG_OPENED].open_debuggers) > 0;
+}
+
+void debug_request_count_debugger(int change)
+{
+	atomic_fetch_add(&outcomes[DEBUG_OPENED].open_debuggers, change);
+}
+
 bool debug_request_read(void)
 {
 	const char *name = getenv(DEBUGGED_PROGRAM_VARIABLE), *time = getenv(DEBUG_TIME_VARIABLE);
@@ -54,6 +68,7 @@ bool debug_request_read(void)
 			MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	ALWAYS_GETS(outcomes != MAP_FAILED);
 	debug_request_note(DEBUG_NO_RUN, "this command has started no program");
+	signals_claim(SIGNALS_DEBUGGER, leave_to_debugger, (const int[]){SIGINT, SIGQUIT, 0});
 	unsetenv(DEBUGGED_PROGRAM_VARIABLE);
 	unsetenv(DEBUG_TIME_VARIABLE);
 	return true;

@@ -26,5 +26,7 @@ const struct debug_request *debug_request_get(void);
 void debug_request_note(enum debug_progress progress, const char *reason);
 /* After all runs: prints that reason. */
 void debug_request_report(void);
+/* 1 before gdb starts, and -1 after it has exited. Meanwhile, Ctrl-C belongs to gdb. */
+void debug_request_count_debugger(int change);
 
 #endif

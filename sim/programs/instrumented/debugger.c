@@ -54,6 +54,7 @@ void debugger_attach(pid_t process, pid_t thread, const char *function)
 			       (int)strspn(function, IDENTIFIER), function);
 	debug_request_note(DEBUG_OPENED, "");
 	tsc_stop_matching();
+	debug_request_count_debugger(1);
 	error = subprocess_start(&gdb, &child);
 	if (error)
 		(void)fprintf(stderr,
@@ -62,4 +63,5 @@ void debugger_attach(pid_t process, pid_t thread, const char *function)
 			      strerror(error));
 	else
 		(void)subprocess_wait(child);
+	debug_request_count_debugger(-1);
 }
