@@ -103,9 +103,12 @@ int wants_one_of(const char *option, const char *const *words, uint32_t count, c
 
 int take_known_finding(const struct option_given *given, struct known_ids *known)
 {
-	if (!strchr(given->text, ':'))
+	const bool is_whole_kind =
+		finding_id_is_whole_kind(given->text) && check_rule_find(given->text) == check_rule_count;
+
+	if (!strchr(given->text, ':') && !is_whole_kind)
 		return take_known(given, known);
-	if (!finding_id_is_valid(given->text))
+	if (!is_whole_kind && !finding_id_is_valid(given->text))
 		return usage_error("--known: no finding can have the id '%s': copy it from the line 'accept'",
 				   given->text);
 	if (known->finding_count == KNOWN_FINDINGS_MAX)

@@ -14,6 +14,7 @@ struct probe_finding {
 	struct verdict *original; /* in its run; NULL: that run did not end */
 	struct run_result *result;
 	uint32_t runs;
+	bool is_warning;                   /* in some run; the example may be a failure */
 	const struct run_result *last_run; /* of those */
 };
 
@@ -109,6 +110,7 @@ static const struct probe_finding *count_verdict(const struct probe_findings *fi
 	ALWAYS(finding && verdict_fails(&finding->verdict) >= verdict_fails(verdict));
 	finding->runs += finding->last_run != result;
 	finding->last_run = result;
+	finding->is_warning |= verdict->kind == VERDICT_WARNING;
 	result->warnings += verdict->kind == VERDICT_WARNING;
 	if (!result->same_as && !result->interrupted && decides_outcome(result, verdict))
 		result->same_as = finding->result->scenario;
@@ -146,8 +148,10 @@ void probe_findings_merge(struct probe_findings *findings, struct results *resul
 
 			add_verdict(findings, &results->runs[i], &unfinished, NULL);
 		}
-	for (uint32_t i = 0; i < results->count; i++)
+	for (uint32_t i = 0; i < results->count; i++) {
 		mark_duplicates(findings, &results->runs[i]);
+		findings->runs_with_warning += results->runs[i].warnings > 0;
+	}
 	for (uint32_t i = 0; i < findings->count; i++) {
 		const struct probe_finding *finding = &findings->list[i];
 
@@ -203,10 +207,11 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 {
 	uint32_t failures = 0, warnings = 0, known = 0;
 
-	verdicts->with_warning = verdicts->with_finding = verdicts->with_remark = 0; /* this counts them by cause */
+	verdicts->with_warning = findings->runs_with_warning;
+	verdicts->with_finding = verdicts->with_remark = 0; /* this counts them by cause */
 	for (uint32_t i = 0; i < findings->count; i++) {
 		failures += verdict_fails(&findings->list[i].verdict);
-		warnings += findings->list[i].verdict.kind == VERDICT_WARNING;
+		warnings += findings->list[i].is_warning;
 		known += findings->list[i].verdict.kind == VERDICT_FINDING;
 		if (!verdict_fails(&findings->list[i].verdict))
 			print_finding(&findings->list[i], verdicts);
@@ -224,6 +229,10 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 	if (known)
 		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);
+	for (uint32_t i = 0; i < findings->count; i++)
+		if (findings->list[i].is_warning && verdict_fails(&findings->list[i].verdict))
+			fprintf(verdicts->out, "  warning: %s is also a finding, and is shown once\n",
+				findings->list[i].verdict.id);
 	for (uint32_t i = 0; i < findings->count; i++)
 		if (findings->list[i].verdict.kind == VERDICT_FINDING)
 			fprintf(verdicts->out, "  known: %s, in %u scenario%s\n", findings->list[i].verdict.id,

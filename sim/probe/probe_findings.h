@@ -7,7 +7,7 @@
 
 struct probe_findings {
 	struct probe_finding *list; /* the caller frees it */
-	uint32_t count;
+	uint32_t count, runs_with_warning;
 };
 
 /* Marks the duplicates in the results, whose scenarios must be generated. The findings point into them. */

@@ -7,11 +7,21 @@ import pytest
 from lxml import etree
 
 from harness.support import ROOT, votesim
+from harness.tests.programs.client_programs import build_client
 from harness.tests.reports.planted_bugs import build, place_of
 
 pytestmark = pytest.mark.needs("a compiler, and corosync's client libraries")
 
 FORMATS = "junit", "tap", "markdown", "github", "gitlab", "json"
+
+
+def test_a_finding_that_is_a_warning_elsewhere_is_counted_as_both(program, tmp_path):
+    client = build_client(tmp_path, "lives")
+    done = votesim(program, "probe", "--json=json", "--only", "probe-*getinfo*", "--", client, "asks-once", cwd=tmp_path)
+    marks = "".join(re.findall(r"^([.Fw]+) \[ *\d+%\]$", done.stdout, re.M))
+    count = json.loads((tmp_path / "json").read_text())["summary"]["with_warning"]
+    assert marks.count("w") == count > 1 and f"; {count} runs have a warning" in done.stdout, done.stdout
+    assert "0 warnings" not in done.stdout and "is also a finding, and is shown once" in done.stdout, done.stdout
 
 
 def test_one_finding_is_one_entry(program, tmp_path):

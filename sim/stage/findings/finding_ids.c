@@ -1,8 +1,10 @@
 #include "sim/stage/findings/finding_ids.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/judge/known_ids.h"
 #include "sim/stage/findings/probe_baseline.h"
 #include "sim/stage/result_counts.h"
@@ -20,6 +22,14 @@ static const char *rule_of(const struct verdict *verdict)
 	return verdict->warning ? warning_id((enum warning_kind)verdict->warning) : EXPECTATION_ID;
 }
 
+bool finding_id_is_whole_kind(const char *id)
+{
+	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
+		if (strcmp(id, warning_id(warning)) == 0)
+			return true;
+	return strcmp(id, NEEDS_QUORUM_ID) == 0;
+}
+
 bool finding_id_is_valid(const char *id)
 {
 	const size_t length = strcspn(id, ":");
@@ -27,10 +37,8 @@ bool finding_id_is_valid(const char *id)
 	bool is_rule;
 
 	(void)snprintf(rule, sizeof rule, "%.*s", (int)length, id);
-	is_rule = check_rule_find(rule) < check_rule_count || strcmp(rule, NEEDS_QUORUM_ID) == 0 ||
+	is_rule = check_rule_find(rule) < check_rule_count || finding_id_is_whole_kind(rule) ||
 		  strcmp(rule, EXPECTATION_ID) == 0;
-	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
-		is_rule |= strcmp(rule, warning_id(warning)) == 0;
 	return is_rule && id[length] && id[length + 1] &&
 	       !id[length + 1 + strspn(id + length + 1, PLACE_CHARACTERS "/")];
 }
@@ -74,7 +82,7 @@ uint32_t finding_id_rank(const char *id)
 	return situation_number(last_part(id)) * (OTHER_RULE + 1) + rule_order(id);
 }
 
-bool finding_id_covers(const char *id, const struct verdict *verdict)
+static bool place_covers(const char *id, const struct verdict *verdict)
 {
 	const uint32_t situation = situation_number(last_part(id));
 	const char *place = strchr(id, ':'), *other = strchr(verdict->id, ':');
@@ -86,6 +94,13 @@ bool finding_id_covers(const char *id, const struct verdict *verdict)
 		return strcmp(place, other) == 0;
 	return verdict->situations >> situation & 1 && last_part(verdict->id) == other + length &&
 	       strncmp(place, other, length) == 0;
+}
+
+bool finding_id_covers(const char *id, const struct verdict *verdict)
+{
+	if (strchr(id, ':'))
+		return place_covers(id, verdict);
+	return strncmp(verdict->id, id, strlen(id)) == 0 && verdict->id[strlen(id)] == ':';
 }
 
 /* ---- what follows from what ---- */
@@ -188,6 +203,24 @@ static void apply_baseline(struct run_result *result, const struct probe_baselin
 	}
 }
 
+/* A user of probe has no scenario to which a tag could be added. */
+static void advise_known(struct verdict *verdict)
+{
+	const char *id = warning_id((enum warning_kind)verdict->warning);
+	char *advice[] = {text_format("add the tag %s", id), text_format("add 'tags: [%s]' to the scenario", id)};
+
+	for (size_t i = 0; i < sizeof advice / sizeof *advice; i++) {
+		char *at = strstr(verdict->why, advice[i]);
+		char *rest = at ? text_copy(at + strlen(advice[i])) : NULL;
+
+		if (at)
+			(void)snprintf(at, sizeof verdict->why - (size_t)(at - verdict->why), "pass --known %s%s", id,
+				       rest);
+		free(rest);
+		free(advice[i]);
+	}
+}
+
 void finding_ids_assign(struct run_result *result)
 {
 	if (result->scenario->is_open || !scenario_is_from_probe(result->scenario))
@@ -199,6 +232,8 @@ void finding_ids_assign(struct run_result *result)
 			continue;
 		(void)snprintf(verdict->id, sizeof verdict->id, "%s:", rule_of(verdict));
 		finding_place_add(result, verdict);
+		if (verdict->warning)
+			advise_known(verdict);
 		if (verdict_is_callback_deadlock(result, verdict))
 			(void)snprintf(verdict->why, sizeof verdict->why,
 				       "a deadlock: its callback waits for a lock that is never released");

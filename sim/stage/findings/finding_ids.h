@@ -29,5 +29,7 @@ void finding_place_add(const struct run_result *result, struct verdict *verdict)
 bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict);
 /* Its bit in verdict.situations, the simplest first; or NO_SITUATION. */
 uint32_t situation_number(const char *name);
+/* Is it the id of a warning, or needs_quorum? Like a rule's, it covers each finding of its kind. */
+bool finding_id_is_whole_kind(const char *id);
 
 #endif
