@@ -125,38 +125,48 @@ static struct program_thread identify_crashed_task(struct engine *engine)
 	return (struct program_thread){slot->program, (pid_t)slot->pid, (pid_t)slot->tid};
 }
 
-static void print_task_wait(struct task *task, FILE *to)
+static size_t list_waiting_tasks(struct engine *engine, uint32_t program, struct program_thread *threads, size_t max)
 {
-	char name[STALL_NAME_SIZE];
+	const struct tasks *tasks = preload_engine_tasks(engine);
+	size_t count = 0;
 
-	(void)fprintf(to, "'%s' ", process_name(task->pid, name));
-	if (task->slot)
-		(void)fprintf(to, "(%s %u) ", task->tid == task->pid ? "pid" : "thread", task->slot->order);
+	for (uint32_t i = tasks->count; i-- > 0 && count < max;) {
+		struct task *task = &tasks->list[i];
+
+		if (task_program(task) == program && strcmp(task_wait_reason(task), "for another thread") == 0)
+			threads[count++] = (struct program_thread){program, task->pid, task->tid};
+	}
+	return count;
+}
+
+static char *task_wait_text(struct task *task)
+{
 	if (task_is_stopped(task))
-		(void)fputs("is stopped", to);
-	else if (is_spinning(task))
-		(void)fprintf(to, "loops without blocking, now in %.*s()", (int)sizeof task->slot->spin_call,
-			      task->slot->spin_call);
-	else
-		(void)fprintf(to, "waits %s", task_wait_reason(task));
+		return text_copy("is stopped");
+	if (is_spinning(task))
+		return text_format("loops without blocking, now in %.*s()", (int)sizeof task->slot->spin_call,
+				   task->slot->spin_call);
+	return text_format("waits %s", task_wait_reason(task));
 }
 
 static char *describe_task_waits(struct engine *engine, uint32_t program)
 {
 	const struct tasks *tasks = preload_engine_tasks(engine);
-	struct text_stream text;
-	FILE *to = text_open(&text);
-	uint32_t count = 0;
+	struct wait_list list = {0};
+	char name[STALL_NAME_SIZE];
 
 	for (uint32_t i = tasks->count; i-- > 0;) {
-		if (task_program(&tasks->list[i]) != program || ++count > THREADS_SHOWN)
-			continue;
-		(void)fputs(count > 1 ? ", " : "", to);
-		print_task_wait(&tasks->list[i], to);
+		struct task *task = &tasks->list[i];
+		const char *noun = task->tid == task->pid ? "pid" : "thread";
+
+		if (task_program(task) == program)
+			wait_list_add(&list,
+				      (struct wait_group){text_copy(process_name(task->pid, name)),
+							  task->slot ? text_format("%s %u", noun, task->slot->order)
+								     : text_copy(""),
+							  .wait = task_wait_text(task)});
 	}
-	if (count > THREADS_SHOWN)
-		(void)fprintf(to, ", and %u more", count - THREADS_SHOWN);
-	return text_close(&text);
+	return wait_list_close(&list);
 }
 
 static bool has_mapping(const struct task *task, const char *name)
@@ -202,6 +212,7 @@ const struct program_ops preload_program_ops = {
 	.list = list_task_processes,
 	.spin_ns = longest_task_spin_ns,
 	.busiest_thread = identify_busiest_task,
+	.list_waiting = list_waiting_tasks,
 	.crashed_thread = identify_crashed_task,
 	.describe_waits = describe_task_waits,
 	.find_obstacle = find_unfollowed_task,

@@ -23,6 +23,8 @@ struct program_ops {
 	uint64_t (*spin_ns)(struct engine *engine, uint32_t program);
 	/* The thread that loops, or else the one that has done the most. */
 	struct program_thread (*busiest_thread)(struct engine *engine, uint32_t program);
+	/* Stores at most `max` of the threads that wait for another thread, the newest first, and returns their number. */
+	size_t (*list_waiting)(struct engine *engine, uint32_t program, struct program_thread *threads, size_t max);
 	/* Only during engine.serve_crash(). */
 	struct program_thread (*crashed_thread)(struct engine *engine);
 	/* The caller frees the text. */

@@ -139,6 +139,19 @@ static struct program_thread busiest_thread(struct engine *engine, uint32_t prog
 	return busiest ? identify_thread(shared, busiest) : (struct program_thread){.program = UINT32_MAX};
 }
 
+static size_t list_waiting_threads(struct engine *engine, uint32_t program, struct program_thread *threads,
+				   size_t max)
+{
+	struct shared *shared = turns_shared_state(engine);
+	size_t count = 0;
+
+	for (const struct shared_thread *thread = NULL;
+	     count < max && (thread = next_blocked_thread(shared, program, thread));)
+		if (thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX)
+			threads[count++] = identify_thread(shared, &shared->threads[thread - shared->threads]);
+	return count;
+}
+
 static uint64_t program_spin_ns(struct engine *engine, uint32_t program)
 {
 	const struct shared *shared = turns_shared_state(engine);
@@ -175,6 +188,7 @@ const struct program_ops turns_program_ops = {
 	.list = list_program,
 	.spin_ns = program_spin_ns,
 	.busiest_thread = busiest_thread,
+	.list_waiting = list_waiting_threads,
 	.crashed_thread = crashed_thread,
 	.describe_waits = describe_program_waits,
 	.find_obstacle = find_no_obstacle,

@@ -179,7 +179,9 @@ void backend_refuse_conf(struct backend *backend, uint32_t node);
 /* backend_stacks.c */
 void backend_watch_crashes(struct backend *backend);
 /* Of its busiest thread, which loops. If it hangs instead, that thread may be harmless, so the main thread is added. */
-void backend_take_stack(struct backend *backend, uint32_t program, bool hangs);
+void backend_take_stack(struct backend *backend, uint32_t index, bool hangs);
+/* For a request that has no answer. */
+void backend_take_request_stack(struct backend *backend, uint32_t index);
 void backend_emit_stack(struct backend_program *program);
 
 /* backend_debugger.c */

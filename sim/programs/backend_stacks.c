@@ -9,30 +9,31 @@
 #include "sim/world/log_flags.h"
 
 #define STACKS_MAX 32u /* of one program, which may restart a crashing worker for ever */
+#define WAITING_THREADS_MAX 64u
 
-static void take_stack(struct backend *backend, struct program_thread thread, const char *what, bool adds_main)
+/* Counts the stack. NULL: none is taken. */
+static struct backend_program *begin_stack(struct backend *backend, uint32_t index)
 {
-	const uint32_t index = thread.program;
-	struct backend_program *program;
+	struct backend_program *program = index < backend->scenario->program_count ? &backend->programs[index] : NULL;
 
-	if (index >= backend->scenario->program_count)
-		return;
-	program = &backend->programs[index];
-	if (program->stack || program->stack_count == STACKS_MAX)
-		return;
-	program->stack =
-		stack_report_take(thread.pid, thread.tid, what, adds_main, backend_debugs_failure(backend, index));
+	if (!program || program->stack || program->stack_count == STACKS_MAX)
+		return NULL;
 	program->stack_count++;
+	return program;
 }
 
 static void take_crash_stack(void *ctx)
 {
 	struct backend *backend = ctx;
-	struct engine *engine = backend->engine;
+	const struct program_thread thread = backend->engine->programs->crashed_thread(backend->engine);
+	struct backend_program *program = begin_stack(backend, thread.program);
 	char what[64];
 
-	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)engine->crash->signal));
-	take_stack(backend, engine->programs->crashed_thread(engine), what, false);
+	if (!program)
+		return;
+	(void)snprintf(what, sizeof what, "crashes (%s)", strsignal((int)backend->engine->crash->signal));
+	program->stack = stack_report_take(thread.pid, thread.tid, what, false,
+					   backend_debugs_failure(backend, thread.program));
 }
 
 void backend_watch_crashes(struct backend *backend)
@@ -42,10 +43,27 @@ void backend_watch_crashes(struct backend *backend)
 	backend->engine->crash->program_count = backend->scenario->program_count;
 }
 
-void backend_take_stack(struct backend *backend, uint32_t program, bool hangs)
+void backend_take_stack(struct backend *backend, uint32_t index, bool hangs)
 {
-	take_stack(backend, backend->engine->programs->busiest_thread(backend->engine, program),
-		   hangs ? "hangs" : "loops", hangs);
+	const struct program_thread thread = backend->engine->programs->busiest_thread(backend->engine, index);
+	struct backend_program *program = begin_stack(backend, thread.program);
+
+	if (program)
+		program->stack = stack_report_take(thread.pid, thread.tid, hangs ? "hangs" : "loops", hangs,
+						   backend_debugs_failure(backend, index));
+}
+
+void backend_take_request_stack(struct backend *backend, uint32_t index)
+{
+	struct engine *engine = backend->engine;
+	const struct program_thread busiest = engine->programs->busiest_thread(engine, index);
+	struct backend_program *program = begin_stack(backend, busiest.program);
+	struct program_thread waiting[WAITING_THREADS_MAX];
+
+	if (program)
+		program->stack = stack_report_take_waiting(
+			waiting, engine->programs->list_waiting(engine, index, waiting, WAITING_THREADS_MAX), busiest,
+			backend_debugs_failure(backend, index));
 }
 
 void backend_emit_stack(struct backend_program *program)

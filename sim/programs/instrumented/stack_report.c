@@ -11,6 +11,8 @@
 #include "sim/world/log_flags.h"
 
 #define STACK_FRAMES_MAX 8u
+#define LATER_FRAMES_MAX 3u /* of the other threads of a hanging request */
+#define THREAD_GROUPS_MAX 2u
 
 struct taken_stack {
 	FILE *to;
@@ -80,9 +82,83 @@ char *stack_report_take(pid_t process, pid_t thread, const char *what, bool adds
 	return text_close(&text);
 }
 
+struct thread_group { /* with equal stacks */
+	struct program_thread first;
+	struct taken_stack stack;
+	char *frames;
+	uint32_t count;
+};
+
+static struct thread_group begin_group(struct program_thread thread)
+{
+	struct thread_group group = {thread, .count = 1};
+	struct text_stream text;
+
+	take_thread(&group.stack, text_open(&text), thread.tid);
+	group.frames = text_close(&text);
+	return group;
+}
+
+/* NULL: there is none. */
+static struct thread_group *find_group(struct thread_group *groups, size_t count, const char *frames)
+{
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(groups[i].frames, frames) == 0)
+			return &groups[i];
+	return NULL;
+}
+
+/* A thread that runs only the system's libraries, such as libqb's logger, is idle. */
+static size_t group_threads(const struct program_thread *threads, size_t count, struct thread_group *groups)
+{
+	size_t group_count = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		const struct thread_group group = begin_group(threads[i]);
+		struct thread_group *equal = find_group(groups, group_count, group.frames);
+
+		if (equal)
+			equal->count++;
+		if (!equal && *group.stack.function && group_count < THREAD_GROUPS_MAX)
+			groups[group_count++] = group;
+		else
+			free(group.frames);
+	}
+	return group_count;
+}
+
+char *stack_report_take_waiting(const struct program_thread *waiting, size_t count, struct program_thread busiest,
+				bool starts_debugger)
+{
+	struct thread_group groups[THREAD_GROUPS_MAX], last;
+	const size_t group_count = group_threads(waiting, count, groups);
+	struct text_stream text;
+
+	if (!group_count)
+		return stack_report_take(busiest.pid, busiest.tid, "hangs", true, starts_debugger);
+	(void)fputs("hangs", text_open(&text));
+	for (size_t i = 0; i < group_count; i++) {
+		if (groups[i].count > 1)
+			(void)fprintf(text.file, "\n%u %swaiting threads:", groups[i].count, i ? "other " : "");
+		else if (i)
+			(void)fputs("\nanother waiting thread:", text.file);
+		(void)fputs(groups[i].frames, text.file);
+	}
+	last = begin_group(busiest);
+	if (!find_group(groups, group_count, last.frames))
+		(void)fprintf(text.file, "\nthe %s thread:%s", busiest.tid == busiest.pid ? "main" : "busiest",
+			      last.frames);
+	free(last.frames);
+	if (starts_debugger)
+		debugger_attach(groups->first.pid, groups->first.tid, groups->stack.function);
+	for (size_t i = 0; i < group_count; i++)
+		free(groups[i].frames);
+	return text_close(&text);
+}
+
 struct printed_stack {
 	FILE *to;
-	uint32_t count;
+	uint32_t count, limit;
 	bool is_complete, has_lines;
 };
 
@@ -98,7 +174,7 @@ static void print_frame(struct printed_stack *stack, const char *function, const
 	else
 		(void)fprintf(stack->to, "%s+0x%" PRIx64, basename(frame->module), frame->offset);
 	stack->has_lines |= source != NULL;
-	stack->is_complete = stack->count == STACK_FRAMES_MAX || strcmp(function, "main") == 0;
+	stack->is_complete = stack->count == stack->limit || strcmp(function, "main") == 0;
 }
 
 /* One frame can stand for several inlined functions. */
@@ -124,15 +200,17 @@ static void print_functions(struct printed_stack *stack, char *line)
 char *stack_report_symbolize(const char *taken)
 {
 	struct text_stream text;
-	struct printed_stack stack = {.to = text_open(&text)};
+	struct printed_stack stack = {.to = text_open(&text), .limit = STACK_FRAMES_MAX};
 	char *lines = text_copy(taken), *rest = lines;
 
 	(void)fputs(strsep(&rest, "\n"), stack.to);
 	while (rest) {
 		char *line = strsep(&rest, "\n");
 
-		if (strcmp(line, LOG_THREAD_PART) == 0)
-			stack = (struct printed_stack){stack.to, .has_lines = stack.has_lines};
+		if (stack.count && *line != '#' && *line && line[strlen(line) - 1] == ':') /* the next thread */
+			stack = (struct printed_stack){
+				stack.to, .has_lines = stack.has_lines,
+				.limit = strcmp(line, LOG_THREAD_PART) == 0 ? STACK_FRAMES_MAX : LATER_FRAMES_MAX};
 		if (stack.is_complete)
 			continue;
 		if (*line == '#')

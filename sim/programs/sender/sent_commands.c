@@ -163,7 +163,7 @@ void sent_commands_report_overdue(struct sent_commands *commands, uint64_t insta
 		report_command(commands, command, SENDER_FINDS_OVERDUE, 0, last_line_of(command));
 		report_command(commands, command, SENDER_FINDS_WAITS, 0, waits);
 		free(waits);
-		backend_take_stack(backend, program, true);
+		backend_take_request_stack(backend, program);
 		backend_emit_stack(instance);
 		return;
 	}
