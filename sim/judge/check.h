@@ -166,6 +166,12 @@ bool verdict_text_read_id(const char *text, const uint8_t *ids, size_t *at, uint
 /* Appends to a text of `size` bytes, and keeps the marks of node ids. added_ids: may be NULL. False: it was cut. */
 bool verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids);
 
+/* The moment that reports show: its events end there, and gdb opens there. */
+static inline uint64_t verdict_moment_ns(const struct verdict *verdict)
+{
+	return verdict->violated_ns ? verdict->violated_ns : verdict->time_ns;
+}
+
 /* Has a core differed from the reference model? */
 static inline bool verdict_is_difference(const struct verdict *verdict)
 {

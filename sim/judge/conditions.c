@@ -431,6 +431,13 @@ uint32_t condition_count(const struct expectation *expect)
 	return SCENARIO_CHECKS(ADD_CONDITIONS, SKIP_ROW) 0;
 }
 
+struct unmet_item condition_item(const struct expectation *expect, uint32_t number)
+{
+	const enum expect_key key = key_of_condition(expect, &number);
+
+	return (struct unmet_item){key, .index = number};
+}
+
 #undef ADD_CONDITIONS
 #undef SKIP_CONDITIONS
 #undef CONDITIONS

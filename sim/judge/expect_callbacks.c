@@ -552,7 +552,7 @@ void reset_streams(const struct judge *judge)
 	} while (is_bare_expect(scenario, ++step));
 }
 
-bool callbacks_hold(const struct judge *judge, uint32_t step)
+bool callbacks_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet)
 {
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 	uint32_t first = judge->check->first_stream;
@@ -564,7 +564,7 @@ bool callbacks_hold(const struct judge *judge, uint32_t step)
 			    ? !stream_holds(&expect->callbacks[i], stream_of(judge, first + i))
 			    : expect->callbacks[i].key == EXPECT_CALLBACKS_LAST &&
 				      !latest_hold(judge, &expect->callbacks[i]))
-			return false;
+			return note_unmet(unmet, expect->callbacks[i].key, i, 0);
 	return true;
 }
 

@@ -15,7 +15,7 @@ const struct step *checking_step(const struct judge *judge, enum expect_key key,
 
 /* expect_callbacks.c */
 void reset_streams(const struct judge *judge);
-bool callbacks_hold(const struct judge *judge, uint32_t step);
+bool callbacks_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet);
 void callbacks_report(const struct judge *judge, const struct expectation *expect);
 void callbacks_step_end(const struct judge *judge, const struct expectation *expect);
 

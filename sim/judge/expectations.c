@@ -47,20 +47,22 @@ void expect_begin(const struct judge *judge)
 	}
 }
 
-bool expect_events_hold(const struct judge *judge, uint32_t step)
+/* Programs come first: if several items become true together, their failure has the most to show. */
+bool expect_events_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet)
 {
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 
-	if (expect->has_empty_values || !callbacks_hold(judge, step))
+	if (expect->has_empty_values || !programs_hold(judge, step, unmet) || !callbacks_hold(judge, step, unmet))
 		return false;
 	for (uint32_t i = 0; i < expect->refused_count && i < 32; i++)
 		if (!((judge->check->refused_bits >> i) & 1))
-			return false;
+			return note_unmet(unmet, EXPECT_REFUSED, i, 0);
 	for (uint32_t i = 0; i < expect->log_count; i++)
 		if (!log_is_right(judge, &expect->logs[i]))
-			return false;
-	return reply_holds(judge, &expect->reply) && fenced_holds(judge, &expect->fenced) &&
-	       programs_hold(judge, step);
+			return note_unmet(unmet, EXPECT_LOG, i, 0);
+	if (!reply_holds(judge, &expect->reply))
+		return note_unmet(unmet, EXPECT_REPLY, 0, 0);
+	return fenced_holds(judge, &expect->fenced) || note_unmet(unmet, EXPECT_FENCED, 0, 0);
 }
 
 static void report_conditions(const struct judge *judge, const struct expectation *expect, uint32_t from, uint32_t to)

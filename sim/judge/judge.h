@@ -11,6 +11,7 @@
 #include "sim/judge/check.h"
 #include "sim/judge/config_meaning.h"
 #include "sim/judge/rules.h"
+#include "sim/judge/unmet_item.h"
 #include "sim/judge/step_history.h"
 #include "sim/scenario/fault_queue.h"
 #include "sim/scenario/read/keys/extra_info_key.h"
@@ -420,6 +421,7 @@ void warn_of_reply(const struct judge *judge);
 /* ---- conditions.c: the keys that describe the cluster at one moment, numbered in one sequence ---- */
 enum truth { IS_FALSE, IS_TRUE, IS_UNKNOWN /* the node is in a sync: its answer would come after that */ };
 uint32_t condition_count(const struct expectation *expect);
+struct unmet_item condition_item(const struct expectation *expect, uint32_t number);
 enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number);
 /* Reports one that is false. */
 void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number);
@@ -458,7 +460,7 @@ void expect_log_line(const struct judge *judge);
 void expect_end(const struct judge *judge);
 /* Have the callbacks, reply, refusals, log lines, output and exits of this step come so far? It may be a bare `expect`
  * that has not begun yet. */
-bool expect_events_hold(const struct judge *judge, uint32_t step);
+bool expect_events_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet);
 /* Reports each key that `within` applies to and that does not hold. */
 void expect_report(const struct judge *judge, const struct step *step);
 
@@ -468,7 +470,7 @@ void programs_begin(const struct judge *judge);
 void programs_before_start(const struct judge *judge);
 void programs_observe(const struct judge *judge);
 void programs_step_end(const struct judge *judge, const struct step *step);
-bool programs_hold(const struct judge *judge, uint32_t step);
+bool programs_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet);
 void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
 /* program-killed or program-failed */

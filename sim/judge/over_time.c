@@ -10,6 +10,7 @@
 #include "sim/judge/check_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/run_properties.h"
+#include "sim/scenario/expect_keys.h"
 
 #define RESERVED_REPEAT_WATCHES 4u
 
@@ -33,6 +34,7 @@ struct timed {
 	uint64_t true_ns;        /* when its conditions last became true; NEVER_NS: they are false */
 	uint32_t within_after;   /* 1 + the step that has the `within`; 0: none is active */
 	uint32_t was_true;       /* its conditions were true at some time */
+	struct unmet_item unmet; /* the last that was not true */
 	uint32_t watch_count;
 	uint32_t is_past_first_step;
 	struct always_watch watches[];
@@ -167,6 +169,7 @@ static void start_within(const struct judge *judge, uint32_t step)
 	timed->within_from_ns = judge->seen->time_ns;
 	timed->true_ns = NEVER_NS;
 	timed->was_true = 0;
+	timed->unmet = (struct unmet_item){.key = EXPECT_KEY_COUNT};
 }
 
 static void track_started_nodes(const struct judge *judge, const struct step *step)
@@ -241,11 +244,15 @@ static void sample_watch(const struct judge *judge, uint32_t number)
 static enum truth within_truth(const struct judge *judge, uint32_t step)
 {
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
-	enum truth all = expect_events_hold(judge, step) ? IS_TRUE : IS_FALSE;
+	struct unmet_item *unmet = &timed_of(judge)->unmet;
+	enum truth all = expect_events_hold(judge, step, unmet) ? IS_TRUE : IS_FALSE;
 
 	for (uint32_t i = 0, count = condition_count(expect); i < count && all != IS_FALSE; i++) {
 		enum truth truth = condition_truth(judge, expect, i);
 
+		if (truth == IS_FALSE ||
+		    (truth == IS_UNKNOWN && all == IS_TRUE && timed_of(judge)->true_ns == NEVER_NS))
+			*unmet = condition_item(expect, i);
 		all = truth == IS_TRUE ? all : truth;
 	}
 	return all;
@@ -351,31 +358,70 @@ void always_run_end(const struct judge *judge)
 
 struct missed_within {
 	const struct judge *judge;
-	const char *limit;
+	const char *limit; /* "within 10s: " */
 	uint64_t limit_ns;
 	uint32_t count;
 };
+
+/* An excluded callback has a time of its own, and a program that has exited is best shown at its exit. */
+static bool has_missed_deadline(const struct judge *judge, const struct verdict *verdict)
+{
+	return !timed_of(judge)->was_true && verdict->time_ns == judge->seen->time_ns &&
+	       (verdict->expectation != EXPECTED_EXIT || verdict->awaited[1]);
+}
+
+static void say_how_long(const struct judge *judge, struct verdict *verdict)
+{
+	const bool is_output = verdict->expectation == EXPECTED_OUTPUT;
+	const bool has_no_line = is_output && strcmp(verdict->came, "no line") == 0;
+	char prefix[512] = "";
+
+	say_text(prefix, has_no_line ? "no line in " : is_output ? "no such line in " : "still not true after ");
+	say_seconds(prefix, (judge->seen->time_ns - timed_of(judge)->within_from_ns) / SCENARIO_MS);
+	if (has_no_line)
+		*verdict->came = '\0';
+	else
+		say_text(prefix, is_output ? "; " : ": ");
+	prepend(verdict->came, verdict->came_ids, prefix);
+}
 
 static void report_never_true(void *ctx, const struct verdict *given)
 {
 	struct missed_within *missed = ctx;
 	const struct judge *judge = missed->judge;
+	const uint64_t deadline_ns = timed_of(judge)->within_from_ns + missed->limit_ns;
 	struct verdict verdict = *given;
-	char prefix[512] = "";
 
 	verdict_add_mode(&verdict, timed_of(judge)->was_true ? FALSE_AGAIN_WITHIN : NEVER_TRUE_WITHIN);
 	verdict_add_value(&verdict, missed->limit_ns);
+	if (has_missed_deadline(judge, &verdict) && deadline_ns < verdict.time_ns)
+		verdict.violated_ns = deadline_ns;
 	if (timed_of(judge)->was_true)
-		say(prefix, "this became true, but did not stay true: ");
+		prepend(verdict.came, verdict.came_ids, "this became true, but did not stay true: ");
 	else
-		say(prefix, "this never became true, neither %s nor later in the step: ", missed->limit);
-	prepend(verdict.came, verdict.came_ids, prefix);
-	*prefix = 0;
-	say(prefix, "%s: ", missed->limit);
-	prepend(verdict.expected, verdict.expected_ids, prefix);
+		say_how_long(judge, &verdict);
+	prepend(verdict.expected, verdict.expected_ids, missed->limit);
 	missed->count++;
 	if (judge->report)
 		judge->report(judge->ctx, &verdict);
+}
+
+static void report_late(const struct judge *judge, const struct step *step, const char *limit, uint64_t took_ns)
+{
+	const struct timed *timed = timed_of(judge);
+	struct verdict verdict;
+
+	unmet_item_describe(judge, &step->expect, timed->unmet, &verdict);
+	prepend(verdict.expected, verdict.expected_ids, limit);
+	verdict_add_value(&verdict, step->expect.within_ns);
+	verdict.violated_ns = timed->within_from_ns + step->expect.within_ns;
+	say(verdict.came, "it took ");
+	append_time(verdict.came, took_ns);
+	if (timed->unmet.key != EXPECT_KEY_COUNT) {
+		say(verdict.came, ", so '%s' missed the deadline at ", expect_key_name(timed->unmet.key));
+		append_time(verdict.came, verdict.violated_ns);
+	}
+	judge_tell(judge, &verdict);
 }
 
 void within_end(const struct judge *judge, const struct step *step)
@@ -386,19 +432,12 @@ void within_end(const struct judge *judge, const struct step *step)
 	char duration[DURATION_TEXT], limit[512] = "";
 	struct missed_within missed = {judge, limit, step->expect.within_ns, 0};
 	struct judge wrapped = *judge;
-	struct verdict verdict;
 
 	duration_text(step->expect.within_ns, duration);
-	say(limit, "within %s", duration);
+	say(limit, "within %s: ", duration);
 	wrapped.report = report_never_true;
 	wrapped.ctx = &missed;
 	expect_report(&wrapped, step);
-	if (missed.count || took_ns <= step->expect.within_ns || programs_failed_to_execute(judge))
-		return;
-	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, step->expect.within_at, NOBODY, NOBODY);
-	verdict_add_value(&verdict, step->expect.within_ns);
-	say(verdict.expected, "%s: the step's expectations become true", limit);
-	say(verdict.came, "it took ");
-	append_time(verdict.came, took_ns);
-	judge_tell(judge, &verdict);
+	if (!missed.count && took_ns > step->expect.within_ns && !programs_failed_to_execute(judge))
+		report_late(judge, step, limit, took_ns);
 }

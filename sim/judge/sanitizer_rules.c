@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/judge/judge.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/world/log_flags.h"
 
 static void describe_report(struct verdict *verdict, const char *part)
@@ -20,6 +21,39 @@ static void describe_report(struct verdict *verdict, const char *part)
 			say(verdict->came, "%s%.*s", i ? "\n" : "", size, part);
 		part = end ? end + strlen(LOG_PART_SEPARATOR) : NULL;
 	}
+}
+
+static bool names_process_of(const char *report, const struct instance_record *record)
+{
+	for (uint32_t i = 0; i < INSTANCE_PROCESSES; i++) {
+		const char *name = record->tree.processes[i].name;
+		char phrase[PROCESS_NAME_BYTES + sizeof "in the program "];
+
+		(void)snprintf(phrase, sizeof phrase, "in the program %s", name);
+		if (*name && strstr(report, phrase))
+			return true;
+	}
+	return false;
+}
+
+/* A report has only a node and an executable's name. 0: these fit no instance, or several. */
+static uint32_t reporting_program_plus_one(const struct judge *judge)
+{
+	uint32_t counts[2] = {0}, found[2] = {0}; /* by whether the report names one of its processes */
+
+	for (uint32_t i = 0; i < judge->scenario->program_count && !(judge->seen->number & LOG_OF_COROSYNC); i++) {
+		const struct instance_record *record = instance_record(judge, i);
+
+		if (record->node == judge->seen->node &&
+		    (instance_lives(record) ||
+		     (record->phase == INSTANCE_ENDED && record->ended_ns == judge->seen->time_ns))) {
+			const bool is_named = names_process_of(judge->seen->text, record);
+
+			counts[is_named]++;
+			found[is_named] = i + 1;
+		}
+	}
+	return counts[1] == 1 ? found[1] : counts[0] + counts[1] == 1 ? found[0] : 0;
 }
 
 static void check_report_line(const struct judge *judge)
@@ -39,6 +73,7 @@ static void check_report_line(const struct judge *judge)
 		return;
 	/* judge_breach() would allow one for each node, but each place is a defect of its own. */
 	judge_begin_breach(judge, &verdict, rule, seen->node);
+	verdict.programs[0] = reporting_program_plus_one(judge);
 	say(verdict.expected, "no report from %s", names[rule - RULE_ASAN]);
 	describe_report(&verdict, seen->text);
 	judge_tell(judge, &verdict);

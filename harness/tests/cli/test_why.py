@@ -219,7 +219,7 @@ def test_a_callback_that_never_comes_gets_the_cause_of_quorum(program, tmp_path)
     verdict = first_verdict(program, tmp_path, SERVED, [START, TRACK, "crash: qnetd", "crash: 2", "wait: 1s"],
                             "{within: 1m, callbacks_include: {a: [quorum: {quorate: true}]}}")
     assert verdict["why"] == "no device votes at node 1: its server has been down since step 2 (crash)"
-    assert verdict["came"] == "this never became true, neither within 1m nor later in the step: it received no callback"
+    assert verdict["came"] == "still not true after 120 s: it received no callback"
 
 
 @pytest.mark.parametrize("defect", DEFECTS)

@@ -239,7 +239,12 @@ static void violate(const struct judge *judge, enum rule_number rule, uint32_t p
 	verdict.values = variant;
 	say(verdict.expected, "%s %s", judge->scenario->programs[program].name, rule_words[number].expected);
 	say_text(verdict.came, what);
-	say_history(verdict.came, instance);
+	if (programs_are_ending(judge) && rule <= RULE_CLIENT_HOT_RETRY) {
+		say_history(verdict.came, &(struct watched_instance){.setback = instance->setback});
+		say(verdict.came, "%s the SIGTERM that ends each run", instance->setback.kind ? ",\nand" : "\nafter");
+	} else {
+		say_history(verdict.came, instance);
+	}
 	explain_violation(instance, &verdict);
 	client_violation_report(judge, program, &verdict);
 }

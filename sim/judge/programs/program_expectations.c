@@ -735,19 +735,19 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 	}
 }
 
-bool programs_hold(const struct judge *judge, uint32_t step)
+bool programs_hold(const struct judge *judge, uint32_t step, struct unmet_item *unmet)
 {
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 
 	for (uint32_t i = 0; i < expect->output_count; i++)
 		if (match_of(judge, step, i)->count < expect->outputs[i].count)
-			return false;
+			return note_unmet(unmet, EXPECT_OUTPUT, i, match_of(judge, step, i)->count);
 	for (uint32_t i = 0; i < expect->exit_count; i++)
 		if (!exit_holds(judge, &expect->exits[i]))
-			return false;
+			return note_unmet(unmet, EXPECT_EXIT, i, 0);
 	for (uint32_t i = 0; i < expect->delayed_count; i++)
 		if (!instance_record(judge, expect->delayed[i].program)->delays)
-			return false;
+			return note_unmet(unmet, EXPECT_DELAYED, i, 0);
 	return true;
 }
 

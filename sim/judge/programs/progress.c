@@ -106,6 +106,19 @@ static bool is_overdue(const struct judge *judge)
 	return now_ns > since_ns && now_ns - since_ns > judge->scenario->progress->every_ns;
 }
 
+/* Of the instances that should have printed a line: the one that has printed the last, or else the first. */
+static uint32_t silent_program_plus_one(const struct judge *judge)
+{
+	const struct progress_watch *watch = watch_of(judge);
+
+	if (watch->line_program_plus_one && watch->instances[watch->line_program_plus_one - 1].is_counted)
+		return watch->line_program_plus_one;
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (watch->instances[i].is_counted && is_watched(judge, i))
+			return i + 1;
+	return watch->line_program_plus_one;
+}
+
 /* Reports a silence when it ends, because its length tells a slow recovery from none. */
 static void end_silence(const struct judge *judge)
 {
@@ -121,7 +134,7 @@ static void end_silence(const struct judge *judge)
 	verdict_add_mode(&verdict, !watch->line_program_plus_one);
 	verdict.time_ns = silent_since_ns(watch) + progress->every_ns;
 	verdict.step = watch->due_step;
-	verdict.programs[0] = watch->line_program_plus_one;
+	verdict.programs[0] = silent_program_plus_one(judge);
 	say(verdict.expected, "progress: at least every ");
 	say_seconds(verdict.expected, progress->every_ns / SCENARIO_MS);
 	for (uint32_t i = 0; i < progress->count; i++)

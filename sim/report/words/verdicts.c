@@ -142,8 +142,8 @@ static void put_where(FILE *file, const struct scenario *scenario, const struct 
 		fprintf(file, ", %s ", client_noun(&scenario->clients[verdict->client]));
 		put_printable(file, scenario->clients[verdict->client].name);
 	}
-	fprintf(file, ", at %llu.%06llu s\n", (unsigned long long)(verdict->time_ns / 1000000000u),
-		(unsigned long long)(verdict->time_ns % 1000000000u / 1000u));
+	fprintf(file, ", at %llu.%06llu s\n", (unsigned long long)(verdict_moment_ns(verdict) / 1000000000u),
+		(unsigned long long)(verdict_moment_ns(verdict) % 1000000000u / 1000u));
 }
 
 void put_program_options(FILE *file, const struct scenario *scenario, const struct run_programs *programs,
