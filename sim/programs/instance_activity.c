@@ -53,10 +53,24 @@ void activity_add_event(struct backend_program *program, uint32_t process, uint3
 	add_item(&program->activity, (struct batch_item){.text = text, .flags = flags, .origin.process = process});
 }
 
+/* Some runtimes handle faults all the time, so a handler is an event only if it prints. A relayed line may be older. */
+static void announce_handler(struct backend_program *program)
+{
+	struct instance_activity *activity = &program->activity;
+
+	if (!activity->handled_signal || !activity->origin.is_reported || activity->origin.is_relayed ||
+	    activity->origin.process != activity->handler_process)
+		return;
+	activity_add_event(program, activity->handler_process, LOG_HANDLED,
+			   text_format("%u is the signal whose handler runs", activity->handled_signal));
+	activity->handled_signal = 0;
+}
+
 void activity_add_line(void *ctx, uint32_t stream, const char *line, size_t size)
 {
 	struct backend_program *program = ctx;
 
+	announce_handler(program);
 	if (backend_count_output(program, size))
 		add_item(&program->activity, (struct batch_item){.text = memcpy(allocate(1, size + 1), line, size),
 								 .size = size,
@@ -76,6 +90,10 @@ static bool read_reported(struct backend_program *program, const struct process_
 
 	if (report->action != ACTION_FINDS_OUTPUT)
 		program->activity.origin = processes_find_origin(program, report->pid);
+	if (report->action == ACTION_HANDLES) {
+		program->activity.handler_process = program->activity.origin.process;
+		program->activity.handled_signal = report->value;
+	}
 	has_read = report->action == ACTION_LOGS && program->log && program_log_receive(program->log);
 	has_read |=
 		report->action == ACTION_SPOOLS && log_files_receive(program->log_files, activity_add_line, program);

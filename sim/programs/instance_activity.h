@@ -23,8 +23,9 @@ struct instance_activity {
 	struct batch_item *items;        /* not yet emitted */
 	struct known_process *processes; /* the oldest first */
 	uint32_t report_count, item_count, process_count;
-	struct line_origin origin; /* of the lines that are being read */
-	bool was_accepted;         /* its latest connection has reached corosync */
+	struct line_origin origin;                /* of the lines that are being read */
+	uint32_t handler_process, handled_signal; /* of a crash's handler that has printed nothing yet; else 0 */
+	bool was_accepted;                        /* its latest connection has reached corosync */
 };
 
 /* Hands each report of the ring to its program. */

@@ -244,6 +244,8 @@ static void end_process(struct backend_program *program, const struct process_re
 			   LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u) |
 				   (is_ended_by_instance(program, process) ? LOG_HANDLED : 0u),
 			   text_format(EXACT_END_TEXT "%u", program->last_status));
+	if (process->number == activity->handler_process)
+		activity->handled_signal = 0;
 	activity->process_count--;
 	memmove(process, process + 1,
 		(size_t)(activity->processes + activity->process_count - process) * sizeof *process);

@@ -1,5 +1,6 @@
 #include "sim/stage/program_account.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,8 +8,10 @@
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
+#include "sim/world/sender_event.h"
 
 /* The other calls are represented by their results. */
 static bool has_arguments(const struct observation *call)
@@ -35,7 +38,8 @@ uint32_t account_owner(const struct observation *observation)
 	case OBSERVE_PROGRAM_ENDED:
 		return (uint32_t)observation->context;
 	case OBSERVE_LOG:
-		return observation->number & (LOG_STACK | LOG_REFUSED | LOG_FAILED_MULTICAST)
+		return observation->number & (LOG_STACK | LOG_REFUSED | LOG_FAILED_MULTICAST) ||
+				       LOG_BEGINS_HANDLER(observation->number)
 			       ? (uint32_t)observation->context
 			       : NO_ACCOUNT;
 	case OBSERVE_CALL:
@@ -128,16 +132,118 @@ static void add_account_event(struct program_accounts *accounts, const struct ju
 	accounts->count++;
 }
 
-static void add_signals(struct program_accounts *accounts, const struct judge *judge, struct observation begin)
+bool account_signal(const struct judge *judge, const struct observation *seen, uint32_t program,
+		    struct observation *signal)
 {
-	const struct step *step = judge_step(judge, begin.step);
+	const struct step *step = judge_step(judge, seen->step);
+	const bool is_final = seen->kind == OBSERVE_STEP_END;
 
-	for (uint32_t i = 0; step && step->verb == VERB_SIGNAL && i < step_programs(step).count; i++) {
-		begin.number = (uint64_t)step->signal;
-		if (instance_lives(instance_record(judge, step->program + i)))
-			add_account_event(accounts, judge, step->program + i, &begin);
-	}
+	if (!is_final && !(step && step->verb == VERB_SIGNAL && range_has_program(step_programs(step), program)))
+		return false;
+	*signal = (struct observation){.kind = OBSERVE_STEP_BEGIN,
+				       .time_ns = seen->time_ns,
+				       .step = seen->step,
+				       .node = instance_record(judge, program)->node,
+				       .client = NOBODY,
+				       .number = (uint64_t)(is_final ? SIGTERM : step->signal),
+				       .count = is_final};
+	return instance_lives(instance_record(judge, program));
 }
+
+static void add_signals(struct program_accounts *accounts, const struct judge *judge, const struct observation *seen)
+{
+	struct observation signal;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (account_signal(judge, seen, i, &signal))
+			add_account_event(accounts, judge, i, &signal);
+}
+
+/* ---- requests ---- */
+
+struct word_list {
+	struct account_word *all;
+	uint32_t count;
+};
+
+static void append_word(struct word_list *list, struct account_word word)
+{
+	list->all = doubled(list->all, list->count, sizeof word);
+	list->all[list->count++] = word;
+}
+
+static void list_words(struct word_list *list, const char *state, uint64_t instances)
+{
+	struct {
+		uint32_t entry, line; /* 0: the word has not occurred */
+	} *seen = allocate(SENDER_COMMANDS_MAX, sizeof *seen);
+	uint32_t line = 1;
+
+	append_word(list, (struct account_word){instances, .command = ACCOUNT_ANY_WORD});
+	for (const char *at = state; *at; at++) {
+		const char *digits = at + strlen(WORD_PREFIX);
+		uint32_t command = 0;
+
+		line += *at == '\n';
+		if (*at != *WORD_PREFIX || strncmp(at, WORD_PREFIX, strlen(WORD_PREFIX)) != 0 ||
+		    strspn(digits, "0123456789") < WORD_DIGITS)
+			continue;
+		for (uint32_t i = 0; i < WORD_DIGITS; i++)
+			command = 10 * command + (uint32_t)(digits[i] - '0');
+		if (!seen[command].entry) {
+			seen[command].entry = list->count;
+			append_word(list, (struct account_word){instances, .command = command});
+		}
+		list->all[seen[command].entry].lines += seen[command].line != line;
+		seen[command].line = line;
+	}
+	free(seen);
+}
+
+/* States can be large, and a report needs only their words. */
+static struct account_word *words_of_reading(const struct observation *reading)
+{
+	char *text = allocate(1, reading->size + 1);
+	struct word_list list = {0};
+
+	if (reading->size)
+		memcpy(text, reading->text, reading->size);
+	for (char *at = text; at < text + reading->size; at += strlen(at) + 1) {
+		const uint64_t instances = strtoull(at, &at, 16);
+
+		if (instances)
+			list_words(&list, at, instances);
+	}
+	append_word(&list, (struct account_word){0});
+	free(text);
+	return list.all;
+}
+
+static void add_request_event(struct program_accounts *accounts, const struct judge *judge,
+			      const struct observation *seen)
+{
+	const struct sender_event sent = sender_event_decode(seen->number);
+	const struct step *step = seen->kind == OBSERVE_STEP_BEGIN ? judge_step(judge, seen->step) : NULL;
+	const bool is_reading = seen->kind == OBSERVE_SENDER &&
+				(sent.action == SENDER_HAS_FIRST_STATES || sent.action == SENDER_HAS_LAST_STATES);
+
+	if (!is_reading && !(is_sent_command(seen) && sent_is_request(sent.kind)) &&
+	    !(step && seen->step && step_is_fault_or_repair(judge->scenario, step)))
+		return;
+	accounts->events = doubled(accounts->events, accounts->count, sizeof *accounts->events);
+	accounts->events[accounts->count++] = (struct account_event){
+		.time_ns = seen->time_ns,
+		.number = seen->number,
+		.program = NO_ACCOUNT,
+		.step = seen->step,
+		.client = seen->node,
+		.count = (uint32_t)seen->context,
+		.kind = seen->kind,
+		.payload = is_reading ? words_of_reading(seen) : NULL,
+	};
+}
+
+/* ---- starts and exits ---- */
 
 /* The latest start or exit among the first `count` events; NULL: there is none. */
 static struct account_event *find_start_or_exit(const struct program_accounts *accounts, size_t count,
@@ -184,15 +290,22 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 	const struct scenario *scenario = judge->scenario;
 	const uint32_t program = account_owner(observation);
 
+	if (!scenario->program_count)
+		return;
 	if (!accounts->are_stopping) {
 		accounts->events_of_steps = accounts->count;
 		accounts->verdicts_of_steps = verdict_count;
-		accounts->are_stopping = accounts->have_steps_ended;
-		accounts->have_steps_ended = is_end_of_steps(scenario, observation) ||
-					     (scenario->program_count && programs_are_ending(judge)); /* a timeout */
+		accounts->are_stopping = programs_are_ending(judge);
+		if (accounts->are_stopping)
+			add_signals(accounts, judge, &accounts->step_end);
 	}
+	if (observation->kind == OBSERVE_STEP_END)
+		accounts->step_end = (struct observation){
+			.kind = OBSERVE_STEP_END, .time_ns = observation->time_ns, .step = observation->step};
 	if (observation->kind == OBSERVE_STEP_BEGIN)
-		add_signals(accounts, judge, *observation);
+		add_signals(accounts, judge, observation);
+	if (scenario->requests)
+		add_request_event(accounts, judge, observation);
 	if (program != NO_ACCOUNT)
 		add_account_event(accounts, judge, program, observation);
 	follow_lingering(accounts, observation);

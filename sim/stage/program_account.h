@@ -21,7 +21,11 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
 /*
  * What is needed of an observation to word it after the run. An account also has the starts and exits of the program's
  * corosync, and its changes of quorum. The `number` of a program's start is 1 if its node had quorum. A step's signal
- * is an OBSERVE_STEP_BEGIN with its `number`.
+ * is an OBSERVE_STEP_BEGIN with its `number`, and so is the SIGTERM after the last step, whose `count` is 1.
+ *
+ * A run with requests also has events of the program NO_ACCOUNT. An OBSERVE_STEP_BEGIN is a fault or a repair. An
+ * OBSERVE_SENDER is a reading, whose payload has its account_words, or else the start or end of a request, with the
+ * command's number as its `count` and the node as its `client`.
  */
 struct account_event {
 	uint64_t time_ns, number;
@@ -39,12 +43,30 @@ static inline bool account_event_is_of_node(const struct account_event *event)
 	return event->kind == OBSERVE_NODE_UP || event->kind == OBSERVE_NODE_DOWN || event->kind == OBSERVE_PRIMARY;
 }
 
+static inline bool account_event_is_fault(const struct account_event *event)
+{
+	return event->kind == OBSERVE_STEP_BEGIN && event->program == NO_ACCOUNT;
+}
+
+#define ACCOUNT_ANY_WORD UINT32_MAX
+
+/* A word in one state of a reading. Each state also has an entry for ACCOUNT_ANY_WORD. */
+struct account_word {
+	uint64_t instances; /* that have printed the state; 0 ends the list */
+	uint32_t command, lines;
+};
+
+/* The signal that the observation sends to the program, as an event of its account. False: it sends none. */
+bool account_signal(const struct judge *judge, const struct observation *seen, uint32_t program,
+		    struct observation *signal);
+
 struct program_accounts {
 	struct account_event *events; /* of all programs, in order; owned */
 	uint32_t count;
 	bool next_exit_lingers;
 	/* After the last step the programs are stopped, at the same virtual time. That explains no earlier verdict. */
-	bool have_steps_ended, are_stopping;
+	bool are_stopping;
+	struct observation step_end;                 /* the latest */
 	uint32_t events_of_steps, verdicts_of_steps; /* how many came before */
 };
 

@@ -33,6 +33,7 @@ static inline bool trace_omits(const struct observation *observation)
 {
 	return observation->kind == OBSERVE_READ || observation->kind == OBSERVE_REQUEST ||
 	       (observation->kind == OBSERVE_SENDER && !is_sent_command(observation)) ||
+	       (observation->kind == OBSERVE_LOG && LOG_BEGINS_HANDLER(observation->number)) ||
 	       (observation->kind == OBSERVE_LOG &&
 		observation->number & (LOG_STACK | LOG_FAILED_MULTICAST | LOG_IDLE_DESCRIPTORS | LOG_OF_PROCESSES));
 }

@@ -49,6 +49,9 @@ enum log_flag {
 /* What only the checker needs. */
 #define LOG_OF_PROCESSES ((unsigned)LOG_STACK - LOG_CONNECTS)
 
+/* LOG_HANDLED alone: a handler of a crash prints the lines that follow. The text begins with the signal's number. */
+#define LOG_BEGINS_HANDLER(flags) ((flags) == LOG_HANDLED)
+
 /* corosync has refused a client with ACCESS; UID:GID follows. */
 #define LOG_DENIED_TEXT "Denied connection attempt from "
 

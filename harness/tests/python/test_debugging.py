@@ -2,7 +2,9 @@
 
 import os
 import re
+import signal
 import subprocess
+import time
 from xml.etree import ElementTree
 
 import pytest
@@ -76,7 +78,8 @@ def debug(directory, report):
     (f"agree: {{program: app, output: leader, within: 3500ms}}\nsteps: [start: all, wait: 9s]\nexclusive: {{{ROLE}}}", [], "node1 3 3"),
     (f"steps: [start: all, {NO_LINE}]", [], "node1 3 2"),
     (f"steps: [start: all, {NO_LINE}, crash: 1]", [], "node1 3 2"),
-], ids=["exclusive", "deadline", "real", "agree", "last-step", "before-a-crash"])
+    ("steps: [start: all, {wait: 1ms, expect: {within: 4500ms, output: {app@1: [follower]}}}]", [], "node1 3 4"),
+], ids=["exclusive", "deadline", "real", "agree", "last-step", "before-a-crash", "within"])
 def test_gdb_opens_at_the_violation_and_the_run_keeps_its_hash(program, directory, rest, options, values):
     done = run(program, directory, rest, *options)
     found, output = debug(directory, done.stderr)
@@ -87,6 +90,23 @@ def test_gdb_opens_on_the_daemon_behind_a_busy_wrapper(program, directory):
     done = run(program, directory, f"steps: [start: all, {NO_LINE}]", command="./app; while sleep 0.5; do test -e /; done")
     found, output = debug(directory, done.stderr)
     assert found == "node1 3 2" and "its other process 'sleep'" in output, output
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGQUIT])
+def test_the_keys_of_the_terminal_belong_to_gdb_while_it_is_open(program, directory, number):
+    expected = run(program, directory, "steps: [start: all, {wait: 9s, expect: {output: {app@1: [leader]}}}]").stdout
+    with subprocess.Popen([program, "run", "--programs", "it.yaml"], cwd=directory, env=os.environ | {"VOTESIM_GDB": "app@1", "VOTESIM_GDB_AT": "4s"},
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True) as process:
+        def ask(command, answer):
+            print(command, file=process.stdin, flush=True)
+            assert any(answer in line for line in process.stdout)
+
+        ask('printf "<%s>\\n", host', "<node1>")
+        os.killpg(process.pid, number)
+        time.sleep(0.5)  # votesim looks at interrupts only now and then
+        ask('printf "<%d>\\n", member_count', "<3>")
+        output = process.communicate("quit\n")[0]
+    assert process.returncode == 0 and expected in output, output
 
 
 def test_a_program_that_has_exited_gets_no_debug_line(program, directory):

@@ -373,7 +373,7 @@ def test_the_page_in_a_browser(program, folder, page):
     (folder / "typo.yaml").write_text(HELD.replace("heal: all", "heel: all"))
     assert votesim(program, "run", "--report", "mistake", "typo.yaml", "calm", cwd=folder).returncode == 2
     renew = ["--update-snapshots=all", "--grep=layout"] if os.environ.get("VOTESIM_SCREENSHOTS") == "renew" else []
-    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep-invert=@findings", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
+    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep-invert=@findings|@shapes", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
                           env={**os.environ, "VOTESIM_REPORTS": str(folder), "NO_COLOR": "1"})
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
     assert re.search(r"\d+ passed", done.stdout)

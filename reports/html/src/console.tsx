@@ -1,6 +1,6 @@
 /** The programs' account around the selected moment: what they were sent, what they called, and what they printed. */
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { texts } from "./data";
+import { texts, type Verdict } from "./data";
 import { kindOfText } from "./format";
 import { latestCallback } from "./programs";
 import type { Run } from "./run";
@@ -11,6 +11,8 @@ const ROWS = 100;
 /** A program's latest callback is pinned if more rows than this follow it, so that chatter cannot hide it. */
 const PINNED_AFTER = 9;
 const PINNED_MAX = 3;
+/** The choice that shows the `events` of the failure, as the terminal has them. */
+const EVIDENCE = "evidence";
 
 interface ConsoleProps {
   run: Run;
@@ -18,6 +20,8 @@ interface ConsoleProps {
   event: number;
   /** the programs that the open failure is about */
   suspects: number[];
+  /** the first of its verdicts that has events */
+  evidence?: Verdict;
   onMoment(at: number, node: number, event: number): void;
 }
 
@@ -37,11 +41,29 @@ function Row({ run, at, event, onMoment, index }: ConsoleProps & { index: number
   );
 }
 
+/** A line of a failure's `events`. Its time has only milliseconds, so it selects the last event of that millisecond. */
+function EvidenceRow({ run, at, onMoment, line, end }: ConsoleProps & { line: string; end: number }) {
+  const [, time, text] = /^(\d+\.\d{3}) s {2}(.*)$/.exec(line) ?? [];
+  if (!time) return <li class="past omitted">{line}</li>;
+  const ms = Number(time.replace(".", ""));
+  return (
+    <li class={ms * 1e6 > run.events.t[at] ? "later" : "past"}>
+      <button type="button" class="quoted" onClick={() => onMoment(Math.min(end, run.eventAt((ms + 1) * 1e6 - 1)), -1, -1)}>
+        <small>{time}</small>
+        <span>{text}</span>
+      </button>
+    </li>
+  );
+}
+
+/** The account would bury a word's history, or the lines before a handler of a crash, among other events. */
+const prefersEvidence = (verdict?: Verdict) => verdict?.follows_word || (verdict?.stack && /, and its handler runs\n\(/.test(verdict.events!));
+
 export function Console(props: ConsoleProps) {
-  const { run, at, suspects } = props;
+  const { run, at, suspects, evidence } = props;
   const { programs, account, owner } = run.activity;
-  const [choice, setChoice] = useState(suspects.join());
-  const shown = useMemo(() => (choice ? choice.split(",").map(Number) : [...programs.keys()]), [choice]);
+  const [choice, setChoice] = useState(prefersEvidence(evidence) ? EVIDENCE : suspects.join());
+  const shown = useMemo(() => (choice === EVIDENCE ? [] : choice ? choice.split(",").map(Number) : [...programs.keys()]), [choice]);
   const rows = useMemo(() => (choice ? account.filter((index) => shown.includes(owner[index])) : account), [shown]);
   const now = lastAtMost(rows, at);
   const pinned = shown
@@ -60,6 +82,7 @@ export function Console(props: ConsoleProps) {
       <div class="tools">
         <h2 id="console-head">Console</h2>
         <select aria-label="programs in the console" value={choice} onChange={(e) => setChoice(e.currentTarget.value)}>
+          {evidence && <option value={EVIDENCE}>events of the failure</option>}
           <option value="">all programs</option>
           {suspects.length > 1 && <option value={suspects.join()}>those of the failure</option>}
           {programs.map((program, i) => (
@@ -77,6 +100,12 @@ export function Console(props: ConsoleProps) {
         </ol>
       )}
       <ol ref={list}>
+        {choice === EVIDENCE && evidence!.events!.split("\n").map((line, i) => <EvidenceRow key={i} {...props} line={line} end={run.eventOf(evidence!)} />)}
+        {choice === EVIDENCE && evidence!.stack && (
+          <li class="past">
+            <pre>{evidence!.stack}</pre>
+          </li>
+        )}
         {rows.slice(Math.max(0, now - ROWS), now + ROWS).map((index) => (
           <Row key={index} {...props} index={index} />
         ))}

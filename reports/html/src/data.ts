@@ -13,18 +13,26 @@ export interface Verdict {
   step?: number;
   node?: number;
   client?: string;
+  /** when it was noticed; the moment to show, if that is earlier, as a missed deadline is */
   time_ns: number;
+  moment_ns?: number;
+  /** its events are those of a request's word */
+  follows_word?: true;
   expected: string;
   came: string;
   why?: string;
   /** of a verdict about programs: their names, a stack, and the command that stops there in gdb */
   programs?: string[];
   stack?: string;
+  /** lines of a time and an event, and of the number of omitted events */
+  events?: string;
   /** rows of an instance's name (only in its first), a time and an event */
   instances?: string;
   debug?: string;
   /** of a rule for requests: the steps that may explain it */
   faults?: string;
+  /** the power losses before it, and what each has discarded */
+  power?: string;
   /** of probe: another verdict stands for this finding; how many more runs have it */
   duplicate?: true;
   other_runs?: number;
@@ -88,6 +96,8 @@ interface History {
   count: number;
   /** the later verdicts came while the programs were being stopped, which counts as one more step */
   verdicts_of_steps?: number;
+  /** by verdict: what the results do not have */
+  moments: Pick<Verdict, "moment_ns" | "follows_word">[];
   /** describes the events that were omitted */
   left_out?: string;
   t: string;
@@ -149,6 +159,9 @@ interface Data {
     runs: Result[];
     not_run?: { scenario: string; variant: string; reason: string }[];
     failures?: { id: string; message: string }[];
+    /** of probe: the account of its checks, and what it has found out about the program */
+    checks?: { id: string; state: "checked" | "not-applicable" | "not-checked"; count?: number; unit?: string; reason?: string }[];
+    facts?: Record<string, string>;
   };
   expectations: number;
   coverage: { name: string; meaning: string; covered: number; all: number; permille: number; required: number }[];
@@ -178,6 +191,9 @@ export const texts = data.texts;
 
 // A run that did not finish is shown like any other failure.
 results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts }, i) => {
+  data.histories[i].moments.forEach((moment, k) => {
+    if (verdicts[k]) Object.assign(verdicts[k], moment);
+  });
   if (stuck)
     verdicts.push({
       kind: "expectation",

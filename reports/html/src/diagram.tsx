@@ -4,7 +4,7 @@ import { Axis, FLAG, HIDDEN, MARK, Marks as MarkLayout, STACK_MAX, type Wanted }
 import { texts } from "./data";
 import { placeLabel, textWidth, truncate, type Interval } from "./labels";
 import type { ProgramSpan } from "./programs";
-import { lowerBound, maxOf } from "./search";
+import { lastAtMost, lowerBound, maxOf } from "./search";
 import { stateOf, STATES, type Lane, type Run } from "./run";
 import { ranges, ringName, seconds, kindOfText, stepLabel, eventText, type EventKind } from "./format";
 import { Flag, Legend, symbolOf } from "./symbols";
@@ -507,7 +507,17 @@ export function describe(run: Run, event: number): string {
   const node = events.node[event] ? `node ${run.nodeName(run.nodes[events.node[event] - 1])}, ` : "";
   const name = events.client[event] ? run.clients[events.client[event] - 1].name : "";
   const client = name && `${name === "client" ? "the" : "client"} ${name}, `;
-  return `${node}${client}${seconds(events.t[event])}: ${eventText(events.text[event], run.nodeName)}`;
+  return `${node}${client}${seconds(events.t[event])}: ${eventText(events.text[event], run.nodeName)}${discardedBy(run, event)}`;
+}
+
+/** What a power loss has discarded is in a log line of the same node and moment. */
+function discardedBy({ events }: Run, loss: number): string {
+  if (texts[events.text[loss]].event !== "power_lost") return "";
+  for (let at = lastAtMost(events.t, events.t[loss]); at >= 0 && events.t[at] === events.t[loss]; at--) {
+    const [, rest] = /^votesim: the power loss (discards .*)/.exec(texts[events.text[at]].text ?? "") ?? [];
+    if (rest && events.node[at] === events.node[loss]) return `; it ${rest}`;
+  }
+  return "";
 }
 
 /** One flag for each lane and moment with a failure. A failure of the whole cluster has it above the lanes. */

@@ -3,7 +3,7 @@ import { data, results } from "./data";
 import { plural } from "./format";
 import { groupBy } from "./verdicts";
 
-const { core, summary, not_run: skipped = [] } = data.results;
+const { core, summary, not_run: skipped = [], checks = [], facts = {} } = data.results;
 export const percent = (permille: number) => `${(permille / 10).toFixed(1)} %`;
 export const coverageUrl = data.coverage_link?.split("/").map(encodeURIComponent).join("/");
 export const backend = core
@@ -42,6 +42,35 @@ function leftOut(): [string, string[]][] {
   return lines.filter(([, items]) => items.length);
 }
 
+/** In the order of the table. */
+const CHECK_STATES = { "not-checked": "△ not checked", checked: "✓ checked", "not-applicable": "not applicable" };
+export const uncheckedCount = checks.filter((check) => check.state === "not-checked").length;
+
+function Checks() {
+  const known = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
+  return (
+    <section class="checks">
+      <h2 id="checks-head">What was checked</h2>
+      <table aria-labelledby="checks-head">
+        <tbody>
+          {Object.entries(CHECK_STATES).flatMap(([state, label]) =>
+            checks
+              .filter((check) => check.state === state)
+              .map(({ id, count, unit, reason }) => (
+                <tr key={id} class={state}>
+                  <th scope="row">{id}</th>
+                  <td>{label}</td>
+                  <td>{unit ? `in ${plural(count!, unit)}` : reason}</td>
+                </tr>
+              )),
+          )}
+        </tbody>
+      </table>
+      {known.length > 0 && <p class="where">{known.join(", ")}</p>}
+    </section>
+  );
+}
+
 export function Evidence() {
   const rules = new Set<string>();
   for (const { exercised } of results) for (const rule in exercised) rules.add(rule);
@@ -78,7 +107,8 @@ export function Evidence() {
             <p class="where">{items.join(", ")}</p>
           </details>
         ))}
-        {!omitted.length && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
+        {uncheckedCount > 0 && <p>{plural(uncheckedCount, "check")}, listed below</p>}
+        {!omitted.length && !uncheckedCount && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
       </section>
       <section>
         <h2>
@@ -112,6 +142,7 @@ export function Evidence() {
           ))}
         </ul>
       </section>
+      {checks.length > 0 && <Checks />}
     </div>
   );
 }

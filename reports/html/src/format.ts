@@ -161,9 +161,12 @@ const KIND_OF_EVENT: Record<string, EventKind> = {
   step_begin: "step",
   step_end: "step",
   run_end: "step",
+  deadline: "step",
+  signal: "program",
   node_up: "node",
   node_down: "node",
   node_paused: "node",
+  power_lost: "node",
   node_resumed: "node",
   reloaded: "node",
   cancel_wait_for_all: "node",
@@ -196,7 +199,7 @@ function kindOf(entry: TraceEntry): EventKind {
   if (entry.resource !== undefined) return "resource";
   if (entry.program !== undefined) return "program";
   if (entry.fenced !== undefined) return "node";
-  if (entry.event === "log" || entry.event === "power_lost") return "log";
+  if (entry.event === "log") return "log";
   if (entry.totem) return !TOTEM_STATES.includes(entry.totem) ? "echo" : entry.text ? "node" : "ring";
   if (entry.event === "device") return ECHOES.includes(entry.value!) ? "echo" : "device";
   return KIND_OF_EVENT[entry.event!] ?? "notice";
@@ -272,6 +275,8 @@ function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
       return entry.settled ? "settled" : "step ends, not settled";
     case "run_end":
       return "the run ends";
+    case "deadline":
+      return "a deadline is missed";
     case "node_up":
       return "daemon starts";
     case "node_down":

@@ -3,7 +3,7 @@ import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
-import { backend, coverageUrl, Evidence, percent } from "./evidence";
+import { backend, coverageUrl, Evidence, percent, uncheckedCount } from "./evidence";
 import { openRun } from "./run";
 import { filtered, folds, KNOWN, RunList, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
@@ -128,6 +128,7 @@ function App() {
             knownCount && `${knownCount} ${KNOWN}`,
             summary.with_warning && `${summary.with_warning} with a warning`,
             !fileErrors && skipped.length && `${skipped.length} not run`,
+            uncheckedCount && `${plural(uncheckedCount, "check")} not made`,
             summary.vacuous && `${summary.vacuous} without expectations`,
             backend,
           ]

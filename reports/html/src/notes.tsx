@@ -61,6 +61,7 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
         "pre",
       )}
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
+      {row("power", verdict.power, "pre")}
       {row("faults", verdict.faults)}
       {row("instances", verdict.instances && <Instances table={verdict.instances} />)}
       {row("also", others.length && `the same at node${others.length > 1 ? "s" : ""} ${ranges(others, run.nodeName)}`)}

@@ -154,7 +154,7 @@ export class Run {
       else moments[moments.length - 1] = i;
       t = events.t[i];
       step = events.step[i];
-      if (this.kind[i] >= RESOURCE || texts[text].owner) this.activity.read(i, events.node[i] - 1);
+      if (this.kind[i] >= RESOURCE || texts[text].owner || texts[text].event === "power_lost") this.activity.read(i, events.node[i] - 1);
       if (this.kind[i] >= RESOURCE && texts[text].number !== undefined) this.requests.read(i, events.node[i] - 1, texts[text]);
       if (this.kind[i] === DEVICE) this.readServer(events.node[i] - 1, i, texts[text]);
       else if (events.client[i]) this.readClient(events.client[i] - 1, i, texts[text]);
@@ -326,7 +326,7 @@ export class Run {
 
   eventOf(verdict: Verdict): number {
     const isLate = this.result.verdicts.indexOf(verdict) >= (data.histories[this.index].verdicts_of_steps ?? Infinity);
-    return this.eventAt(verdict.time_ns, isLate && verdict.step === this.steps.length - 1 ? Infinity : verdict.step);
+    return this.eventAt(verdict.moment_ns ?? verdict.time_ns, isLate && verdict.step === this.steps.length - 1 ? Infinity : verdict.step);
   }
 
   /** The number of the moment that an event belongs to. */

@@ -40,6 +40,7 @@ const SYMBOLS: Record<string, [name: string, path: string]> = {
   "node node_up": ["start", "M0,-5L5,4H-5Z"],
   "node node_down 1": ["stop", "M0,5L5,-4H-5Z"],
   "node node_down": ["crash", "M3,-7L-5,1.5H-0.5L-3,7L5,-1.5H0.5Z"],
+  "node power_lost": ["power loss", "M-1,-7H1V0H-1ZM-3,-5A6,6 0 1 0 3,-5V-2.6A4,4 0 1 1 -3,-2.6Z"],
   "node fenced": ["fenced", `${DIAMOND}M-3,-3L3,3`],
   "node node_paused": ["pause", "M-5,-6H-1.5V6H-5ZM1.5,-6H5V6H1.5Z"],
   "node node_resumed": ["resume", "M-5.5,-6H-3V6H-5.5ZM-0.5,-6L6,0L-0.5,6Z"],

@@ -5,7 +5,7 @@ import { Command } from "./command";
 import { Console } from "./console";
 import { data, titleOf, type Verdict } from "./data";
 import { describe, Diagram } from "./diagram";
-import { fields, plural, seconds, eventText, type EventKind } from "./format";
+import { fields, isEvent, plural, seconds, eventText, type EventKind } from "./format";
 import { Partitions } from "./quorum";
 import { openRun, type Run } from "./run";
 import { Source } from "./source";
@@ -38,6 +38,11 @@ export function opening(run: Run, place: Place): Chosen {
 }
 
 const atVerdict = (run: Run, verdict: Verdict): Chosen => ({ at: run.eventOf(verdict), node: run.nodes.indexOf(verdict.node ?? -1), event: -1, verdict });
+
+function momentName(run: Run, { at, verdict }: Chosen): string {
+  if (!verdict || !failsRun(verdict)) return at === run.last ? "at the end" : "at";
+  return isEvent(run.events.text[at], "deadline") ? "at the deadline" : "at the failure";
+}
 
 /** As indexes into the run's programs. The commands of all steps share a name. */
 const programsOf = (run: Run, { programs = [], node }: Verdict) =>
@@ -236,9 +241,19 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
         <div class="beside">
           {source}
           <div>
-            <Partitions run={run} at={at} when={chosen.verdict && failsRun(chosen.verdict) ? "at the failure" : at === run.last ? "at the end" : "at"} />
+            <Partitions run={run} at={at} when={momentName(run, chosen)} />
             <Entries run={run} entries={entries} open={entry} onVerdict={onVerdict} />
-            {hasConsole && <Console key={suspects.join()} run={run} at={at} event={chosen.event} suspects={suspects} onMoment={onMoment} />}
+            {hasConsole && (
+              <Console
+                key={entries.indexOf(entry)}
+                run={run}
+                at={at}
+                event={chosen.event}
+                suspects={suspects}
+                evidence={entry.find((verdict) => verdict.events)}
+                onMoment={onMoment}
+              />
+            )}
           </div>
         </div>
         <section class="timeline" aria-labelledby="diagram-head">

@@ -109,7 +109,7 @@ void report_process(enum process_action action, uint32_t value)
 
 	if (!is_reporting())
 		return;
-	if (action >= ACTION_CRASHES && page->has_turns)
+	if ((action >= ACTION_CRASHES || action == ACTION_HANDLES) && page->has_turns)
 		report_other_pipes(0);
 	if (action <= ACTION_EXECUTES)
 		report.host_pid = atomic_load(&my_slot()->pid);

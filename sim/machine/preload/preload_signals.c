@@ -93,7 +93,9 @@ __attribute__((noinline)) static void call_crash_handler(const struct sigaction 
 	const volatile uint64_t mark = CRASH_FRAME_MARK + (uint64_t)number;
 
 	crash_frame = &mark;
+	report_process(ACTION_HANDLES, (uint32_t)number);
 	action->sa_sigaction(number, info, context);
+	report_process(ACTION_HANDLES, 0);
 	crash_frame = NULL;
 	/* abort() now restores the default action, by a call that cannot be replaced. */
 	if (number == SIGABRT && info->si_code == SI_TKILL && info->si_pid == getpid())

@@ -17,6 +17,7 @@ enum process_action {
 	ACTION_WRITES,           /* output: a pipe's inode; value: how many bytes are now in it */
 	ACTION_FINDS_OUTPUT,     /* the same, but someone has written them unnoticed */
 	ACTION_SPOOLS,           /* one record of log_spool.h */
+	ACTION_HANDLES,          /* value: the signal of a crash, whose handler begins; 0: that has returned */
 	ACTION_LOGS,             /* one message to syslog or the journal */
 	ACTION_FORKED,           /* value: the parent's pid */
 	ACTION_EXECUTES,         /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */

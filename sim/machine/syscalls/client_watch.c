@@ -85,7 +85,9 @@ void client_watch_call_handler(void *handler, int number, siginfo_t *info, void 
 	const volatile uint64_t mark = CRASH_FRAME_MARK + (uint64_t)number;
 
 	thread_data()->crash_frame = &mark;
+	report_action(ACTION_HANDLES, (uint32_t)number);
 	((void (*)(int, siginfo_t *, void *))handler)(number, info, context);
+	report_action(ACTION_HANDLES, 0);
 	thread_data()->crash_frame = NULL;
 }
 

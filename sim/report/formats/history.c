@@ -197,6 +197,8 @@ static void tell_reach(struct history *history, const struct world_view *view, c
 
 static const char *untraced_name(const struct observation *event)
 {
+	if (event->kind == OBSERVE_LOG && LOG_BEGINS_HANDLER(event->number))
+		return "signal";
 	if (event->kind != OBSERVE_REQUEST)
 		return event->kind == OBSERVE_READ ? "read" : "stack";
 	return ((const struct request_event *)event->data)->phase == REQUEST_FAILED ? "fault" : "call";
@@ -219,6 +221,37 @@ static void add_account_event(struct history *history, const struct world_view *
 		print_member(to, "account", program_event_text(history->scenario, event));
 	print_member(to, "stack", program_event_stack(event));
 	history_add(history, event->node, history_text(history, text_close(&text)));
+}
+
+static void add_signals(struct history *history, const struct observation *observation)
+{
+	struct observation signal;
+
+	for (uint32_t i = 0; history->judge && i < history->scenario->program_count; i++) {
+		struct text_stream text;
+
+		if (!account_signal(history->judge, observation, i, &signal))
+			continue;
+		(void)fputs("\"event\":\"signal\"", text_open(&text));
+		history_print_name(text.file, "owner", trace_program_name(history->scenario, i));
+		print_member(text.file, "account", program_event_text(history->scenario, &signal));
+		history_add(history, signal.node, history_text(history, text_close(&text)));
+	}
+}
+
+/* A deadline is noticed later, and may pass while nothing happens. The report can select only a moment with an event. */
+static void insert_deadline(struct history *history, uint64_t time_ns)
+{
+	uint64_t at = history->count;
+
+	while (at && history->events[at - 1].time_ns > time_ns)
+		at--;
+	if (!at || at == history->count || history->events[at - 1].time_ns == time_ns)
+		return;
+	history->events = doubled(history->events, history->count, sizeof *history->events);
+	memmove(&history->events[at + 1], &history->events[at], (history->count++ - at) * sizeof *history->events);
+	history->events[at] = (struct history_event){time_ns, history->events[at - 1].step, UINT32_MAX, UINT32_MAX,
+						     history_text(history, text_copy("\"event\":\"deadline\""))};
 }
 
 /* ---- all ---- */
@@ -268,17 +301,26 @@ static void history_observe(void *ctx, const struct world_view *view, const stru
 		append_history(history, observation, words, size);
 	history->have_steps_ended |=
 		history->scenario->program_count && is_end_of_steps(history->scenario, observation);
+	if (observation->kind == OBSERVE_STEP_BEGIN || is_end_of_steps(history->scenario, observation))
+		add_signals(history, observation);
 }
 
 static void history_verdict(void *ctx, const struct verdict *verdict)
 {
-	checker_events_verdict(((struct history *)ctx)->checker, verdict);
+	struct history *history = ctx;
+
+	checker_events_verdict(history->checker, verdict);
+	if (!verdict->violated_ns && verdict->expectation != EXPECTED_PROGRESS)
+		return;
+	history->deadlines_ns = doubled(history->deadlines_ns, history->deadline_count, sizeof *history->deadlines_ns);
+	history->deadlines_ns[history->deadline_count++] = verdict_moment_ns(verdict);
 }
 
 static void history_sample(void *ctx, const struct judge *judge)
 {
-	const struct history *history = ctx;
+	struct history *history = ctx;
 
+	history->judge = judge;
 	if (history->end_ns == UINT64_MAX)
 		checker_events_sample(history->checker, judge);
 }
@@ -312,7 +354,11 @@ bool history_is_whole(const struct history *history, char *what, size_t size)
 
 static void *end_history(void *ctx)
 {
-	return ctx;
+	struct history *history = ctx;
+
+	for (uint32_t i = 0; i < history->deadline_count; i++)
+		insert_deadline(history, history->deadlines_ns[i]);
+	return history;
 }
 
 static void free_history(void *left)
@@ -321,6 +367,7 @@ static void free_history(void *left)
 
 	checker_events_free(history->checker);
 	free(history->events);
+	free(history->deadlines_ns);
 	free(history->last);
 	texts_free(&history->texts);
 	trace_free(&history->trace);

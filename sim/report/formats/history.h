@@ -3,9 +3,10 @@
  *
  * Each event is what a full trace says of it (votesim(1), THE TRACE), split into
  * when and where, and the rest as a numbered text: a million messages have few
- * different ones. Two kinds of event are the history's own: "state", a node's
- * getinfo whenever it has changed, and "reach" with who reaches whom. checker_events.h
- * adds more. An event of a program's account has its "owner" instead of a client.
+ * different ones. Some kinds of event are the history's own: "state", a node's
+ * getinfo whenever it has changed, "reach" with who reaches whom, "signal", and a missed
+ * "deadline". checker_events.h adds more.
+ * An event of a program's account has its "owner" instead of a client.
  */
 #ifndef SIM_REPORT_FORMATS_HISTORY_H
 #define SIM_REPORT_FORMATS_HISTORY_H
@@ -36,6 +37,9 @@ struct history {
 	struct vq_info *last;           /* by node, as last told; node_id 0: not told since it came up; owned */
 	uint32_t touched;               /* the node of the last observation, whose state may have changed since */
 	struct checker_events *checker; /* owned */
+	const struct judge *judge;      /* NULL until the first sample */
+	uint64_t *deadlines_ns;         /* that verdicts have missed; owned */
+	uint32_t deadline_count;
 	uint32_t touched_step;
 	uint64_t touched_ns;
 	uint64_t messages_end_ns, end_ns; /* when they ended to be kept; UINT64_MAX: they did not */

@@ -15,6 +15,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/report/formats/history.h"
+#include "sim/report/words/word_history.h"
 #include "sim/report/formats/report.h"
 #include "sim/base/text_file.h"
 #include "sim/base/json_text.h"
@@ -154,6 +155,23 @@ static void put_scenario(struct json *json, const struct scenario *scenario)
 	json_close(json, ']');
 }
 
+/* By the index of each verdict: what `where` prints, if that is not its time_ns; and whether it follows a word. */
+static void put_moments(struct json *json, const struct run_result *result)
+{
+	json_open(json, "moments", '[');
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *verdict = &result->verdicts[i];
+
+		json_open(json, NULL, '{');
+		if (verdict->violated_ns)
+			json_number(json, "moment_ns", verdict_moment_ns(verdict));
+		if (verdict_follows_word(result, verdict))
+			json_bool(json, "follows_word", true);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 static void put_histories(struct json *json, const struct results *results, struct texts *texts)
 {
 	json_open(json, "histories", '[');
@@ -166,6 +184,7 @@ static void put_histories(struct json *json, const struct results *results, stru
 		put_events(json, history, texts);
 		if (history->have_steps_ended)
 			json_number(json, "verdicts_of_steps", results->runs[i].accounts.verdicts_of_steps);
+		put_moments(json, &results->runs[i]);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

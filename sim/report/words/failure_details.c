@@ -1,6 +1,10 @@
 /*
- * A failure quotes the last events of its programs. A program that polls or logs a heartbeat would fill that space
- * with one event, so repeats are left out, and its latest callback and stack are quoted however old they are.
+ * Every failure about a running program has one shape, which failure_details() builds for all formats: the events that
+ * bear on it up to its moment (verdict_moment_ns()), and the command that opens gdb at that moment.
+ *
+ * Most failures quote the last events of their programs. A program that polls or logs a heartbeat would fill that space
+ * with one event, so repeats are left out, and its latest callback and stack are quoted however old they are. A rule
+ * between instances shows them side by side instead, and a failure about a request's word follows that word.
  */
 #include "sim/report/words/failure_details.h"
 
@@ -13,19 +17,23 @@
 #include "sim/base/text_set.h"
 #include "sim/judge/callback_diff.h"
 #include "sim/judge/rules.h"
+#include "sim/judge/sanitizer_rules.h"
 #include "sim/programs/instrumented/debug_request.h"
 #include "sim/report/words/instance_table.h"
 #include "sim/report/words/program_events.h"
 #include "sim/report/words/repeated_failures.h"
 #include "sim/report/words/sender_words.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/word_history.h"
+#include "sim/world/log_flags.h"
 
 #define QUOTED_OF_ONE 6u
 #define QUOTED_OF_EACH 4u       /* if the failure is about two programs */
 #define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
-#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 2))
+#define LINES_BEFORE_SIGNAL 2u
+#define HANDLER_NS (10000 * SCENARIO_MS) /* from the start of a handler until its crash */
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 3))
 #define REPEATS_SKIPPED_MAX 1000u
-#define QUOTE_BYTES 200u
 
 struct quotation {
 	const struct run_result *result;
@@ -85,9 +93,11 @@ static bool is_state_callback(const struct account_event *event)
 	       ((const struct vq_notification *)event->payload)->kind != VQ_EXPECTED_VOTES;
 }
 
-static void quote_program(struct quotation *quotation, uint32_t program, uint32_t wanted)
+/* Quotes the `wanted` events before this one, and the latest callback. */
+static void quote_program(struct quotation *quotation, uint32_t program, const struct account_event *event,
+			  uint32_t wanted)
 {
-	const struct account_event *first = quotation->result->accounts.events, *event = quotation->end;
+	const struct account_event *first = quotation->result->accounts.events;
 	const struct account_event *callback = NULL;
 	uint32_t compared = 0;
 
@@ -96,7 +106,8 @@ static void quote_program(struct quotation *quotation, uint32_t program, uint32_
 			continue;
 		if (!callback && is_state_callback(event))
 			callback = event;
-		if (wanted && (callback || ++compared > REPEATS_SKIPPED_MAX || !is_repeat(quotation, event))) {
+		if (wanted && !is_quoted(quotation, event) &&
+		    (callback || ++compared > REPEATS_SKIPPED_MAX || !is_repeat(quotation, event))) {
 			quote(quotation, event);
 			wanted--;
 		}
@@ -120,19 +131,112 @@ static void quote_node(struct quotation *quotation, uint32_t program)
 	}
 }
 
-/* The latest since it was started. */
-static void quote_stack(struct quotation *quotation, uint32_t program)
+static bool is_stack(const struct account_event *event)
+{
+	return event->kind == OBSERVE_LOG && event->number & LOG_STACK;
+}
+
+/* The latest since it was started; NULL: there is none. */
+static const struct account_event *find_stack(const struct quotation *quotation, uint32_t program)
 {
 	for (const struct account_event *event = quotation->end; event != quotation->result->accounts.events;) {
-		const struct observation observation = account_observation(--event);
-
-		if (event->program != program)
+		if ((--event)->program != program)
 			continue;
-		if (program_event_has_stack(&observation))
-			quote(quotation, event);
-		if (program_event_has_stack(&observation) || event->kind == OBSERVE_PROGRAM_STARTED)
-			return;
+		if (is_stack(event))
+			return event;
+		if (event->kind == OBSERVE_PROGRAM_STARTED)
+			break;
 	}
+	return NULL;
+}
+
+/* The start of the first handler that has printed something on the way to this crash; NULL: there is none. */
+static const struct account_event *find_handler(const struct quotation *quotation, const struct account_event *stack)
+{
+	const struct account_event *handler = NULL;
+
+	for (const struct account_event *event = stack; event != quotation->result->accounts.events;) {
+		if ((--event)->time_ns + HANDLER_NS < stack->time_ns ||
+		    (event->program == stack->program && (event->kind == OBSERVE_PROGRAM_STARTED || is_stack(event))))
+			break;
+		if (event->program == stack->program && event->kind == OBSERVE_LOG &&
+		    LOG_BEGINS_HANDLER(event->number))
+			handler = event;
+	}
+	return handler;
+}
+
+/* A program may survive the crash of one process, and its later events then matter more. */
+static bool ends_with_crash(const struct quotation *quotation, const struct verdict *verdict,
+			    const struct account_event *stack)
+{
+	if (verdict->rule == RULE_CLIENT_CRASH || verdict->warning == WARNING_PROGRAM_KILLED)
+		return true;
+	for (const struct account_event *event = stack; event != quotation->end; event++)
+		if (event->program == stack->program && event->time_ns > stack->time_ns)
+			return false;
+	return true;
+}
+
+/*
+ * The reason for an abort is in the last lines before its signal, which the handler's own backtrace would displace.
+ * Returns the number of rows that it has filled, one of which counts the handler's events or has the only one.
+ */
+static uint32_t quote_around_handler(struct quotation *quotation, const struct account_event *handler,
+				     const struct account_event *stack)
+{
+	const struct account_event *event = handler, *handled = NULL;
+	const uint32_t before = quotation->count;
+	uint32_t handled_count = 0;
+
+	while (event != quotation->result->accounts.events && quotation->count < before + LINES_BEFORE_SIGNAL) {
+		if ((--event)->program == stack->program && event->kind == OBSERVE_PROGRAM_STARTED)
+			break;
+		if (event->program == stack->program && event->kind == OBSERVE_PROGRAM_LINE)
+			quote(quotation, event);
+	}
+	quote(quotation, handler);
+	for (event = handler + 1; event != stack; event++)
+		if (event->program == stack->program && !handled_count++)
+			handled = event;
+	if (handled_count == 1)
+		quote(quotation, handled);
+	quote(quotation, stack);
+	while (event != quotation->end && (event->program != stack->program || event->kind != OBSERVE_PROGRAM_ENDED))
+		event++;
+	if (event != quotation->end)
+		quote(quotation, event);
+	return quotation->count - before + (handled_count > 1);
+}
+
+/* What a program does after the SIGTERM that ends the run must not displace that signal. */
+static uint32_t quote_final_signal(struct quotation *quotation, uint32_t program)
+{
+	const struct program_accounts *accounts = &quotation->result->accounts;
+
+	for (const struct account_event *event = accounts->events + accounts->events_of_steps;
+	     accounts->are_stopping && event < quotation->end; event++)
+		if (event->program == program && event->kind == OBSERVE_STEP_BEGIN) {
+			quote(quotation, event);
+			return 1;
+		}
+	return 0;
+}
+
+static void quote_account(struct quotation *quotation, const struct verdict *verdict, uint32_t program)
+{
+	const struct account_event *stack = find_stack(quotation, program);
+	const struct account_event *handler =
+		stack && ends_with_crash(quotation, verdict, stack) ? find_handler(quotation, stack) : NULL;
+	const uint32_t wanted = verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE;
+	uint32_t used = quote_final_signal(quotation, program);
+
+	if (handler)
+		used += quote_around_handler(quotation, handler, stack);
+	quote_program(quotation, program, handler ? handler : quotation->end, used < wanted ? wanted - used : 0);
+	quote_node(quotation, program);
+	if (stack)
+		quote(quotation, stack);
 }
 
 static uint32_t count_candidates(const struct run_result *result, const struct verdict *verdict)
@@ -147,16 +251,13 @@ static struct quotation quotation_of(const struct run_result *result, const stru
 {
 	struct quotation quotation = {result, .end = result->accounts.events};
 	const uint32_t count = count_candidates(result, verdict);
+	const uint64_t moment_ns = verdict_moment_ns(verdict);
 
-	for (uint32_t i = 0;
-	     i < count && quotation.end->time_ns <= verdict->time_ns && quotation.end->step <= verdict->step; i++)
+	for (uint32_t i = 0; i < count && quotation.end->time_ns <= moment_ns && quotation.end->step <= verdict->step;
+	     i++)
 		quotation.end++;
-	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++) {
-		quote_program(&quotation, verdict->programs[i] - 1,
-			      verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE);
-		quote_node(&quotation, verdict->programs[i] - 1);
-		quote_stack(&quotation, verdict->programs[i] - 1);
-	}
+	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
+		quote_account(&quotation, verdict, verdict->programs[i] - 1);
 	return quotation;
 }
 
@@ -167,10 +268,11 @@ static uint32_t count_omitted(const struct quotation *quotation, const struct ac
 
 	for (const struct account_event *event = quoted + 1; event != quotation->end; event++) {
 		if (event->program == quoted->program && is_quoted(quotation, event))
-			break;
+			return count;
 		count += event->program == quoted->program;
 	}
-	return count;
+	return quoted->kind == OBSERVE_PROGRAM_ENDED && !quoted->lingers_until_ns ? 0
+										  : count; /* its connections close */
 }
 
 static char *events_text(const struct quotation *quotation)
@@ -180,18 +282,12 @@ static char *events_text(const struct quotation *quotation)
 
 	for (uint32_t i = 0; i < quotation->count; i++) {
 		const struct account_event *event = quotation->events[i];
-		const char *name = quotation->result->scenario->programs[event->program].name;
 		const uint32_t omitted = count_omitted(quotation, event);
-		const unsigned long long ms = event->time_ns / SCENARIO_MS;
-		char *text = text_of(quotation, event);
-		const size_t size = utf8_cut(text, strlen(text), QUOTE_BYTES);
+		char *text = account_event_text(quotation->result->scenario, event);
 
-		(void)fprintf(to, "%s%llu.%03llu s  %s", i ? "\n" : "", ms / 1000, ms % 1000,
-			      name ? name : "the command");
-		if (event->process)
-			(void)fprintf(to, "[%s]", event->process);
-		(void)fprintf(to, "%s %.*s%s", account_event_is_of_node(event) ? "'s" : "", (int)size, text,
-			      text[size] ? "..." : "");
+		(void)fputs(i ? "\n" : "", to);
+		print_event_time(event->time_ns, to);
+		(void)fprintf(to, "  %s", text);
 		if (omitted)
 			(void)fprintf(to, "\n(%u more)", omitted);
 		free(text);
@@ -213,6 +309,8 @@ static void add_detail(struct failure_details *details, const char *label, char 
 static const struct account_event *quoted_stack(const struct quotation *quotation, const struct verdict *verdict)
 {
 	if (verdict->faults_from_plus_one && verdict->rule != RULE_REQUEST_HANGS) /* it would be that of a hang */
+		return NULL;
+	if (verdict_is_sanitizer_report(verdict)) /* `got` has its stack */
 		return NULL;
 	for (uint32_t i = quotation->count; i-- > 0;) {
 		const struct observation event = account_observation(quotation->events[i]);
@@ -246,21 +344,29 @@ static void put_exact_seconds(FILE *to, uint64_t time_ns)
 	(void)fprintf(to, "%llu.%0*llus", (unsigned long long)(time_ns / (1000 * SCENARIO_MS)), digits, fraction);
 }
 
+/* The first of its programs that runs at its moment, or NO_ACCOUNT. */
+static uint32_t find_running(const struct quotation *quotation, const struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
+		if (account_is_running(&quotation->result->accounts, quotation->end, verdict->programs[i] - 1,
+				       verdict_moment_ns(verdict), verdict->step))
+			return verdict->programs[i] - 1;
+	return NO_ACCOUNT;
+}
+
 /* gdb opens at the quoted stack, or else at the time of the violation. False: there is nothing to open it on. */
 static bool put_debug_variables(FILE *to, const struct quotation *quotation, const struct verdict *verdict)
 {
 	const struct account_event *stack = quoted_stack(quotation, verdict);
-	const uint32_t program = stack ? stack->program : verdict->programs[0] - 1;
-	const uint64_t time_ns = verdict->violated_ns ? verdict->violated_ns : verdict->time_ns;
+	const uint32_t program = stack ? stack->program : find_running(quotation, verdict);
 
-	if (!stack &&
-	    !account_is_running(&quotation->result->accounts, quotation->end, program, time_ns, verdict->step))
+	if (program == NO_ACCOUNT)
 		return false;
 	(void)fputs(DEBUGGED_PROGRAM_VARIABLE "=", to);
 	put_shell_word(to, trace_program_name(quotation->result->scenario, program));
 	if (!stack) {
 		(void)fputs(" " DEBUG_TIME_VARIABLE "=", to);
-		put_exact_seconds(to, time_ns);
+		put_exact_seconds(to, verdict_moment_ns(verdict));
 	}
 	return true;
 }
@@ -345,7 +451,9 @@ struct failure_details failure_details(const struct run_result *result, const st
 	if (verdict->programs[0]) {
 		const struct quotation quotation = quotation_of(result, verdict);
 
-		if (rule_compares_instances(verdict->rule))
+		if (verdict_follows_word(result, verdict))
+			add_detail(&details, "events", word_history(result, verdict, quotation.end));
+		else if (rule_compares_instances(verdict->rule))
 			add_detail(&details, "instances", instance_table(result, verdict, quotation.end));
 		else
 			add_detail(&details, "events", events_text(&quotation));

@@ -6,12 +6,14 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/judge/programs/lifecycle.h"
 #include "sim/report/words/observations.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/scenario/program_faults.h"
-#include "sim/stage/program_account.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
+
+#define QUOTE_BYTES 200u
 
 static const char *library_of(const struct scenario *scenario, const struct observation *event)
 {
@@ -76,13 +78,25 @@ static void print_result(const struct scenario *scenario, const struct observati
 
 static void print_confchg(const struct scenario *scenario, const struct request_event *event, FILE *to)
 {
+	const uint32_t known = event->count < CONFCHG_MEMBERS_MAX ? event->count : CONFCHG_MEMBERS_MAX;
 	char id[NODE_ROOM];
 
 	(void)fputs(event->count ? "is sent a cpg confchg: members" : "is sent a cpg confchg: no members", to);
-	for (uint32_t i = 0; i < event->count && i < CONFCHG_MEMBERS_MAX; i++)
-		(void)fprintf(to, "%s %s", i ? "," : "", node_called(scenario, event->members[i], id));
+	for (uint32_t i = 0; i < known; i++) {
+		uint32_t earlier = 0, processes = 0;
+
+		for (uint32_t k = 0; k < known; k++) {
+			earlier += k < i && event->members[k] == event->members[i];
+			processes += event->members[k] == event->members[i];
+		}
+		if (!earlier)
+			(void)fprintf(to, "%s %s", i ? "," : "", node_called(scenario, event->members[i], id));
+		if (!earlier && processes > 1)
+			(void)fprintf(to, " (%u processes)", processes);
+	}
 	if (event->count > CONFCHG_MEMBERS_MAX)
-		(void)fprintf(to, " and %u more", event->count - CONFCHG_MEMBERS_MAX);
+		(void)fprintf(to, " and %u more process%s", event->count - known,
+			      event->count - known == 1 ? "" : "es");
 }
 
 static void print_request(const struct scenario *scenario, const struct request_event *request, FILE *to)
@@ -144,6 +158,13 @@ static void print_stack_summary(const char *text, FILE *to)
 	(void)print_part(frame + strcspn(frame, " "), to);
 }
 
+static void print_handler(const char *text, FILE *to)
+{
+	const char *name = crash_signal_name((uint32_t)strtoul(text, NULL, 10));
+
+	(void)fprintf(to, "gets %s, and its handler runs", name ? name : "a signal");
+}
+
 static void print_predicate(const struct scenario *scenario, const struct observation *event, FILE *to)
 {
 	switch (event->kind) {
@@ -152,6 +173,7 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 		break;
 	case OBSERVE_STEP_BEGIN:
 		(void)fprintf(to, "is sent SIG%s", signal_name((int)event->number));
+		(void)fputs(event->count ? ", because the run ends" : "", to);
 		break;
 	case OBSERVE_NODE_UP:
 	case OBSERVE_NODE_DOWN:
@@ -190,6 +212,8 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 		ALWAYS(event->kind == OBSERVE_LOG);
 		if (event->number & LOG_STACK)
 			print_stack_summary(event->text, to);
+		else if (LOG_BEGINS_HANDLER(event->number))
+			print_handler(event->text, to);
 		else if (event->number & LOG_FAILED_MULTICAST)
 			(void)fputs("gets CS_ERR_TRY_AGAIN from cpg_mcast_joined()", to);
 		else
@@ -203,6 +227,30 @@ char *program_event_text(const struct scenario *scenario, const struct observati
 
 	print_predicate(scenario, event, text_open(&text));
 	return text_close(&text);
+}
+
+char *account_event_text(const struct scenario *scenario, const struct account_event *event)
+{
+	const struct observation observation = account_observation(event);
+	const char *name = scenario->programs[event->program].name;
+	char *text = program_event_text(scenario, &observation);
+	const size_t size = utf8_cut(text, strlen(text), QUOTE_BYTES);
+	struct text_stream stream;
+
+	(void)fputs(name ? name : "the command", text_open(&stream));
+	if (event->process)
+		(void)fprintf(stream.file, "[%s]", event->process);
+	(void)fprintf(stream.file, "%s %.*s%s", account_event_is_of_node(event) ? "'s" : "", (int)size, text,
+		      text[size] ? "..." : "");
+	free(text);
+	return text_close(&stream);
+}
+
+void print_event_time(uint64_t time_ns, FILE *to)
+{
+	const unsigned long long ms = time_ns / SCENARIO_MS;
+
+	(void)fprintf(to, "%llu.%03llu s", ms / 1000, ms % 1000);
 }
 
 void print_program_event(const struct scenario *scenario, const struct observation *event, FILE *to)
