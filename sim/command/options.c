@@ -122,7 +122,7 @@ int take_known(const struct option_given *given, struct known_ids *known)
 {
 	const char *nearest;
 
-	if (strcmp(given->text, LOST_WITHOUT_QUORUM_ID) == 0) /* the checker itself assigns this one */
+	if (is_loss_id(given->text)) /* the checker itself assigns these */
 		return take_known_finding(given, known);
 	if (finding_id_is_valid(given->text))
 		return usage_error("--known %s names a finding of probe: a search accepts only a whole rule",

@@ -151,6 +151,7 @@ struct verdict {
 	struct position at;   /* in the scenario's file: the expectation, else the step */
 	char expected[512];   /* in words; several lines allowed */
 	char came[512];
+	char power[512]; /* of lost-write and no-restart: the power loss that it follows; "": there was none */
 	char why[256]; /* a reason that is known; "": none is */
 	/* Where a node's id begins in these words, a bit for each byte: people may read its name there (sim/report/words). */
 	uint8_t expected_ids[512 / 8], came_ids[512 / 8], why_ids[256 / 8];
@@ -252,12 +253,17 @@ struct request_evidence {       /* of `requests`, and of `agree` with `command` 
 	uint32_t sent, acknowledged;
 	uint32_t checks_begun, checks_made;
 	uint32_t readings_with_lines, readings_compared, readings_with_owed_words;
+	uint32_t readings_with_copies, readings_after_power_loss; /* that have tested `copies`, and `keeps` */
+	uint32_t fewest_copies, most_copies;                      /* of a word in a state that has it */
+	/* Of the words that a check had shown before a power loss, at the first reading after the latest one. */
+	uint32_t shown_words, surviving_words;
 	uint8_t has_words;   /* a state has had a word */
 	uint8_t has_gap;     /* a state has lacked a word, although it or another state had an older or the same one */
 	uint8_t has_outgrown_loss; /* the last state lacks only what an early one did, and is far larger than that was */
 	uint8_t has_effect;  /* a state has changed after a request */
 	uint8_t lacks_effect; /* a state has stayed the same after one */
-	uint8_t reserved[7];
+	uint8_t has_gap_after_power_loss; /* like has_gap, among shown_words */
+	uint8_t reserved[6];
 };
 struct client_evidence {             /* what a run has shown of its client programs */
 	struct request_evidence requests;

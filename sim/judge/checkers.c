@@ -85,6 +85,7 @@ const struct checker checkers[] = {
 
 	{ON_RANGE(RUN_END, CLIENT_DIED), .observe = cluster_observe},
 	{ON(POWER_LOST), .observe = inert_power_lost},
+	{ON_PROGRAMS | ON(STEP_BEGIN) | ON(RING) | ON(PRIMARY), request_checker_follow_power, STATE(requests)},
 	{ON_RANGE(NODE_UP, PRIMARY) | ON_INSTANCE | ON(SENDER), request_checker_observe, STATE(requests)},
 	{ON(CALLBACK), latest_record, STATE(latest), WITH_CALLBACKS_LAST, .size = latest_size},
 	{ON(CALLBACK), expect_callback, .traits = WITH_CALLBACKS},

@@ -6,6 +6,27 @@
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 
+static const char *const loss_ids[LOSS_KIND_COUNT] = {
+	[LOST_WITHOUT_QUORUM] = "lost-write:without-quorum",
+	[LOST_IN_POWER_LOSS] = "lost-write:power-loss",
+	[LOST_AFTER_RESTART] = "lost-write:after-restart",
+	[LOST_UNFLUSHED] = "lost-write:unflushed",
+};
+
+const char *loss_id_of(const struct verdict *verdict)
+{
+	return verdict->rule == RULE_LOST_WRITE && verdict->variant < LOSS_KIND_COUNT ? loss_ids[verdict->variant]
+										      : NULL;
+}
+
+bool is_loss_id(const char *id)
+{
+	for (uint32_t i = 0; i < LOSS_KIND_COUNT; i++)
+		if (loss_ids[i] && strcmp(loss_ids[i], id) == 0)
+			return true;
+	return false;
+}
+
 const char *known_ids_nearest(const char *id, bool only_rules)
 {
 	const char **ids = allocate(check_rule_count + corosync_defect_count, sizeof *ids), *nearest;
@@ -45,9 +66,9 @@ const char *known_ids_reason(const struct known_ids *known, const struct verdict
 		return NULL;
 	if (known->rules[verdict->rule])
 		return check_rules[verdict->rule].id;
-	for (uint32_t i = 0; i < known->finding_count && verdict_is_loss_without_quorum(verdict); i++)
-		if (strcmp(known->findings[i], LOST_WITHOUT_QUORUM_ID) == 0)
-			return LOST_WITHOUT_QUORUM_ID;
+	for (uint32_t i = 0; i < known->finding_count && loss_id_of(verdict); i++)
+		if (strcmp(known->findings[i], loss_id_of(verdict)) == 0)
+			return loss_id_of(verdict);
 	if (known->defects >> verdict->defect & 1)
 		return corosync_defects[verdict->defect].id;
 	return known->differences && verdict_is_difference(verdict) ? REFERENCE_MODEL_ID : NULL;
@@ -78,8 +99,8 @@ const char *known_id_of(const struct verdict *verdict)
 {
 	if (verdict->kind != VERDICT_BREACH)
 		return NULL;
-	if (verdict_is_loss_without_quorum(verdict))
-		return LOST_WITHOUT_QUORUM_ID;
+	if (loss_id_of(verdict))
+		return loss_id_of(verdict);
 	return verdict->defect ? corosync_defects[verdict->defect].id : check_rules[verdict->rule].id;
 }
 

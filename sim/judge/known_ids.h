@@ -42,9 +42,8 @@ static inline bool verdict_is_crash_of_command(const struct verdict *verdict)
 	return verdict->rule == RULE_CLIENT_CRASH && verdict->command_plus_one;
 }
 
-static inline bool verdict_is_loss_without_quorum(const struct verdict *verdict)
-{
-	return verdict->rule == RULE_LOST_WRITE && verdict->variant == LOST_WITHOUT_QUORUM;
-}
+/* Some kinds of lost-write have an id of their own, also outside probe. NULL: the verdict is of none of them. */
+const char *loss_id_of(const struct verdict *verdict);
+bool is_loss_id(const char *id);
 
 #endif

@@ -385,7 +385,11 @@ const struct rule check_rules[] = {
 	[RULE_REQUEST_FAILS] = {"request-fails", RULE_EVENTUALLY,
 		"In an undisturbed quorate partition, requests and state commands succeed on the nodes of `served_by`.", "votesim-scenario(5): requests"},
 	[RULE_LOST_WRITE] = {"lost-write", RULE_EVENTUALLY,
-		"With `has_requests`, each state has every acknowledged word that the living instances must know.", "votesim-scenario(5): agree"},
+		"With `has_requests`, each state has every acknowledged word that the living instances must know, or that `keeps` promises.", "votesim-scenario(5): agree"},
+	[RULE_APPLIED_TWICE] = {"applied-twice", RULE_ALWAYS,
+		"With `copies`, no state has the word of a request more often than that.", "votesim-scenario(5): agree"},
+	[RULE_NO_RESTART] = {"no-restart", RULE_EVENTUALLY,
+		"With `requests`, an instance that is started a second time after a power loss keeps running.", "votesim-scenario(5): requests"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

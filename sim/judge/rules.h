@@ -122,17 +122,25 @@ enum rule_number {
 	RULE_REQUEST_HANGS,
 	RULE_REQUEST_FAILS,
 	RULE_LOST_WRITE,
+	RULE_APPLIED_TWICE,
+	RULE_NO_RESTART,
 	RULE_COUNT
 };
 
 static inline bool rule_compares_instances(uint32_t rule)
 {
-	return rule >= RULE_TWO_HOLDERS && rule <= RULE_LOST_WRITE;
+	return rule >= RULE_TWO_HOLDERS && rule <= RULE_APPLIED_TWICE;
 }
 
-/* The variant of RULE_LOST_WRITE that --known can accept by itself, and its id. */
-#define LOST_WITHOUT_QUORUM 1u
-#define LOST_WITHOUT_QUORUM_ID "lost-write:without-quorum"
+/* The variants of RULE_LOST_WRITE: why the word was owed. --known can accept each but the first by itself. */
+enum loss_kind {
+	LOST_BY_WITNESSES,
+	LOST_WITHOUT_QUORUM,
+	LOST_IN_POWER_LOSS,
+	LOST_AFTER_RESTART,
+	LOST_UNFLUSHED,
+	LOSS_KIND_COUNT
+};
 
 #define RULE_LIST(...) ((const enum rule_number[]){__VA_ARGS__, RULE_COUNT})
 

@@ -403,6 +403,7 @@ VOCABULARY(words_requests, "requests",
 	{"command", WORD_TEXT, REQUIRED},
 	{"setup", WORD_TEXT, OPTIONAL},
 	{"served_by", WORD_OTHER, OPTIONAL},
+	{"at_once", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED});
 VOCABULARY(words_agree, "agree",
 	{"program", WORD_TEXT, REQUIRED},
@@ -410,7 +411,9 @@ VOCABULARY(words_agree, "agree",
 	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED},
 	{"command", WORD_TEXT, OPTIONAL},
-	{"has_requests", WORD_BOOL, OPTIONAL});
+	{"has_requests", WORD_BOOL, OPTIONAL},
+	{"keeps", WORD_OTHER, OPTIONAL},
+	{"copies", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_progress, "progress",
 	{"output", WORD_OTHER, REQUIRED},
 	{"every", WORD_DURATION, REQUIRED});

@@ -2690,6 +2690,11 @@ mappings:
         description: On how many nodes of a quorate partition the commands must succeed.
         examples: [all]
         default: one
+      at_once:
+        value: "1..100"
+        description: How many requests the first round sends to each instance at the same time.
+        examples: [4]
+        default: "1"
       within:
         value: duration
         required: true
@@ -2732,6 +2737,16 @@ mappings:
         description: With `command` and `requests`. Each state must have the word of every acknowledged request, and only the lines with such words are compared.
         examples: [false]
         default: "false"
+      keeps:
+        value: "'nothing' | 'checked' | 'acknowledged'"
+        description: With `has_requests`. Which words must survive a power loss of all nodes. `checked` are those that a check has shown, and that are 60 s old.
+        examples: [nothing]
+        default: nothing
+      copies:
+        value: "1..1000"
+        description: With `has_requests`. How often a state may have each word.
+        examples: [1]
+        default: any number
 
   progress:
     title: progress

@@ -6,6 +6,9 @@
 #include <stdint.h>
 
 /* What a power loss does to the changes that were not flushed to disk. */
+/* Begins the line of a node's log that says what a power loss has cost its disk. */
+#define DISCARDED_TEXT "votesim: the power loss discards "
+
 enum unsynced {
 	UNSYNCED_NOT_GIVEN, /* a step follows its cluster; a cluster keeps them, except in a search */
 	UNSYNCED_KEPT,

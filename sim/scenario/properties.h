@@ -58,6 +58,17 @@ static inline bool patterns_have_program(const struct line_pattern *patterns, ui
 	return false;
 }
 
+#define COPIES_MAX 1000u
+#define AT_ONCE_MAX 100u
+
+/* Which words survive an exit of all instances. Each value includes the earlier ones. */
+enum kept_words { KEEPS_NOTHING, KEEPS_CHECKED, KEEPS_ACKNOWLEDGED, KEEPS_COUNT };
+
+static inline const char *keeps_name(enum kept_words keeps)
+{
+	return keeps == KEEPS_ACKNOWLEDGED ? "acknowledged" : keeps == KEEPS_CHECKED ? "checked" : "nothing";
+}
+
 struct agreement { /* an entry of `agree` */
 	struct position at;
 	struct program_range programs;
@@ -66,6 +77,8 @@ struct agreement { /* an entry of `agree` */
 	const char *until;   /* at which that state ends; NULL: with the line */
 	const char *command; /* for /bin/sh: it prints the state, and `text` is NULL; or NULL */
 	bool has_requests;   /* that state has the word of each acknowledged request */
+	enum kept_words keeps;
+	uint32_t copies; /* how often a state may have a word; 0: any number of times */
 };
 
 struct requests {
@@ -73,6 +86,7 @@ struct requests {
 	struct program_range programs;
 	const char *command, *setup; /* for /bin/sh; the second may be NULL */
 	bool is_served_by_all;
+	uint32_t at_once; /* requests to each instance in the first round */
 	uint64_t within_ns;
 };
 

@@ -22,6 +22,11 @@ static inline bool scenario_has_sender(const struct scenario *scenario)
 	return scenario->requests || scenario_state_command(scenario);
 }
 
+static inline enum kept_words scenario_keeps(const struct scenario *scenario)
+{
+	return scenario_state_command(scenario) ? scenario_state_command(scenario)->keeps : KEEPS_NOTHING;
+}
+
 /* The next three need a sender. */
 static inline struct program_range sender_instances(const struct scenario *scenario)
 {

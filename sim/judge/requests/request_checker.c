@@ -1,11 +1,9 @@
 #include "sim/judge/requests/request_checker.h"
 
-#include <string.h>
-
-#include "sim/base/printable.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/quorate_partitions.h"
+#include "sim/judge/requests/instance_words.h"
 #include "sim/judge/requests/request_evidence.h"
 #include "sim/judge/requests/request_verdicts.h"
 
@@ -13,7 +11,8 @@
 
 struct request_checker {
 	uint64_t present, calm_ns; /* of the quorate partitions that a check applies to; 0: there is none */
-	uint64_t is_half;          /* each of them has exactly half of the instances */
+	uint32_t is_half;          /* each of them has exactly half of the instances */
+	uint32_t has_all_nodes;    /* whether or not their instances live */
 	uint64_t check_ns;         /* when the current check began */
 	uint32_t first_command;    /* see checked_reading */
 	uint16_t is_counted;       /* that check, as made */
@@ -143,6 +142,8 @@ void request_checker_find_partition(const struct judge *judge)
 		if (!partition.knows_peers || (2 * partition.living <= checker->history.cluster_size && !is_half))
 			continue;
 		checker->is_half = is_half;
+		checker->has_all_nodes = (uint32_t)__builtin_popcountll(instances_on_ring(judge, partition.node)) >=
+					 checker->history.cluster_size;
 		checker->calm_ns = partition.calm_ns > checker->calm_ns ? partition.calm_ns : checker->calm_ns;
 		for (uint32_t i = 0; i < instances.count; i++)
 			checker->present |= (uint64_t)partition_has_instance(judge, &partition, instances.first + i)
@@ -165,12 +166,22 @@ static void check_states(const struct judge *judge, struct request_checker *chec
 	struct request_evidence *evidence = &judge->check->evidence.requests;
 	const struct state_reading *states = &reading->states;
 	const struct request_history *history = &checker->history;
-	uint32_t lines = 0, owed = 0;
+	const struct agreement *state = scenario_state_command(judge->scenario);
+	uint32_t lines = 0, owed = 0, kept = 0;
 
 	for (uint32_t i = 0; i < states->count; i++)
 		lines += states->states[i].count;
-	for (uint32_t i = 0; i < history->count && scenario_state_command(judge->scenario)->has_requests; i++)
-		owed += word_is_owed(&history->commands[i], reading);
+	for (uint32_t i = 0; i < history->count && state->has_requests; i++) {
+		const enum loss_kind kind = word_owed_as(history, &history->commands[i], reading);
+
+		owed += kind != LOSS_KIND_COUNT;
+		kept += kind == LOST_IN_POWER_LOSS || kind == LOST_UNFLUSHED;
+	}
+	evidence->readings_after_power_loss += kept != 0;
+	if (lines && state->copies) {
+		evidence->readings_with_copies++;
+		judge_exercise(judge, RULE_APPLIED_TWICE);
+	}
 	evidence->readings_with_lines += lines || states->digest;
 	if (lines && __builtin_popcountll(states->readers) > 1) {
 		evidence->readings_compared++;
@@ -212,11 +223,16 @@ static void check_reading(const struct judge *judge, struct request_checker *che
 					  .is_served_by_all = !requests || requests->is_served_by_all};
 
 	checker->first_command = history->count;
-	if (!reading.present ||
+	if (requests)
+		request_verdict_of_restarts(judge, history, &checker->findings);
+	if (!reading.present || (rules_await_all_nodes(history) && !checker->has_all_nodes) ||
 	    (checker->is_half ? reading.present != checker->present
 			      : !history_is_majority(history, reading.present)) ||
 	    checker->calm_ns + sender_grace_ns(judge->scenario) > checker->check_ns)
 		return;
+	if (is_last)
+		history->restarted &= ~reading.present;
+	power_note_running(&checker->findings.power, reading.present);
 	state_reading_parse(&reading.states, judge->seen->text, state ? judge->seen->size : 0, reading.present,
 			    state && state->has_requests);
 	if (rules_expect_service(history, &reading))
@@ -230,14 +246,6 @@ static void check_reading(const struct judge *judge, struct request_checker *che
 }
 
 /* ---- the sender ---- */
-
-static void copy_cut(char *to, size_t size, const char *text)
-{
-	const size_t length = strlen(text),
-		     kept = length < size ? length : utf8_cut(text, length, size - sizeof "...");
-
-	(void)snprintf(to, size, "%.*s%s", (int)kept, text, text[kept] ? "..." : "");
-}
 
 /* A damaged recording may have any numbers. */
 static void note_command(const struct judge *judge, struct request_checker *checker, struct sender_event event)
@@ -272,6 +280,7 @@ static void observe_sender(const struct judge *judge, struct request_checker *ch
 	const struct sender_event event = sender_event_decode(seen->number);
 	struct request_findings *findings = &checker->findings;
 
+	checker->history.keeps = scenario_keeps(judge->scenario);
 	/* Not each fault is followed by a ring, but a calm cluster has overcome it. */
 	update_instances(judge, &checker->history,
 			 event.action == SENDER_BEGINS_CHECK || !checker->history.count ? UINT64_MAX : 0);
@@ -302,6 +311,21 @@ static void observe_sender(const struct judge *judge, struct request_checker *ch
 	}
 }
 
+void request_checker_follow_power(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	const struct step *step = seen->kind == OBSERVE_STEP_BEGIN ? judge_step(judge, seen->step) : NULL;
+	const uint32_t count = sender_instances(judge->scenario).count;
+	struct request_checker *checker = request_checker_of(judge);
+
+	power_observe(judge, &checker->findings.power);
+	if (seen->kind == OBSERVE_POWER_LOST && sender_instance_on(judge->scenario, seen->node) < count)
+		history_note_power_loss(&checker->history, seen->time_ns);
+	for (uint32_t i = 0; step && step->verb == VERB_CRASH && step->wipe && i < step->nodes.count; i++)
+		if (sender_instance_on(judge->scenario, step->nodes.index[i]) < count)
+			history_note_wipe(&checker->history, sender_instance_on(judge->scenario, step->nodes.index[i]));
+}
+
 void request_checker_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -317,7 +341,7 @@ void request_checker_observe(const struct judge *judge)
 		if (!range_has_program(instances, (uint32_t)seen->context) || !observed_life_changes(judge))
 			return;
 		if (has_daemon_exited(instance_record(judge, (uint32_t)seen->context)))
-			history_note_exit(&checker->history, (uint32_t)seen->context - instances.first);
+			history_note_exit(&checker->history, (uint32_t)seen->context - instances.first, seen->time_ns);
 	}
 	update_instances(judge, &checker->history,
 			 seen->kind == OBSERVE_ACTIVATED && instance < instances.count ? instance_bit(instance) : 0);
@@ -335,7 +359,14 @@ bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct
 {
 	const struct request_evidence *evidence = &judge->check->evidence.requests;
 	const struct agreement *state = number == 0 ? scenario_state_command(judge->scenario) : NULL;
+	const struct request_history *history = &request_checker_of(judge)->history;
 
+	if (state && rules_await_all_nodes(history) && history->has_requests) {
+		claim->at = state->at;
+		say(claim->reason, "keeps was not checked: all instances have exited, and no later check had all nodes");
+		claim->fix = "start all nodes and their instances, and end with a wait of four times 'within' plus 20s";
+		return false;
+	}
 	if (!state                ? evidence->checks_made
 	    : state->has_requests ? evidence->readings_with_owed_words
 				  : evidence->readings_compared && !evidence_lacks_effect(evidence))

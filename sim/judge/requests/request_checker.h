@@ -7,7 +7,8 @@
 size_t request_checker_size(const struct scenario *scenario);
 /* After quorate_partitions_observe(), and before lifecycle_observe(). */
 void request_checker_find_partition(const struct judge *judge);
-/* After cluster_observe(). */
+/* These two come after cluster_observe(). */
+void request_checker_follow_power(const struct judge *judge);
 void request_checker_observe(const struct judge *judge);
 uint32_t request_claim_count(const struct scenario *scenario);
 bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim);

@@ -37,6 +37,44 @@ static bool has_gap(const struct request_history *history, const struct state_re
 	return false;
 }
 
+static void note_copies(struct request_evidence *evidence, const struct request_history *history,
+			const struct state_reading *states)
+{
+	for (uint32_t i = 0; i < history->count; i++) {
+		const struct word_copies *copies = &states->copies[i];
+
+		if (!sent_is_request(history->commands[i].kind) || !copies->most)
+			continue;
+		if (!evidence->fewest_copies || copies->fewest < evidence->fewest_copies)
+			evidence->fewest_copies = copies->fewest;
+		if (copies->most > evidence->most_copies)
+			evidence->most_copies = copies->most;
+	}
+}
+
+/* A daemon that writes a snapshot now and then loses only its newest words, and the same ones everywhere. */
+static void note_survivors(struct request_evidence *evidence, const struct request_history *history,
+			   const struct state_reading *states)
+{
+	uint64_t first_lost_ns = UINT64_MAX, last_kept_ns = 0;
+
+	evidence->shown_words = evidence->surviving_words = 0;
+	for (uint32_t i = 0; i < history->count; i++) {
+		const struct command_record *word = &history->commands[i];
+
+		if (!command_is_acknowledged(word) || !word->is_settled)
+			continue;
+		evidence->shown_words++;
+		evidence->surviving_words += states->holders[i] != 0;
+		evidence->has_gap_after_power_loss |= states->holders[i] && states->holders[i] != states->readers;
+		if (states->holders[i])
+			last_kept_ns = word->started_ns;
+		else if (word->ended_ns < first_lost_ns)
+			first_lost_ns = word->ended_ns;
+	}
+	evidence->has_gap_after_power_loss |= first_lost_ns < last_kept_ns;
+}
+
 void evidence_note_states(struct request_evidence *evidence, struct state_trend *trend,
 			  const struct request_history *history, const struct checked_reading *reading)
 {
@@ -59,7 +97,11 @@ void evidence_note_states(struct request_evidence *evidence, struct state_trend 
 		evidence->has_effect |= states->digest != trend->digest;
 		evidence->lacks_effect |= states->digest == trend->digest;
 	}
+	note_copies(evidence, history, states);
+	if (history->power_lost_ns > trend->read_ns)
+		note_survivors(evidence, history, states);
 	trend->has_reading = 1;
+	trend->read_ns = reading->now_ns;
 	trend->digest = states->digest;
 	trend->acknowledged = acknowledged;
 }

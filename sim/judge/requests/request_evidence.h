@@ -10,6 +10,7 @@ struct state_trend {                                /* of the readings so far */
 	uint32_t acknowledged;                      /* by then */
 	uint32_t first_missing, first_acknowledged; /* of the first one that lacked a word; 0: none has */
 	uint32_t has_reading;
+	uint64_t read_ns; /* of the previous one */
 };
 
 void evidence_note_service(struct request_evidence *evidence, const struct request_history *history,

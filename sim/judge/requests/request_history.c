@@ -39,6 +39,8 @@ void history_end_command(struct request_history *history, uint32_t number, uint3
 		command->witnesses = own | (ring & history->established);
 	else if (command->kind == SENT_IN_CHECK) /* by now the instance has had the grace period to notice */
 		command->witnesses = own;
+	if (history->keeps && !command->lacked_quorum && !history->is_forked)
+		command->keepers = own | (ring & history->living);
 }
 
 void history_set_quorate(struct request_history *history, uint64_t instances)
@@ -62,21 +64,60 @@ static void remove_witnesses(struct request_history *history, struct command_rec
 	command->witnesses &= ~instances;
 }
 
-void history_note_exit(struct request_history *history, uint32_t instance)
+/* A word that was too young may be gone, so only another reading makes it count as shown. */
+static void settle_word(struct command_record *command, uint64_t now_ns)
+{
+	command->is_shown &= command->ended_ns + WRITTEN_BACK_NS <= now_ns;
+	command->is_settled = command->is_shown;
+}
+
+static bool setup_survives(const struct request_history *history, const struct command_record *setup, uint64_t now_ns)
+{
+	return history->keeps == KEEPS_ACKNOWLEDGED ||
+	       (history->keeps == KEEPS_CHECKED && setup->ended_ns + WRITTEN_BACK_NS <= now_ns);
+}
+
+void history_note_exit(struct request_history *history, uint32_t instance, uint64_t now_ns)
 {
 	history->established &= ~instance_bit(instance);
+	history->restarted |= instance_bit(instance);
 	for (struct command_record *each = history->commands; each < history->commands + history->count; each++) {
 		each->is_orphan |= each->instance == instance && each->result == RESULT_OPEN;
+		settle_word(each, now_ns);
+		if (each->kind != SENT_SETUP || !setup_survives(history, each, now_ns))
+			remove_witnesses(history, each, instance_bit(instance));
+	}
+}
+
+void history_note_power_loss(struct request_history *history, uint64_t now_ns)
+{
+	history->power_lost_ns = now_ns;
+	for (uint32_t i = 0; i < history->count; i++)
+		settle_word(&history->commands[i], now_ns);
+}
+
+void history_note_wipe(struct request_history *history, uint32_t instance)
+{
+	for (struct command_record *each = history->commands; each < history->commands + history->count; each++) {
+		each->keepers &= ~instance_bit(instance);
 		remove_witnesses(history, each, instance_bit(instance));
 	}
+}
+
+static bool can_do_without(const struct request_history *history, uint64_t members, uint64_t informed)
+{
+	return !(members & informed) || history_is_majority(history, members & history->living & ~informed);
 }
 
 /* An instance that has accepted a word without quorum must bring it along, whatever the majority has done meanwhile. */
 void history_note_partition(struct request_history *history, uint64_t members)
 {
-	for (struct command_record *each = history->commands; each < history->commands + history->count; each++)
-		if (!each->lacked_quorum &&
-		    (!(members & each->witnesses) ||
-		     history_is_majority(history, members & history->living & ~each->witnesses)))
+	for (struct command_record *each = history->commands; each < history->commands + history->count; each++) {
+		if (!each->lacked_quorum && can_do_without(history, members, each->witnesses))
 			remove_witnesses(history, each, UINT64_MAX);
+		if (each->keepers && can_do_without(history, members, each->keepers)) {
+			history->is_forked |= !(members & each->keepers);
+			each->keepers = 0;
+		}
+	}
 }

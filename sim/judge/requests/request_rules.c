@@ -14,6 +14,11 @@ static bool is_in_all_states(const struct request_history *history, const struct
 
 /* ---- commands ---- */
 
+bool rules_await_all_nodes(const struct request_history *history)
+{
+	return history->keeps && (uint32_t)__builtin_popcountll(history->restarted) >= history->cluster_size;
+}
+
 bool rules_expect_service(const struct request_history *history, const struct checked_reading *reading)
 {
 	for (uint32_t i = 0; i < history->count && history->has_lost_setup; i++)
@@ -98,22 +103,50 @@ const struct sorted_state *rule_disagree(const struct checked_reading *reading)
 	return NULL;
 }
 
-bool word_is_owed(const struct command_record *request, const struct checked_reading *reading)
+/* LOST_UNFLUSHED comes last, so that accepting it accepts nothing that fails with `keeps: checked`. */
+enum loss_kind word_owed_as(const struct request_history *history, const struct command_record *request,
+			    const struct checked_reading *reading)
 {
-	return command_is_acknowledged(request) && request->witnesses & reading->present;
+	const bool is_kept = request->keepers & reading->present, has_lost_power = history->power_lost_ns != 0;
+
+	if (!command_is_acknowledged(request))
+		return LOSS_KIND_COUNT;
+	if (is_kept && has_lost_power && request->ended_ns > history->power_lost_ns)
+		return LOST_AFTER_RESTART;
+	if (is_kept && request->is_settled)
+		return has_lost_power ? LOST_IN_POWER_LOSS : LOST_BY_WITNESSES;
+	if (request->witnesses & reading->present)
+		return request->lacked_quorum ? LOST_WITHOUT_QUORUM : LOST_BY_WITNESSES;
+	if (is_kept && history->keeps == KEEPS_ACKNOWLEDGED)
+		return has_lost_power ? LOST_UNFLUSHED : LOST_BY_WITNESSES;
+	return LOSS_KIND_COUNT;
 }
 
 const struct command_record *rule_lost_write(const struct request_history *history,
-					     const struct checked_reading *reading, bool lacked_quorum,
+					     const struct checked_reading *reading, enum loss_kind kind,
 					     uint32_t *count)
 {
 	const struct command_record *first = NULL;
 
 	*count = 0;
 	for (uint32_t i = 0; i < history->count; i++)
-		if (word_is_owed(&history->commands[i], reading) &&
-		    history->commands[i].lacked_quorum == lacked_quorum &&
+		if (word_owed_as(history, &history->commands[i], reading) == kind &&
 		    reading->states.holders[i] != reading->states.readers && (*count)++ == 0)
+			first = &history->commands[i];
+	return first;
+}
+
+/* A request that has failed may take effect, but only once. */
+const struct command_record *rule_applied_twice(const struct request_history *history,
+						const struct checked_reading *reading, uint32_t copies,
+						uint32_t *count)
+{
+	const struct command_record *first = NULL;
+
+	*count = 0;
+	for (uint32_t i = 0; i < history->count; i++)
+		if (sent_is_request(history->commands[i].kind) && reading->states.copies[i].most > copies &&
+		    (*count)++ == 0)
 			first = &history->commands[i];
 	return first;
 }
@@ -122,14 +155,21 @@ void history_note_reading(struct request_history *history, const struct checked_
 {
 	history->has_lost_setup = !rules_expect_service(history, reading);
 	history->established |= reading->present;
-	if ((uint32_t)__builtin_popcountll(reading->present) == history->cluster_size)
+	if ((uint32_t)__builtin_popcountll(reading->present) == history->cluster_size) {
 		history->checked_step = step;
+		history->is_forked = 0;
+	}
 	for (uint32_t i = 0; i < history->count; i++) {
 		struct command_record *command = &history->commands[i];
 
+		if (command->keepers && sent_is_request(command->kind) &&
+		    reading->states.holders[i] != reading->states.readers)
+			command->keepers = command->witnesses = 0; /* it must not be lost again, as another kind */
 		if (command->kind == SENT_SETUP ? history->has_lost_setup : !is_in_all_states(history, reading, i))
 			continue;
 		command->witnesses = reading->present;
+		command->keepers |= history->keeps ? reading->present : 0;
+		command->is_shown = 1;
 		command->shown_ns = reading->now_ns;
 		command->safe_step = history->checked_step;
 		command->lacked_quorum = 0;

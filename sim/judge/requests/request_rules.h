@@ -1,9 +1,10 @@
-/* The rules request-hangs, request-fails, disagree and lost-write. Each returns NULL, or what violates it. */
+/* The rules that are functions of the history and of one reading. Each returns NULL, or what violates it. */
 #ifndef SIM_JUDGE_REQUESTS_REQUEST_RULES_H
 #define SIM_JUDGE_REQUESTS_REQUEST_RULES_H
 
 #include "sim/judge/requests/request_history.h"
 #include "sim/judge/requests/state_reading.h"
+#include "sim/judge/rules.h"
 
 struct checked_reading { /* in a calm, quorate partition that has at least half of the instances */
 	uint64_t now_ns;
@@ -14,6 +15,8 @@ struct checked_reading { /* in a calm, quorate partition that has at least half 
 	struct state_reading states;
 };
 
+/* With `keeps`, a service whose instances have all exited may wait for the last of them, which may have the newest state. */
+bool rules_await_all_nodes(const struct request_history *history);
 /* Do the first two rules apply? Not while the service may have lost its setup. */
 bool rules_expect_service(const struct request_history *history, const struct checked_reading *reading);
 /* The oldest. */
@@ -27,15 +30,21 @@ const struct command_record *find_failed_command(const struct request_history *h
 const struct command_record *rule_request_fails(const struct request_history *history,
 						const struct checked_reading *reading, uint64_t *failing);
 
-/* Do the other two apply? Not while an acknowledged word may still be on its way. */
+/* Do the others apply? Not while an acknowledged word may still be on its way. */
 bool rules_trust_states(const struct request_history *history, const struct checked_reading *reading);
 /* A state that differs from the first. */
 const struct sorted_state *rule_disagree(const struct checked_reading *reading);
-bool word_is_owed(const struct command_record *request, const struct checked_reading *reading);
-/* The first of *count, among the words that were acknowledged with quorum, or else among the others. */
+/* What its loss would be. LOSS_KIND_COUNT: the word is not owed. */
+enum loss_kind word_owed_as(const struct request_history *history, const struct command_record *request,
+			    const struct checked_reading *reading);
+/* The first of *count. */
 const struct command_record *rule_lost_write(const struct request_history *history,
-					     const struct checked_reading *reading, bool lacked_quorum,
+					     const struct checked_reading *reading, enum loss_kind kind,
 					     uint32_t *count);
+/* The first of *count words that a state has more than `copies` times. */
+const struct command_record *rule_applied_twice(const struct request_history *history,
+						const struct checked_reading *reading, uint32_t copies,
+						uint32_t *count);
 
 /* After the rules, if the states are trusted: the instances become witnesses of what all their states show. */
 void history_note_reading(struct request_history *history, const struct checked_reading *reading, uint32_t step);

@@ -1,4 +1,4 @@
-/* The four rules on histories of three instances. */
+/* The rules on histories of three instances. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -48,14 +48,14 @@ static void run_command(enum sent_kind kind, uint32_t instance, uint32_t status)
 
 static void restart_instance(uint32_t instance)
 {
-	history_note_exit(&history, instance);
+	history_note_exit(&history, instance, 2);
 	history_note_partition(&history, ALL);
 }
 
-static uint32_t count_lost(bool lacked_quorum)
+static uint32_t count_lost(enum loss_kind kind)
 {
 	uint32_t count;
-	const struct command_record *first = rule_lost_write(&history, &reading, lacked_quorum, &count);
+	const struct command_record *first = rule_lost_write(&history, &reading, kind, &count);
 
 	assert_int_equal(first != NULL, count != 0);
 	return count;
@@ -164,9 +164,9 @@ static void only_an_acknowledged_word_is_owed(void **state)
 	run_command(SENT_IN_ROUND, 0, 1);
 	history_start_command(&history, SENT_IN_ROUND, 0, 3);
 	READ(ALL, "7\n<a name=\"vsqvsq00001\"/>");
-	assert_int_equal(count_lost(false), 0);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 	READ(ALL, "3\nvsq0000" AND "4\nvsq000");
-	assert_int_equal(count_lost(false), 1);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 }
 
 static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **state)
@@ -177,11 +177,11 @@ static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **state)
 	history_set_doubting(&history, 0);
 	history_end_command(&history, 0, 0, ALL, 2);
 	READ(ALL, "7\n");
-	assert_int_equal(count_lost(false), 0);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 	READ(ALL, "7\nvsq0000");
 	history_note_reading(&history, &reading, 1);
 	READ(ALL, "7\n");
-	assert_int_equal(count_lost(false), 1);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 }
 
 static void a_word_needs_witnesses(void **state)
@@ -190,13 +190,13 @@ static void a_word_needs_witnesses(void **state)
 	READ(ALL, "7\n");
 	run_command(SENT_IN_ROUND, 0, 0);
 	restart_instance(0);
-	assert_int_equal(count_lost(false), 1);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 	history_note_partition(&history, 1);
-	assert_int_equal(count_lost(false), 0);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 	run_command(SENT_IN_ROUND, 1, 0);
-	assert_int_equal(count_lost(false), 1);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 	restart_instance(2);
-	assert_int_equal(count_lost(false), 0);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 }
 
 static void without_quorum_only_the_word_of_a_check_counts(void **state)
@@ -207,12 +207,12 @@ static void without_quorum_only_the_word_of_a_check_counts(void **state)
 	run_command(SENT_IN_CHECK, 2, 0);
 	history_note_partition(&history, 3);
 	READ(3, "3\n");
-	assert_int_equal(count_lost(true), 0);
+	assert_int_equal(count_lost(LOST_WITHOUT_QUORUM), 0);
 	READ(ALL, "7\n");
-	assert_int_equal(count_lost(true), 1);
-	assert_int_equal(count_lost(false), 0);
+	assert_int_equal(count_lost(LOST_WITHOUT_QUORUM), 1);
+	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 	restart_instance(2);
-	assert_int_equal(count_lost(true), 0);
+	assert_int_equal(count_lost(LOST_WITHOUT_QUORUM), 0);
 }
 
 #define WITH_CLUSTER(test) cmocka_unit_test_setup_teardown(test, form_cluster, free_reading)

@@ -6,8 +6,8 @@
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/requests/instance_words.h"
 
-#define NAMES_SHOWN 5u
 #define LINES_SHOWN 2u
 #define LINE_SHOWN_BYTES 72u
 #define LINE_CONTEXT_BYTES 24u
@@ -19,32 +19,14 @@ struct request_violation {
 	struct verdict verdict;
 };
 
-static uint32_t first_program(const struct judge *judge, uint64_t instances)
-{
-	return sender_instances(judge->scenario).first + (uint32_t)__builtin_ctzll(instances);
-}
-
-static void append_instances(char text[512], const struct judge *judge, uint64_t instances)
-{
-	for (uint32_t shown = 0; instances && shown < NAMES_SHOWN; shown++, instances &= instances - 1)
-		say(text, "%s%s", shown ? ", " : "", judge->scenario->programs[first_program(judge, instances)].name);
-	if (instances)
-		say(text, " and %d more", __builtin_popcountll(instances));
-}
-
-static void append_time(char text[512], const char *before, uint64_t time_ns)
-{
-	say_text(text, before);
-	say_seconds(text, time_ns / SCENARIO_MS);
-}
-
 /* It is about the first of the instances. `command` may be NULL. */
 static struct verdict *begin_violation(struct request_violation *violation, enum rule_number rule, uint64_t instances,
 				       const struct command_record *command)
 {
 	const struct scenario *scenario = violation->judge->scenario;
 	const uint32_t program = first_program(violation->judge, instances);
-	const bool is_of_agree = !command || command->kind == SENT_FOR_STATE || rule == RULE_LOST_WRITE;
+	const bool is_of_agree = rule_is_listed(RULE_LIST(RULE_DISAGREE, RULE_LOST_WRITE, RULE_APPLIED_TWICE), rule) ||
+				 (command && command->kind == SENT_FOR_STATE);
 	struct verdict *verdict = &violation->verdict;
 
 	judge_begin_breach(violation->judge, verdict, rule, scenario->programs[program].node);
@@ -153,6 +135,43 @@ void request_verdicts_of_commands(const struct judge *judge, const struct reques
 	}
 }
 
+/* ---- restarts ---- */
+
+void request_verdict_of_restarts(const struct judge *judge, const struct request_history *history,
+				 struct request_findings *findings)
+{
+	const uint64_t failed = power_failed_restarts(&findings->power, history->living);
+	struct request_violation violation = {judge, history, .reading = NULL};
+	const struct instance_record *record;
+	const struct restart_watch *watch;
+	struct verdict *verdict;
+
+	if (history->power_lost_ns)
+		judge_exercise(judge, RULE_NO_RESTART);
+	if (!failed || findings->has_no_restart)
+		return;
+	findings->has_no_restart = 1;
+	record = instance_record(judge, first_program(judge, failed));
+	watch = &findings->power.instances[__builtin_ctzll(failed)];
+	verdict = begin_violation(&violation, RULE_NO_RESTART, failed, NULL);
+	say(verdict->expected, "after a power loss, each instance starts again");
+	append_instances(verdict->came, judge, failed & -failed);
+	say(verdict->came, " has exited after each of its %u starts, last with status %u", watch->starts,
+	    record->status);
+	append_time(verdict->came, " at ", record->ended_ns);
+	if (failed & (failed - 1)) {
+		say(verdict->came, "; so did ");
+		append_instances(verdict->came, judge, failed & (failed - 1));
+	}
+	if (*watch->last_error)
+		say(verdict->came, "\nits last error was \"%s\"", watch->last_error);
+	if (*watch->last_line)
+		say(verdict->came, "\nits last line was \"%s\"", watch->last_line);
+	power_describe_damage(verdict->power, judge, &findings->power, (uint32_t)__builtin_ctzll(failed));
+	report_violation(&violation, "a power loss can leave a torn record, an empty file or a temporary file: a "
+				     "correct daemon discards these when it starts");
+}
+
 /* ---- states ---- */
 
 /* A long line is shown from just before its difference to `other`. */
@@ -206,17 +225,53 @@ static void report_disagreement(struct request_violation *violation, const struc
 	report_violation(violation, "correct instances reconcile their states after each join and each merge");
 }
 
-static void report_loss(struct request_violation *violation, const struct command_record *request, uint32_t count)
+/* An instance that was away when a word was written lacks it, so a state without the word may be that instance's. */
+static void append_winner(struct request_violation *violation, const struct command_record *request, uint64_t lacking)
 {
+	const uint64_t absent = lacking & ~request->keepers;
+	char *text = violation->verdict.power;
+
+	if (!request->keepers || lacking != violation->reading->states.readers)
+		return;
+	if (!absent) {
+		say(text, "\nevery instance was present for the word, and the state that has won lacks it");
+		return;
+	}
+	say(text, "\nthe state of ");
+	append_instances(text, violation->judge, absent);
+	say(text, ", which never got the word, has won");
+}
+
+static void report_loss(struct request_violation *violation, const struct command_record *request, uint32_t count,
+			enum loss_kind kind, const struct power_losses *power)
+{
+	static const struct {
+		const char *expected, *why;
+	} texts[LOSS_KIND_COUNT] = {
+		[LOST_BY_WITNESSES] = {"each state has the word of every acknowledged request",
+				       "a correct daemon replicates a write before it acknowledges it, and never "
+				       "replaces a newer state with an older one"},
+		[LOST_WITHOUT_QUORUM] = {"each state has the word of every acknowledged request",
+					 "a correct daemon refuses writes without quorum, or keeps them in the merge"},
+		[LOST_IN_POWER_LOSS] = {"a word that a check has shown survives a power loss",
+					"a correct daemon stores its state with a version, loads both when it starts, "
+					"and lets the newest state win"},
+		[LOST_AFTER_RESTART] = {"a word that is acknowledged with quorum after a power loss stays",
+					"a correct daemon ranks states by the quorate membership that wrote them last, "
+					"and only then by their number of writes"},
+		[LOST_UNFLUSHED] = {"a word that is acknowledged with quorum survives a power loss",
+				    "a correct daemon acknowledges only after write() and fsync() have succeeded on a "
+				    "majority, and cuts off a torn record before it appends"},
+	};
 	const struct state_reading *states = &violation->reading->states;
 	const uint32_t number = (uint32_t)(request - violation->history->commands);
 	const uint64_t own = instance_bit(request->instance), lacking = states->readers & ~states->holders[number];
 	struct verdict *verdict = begin_violation(violation, RULE_LOST_WRITE, own, request);
 
-	verdict->variant = request->lacked_quorum ? LOST_WITHOUT_QUORUM : 0;
+	verdict->variant = kind;
 	if (lacking & ~own)
 		verdict->programs[1] = first_program(violation->judge, lacking & ~own) + 1;
-	say(verdict->expected, "each state has the word of every acknowledged request");
+	say_text(verdict->expected, texts[kind].expected);
 	append_instances(verdict->came, violation->judge, own);
 	say(verdict->came, " acknowledged " WORD_FORMAT, number);
 	append_time(verdict->came, request->lacked_quorum ? " without quorum at " : " at ", request->ended_ns);
@@ -227,28 +282,58 @@ static void report_loss(struct request_violation *violation, const struct comman
 	append_instances(verdict->came, violation->judge, lacking);
 	if (count > 1)
 		say(verdict->came, "; %u more %s lost", count - 1, count == 2 ? "word is" : "words are");
-	report_violation(violation,
-			 request->lacked_quorum
-				 ? "a correct daemon refuses writes without quorum, or keeps them in the merge"
-				 : "a correct daemon replicates a write before it acknowledges it, and never "
-				   "replaces a newer state with an older one");
+	if (kind > LOST_WITHOUT_QUORUM) {
+		power_describe_loss(verdict->power, violation->judge, power,
+				    request->shown_ns ? request->shown_ns : request->ended_ns);
+		append_winner(violation, request, lacking);
+	}
+	report_violation(violation, texts[kind].why);
+}
+
+static void report_copies(struct request_violation *violation, const struct command_record *request, uint32_t count)
+{
+	const uint32_t number = (uint32_t)(request - violation->history->commands);
+	const uint32_t allowed = scenario_state_command(violation->judge->scenario)->copies;
+	const struct word_copies *copies = &violation->reading->states.copies[number];
+	struct verdict *verdict =
+		begin_violation(violation, RULE_APPLIED_TWICE, instance_bit(request->instance), request);
+
+	if (allowed == 1)
+		say(verdict->expected, "a state has each word only once");
+	else
+		say(verdict->expected, "a state has each word at most %u times", allowed);
+	say(verdict->came, "request " WORD_FORMAT " was sent to ", number);
+	append_instances(verdict->came, violation->judge, instance_bit(request->instance));
+	append_time(verdict->came, " once, at ", request->started_ns);
+	append_time(verdict->came, "; at ", violation->reading->now_ns);
+	say(verdict->came, " the state of ");
+	append_instances(verdict->came, violation->judge, copies->instances);
+	say(verdict->came, " has it %u times", copies->most);
+	if (count > 1)
+		say(verdict->came, "; %u more %s repeated", count - 1, count == 2 ? "word is" : "words are");
+	report_violation(violation, "a correct daemon recognises a write that it has already applied, when that is sent "
+				    "again after a change or replayed from a log");
 }
 
 void request_verdicts_of_states(const struct judge *judge, const struct request_history *history,
 				const struct checked_reading *reading, struct request_findings *findings)
 {
 	struct request_violation violation = {judge, history, .reading = reading};
+	const struct agreement *state = scenario_state_command(judge->scenario);
 	const struct command_record *request;
 	const struct sorted_state *other;
 	uint32_t count;
 
-	for (uint32_t lacked_quorum = 0; lacked_quorum < 2 && scenario_state_command(judge->scenario)->has_requests;
-	     lacked_quorum++)
-		if (!findings->has_loss[lacked_quorum] &&
-		    (request = rule_lost_write(history, reading, lacked_quorum, &count))) {
-			findings->has_loss[lacked_quorum] = 1;
-			report_loss(&violation, request, count);
+	for (enum loss_kind kind = 0; kind < LOSS_KIND_COUNT && state->has_requests; kind++)
+		if (!findings->has_loss[kind] && (request = rule_lost_write(history, reading, kind, &count))) {
+			findings->has_loss[kind] = 1;
+			report_loss(&violation, request, count, kind, &findings->power);
 		}
+	if (state->copies && !findings->has_copy &&
+	    (request = rule_applied_twice(history, reading, state->copies, &count))) {
+		findings->has_copy = 1;
+		report_copies(&violation, request, count);
+	}
 	if (!findings->has_difference && (other = rule_disagree(reading))) {
 		findings->has_difference = 1;
 		report_disagreement(&violation, other);

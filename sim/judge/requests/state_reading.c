@@ -6,8 +6,8 @@
 #include "sim/base/xxhash.h"
 #include "sim/world/sender_event.h"
 
-/* False: the line has none. */
-static bool note_words(struct state_reading *reading, const char *line, uint64_t instances)
+/* Adds to `counts`, by command. False: the line has no word. */
+static bool count_words(const char *line, uint32_t *counts)
 {
 	bool found = false;
 
@@ -18,10 +18,27 @@ static bool note_words(struct state_reading *reading, const char *line, uint64_t
 			number = 10 * number + (uint32_t)(*line++ - '0');
 		if (digits < WORD_DIGITS || number >= SENDER_COMMANDS_MAX)
 			continue;
-		reading->holders[number] |= instances;
+		counts[number]++;
 		found = true;
 	}
 	return found;
+}
+
+static void note_words(struct state_reading *reading, const uint32_t *counts, uint64_t instances)
+{
+	for (uint32_t i = 0; i < SENDER_COMMANDS_MAX; i++) {
+		struct word_copies *copies = &reading->copies[i];
+
+		if (!counts[i])
+			continue;
+		reading->holders[i] |= instances;
+		if (!copies->fewest || counts[i] < copies->fewest)
+			copies->fewest = counts[i];
+		if (counts[i] > copies->most) {
+			copies->most = counts[i];
+			copies->instances = instances;
+		}
+	}
 }
 
 static int by_line(const void *one, const void *other)
@@ -32,6 +49,7 @@ static int by_line(const void *one, const void *other)
 static void add_state(struct state_reading *reading, char *text, uint64_t instances, bool only_words)
 {
 	struct sorted_state *state = &reading->states[reading->count++];
+	uint32_t *counts = allocate(SENDER_COMMANDS_MAX, sizeof *counts);
 	char *rest;
 
 	state->instances = instances;
@@ -39,11 +57,13 @@ static void add_state(struct state_reading *reading, char *text, uint64_t instan
 	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
 		if (reading->count == 1)
 			reading->digest += XXH3_64bits(line, strlen(line));
-		if (note_words(reading, line, instances) || !only_words) {
+		if (count_words(line, counts) || !only_words) {
 			state->lines = doubled(state->lines, state->count, sizeof *state->lines);
 			state->lines[state->count++] = line;
 		}
 	}
+	note_words(reading, counts, instances);
+	free(counts);
 	if (state->count)
 		qsort(state->lines, state->count, sizeof *state->lines, by_line);
 }
@@ -52,6 +72,7 @@ void state_reading_parse(struct state_reading *reading, const char *data, size_t
 			 bool only_words)
 {
 	*reading = (struct state_reading){.holders = allocate(SENDER_COMMANDS_MAX, sizeof *reading->holders),
+					  .copies = allocate(SENDER_COMMANDS_MAX, sizeof *reading->copies),
 					  .text = memcpy(allocate(1, size + 1), data, size)};
 	for (char *at = reading->text, *next; at < reading->text + size; at = next) {
 		const uint64_t own = strtoull(at, &at, 16) & instances & ~reading->readers;
@@ -67,6 +88,7 @@ void state_reading_free(struct state_reading *reading)
 	for (uint32_t i = 0; i < reading->count; i++)
 		free(reading->states[i].lines);
 	free(reading->holders);
+	free(reading->copies);
 	free(reading->text);
 }
 

@@ -10,11 +10,17 @@ struct sorted_state {
 	const char **lines;
 };
 
+struct word_copies {
+	uint32_t fewest, most; /* in a state that has the word; 0: none has */
+	uint64_t instances;    /* of the first state that has the most */
+};
+
 struct state_reading {
 	uint64_t readers; /* the instances that have a state */
 	uint32_t count;
 	struct sorted_state states[REQUEST_INSTANCES_MAX];
 	uint64_t *holders; /* by command: the instances whose state has its word */
+	struct word_copies *copies; /* by command */
 	uint64_t digest;   /* of all lines of the first state, in any order */
 	char *text;
 };

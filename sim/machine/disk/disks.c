@@ -222,7 +222,7 @@ bool disks_lose_power(struct disks *disks, uint32_t node, char **line)
 		write_back(disks, node);
 	if (state->unsynced != UNSYNCED_KEPT) {
 		lost = node_disk_lose(&state->disk, state->unsynced == UNSYNCED_SOME ? &random : NULL);
-		*line = lost ? text_format("votesim: the power loss discards %s%s", lost,
+		*line = lost ? text_format(DISCARDED_TEXT "%s%s", lost,
 					   state->disk.was_written_back
 						   ? "; so many files were unsynced that earlier changes were flushed"
 						   : "")

@@ -1,7 +1,7 @@
 /*
  * When the commands run. The cluster is calm once nothing has disturbed it for the grace period.
  *
- * 1. At the first calm, the setup runs, and then a round: one request for each instance.
+ * 1. At the first calm, the setup runs, and then a round: one request for each instance, or `at_once` of them.
  * 2. A round precedes each fault and repair, and another follows it.
  * 3. At each later calm, a check reads the states, sends requests, and reads the states again. Each reading waits
  *    until no request has been sent or acknowledged for the grace period.
@@ -189,7 +189,8 @@ static void follow_setup(struct sender *sender)
 
 	if (!sender->awaited) {
 		enter_phase(sender, IN_FIRST_ROUND);
-		send_round(sender);
+		for (uint32_t i = 0; i < sender->commands.backend->scenario->requests->at_once * sender->count; i++)
+			send_request(sender, SENT_IN_ROUND, i % sender->count);
 	} else if (time_has_come(sender, sender->disturbed_ns + sender->grace_ns)) {
 		while (setup->next)
 			setup = setup->next;

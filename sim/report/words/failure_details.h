@@ -11,7 +11,7 @@ struct failure_detail {
 
 /* Those of these that the failure has: `faults`, `fix`, `then` and `also`; and of its programs `events` or `instances`, `stack` and the command `debug`; `accept`. */
 struct failure_details {
-	struct failure_detail all[8];
+	struct failure_detail all[10];
 	uint32_t count;
 };
 

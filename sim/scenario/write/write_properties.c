@@ -88,6 +88,8 @@ static void write_requests(struct yaml *yaml, const struct scenario *scenario)
 	if (requests->setup)
 		yaml_text(yaml, "setup", requests->setup);
 	yaml_text(yaml, "served_by", requests->is_served_by_all ? "all" : "one");
+	if (requests->at_once > 1)
+		yaml_number(yaml, "at_once", requests->at_once);
 	yaml_duration(yaml, "within", requests->within_ns);
 	close_line(yaml, '}');
 }
@@ -107,6 +109,10 @@ static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 			write_line_text(yaml, "output", scenario->agreements[i].text);
 		if (scenario->agreements[i].has_requests)
 			yaml_bool(yaml, "has_requests", true);
+		if (scenario->agreements[i].keeps)
+			yaml_text(yaml, "keeps", keeps_name(scenario->agreements[i].keeps));
+		if (scenario->agreements[i].copies)
+			yaml_number(yaml, "copies", scenario->agreements[i].copies);
 		if (scenario->agreements[i].until)
 			write_line_text(yaml, "until", scenario->agreements[i].until);
 		yaml_duration(yaml, "within", scenario->agreements[i].within_ns);
@@ -255,6 +261,8 @@ static void dump_requests(struct json *json, const struct requests *requests)
 	if (requests->setup)
 		json_text(json, "setup", requests->setup);
 	json_text(json, "served_by", requests->is_served_by_all ? "all" : "one");
+	if (requests->at_once > 1)
+		json_number(json, "at_once", requests->at_once);
 	json_number(json, "within_ns", requests->within_ns);
 	json_close(json, '}');
 }
@@ -275,6 +283,10 @@ static void dump_agreements(struct json *json, const struct scenario *scenario)
 			json_text(json, "command", agreement->command);
 			json_bool(json, "has_requests", agreement->has_requests);
 		}
+		if (agreement->keeps)
+			json_text(json, "keeps", keeps_name(agreement->keeps));
+		if (agreement->copies)
+			json_number(json, "copies", agreement->copies);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

@@ -122,7 +122,7 @@ static enum failure_stage stage_of(const struct verdict *verdict)
 	if (verdict_is_crash_of_command(verdict))
 		return STAGE_NONE;
 	if (rule_is_listed(RULE_LIST(RULE_CLIENT_CRASH, RULE_ASAN, RULE_CLIENT_SPIN, RULE_CLIENT_HOT_RETRY,
-				     RULE_GIVES_UP, RULE_EXIT_ZERO),
+				     RULE_GIVES_UP, RULE_EXIT_ZERO, RULE_NO_RESTART),
 			   verdict->rule) ||
 	    verdict->warning == WARNING_EARLY_EXIT || verdict->warning == WARNING_PROGRAM_KILLED)
 		return STAGE_DEAD;
@@ -143,12 +143,17 @@ static enum failure_stage stage_of(const struct verdict *verdict)
 /* A deadline reports its cause late, but a crash explains nothing before it. A warning hides no failure. */
 static bool is_cause_of(const struct run_result *result, const struct verdict *cause, const struct verdict *effect)
 {
-	const uint64_t delay_ns = stage_of(cause) == STAGE_DEAD ? 0 : result->scenario->programs->grace_ns;
+	const bool is_prompt = stage_of(cause) == STAGE_DEAD && cause->rule != RULE_NO_RESTART;
+	const uint64_t delay_ns = is_prompt ? 0 : result->scenario->programs->grace_ns;
 
 	if (!*cause->id || cause == effect || (cause->kind == VERDICT_WARNING && verdict_fails(effect)))
 		return false;
 	if (cause->rule == RULE_ASAN && effect->rule != RULE_ASAN && stage_of(effect) == STAGE_DEAD)
 		return cause->node == effect->node && cause->time_ns <= effect->time_ns; /* it ends the process */
+	if (cause->rule == RULE_NO_RESTART && effect->warning == WARNING_EARLY_EXIT)
+		return true; /* only a check reports it, long after the exit */
+	if (effect->rule == RULE_NO_RESTART && stage_of(cause) == STAGE_DEAD)
+		return cause->node == effect->node && cause->warning != WARNING_EARLY_EXIT;
 	if (effect->rule == RULE_CLIENT_UNREAD && verdict_is_callback_deadlock(result, cause))
 		return cause->node == effect->node; /* it is reported only at the end */
 	if (stage_of(cause) >= stage_of(effect) || stage_of(effect) == STAGE_NONE)

@@ -26,12 +26,14 @@ static const struct {
 	{"pending-role", "*-@(in-delay|takeover|return)-*"},
 	{"as-follower", "*-@(last-node|lowest-node|cluster-)*"},
 	{"with-peers", "probe-cluster-*"},
-	{"peer-failure", "probe-cluster-!(start)"},
+	{"peer-failure", "probe-cluster-!(start|burst)"},
 	{"slow-peer", "*-@(slow-peer|multicasts-fail|cluster-held|sends-fail)*"},
 	{"clock-jump", "*-clock-back"},
 	{"large-ids", "*-@(large-ids|64-nodes)*"},
 	{"many-nodes", "*-64-nodes"},
 	{"quorum-device", "*-quorum-device"},
+	{"concurrent-requests", "probe-cluster-burst"},
+	{"power-cut", "probe-cluster-power-*"},
 };
 #define SITUATION_COUNT ((uint32_t)(sizeof place_situations / sizeof *place_situations))
 
@@ -278,8 +280,8 @@ void finding_place_add(const struct run_result *result, struct verdict *verdict)
 	struct named_frame frame = frame_of(result, verdict);
 	char *version = strstr(frame.module, ".so");
 
-	if (verdict_is_loss_without_quorum(verdict)) { /* it is in no situation, so no other id covers it */
-		strcpy(verdict->id, LOST_WITHOUT_QUORUM_ID);
+	if (loss_id_of(verdict)) { /* it is in no situation, so no other id covers it */
+		(void)snprintf(verdict->id, sizeof verdict->id, "%s", loss_id_of(verdict));
 		return;
 	}
 	if (verdict_is_crash_of_command(verdict)) {

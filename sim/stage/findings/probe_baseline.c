@@ -87,7 +87,7 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 	if (rule == RULE_GIVES_UP || rule == RULE_EXIT_ZERO)
 		return scenario->programs->checks_exits;
 	return !rule_is_listed(RULE_LIST(RULE_TWO_HOLDERS, RULE_NO_HOLDER, RULE_DISAGREE, RULE_REQUEST_HANGS,
-					 RULE_REQUEST_FAILS, RULE_LOST_WRITE),
+					 RULE_REQUEST_FAILS, RULE_LOST_WRITE, RULE_APPLIED_TWICE),
 			       rule) ||
 	       result->exercised[rule];
 }
@@ -98,8 +98,15 @@ int baseline_fact_strength(const char *name, const char *value)
 					       {"served_by", "one"},
 					       {"served_by", "all"},
 					       {"has_requests", "false"},
-					       {"has_requests", "true"}};
+					       {"has_requests", "true"},
+					       {"keeps", "nothing"},
+					       {"keeps", "checked"},
+					       {"keeps", "acknowledged"},
+					       {"copies", "any"}};
+	const unsigned long number = value[strspn(value, "0123456789")] ? 0 : strtoul(value, NULL, 10);
 
+	if (strcmp(name, "copies") == 0 && number && number <= COPIES_MAX) /* the fewer, the stronger */
+		return (int)(sizeof facts / sizeof *facts + COPIES_MAX - number);
 	for (int i = 0; i < (int)(sizeof facts / sizeof *facts); i++)
 		if (strcmp(facts[i][0], name) == 0 && strcmp(facts[i][1], value) == 0)
 			return i;

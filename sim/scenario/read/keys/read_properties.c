@@ -193,10 +193,31 @@ static void read_requests(struct reader *reader, const struct tree *tree)
 	requests->is_served_by_all =
 		field(&fields, "served_by") && read_word(reader, field(&fields, "served_by")->tree, "served_by",
 							 (const char *const[]){"one", "all"}, 2);
+	requests->at_once = field(&fields, "at_once") ? (uint32_t)read_number(reader, field(&fields, "at_once")->tree,
+									      "at_once", 1, AT_ONCE_MAX)
+						      : 1;
 	requests->within_ns = field(&fields, "within")->number;
 	reject_server(reader, &fields, requests->programs);
 	check_command_target(reader, &fields, requests->programs);
 	reader->scenario->requests = requests;
+}
+
+static void read_word_keys(struct reader *reader, const struct fields *fields, struct agreement *agreement)
+{
+	const char *const names[] = {keeps_name(KEEPS_NOTHING), keeps_name(KEEPS_CHECKED),
+				     keeps_name(KEEPS_ACKNOWLEDGED)};
+	const struct field *keeps = field(fields, "keeps"), *copies = field(fields, "copies");
+
+	if (keeps && keeps->tree->kind != TREE_SCALAR)
+		expected(reader, keeps->tree, "keeps", "nothing, checked or acknowledged");
+	if (keeps)
+		agreement->keeps = read_word(reader, keeps->tree, "keeps", names, KEEPS_COUNT);
+	if (copies)
+		agreement->copies = (uint32_t)read_number(reader, copies->tree, "copies", 1, COPIES_MAX);
+	if ((agreement->keeps || copies) && !agreement->has_requests)
+		mistake(&reader->reading, (copies ? copies : keeps)->tree->at,
+			"%s: it is about the words of requests, so it needs 'command' and 'has_requests: true'",
+			copies ? "copies" : "keeps");
 }
 
 /* `first` is the first entry of the list. */
@@ -215,6 +236,7 @@ static void read_state_command(struct reader *reader, const struct fields *field
 		mistake(&reader->reading, field(fields, "has_requests")->tree->at, "has_requests: it needs %s",
 			agreement->command ? "the top-level key 'requests', as in " REQUESTS_EXAMPLE
 					   : "'command' instead of 'output'");
+	read_word_keys(reader, fields, agreement);
 	if (!agreement->command)
 		return;
 	if (field(fields, "until"))
