@@ -98,6 +98,7 @@ OPTION(AGREE_UNTIL, "agree-until", 0, TEXT("TEXT"), 9, PROBE, "with --agree: com
 OPTION(REQUEST, "request", 0, TEXT("COMMAND"), 9, PROBE, "also run it on every node, and send requests with this shell command: none may hang or keep failing; $VOTESIM_REQUEST is a unique word")
 OPTION(STATE, "state", 0, TEXT("COMMAND"), 9, PROBE, "this shell command prints an instance's state: the states must agree, and keep the word of each acknowledged request")
 OPTION(SETUP, "setup", 0, TEXT("COMMAND"), 9, PROBE, "with --request: run this shell command once, before the first request")
+OPTION(DURABLE, "durable", 0, NOTHING, 10, PROBE, "with --request and --state: each acknowledged write must survive a power loss of all nodes")
 OPTION(CHECK_EXITS, "check-exits", 0, NOTHING, 8, PROBE, "fail if it exits after a single CS_ERR_TRY_AGAIN, or with status 0 after an error")
 OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
 OPTION(PROBE_LOG, "log", 0, TEXT("FILE"), 8, PROBE, "the lines that the program writes to this file are its output too; may be repeated")

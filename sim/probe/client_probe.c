@@ -13,6 +13,7 @@
 #include "sim/probe/portable_command.h"
 #include "sim/probe/probe_account.h"
 #include "sim/probe/probe_files.h"
+#include "sim/probe/request_survey.h"
 #include "sim/programs/live_run.h"
 #include "sim/scenario/program_clients.h"
 #include "sim/stage/referenced_files.h"
@@ -81,6 +82,28 @@ static void show_activity(const struct client_probe *probe, const char *activity
 		fprintf(stderr, "\r\033[K%s", activity);
 }
 
+/* Prepares the survey for the phase. False: the probe does not need that. */
+static bool begin_phase(struct client_probe *probe, enum cluster_size size, enum cluster_phase phase)
+{
+	const struct probed_client *client = &probe->client;
+	struct cluster_survey *survey = &probe->survey.cluster;
+
+	if (phase == CLUSTER_SERVES)
+		return probed_client_has_commands(client);
+	if (client->is_durable && survey->casts->lacks_words)
+		survey->obstacle = text_format(
+			"--durable would check nothing: even without a fault, the states %s (has_requests: false). "
+			"--state must print the word of every request",
+			survey->casts->has_newest_words ? "keep only the newest words" : "show no word");
+	if (phase != CLUSTER_REBOOTS || survey->obstacle)
+		return !survey->obstacle;
+	if (size != CLUSTER_AS_GIVEN || !client->has_disks || !client->state || survey->casts->lacks_words)
+		return false;
+	show_activity(probe, "trying a reboot of all nodes");
+	survey->keeps = client->is_durable ? KEEPS_ACKNOWLEDGED : KEEPS_CHECKED;
+	return true;
+}
+
 static void survey_cluster(struct client_probe *probe, enum cluster_size size, const struct run_options *options)
 {
 	struct cluster_survey *survey = &probe->survey.cluster;
@@ -90,7 +113,10 @@ static void survey_cluster(struct client_probe *probe, enum cluster_size size, c
 	for (enum cluster_phase phase = 0; phase < CLUSTER_PHASE_COUNT && !survey->obstacle && !survey->is_broken;) {
 		struct scenario_set set;
 
-		phase += phase == CLUSTER_SERVES && !probed_client_has_commands(&probe->client);
+		if (!begin_phase(probe, size, phase)) {
+			phase++;
+			continue;
+		}
 		survey->obstacle = parse_survey(
 			probe, cluster_scenarios_survey(&probe->client, &probe->survey, size, phase), &set);
 		if (survey->obstacle)
@@ -211,7 +237,12 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 		return obstacle;
 	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(probe->only))
 		return obstacle;
+	probe->client.has_disks =
+		probe->client.request && probe->client.has_interception && options->programs->are_isolated();
+	if (probe->client.is_durable && !probe->client.has_disks)
+		return (struct probe_obstacle){text_copy("--durable would check nothing: " NO_DISKS_TEXT), NULL};
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
+	probe->survey.cluster.tries_only_reboot = !survey->cluster.keeps && probe_selects_only_outages(probe->only);
 	if (probe->client.has_default_cluster)
 		survey_cluster(probe, CLUSTER_OF_FIVE, options);
 	if (survey->cluster.obstacle && probed_client_has_commands(&probe->client))
@@ -273,6 +304,8 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	put_votesim(to, options->strict ? "probe -v --strict" : "probe -v");
 	if (probe->client.program.checks_exits)
 		fputs(" --check-exits", to);
+	if (probe->client.is_durable)
+		fputs(" --durable", to);
 	known_ids_print(options->known, to);
 	put_repeated_option(to, " --log ", probe->client.program.logs);
 	put_repeated_option(to, " --active ", probe->client.active);
@@ -315,6 +348,8 @@ static bool is_selected(const struct client_probe *probe, const char *name)
 
 	if (!broken && probe->survey.cluster.casts->fails_without_fault && probe_selects_cluster(probe->only))
 		broken = PROBE_CLUSTER_START;
+	if (probe->survey.cluster.tries_only_reboot && strcmp(name, PROBE_CLUSTER_REBOOT) == 0)
+		return true;
 	return probe_selects(probe->only, name) || (broken && strcmp(name, broken) == 0);
 }
 

@@ -6,6 +6,7 @@
 
 #define PROBE_PREFIX "probe-" /* of their names */
 #define PROBE_CLUSTER_START PROBE_PREFIX "cluster-start"
+#define PROBE_CLUSTER_REBOOT PROBE_PREFIX "cluster-power-reboot"
 #define PROBE_RUNS_MAX 500u
 #define PROBE_TEXTS_MAX 16u /* of --active, and of --inactive */
 
@@ -18,6 +19,8 @@ struct probed_client {
 	const char *agree, *agree_until; /* NULL: not given */
 	bool has_default_cluster, has_interception;
 	const char *request, *state, *setup; /* commands; NULL: not given */
+	bool is_durable;                     /* --durable */
+	bool has_disks; /* of the nodes, which can lose data; known once the cluster has been surveyed */
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
 	bool is_repeated;   /* the command is a loop around a tool */
 };
@@ -61,6 +64,8 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 /* Does the pattern of --only match this name, which has the prefix; or any cluster scenario? NULL matches all. */
 bool probe_selects(const char *only, const char *name);
 bool probe_selects_cluster(const char *only);
+/* Does it match cluster scenarios, all of which cut the power of all nodes? */
+bool probe_selects_only_outages(const char *only);
 /* All that apply to the program, the simplest and most telling first. */
 struct client_scenarios client_scenarios_write(const struct probed_client *client,
 					       const struct client_survey *survey);

@@ -31,6 +31,33 @@
 #define LONG_USE STARTED "; repeat: {times: 14, steps: [run: $app, wait: 2s]}; wait: $outage; run: $app; wait: $calm"
 #define FIVE_NODES "{nodes: 5}"
 
+/* A power loss comes after a check, whose words must survive it. Instances that exit afterwards get a second start. */
+#define CHECKED STARTED "$aged; "
+#define OFF(unsynced) "crash: {node: all, unsynced: " unsynced "}"
+#define BOOT(nodes) "; start: {nodes: " nodes ", together: true}"
+#define THEN_BOOT(nodes) "$revive; wait: $stagger" BOOT(nodes)
+#define LAST_CHECK "; wait: $soon; run: $app; wait: $calm"
+#define REBOOT(unsynced) OFF(unsynced) BOOT("all") LAST_CHECK
+#define HOLDER_LAST BOOT("$others") THEN_BOOT("$holder") LAST_CHECK
+#define STALE_FIRST(stale, last)                                                                      \
+	CHECKED "isolate: " stale "; wait: $calm$aged; " OFF("lost") "; heal: all" BOOT(stale) THEN_BOOT("$middle") \
+		THEN_BOOT(last) LAST_CHECK
+#define STALE_OF_TWO(stale, last) \
+	CHECKED "stop: " stale "; wait: $soon; " OFF("lost") BOOT(stale) THEN_BOOT(last) LAST_CHECK
+#define ALONE(wait) \
+	CHECKED "crash: {node: $holder, unsynced: lost}; wait: $soon; isolate: $holder; start: $holder; wait: " wait \
+		"; heal: all" LAST_CHECK
+/* A slow flush holds a daemon between two writes. A round comes a second after each of these steps. */
+#define SLOW "disk: {node: all, slow: 1s}; "
+#define TORN(delay) OFF("some") "| after: " delay
+#define AGAIN "; heal: all" BOOT("all") "$revive; wait: $soon; "
+#define IN_WRITE(delay) SLOW TORN(delay) AGAIN
+#define IN_CHANGE(delay) SLOW "stop: $other; " TORN(delay) AGAIN
+#define IN_RECOVERY(delay) BOOT("all") "; " TORN(delay)
+#define TWO_ROUNDS "; run: $at$holder; wait: 2s"
+#define POWER (NEEDS_REQUESTS | TESTS_DISKS)
+#define OUTAGE (POWER | CUTS_ALL_POWER)
+
 static const struct cluster_situation {
 	uint32_t nodes; /* at least. With two, $other is $successor. */
 	struct situation situation;
@@ -189,12 +216,64 @@ static const struct cluster_situation {
 	{2,
 	 {"sends-fail-then-isolated", "The holder's multicasts fail, and then its node is cut off.",
 	  FOR_LONG(MUTE("$holder") LATER "isolate: $holder; wait: 20s", "heal: all"), .flags = SENDS_FAIL}},
+
+	{2, {"burst", "Each instance gets several requests at once.", STARTED, .flags = NEEDS_REQUESTS | SENDS_BURST}},
+
+	{2, {"power-reboot", "All nodes reboot, and their disks lose nothing.", CHECKED REBOOT("kept"), .flags = OUTAGE}},
+	{2,
+	 {"power-loss", "All nodes lose power, and what they have not flushed.", CHECKED REBOOT("lost"),
+	  .flags = OUTAGE | SHOWS_SHARED_DATA}},
+	{2,
+	 {"power-stale-holder-first", "The holder misses writes, all nodes lose power, and the holder starts first.",
+	  STALE_FIRST("$holder", "$other"), .flags = OUTAGE}},
+	{2,
+	 {"power-stale-other-first", "Another node misses writes, all nodes lose power, and that node starts first.",
+	  STALE_FIRST("$other", "$holder"), .flags = OUTAGE}},
+	{2,
+	 {"power-holder-ahead", "Only the holder gets many requests, all nodes lose power, and the holder starts last.",
+	  CHECKED "$suspension" TWO_ROUNDS TWO_ROUNDS TWO_ROUNDS TWO_ROUNDS "; " OFF("kept") HOLDER_LAST,
+	  .flags = OUTAGE}},
+	{2,
+	 {"power-slow-backups", "All nodes lose power while only the holder has flushed, and the holder starts last.",
+	  CHECKED "disk: {node: $others, slow: 5s}; " OFF("lost") "| after: 3s; heal: all" HOLDER_LAST,
+	  .flags = OUTAGE}},
+	{2,
+	 {"power-in-writes", "All nodes lose power six times while they write.",
+	  CHECKED IN_WRITE("1500ms") IN_WRITE("2500ms") IN_WRITE("3500ms") IN_WRITE("4500ms") IN_WRITE("5500ms")
+		  IN_WRITE("6500ms") REBOOT("lost"),
+	  .flags = OUTAGE}},
+	{2,
+	 {"power-in-change", "All nodes lose power four times, just after one has left.",
+	  CHECKED IN_CHANGE("500ms") IN_CHANGE("1500ms") IN_CHANGE("2500ms") IN_CHANGE("3500ms") REBOOT("lost"),
+	  .flags = OUTAGE}},
+	{2,
+	 {"power-in-recovery", "All nodes lose power, and six more times while they start.",
+	  CHECKED SLOW TORN("1500ms") IN_RECOVERY("800ms") IN_RECOVERY("1800ms") IN_RECOVERY("2800ms") IN_RECOVERY(
+		  "3800ms") IN_RECOVERY("4800ms") IN_RECOVERY("5800ms") "; heal: all" BOOT("all") LAST_CHECK,
+	  .flags = OUTAGE}},
+	{2,
+	 {"power-holder-alone", "The holder's node loses power, and starts while it is cut off.", ALONE("$calm"),
+	  .flags = POWER}},
+	{2,
+	 {"power-disk-full", "All disks are full, and then all nodes lose power.",
+	  CHECKED "disk: {node: all, full: true}; wait: 12s; " OFF("lost") "; heal: all" BOOT("all") LAST_CHECK,
+	  .flags = OUTAGE}},
+};
+
+/* Both of two nodes would keep quorum after a cut, and a check of one node compares no states. */
+static const char *const steps_of_two[][2] = {
+	{"power-stale-holder-first", STALE_OF_TWO("$holder", "$other")},
+	{"power-stale-other-first", STALE_OF_TWO("$other", "$holder")},
+	{"power-holder-alone", ALONE("$soon")},
 };
 
 static void add_for_cluster(struct client_writer *writer, struct situation situation, enum cluster_size size)
 {
 	char *name = text_format("cluster-%s", situation.name);
 
+	for (size_t i = 0; i < sizeof steps_of_two / sizeof *steps_of_two; i++)
+		if (probed_node_count(writer->client->cluster) == 2 && strcmp(situation.name, steps_of_two[i][0]) == 0)
+			situation.steps = steps_of_two[i][1];
 	situation.name = name;
 	situation.flags |= ON_ALL_NODES | (size == CLUSTER_OF_FIVE ? HAS_FIVE_NODES : 0u);
 	if (size == CLUSTER_OF_FIVE)
@@ -207,17 +286,34 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 						 const struct client_survey *survey, enum cluster_size size,
 						 enum cluster_phase phase)
 {
+	static const char wiped[] = CHECKED OFF("lost") BOOT("all") "; crash: {node: all, wipe: true}" BOOT("all") LAST_CHECK;
+	const uint32_t flags[] = {[CLUSTER_STARTS] = WITHOUT_COMMANDS,
+				  [CLUSTER_FAILS_OVER] = WITHOUT_COMMANDS,
+				  [CLUSTER_REBOOTS] = OUTAGE | SHOWS_SHARED_DATA};
 	const char *const steps[] = {[CLUSTER_STARTS] = "start: all$revive; wait: $grace; wait: $grace",
 				     [CLUSTER_SERVES] = size == CLUSTER_AS_GIVEN ? LONG_USE : STARTED,
 				     [CLUSTER_FAILS_OVER] =
-					     UP "stop: $holder; wait: $grace; start: $holder; wait: $grace"};
+					     UP "stop: $holder; wait: $grace; start: $holder; wait: $grace",
+				     [CLUSTER_REBOOTS] = client->is_durable ? wiped : CHECKED REBOOT("kept")};
 	struct client_writer writer = {client, .survey = survey};
 
 	add_for_cluster(&writer,
 			(struct situation){"survey", "", steps[phase],
-					   .flags = phase == CLUSTER_SERVES ? 0 : WITHOUT_COMMANDS},
+					   .flags = flags[phase]},
 			size);
 	return writer.scenarios;
+}
+
+/* The account of what was checked says why. */
+static bool is_left_out(const struct client_writer *writer, const struct situation *situation)
+{
+	const struct cluster_survey *survey = &writer->survey->cluster;
+
+	if (survey->tries_only_reboot && strcmp(situation->name, "power-reboot") == 0)
+		return false;
+	return (situation->flags & FAILS_MULTICASTS && !survey->has_multicast) ||
+	       (situation->flags & TESTS_DISKS && !writer->client->has_disks) ||
+	       (situation->flags & CUTS_ALL_POWER && !survey->keeps);
 }
 
 void cluster_scenarios_add(struct client_writer *writer)
@@ -233,8 +329,7 @@ void cluster_scenarios_add(struct client_writer *writer)
 	add_for_cluster(writer, start, CLUSTER_AS_GIVEN);
 	for (const struct cluster_situation *each = cluster_situations + 1; each < cluster_situations + count;
 	     each++) {
-		if (!situation_applies(writer, &each->situation) ||
-		    (each->situation.flags & FAILS_MULTICASTS && !writer->survey->cluster.has_multicast))
+		if (!situation_applies(writer, &each->situation) || is_left_out(writer, &each->situation))
 			continue;
 		if (each->situation.flags & NEEDS_INTERCEPTION && !writer->client->has_interception)
 			writer->scenarios.need_interception++;
@@ -247,15 +342,25 @@ void cluster_scenarios_add(struct client_writer *writer)
 	}
 }
 
-bool probe_selects_cluster(const char *only)
+static bool selects_row_without(const char *only, uint32_t flags)
 {
 	bool is_selected = false;
 
 	for (size_t i = 0; i < sizeof cluster_situations / sizeof *cluster_situations && !is_selected; i++) {
 		char *name = text_format(PROBE_PREFIX "cluster-%s", cluster_situations[i].situation.name);
 
-		is_selected = probe_selects(only, name);
+		is_selected = !(cluster_situations[i].situation.flags & flags) && probe_selects(only, name);
 		free(name);
 	}
 	return is_selected;
+}
+
+bool probe_selects_cluster(const char *only)
+{
+	return selects_row_without(only, 0);
+}
+
+bool probe_selects_only_outages(const char *only)
+{
+	return probe_selects_cluster(only) && !selects_row_without(only, CUTS_ALL_POWER);
 }

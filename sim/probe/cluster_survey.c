@@ -77,7 +77,7 @@ static void observe_cluster(void *ctx, const struct world_view *view, const stru
 		seen->kind == OBSERVE_STEP_BEGIN ? surveyor->scenario->steps[seen->step].verb : VERB_NONE;
 
 	(void)view;
-	surveyor->is_over |= is_end_of_steps(surveyor->scenario, seen);
+	surveyor->is_over |= surveyor->phase == CLUSTER_REBOOTS || is_end_of_steps(surveyor->scenario, seen);
 	if (surveyor->is_over)
 		return;
 	surveyor->now_ns = seen->time_ns;
@@ -203,6 +203,7 @@ static bool conclude_requests(const struct cluster_surveyor *surveyor, const str
 	survey->obstacle = explain_missing_instance(surveyor);
 	if (!survey->obstacle && is_as_given) /* commands that work on three nodes must work on five */
 		survey->obstacle = request_survey_obstacle(result, cast);
+	cast->copies = request_survey_copies(result);
 	if (acknowledging && !(acknowledging >> cast->holder & 1)) {
 		cast->holder = (uint32_t)__builtin_ctzll(acknowledging);
 		cast->successor = cast->holder == 0;
@@ -230,6 +231,8 @@ bool cluster_survey_run(const struct scenario *scenario, const struct run_option
 		conclude_start(&surveyor, &result);
 	if (phase == CLUSTER_SERVES)
 		is_complete = conclude_requests(&surveyor, &result);
+	if (phase == CLUSTER_REBOOTS)
+		request_survey_conclude_reboot(&result, survey);
 	if (size == CLUSTER_OF_FIVE && survey->obstacle) {
 		survey->is_limited_to_three = true;
 		free(survey->obstacle);

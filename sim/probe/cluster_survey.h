@@ -6,7 +6,7 @@
 
 /* The default cluster is also tried with five nodes, so that quorum survives two faults. */
 enum cluster_size { CLUSTER_AS_GIVEN, CLUSTER_OF_FIVE, CLUSTER_SIZE_COUNT };
-enum cluster_phase { CLUSTER_STARTS, CLUSTER_SERVES, CLUSTER_FAILS_OVER, CLUSTER_PHASE_COUNT };
+enum cluster_phase { CLUSTER_STARTS, CLUSTER_SERVES, CLUSTER_FAILS_OVER, CLUSTER_REBOOTS, CLUSTER_PHASE_COUNT };
 
 /* Runs are deterministic, so this is also true of the later ones. */
 struct cluster_cast {
@@ -16,11 +16,16 @@ struct cluster_cast {
 	uint64_t handback_ns;       /* from its return until the role next changed; 0: it did not */
 	bool is_served_by_one, lacks_words; /* the values of `served_by` and `has_requests` */
 	bool has_newest_words;              /* with lacks_words: the states are bounded; otherwise they are digests */
+	uint32_t copies;                    /* the value of that key */
 	bool fails_without_fault;           /* the survey has violated a rule for requests */
 };
 
 struct cluster_survey {
 	struct cluster_cast casts[CLUSTER_SIZE_COUNT];
+	enum kept_words keeps;                 /* of the scenarios that test disks */
+	uint32_t shown_words, surviving_words; /* before a reboot of all nodes, and those of them after it */
+	bool has_rebooted;
+	bool tries_only_reboot; /* that scenario stands for the selected ones, all of which are left out */
 	bool has_run;
 	bool has_holder;
 	bool has_multicast;

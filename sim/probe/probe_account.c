@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/probe/portable_command.h"
+#include "sim/probe/request_survey.h"
 
 #define ASSUMED ", which is taken for its design"
 
@@ -298,6 +299,65 @@ static void add_states(const struct accountant *accountant, const struct cluster
 				   "no state was read while a word was owed");
 }
 
+static void add_copies(const struct accountant *accountant, const struct cluster_cast *cast)
+{
+	char copies[16];
+
+	(void)snprintf(copies, sizeof copies, "%u", cast->copies);
+	check_account_add_fact(accountant->account, "copies", cast->copies ? copies : "any");
+	if (!cast->copies)
+		add_not_applicable(accountant, "applied-twice", NULL,
+				   "even without a fault, a state has some words more often than others" ASSUMED);
+	else
+		check_account_add(accountant->account,
+				  (struct check_entry){"applied-twice",
+						       .demand = unless_cluster_left_out(accountant, DEMAND_STRICT),
+						       .count = accountant->evidence->cluster.requests.readings_with_copies,
+						       .unit = "reading", .reason = "no state had a word",
+						       .is_quiet = true});
+}
+
+/* The caller frees it. */
+static char *describe_forgetting(const struct cluster_survey *cluster)
+{
+	static const char consequence[] = ASSUMED ", so the scenarios that cut the power of all nodes are left out";
+
+	if (!cluster->shown_words)
+		return text_format("after a reboot of all nodes it does not serve, as if it had lost its setup%s",
+				   consequence);
+	return text_format("a reboot of all nodes has erased %u of %u old words%s",
+			   cluster->shown_words - cluster->surviving_words, cluster->shown_words, consequence);
+}
+
+static void add_power_loss(const struct accountant *accountant)
+{
+	const struct probed_client *client = accountant->client;
+	const struct cluster_survey *cluster = accountant->cluster;
+	const uint32_t readings = accountant->evidence->cluster.requests.readings_after_power_loss;
+	struct check_entry entry = {"power-loss",
+				    "a power loss",
+				    .demand = unless_selection(accountant,
+							       client->is_durable ? DEMAND_ALWAYS : DEMAND_STRICT),
+				    .count = readings,
+				    .unit = "reading",
+				    .reason = "no state was read after one",
+				    .failure = "--durable was never checked",
+				    .is_quiet = !readings && !accountant->evidence->cluster.runs};
+	char *forgetting = NULL;
+
+	if (cluster->has_rebooted)
+		check_account_add_fact(accountant->account, "keeps", keeps_name(cluster->keeps));
+	if (cluster->has_rebooted && !cluster->keeps) {
+		entry.state = STATE_NOT_APPLICABLE;
+		entry.reason = forgetting = describe_forgetting(cluster);
+	} else if (cluster->has_run && !cluster->has_rebooted && !cluster->is_broken) {
+		entry.demand = DEMAND_NONE;
+		entry.reason = client->has_disks ? "it needs --state, and states that have every word" : NO_DISKS_TEXT;
+	}
+	check_account_add(accountant->account, entry);
+	free(forgetting);
+}
+
 static void add_commands(const struct accountant *accountant)
 {
 	const struct probed_client *client = accountant->client;
@@ -312,6 +372,8 @@ static void add_commands(const struct accountant *accountant)
 							.reason = "no check found an undisturbed quorate majority",
 							.failure = "--request was never checked"});
 	add_states(accountant, cast);
+	if (client->request)
+		add_power_loss(accountant);
 	if (!client->request || !cluster->has_run || cluster->is_broken)
 		return;
 	check_account_add_fact(accountant->account, "served_by",
@@ -319,6 +381,8 @@ static void add_commands(const struct accountant *accountant)
 													  : "all");
 	if (client->state)
 		check_account_add_fact(accountant->account, "has_requests", cast->lacks_words ? "false" : "true");
+	if (client->state && !cast->lacks_words)
+		add_copies(accountant, cast);
 }
 
 /* ---- the whole ---- */

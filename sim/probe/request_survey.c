@@ -81,3 +81,52 @@ char *request_survey_obstacle(const struct run_result *result, const struct clus
 				 ": put the command in single quotes, and write $$ for $ in a variable of GitLab");
 	return NULL;
 }
+
+uint32_t request_survey_copies(const struct run_result *result)
+{
+	const struct request_evidence *evidence = &result->clients.requests;
+
+	return evidence->fewest_copies == evidence->most_copies && evidence->most_copies <= COPIES_MAX
+		       ? evidence->most_copies
+		       : 0;
+}
+
+/* That run has also wiped all disks, so no daemon can show a word unless it has stored it elsewhere. */
+static char *explain_shared_data(const struct run_result *result)
+{
+	const char *evidence = result->clients.requests.surviving_words
+				       ? "its words are still there after the disks of all nodes were wiped"
+				       : NULL;
+
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+		if (each->warning == WARNING_SHARED_DATA)
+			evidence = each->came;
+	return evidence ? text_format("--durable would check nothing: %s [shared-data]. A power loss spares the working "
+				      "directory and those of --share: let the daemon keep its data below /var/lib",
+				      evidence)
+			: NULL;
+}
+
+/* Any other failure after the reboot stays a finding, such as a daemon that does not start, or loses an old word. */
+static bool forgets_by_design(const struct run_result *result)
+{
+	const struct request_evidence *evidence = &result->clients.requests;
+
+	if (evidence->shown_words)
+		return evidence->surviving_words < evidence->shown_words && !evidence->has_gap_after_power_loss;
+	return result->scenario->requests->setup && !find_violation(result, RULE_NO_RESTART) &&
+	       (find_violation(result, RULE_REQUEST_FAILS) || find_violation(result, RULE_REQUEST_HANGS));
+}
+
+void request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
+{
+	survey->has_rebooted = true;
+	survey->shown_words = result->clients.requests.shown_words;
+	survey->surviving_words = result->clients.requests.surviving_words;
+	if (result->not_executed || result->interrupted)
+		survey->obstacle = text_copy(result->stuck);
+	else if (survey->keeps == KEEPS_ACKNOWLEDGED)
+		survey->obstacle = explain_shared_data(result);
+	else if (forgets_by_design(result))
+		survey->keeps = KEEPS_NOTHING;
+}

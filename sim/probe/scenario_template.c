@@ -6,10 +6,12 @@
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/requests/request_history.h"
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
 #define TAGS_MAX 20u
+#define BURST_REQUESTS 4u
 
 struct template_values {
 	const struct probed_client *client;
@@ -46,7 +48,7 @@ bool probed_cluster_has_programs(const struct scenario *cluster)
 
 /* ---- steps ---- */
 
-enum { WITH_OWN = 1, WITH_PEER = 2, WITH_SERVER = 4 };
+enum { WITH_OWN = 1, WITH_PEER = 2, WITH_SERVER = 4, WITHOUT_OTHER = 8 };
 
 static void write_bystanders(FILE *to, const struct template_values *values, uint32_t with)
 {
@@ -55,7 +57,7 @@ static void write_bystanders(FILE *to, const struct template_values *values, uin
 
 	for (uint32_t i = 0; i < cluster->node_count; i++) {
 		if ((i == values->own && !(with & WITH_OWN)) || (i == values->peer && !(with & WITH_PEER)) ||
-		    !is_initial(&cluster->nodes[i]))
+		    (i == values->other && with & WITHOUT_OTHER) || !is_initial(&cluster->nodes[i]))
 			continue;
 		fprintf(to, "%s%u", before, cluster->nodes[i].nodeid);
 		before = ", ";
@@ -73,6 +75,20 @@ static void write_nodes_apart(FILE *to, const struct scenario *cluster)
 			before = ", ";
 		}
 	fputc(']', to);
+}
+
+/* A step for each node, and all at once. */
+static void write_suspension(FILE *to, const struct template_values *values)
+{
+	const struct scenario *cluster = values->cluster;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < cluster->node_count; i++)
+		if (i != values->own && is_initial(&cluster->nodes[i])) {
+			fprintf(to, "%ssignal: {%s@%u: STOP}%s", count ? "\n  - " : "", values->client->program.name,
+				cluster->nodes[i].nodeid, count ? "\n    after: 0s" : "");
+			count++;
+		}
 }
 
 static bool is_device(const struct client_survey *survey)
@@ -134,6 +150,8 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"spare", values->cluster->nodes[values->spare].nodeid, ""},
 		{"soon", soon_s(cast), "s"},
 		{"calm", soon_s(cast) + period, "s"},
+		{"stagger", (period + 2) / 3, "s"},
+		{"remainder", WRITTEN_BACK_NS / SECOND_NS + 1 - period, "s"},
 		{"takeover", during_ms(cast->takeover_ns), "ms"},
 		{"handback", during_ms(cast->handback_ns), "ms"},
 	};
@@ -180,6 +198,10 @@ static void write_variable(FILE *to, const struct template_values *values, const
 		write_bystanders(to, values, 0);
 	else if (strcmp(name, "majority") == 0)
 		write_bystanders(to, values, WITH_OWN);
+	else if (strcmp(name, "middle") == 0) /* all but the holder and $other */
+		write_bystanders(to, values, WITH_PEER | WITHOUT_OTHER);
+	else if (strcmp(name, "suspension") == 0) /* of all but the holder */
+		write_suspension(to, values);
 	else if (strcmp(name, "apart") == 0)
 		write_nodes_apart(to, values->cluster);
 	else if (strcmp(name, "at") == 0)
@@ -209,6 +231,9 @@ static void write_steps(FILE *to, const struct template_values *values, const ch
 		else if (strcmp(name, "setup") == 0) /* until the first requests */
 			write_steps(to, values,
 				    values->has_commands && values->client->request ? "; wait: $grace" : "");
+		else if (strcmp(name, "aged") == 0) /* a check shows words that are a grace period old */
+			write_steps(to, values,
+				    values->client->program.grace_ns < WRITTEN_BACK_NS ? "; wait: $remainder" : "");
 		else if (strcmp(name, "role") != 0)
 			write_variable(to, values, name);
 		else if (values->awaits_role)
@@ -286,6 +311,7 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		{flags & HAS_UNLIKELY_ERROR || (flags & FAILS_MULTICASTS && values->survey->queries_group),
 		 UNLIKELY_ERROR_TAG},
 		{!(flags & IS_PLAIN) || values->survey->lacks_role, warning_id(WARNING_CANNOT_FAIL)},
+		{flags & TESTS_DISKS && !(flags & SHOWS_SHARED_DATA), warning_id(WARNING_SHARED_DATA)},
 		{values->client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},
@@ -310,7 +336,7 @@ struct command_keys {
 	struct agreement agreements[2];
 };
 
-static void add_commands(const struct template_values *values, struct program_range instances,
+static void add_commands(const struct template_values *values, uint32_t flags, struct program_range instances,
 			 struct command_keys *keys, struct scenario *head)
 {
 	const struct probed_client *client = values->client;
@@ -319,6 +345,7 @@ static void add_commands(const struct template_values *values, struct program_ra
 					   .command = client->request,
 					   .setup = client->setup,
 					   .is_served_by_all = !values->cast->is_served_by_one,
+					   .at_once = flags & SENDS_BURST ? BURST_REQUESTS : 1,
 					   .within_ns = client->program.grace_ns};
 	head->requests = client->request ? &keys->requests : NULL;
 	keys->agreements[0] = *head->agreements;
@@ -328,7 +355,11 @@ static void add_commands(const struct template_values *values, struct program_ra
 			(struct agreement){.programs = instances,
 					   .command = client->state,
 					   .has_requests = client->request && !values->cast->lacks_words,
+					   .keeps = flags & TESTS_DISKS ? values->survey->cluster.keeps : KEEPS_NOTHING,
+					   .copies = values->cast->lacks_words ? 0 : values->cast->copies,
 					   .within_ns = client->program.grace_ns};
+	if (flags & TESTS_DISKS) /* the kernel's own flushes would hide some missing ones */
+		head->writeback_ns = client->is_durable ? WRITEBACK_NEVER : WRITEBACK_LINUX_NS;
 }
 
 static struct text_list list_of_texts(const char *const *texts)
@@ -372,7 +403,7 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	head.agreement_count = values->cast && client->agree && !values->survey->cluster.never_agrees;
 	head.agreements = &agreement;
 	if (values->has_commands)
-		add_commands(values, instances, &commands, &head);
+		add_commands(values, situation->flags, instances, &commands, &head);
 	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
 	free(programs);
 	return problem;

@@ -26,6 +26,10 @@ enum situation_flag {
 	FAILS_MULTICASTS = 1 << 14,
 	NEEDS_REQUESTS = 1 << 15,
 	WITHOUT_COMMANDS = 1 << 16, /* a survey that --request and --state would disturb */
+	TESTS_DISKS = 1 << 17,      /* it has `keeps` and `writeback` */
+	CUTS_ALL_POWER = 1 << 18,
+	SHOWS_SHARED_DATA = 1 << 19, /* each node has had the time to write its data, so that warning is true */
+	SENDS_BURST = 1 << 20,
 };
 
 struct situation {

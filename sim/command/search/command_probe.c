@@ -129,6 +129,9 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 		return parse_command(given, "--state", &probe->client.state);
 	case OPTION_SETUP:
 		return parse_command(given, "--setup", &probe->client.setup);
+	case OPTION_DURABLE:
+		probe->client.is_durable = true;
+		return 0;
 	case OPTION_CHECK_EXITS:
 		probe->client.program.checks_exits = true;
 		return 0;
@@ -232,6 +235,8 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 		return usage_error("--holders requires --active, with the text by which the program takes its role");
 	if (client->setup && !client->request)
 		return usage_error("--setup requires --request, the command for which it prepares the program");
+	if (client->is_durable && (!client->request || !client->state))
+		return usage_error("--durable requires --request and --state, the commands that write a word and show it");
 	if (command->is_forced && !probe->directory)
 		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
 	probe->conf = count ? operands[0] : NULL;
