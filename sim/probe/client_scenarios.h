@@ -20,7 +20,7 @@ struct probed_client {
 	bool has_default_cluster, has_interception;
 	const char *request, *state, *setup; /* commands; NULL: not given */
 	bool is_durable;                     /* --durable */
-	bool has_disks; /* of the nodes, which can lose data; known once the cluster has been surveyed */
+	bool has_disks;     /* of the nodes, which can lose data; known once the cluster has been surveyed */
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
 	bool is_repeated;   /* the command is a loop around a tool */
 };

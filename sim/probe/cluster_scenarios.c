@@ -39,12 +39,12 @@
 #define LAST_CHECK "; wait: $soon; run: $app; wait: $calm"
 #define REBOOT(unsynced) OFF(unsynced) BOOT("all") LAST_CHECK
 #define HOLDER_LAST BOOT("$others") THEN_BOOT("$holder") LAST_CHECK
-#define STALE_FIRST(stale, last)                                                                      \
+#define STALE_FIRST(stale, last)                                                                                    \
 	CHECKED "isolate: " stale "; wait: $calm$aged; " OFF("lost") "; heal: all" BOOT(stale) THEN_BOOT("$middle") \
 		THEN_BOOT(last) LAST_CHECK
 #define STALE_OF_TWO(stale, last) \
 	CHECKED "stop: " stale "; wait: $soon; " OFF("lost") BOOT(stale) THEN_BOOT(last) LAST_CHECK
-#define ALONE(wait) \
+#define ALONE(wait)                                                                                                  \
 	CHECKED "crash: {node: $holder, unsynced: lost}; wait: $soon; isolate: $holder; start: $holder; wait: " wait \
 		"; heal: all" LAST_CHECK
 /* A slow flush holds a daemon between two writes. A round comes a second after each of these steps. */
@@ -217,9 +217,12 @@ static const struct cluster_situation {
 	 {"sends-fail-then-isolated", "The holder's multicasts fail, and then its node is cut off.",
 	  FOR_LONG(MUTE("$holder") LATER "isolate: $holder; wait: 20s", "heal: all"), .flags = SENDS_FAIL}},
 
-	{2, {"burst", "Each instance gets several requests at once.", STARTED, .flags = NEEDS_REQUESTS | SENDS_BURST}},
+	{2,
+	 {"burst", "Each instance gets several requests at once.", STARTED, .flags = NEEDS_REQUESTS | SENDS_BURST}},
 
-	{2, {"power-reboot", "All nodes reboot, and their disks lose nothing.", CHECKED REBOOT("kept"), .flags = OUTAGE}},
+	{2,
+	 {"power-reboot", "All nodes reboot, and their disks lose nothing.", CHECKED REBOOT("kept"),
+	  .flags = OUTAGE | KEEPS_UNSYNCED}},
 	{2,
 	 {"power-loss", "All nodes lose power, and what they have not flushed.", CHECKED REBOOT("lost"),
 	  .flags = OUTAGE | SHOWS_SHARED_DATA}},
@@ -230,9 +233,10 @@ static const struct cluster_situation {
 	 {"power-stale-other-first", "Another node misses writes, all nodes lose power, and that node starts first.",
 	  STALE_FIRST("$other", "$holder"), .flags = OUTAGE}},
 	{2,
-	 {"power-holder-ahead", "Only the holder gets many requests, all nodes lose power, and the holder starts last.",
+	 {"power-holder-ahead",
+	  "Only the holder gets many requests, all nodes lose power, and the holder starts last.",
 	  CHECKED "$suspension" TWO_ROUNDS TWO_ROUNDS TWO_ROUNDS TWO_ROUNDS "; " OFF("kept") HOLDER_LAST,
-	  .flags = OUTAGE}},
+	  .flags = OUTAGE | KEEPS_UNSYNCED}},
 	{2,
 	 {"power-slow-backups", "All nodes lose power while only the holder has flushed, and the holder starts last.",
 	  CHECKED "disk: {node: $others, slow: 5s}; " OFF("lost") "| after: 3s; heal: all" HOLDER_LAST,
@@ -272,7 +276,8 @@ static void add_for_cluster(struct client_writer *writer, struct situation situa
 	char *name = text_format("cluster-%s", situation.name);
 
 	for (size_t i = 0; i < sizeof steps_of_two / sizeof *steps_of_two; i++)
-		if (probed_node_count(writer->client->cluster) == 2 && strcmp(situation.name, steps_of_two[i][0]) == 0)
+		if (probed_node_count(writer->client->cluster) == 2 &&
+		    strcmp(situation.name, steps_of_two[i][0]) == 0)
 			situation.steps = steps_of_two[i][1];
 	situation.name = name;
 	situation.flags |= ON_ALL_NODES | (size == CLUSTER_OF_FIVE ? HAS_FIVE_NODES : 0u);
@@ -286,7 +291,8 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 						 const struct client_survey *survey, enum cluster_size size,
 						 enum cluster_phase phase)
 {
-	static const char wiped[] = CHECKED OFF("lost") BOOT("all") "; crash: {node: all, wipe: true}" BOOT("all") LAST_CHECK;
+	static const char wiped[] =
+		CHECKED OFF("lost") BOOT("all") "; crash: {node: all, wipe: true}" BOOT("all") LAST_CHECK;
 	const uint32_t flags[] = {[CLUSTER_STARTS] = WITHOUT_COMMANDS,
 				  [CLUSTER_FAILS_OVER] = WITHOUT_COMMANDS,
 				  [CLUSTER_REBOOTS] = OUTAGE | SHOWS_SHARED_DATA};
@@ -297,10 +303,7 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 				     [CLUSTER_REBOOTS] = client->is_durable ? wiped : CHECKED REBOOT("kept")};
 	struct client_writer writer = {client, .survey = survey};
 
-	add_for_cluster(&writer,
-			(struct situation){"survey", "", steps[phase],
-					   .flags = flags[phase]},
-			size);
+	add_for_cluster(&writer, (struct situation){"survey", "", steps[phase], .flags = flags[phase]}, size);
 	return writer.scenarios;
 }
 

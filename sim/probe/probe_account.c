@@ -309,12 +309,12 @@ static void add_copies(const struct accountant *accountant, const struct cluster
 		add_not_applicable(accountant, "applied-twice", NULL,
 				   "even without a fault, a state has some words more often than others" ASSUMED);
 	else
-		check_account_add(accountant->account,
-				  (struct check_entry){"applied-twice",
-						       .demand = unless_cluster_left_out(accountant, DEMAND_STRICT),
-						       .count = accountant->evidence->cluster.requests.readings_with_copies,
-						       .unit = "reading", .reason = "no state had a word",
-						       .is_quiet = true});
+		check_account_add(
+			accountant->account,
+			(struct check_entry){"applied-twice",
+					     .demand = unless_cluster_left_out(accountant, DEMAND_STRICT),
+					     .count = accountant->evidence->cluster.requests.readings_with_copies,
+					     .unit = "reading", .reason = "no state had a word", .is_quiet = true});
 }
 
 /* The caller frees it. */
@@ -334,15 +334,15 @@ static void add_power_loss(const struct accountant *accountant)
 	const struct probed_client *client = accountant->client;
 	const struct cluster_survey *cluster = accountant->cluster;
 	const uint32_t readings = accountant->evidence->cluster.requests.readings_after_power_loss;
-	struct check_entry entry = {"power-loss",
-				    "a power loss",
-				    .demand = unless_selection(accountant,
-							       client->is_durable ? DEMAND_ALWAYS : DEMAND_STRICT),
-				    .count = readings,
-				    .unit = "reading",
-				    .reason = "no state was read after one",
-				    .failure = "--durable was never checked",
-				    .is_quiet = !readings && !accountant->evidence->cluster.runs};
+	struct check_entry entry = {
+		"power-loss",
+		"a power loss",
+		.demand = unless_selection(accountant, client->is_durable ? DEMAND_ALWAYS : DEMAND_STRICT),
+		.count = readings,
+		.unit = "reading",
+		.reason = "no scenario has read a state after one",
+		.failure = "--durable was never checked",
+		.is_quiet = !readings && !accountant->evidence->cluster.runs};
 	char *forgetting = NULL;
 
 	if (cluster->has_rebooted)
@@ -352,7 +352,8 @@ static void add_power_loss(const struct accountant *accountant)
 		entry.reason = forgetting = describe_forgetting(cluster);
 	} else if (cluster->has_run && !cluster->has_rebooted && !cluster->is_broken) {
 		entry.demand = DEMAND_NONE;
-		entry.reason = client->has_disks ? "it needs --state, and states that have every word" : NO_DISKS_TEXT;
+		entry.reason =
+			client->has_disks ? "it needs --state, and states that have every word" : NO_DISKS_TEXT;
 	}
 	check_account_add(accountant->account, entry);
 	free(forgetting);

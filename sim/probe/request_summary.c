@@ -51,7 +51,8 @@ static void print_promises(FILE *to, const struct check_account *account)
 			strcmp(keeps, keeps_name(KEEPS_ACKNOWLEDGED)) == 0
 				? "every write that is acknowledged with quorum must survive a power loss"
 			: strcmp(keeps, keeps_name(KEEPS_CHECKED)) == 0
-				? "a power loss may erase the writes of its last minute, but no older ones; --durable "
+				? "a power loss may erase the writes of its last minute, but no older ones; "
+				  "--durable "
 				  "demands all"
 				: "it is taken to promise no write after a power loss; --durable demands all");
 }

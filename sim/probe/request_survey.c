@@ -101,9 +101,10 @@ static char *explain_shared_data(const struct run_result *result)
 	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
 		if (each->warning == WARNING_SHARED_DATA)
 			evidence = each->came;
-	return evidence ? text_format("--durable would check nothing: %s [shared-data]. A power loss spares the working "
-				      "directory and those of --share: let the daemon keep its data below /var/lib",
-				      evidence)
+	return evidence ? text_format(
+				  "--durable would check nothing: %s [shared-data]. A power loss spares the working "
+				  "directory and those of --share: let the daemon keep its data below /var/lib",
+				  evidence)
 			: NULL;
 }
 

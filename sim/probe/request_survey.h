@@ -4,7 +4,8 @@
 
 #include "sim/probe/cluster_survey.h"
 
-#define NO_DISKS_TEXT "the disks of the nodes need namespaces and system call interception, as votesim doctor explains"
+#define NO_DISKS_TEXT \
+	"the disks of the nodes need namespaces and system call interception, as votesim doctor explains"
 
 /*
  * Switches a check off if the run shows a design to which it does not apply. Any other violation stays a finding.

@@ -351,14 +351,14 @@ static void add_commands(const struct template_values *values, uint32_t flags, s
 	keys->agreements[0] = *head->agreements;
 	head->agreements = keys->agreements;
 	if (client->state)
-		keys->agreements[head->agreement_count++] =
-			(struct agreement){.programs = instances,
-					   .command = client->state,
-					   .has_requests = client->request && !values->cast->lacks_words,
-					   .keeps = flags & TESTS_DISKS ? values->survey->cluster.keeps : KEEPS_NOTHING,
-					   .copies = values->cast->lacks_words ? 0 : values->cast->copies,
-					   .within_ns = client->program.grace_ns};
-	if (flags & TESTS_DISKS) /* the kernel's own flushes would hide some missing ones */
+		keys->agreements[head->agreement_count++] = (struct agreement){
+			.programs = instances,
+			.command = client->state,
+			.has_requests = client->request && !values->cast->lacks_words,
+			.keeps = flags & TESTS_DISKS ? values->survey->cluster.keeps : KEEPS_NOTHING,
+			.copies = values->cast->lacks_words ? 0 : values->cast->copies,
+			.within_ns = client->program.grace_ns};
+	if (flags & TESTS_DISKS && !(flags & KEEPS_UNSYNCED)) /* the kernel's flushes would hide some missing ones */
 		head->writeback_ns = client->is_durable ? WRITEBACK_NEVER : WRITEBACK_LINUX_NS;
 }
 

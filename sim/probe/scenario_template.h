@@ -29,7 +29,8 @@ enum situation_flag {
 	TESTS_DISKS = 1 << 17,      /* it has `keeps` and `writeback` */
 	CUTS_ALL_POWER = 1 << 18,
 	SHOWS_SHARED_DATA = 1 << 19, /* each node has had the time to write its data, so that warning is true */
-	SENDS_BURST = 1 << 20,
+	KEEPS_UNSYNCED = 1 << 20,    /* so `writeback` would have no effect */
+	SENDS_BURST = 1 << 21,
 };
 
 struct situation {

@@ -2740,7 +2740,7 @@ mappings:
       keeps:
         value: "'nothing' | 'checked' | 'acknowledged'"
         description: With `has_requests`. Which words must survive a power loss of all nodes. `checked` are those that a check has shown, and that are 60 s old.
-        examples: [nothing]
+        examples: [checked]
         default: nothing
       copies:
         value: "1..1000"

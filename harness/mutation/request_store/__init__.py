@@ -1,7 +1,8 @@
-"""A replicated store with planted defects that only requests show. See README.md."""
+"""Replicated stores with planted defects that only requests show. See README.md."""
 
 import subprocess
 from pathlib import Path
+from typing import NamedTuple
 
 SOURCES = Path(__file__).parent
 OPTIONS = ["--request", "./ask put $VOTESIM_REQUEST", "--state", "./ask list"]
@@ -17,8 +18,43 @@ DEFECTS = {  # the start of its finding's id, and one scenario that shows it
 }
 
 
-def build(variant: str, directory: Path) -> str:
+class Variant(NamedTuple):
+    service: str
+    name: str
+    is_durable: bool = False  # it is probed with --durable
+    finding: str = ""  # the start of its id; "": the variant is sound
+    scenario: str = ""  # one that shows it; "": all are run
+
+    @property
+    def options(self) -> list[str]:
+        return [*OPTIONS, *["--durable"] * self.is_durable]
+
+
+DISK_VARIANTS = (
+    Variant("ledger", "SOUND", True),
+    Variant("ledger", "OK_WAITS_FOR_ALL", True),
+    Variant("ledger", "OK_LAZY"),
+    Variant("ledger", "OK_MEMORY"),
+    Variant("ledger", "STAMP_NOT_LOADED", False, "lost-write:power-loss", "power-stale-holder-first"),
+    Variant("ledger", "LONGEST_WINS", False, "lost-write:after-restart", "power-holder-ahead"),
+    Variant("ledger", "TORN_IS_FATAL", False, "no-restart", "power-in-writes"),
+    Variant("ledger", "RESEND_TWICE", False, "applied-twice", "held-request"),
+    Variant("ledger", "NO_FSYNC", True, "lost-write:unflushed", "power-loss"),
+    Variant("ledger", "LATE_FSYNC", True, "lost-write:unflushed", "power-loss"),
+    Variant("ledger", "TORN_IS_KEPT", True, "lost-write:unflushed", "power-in-writes"),
+    Variant("ledger", "IGNORES_FULL_DISK", True, "lost-write:unflushed", "power-disk-full"),
+    Variant("mirror", "SOUND", True),
+    Variant("mirror", "STALE_TEMPORARY", False, "no-restart", "power-in-change"),
+    Variant("mirror", "LONELY_TERM", False, "lost-write", "power-holder-alone"),
+    Variant("mirror", "ONE_FOR_ALL", False, "lost-write", "burst"),
+    Variant("mirror", "NO_DIRECTORY_FLUSH", True, "lost-write:unflushed", "power-loss"),
+    Variant("mirror", "NO_FILE_FLUSH", True, "lost-write:unflushed", "power-loss"),
+    Variant("mirror", "EARLY_ANSWER", True, "lost-write:unflushed", "power-slow-backups"),
+)
+
+
+def build(variant: str, directory: Path, service: str = "store", *flags: str) -> str:
     """Builds the store and its client. Returns the store's path, relative to the directory."""
     subprocess.run(["cc", SOURCES / "ask.c", "-o", directory / "ask"], check=True)
-    subprocess.run(["cc", "-g", f"-DVARIANT={variant}", SOURCES / "store.c", "-lcpg", "-lquorum", "-o", directory / "store"], check=True)
+    subprocess.run(["cc", "-g", f"-DVARIANT={variant}", *flags, SOURCES / f"{service}.c", "-lcpg", "-lquorum", "-o", directory / "store"], check=True)
     return "./store"

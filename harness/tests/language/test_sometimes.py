@@ -105,14 +105,16 @@ def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
     def example(*omitted):
         keys = {key: entry["examples"][-1] for key, entry in language()["mappings"][name]["keys"].items() if key not in omitted}
         more = ""
-        if "has_requests" in keys:
+        if "has_requests" not in keys:  # the next two need it
+            keys = {key: value for key, value in keys.items() if key not in ("keeps", "copies")}
+        else:
             keys["has_requests"], more = True, "\nrequests: {program: agent, command: ./ask put $VOTESIM_REQUEST, within: 60s}"
         write(tmp_path, f"programs: {{agent: {{node: all, boot: true, run: sleep 999}}}}\n{name}: {json.dumps(keys)}{more}", STEPS.replace("true", "false"))
         return dump("s.yaml")
 
     (tmp_path / "ask").symlink_to("/bin/echo")
     # `agree` has two forms. Each needs its first key, and excludes the others.
-    for needed, *excluded in [("output", "command", "has_requests"), ("command", "output", "until")] if name == "agree" else [(None,)]:
+    for needed, *excluded in [("output", "command", "has_requests", "keeps", "copies"), ("command", "output", "until")] if name == "agree" else [(None,)]:
         optional = [example(key, *excluded) for key, entry in language()["mappings"][name]["keys"].items()
                     if not entry.get("required") and key not in (needed, *excluded)]
         whole = example(*excluded)

@@ -236,7 +236,8 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 	if (client->setup && !client->request)
 		return usage_error("--setup requires --request, the command for which it prepares the program");
 	if (client->is_durable && (!client->request || !client->state))
-		return usage_error("--durable requires --request and --state, the commands that write a word and show it");
+		return usage_error(
+			"--durable requires --request and --state, the commands that write a word and show it");
 	if (command->is_forced && !probe->directory)
 		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
 	probe->conf = count ? operands[0] : NULL;

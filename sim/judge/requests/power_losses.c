@@ -53,7 +53,8 @@ static void note_line(struct restart_watch *watch, const struct observation *see
 	if (!watch->has_lost_power || !*seen->text)
 		return;
 	*watch->last_line = '\0';
-	copy_cut(seen->number == STANDARD_ERROR ? watch->last_error : watch->last_line, SENDER_LINE_BYTES, seen->text);
+	copy_cut(seen->number == STANDARD_ERROR ? watch->last_error : watch->last_line, SENDER_LINE_BYTES,
+		 seen->text);
 }
 
 static void note_instance(const struct judge *judge, struct power_losses *power, uint32_t instance)
@@ -141,6 +142,16 @@ static struct outage outage_around(const struct power_losses *power, uint64_t nu
 	return outage;
 }
 
+static void append_nodes(char text[512], const struct judge *judge, uint64_t instances)
+{
+	const uint32_t count = (uint32_t)__builtin_popcountll(instances);
+
+	if (count > 1 && count == sender_instances(judge->scenario).count)
+		say(text, "all nodes");
+	else
+		append_instances(text, judge, instances);
+}
+
 static void append_discarded(char text[512], const struct judge *judge, const struct outage *outage)
 {
 	uint64_t listed = 0;
@@ -156,13 +167,13 @@ static void append_discarded(char text[512], const struct judge *judge, const st
 			if (strcmp(loss_at(outage->power, k)->discarded, loss->discarded) == 0)
 				alike |= instance_bit(loss_at(outage->power, k)->instance);
 		say(text, "\n");
-		append_instances(text, judge, alike);
-		say(text, " lost %s", loss->discarded);
+		append_nodes(text, judge, alike);
+		say(text, " discarded %s", loss->discarded);
 		listed |= alike;
 		groups++;
 	}
 	if (!listed)
-		say(text, "\nno disk has discarded anything");
+		say(text, "\nno disk discarded anything");
 }
 
 /* The earliest return among these instances; NULL: none has returned. */
@@ -194,20 +205,16 @@ static void append_returns(char text[512], const struct judge *judge, const stru
 			waiting &= ~together;
 		}
 		say_text(text, groups ? ", then " : "\n");
-		append_instances(text, judge, together);
+		append_nodes(text, judge, together);
 		append_time(text, groups ? " at " : " returned at ", first->back_ns);
 	}
 }
 
 static void append_outage(char text[512], const struct judge *judge, const struct outage *outage)
 {
-	const uint32_t count = (uint32_t)__builtin_popcountll(outage->instances);
 	uint32_t later = 0;
 
-	if (count > 1 && count == sender_instances(judge->scenario).count)
-		say(text, "all nodes");
-	else
-		append_instances(text, judge, outage->instances);
+	append_nodes(text, judge, outage->instances);
 	append_time(text, " lost power at ", loss_at(outage->power, outage->first)->lost_ns);
 	for (uint64_t i = outage->end; i < outage->power->count; i = outage_around(outage->power, i).end)
 		later++;
@@ -217,7 +224,8 @@ static void append_outage(char text[512], const struct judge *judge, const struc
 	append_returns(text, judge, outage);
 }
 
-void power_describe_loss(char text[512], const struct judge *judge, const struct power_losses *power, uint64_t after_ns)
+void power_describe_loss(char text[512], const struct judge *judge, const struct power_losses *power,
+			 uint64_t after_ns)
 {
 	uint64_t number = oldest_loss(power);
 	struct outage outage;

@@ -8,7 +8,7 @@
 
 #define POWER_LOSSES_KEPT 256u
 
-struct power_loss {          /* of one node */
+struct power_loss {                /* of one node */
 	uint64_t lost_ns, back_ns; /* the second is the next start of its instance; 0: there was none */
 	uint32_t instance;
 	char discarded[92]; /* "": nothing */
@@ -39,7 +39,8 @@ static inline uint64_t power_failed_restarts(const struct power_losses *power, u
 }
 
 /* The first power loss after that time, or else the last before it. */
-void power_describe_loss(char text[512], const struct judge *judge, const struct power_losses *power, uint64_t after_ns);
+void power_describe_loss(char text[512], const struct judge *judge, const struct power_losses *power,
+			 uint64_t after_ns);
 /* The last one that has discarded something of this instance, or else its last. */
 void power_describe_damage(char text[512], const struct judge *judge, const struct power_losses *power,
 			   uint32_t instance);

@@ -323,7 +323,8 @@ void request_checker_follow_power(const struct judge *judge)
 		history_note_power_loss(&checker->history, seen->time_ns);
 	for (uint32_t i = 0; step && step->verb == VERB_CRASH && step->wipe && i < step->nodes.count; i++)
 		if (sender_instance_on(judge->scenario, step->nodes.index[i]) < count)
-			history_note_wipe(&checker->history, sender_instance_on(judge->scenario, step->nodes.index[i]));
+			history_note_wipe(&checker->history,
+					  sender_instance_on(judge->scenario, step->nodes.index[i]));
 }
 
 void request_checker_observe(const struct judge *judge)
@@ -340,8 +341,9 @@ void request_checker_observe(const struct judge *judge)
 	if (is_about_instance(seen)) {
 		if (!range_has_program(instances, (uint32_t)seen->context) || !observed_life_changes(judge))
 			return;
-		if (has_daemon_exited(instance_record(judge, (uint32_t)seen->context)))
-			history_note_exit(&checker->history, (uint32_t)seen->context - instances.first, seen->time_ns);
+		if (has_daemon_exited(instance_record(judge, (uint32_t)seen->context)) && !programs_are_ending(judge))
+			history_note_exit(&checker->history, (uint32_t)seen->context - instances.first,
+					  seen->time_ns);
 	}
 	update_instances(judge, &checker->history,
 			 seen->kind == OBSERVE_ACTIVATED && instance < instances.count ? instance_bit(instance) : 0);
@@ -363,8 +365,10 @@ bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct
 
 	if (state && rules_await_all_nodes(history) && history->has_requests) {
 		claim->at = state->at;
-		say(claim->reason, "keeps was not checked: all instances have exited, and no later check had all nodes");
-		claim->fix = "start all nodes and their instances, and end with a wait of four times 'within' plus 20s";
+		say(claim->reason,
+		    "keeps was not checked: all instances have exited, and no later check had all nodes");
+		claim->fix =
+			"start all nodes and their instances, and end with a wait of four times 'within' plus 20s";
 		return false;
 	}
 	if (!state                ? evidence->checks_made

@@ -36,12 +36,12 @@ struct command_record { /* its index is the number in its word */
 
 struct request_history {
 	uint64_t living, quorate;
-	uint64_t doubting;    /* a member of their ring has failed or is cut off, and no new ring has come */
-	uint64_t established; /* they have lived with quorum since the first request, or since a reading */
-	uint64_t restarted;   /* they have exited since a check last had them */
+	uint64_t doubting;      /* a member of their ring has failed or is cut off, and no new ring has come */
+	uint64_t established;   /* they have lived with quorum since the first request, or since a reading */
+	uint64_t restarted;     /* they have exited since a check last had them */
 	uint64_t power_lost_ns; /* the latest time at which any node did; 0: none has */
-	uint32_t keeps;       /* enum kept_words */
-	uint32_t is_forked;   /* a quorate ring has lacked all keepers of a word, and no reading of all has followed */
+	uint32_t keeps;         /* enum kept_words */
+	uint32_t is_forked; /* a quorate ring has lacked all keepers of a word, and no reading of all has followed */
 	uint32_t cluster_size;
 	uint32_t checked_step; /* of the last trusted reading of all instances */
 	uint32_t count;

@@ -25,8 +25,9 @@ static struct verdict *begin_violation(struct request_violation *violation, enum
 {
 	const struct scenario *scenario = violation->judge->scenario;
 	const uint32_t program = first_program(violation->judge, instances);
-	const bool is_of_agree = rule_is_listed(RULE_LIST(RULE_DISAGREE, RULE_LOST_WRITE, RULE_APPLIED_TWICE), rule) ||
-				 (command && command->kind == SENT_FOR_STATE);
+	const bool is_of_agree =
+		rule_is_listed(RULE_LIST(RULE_DISAGREE, RULE_LOST_WRITE, RULE_APPLIED_TWICE), rule) ||
+		(command && command->kind == SENT_FOR_STATE);
 	struct verdict *verdict = &violation->verdict;
 
 	judge_begin_breach(violation->judge, verdict, rule, scenario->programs[program].node);
@@ -251,17 +252,20 @@ static void report_loss(struct request_violation *violation, const struct comman
 		[LOST_BY_WITNESSES] = {"each state has the word of every acknowledged request",
 				       "a correct daemon replicates a write before it acknowledges it, and never "
 				       "replaces a newer state with an older one"},
-		[LOST_WITHOUT_QUORUM] = {"each state has the word of every acknowledged request",
-					 "a correct daemon refuses writes without quorum, or keeps them in the merge"},
+		[LOST_WITHOUT_QUORUM] =
+			{"each state has the word of every acknowledged request",
+			 "a correct daemon refuses writes without quorum, or keeps them in the merge"},
 		[LOST_IN_POWER_LOSS] = {"a word that a check has shown survives a power loss",
-					"a correct daemon stores its state with a version, loads both when it starts, "
-					"and lets the newest state win"},
-		[LOST_AFTER_RESTART] = {"a word that is acknowledged with quorum after a power loss stays",
-					"a correct daemon ranks states by the quorate membership that wrote them last, "
-					"and only then by their number of writes"},
-		[LOST_UNFLUSHED] = {"a word that is acknowledged with quorum survives a power loss",
-				    "a correct daemon acknowledges only after write() and fsync() have succeeded on a "
-				    "majority, and cuts off a torn record before it appends"},
+					"a correct daemon flushes its state together with a version, loads both when "
+					"it starts, and lets the newest state win"},
+		[LOST_AFTER_RESTART] =
+			{"a word that is acknowledged with quorum after a power loss stays",
+			 "a correct daemon ranks states by the quorate membership that wrote them last, "
+			 "and only then by their number of writes"},
+		[LOST_UNFLUSHED] =
+			{"a word that is acknowledged with quorum survives a power loss",
+			 "a correct daemon acknowledges only after write() and fsync() have succeeded on a "
+			 "majority, and cuts off a torn record before it appends"},
 	};
 	const struct state_reading *states = &violation->reading->states;
 	const uint32_t number = (uint32_t)(request - violation->history->commands);
@@ -311,8 +315,9 @@ static void report_copies(struct request_violation *violation, const struct comm
 	say(verdict->came, " has it %u times", copies->most);
 	if (count > 1)
 		say(verdict->came, "; %u more %s repeated", count - 1, count == 2 ? "word is" : "words are");
-	report_violation(violation, "a correct daemon recognises a write that it has already applied, when that is sent "
-				    "again after a change or replayed from a log");
+	report_violation(violation,
+			 "a correct daemon recognises a write that it has already applied, when that is sent "
+			 "again after a change or replayed from a log");
 }
 
 void request_verdicts_of_states(const struct judge *judge, const struct request_history *history,

@@ -19,9 +19,9 @@ struct state_reading {
 	uint64_t readers; /* the instances that have a state */
 	uint32_t count;
 	struct sorted_state states[REQUEST_INSTANCES_MAX];
-	uint64_t *holders; /* by command: the instances whose state has its word */
+	uint64_t *holders;          /* by command: the instances whose state has its word */
 	struct word_copies *copies; /* by command */
-	uint64_t digest;   /* of all lines of the first state, in any order */
+	uint64_t digest;            /* of all lines of the first state, in any order */
 	char *text;
 };
 

@@ -94,15 +94,10 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 
 int baseline_fact_strength(const char *name, const char *value)
 {
-	static const char *const facts[][2] = {/* each from its weakest value to its strongest */
-					       {"served_by", "one"},
-					       {"served_by", "all"},
-					       {"has_requests", "false"},
-					       {"has_requests", "true"},
-					       {"keeps", "nothing"},
-					       {"keeps", "checked"},
-					       {"keeps", "acknowledged"},
-					       {"copies", "any"}};
+	static const char *const facts[][2] = {
+		/* each from its weakest value to its strongest */
+		{"served_by", "one"}, {"served_by", "all"}, {"has_requests", "false"}, {"has_requests", "true"},
+		{"keeps", "nothing"}, {"keeps", "checked"}, {"keeps", "acknowledged"}, {"copies", "any"}};
 	const unsigned long number = value[strspn(value, "0123456789")] ? 0 : strtoul(value, NULL, 10);
 
 	if (strcmp(name, "copies") == 0 && number && number <= COPIES_MAX) /* the fewer, the stronger */
