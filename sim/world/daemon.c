@@ -64,7 +64,7 @@ static uint64_t release_after_ns(struct world *world, uint32_t node)
 	age_ns = ring_token_age_ns(world, node_of(world, node)->ring);
 	switch (world_pick(world, 3, CHOOSE_RELEASE)) {
 	case 0:
-		return age_ns ? hold_ns - age_ns : 0;
+		return state_of(world)->windows.releases_late ? hold_ns : age_ns ? hold_ns - age_ns : 0;
 	case 1:
 		return 0;
 	default:

@@ -345,7 +345,8 @@ struct time_windows { /* time_windows.c; they are kept only for a race watcher *
 	uint64_t deadline_from_ns;
 	uint32_t opened, settled; /* the numbers of the last window, and of the last that no step can fall into */
 	uint32_t count;
-	uint32_t awaits_deadline;
+	uint16_t awaits_deadline;
+	uint16_t releases_late; /* at the end of a window, a sync that a device holds also waits a whole hold for the token */
 	struct window_note note; /* of the current step */
 	struct time_window open[WINDOWS_MAX];
 };

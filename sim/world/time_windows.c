@@ -50,6 +50,7 @@ struct window_choice window_choose(struct world *world, enum window_kind kind)
 
 	if (kind == WINDOW_LINKS || windows_are_chosen(world))
 		choice.answer = (uint8_t)world_pick(world, kind == WINDOW_LINKS ? WINDOW_ENDS : WINDOW_ANSWERS, what);
+	windows_of(world)->releases_late |= choice.answer == WINDOW_LATEST && kind != WINDOW_LINKS;
 	/* A trial must meet the question that it answers, even if its answer moves the event out of the way. */
 	if (choice.answer != WINDOW_USUAL)
 		notify_watcher(world, choice, DOUBT_STEP_IN_WINDOW);
@@ -68,7 +69,6 @@ uint64_t window_time_ns(struct window_choice choice, struct window_times times)
 	return choice.answer == WINDOW_EARLIEST ? times.earliest_ns : times.latest_ns;
 }
 
-/* A real device takes so long to answer that the token has begun to rest, and the sync goes on only with the token. */
 uint64_t window_sync_ns(const struct world *world, uint32_t member_count)
 {
 	uint64_t latency_ns = world->scenario->network.latency_ns;
@@ -79,8 +79,7 @@ uint64_t window_sync_ns(const struct world *world, uint32_t member_count)
 		latency_ns = later_of(latency_ns, link_now(world, node, next).latency_ns);
 	}
 	return (latency_ns + world->scenario->network.jitter_ns) *
-		       (member_count * HALF_ROTATIONS_PER_RING / 2 - SIMULATED_SYNC_PACKETS) +
-	       (devices(world) ? daemon_times(world, 0).hold_ms * SCENARIO_MS : 0);
+	       (member_count * HALF_ROTATIONS_PER_RING / 2 - SIMULATED_SYNC_PACKETS);
 }
 
 /* ---- open windows ---- */
@@ -182,6 +181,7 @@ void windows_settle(struct world *world, bool keeps_deadline)
 
 	windows->count = keeps_deadline ? windows->count : 0;
 	windows->settled = windows->opened;
+	windows->releases_late = false;
 	join_races_close(world);
 	if (world->daemon_ops->simulates_totem && state_of(world)->form_ns == NEVER_NS)
 		rings_settle(world);
@@ -220,6 +220,8 @@ static struct overlap find_overlap(const struct world *world, enum doubt doubt)
 		overlap.sooner_ns = later_of(overlap.sooner_ns, window->chosen_ns - window->earliest_ns);
 	}
 	overlap.later_ns = overlap.widest ? overlap.widest->latest_ns - chosen_ns : 0;
+	if (devices(world) && !windows->releases_late)
+		overlap.later_ns += daemon_times(world, 0).hold_ms * SCENARIO_MS;
 	return overlap;
 }
 

@@ -69,9 +69,9 @@ def test_a_claim_that_holds_anywhere_in_the_window_is_decided(run):
 @pytest.mark.parametrize("head, cluster, steps, limit, safe", [
     (KNET, "{nodes: 3}", "{wait: 10s}, {crash: 3, expect: {within: %s, members: {1: [1, 2]}}}", "7900ms", "8100ms"),
     (KNET, "{nodes: 3}", "{wait: 10s}, {crash: 3}, {expect: {within: %s, members: {1: [1, 2]}}}", "7900ms", "8100ms"),
-    (SLOW, "{nodes: 3}", "{stop: 3}, {wait: 10s}, {start: 3, expect: {within: %s, members: [1, 2, 3]}}", "4500ms", "5200ms"),
-    (SLOW, "{nodes: 3}", "{wait: 10s}, {stop: 3, expect: {within: %s, members: {1: [1, 2]}}}", "1s", "1500ms"),
-    (KNET, FFSPLIT, TRACK + "{wait: 11s}, {crash: 1, expect: {within: %s, callbacks: {app: [nodelist, quorum: {quorate: true}]}}}", "8s", "12600ms"),
+    (SLOW, "{nodes: 3}", "{stop: 3}, {wait: 10s}, {start: 3, expect: {within: %s, members: [1, 2, 3]}}", "4500ms", "5100ms"),
+    (SLOW, "{nodes: 3}", "{wait: 10s}, {stop: 3, expect: {within: %s, members: {1: [1, 2]}}}", "1s", "1400ms"),
+    (KNET, FFSPLIT, TRACK + "{wait: 11s}, {crash: 1, expect: {within: %s, callbacks: {app: [nodelist, quorum: {quorate: true}]}}}", "8s", "13100ms"),
 ])
 def test_a_deadline_in_a_window_is_undecided_and_the_advice_is_safe(run, head, cluster, steps, limit, safe):
     done = run(steps % limit, head=head, cluster=cluster)
