@@ -2457,7 +2457,7 @@ mappings:
       callbacks_last:
         value: "{name: [callback]} | null"
         label: mapping of clients to lists
-        description: "By client: its latest callback of each listed kind, which may be from an earlier step."
+        description: "By client: its latest callback of each listed kind, which may be from an earlier step. An empty list for name@node leaves that client out."
         examples: [{a: [{quorum: {quorate: true}}]}]
       reply:
         aliases: [result, error]
