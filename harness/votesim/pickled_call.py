@@ -15,7 +15,7 @@ import sysconfig
 import types
 from collections.abc import Callable, Iterable
 from importlib.machinery import ModuleSpec
-from typing import Any
+from typing import Any, cast
 
 from . import node_call
 from .exceptions import InputError, VotesimError
@@ -48,9 +48,9 @@ def _search(name: str) -> ModuleSpec | None:
 
 def _globals_of(value: object) -> dict[str, Any]:
     """Those of a module, or of the module of a function. It must not wake a lazy module or a proxy."""
-    if type(value) is types.FunctionType:
-        return value.__globals__
-    return vars(value) if type(value) is types.ModuleType else {}
+    if issubclass(type(value), types.FunctionType):  # isinstance() would ask the value for its __class__
+        return cast(types.FunctionType, value).__globals__
+    return object.__getattribute__(value, "__dict__") if issubclass(type(value), types.ModuleType) else {}
 
 
 def _hidden_files(functions: Iterable[object]) -> dict[str, str]:

@@ -187,7 +187,9 @@ class Line:
     def __eq__(self, other: object) -> bool:
         if isinstance(other, str):  # or `"text" not in lines` would be true of any plain list of lines
             raise InputError(f"a Line never equals a text such as {other!r}: compare its .text")
-        return (self.node, self.text) == (other.node, other.text) if isinstance(other, Line) else NotImplemented
+        if not isinstance(other, Line):
+            return NotImplemented
+        return (self.node, self.text) == (other.node, other.text)
 
 
 class Lines(list[Line]):

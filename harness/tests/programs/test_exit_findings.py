@@ -17,16 +17,16 @@ SOURCE = """
 
 int main(int argc, char **argv)
 {
-	struct pollfd hangup = {0};
-	votequorum_handle_t handle;
+    struct pollfd hangup = {0};
+    votequorum_handle_t handle;
 
-	if (votequorum_initialize(&handle, &(votequorum_callbacks_t){0}) != CS_OK || votequorum_fd_get(handle, &hangup.fd) != CS_OK)
-		return 0;
-	hangup.fd = access("fixed", F_OK) == 0 ? -1 : hangup.fd;
-	if (poll(&hangup, 1, atoi(argv[1])) == 0)
-		return 0;
-	usleep(atoi(argv[2]));
-	return 3;
+    if (votequorum_initialize(&handle, &(votequorum_callbacks_t){0}) != CS_OK || votequorum_fd_get(handle, &hangup.fd) != CS_OK)
+        return 0;
+    hangup.fd = access("fixed", F_OK) == 0 ? -1 : hangup.fd;
+    if (poll(&hangup, 1, atoi(argv[1])) == 0)
+        return 0;
+    usleep(atoi(argv[2]));
+    return 3;
 }
 """
 DAEMON, JOB = "./app -1 0", "./app 4000 0"

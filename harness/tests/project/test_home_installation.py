@@ -15,9 +15,9 @@ TEST = """
 #include <votesim.h>
 int main(void)
 {
-	struct votesim *sim = votesim_open("{cluster: {nodes: 1}}");
-	sleep(3600);
-	return votesim_close(sim);
+    struct votesim *sim = votesim_open("{cluster: {nodes: 1}}");
+    sleep(3600);
+    return votesim_close(sim);
 }
 """
 USE = """
