@@ -4,6 +4,7 @@
  */
 #include "sim/probe/probe_account.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"

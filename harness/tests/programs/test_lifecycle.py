@@ -234,7 +234,7 @@ def test_probe_says_if_no_run_takes_quorum(program, directory):
     for cluster, is_unchecked in (TWO_NODES, True), ({"nodes": 2}, False):
         (directory / "two.yaml").write_text(json.dumps({"scenario": "two", "cluster": cluster, "steps": [{"start": "all"}]}))
         done = test_probe.probe(program, directory, ["./lives"], *test_probe.ROLE, "--grace=3s", "--only=probe-[cq][ou]*", "two.yaml")
-        assert (done.returncode, "no run took quorum from a running corosync" in done.stdout) == (0, is_unchecked), done.stdout
+        assert (done.returncode, "not applicable: whether it gives up its role when quorum is lost" in done.stdout) == (0, is_unchecked), done.stdout
 
 
 def test_the_time_inside_a_delayed_call_is_no_grace_period(run):

@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/base/text_wrap.h"
+#include "sim/command/commands.h"
 
 #define CHANGES_WIDTH 100u
 #define CHANGES_INDENT 4u
