@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/judge/programs/client_rules.h"
+#include "sim/judge/programs/descriptor_trend.h"
 #include "sim/judge/warnings.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/stalls.h"
@@ -32,7 +32,7 @@ struct monitored_client {
 	uint64_t starting_ns; /* when it was last seen not to have called */
 	/* A generation of descriptors ends with its first connection, and with the first after each failure. */
 	struct open_descriptors descriptors;
-	uint32_t generation;
+	uint32_t generation, rested_generation; /* the latter when they were last counted at rest */
 	bool is_reconnecting;
 	uint64_t started_ns, generation_ns; /* when it has started; when the latest generation has ended */
 };
@@ -92,7 +92,7 @@ static void report_waits(const struct client_monitor *monitor, uint32_t program,
 }
 
 /* While a program starts up, another thread may open its files at the pace of the retries. */
-static void report_descriptors(struct client_monitor *monitor, uint32_t program, enum log_flag flag)
+static void report_descriptors(struct client_monitor *monitor, uint32_t program, uint32_t flag)
 {
 	struct monitored_client *client = &monitor->clients[program];
 	const uint64_t now_ns = engine_now_ns(monitor->engine);
@@ -117,10 +117,16 @@ static void report_kept_descriptors(struct client_monitor *monitor, const struct
 
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		struct monitored_client *client = &monitor->clients[i];
+		const uint64_t quiet_ns = engine_now_ns(monitor->engine) - client->generation_ns;
 
-		if (client->generation <= LEAK_GROWTHS || !backend_program_lives(&monitor->backend->programs[i]) ||
-		    engine_now_ns(monitor->engine) - client->generation_ns <
-			    scenario->programs[i].grace_ns / (is_last ? 2 : 1))
+		if (!backend_program_lives(&monitor->backend->programs[i]) ||
+		    quiet_ns < scenario->programs[i].grace_ns / 2)
+			continue;
+		if (client->generation > 1 && client->rested_generation != client->generation &&
+		    !client->is_reconnecting)
+			report_descriptors(monitor, i, LOG_RESTING_DESCRIPTORS);
+		client->rested_generation = client->generation;
+		if (client->generation <= LEAK_GROWTHS || (!is_last && quiet_ns < scenario->programs[i].grace_ns))
 			continue;
 		open_descriptors_update(&client->descriptors, monitor->engine, i, client->generation);
 		report(monitor, i, LOG_DESCRIPTORS | LOG_IDLE_DESCRIPTORS,
@@ -133,7 +139,7 @@ static void note_client_start(const struct client_monitor *monitor, struct monit
 {
 	client->has_called = false;
 	client->is_reconnecting = true;
-	client->generation = client->descriptors.count = 0;
+	client->generation = client->rested_generation = client->descriptors.count = 0;
 	client->started_ns = engine_now_ns(monitor->engine);
 }
 

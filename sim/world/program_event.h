@@ -30,6 +30,7 @@ enum program_event_kind {
 	PROGRAM_IS_REFUSED,
 	PROGRAM_HAS_DESCRIPTORS,   /* count */
 	PROGRAM_IDLED_WITH,        /* count: of descriptors */
+	PROGRAM_RESTS_WITH,        /* count: of descriptors, some time after a reconnection */
 	PROGRAM_KEEPS_DESCRIPTORS, /* count: of its connections and reconnections from which some have remained */
 	PROGRAM_SPINS,             /* is_runaway */
 	PROGRAM_RETRIES_HOT,

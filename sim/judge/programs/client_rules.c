@@ -5,6 +5,7 @@
  * 1. A change of membership or quorum leaves it behind in each library in which it has no tracking connection.
  * 2. It catches up by a successful query, or by reading an event. A trackstart alone delivers nothing.
  * 3. It is deaf if it stays behind for its grace period: in both libraries, or in one in which it has lost its tracking.
+ * 4. It is also deaf if one of its listeners does so after a failure, whatever the others do: see listeners.c.
  *
  * The grace period begins anew after each injected fault, and after each time in which it could not have reached corosync.
  * An error that the program has brought about itself is no excuse.
@@ -17,8 +18,10 @@
 #include "sim/base/xxhash.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/descriptor_trend.h"
 #include "sim/judge/programs/group_use.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/listeners.h"
 #include "sim/scenario/program_faults.h"
 
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
@@ -46,48 +49,47 @@ struct client_event {
 struct library_use {
 	uint64_t behind_since_ns;
 	uint64_t asked_ns; /* its latest successful query */
-	uint32_t is_behind;
-	uint32_t wants_tracking;
-};
-
-struct descriptor_counts {
-	uint32_t most, fewest; /* the latter before they began to grow */
-	uint32_t growths;
+	uint64_t is_behind;
 };
 
 /* Of the changes that have led to one membership. */
 struct ring_samples {
 	uint64_t digest; /* 0: unused */
-	struct descriptor_counts counts;
-	uint32_t reserved;
+	struct descriptor_trend trend;
 };
 
 struct watched_instance {
 	struct client_event setback; /* the latest failure, or the latest that happened to its corosync */
 	struct client_event change, last_call;
 	struct library_use libraries[CLIENT_LIBRARY_COUNT];
+	struct listeners listeners;
 	struct group_use group;
 	uint64_t crashes; /* a bit for each executable and signal, by their hash */
 	uint64_t excused_ns;
 	uint64_t changed_ns; /* the first change since it has connected; 0: there was none */
 	uint64_t sampled_ns; /* the latest of `at_reconnections` */
+	uint64_t
+		learned_ns; /* when it last learned that the node has quorum; 0: it has not since the node lacked it */
 	struct ring_samples at_changes[SAMPLED_RINGS];
-	uint32_t sampled_rings; /* so far; a new one replaces the oldest */
-	struct descriptor_counts at_reconnections;
-	uint32_t grown_from, grown_to; /* a growth at reconnections that no quiet period has followed yet; 0: none */
-	uint32_t is_reconnecting;      /* it has had a setback since its descriptors were counted */
-	uint32_t reported;             /* a bit for each rule, from RULE_CLIENT_CRASH on */
-	uint16_t may_have_unread;      /* an event was queued since all its connections were last read */
-	uint16_t has_listened;         /* it has asked for the state or has tracked, so it can miss a change */
-	uint16_t has_called, was_due;  /* in this or an earlier start of it */
+	struct descriptor_trend at_reconnections;
+	uint32_t sampled_rings;       /* so far; a new one replaces the oldest */
+	uint32_t reconnection_causes; /* a bit for each kind of setback since its descriptors were counted */
+	uint16_t keeps_descriptors;   /* a quiet period has confirmed the growth at reconnections */
+	uint16_t has_closed_in_doubt; /* a connection whose last news may have been that quorum is lost */
+	uint32_t reported;            /* a bit for each rule, from RULE_CLIENT_CRASH on */
+	uint16_t may_have_unread;     /* an event was queued since all its connections were last read */
+	uint16_t has_listened;        /* it has asked for the state or has tracked, so it can miss a change */
+	uint16_t has_called, was_due; /* in this or an earlier start of it */
 };
 
 struct watched_connection {
 	uint64_t progress_ns;      /* when it last read an event, or had none to read */
 	uint32_t program_plus_one; /* 0: it is closed */
 	uint32_t asked_flags;
-	uint16_t is_tracking;
-	uint16_t has_asked; /* for the state, since its last event */
+	uint8_t is_tracking;
+	uint8_t has_asked; /* for the state, since its last event */
+	uint8_t doubts; /* how often it must yet learn of quorum; twice if it may read of a loss at the same time */
+	uint8_t is_new; /* it has learned nothing yet */
 	uint32_t queued, read;
 	uint32_t needed;   /* how many events it must read to get the latest of quorum or membership */
 	uint32_t nodelist; /* likewise for the latest of membership; 0: it has had none */
@@ -322,7 +324,7 @@ static void check_deaf(const struct judge *judge, uint32_t program)
 		tracker = find_tracker(judge, program, i);
 		overdue += !tracker || tracker->read >= tracker->needed; /* else that is `unread` */
 		trackers += tracker != NULL;
-		if (!tracker && libraries[i].wants_tracking)
+		if (!tracker && listeners_lack_tracker(&instance->listeners, i))
 			library = i == LIBRARY_QUORUM ? " through libquorum" : " through libvotequorum";
 	}
 	if ((!*library && overdue < CLIENT_LIBRARY_COUNT) || uses_only_groups(judge, program))
@@ -333,6 +335,24 @@ static void check_deaf(const struct judge *judge, uint32_t program)
 	else
 		say(what, "it runs on, but has neither tracked nor asked for changes%s for ", library);
 	say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
+	violate(judge, RULE_CLIENT_DEAF, program, variant_of_setback(&instance->setback), what);
+}
+
+static void check_listeners(const struct judge *judge, uint32_t program)
+{
+	const struct watched_instance *instance = instance_of(judge, program);
+	const struct listener *behind = listeners_find_behind(&instance->listeners);
+	char what[512] = "";
+
+	if (!behind || !is_overdue(judge, program, behind->behind_since_ns))
+		return;
+	say(what, "a connection that %s lib%s failed at ",
+	    behind->kind == LISTENER_TRACKS ? "was to track changes through" : "polled",
+	    client_library_name(behind->library));
+	say_seconds(what, behind->failed_ns / SCENARIO_MS);
+	say(what, ", and nothing has taken its place for ");
+	say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
+	say(what, " since a change; only the program's other connections still work");
 	violate(judge, RULE_CLIENT_DEAF, program, variant_of_setback(&instance->setback), what);
 }
 
@@ -392,6 +412,140 @@ static void fall_behind(const struct judge *judge, uint32_t program)
 		library->is_behind = 1;
 		library->behind_since_ns = judge->seen->time_ns;
 	}
+	listeners_note_change(&instance_of(judge, program)->listeners, judge->seen->time_ns);
+}
+
+/* ---- what it knows of quorum ---- */
+
+/* It has read an event, or has got an answer to a query. */
+static void note_news(const struct judge *judge, struct watched_connection *connection)
+{
+	struct watched_instance *instance = instance_of(judge, judge->seen->program_plus_one - 1);
+
+	if (!judge_node(judge, judge->seen->node)->quorate) {
+		connection->doubts = 1;
+		instance->learned_ns = 0;
+	} else if (connection->read >= connection->needed) {
+		if (!instance->learned_ns || connection->doubts ||
+		    (connection->is_new && instance->has_closed_in_doubt))
+			instance->learned_ns = judge->seen->time_ns;
+		instance->has_closed_in_doubt &= !connection->is_new;
+		if (connection->doubts)
+			connection->doubts--;
+		connection->is_new = 0;
+	}
+}
+
+static void note_loss_of_quorum(const struct judge *judge, uint32_t program)
+{
+	instance_of(judge, program)->learned_ns = 0;
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (is_tracker_of(watched_connection_of(judge, i), program))
+			watched_connection_of(judge, i)->doubts = 2;
+}
+
+uint64_t client_knows_of_quorum_ns(const struct judge *judge, uint32_t program)
+{
+	const struct watched_instance *instance = instance_of(judge, program);
+
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (watched_connection_of(judge, i)->program_plus_one == program + 1 &&
+		    watched_connection_of(judge, i)->doubts)
+			return 0;
+	return instance->has_closed_in_doubt ? 0 : instance->learned_ns;
+}
+
+/* ---- leak ---- */
+
+static void check_trend(const struct judge *judge, uint32_t program, const struct descriptor_trend *trend,
+			const char *occasions)
+{
+	char what[512];
+
+	if (!descriptor_trend_grows(trend))
+		return;
+	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
+		       trend->growths, occasions, trend->first, trend->last);
+	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
+}
+
+/* The checks of leaks wait until no further repetition can show that the growth has ended. */
+static void check_leak_at_changes(const struct judge *judge, uint32_t program, const struct ring_samples *samples)
+{
+	check_trend(judge, program, &samples->trend, "repetitions of a change of membership");
+}
+
+static void check_leaks_at_changes(const struct judge *judge, uint32_t program)
+{
+	for (uint32_t i = 0; i < SAMPLED_RINGS; i++)
+		check_leak_at_changes(judge, program, &instance_of(judge, program)->at_changes[i]);
+}
+
+static void check_leaks(const struct judge *judge, uint32_t program)
+{
+	const struct watched_instance *instance = instance_of(judge, program);
+
+	if (instance->keeps_descriptors)
+		check_trend(judge, program, &instance->at_reconnections, "reconnections");
+	check_leaks_at_changes(judge, program);
+}
+
+/* They are counted at the first connection after each setback, when the program is at the same point of its code. */
+static void count_at_reconnection(const struct judge *judge, uint32_t program, uint32_t count)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (instance->at_reconnections.last &&
+	    (!instance->reconnection_causes || instance->sampled_ns == judge->seen->time_ns))
+		return;
+	instance->sampled_ns = judge->seen->time_ns;
+	descriptor_trend_add(&instance->at_reconnections, count, instance->reconnection_causes);
+	instance->keeps_descriptors &= instance->at_reconnections.growths >= LEAK_GROWTHS;
+	instance->reconnection_causes = 0;
+}
+
+/* A sound program keeps descriptors from three times: before and after its first connection, and from its last one. */
+static void confirm_growth(const struct judge *judge, uint32_t program, uint32_t generations)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (instance->at_reconnections.growths < LEAK_GROWTHS)
+		return;
+	instance->keeps_descriptors = generations > LEAK_GROWTHS;
+	if (!instance->keeps_descriptors)
+		instance->at_reconnections = (struct descriptor_trend){0};
+}
+
+/* Only equal changes are compared, because a program may keep a connection to each peer. */
+static void count_at_change(const struct judge *judge, uint32_t program, uint32_t count)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+	const uint64_t ring = judge_node(judge, home_of(judge, program))->ring_digest;
+	struct ring_samples *samples = instance->at_changes;
+
+	while (samples < instance->at_changes + SAMPLED_RINGS && samples->digest != ring)
+		samples++;
+	if (samples == instance->at_changes + SAMPLED_RINGS) {
+		samples = &instance->at_changes[instance->sampled_rings++ % SAMPLED_RINGS];
+		check_leak_at_changes(judge, program, samples);
+		*samples = (struct ring_samples){.digest = ring};
+	}
+	descriptor_trend_add(&samples->trend, count, 1);
+}
+
+static void follow_descriptors(const struct judge *judge, uint32_t program, const struct program_event *event)
+{
+	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
+		count_at_reconnection(judge, program, event->count);
+	if (event->kind == PROGRAM_RESTS_WITH)
+		descriptor_trend_add_at_rest(&instance_of(judge, program)->at_reconnections, event->count);
+	if (event->kind == PROGRAM_KEEPS_DESCRIPTORS)
+		confirm_growth(judge, program, event->count);
+	if (event->kind == PROGRAM_IDLED_WITH)
+		count_at_change(judge, program, event->count);
+	if (judge->scenario->is_open || observed_life_changes(judge) & LIFE_ENDS ||
+	    (event->kind == PROGRAM_KEEPS_DESCRIPTORS && programs_are_ending(judge)))
+		check_leaks(judge, program);
 }
 
 /* ---- calls and events ---- */
@@ -401,7 +555,8 @@ static void note_setback(struct watched_instance *instance, struct client_event 
 	instance->setback = setback;
 	if (setback.kind != CLIENT_EVENT_FAILURE || setback.is_injected)
 		instance->excused_ns = setback.time_ns;
-	instance->is_reconnecting = instance->group.has_setback = 1;
+	instance->group.has_setback = 1;
+	instance->reconnection_causes |= 1u << XXH3_64bits(setback.function, strlen(setback.function)) % 32;
 }
 
 static void note_injected_error(const struct judge *judge, uint32_t program, const struct request_event *request)
@@ -440,6 +595,30 @@ static void end_tracking(const struct judge *judge, struct watched_connection *c
 		fall_behind(judge, connection->program_plus_one - 1);
 }
 
+static struct listener_call observed_call(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	return (struct listener_call){seen->time_ns, seen->client,
+				      (uint8_t)judge->scenario->clients[seen->client].library, seen->process};
+}
+
+static void tell_listeners(const struct judge *judge, const struct watched_connection *connection, bool has_failed)
+{
+	const struct observation *seen = judge->seen;
+	struct listeners *listeners = &instance_of(judge, seen->program_plus_one - 1)->listeners;
+
+	if (seen->verb == VERB_TRACKSTART && connection->asked_flags & TRACKS_CHANGES)
+		listeners_note_trackstart(listeners, observed_call(judge),
+					  has_failed ? TRACKSTART_FAILED : TRACKSTART_DONE);
+	else if (seen->verb == VERB_TRACKSTART || seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE)
+		listeners_note_query(listeners, observed_call(judge), has_failed);
+	else if (seen->verb == VERB_FINALIZE || (seen->verb == VERB_TRACKSTOP && !has_failed))
+		listeners_note_close(listeners, observed_call(judge));
+	if (seen->number == VQ_ERR_LIBRARY)
+		listeners_note_loss(listeners, seen->client, seen->time_ns);
+}
+
 static void note_reply(const struct judge *judge, struct watched_connection *connection)
 {
 	const struct observation *seen = judge->seen;
@@ -447,11 +626,13 @@ static void note_reply(const struct judge *judge, struct watched_connection *con
 	struct watched_instance *instance = instance_of(judge, seen->program_plus_one - 1);
 	struct client_event call = {seen->time_ns, CLIENT_EVENT_SUCCESS, seen->verb, .error = (uint32_t)seen->number};
 	struct library_use *library = &instance->libraries[linked];
+	const bool has_failed = is_call_failure((int)seen->number) || judge_client(judge, seen->client)->fault;
 
 	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(linked),
 		       verb_name(seen->verb));
 	instance->has_called = 1;
-	if (is_call_failure((int)seen->number) || judge_client(judge, seen->client)->fault) {
+	tell_listeners(judge, connection, has_failed);
+	if (has_failed) {
 		call.kind = CLIENT_EVENT_FAILURE;
 		/* corosync refuses connections until its first sync has ended, which is part of an outage. */
 		call.is_injected = judge_client(judge, seen->client)->fault || seen->verb == VERB_DISPATCH ||
@@ -463,7 +644,8 @@ static void note_reply(const struct judge *judge, struct watched_connection *con
 		return;
 	}
 	if (seen->verb == VERB_FINALIZE || seen->verb == VERB_TRACKSTOP) {
-		library->wants_tracking &= !connection->is_tracking;
+		instance->has_closed_in_doubt |= connection->doubts != 0;
+		connection->doubts = 0;
 		end_tracking(judge, connection);
 		return;
 	}
@@ -478,6 +660,7 @@ static void note_reply(const struct judge *judge, struct watched_connection *con
 		library->is_behind = 0;
 		library->asked_ns = seen->time_ns;
 		instance->has_listened = connection->has_asked = 1;
+		note_news(judge, connection);
 	}
 }
 
@@ -497,23 +680,26 @@ static void follow_connection(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct watched_connection *connection = watched_connection_of(judge, seen->client);
-	struct library_use *library = &instance_of(judge, seen->program_plus_one - 1)
-					       ->libraries[judge->scenario->clients[seen->client].library];
+	struct watched_instance *instance = instance_of(judge, seen->program_plus_one - 1);
+	struct library_use *library = &instance->libraries[judge->scenario->clients[seen->client].library];
 
 	if (seen->kind == OBSERVE_CALL && seen->verb == VERB_INITIALIZE) {
-		*connection = (struct watched_connection){.program_plus_one = seen->program_plus_one};
+		*connection = (struct watched_connection){.program_plus_one = seen->program_plus_one, .is_new = 1};
 	} else if (seen->kind == OBSERVE_CALL && seen->verb == VERB_TRACKSTART) {
 		connection->asked_flags = seen->request->flags;
-		library->wants_tracking |= (seen->request->flags & TRACKS_CHANGES) != 0;
+		if (connection->asked_flags & TRACKS_CHANGES)
+			listeners_note_trackstart(&instance->listeners, observed_call(judge), TRACKSTART_CALLED);
 	} else if (seen->kind == OBSERVE_REPLY) {
 		note_reply(judge, connection);
 	} else if (seen->kind == OBSERVE_QUEUED) {
 		note_queued(connection, seen->notification->kind, seen->time_ns);
-		instance_of(judge, seen->program_plus_one - 1)->may_have_unread = 1;
+		instance->may_have_unread = 1;
 	} else if (seen->kind == OBSERVE_READ) {
 		connection->read += seen->count;
 		connection->progress_ns = seen->time_ns;
 		library->is_behind &= !connection->needed; /* expected votes are not the state */
+		if (connection->needed)
+			note_news(judge, connection);
 	}
 }
 
@@ -526,8 +712,12 @@ static void follow_node(const struct judge *judge, uint32_t program)
 	switch (seen->kind) {
 	case OBSERVE_NODE_DOWN:
 		for (uint32_t i = 0; i < judge->check->client_count; i++)
-			if (judge->scenario->clients[i].node == seen->node)
+			if (judge->scenario->clients[i].node == seen->node) {
 				*watched_connection_of(judge, i) = (struct watched_connection){0};
+				listeners_note_loss(&instance->listeners, i, seen->time_ns);
+			}
+		instance->learned_ns = 0;
+		check_leaks_at_changes(judge, program);
 		event.kind = CLIENT_EVENT_DISCONNECTED;
 		instance->group.unread_plus_one = 0;
 		memset(instance->at_changes, 0, sizeof instance->at_changes);
@@ -541,6 +731,8 @@ static void follow_node(const struct judge *judge, uint32_t program)
 		if (judge_node(judge, seen->node)->quorate == (seen->number != 0))
 			break;
 		event.kind = seen->number ? CLIENT_EVENT_QUORUM_GAINED : CLIENT_EVENT_QUORUM_LOST;
+		if (!seen->number)
+			note_loss_of_quorum(judge, program);
 		__attribute__((fallthrough));
 	case OBSERVE_RING:
 		instance->change = event;
@@ -554,71 +746,6 @@ static void follow_node(const struct judge *judge, uint32_t program)
 }
 
 /* ---- what the monitor reports ---- */
-
-static bool keeps_growing(struct descriptor_counts *counts, uint32_t count)
-{
-	counts->growths = counts->most && count > counts->most ? counts->growths + 1 : 0;
-	if (count > counts->most)
-		counts->most = count;
-	if (!counts->growths)
-		counts->fewest = count;
-	return counts->growths >= LEAK_GROWTHS;
-}
-
-static void report_leak(const struct judge *judge, uint32_t program, uint32_t from, uint32_t to,
-			const char *occasions)
-{
-	char what[512];
-
-	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
-		       LEAK_GROWTHS, occasions, from, to);
-	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
-}
-
-/* They are counted at the first connection after each setback, when the program is at the same point of its code. */
-static void count_at_reconnection(const struct judge *judge, uint32_t program, uint32_t count)
-{
-	struct watched_instance *instance = instance_of(judge, program);
-
-	if (instance->at_reconnections.most &&
-	    (!instance->is_reconnecting || instance->sampled_ns == judge->seen->time_ns))
-		return;
-	instance->sampled_ns = judge->seen->time_ns;
-	instance->is_reconnecting = 0;
-	if (keeps_growing(&instance->at_reconnections, count) && !instance->grown_to) {
-		instance->grown_from = instance->at_reconnections.fewest;
-		instance->grown_to = count;
-	}
-}
-
-/* A sound program keeps descriptors from three times: before and after its first connection, and from its last one. */
-static void confirm_growth(const struct judge *judge, uint32_t program, uint32_t generations)
-{
-	struct watched_instance *instance = instance_of(judge, program);
-
-	if (instance->grown_to && generations > LEAK_GROWTHS)
-		report_leak(judge, program, instance->grown_from, instance->grown_to, "reconnections");
-	else if (instance->grown_to) /* its peak would hide a later leak */
-		instance->at_reconnections = (struct descriptor_counts){0};
-	instance->grown_to = 0;
-}
-
-/* Only equal changes are compared, because a program may keep a connection to each peer. */
-static void count_at_change(const struct judge *judge, uint32_t program, uint32_t count)
-{
-	struct watched_instance *instance = instance_of(judge, program);
-	const uint64_t ring = judge_node(judge, home_of(judge, program))->ring_digest;
-	struct ring_samples *samples = instance->at_changes;
-
-	while (samples < instance->at_changes + SAMPLED_RINGS && samples->digest != ring)
-		samples++;
-	if (samples == instance->at_changes + SAMPLED_RINGS) {
-		samples = &instance->at_changes[instance->sampled_rings++ % SAMPLED_RINGS];
-		*samples = (struct ring_samples){.digest = ring};
-	}
-	if (keeps_growing(&samples->counts, count))
-		report_leak(judge, program, samples->counts.fewest, count, "repetitions of a change of membership");
-}
 
 static void report_crash(const struct judge *judge, uint32_t program, const struct program_event *event)
 {
@@ -663,12 +790,10 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 	const struct program_event *event = program_event_of(seen, program);
 	const uint32_t node = home_of(judge, program);
 
-	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
-		count_at_reconnection(judge, program, event->count);
-	if (event->kind == PROGRAM_KEEPS_DESCRIPTORS)
-		confirm_growth(judge, program, event->count);
-	if (event->kind == PROGRAM_IDLED_WITH)
-		count_at_change(judge, program, event->count);
+	follow_descriptors(judge, program, event);
+	if (event->kind == PROGRAM_LOSES_PROCESS && event->process)
+		listeners_note_exit(&instance->listeners, event->process,
+				    instance_record(judge, program)->tree.processes[event->process].heir);
 	if (event->kind == PROGRAM_IS_REFUSED) {
 		note_setback(instance, (struct client_event){seen->time_ns, .kind = CLIENT_EVENT_REFUSED});
 		instance->has_called = 1;
@@ -726,9 +851,11 @@ static bool was_due(const struct judge *judge, uint32_t program)
 bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct untested_claim *claim)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[number];
+	const struct descriptor_trend *trend;
 
 	if (!declared->grace_ns || !instance_calls_are_observed(judge, number))
 		return true;
+	trend = &instance_of(judge, number)->at_reconnections;
 	claim->at = declared->at;
 	if (!instance_of(judge, number)->has_called) {
 		say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum",
@@ -736,11 +863,12 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 		claim->fix = "see what it prints with -v";
 		return false;
 	}
-	if (instance_of(judge, number)->grown_to && !instance_record(judge, number)->has_violation) {
+	if (descriptor_trend_grows(trend) && !instance_of(judge, number)->keeps_descriptors &&
+	    !instance_record(judge, number)->has_violation) {
 		say(claim->reason,
 		    "client_rules could not check whether %s leaks: its descriptors have grown from %u to %u, and no "
 		    "quiet period has followed",
-		    declared->name, instance_of(judge, number)->grown_from, instance_of(judge, number)->grown_to);
+		    declared->name, trend->first, trend->last);
 		claim->fix = "wait for a grace period after its last reconnection";
 		return false;
 	}
@@ -766,6 +894,7 @@ void client_rules_follow_instance(const struct judge *judge)
 		*instance = (struct watched_instance){.excused_ns = seen->time_ns,
 						      .has_called = instance->has_called,
 						      .was_due = instance->was_due};
+		instance->listeners.has_brief_tracker = scenario_has_tag(judge->scenario, BRIEF_TRACKER_TAG);
 		fall_behind(judge, program);
 		for (uint32_t rule = RULE_CLIENT_CRASH; rule <= RULE_CLIENT_STUCK; rule++)
 			judge_exercise(judge, rule);
@@ -797,18 +926,23 @@ static void follow_program(const struct judge *judge, uint32_t program)
 				instance->libraries[i].behind_since_ns = seen->time_ns;
 		} else if (instance_lives(record)) {
 			check_deaf(judge, program);
+			check_listeners(judge, program);
 			check_unread(judge, program);
 			check_group(judge, program);
 		}
 	}
 	if (request)
 		follow_any_request(judge, program, request);
-	if (seen->kind == OBSERVE_RUN_END)
+	if (seen->kind == OBSERVE_STEP_END && seen->step + 1 == judge->scenario->step_count)
+		check_leaks_at_changes(judge, program);
+	if (seen->kind == OBSERVE_RUN_END) {
+		check_leaks(judge, program);
 		warn_of_real_daemons(judge, program);
-	else if (seen->program_plus_one == program + 1)
+	} else if (seen->program_plus_one == program + 1) {
 		follow_connection(judge);
-	else if (seen->node == home_of(judge, program))
+	} else if (seen->node == home_of(judge, program)) {
 		follow_node(judge, program);
+	}
 }
 
 void client_rules_observe(const struct judge *judge)

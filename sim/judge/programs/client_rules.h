@@ -5,7 +5,6 @@
 #include "sim/judge/checkers.h"
 
 #define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
-#define LEAK_GROWTHS 3u                     /* in a row; fewer may be one-time allocations */
 
 /* The `variant` of a violation names the failure that has caused it. This one stands for none. */
 #define CLIENT_VARIANT_GENERAL 0u
@@ -22,5 +21,7 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 void client_exit_report(const struct judge *judge, enum verb verb);
 /* Has a call of it failed, or has it lost corosync? Only `client_rules` follows that. */
 bool client_has_met_error(const struct judge *judge, uint32_t program);
+/* Since when each of its connections has known that the node has quorum; 0: one may not know. */
+uint64_t client_knows_of_quorum_ns(const struct judge *judge, uint32_t program);
 
 #endif

@@ -100,12 +100,10 @@ static void complete_warning(const struct judge *judge, uint32_t program, struct
 }
 
 /* The instance may live on, and a supervisor may replace the process. */
-static void note_lost_daemon(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+static void note_lost_daemon(const struct judge *judge, uint32_t program, struct exit_watch *watch,
+			     const struct process_end *end)
 {
-	const struct instance_record *record = instance_record(judge, program);
-	const struct process_end *end = &record->failure;
-
-	count_exit(judge, record, watch);
+	count_exit(judge, instance_record(judge, program), watch);
 	if (*watch->warning || end->status == PROCESS_STATUS_UNKNOWN ||
 	    end_reason(judge, program, end) != END_WITHOUT_REASON)
 		return;
@@ -217,5 +215,7 @@ void early_exit_follow_instance(const struct judge *judge)
 	if (changes & LIFE_ENDS)
 		end_watch(judge, program, watch, EXITS, lacks_reason(judge, program));
 	else if (changes & LIFE_FAILS && !instance_record(judge, program)->failure.is_of_first)
-		note_lost_daemon(judge, program, watch);
+		note_lost_daemon(judge, program, watch, &instance_record(judge, program)->failure);
+	else if (changes & LIFE_QUITS)
+		note_lost_daemon(judge, program, watch, &instance_record(judge, program)->quit);
 }

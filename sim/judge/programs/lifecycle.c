@@ -196,6 +196,30 @@ static bool is_failure(const struct judge *judge, const struct process_end *end)
 	return end_reason(judge, (uint32_t)judge->seen->context, end) != END_OF_HELPER;
 }
 
+/*
+ * A supervisor hides that its daemon exits with 0. But a client may also be meant to end after some time, so its exit counts
+ * only if a change has caused it: at once, or twice soon after the client has learned of one, and never otherwise.
+ */
+static void note_success(const struct judge *judge, struct instance_record *record, uint32_t process,
+			 const struct process_end *end)
+{
+	const struct process_record *ended = &record->tree.processes[process];
+	const bool follows_change = ended->learned_ns && end->time_ns - ended->learned_ns <= TOOL_LIFETIME_NS;
+	const bool is_immediate = ended->learned_ns >= record->changed_ns &&
+				  end->time_ns - record->changed_ns <= PIPELINE_LAG_NS && ended->is_notified;
+
+	if (!end->is_of_client || ended->heir || end->client_ns <= TOOL_LIFETIME_NS ||
+	    process_tree_has_client_ancestor(&record->tree, process) ||
+	    end_reason(judge, (uint32_t)judge->seen->context, end) != END_WITHOUT_REASON)
+		return;
+	record->renews_clients |= !follows_change;
+	if (follows_change && !record->renews_clients && (is_immediate || record->has_quit)) {
+		record->quit = *end;
+		record->changes |= LIFE_QUITS;
+	}
+	record->has_quit |= follows_change;
+}
+
 /* A parent that learns of the failure decides the instance's status itself. */
 static void record_process_end(const struct judge *judge, struct instance_record *record,
 			       const struct program_event *event)
@@ -210,6 +234,8 @@ static void record_process_end(const struct judge *judge, struct instance_record
 		record->knows_first_end = event->is_exact && event->status != PROCESS_STATUS_UNKNOWN;
 		return;
 	}
+	if (!end.status && judge->scenario->programs[judge->seen->context].grace_ns)
+		note_success(judge, record, event->process, &end);
 	if (!end.status || record->has_lost_power)
 		return;
 	if (end.feeds_pipe && end.lifetime_ns > PIPELINE_LAG_NS)
@@ -435,6 +461,8 @@ static void note_node(const struct judge *judge, struct instance_record *record)
 
 	if (seen->kind == OBSERVE_PRIMARY && judge_node(judge, seen->node)->quorate != (seen->number != 0))
 		change = seen->number ? GAP_QUORUM_GAINED : GAP_QUORUM_LOST;
+	if (change != GAP_EMPTY)
+		record->changed_ns = seen->time_ns;
 	if (seen->kind == OBSERVE_NODE_DOWN) {
 		change = GAP_OUTAGE;
 		record->connections = record->groups = record->is_throttled = 0;
@@ -457,6 +485,31 @@ static void note_connection(const struct judge *judge, struct instance_record *r
 	record->connections -= reply->verb == VERB_FINALIZE && record->connections;
 }
 
+/* Does the observation show this program reading an event, or getting an answer about the cluster? */
+static bool is_news_for(const struct observation *seen, uint32_t program)
+{
+	if (seen->kind == OBSERVE_REQUEST)
+		return seen->context == program && ((const struct request_event *)seen->data)->phase == REQUEST_READ;
+	return seen->program_plus_one == program + 1 &&
+	       (seen->kind == OBSERVE_READ ||
+		(seen->kind == OBSERVE_REPLY && (seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE)));
+}
+
+/* The changes of its first second may be those that a process has waited for. */
+static void note_reader(const struct judge *judge, struct instance_record *record)
+{
+	const struct observation *seen = judge->seen;
+	struct process_record *reader = &record->tree.processes[seen->process % INSTANCE_PROCESSES];
+
+	if (!reader->assured_ns && judge_node(judge, seen->node)->quorate)
+		reader->assured_ns = seen->time_ns;
+	if (!reader->assured_ns || record->changed_ns <= reader->assured_ns + TOOL_LIFETIME_NS ||
+	    reader->learned_ns >= record->changed_ns)
+		return;
+	reader->learned_ns = seen->time_ns;
+	reader->is_notified = seen->kind != OBSERVE_REPLY;
+}
+
 void lifecycle_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -475,6 +528,8 @@ void lifecycle_observe(const struct judge *judge)
 		if (record->is_gone && record->connections && record->gone_ns < seen->time_ns)
 			record->gone_ns = record->is_gone = 0;
 		record->changes = 0;
+		if (is_news_for(seen, i))
+			note_reader(judge, record);
 		if (seen->kind == OBSERVE_REQUEST && seen->context == i)
 			note_request(record, seen->data, seen->time_ns);
 		else if (seen->kind == OBSERVE_REPLY && seen->program_plus_one == i + 1)

@@ -24,6 +24,7 @@ enum instance_change {
 	LIFE_FAILS = 4,         /* its first process or a daemon ends with a status other than 0: see `failure` */
 	LIFE_LOSES_CLIENTS = 8, /* see is_gone */
 	LIFE_ENDS = 16,         /* its last process */
+	LIFE_QUITS = 32,        /* a daemon below its first process exits with 0 because of a change: see `quit` */
 };
 
 enum lasting_fault {
@@ -64,6 +65,8 @@ struct instance_record {
 	uint64_t blocked_until_ns;    /* in a delayed call, after corosync has exited */
 	struct process_end failure;   /* the latest crash, or end of a daemon with a status other than 0 */
 	struct process_end piped_end; /* the latest that is a failure only if the instance ends with it */
+	struct process_end quit;
+	uint64_t changed_ns; /* the latest change of its node's membership or quorum */
 	struct end_causes causes;
 	uint64_t connected_ns;          /* since when it has had a process that has connected */
 	uint64_t gone_from_ns, gone_ns; /* the last such period that has ended */
@@ -82,7 +85,9 @@ struct instance_record {
 	uint8_t has_looped;      /* so votesim has killed it */
 	uint8_t is_mute;         /* it has closed its output, and logged nothing since */
 	uint8_t knows_first_end; /* so any crash of its first process has had its own event */
-	uint8_t padding[6];
+	uint8_t has_quit;        /* a daemon has exited with 0 right after it had learned of a change */
+	uint8_t renews_clients;  /* one has done so at another time */
+	uint8_t padding[4];
 };
 
 size_t lifecycle_size(const struct scenario *scenario);

@@ -7,8 +7,6 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_faults.h"
 
-#define TOOL_LIFETIME_NS (1000 * SCENARIO_MS + PIPELINE_LAG_NS) /* a tool may sleep once before it asks again */
-
 /* ---- what an instance has met ---- */
 
 static bool stops_corosync(const struct step *step, uint32_t node)
@@ -41,13 +39,11 @@ static bool is_error(const struct judge *judge, uint32_t program)
 	       is_call_failure((int)seen->number);
 }
 
-static bool goes_out_of_service(const struct judge *judge, uint32_t program)
+static bool meets_lack_of_quorum(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
 	const uint32_t home = judge->scenario->programs[program].node;
 
-	if (instance_is_held(judge, program))
-		return true;
 	if (judge_node(judge, home)->quorate)
 		return seen->kind == OBSERVE_PRIMARY && seen->node == home && !seen->number;
 	return program_event_of(seen, program)->kind == PROGRAM_CONNECTS ||
@@ -83,8 +79,10 @@ static void follow_causes(const struct judge *judge, uint32_t program, struct in
 		return;
 	if (is_error(judge, program))
 		causes->error_ns = seen->time_ns;
-	if (goes_out_of_service(judge, program))
-		causes->out_of_service_ns = seen->time_ns;
+	if (meets_lack_of_quorum(judge, program))
+		causes->inquorate_ns = seen->time_ns;
+	if (instance_is_held(judge, program))
+		causes->held_ns = seen->time_ns;
 }
 
 void end_causes_observe(const struct judge *judge)
@@ -184,6 +182,15 @@ static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time
 	       judge->seen->time_ns <= time_ns + judge->scenario->programs[program].grace_ns + RETRY_SLACK_NS;
 }
 
+/* It may take its time to stop. But once it has learned that quorum is back, and has waited again, it has gone on. */
+static bool may_react_to_lack_of_quorum(const struct judge *judge, uint32_t program)
+{
+	const uint64_t known_ns = client_knows_of_quorum_ns(judge, program);
+
+	return is_recent(judge, program, instance_record(judge, program)->causes.inquorate_ns) &&
+	       !(known_ns && judge->seen->time_ns > known_ns + PIPELINE_LAG_NS);
+}
+
 /* probe stops the corosync of the other programs too, and does not know which of them need it. */
 static bool has_lost_corosync(const struct judge *judge, uint32_t program)
 {
@@ -224,7 +231,7 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 	if (causes->has_lost_corosync || is_recent(judge, program, causes->error_ns))
 		return END_AFTER_ERROR;
 	if (!(causes->has_connected || causes->has_connected_before) || !judge_node(judge, declared->node)->quorate ||
-	    is_recent(judge, program, causes->out_of_service_ns))
+	    is_recent(judge, program, causes->held_ns) || may_react_to_lack_of_quorum(judge, program))
 		return END_OUT_OF_SERVICE;
 	return END_WITHOUT_REASON;
 }

@@ -6,6 +6,7 @@
 #include "sim/world/program_event.h"
 
 #define PIPELINE_LAG_NS (100 * SCENARIO_MS) /* between the exits of its processes, if the clock runs */
+#define TOOL_LIFETIME_NS (1000 * SCENARIO_MS + PIPELINE_LAG_NS) /* a tool may sleep once before it asks again */
 
 struct process_end {
 	uint64_t time_ns;
@@ -39,7 +40,8 @@ enum end_reason {
 /* What an instance has met since its start: a part of its record. */
 struct end_causes {
 	uint64_t seen_ns, blocked_ns; /* for how long corosync could not have answered it, until the former */
-	uint64_t out_of_service_ns;   /* when it last lost quorum, began without it, or a fault held it; 0: never */
+	uint64_t inquorate_ns;        /* when it last lost quorum, or began without it; 0: never */
+	uint64_t held_ns;             /* when a fault last held it */
 	uint64_t error_ns;            /* when a call, corosync or its disk last failed */
 	uint8_t has_had_client;
 	uint8_t has_lost_corosync; /* and has not reached it since; calls then fail unobserved, however much later */

@@ -15,6 +15,14 @@ uint32_t process_tree_oldest(const struct process_tree *tree, uint64_t among)
 	return oldest;
 }
 
+bool process_tree_has_client_ancestor(const struct process_tree *tree, uint32_t process)
+{
+	do
+		process = tree->processes[process].parent;
+	while (process && !(tree->clients & process_mask(process)));
+	return process != 0;
+}
+
 static void add_child(struct process_tree *tree, const struct program_event *event, uint64_t now_ns)
 {
 	const uint32_t parent =
