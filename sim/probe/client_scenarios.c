@@ -129,9 +129,26 @@ static const struct moment {
 	[MOMENT_RECONNECT_ALONE] = {"at-reconnect-alone", "when it reconnects without quorum",
 				    STARTUP "stop: $own; stop: $others; ", "start: $own", JOIN("$others"), false,
 				    false},
+	[MOMENT_RETURN] = {"after-return", "after a node has returned", STARTUP "stop: $peer; ", "start: $peer", NULL,
+			   false, false},
 	[MOMENT_REGAIN] = {"after-regain", "after quorum has returned", STARTUP "stop: $voters; wait: $resume; ",
 			   JOIN("$voters"), LOSE, true, false},
 };
+
+#define SUFFIX_BYTES 24u
+
+/* The scenarios for the first caller of a function have no such suffix, so their names do not depend on the others. */
+static const char *caller_suffix(const struct surveyed_request *request, char text[SUFFIX_BYTES])
+{
+	(void)snprintf(text, SUFFIX_BYTES, "-caller-%u", request->origin);
+	return request->origin > 1 ? text : "";
+}
+
+static struct surveyed_request request_of_origin(const struct call_origin *origin)
+{
+	return (struct surveyed_request){origin->event, .nth_of_call = origin->nth, .after_ns = origin->after_ns,
+					 .origin = origin->number};
+}
 
 /* "library: cmap, call: get, nth: 2" */
 static char *request_keys(const struct surveyed_request *request)
@@ -148,10 +165,12 @@ static void add_gap(struct client_writer *writer, const struct moment *moment, c
 		    bool restarts)
 {
 	const char *change = restarts ? "restart" : moment->has_quorum ? "loss" : "gain";
-	char *keys = request_keys(request), number[16] = "";
+	char *keys = request_keys(request), number[SUFFIX_BYTES] = "";
 
 	if (request->nth_of_function > 1)
 		(void)snprintf(number, sizeof number, "-%u", request->nth_of_function);
+	if (request->origin)
+		(void)caller_suffix(request, number);
 	add_derived(writer, text_format("%s-before-%s%s-%s", change, request->event.function, number, moment->name),
 		    text_format("%s just before the program's %s() %s.",
 				restarts             ? "corosync restarts"
@@ -186,6 +205,25 @@ static void add_gaps(struct client_writer *writer, uint32_t nth)
 			if (moments[i].restarts && !request->is_in_loop)
 				add_gap(writer, &moments[i], request, true);
 		}
+}
+
+/* The first calls of a function have their gaps already, whoever makes them. */
+static void add_gaps_of_callers(struct client_writer *writer, enum survey_moment moment)
+{
+	const struct call_origins *origins = &writer->survey->moments[moment].origins;
+
+	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+		struct surveyed_request request = request_of_origin(each);
+
+		request.nth_of_call = each->nth_sent;
+		if (each->number == 1 || each->nth_sent <= REQUESTS_OF_A_KIND || !each->is_first_of_connection ||
+		    each->event.call == VERB_DISPATCH || request_ignores_cluster(&each->event) ||
+		    (moment >= MOMENT_RECONNECT && writer->survey->respawns))
+			continue;
+		add_gap(writer, &moments[moment], &request, false);
+		if (moments[moment].restarts)
+			add_gap(writer, &moments[moment], &request, true);
+	}
 }
 
 /* ---- a change during the program's own timers ---- */
@@ -232,24 +270,33 @@ static const struct injection {
 	const char *before, *extent, *after; /* the steps around the fault, and its further keys */
 	enum survey_phase phase;             /* whose calls it applies to */
 	bool is_about_role;                  /* then it has no silence and no final change */
+	enum survey_moment
+		moment; /* that has the same steps, so that `nth` can select its calls; MOMENT_COUNT: none */
 } injections[] = {
-	{"", "at start-up", "start: all; ", "", "run: $app", SURVEY_STARTUP, false},
-	{"-later", "after start-up", STARTUP "stop: $peer; ", "", "start: $peer", SURVEY_CHANGES, false},
+	{"", "at start-up", "start: all; ", "", "run: $app", SURVEY_STARTUP, false, MOMENT_START},
+	{"-later", "after start-up", STARTUP "stop: $peer; ", "", "start: $peer", SURVEY_CHANGES, false,
+	 MOMENT_RETURN},
 	{"-after-restart", "after a restart of corosync", STARTUP "stop: $own; ", "", "start: $own", SURVEY_RESTART,
-	 false},
+	 false, MOMENT_RECONNECT},
 	{"-during-loss", "throughout a loss of quorum", STARTUP, ", for: $delayed", "stop: $voters; wait: $delayed",
-	 SURVEY_CHANGES, true},
+	 SURVEY_CHANGES, true, MOMENT_COUNT},
 	{"-without-quorum", "at a start without quorum", "start: $own; ", "", "run: $app; wait: $grace",
-	 SURVEY_STARTUP, true},
+	 SURVEY_STARTUP, true, MOMENT_START_ALONE},
 	{"-later-without-quorum", "later on, without quorum", STARTUP_ALONE, "",
-	 "setexpected: {node: $own, votes: $raised}; wait: $grace", SURVEY_CHANGES, true},
+	 "setexpected: {node: $own, votes: $raised}; wait: $grace", SURVEY_CHANGES, true, MOMENT_COUNT},
 };
 
-static char *describe_error(const struct request_event *request, int error, bool repeats, const char *when,
+static char *describe_error(const struct surveyed_request *request, int error, bool repeats, const char *when,
 			    const char *cause)
 {
-	return text_format("%s() %s CS_ERR_%s %s%s%s.", request->function, repeats ? "keeps returning" : "returns",
-			   vq_error_name(error), when, cause ? ", as when " : ". ",
+	char call[40] = "";
+
+	if (request->origin > 1)
+		(void)snprintf(call, sizeof call, repeats ? "From call %u on, " : "Call %u of ",
+			       request->nth_of_call);
+	return text_format("%s%s() %s CS_ERR_%s %s%s%s.", call, request->event.function,
+			   repeats ? "keeps returning" : "returns", vq_error_name(error), when,
+			   cause ? ", as when " : ". ",
 			   cause ? cause : "corosync 3.1 is not known to send this error here");
 }
 
@@ -274,32 +321,41 @@ static bool uses_only_corosync_tools(const struct client_writer *writer)
 }
 
 /* LIBRARY ends the connection, and a program may well reconnect at once, so it comes just often enough to show a leak. */
+#define LOST_CONNECTIONS 4u
+
+/* repeats: for how many callers the error is repeated; 0: it comes once. */
 static void add_injection(struct client_writer *writer, const struct injection *injection,
-			  const struct request_event *call, int error, bool repeats)
+			  const struct surveyed_request *request, int error, uint32_t repeats)
 {
+	const struct request_event *call = &request->event;
 	const char *cause = program_fault_cause(call->call, error);
-	const char *extent = !repeats                  ? injection->extent
-			     : error == VQ_ERR_LIBRARY ? ", times: 4"
-						       : ", nth: 1, for: 5s";
+	const uint64_t busy_ns = writer->survey->busy_ns[injection->phase],
+		       call_ns = request->after_ns > busy_ns ? request->after_ns : busy_ns;
 	/* Without quorum a program may exit before the call, and a small cluster loses quorum with one node. */
 	const bool may_miss = injection->is_about_role || (repeats && error == VQ_ERR_LIBRARY) ||
 			      (injection->phase == SURVEY_CHANGES && !writer->client->has_default_cluster);
-	char end[128] = "";
+	char nth[32] = "", times[32], end[128] = "", suffix[SUFFIX_BYTES];
 
+	if (request->nth_of_call > 1 || (repeats && error != VQ_ERR_LIBRARY))
+		(void)snprintf(nth, sizeof nth, ", nth: %u", request->nth_of_call);
+	(void)snprintf(times, sizeof times, ", times: %u", repeats * LOST_CONNECTIONS);
 	/* A script that has its role back after the silence is known to poll. */
 	if (!injection->is_about_role && writer->survey->polls_with_tools && writer->client->active)
-		(void)snprintf(end, sizeof end, "; wait: %llus",
-			       silence_s(writer, writer->survey->busy_ns[injection->phase], repeats));
+		(void)snprintf(end, sizeof end, "; wait: %llus", silence_s(writer, call_ns, repeats));
 	else if (!injection->is_about_role)
-		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE,
-			       pause_s(writer, writer->survey->busy_ns[injection->phase], repeats));
+		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE, pause_s(writer, call_ns, repeats));
 	add_derived(writer,
-		    text_format("%s-%s%s%s", call->function, vq_error_name(error), repeats ? "-repeatedly" : "",
-				injection->suffix),
-		    describe_error(call, error, repeats, injection->words, cause),
-		    text_format("%sfault: {program: $app, library: %s, call: %s, error: %s%s}; %s%s",
+		    text_format("%s%s-%s%s%s", call->function,
+				repeats > 1 ? "-all-callers" : caller_suffix(request, suffix), vq_error_name(error),
+				repeats ? "-repeatedly" : "", injection->suffix),
+		    describe_error(request, error, repeats, injection->words, cause),
+		    text_format("%sfault: {program: $app, library: %s, call: %s, error: %s%s%s}; %s%s",
 				injection->before, client_library_name(call->library), verb_name(call->call),
-				vq_error_name(error), extent, injection->after, end),
+				vq_error_name(error), nth,
+				!repeats                  ? injection->extent
+				: error == VQ_ERR_LIBRARY ? times
+							  : ", for: 5s",
+				injection->after, end),
 		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (may_miss ? MAY_LEAVE_FAULT : 0u) |
 			    (strstr(injection->after, "setexpected") ? MAY_REFUSE_CALL : 0u));
 }
@@ -323,43 +379,70 @@ static bool is_tried(const struct injection *injection, enum verb call, int erro
 	return is_documented || program_fault_cause(call, error);
 }
 
+/* is_later_call: its connection has had an earlier call of this function, whose repeated errors it shares. */
 static void add_errors_of_call(struct client_writer *writer, const struct injection *injection,
-			       enum client_library library, enum verb verb)
+			       const struct surveyed_request *request, bool is_later_call)
 {
-	struct request_event call = {.library = library, .call = verb};
+	const struct request_event *call = &request->event;
 	const struct client_survey *survey = writer->survey;
 	const bool starts_again = injection->phase == SURVEY_RESTART
 					  ? survey->respawns
 					  : injection->phase == SURVEY_CHANGES && survey->polls_with_tools;
 	const bool has_had_all =
-		injection->phase != SURVEY_STARTUP && survey->calls[SURVEY_STARTUP][library] >> verb & 1;
+		injection->phase != SURVEY_STARTUP && survey->calls[SURVEY_STARTUP][call->library] >> call->call & 1;
 	const bool is_repetition = starts_again && !injection->is_about_role && has_had_all;
 	const bool tries_one = is_repetition || uses_only_corosync_tools(writer);
 
-	(void)snprintf(call.function, sizeof call.function, "%s_%s", client_library_name(library), verb_name(verb));
 	for (int error = VQ_ERR_LIBRARY; error <= VQ_ERR_MESSAGE_ERROR; error++) {
-		if (!is_tried(injection, verb, error, has_had_all) ||
+		if (!is_tried(injection, call->call, error, has_had_all || is_later_call) ||
 		    (tries_one && error != (injection->is_about_role ? VQ_ERR_TRY_AGAIN : VQ_ERR_LIBRARY)))
 			continue;
-		add_injection(writer, injection, &call, error, false);
-		if (!injection->is_about_role && !is_repetition &&
+		add_injection(writer, injection, request, error, 0);
+		if (!injection->is_about_role && !is_repetition && !is_later_call &&
 		    (error == VQ_ERR_TRY_AGAIN || error == VQ_ERR_LIBRARY))
-			add_injection(writer, injection, &call, error, true);
+			add_injection(writer, injection, request, error, 1);
 	}
 }
 
-/* After a restart, only the calls that reconnect are new. */
+/* A script repeats the same calls after a restart as after a change. Any other program may have other code for them. */
+static bool is_known_from_changes(const struct client_survey *survey, const struct request_event *call)
+{
+	return survey->calls[SURVEY_CHANGES][call->library] >> call->call & 1 &&
+	       (survey->polls_with_tools ||
+		!call_origins_count(&survey->moments[MOMENT_RECONNECT].origins, call->function, false));
+}
+
 static void add_injections(struct client_writer *writer, const struct injection *injection)
 {
 	const struct client_survey *survey = writer->survey;
 
-	for (enum client_library library = 0; library < CLIENT_LIBRARY_COUNT; library++) {
-		const uint64_t known =
-			injection->phase == SURVEY_RESTART ? survey->calls[SURVEY_CHANGES][library] : 0;
+	for (enum client_library library = 0; library < CLIENT_LIBRARY_COUNT; library++)
+		for (enum verb verb = VERB_INITIALIZE; verb <= VERB_GETQUORATE; verb++) {
+			struct surveyed_request request = {{.library = library, .call = verb}, .nth_of_call = 1};
 
-		for (enum verb call = VERB_INITIALIZE; call <= VERB_GETQUORATE; call++)
-			if ((survey->calls[injection->phase][library] & ~known) >> call & 1)
-				add_errors_of_call(writer, injection, library, call);
+			(void)snprintf(request.event.function, sizeof request.event.function, "%s_%s",
+				       client_library_name(library), verb_name(verb));
+			if (survey->calls[injection->phase][library] >> verb & 1 &&
+			    !(injection->phase == SURVEY_RESTART && is_known_from_changes(survey, &request.event)))
+				add_errors_of_call(writer, injection, &request, false);
+		}
+}
+
+/* Callers that reconnect side by side share the repeated errors, so one scenario has enough for all of them. */
+static void add_injections_of_callers(struct client_writer *writer, const struct injection *injection)
+{
+	const struct call_origins *origins = &writer->survey->moments[injection->moment].origins;
+
+	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+		const struct surveyed_request request = request_of_origin(each);
+		const uint32_t callers = call_origins_count(origins, each->event.function, true);
+
+		if (each->event.library >= CLIENT_LIBRARY_COUNT)
+			continue;
+		if (each->number > 1)
+			add_errors_of_call(writer, injection, &request, !each->is_first_of_connection);
+		else if (callers > 1 && !injection->is_about_role)
+			add_injection(writer, injection, &request, VQ_ERR_LIBRARY, callers);
 	}
 }
 
@@ -376,7 +459,7 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 		error == VQ_ERR_TRY_AGAIN && request_is_flow_controlled(event)
 			? IN_SYNC
 			: program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
-	char *keys = request_keys(request);
+	char *keys = request_keys(request), suffix[SUFFIX_BYTES];
 	struct text_stream steps;
 
 	fprintf(text_open(&steps), "%sfault: {program: $app, %s, error: %s", moment->before, keys,
@@ -386,9 +469,10 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
 		pause_s(writer, request->after_ns, times > 1), moment->quorum_change);
 	add_derived(writer,
-		    text_format("%s-%s%s-%s", event->function, vq_error_name(error), times > 1 ? "-repeatedly" : "",
-				moment->name),
-		    describe_error(event, error, times > 1, moment->words, cause), text_close(&steps),
+		    text_format("%s%s-%s%s-%s", event->function,
+				times > REPEATED_ERRORS ? "-all-callers" : caller_suffix(request, suffix),
+				vq_error_name(error), times > 1 ? "-repeatedly" : "", moment->name),
+		    describe_error(request, error, times > 1, moment->words, cause), text_close(&steps),
 		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
 }
 
@@ -463,6 +547,68 @@ static void add_request_errors(struct client_writer *writer, enum survey_moment 
 	}
 }
 
+/* The moment whose scenarios stand for this one's, unless this one has more callers of the function. */
+static enum survey_moment moment_like(enum survey_moment moment, enum client_library library)
+{
+	if (moment == MOMENT_START_ALONE || moment == MOMENT_RECONNECT_ALONE)
+		return moment == MOMENT_START_ALONE ? MOMENT_START : MOMENT_RECONNECT;
+	if (moment == MOMENT_LOSS || moment == MOMENT_GAIN)
+		return MOMENT_LEAVE;
+	return moment == MOMENT_LEAVE && library < CLIENT_LIBRARY_COUNT ? MOMENT_RETURN : moment;
+}
+
+static bool has_own_errors(const struct client_survey *survey, enum survey_moment moment,
+			   const struct request_event *event)
+{
+	const enum survey_moment like = moment_like(moment, event->library);
+
+	if (like == moment)
+		return event->library >= CLIENT_LIBRARY_COUNT;
+	return call_origins_count(&survey->moments[moment].origins, event->function, false) >
+	       call_origins_count(&survey->moments[like].origins, event->function, false);
+}
+
+/* What add_request_errors() and the injections have left out, because they go by the name of a function. */
+static void add_request_errors_of_callers(struct client_writer *writer, enum survey_moment number)
+{
+	const struct client_survey *survey = writer->survey;
+	const struct call_origins *origins = &survey->moments[number].origins;
+	const struct moment *moment = &moments[number];
+
+	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+		struct surveyed_request request = request_of_origin(each);
+		const uint32_t callers = call_origins_count(origins, each->event.function, true);
+
+		if (each->event.call == VERB_DISPATCH || !has_own_errors(survey, number, &each->event) ||
+		    (number >= MOMENT_RECONNECT && survey->respawns))
+			continue;
+		if (each->number > 1 || has_had_errors(survey, number, &each->event)) {
+			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY, 1);
+			add_request_error(writer, moment, &request, VQ_ERR_TRY_AGAIN, 1);
+		} else if (number == MOMENT_START && callers > 1) {
+			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY, callers * REPEATED_ERRORS);
+		}
+	}
+}
+
+/* They come last, so that PROBE_RUNS_MAX cuts them off first. */
+static void add_further_callers(struct client_writer *writer)
+{
+	const enum survey_moment end =
+		writer->survey->polls_with_tools || writer->client->is_repeated ? MOMENT_START_ALONE : MOMENT_RETURN;
+
+	if (uses_only_corosync_tools(writer))
+		return;
+	for (const struct injection *each = injections; each < injections + COUNT_OF(injections); each++)
+		if ((each->moment < end || (each->moment == MOMENT_RETURN && end == MOMENT_RETURN)) &&
+		    (writer->client->active || !each->is_about_role))
+			add_injections_of_callers(writer, each);
+	for (enum survey_moment moment = 0; moment < end; moment++) {
+		add_request_errors_of_callers(writer, moment);
+		add_gaps_of_callers(writer, moment);
+	}
+}
+
 static void add_multicast_error(struct client_writer *writer, enum survey_moment number)
 {
 	const struct surveyed_request *first = &writer->survey->moments[number].multicast;
@@ -476,8 +622,8 @@ static void add_multicast_error(struct client_writer *writer, enum survey_moment
 		(void)snprintf(nth, sizeof nth, "nth: %u, ", first->nth_of_library);
 	add_derived(
 		writer, text_format("cpg-mcast-joined-try-again-%s", moment->name),
-		describe_error(&(struct request_event){.function = "cpg_mcast_joined"}, VQ_ERR_TRY_AGAIN, true,
-			       moment->words, IN_SYNC),
+		describe_error(&(struct surveyed_request){.event.function = "cpg_mcast_joined"}, VQ_ERR_TRY_AGAIN,
+			       true, moment->words, IN_SYNC),
 		text_format("%sfault: {program: $app, library: cpg, error: TRY_AGAIN, %sfor: %llus}; %s; wait: %llus",
 			    moment->before, nth, seconds, moment->step, silence_s(writer, 2 * first->after_ns, true)),
 		FAILS_MULTICASTS | MAY_LEAVE_FAULT);
@@ -528,6 +674,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	}
 	for (uint32_t nth = 2; nth <= REQUESTS_OF_A_KIND; nth++)
 		add_gaps(&writer, nth);
+	add_further_callers(&writer);
 	return writer.scenarios;
 }
 

@@ -15,6 +15,7 @@ struct surveyor {
 	const struct scenario *scenario;
 	enum survey_moment moment;
 	uint32_t moment_step;
+	struct origin_finder *origins;
 	uint32_t request_counts[PROGRAM_LIBRARY_COUNT];
 	uint64_t moment_ns, step_ns;
 	struct request_event previous;       /* of the moment */
@@ -30,13 +31,15 @@ struct surveyor {
 	uint64_t phase_ns;
 	uint32_t tool_exits;
 	bool has_lasting_client;
-	uint64_t claimed_ns; /* when it took the role with quorum; NO_TIME: it has not, or has exited at once */
+	uint64_t trackers; /* a bit for each client that tracks changes, by the remainder of its number */
+	uint64_t living,
+		former_trackers; /* a bit for each process; for each of those that has closed such a client */
+	uint64_t claimed_ns;     /* when it took the role with quorum; NO_TIME: it has not, or has exited at once */
 };
 
 /* ---- the requests of a moment ---- */
 
-/* Its result and its effect are the same before and after a change of membership. */
-static bool ignores_cluster(const struct request_event *event)
+bool request_ignores_cluster(const struct request_event *event)
 {
 	static const char *const functions[] = {"cmap_initialize",
 						"cmap_initialize_map",
@@ -84,12 +87,12 @@ static void note_request(struct surveyor *surveyor, const struct request_event *
 	if (added.nth_of_call <= REQUESTS_OF_A_KIND) {
 		ALWAYS(requests->count < MOMENT_REQUESTS_MAX);
 		added.is_of_respawned = surveyor->is_caller_respawned;
-		added.repeats_gap = surveyor->gap_ns == now_ns && ignores_cluster(event);
+		added.repeats_gap = surveyor->gap_ns == now_ns && request_ignores_cluster(event);
 		surveyor->repetition = is_repetition ? &requests->list[requests->count] : NULL;
 		surveyor->gap_ns = now_ns;
 		requests->list[requests->count++] = added;
 	}
-	if (!ignores_cluster(event))
+	if (!request_ignores_cluster(event))
 		surveyor->gap_ns = NO_TIME;
 }
 
@@ -173,6 +176,11 @@ static void follow_moment(struct surveyor *surveyor, const struct observation *s
 	surveyor->has_stopped |= seen->kind == OBSERVE_NODE_DOWN;
 	if (seen->step == surveyor->moment_step)
 		surveyor->moment_ns = surveyor->step_ns;
+	origin_finder_observe(surveyor->origins, surveyor->scenario, seen,
+			      seen->step - surveyor->moment_step <= 1 ? seen->time_ns - surveyor->moment_ns
+								      : UINT64_MAX);
+	if (surveyor->moment == MOMENT_RETURN)
+		return;
 	if (seen->kind == OBSERVE_STEP_END && seen->step == surveyor->moment_step &&
 	    seen->time_ns - surveyor->step_ns > *longest_ns)
 		*longest_ns = seen->time_ns - surveyor->step_ns;
@@ -278,6 +286,27 @@ static void note_life(void *ctx, const struct judge *judge)
 	}
 }
 
+static void note_trackers(struct surveyor *surveyor, const struct observation *seen)
+{
+	const struct program_event *event = program_event_of(seen, PROBED_PROGRAM);
+	const uint64_t client = UINT64_C(1) << seen->client % 64;
+
+	if (event->kind == PROGRAM_FORKS || event->kind == PROGRAM_LOSES_PROCESS)
+		surveyor->former_trackers &= ~process_mask(event->process);
+	if (event->kind == PROGRAM_FORKS)
+		surveyor->living |= process_mask(event->process);
+	if (event->kind == PROGRAM_LOSES_PROCESS) /* the end of its connections may follow */
+		surveyor->living &= ~process_mask(event->process);
+	if (seen->program_plus_one != PROBED_PROGRAM + 1 || seen->kind != OBSERVE_CALL)
+		return;
+	if (seen->verb == VERB_TRACKSTART && seen->request->flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY))
+		surveyor->trackers |= client;
+	if ((seen->verb != VERB_FINALIZE && seen->verb != VERB_TRACKSTOP) || !(surveyor->trackers & client))
+		return;
+	surveyor->trackers &= ~client;
+	surveyor->former_trackers |= process_mask(seen->process) & surveyor->living;
+}
+
 static void follow_phases(struct surveyor *surveyor, const struct world_view *view, const struct observation *seen)
 {
 	const struct scenario *scenario = surveyor->scenario;
@@ -286,6 +315,8 @@ static void follow_phases(struct surveyor *surveyor, const struct world_view *vi
 
 	if (verb == VERB_STOP)
 		(void)view->getinfo(view->world, scenario->programs[PROBED_PROGRAM].node, 0, &surveyor->survey->info);
+	if (surveyor->phase == SURVEY_STARTUP)
+		note_trackers(surveyor, seen);
 	surveyor->phase += verb == VERB_STOP || verb == VERB_CRASH;
 	if (verb == VERB_STOP || verb == VERB_CRASH || verb == VERB_RUN)
 		surveyor->phase_ns = seen->time_ns;
@@ -333,11 +364,29 @@ static void *begin_survey(const struct scenario *scenario, const void *settings)
 
 	surveyor->scenario = scenario;
 	surveyor->claimed_ns = surveyor->gap_ns = NO_TIME;
+	surveyor->origins = origin_finder_open(&surveyor->survey->moments[surveyor->moment].origins, PROBED_PROGRAM);
 	return surveyor;
+}
+
+/* A program has started up when its last lasting connection is in use, even if another has made the same calls before. */
+static void note_late_callers(struct client_survey *survey)
+{
+	const struct call_origins *origins = &survey->moments[MOMENT_START].origins;
+
+	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++)
+		if (each->is_lasting && each->is_first_of_connection && each->event.library < CLIENT_LIBRARY_COUNT &&
+		    each->after_ns > survey->busy_ns[SURVEY_STARTUP])
+			survey->busy_ns[SURVEY_STARTUP] = each->after_ns;
 }
 
 static void *end_survey(void *ctx)
 {
+	const struct surveyor *surveyor = ctx;
+
+	origin_finder_close(surveyor->origins);
+	if (surveyor->moment == MOMENT_START)
+		note_late_callers(surveyor->survey);
+	surveyor->survey->has_brief_tracker |= surveyor->former_trackers != 0;
 	return ctx;
 }
 

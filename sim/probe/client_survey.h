@@ -2,6 +2,7 @@
 #ifndef SIM_PROBE_CLIENT_SURVEY_H
 #define SIM_PROBE_CLIENT_SURVEY_H
 
+#include "sim/probe/call_origins.h"
 #include "sim/probe/cluster_survey.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/run.h"
@@ -24,6 +25,7 @@ enum survey_moment {
 	MOMENT_GAIN,
 	MOMENT_RECONNECT,
 	MOMENT_RECONNECT_ALONE,
+	MOMENT_RETURN, /* of a node that has left; only for its origins */
 	MOMENT_REGAIN, /* only for the delay before the role */
 	MOMENT_COUNT
 };
@@ -34,6 +36,7 @@ struct surveyed_request {
 	uint64_t after_ns;                                     /* since the moment's step began */
 	bool repeats_gap; /* it cannot tell a change of quorum before this request from one before an earlier request */
 	bool is_of_respawned; /* its process was executed after the outage had begun */
+	uint32_t origin;      /* its number, if it stands for a call_origin */
 	bool is_in_loop;      /* the same function precedes and follows it */
 };
 
@@ -41,6 +44,7 @@ struct moment_requests {
 	uint32_t count;
 	struct surveyed_request list[MOMENT_REQUESTS_MAX];
 	struct surveyed_request multicast; /* the first, numbered like a request; nth_of_library 0: none */
+	struct call_origins origins;
 	/* Since the moment's step began: when it first learned of quorum, and when it took the role; 0: it did not. */
 	uint64_t informed_ns, role_ns;
 };
@@ -65,7 +69,8 @@ struct client_survey {
 	bool polls_with_tools; /* it connects only through processes that ask once, and starts them again and again */
 	bool respawns;         /* after an outage it executes its clients of quorum anew, which repeat their start */
 	bool has_own_client;   /* a process that has connected is none of corosync's tools */
-	bool has_runaway;      /* a run took seconds, because it looped without system calls */
+	bool has_brief_tracker; /* at start-up, a process that lives on has tracked changes only for a while */
+	bool has_runaway;       /* a run took seconds, because it looped without system calls */
 };
 
 static inline bool survey_has_client(const struct client_survey *survey)
@@ -99,6 +104,8 @@ void survey_run_watched(const struct scenario *scenario, const struct run_option
 			const struct watcher *watcher, const void *settings, struct run_result *result);
 /* Its first request; NULL: there is none. */
 const struct surveyed_request *survey_find_function(const struct moment_requests *requests, const char *function);
+/* Are its result and its effect the same before and after a change of membership? */
+bool request_ignores_cluster(const struct request_event *event);
 bool run_has_runaway(const struct run_result *result);
 
 /* ---- probe_obstacles.c ---- */

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/listeners.h"
 #include "sim/judge/requests/request_history.h"
 #include "sim/scenario/write_scenario.h"
 
@@ -312,6 +313,7 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		 UNLIKELY_ERROR_TAG},
 		{!(flags & IS_PLAIN) || values->survey->lacks_role, warning_id(WARNING_CANNOT_FAIL)},
 		{flags & TESTS_DISKS && !(flags & SHOWS_SHARED_DATA), warning_id(WARNING_SHARED_DATA)},
+		{values->survey->has_brief_tracker, BRIEF_TRACKER_TAG},
 		{values->client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},

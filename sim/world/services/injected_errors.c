@@ -136,6 +136,7 @@ uint64_t injected_delay_ns(struct world *world, uint32_t connection, struct requ
 
 	if (!*request.function)
 		return 0;
+	request.connection = connection;
 	connection_observe_request(world, connection, &request);
 	if (connection_of(world, connection)->release_ns) /* it waits behind that of another thread */
 		return 0;
