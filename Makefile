@@ -437,6 +437,7 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 	$(PYTHON) -m harness.mutation.cluster_daemons
 	$(PYTHON) -m harness.mutation.request_store
 	$(PYTHON) -m harness.mutation.severity
+	$(PYTHON) -m harness.mutation.habits
 
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check

@@ -254,7 +254,7 @@ def probe_loop(_times: int) -> list[dict]:
 
 def probe_pacemaker(_times: int) -> list[dict]:
     """votesim probe on pacemakerd, without the cluster scenarios; measured once."""
-    return [row(*probe_cost.pacemaker_figure(os.path.join(ROOT, PROGRAM)))]
+    return [row(*figure) for figure in probe_cost.pacemaker_figures(os.path.join(ROOT, PROGRAM))]
 
 
 def stacks(times: int) -> list[dict]:

@@ -3,7 +3,6 @@
 import contextlib
 import functools
 import re
-import statistics
 import subprocess
 import tempfile
 import time
@@ -19,6 +18,10 @@ CLIENTS = ("scenarios/programs/poll.c", "harness/tests/data/clients/exits.c", "h
 LOOP = "while :; do if corosync-quorumtool -s >/dev/null; then echo OK; else echo CRITICAL; fi; sleep 10; done"
 PROBE = ["probe", "-q", "-j2"]
 
+TEST_CLIENTS = Path(ROOT, "harness/tests/data/clients")
+FAULTY = (("backoff", "NO_FINALIZE"), ("backoff", "GIVES_UP"), ("daemon", "DIVIDES"), ("exits", "READS_ONE"), ("poller", "KEEPS_DEAD_HANDLE"),
+          ("threads", "ONE_THREAD_ENDS"))
+
 Figure = tuple[str, str, str, list[str], float]  # what, measured, target, command, value
 
 
@@ -32,14 +35,14 @@ def tree_kilobytes(pid: str) -> int:
     return total
 
 
-def peak_megabytes(command: list[str], directory: str) -> float:
+def peak_megabytes(command: list[str], directory: str, status: int = 0) -> float:
     """Sampled. Raises CalledProcessError."""
     peak = 0
-    with subprocess.Popen(command, cwd=directory, stdout=subprocess.DEVNULL) as process:
+    with subprocess.Popen(command, cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         while process.poll() is None:
             peak = max(peak, tree_kilobytes(str(process.pid)))
             time.sleep(0.005)
-    if process.returncode:
+    if process.returncode != status:
         raise subprocess.CalledProcessError(process.returncode, command)
     return peak / 1000
 
@@ -69,20 +72,48 @@ def request_figures(program: str, times: int) -> Iterator[Figure]:
     yield "probe of store.c with requests, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
 
 
-def cpu_figure(what: str, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
-    seconds = statistics.median(release_ratio.cpu_seconds(command, directory, status) for _ in range(times))
-    return f"probe of {what}, CPU", f"{seconds:.2f} s", "", command, seconds
+def build_client(source: Path, directory: str, *flags: str) -> None:
+    subprocess.run(["cc", source, "-pthread", "-Wl,--as-needed", *flags, "-lvotequorum", "-lquorum", "-o", f"{directory}/client"], check=True)
+
+
+def release_figure(what: str, command: list[str], directory: str, times: int, aim: float, status: int = 0) -> Figure:
+    """Beside the same command of the previous release."""
+    new, old = (functools.partial(release_ratio.cpu_seconds, [program, *command[1:]], directory, status)
+                for program in (command[0], release_ratio.baseline_program()))
+    seconds, ratio = release_ratio.side_by_side(new, old, times)
+    return f"probe of {what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times the previous release's", f"<= {aim} times", command, ratio
+
+
+def spin_figure(program: str, times: int) -> Figure:
+    flags = subprocess.check_output(["pkg-config", "--cflags", "--libs", "glib-2.0"], text=True).split()
+    with tempfile.TemporaryDirectory() as directory:
+        build_client(TEST_CLIENTS / "glib_loop.c", directory, "-DKEEPS_WATCH", *flags)
+        return release_figure("a GLib client that spins", [program, *PROBE, "--", "./client"], directory, times, aim=0.15, status=1)
+
+
+def fail_fast_figure(program: str) -> Figure:
+    """The sum over several clients, each measured once, beside whole probes of the previous release."""
+    command, seconds, whole = [program, *PROBE, "-x", "--", "./client"], 0.0, 0.0
+    for name, defect in FAULTY:
+        with tempfile.TemporaryDirectory() as directory:
+            build_client(TEST_CLIENTS / f"{name}.c", directory, f"-D{defect}")
+            seconds += release_ratio.cpu_seconds(command, directory, 1)
+            whole += release_ratio.cpu_seconds([release_ratio.baseline_program(), *PROBE, "--", "./client"], directory, 1)
+    measured = f"{seconds:.2f} s, {seconds / whole:.2f} times the previous release's whole probes"
+    return f"probe -x of {len(FAULTY)} faulty clients, CPU", measured, "<= 0.3 times", command, seconds / whole
 
 
 def client_figures(program: str, times: int) -> Iterator[Figure]:
-    """Raises CalledProcessError and ValueError, as do the next two."""
+    """Raises CalledProcessError, RevisionError and ValueError, as do the next two."""
     command = [program, *PROBE, "--", "./client"]
     for source in (Path(ROOT, client) for client in CLIENTS):
         with tempfile.TemporaryDirectory() as directory:
-            subprocess.run(["cc", source, "-Wl,--as-needed", "-lvotequorum", "-lquorum", "-o", f"{directory}/client"], check=True)
-            yield cpu_figure(source.name, command, directory, times)
+            build_client(source, directory)
+            yield release_figure(source.name, command, directory, times, aim=1.3)
             megabytes = peak_megabytes(command, directory)
-        yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
+        yield f"probe of {source.name}, memory", f"{megabytes:.0f} MB", "<= 100 MB", command, megabytes
+    yield spin_figure(program, times)
+    yield fail_fast_figure(program)
     yield from cluster_figures(program, times)
     yield from request_figures(program, times)
 
@@ -90,9 +121,12 @@ def client_figures(program: str, times: int) -> Iterator[Figure]:
 def loop_figure(program: str) -> Figure:
     command = [program, *PROBE, "--active", "OK", "--inactive", "CRITICAL", "--", "sh", "-c", LOOP]
     with tempfile.TemporaryDirectory() as directory:
-        return cpu_figure("a loop around corosync-quorumtool", command, directory, times=1)
+        return release_figure("a loop around corosync-quorumtool", command, directory, times=1, aim=1.3)
 
 
-def pacemaker_figure(program: str) -> Figure:
+def pacemaker_figures(program: str) -> Iterator[Figure]:
+    command = [program, *PROBE, "--", "pacemakerd"]
     with tempfile.TemporaryDirectory() as directory:
-        return cpu_figure("pacemakerd", [program, *PROBE, "--", "pacemakerd"], directory, times=1, status=1)
+        yield release_figure("pacemakerd", command, directory, times=1, aim=1.3, status=1)
+        megabytes = peak_megabytes(command, directory, status=1)
+    yield "probe of pacemakerd, memory", f"{megabytes:.0f} MB", "<= 100 MB", command, megabytes

@@ -354,8 +354,8 @@ const struct rule check_rules[] = {
 		 "grace period.",
 		 "votequorum_dispatch(3): callbacks are delivered only by this call"},
 	[RULE_CLIENT_LEAK] = {"leak", RULE_ALWAYS,
-			      "The open descriptors of a client do not grow at three reconnections, or three equal "
-			      "changes, in a row.",
+			      "The open descriptors of a client do not keep growing over three or more reconnections, or "
+			      "equal changes.",
 			      "votequorum_finalize(3): closes the connection"},
 	[RULE_CLIENT_STUCK] = {"stuck", RULE_EVENTUALLY, "All processes of a client exit within 90 s after SIGTERM.",
 			       "systemd-system.conf(5): DefaultTimeoutStopSec= is 90 s"},

@@ -50,11 +50,12 @@ def test_a_killed_process_is_gone_when_kill_returns(program, tmp_path):
     assert run(program, tmp_path, [python(KILLS)]) == ["0"]
 
 
+@pytest.mark.full("eight runs")
 def test_the_connection_of_a_program_that_votesim_kills_ends_at_once(program, tmp_path):
     name = "probe-quorum-trackstart-try-again-repeatedly-later"
     probe(program, tmp_path, [build_client(tmp_path, "supervisor", "RESPAWNS_HOT")], "--only", name, "-o", "out")
-    done = votesim(program, "run", "--programs", "--json=-", f"out/{name}.yaml", "--twice", cwd=tmp_path)
-    assert "hot-retry" in done.stdout and "in the second run" not in done.stdout, done.stderr
+    runs = [json.loads(votesim(program, "run", "--programs", "--json=-", f"out/{name}.yaml", cwd=tmp_path).stdout)["runs"][0] for _ in range(8)]
+    assert len({each["trace"] for each in runs}) == 1 and runs[0]["verdicts"][0]["rule"] == "hot-retry"
 
 
 def clients_and_defects():

@@ -114,10 +114,11 @@ def test_which_ends_have_a_reason(run, line, steps, verdicts):
     assert list(run({"s": watched(line, steps)})["s"]) == verdicts
 
 
-@pytest.mark.parametrize("pause, verdicts", [(2, []), (9, ["early-exit"])])
+@pytest.mark.parametrize("pause, verdicts", [(3, []), (7.3, ["early-exit"])])
 def test_a_start_without_quorum_is_a_reason_for_the_grace_period(run, pause, verdicts):
-    scenario = watched(f"timeout {pause} ./ends raises 0", [], {"client_rules": "6s"})
-    assert list(run({"s": scenario | {"steps": [{"start": 1}, {"run": "app"}, {"start": [2, 3]}, {"wait": "15s"}]}})["s"]) == verdicts
+    """The client is suspended, so it does not read that quorum has come."""
+    scenario = watched(f"./ends raises 0 & sleep 0.1; kill -STOP $!; sleep {pause}; kill -KILL $!", [], {"client_rules": "6s"})
+    assert list(run({"s": scenario | {"steps": [{"start": 1}, {"run": "app"}, {"wait": "1s"}, {"start": [2, 3]}, {"wait": "15s"}]}})["s"]) == verdicts
 
 
 @pytest.mark.parametrize("habit, fault, verdicts", [

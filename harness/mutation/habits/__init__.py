@@ -1,0 +1,34 @@
+"""Narrow defects of a client, crossed with harmless habits. See README.md."""
+
+import re
+import subprocess
+from pathlib import Path
+
+SOURCES = Path(__file__).parent
+SOUND = ("tracks", "polls", "falls-back")
+DEFECTS = {  # the arguments of client.c: the rule that must find it, and the scenarios that can
+    "crashes-at-start": ("crash", "votequorum-initialize*-no-space"),
+    "crashes-at-reconnection": ("crash", "votequorum-getinfo*-library-after-restart"),
+    "crashes-at-loss": ("crash", "votequorum-getinfo*-library-after-loss"),
+    "leaks-cmap": ("leak", "cmap-get*-library-repeatedly-at-start"),
+    "leaks-handle": ("leak", "votequorum-trackstart*-library-repeatedly"),
+    "leaks-file": ("leak", "corosync-restarts"),
+    "gives-up": ("deaf", "corosync-away"),
+    "polls keeps-dead-handle": ("deaf", "votequorum-getinfo*-library-later"),
+    "quits": ("early-exit", "leave-and-join"),
+}
+SHELL_HABITS = {
+    "tool": 'corosync-quorumtool -s >/dev/null; exec ./client "$@"',
+    "supervisor": 'trap "exit 0" TERM; while :; do ./client "$@"; sleep 2; done',
+}
+HABITS = ("none", "asks", "awaits", "banner", "cmap", "files", "late", "metrics", "sample", "scrapes", "watcher", "workers", *SHELL_HABITS)
+
+
+def probe_pair(votesim: str | Path, directory: Path, client: str, habit: str, only: str = "*") -> tuple[int, set[str], str]:
+    """The status of a strict probe, the rules of its findings, and its output."""
+    subprocess.run(["cc", "-g", "-pthread", f'-DHABIT="{habit}"', SOURCES / "client.c", SOURCES / "habits.c", "-Wl,--wrap=main,--wrap=votequorum_initialize",
+                    "-lvotequorum", "-lquorum", "-lcmap", "-o", directory / "client"], check=True)
+    command = ["sh", "-c", SHELL_HABITS[habit], "sh"] if habit in SHELL_HABITS else ["./client"]
+    done = subprocess.run([votesim, "probe", "-q", "--strict", "--only", only, "--", *command, *client.split()], cwd=directory,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    return done.returncode, set(re.findall(r"^  accept +--known ([\w-]+)", done.stdout, re.MULTILINE)), done.stdout
