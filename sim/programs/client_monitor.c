@@ -97,11 +97,18 @@ static void report_descriptors(struct client_monitor *monitor, uint32_t program,
 	struct monitored_client *client = &monitor->clients[program];
 	const uint64_t now_ns = engine_now_ns(monitor->engine);
 	const bool is_starting = now_ns - client->started_ns < monitor->backend->scenario->programs[program].grace_ns;
+	const struct open_descriptors *list = &client->descriptors;
+	uint32_t ignored;
+	int64_t steady;
 
 	open_descriptors_update(&client->descriptors, monitor->engine, program, client->generation);
-	report(monitor, program, flag,
-	       text_format("%u descriptors are open",
-			   client->descriptors.count - (is_starting ? client->descriptors.count_of_threads : 0)));
+	ignored = is_starting ? list->count_of_threads : 0;
+	steady = (int64_t)list->first_count + list->growth;
+	if (steady != list->count && steady > ignored)
+		report(monitor, program, LOG_STEADY_DESCRIPTORS,
+		       text_format("%u descriptors would be open if no process had come or gone",
+				   (uint32_t)steady - ignored));
+	report(monitor, program, flag, text_format("%u descriptors are open", list->count - ignored));
 	if (flag != LOG_DESCRIPTORS || !client->is_reconnecting || client->generation_ns == now_ns)
 		return;
 	client->is_reconnecting = false;

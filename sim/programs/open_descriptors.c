@@ -13,6 +13,7 @@
 struct open_descriptor {
 	uint64_t identity[3]; /* pid, number, and the inode of a socket or pipe; a file's inode may be reused */
 	uint32_t generation;
+	uint32_t first_count; /* of its process */
 };
 
 static int compare_identities(const void *one, const void *other)
@@ -49,10 +50,25 @@ static void add_descriptors_of(struct open_descriptors *list, pid_t pid, uint32_
 		list->all[list->count++] =
 			(struct open_descriptor){{(uint64_t)pid, strtoull(entry->d_name, NULL, 10),
 						  S_ISSOCK(file.st_mode) || S_ISFIFO(file.st_mode) ? file.st_ino : 0},
-						 generation};
+						 .generation = generation};
 		list->count_of_threads += has_threads && !S_ISSOCK(file.st_mode);
 	}
 	closedir(entries);
+}
+
+/* The descriptors of one process begin at `first`, and end the list. */
+static void add_growth(struct open_descriptors *list, uint32_t first, const struct open_descriptors *old)
+{
+	uint32_t first_count = list->count - first;
+
+	if (!first_count)
+		return;
+	for (uint32_t i = 0; i < old->count; i++)
+		if (old->all[i].identity[0] == list->all[first].identity[0])
+			first_count = old->all[i].first_count;
+	for (uint32_t i = first; i < list->count; i++)
+		list->all[i].first_count = first_count;
+	list->growth += (int32_t)(list->count - first) - (int32_t)first_count;
 }
 
 void open_descriptors_update(struct open_descriptors *list, struct engine *engine, uint32_t program,
@@ -62,8 +78,13 @@ void open_descriptors_update(struct open_descriptors *list, struct engine *engin
 	pid_t pids[PROGRAM_PROCESSES_MAX];
 
 	*list = (struct open_descriptors){0};
-	for (size_t i = engine->programs->list(engine, program, pids, PROGRAM_PROCESSES_MAX); i-- > 0;)
+	for (size_t i = engine->programs->list(engine, program, pids, PROGRAM_PROCESSES_MAX); i-- > 0;) {
+		const uint32_t first = list->count;
+
 		add_descriptors_of(list, pids[i], generation);
+		add_growth(list, first, &old);
+	}
+	list->first_count = old.count ? old.first_count : list->count;
 	for (uint32_t i = 0; i < list->count && old.count; i++) {
 		const struct open_descriptor *known =
 			bsearch(&list->all[i], old.all, old.count, sizeof *old.all, compare_identities);

@@ -9,6 +9,8 @@ struct engine;
 struct open_descriptors {
 	struct open_descriptor *all; /* the caller frees it */
 	uint32_t count;
+	uint32_t first_count;      /* of the first list */
+	int32_t growth;            /* the sum of what each process has opened since it was first listed */
 	uint32_t count_of_threads; /* of those: in a process with several threads, and no socket */
 };
 

@@ -45,8 +45,9 @@ enum log_flag {
 	LOG_TSAN = 1 << 30,       /* like LOG_UBSAN, and not about a program */
 };
 
-#define LOG_RESTING_DESCRIPTORS (LOG_IDLE_DESCRIPTORS | LOG_HANDLED) /* PROGRAM_RESTS_WITH */
-#define LOG_OF_INSTANCE ((unsigned)LOG_TSAN - LOG_LINGERS)           /* a mask */
+#define LOG_RESTING_DESCRIPTORS (LOG_IDLE_DESCRIPTORS | LOG_HANDLED)       /* PROGRAM_RESTS_WITH */
+#define LOG_STEADY_DESCRIPTORS (LOG_RESTING_DESCRIPTORS | LOG_DESCRIPTORS) /* PROGRAM_HAS_STEADY_COUNT */
+#define LOG_OF_INSTANCE ((unsigned)LOG_TSAN - LOG_LINGERS)                 /* a mask */
 /* What only the checker needs. */
 #define LOG_OF_PROCESSES ((unsigned)LOG_STACK - LOG_CONNECTS)
 

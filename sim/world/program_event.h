@@ -31,6 +31,7 @@ enum program_event_kind {
 	PROGRAM_HAS_DESCRIPTORS,   /* count */
 	PROGRAM_IDLED_WITH,        /* count: of descriptors */
 	PROGRAM_RESTS_WITH,        /* count: of descriptors, some time after a reconnection */
+	PROGRAM_HAS_STEADY_COUNT,  /* count: what the next of those three would be if no process had come or gone */
 	PROGRAM_KEEPS_DESCRIPTORS, /* count: of its connections and reconnections from which some have remained */
 	PROGRAM_SPINS,             /* is_runaway */
 	PROGRAM_RETRIES_HOT,

@@ -62,7 +62,7 @@ def verdicts(program, directory):
 @pytest.mark.parametrize("client, habit", [
     ("crashes-at-reconnection", "asks"), ("crashes-at-reconnection", "metrics"), ("crashes-at-start", "banner"), ("crashes-at-loss", "asks"),
     ("leaks-cmap", "cmap"), ("leaks-handle", "banner"), ("polls keeps-dead-handle", "metrics"), ("gives-up", "metrics"), ("gives-up", "scrapes"),
-    ("gives-up", "watcher"), ("quits", "supervisor"),
+    ("gives-up", "watcher"), ("quits", "supervisor"), pytest.param("leaks-file", "workers", marks=pytest.mark.full("time")),
 ])
 def test_a_habit_hides_no_defect(program, tmp_path, client, habit):
     rule, only = DEFECTS[client]

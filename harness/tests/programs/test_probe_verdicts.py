@@ -30,7 +30,7 @@ FAULTY = [
     ("asks-first", [], "gain-before-votequorum-trackstart-at-reconnect-alone", "deaf", "asks for the state after its trackstart"),
     ("quits", [], "leave-and-join", "early-exit", "a peer has left"),
     ("forks quits", [], "leave-and-join", "early-exit", "the last process of variants exited"),
-    ("./variants quits; sleep 9999", [], "leave-and-join", "early-exit", "that had connected has exited"),
+    ("./variants quits; sleep 9999", [], "leave-and-join", "early-exit", "the process 'variants' of variants exited with status 0"),
     ("./variants tool; sleep 9999", [], "leave-and-join", "early-exit", "that had connected has exited"),
     ("resets", [], "leave-and-join", "early-exit", "reset its node"),
     ("kills-itself", [], "leave-and-join", "early-exit", "status 137"),

@@ -114,11 +114,16 @@ def test_which_ends_have_a_reason(run, line, steps, verdicts):
     assert list(run({"s": watched(line, steps)})["s"]) == verdicts
 
 
-@pytest.mark.parametrize("pause, verdicts", [(3, []), (7.3, ["early-exit"])])
+@pytest.mark.parametrize("pause, verdicts", [(2, []), (9, ["early-exit"])])
 def test_a_start_without_quorum_is_a_reason_for_the_grace_period(run, pause, verdicts):
-    """The client is suspended, so it does not read that quorum has come."""
-    scenario = watched(f"./ends raises 0 & sleep 0.1; kill -STOP $!; sleep {pause}; kill -KILL $!", [], {"client_rules": "6s"})
-    assert list(run({"s": scenario | {"steps": [{"start": 1}, {"run": "app"}, {"wait": "1s"}, {"start": [2, 3]}, {"wait": "15s"}]}})["s"]) == verdicts
+    """A client of libcpg never reads that quorum has come."""
+    scenario = watched(f"timeout {pause} ./tidy none", [], {"client_rules": "6s"})
+    assert list(run({"s": scenario | {"steps": [{"start": 1}, {"run": "app"}, {"start": [2, 3]}, {"wait": "15s"}]}})["s"]) == verdicts
+
+
+def test_an_instance_that_outlives_its_last_client_has_exited_early(run):
+    found = run({"s": watched("timeout 2 ./ends raises 0; sleep 99", [{"wait": "9s"}], {"client_rules": "3s"})})["s"]
+    assert list(found) == ["early-exit"] and "that had connected has exited" in json.dumps(found)
 
 
 @pytest.mark.parametrize("habit, fault, verdicts", [

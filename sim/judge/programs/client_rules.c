@@ -55,7 +55,7 @@ struct library_use {
 /* Of the changes that have led to one membership. */
 struct ring_samples {
 	uint64_t digest; /* 0: unused */
-	struct descriptor_trend trend;
+	struct descriptor_trends trends;
 };
 
 struct watched_instance {
@@ -71,7 +71,8 @@ struct watched_instance {
 	uint64_t
 		learned_ns; /* when it last learned that the node has quorum; 0: it has not since the node lacked it */
 	struct ring_samples at_changes[SAMPLED_RINGS];
-	struct descriptor_trend at_reconnections;
+	struct descriptor_trends at_reconnections;
+	uint64_t steady_count;        /* for the next count of descriptors; 0: it is the same */
 	uint32_t sampled_rings;       /* so far; a new one replaces the oldest */
 	uint32_t reconnection_causes; /* a bit for each kind of setback since its descriptors were counted */
 	uint16_t keeps_descriptors;   /* a quiet period has confirmed the growth at reconnections */
@@ -457,12 +458,13 @@ uint64_t client_knows_of_quorum_ns(const struct judge *judge, uint32_t program)
 
 /* ---- leak ---- */
 
-static void check_trend(const struct judge *judge, uint32_t program, const struct descriptor_trend *trend,
+static void check_trend(const struct judge *judge, uint32_t program, const struct descriptor_trends *trends,
 			const char *occasions)
 {
+	const struct descriptor_trend *trend = descriptor_trends_find_growing(trends);
 	char what[512];
 
-	if (!descriptor_trend_grows(trend))
+	if (!trend)
 		return;
 	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
 		       trend->growths, occasions, trend->first, trend->last);
@@ -472,7 +474,7 @@ static void check_trend(const struct judge *judge, uint32_t program, const struc
 /* The checks of leaks wait until no further repetition can show that the growth has ended. */
 static void check_leak_at_changes(const struct judge *judge, uint32_t program, const struct ring_samples *samples)
 {
-	check_trend(judge, program, &samples->trend, "repetitions of a change of membership");
+	check_trend(judge, program, &samples->trends, "repetitions of a change of membership");
 }
 
 static void check_leaks_at_changes(const struct judge *judge, uint32_t program)
@@ -491,16 +493,16 @@ static void check_leaks(const struct judge *judge, uint32_t program)
 }
 
 /* They are counted at the first connection after each setback, when the program is at the same point of its code. */
-static void count_at_reconnection(const struct judge *judge, uint32_t program, uint32_t count)
+static void count_at_reconnection(const struct judge *judge, uint32_t program, struct descriptor_count count)
 {
 	struct watched_instance *instance = instance_of(judge, program);
 
-	if (instance->at_reconnections.last &&
+	if (instance->at_reconnections.all.last &&
 	    (!instance->reconnection_causes || instance->sampled_ns == judge->seen->time_ns))
 		return;
 	instance->sampled_ns = judge->seen->time_ns;
-	descriptor_trend_add(&instance->at_reconnections, count, instance->reconnection_causes);
-	instance->keeps_descriptors &= instance->at_reconnections.growths >= LEAK_GROWTHS;
+	descriptor_trends_add(&instance->at_reconnections, count, instance->reconnection_causes);
+	instance->keeps_descriptors &= descriptor_trends_have_grown(&instance->at_reconnections);
 	instance->reconnection_causes = 0;
 }
 
@@ -509,15 +511,15 @@ static void confirm_growth(const struct judge *judge, uint32_t program, uint32_t
 {
 	struct watched_instance *instance = instance_of(judge, program);
 
-	if (instance->at_reconnections.growths < LEAK_GROWTHS)
+	if (!descriptor_trends_have_grown(&instance->at_reconnections))
 		return;
 	instance->keeps_descriptors = generations > LEAK_GROWTHS;
 	if (!instance->keeps_descriptors)
-		instance->at_reconnections = (struct descriptor_trend){0};
+		instance->at_reconnections = (struct descriptor_trends){0};
 }
 
 /* Only equal changes are compared, because a program may keep a connection to each peer. */
-static void count_at_change(const struct judge *judge, uint32_t program, uint32_t count)
+static void count_at_change(const struct judge *judge, uint32_t program, struct descriptor_count count)
 {
 	struct watched_instance *instance = instance_of(judge, program);
 	const uint64_t ring = judge_node(judge, home_of(judge, program))->ring_digest;
@@ -530,19 +532,24 @@ static void count_at_change(const struct judge *judge, uint32_t program, uint32_
 		check_leak_at_changes(judge, program, samples);
 		*samples = (struct ring_samples){.digest = ring};
 	}
-	descriptor_trend_add(&samples->trend, count, 1);
+	descriptor_trends_add(&samples->trends, count, 1);
 }
 
 static void follow_descriptors(const struct judge *judge, uint32_t program, const struct program_event *event)
 {
+	struct watched_instance *instance = instance_of(judge, program);
+	const struct descriptor_count count = {event->count, instance->steady_count ? (uint32_t)instance->steady_count
+										    : event->count};
+
+	instance->steady_count = event->kind == PROGRAM_HAS_STEADY_COUNT ? event->count : 0;
 	if (event->kind == PROGRAM_HAS_DESCRIPTORS)
-		count_at_reconnection(judge, program, event->count);
+		count_at_reconnection(judge, program, count);
 	if (event->kind == PROGRAM_RESTS_WITH)
-		descriptor_trend_add_at_rest(&instance_of(judge, program)->at_reconnections, event->count);
+		descriptor_trends_add_at_rest(&instance->at_reconnections, count);
 	if (event->kind == PROGRAM_KEEPS_DESCRIPTORS)
 		confirm_growth(judge, program, event->count);
 	if (event->kind == PROGRAM_IDLED_WITH)
-		count_at_change(judge, program, event->count);
+		count_at_change(judge, program, count);
 	if (judge->scenario->is_open || observed_life_changes(judge) & LIFE_ENDS ||
 	    (event->kind == PROGRAM_KEEPS_DESCRIPTORS && programs_are_ending(judge)))
 		check_leaks(judge, program);
@@ -855,7 +862,7 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 
 	if (!declared->grace_ns || !instance_calls_are_observed(judge, number))
 		return true;
-	trend = &instance_of(judge, number)->at_reconnections;
+	trend = descriptor_trends_find_growing(&instance_of(judge, number)->at_reconnections);
 	claim->at = declared->at;
 	if (!instance_of(judge, number)->has_called) {
 		say(claim->reason, UNCHECKED_RULES "it never connected to libvotequorum or libquorum",
@@ -863,7 +870,7 @@ bool client_rules_were_tested(const struct judge *judge, uint32_t number, struct
 		claim->fix = "see what it prints with -v";
 		return false;
 	}
-	if (descriptor_trend_grows(trend) && !instance_of(judge, number)->keeps_descriptors &&
+	if (trend && !instance_of(judge, number)->keeps_descriptors &&
 	    !instance_record(judge, number)->has_violation) {
 		say(claim->reason,
 		    "client_rules could not check whether %s leaks: its descriptors have grown from %u to %u, and no "

@@ -8,7 +8,15 @@
  */
 #include "sim/judge/programs/descriptor_trend.h"
 
+#include <stddef.h>
+
 #define PAUSE_MAX 2u
+
+static bool still_grows(const struct descriptor_trend *trend)
+{
+	return trend->growths >= LEAK_GROWTHS && !trend->is_level_at_rest &&
+	       (trend->grows_at_rest || trend->pause <= trend->longest_pause);
+}
 
 static void restart_trend(struct descriptor_trend *trend, uint32_t count)
 {
@@ -16,7 +24,7 @@ static void restart_trend(struct descriptor_trend *trend, uint32_t count)
 		.first = count, .at_rest = trend->at_rest, .causes_since_rest = trend->causes_since_rest};
 }
 
-void descriptor_trend_add(struct descriptor_trend *trend, uint32_t count, uint32_t causes)
+static void add_count(struct descriptor_trend *trend, uint32_t count, uint32_t causes)
 {
 	trend->causes_since_rest |= causes;
 	if (count > trend->last && trend->last) {
@@ -24,8 +32,7 @@ void descriptor_trend_add(struct descriptor_trend *trend, uint32_t count, uint32
 		trend->pause = trend->grows_at_rest = trend->is_level_at_rest = 0;
 		trend->causes |= causes;
 		trend->growths++;
-	} else if (!trend->growths || count <= trend->first ||
-		   (count < trend->last && !descriptor_trend_grows(trend))) {
+	} else if (!trend->growths || count <= trend->first || (count < trend->last && !still_grows(trend))) {
 		restart_trend(trend, count);
 	} else if (trend->causes & causes) { /* another kind of event says nothing about the path that has leaked */
 		trend->grows_at_rest = 0;
@@ -35,7 +42,7 @@ void descriptor_trend_add(struct descriptor_trend *trend, uint32_t count, uint32
 	trend->last = count;
 }
 
-void descriptor_trend_add_at_rest(struct descriptor_trend *trend, uint32_t count)
+static void add_count_at_rest(struct descriptor_trend *trend, uint32_t count)
 {
 	if (trend->at_rest && trend->causes & trend->causes_since_rest) {
 		trend->grows_at_rest = count > trend->at_rest;
@@ -45,8 +52,24 @@ void descriptor_trend_add_at_rest(struct descriptor_trend *trend, uint32_t count
 	trend->causes_since_rest = 0;
 }
 
-bool descriptor_trend_grows(const struct descriptor_trend *trend)
+void descriptor_trends_add(struct descriptor_trends *trends, struct descriptor_count count, uint32_t causes)
 {
-	return trend->growths >= LEAK_GROWTHS && !trend->is_level_at_rest &&
-	       (trend->grows_at_rest || trend->pause <= trend->longest_pause);
+	add_count(&trends->all, count.all, causes);
+	add_count(&trends->steady, count.steady, causes);
+}
+
+void descriptor_trends_add_at_rest(struct descriptor_trends *trends, struct descriptor_count count)
+{
+	add_count_at_rest(&trends->all, count.all);
+	add_count_at_rest(&trends->steady, count.steady);
+}
+
+bool descriptor_trends_have_grown(const struct descriptor_trends *trends)
+{
+	return trends->all.growths >= LEAK_GROWTHS || trends->steady.growths >= LEAK_GROWTHS;
+}
+
+const struct descriptor_trend *descriptor_trends_find_growing(const struct descriptor_trends *trends)
+{
+	return still_grows(&trends->all) ? &trends->all : still_grows(&trends->steady) ? &trends->steady : NULL;
 }

@@ -20,10 +20,22 @@ struct descriptor_trend {
 	uint32_t reserved;
 };
 
+struct descriptor_count {
+	uint32_t all;
+	uint32_t steady; /* as if no process had come or gone: a helper that happens to run must not hide a leak */
+};
+
+struct descriptor_trends {
+	struct descriptor_trend all, steady;
+};
+
 /* At a repetition. `causes` has a bit for each kind of event that has led to it. */
-void descriptor_trend_add(struct descriptor_trend *trend, uint32_t count, uint32_t causes);
+void descriptor_trends_add(struct descriptor_trends *trends, struct descriptor_count count, uint32_t causes);
 /* In a quiet period after one. */
-void descriptor_trend_add_at_rest(struct descriptor_trend *trend, uint32_t count);
-bool descriptor_trend_grows(const struct descriptor_trend *trend);
+void descriptor_trends_add_at_rest(struct descriptor_trends *trends, struct descriptor_count count);
+/* Has either grown often enough, even if it is level by now? */
+bool descriptor_trends_have_grown(const struct descriptor_trends *trends);
+/* The one that still grows; or NULL. */
+const struct descriptor_trend *descriptor_trends_find_growing(const struct descriptor_trends *trends);
 
 #endif
