@@ -174,30 +174,24 @@ static void append_word(struct word_list *list, struct account_word word)
 
 static void list_words(struct word_list *list, const char *state, uint64_t instances)
 {
-	struct {
-		uint32_t entry, line; /* 0: the word has not occurred */
-	} *seen = allocate(SENDER_COMMANDS_MAX, sizeof *seen);
-	uint32_t line = 1;
+	uint32_t *entries = allocate(SENDER_COMMANDS_MAX, sizeof *entries); /* by command; 0: it has none yet */
 
 	append_word(list, (struct account_word){instances, .command = ACCOUNT_ANY_WORD});
-	for (const char *at = state; *at; at++) {
-		const char *digits = at + strlen(WORD_PREFIX);
+	for (const char *digits = state; (digits = strstr(digits, WORD_PREFIX));) {
 		uint32_t command = 0;
 
-		line += *at == '\n';
-		if (*at != *WORD_PREFIX || strncmp(at, WORD_PREFIX, strlen(WORD_PREFIX)) != 0 ||
-		    strspn(digits, "0123456789") < WORD_DIGITS)
+		digits += strlen(WORD_PREFIX);
+		if (strspn(digits, "0123456789") < WORD_DIGITS)
 			continue;
 		for (uint32_t i = 0; i < WORD_DIGITS; i++)
 			command = 10 * command + (uint32_t)(digits[i] - '0');
-		if (!seen[command].entry) {
-			seen[command].entry = list->count;
+		if (!entries[command]) {
+			entries[command] = list->count;
 			append_word(list, (struct account_word){instances, .command = command});
 		}
-		list->all[seen[command].entry].lines += seen[command].line != line;
-		seen[command].line = line;
+		list->all[entries[command]].copies++;
 	}
-	free(seen);
+	free(entries);
 }
 
 /* States can be large, and a report needs only their words. */

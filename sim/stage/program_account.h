@@ -53,7 +53,7 @@ static inline bool account_event_is_fault(const struct account_event *event)
 /* A word in one state of a reading. Each state also has an entry for ACCOUNT_ANY_WORD. */
 struct account_word {
 	uint64_t instances; /* that have printed the state; 0 ends the list */
-	uint32_t command, lines;
+	uint32_t command, copies;
 };
 
 /* The signal that the observation sends to the program, as an event of its account. False: it sends none. */

@@ -1,5 +1,6 @@
 # For test_failure_shape.py, which also takes each failing row of combinations/program_claims.yaml. Rows have the same keys.
 #   client     lives or troubles, of data/clients; after a hyphen, its sanitizer
+#   line       a command line instead
 #   evidence   a text of `events` or `instances`
 #   debug      its VOTESIM_GDB_AT, in seconds after the start of the last step; or `stack`; or null if nothing runs by then
 
@@ -70,6 +71,22 @@ lost-write:  # /run is private to each node
   steps: [stop: 3, wait: 30s]
   fails: "lost-write:"
   evidence: "the states are read: vsq0000 is in app@1; missing from app@2"
+applied-twice:
+  program: {node: all}
+  with:
+    requests: {program: app, command: "printf '%s\\n' $VOTESIM_REQUEST $VOTESIM_REQUEST >> /run/words", within: 1s}
+    agree: {program: app, command: cat /run/words, has_requests: true, copies: 1, within: 1s}
+  steps: [stop: 3, wait: 30s]
+  fails: "applied-twice:"
+  evidence: "the states are read: vsq0000 is 2 times in app@1; missing from app@2"
+no-restart:
+  line: "if test -e /var/lib/pid; then echo locked; exit 3; fi; touch /var/lib/pid; sync; echo > /var/lib/unflushed; exec ./troubles"
+  program: {node: all}
+  with: {requests: {program: app, command: "true", within: 1s}, tags: [program-failed]}
+  steps: [wait: 9s, crash: {node: 2, unsynced: lost}, start: 2, run: app, wait: 2s, run: app, wait: 30s]
+  fails: "no-restart:"
+  evidence: "prints: locked"
+  debug: null
 ubsan: {client: troubles-undefined, faulty: overflows, steps: [stop: 3], fails: "ubsan:", evidence: "prints: members: 2"}
 asan: {client: troubles-address, faulty: overruns, steps: [stop: 3], fails: "asan:", evidence: "prints: members: 2", debug: null}
 tsan: {client: lives-thread, faulty: races, steps: [wait: 2s], fails: "tsan:"}

@@ -35,7 +35,7 @@ def file_of(name):
 
 def scenario_for(name):
     row = ROWS[name]
-    line = f"./{row.get('client', 'troubles')} {row.get('faulty', '')}"
+    line = row.get("line") or f"./{row.get('client', 'troubles')} {row.get('faulty', '')}"
     return scenario_of(line, row["steps"], row.get("program"), **row.get("with", {})) | {"scenario": file_of(name)}
 
 
@@ -182,14 +182,19 @@ def test_a_hanging_request_shows_the_newest_waiting_threads_first(program, direc
     assert re.search(r"'troubles' \(thread \d+, like 10 more\) waits for another thread.*, pid \d+ waits for an event( in poll\(\))?$", block["got"]), block
 
 
+@pytest.fixture(scope="module")
+def probed_journal(program, directory):
+    """The example of the README."""
+    subprocess.run(["gcc", "-g", "--coverage", f"{ROOT}/scenarios/programs/journal.c", "-lcpg", "-o", directory / "journal"], check=True)
+    return votesim(program, "probe", "--request", "./journal $VOTESIM_REQUEST", "--state", "cat /var/lib/journal.txt", "--only", "cluster-holder-crashed",
+                   "--report", "journal-report", "--coverage", "journal-coverage", "--", "./journal", cwd=directory)
+
+
 @NEEDS
-def test_a_lost_word_is_followed_from_its_request(program, directory):
-    subprocess.run(["gcc", f"{ROOT}/scenarios/programs/journal.c", "-lcpg", "-o", directory / "journal"], check=True)
-    done = votesim(program, "probe", "--request", "./journal $VOTESIM_REQUEST", "--state", "cat /var/lib/journal.txt", "--only", "cluster-holder-crashed",
-                   "--report", "journal-report", "--", "./journal", cwd=directory)
-    block = next(block for block in blocks_of(done.stderr) if "acknowledged" in block["got"])
+def test_a_lost_word_is_followed_from_its_request(directory, probed_journal):
+    block = next(block for block in blocks_of(probed_journal.stderr) if "acknowledged" in block["got"])
     word = re.search(r"vsq\d+", block["got"])[0]
-    assert [re.sub(r"^[\d.]+ s  | \(\d+ times, until .*", "", line) for line in block["events"].splitlines()] == [
+    assert [re.sub(r"^[\d.]+ s  | \(\d+ readings, until .*", "", line) for line in block["events"].splitlines()] == [
         "crash 1", f"journal@2 is sent the request {word}", f"journal@2 acknowledges {word}", f"the states are read: {word} is in journal@2, journal@3",
         "start 1", f"the states are read: {word} is in journal@2, journal@3; missing from journal@1"], block
     accounts = {text.get("account") for text in read(directory / "journal-report/index.html")[1]["texts"]}
@@ -208,6 +213,7 @@ def test_a_warning_of_probe_advises_an_option_that_accepts_it(program, directory
 
 
 @pytest.mark.full("a browser")
+@pytest.mark.usefixtures("probed_journal")
 def test_in_a_browser(program, directory):
     npm("reports/html")
     need("chromium", "chromium")

@@ -11,7 +11,7 @@ const ROWS = 100;
 /** A program's latest callback is pinned if more rows than this follow it, so that chatter cannot hide it. */
 const PINNED_AFTER = 9;
 const PINNED_MAX = 3;
-/** The choice that shows the `events` of the failure, as the terminal has them. */
+/** With an index: the choice that shows the `events` of that failure, as the terminal has them. */
 const EVIDENCE = "evidence";
 
 interface ConsoleProps {
@@ -20,8 +20,8 @@ interface ConsoleProps {
   event: number;
   /** the programs that the open failure is about */
   suspects: number[];
-  /** the first of its verdicts that has events */
-  evidence?: Verdict;
+  /** those of its verdicts that have events */
+  quoting: Verdict[];
   onMoment(at: number, node: number, event: number): void;
 }
 
@@ -60,10 +60,11 @@ function EvidenceRow({ run, at, onMoment, line, end }: ConsoleProps & { line: st
 const prefersEvidence = (verdict?: Verdict) => verdict?.follows_word || (verdict?.stack && /, and its handler runs\n\(/.test(verdict.events!));
 
 export function Console(props: ConsoleProps) {
-  const { run, at, suspects, evidence } = props;
+  const { run, at, suspects, quoting } = props;
   const { programs, account, owner } = run.activity;
-  const [choice, setChoice] = useState(prefersEvidence(evidence) ? EVIDENCE : suspects.join());
-  const shown = useMemo(() => (choice === EVIDENCE ? [] : choice ? choice.split(",").map(Number) : [...programs.keys()]), [choice]);
+  const [choice, setChoice] = useState(prefersEvidence(quoting[0]) ? `${EVIDENCE}0` : suspects.join());
+  const evidence = quoting.find((_, i) => choice === `${EVIDENCE}${i}`);
+  const shown = useMemo(() => (evidence ? [] : choice ? choice.split(",").map(Number) : [...programs.keys()]), [choice]);
   const rows = useMemo(() => (choice ? account.filter((index) => shown.includes(owner[index])) : account), [shown]);
   const now = lastAtMost(rows, at);
   const pinned = shown
@@ -82,7 +83,11 @@ export function Console(props: ConsoleProps) {
       <div class="tools">
         <h2 id="console-head">Console</h2>
         <select aria-label="programs in the console" value={choice} onChange={(e) => setChoice(e.currentTarget.value)}>
-          {evidence && <option value={EVIDENCE}>events of the failure</option>}
+          {quoting.map((_, i) => (
+            <option key={`${EVIDENCE}${i}`} value={`${EVIDENCE}${i}`}>
+              {quoting.length > 1 ? `events of failure ${i + 1}` : "events of the failure"}
+            </option>
+          ))}
           <option value="">all programs</option>
           {suspects.length > 1 && <option value={suspects.join()}>those of the failure</option>}
           {programs.map((program, i) => (
@@ -100,10 +105,12 @@ export function Console(props: ConsoleProps) {
         </ol>
       )}
       <ol ref={list}>
-        {choice === EVIDENCE && evidence!.events!.split("\n").map((line, i) => <EvidenceRow key={i} {...props} line={line} end={run.eventOf(evidence!)} />)}
-        {choice === EVIDENCE && evidence!.stack && (
+        {evidence?.events!.split("\n").map((line, i) => (
+          <EvidenceRow key={i} {...props} line={line} end={run.eventOf(evidence)} />
+        ))}
+        {evidence?.stack && (
           <li class="past">
-            <pre>{evidence!.stack}</pre>
+            <pre>{evidence.stack}</pre>
           </li>
         )}
         {rows.slice(Math.max(0, now - ROWS), now + ROWS).map((index) => (

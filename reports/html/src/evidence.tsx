@@ -49,9 +49,9 @@ export const uncheckedCount = checks.filter((check) => check.state === "not-chec
 function Checks() {
   const known = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
   return (
-    <section class="checks">
+    <section class="checks" tabIndex={0} aria-labelledby="checks-head">
       <h2 id="checks-head">What was checked</h2>
-      <table aria-labelledby="checks-head">
+      <table>
         <tbody>
           {Object.entries(CHECK_STATES).flatMap(([state, label]) =>
             checks
@@ -76,73 +76,79 @@ export function Evidence() {
   for (const { exercised } of results) for (const rule in exercised) rules.add(rule);
   const omitted = leftOut();
   return (
-    <div class="evidence">
-      <section>
-        <h2>Checked</h2>
-        <ul class="counts">
-          {(
-            [
-              [summary.runs, "run"],
-              [data.expectations, "expectation"],
-              [summary.callbacks, "callback"],
-              [rules.size, "rule"],
-            ] as const
-          ).map(([count, word]) => (
-            <li key={word}>
-              {plural(count, word)
-                .split(" ")
-                .map((part, i) => (i ? ` ${part}` : <b>{part}</b>))}
-            </li>
-          ))}
-        </ul>
-        <p class="where">
-          {plural(summary.files, "file")} {backend}
-        </p>
-      </section>
-      <section>
-        <h2>Left out</h2>
-        {omitted.map(([text, items]) => (
-          <details key={text}>
-            <summary>{text}</summary>
-            <p class="where">{items.join(", ")}</p>
-          </details>
-        ))}
-        {uncheckedCount > 0 && <p>{plural(uncheckedCount, "check")}, listed below</p>}
-        {!omitted.length && !uncheckedCount && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
-      </section>
-      <section>
-        <h2>
-          Coverage{" "}
-          {coverageUrl && (
-            <small>
-              <a href={coverageUrl}>the gaps, and how to close them</a>
-            </small>
-          )}
-        </h2>
-        {!data.coverage.length && (
-          <p>
-            Not measured. Add <code>--coverage DIR</code> to see what is untested.
+    <>
+      <div class="evidence">
+        <section>
+          <h2>Checked</h2>
+          <ul class="counts">
+            {(
+              [
+                [summary.runs, "run"],
+                [data.expectations, "expectation"],
+                [summary.callbacks, "callback"],
+                [rules.size, "rule"],
+              ] as const
+            ).map(([count, word]) => (
+              <li key={word}>
+                {plural(count, word)
+                  .split(" ")
+                  .map((part, i) => (i ? ` ${part}` : <b>{part}</b>))}
+              </li>
+            ))}
+          </ul>
+          <p class="where">
+            {plural(summary.files, "file")} {backend}
           </p>
-        )}
-        <ul class="figures">
-          {data.coverage.map(({ name, meaning, covered, all, permille, required }, i) => (
-            <li key={i} title={meaning}>
-              {name}
-              <progress aria-label={name} max={all} value={covered} />
-              <b>{percent(permille)}</b>
-              <small>
-                {covered} of {all}
-              </small>
-              {required > 0 && (
-                <b class="threshold">
-                  threshold {percent(required)}: {permille < required ? "missed" : "met"}
-                </b>
-              )}
-            </li>
+        </section>
+        <section>
+          <h2>Left out</h2>
+          {omitted.map(([text, items]) => (
+            <details key={text}>
+              <summary>{text}</summary>
+              <p class="where">{items.join(", ")}</p>
+            </details>
           ))}
-        </ul>
-      </section>
-      {checks.length > 0 && <Checks />}
-    </div>
+          {uncheckedCount > 0 && <p>{plural(uncheckedCount, "check")}, listed below</p>}
+          {!omitted.length && !uncheckedCount && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
+        </section>
+        <section>
+          <h2>
+            Coverage{" "}
+            {coverageUrl && (
+              <small>
+                <a href={coverageUrl}>the gaps, and how to close them</a>
+              </small>
+            )}
+          </h2>
+          {!data.coverage.length && (
+            <p>
+              Not measured. Add <code>--coverage DIR</code> to see what is untested.
+            </p>
+          )}
+          <ul class="figures">
+            {data.coverage.map(({ name, meaning, covered, all, permille, required }, i) => (
+              <li key={i} title={meaning}>
+                {name}
+                <progress aria-label={name} max={all} value={covered} />
+                <b>{percent(permille)}</b>
+                <small>
+                  {covered} of {all}
+                </small>
+                {required > 0 && (
+                  <b class="threshold">
+                    threshold {percent(required)}: {permille < required ? "missed" : "met"}
+                  </b>
+                )}
+              </li>
+            ))}
+          </ul>
+        </section>
+      </div>
+      {checks.length > 0 && (
+        <div class="evidence">
+          <Checks />
+        </div>
+      )}
+    </>
   );
 }

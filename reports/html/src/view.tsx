@@ -250,7 +250,7 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
                 at={at}
                 event={chosen.event}
                 suspects={suspects}
-                evidence={entry.find((verdict) => verdict.events)}
+                quoting={entry.filter((verdict) => verdict.events)}
                 onMoment={onMoment}
               />
             )}

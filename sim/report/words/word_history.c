@@ -26,6 +26,7 @@ struct word_row {
 struct word_rows {
 	const struct scenario *scenario;
 	uint32_t command;
+	bool counts_copies;
 	char word[16];
 	struct word_row *all;
 	uint32_t count, request_row;
@@ -79,30 +80,42 @@ static char *request_text(const struct word_rows *rows, const struct account_eve
 			   : text_format("%s acknowledges %s", name, rows->word);
 }
 
+/* The instances whose state has the word so often. Only a rule about copies tells the numbers above 1 apart. */
+static uint64_t holders_of(const struct word_rows *rows, const struct account_word *entry, uint32_t copies)
+{
+	uint64_t instances = 0;
+
+	for (; entry->instances; entry++)
+		if (entry->command == rows->command && (!rows->counts_copies || entry->copies == copies))
+			instances |= entry->instances;
+	return instances;
+}
+
 /* NULL: no instance had a state. */
 static char *reading_text(const struct word_rows *rows, const struct account_event *event)
 {
-	static const char *const results[] = {"missing from", "in", "repeated in"};
-	uint64_t instances[3] = {0};
+	const struct account_word *words = event->payload;
+	uint64_t readers = 0, listed = 0;
 	struct text_stream text;
-	const char *separator = "";
 
-	for (const struct account_word *entry = event->payload; entry->instances; entry++) {
-		if (entry->command == ACCOUNT_ANY_WORD)
-			instances[0] |= entry->instances;
-		else if (entry->command == rows->command)
-			instances[entry->lines > 1 ? 2 : 1] |= entry->instances;
-	}
-	if (!instances[0])
+	if (!words->instances)
 		return NULL;
-	instances[0] &= ~(instances[1] | instances[2]);
 	(void)fprintf(text_open(&text), "the states are read: %s is", rows->word);
-	for (uint32_t i = 1; i <= 3; i++)
-		if (instances[i % 3]) {
-			(void)fprintf(text.file, "%s %s ", separator, results[i % 3]);
-			print_instance_names(text.file, rows->scenario, instances[i % 3]);
-			separator = ";";
-		}
+	for (const struct account_word *entry = words; entry->instances; entry++) {
+		readers |= entry->instances;
+		if (entry->command != rows->command || entry->instances & listed)
+			continue;
+		(void)fputs(listed ? "; " : " ", text.file);
+		if (rows->counts_copies)
+			(void)fprintf(text.file, entry->copies == 1 ? "once " : "%u times ", entry->copies);
+		(void)fputs("in ", text.file);
+		print_instance_names(text.file, rows->scenario, holders_of(rows, words, entry->copies));
+		listed |= holders_of(rows, words, entry->copies);
+	}
+	if (readers & ~listed) {
+		(void)fputs(listed ? "; missing from " : " missing from ", text.file);
+		print_instance_names(text.file, rows->scenario, readers & ~listed);
+	}
 	return text_close(&text);
 }
 
@@ -179,7 +192,7 @@ static void print_rows(FILE *to, const struct word_rows *rows)
 		print_event_time(row->time_ns, to);
 		(void)fprintf(to, "  %s", row->text);
 		if (row->repeats) {
-			(void)fprintf(to, " (%u times, until ", row->repeats + 1);
+			(void)fprintf(to, " (%u readings, until ", row->repeats + 1);
 			print_event_time(row->repeated_ns, to);
 			(void)fputc(')', to);
 		}
@@ -189,7 +202,8 @@ static void print_rows(FILE *to, const struct word_rows *rows)
 char *word_history(const struct run_result *result, const struct verdict *verdict, const struct account_event *end)
 {
 	const struct account_event *start = find_start(result, verdict);
-	struct word_rows rows = {result->scenario, .command = verdict->command_plus_one - 1};
+	struct word_rows rows = {result->scenario, .command = verdict->command_plus_one - 1,
+				 .counts_copies = verdict->rule == RULE_APPLIED_TWICE};
 	struct text_stream text;
 
 	(void)snprintf(rows.word, sizeof rows.word, WORD_FORMAT, rows.command);
