@@ -519,17 +519,19 @@ static bool has_had_errors(const struct client_survey *survey, enum survey_momen
 	return false;
 }
 
+static struct surveyed_request dispatch_after(const struct surveyed_request *join)
+{
+	return (struct surveyed_request){{.library = LIBRARY_CPG, .call = VERB_DISPATCH, .function = "cpg_dispatch"},
+					 .nth_of_call = 1,
+					 .after_ns = join->after_ns};
+}
+
 static void add_request_errors(struct client_writer *writer, enum survey_moment moment)
 {
 	const struct moment_requests *requests = &writer->survey->moments[moment];
 
 	for (const struct surveyed_request *each = requests->list; each < requests->list + requests->count; each++) {
-		const struct surveyed_request dispatch = {
-			{.library = LIBRARY_CPG, .call = VERB_DISPATCH, .function = "cpg_dispatch"},
-			1,
-			1,
-			1,
-			.after_ns = each->after_ns};
+		const struct surveyed_request dispatch = dispatch_after(each);
 
 		if (each->nth_of_function > 1 || has_had_errors(writer->survey, moment, &each->event))
 			continue;
@@ -576,7 +578,7 @@ static void add_request_errors_of_callers(struct client_writer *writer, enum sur
 	const struct moment *moment = &moments[number];
 
 	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
-		struct surveyed_request request = request_of_origin(each);
+		const struct surveyed_request request = request_of_origin(each), dispatch = dispatch_after(&request);
 		const uint32_t callers = call_origins_count(origins, each->event.function, true);
 
 		if (each->event.call == VERB_DISPATCH || !has_own_errors(survey, number, &each->event) ||
@@ -587,6 +589,9 @@ static void add_request_errors_of_callers(struct client_writer *writer, enum sur
 			add_request_error(writer, moment, &request, VQ_ERR_TRY_AGAIN, 1);
 		} else if (number == MOMENT_START && callers > 1) {
 			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY, callers * REPEATED_ERRORS);
+			if (strcmp(each->event.function, "cpg_join") == 0 && survey->reads_group)
+				add_request_error(writer, moment, &dispatch, VQ_ERR_LIBRARY,
+						  callers * REPEATED_ERRORS);
 		}
 	}
 }

@@ -21,13 +21,13 @@ SHELL_HABITS = {
     "tool": 'corosync-quorumtool -s >/dev/null; exec ./client "$@"',
     "supervisor": 'trap "exit 0" TERM; while :; do ./client "$@"; sleep 2; done',
 }
-HABITS = ("none", "asks", "awaits", "banner", "cmap", "files", "late", "metrics", "sample", "scrapes", "watcher", "workers", *SHELL_HABITS)
+HABITS = ("none", "announces", "asks", "awaits", "banner", "cmap", "files", "late", "metrics", "sample", "scrapes", "watcher", "workers", *SHELL_HABITS)
 
 
 def probe_pair(votesim: str | Path, directory: Path, client: str, habit: str, only: str = "*") -> tuple[int, set[str], str]:
     """The status of a strict probe, the rules of its findings, and its output."""
     subprocess.run(["cc", "-g", "-pthread", f'-DHABIT="{habit}"', SOURCES / "client.c", SOURCES / "habits.c", "-Wl,--wrap=main,--wrap=votequorum_initialize",
-                    "-lvotequorum", "-lquorum", "-lcmap", "-o", directory / "client"], check=True)
+                    "-lvotequorum", "-lquorum", "-lcmap", "-lcpg", "-o", directory / "client"], check=True)
     command = ["sh", "-c", SHELL_HABITS[habit], "sh"] if habit in SHELL_HABITS else ["./client"]
     done = subprocess.run([votesim, "probe", "-q", "--strict", "--only", only, "--", *command, *client.split()], cwd=directory,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)

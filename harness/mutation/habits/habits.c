@@ -3,6 +3,7 @@
  * Link with --wrap=main and --wrap=votequorum_initialize.
  */
 #include <corosync/cmap.h>
+#include <corosync/cpg.h>
 #include <corosync/quorum.h>
 #include <corosync/votequorum.h>
 #include <fcntl.h>
@@ -84,6 +85,19 @@ static void sample_in_child(void)
 	waitpid(child, NULL, 0);
 }
 
+static void announce_in_child(void)
+{
+	cpg_handle_t handle;
+
+	if (fork()) {
+		wait(NULL);
+		return;
+	}
+	if (cpg_initialize(&handle, &(cpg_callbacks_t){0}) == CS_OK)
+		(void)cpg_join(handle, &(struct cpg_name){5, "hello"});
+	_exit(0);
+}
+
 /* A process beside the daemon starts a worker again and again, which asks three times and exits. */
 static void renew_workers(void)
 {
@@ -106,6 +120,8 @@ int __wrap_main(int count, char **words)
 		watch_quorum(CS_DISPATCH_ONE);
 	if (IS("sample"))
 		sample_in_child();
+	if (IS("announces"))
+		announce_in_child();
 	if (IS("workers"))
 		renew_workers();
 	if (IS("metrics") || IS("scrapes") || IS("watcher")) {

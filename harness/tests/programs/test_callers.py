@@ -72,7 +72,7 @@ def test_a_habit_hides_no_defect(program, tmp_path, client, habit):
 
 @pytest.mark.parametrize("client, habit, only", [
     ("tracks", "sample", "quorum-trackstart-library"), ("tracks", "awaits", "quorum-trackstart-library"), ("tracks", "files", "corosync-restarts"),
-    ("tracks", "metrics", "corosync-away"), ("falls-back", "none", "corosync-away"),
+    ("tracks", "announces", "cpg-join-library-at-start"), ("tracks", "metrics", "corosync-away"), ("falls-back", "none", "corosync-away"),
     ("falls-back", "banner", "corosync-away"), pytest.param("tracks", "workers", "repeated-changes", marks=pytest.mark.full("time")),
 ])
 def test_a_habit_is_no_defect(program, tmp_path, client, habit, only):

@@ -588,7 +588,8 @@ static void follow_any_request(const struct judge *judge, uint32_t program, cons
 	if (request->library != LIBRARY_CPG)
 		return;
 	instance->has_called = 1;
-	group_use_follow(&instance->group, request, instance_record(judge, program)->groups, judge->seen->time_ns);
+	group_use_follow(&instance->group, request, judge->seen->process, instance_record(judge, program)->groups,
+			 judge->seen->time_ns);
 }
 
 /* Events that it has not read are lost with the connection. */
@@ -790,6 +791,16 @@ void client_exit_report(const struct judge *judge, enum verb verb)
 			  came);
 }
 
+static void end_duties(const struct judge *judge, uint32_t program, uint32_t process)
+{
+	const struct process_record *ended = &instance_record(judge, program)->tree.processes[process];
+	struct watched_instance *instance = instance_of(judge, program);
+
+	listeners_note_exit(&instance->listeners, process, ended->heir);
+	group_use_note_exit(&instance->group, process, ended->heir,
+			    judge->seen->time_ns - ended->started_ns >= LASTING_NS);
+}
+
 static void follow_monitor(const struct judge *judge, uint32_t program)
 {
 	const struct observation *seen = judge->seen;
@@ -799,8 +810,7 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 
 	follow_descriptors(judge, program, event);
 	if (event->kind == PROGRAM_LOSES_PROCESS && event->process)
-		listeners_note_exit(&instance->listeners, event->process,
-				    instance_record(judge, program)->tree.processes[event->process].heir);
+		end_duties(judge, program, event->process);
 	if (event->kind == PROGRAM_IS_REFUSED) {
 		note_setback(instance, (struct client_event){seen->time_ns, .kind = CLIENT_EVENT_REFUSED});
 		instance->has_called = 1;
@@ -920,7 +930,7 @@ static void follow_program(const struct judge *judge, uint32_t program)
 	if (instance_held_ns(judge, program) > instance->excused_ns)
 		instance->excused_ns = instance_held_ns(judge, program);
 	/* A program may stay out of its group while it has no quorum. */
-	if (record->groups >= instance->group.wanted || instance_lacks_clients(record) ||
+	if (group_use_is_complete(&instance->group, record->groups) || instance_lacks_clients(record) ||
 	    !judge_node(judge, home_of(judge, program))->quorate)
 		instance->group.complete_ns = seen->time_ns;
 	if (!can_reach_corosync(judge, program)) {

@@ -2,22 +2,45 @@
 
 #include <string.h>
 
-static void follow_membership(struct group_use *use, const struct request_event *request, uint32_t groups)
+static void follow_membership(struct group_use *use, const struct request_event *request, uint32_t process,
+			      uint32_t groups)
 {
-	if (request->phase == REQUEST_SENT && strcmp(request->function, "cpg_join") == 0) {
+	const bool asks = request->phase == REQUEST_SENT && strcmp(request->function, "cpg_join") == 0;
+	uint8_t *wanted_by =
+		&use->wanted_by[request->phase == REQUEST_LEFT && !use->wanted_by[process] ? 0 : process];
+
+	if (asks) {
 		use->has_asked = 1;
-		use->wanted += !use->wanted;
-	} else if (request->phase == REQUEST_JOINED) {
+		use->joiners |= UINT64_C(1) << process;
+	}
+	if (request->phase == REQUEST_JOINED)
 		use->has_setback = 0;
-		use->wanted += groups >= use->wanted;
-	} else if (request->phase == REQUEST_LEFT && !use->has_setback && use->wanted) {
+	if (*wanted_by < UINT8_MAX &&
+	    (asks ? !use->wanted : request->phase == REQUEST_JOINED && groups >= use->wanted)) {
+		use->wanted++;
+		++*wanted_by;
+	} else if (request->phase == REQUEST_LEFT && !use->has_setback && *wanted_by) {
 		use->wanted--;
+		--*wanted_by;
 	}
 }
 
-void group_use_follow(struct group_use *use, const struct request_event *request, uint32_t groups, uint64_t now_ns)
+void group_use_note_exit(struct group_use *use, uint32_t process, uint32_t heir, bool has_lasted)
 {
-	follow_membership(use, request, groups);
+	if (heir && use->joiners >> process & 1)
+		use->joiners |= UINT64_C(1) << heir;
+	use->joiners &= ~(UINT64_C(1) << process);
+	if (heir || has_lasted)
+		use->wanted_by[0] = (uint8_t)(use->wanted_by[0] + use->wanted_by[process]);
+	else
+		use->wanted -= use->wanted_by[process];
+	use->wanted_by[process] = 0;
+}
+
+void group_use_follow(struct group_use *use, const struct request_event *request, uint32_t process, uint32_t groups,
+		      uint64_t now_ns)
+{
+	follow_membership(use, request, process % INSTANCE_PROCESSES, groups);
 	use->has_read |= request->phase == REQUEST_READ;
 	if (request->phase == REQUEST_CONFCHG && !use->unread_plus_one && groups) {
 		use->unread_plus_one = request->connection + 1;

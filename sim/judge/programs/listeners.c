@@ -13,7 +13,6 @@
 #include "sim/judge/programs/listeners.h"
 
 #define REACTION_NS (1000 * SCENARIO_MS) /* a query so soon after a change, or after another query, is no poll */
-#define LASTING_NS (4000 * SCENARIO_MS)
 
 /* NULL: it is no listener's connection. */
 static struct listener *listener_of(struct listeners *listeners, uint32_t client)
