@@ -103,7 +103,7 @@ static void renew_workers(void)
 {
 	if (fork())
 		return;
-	for (;; wait(NULL), sleep(1))
+	for (;; wait(NULL), sleep(7))
 		if (!fork()) {
 			read_votes(3, 1);
 			_exit(0);

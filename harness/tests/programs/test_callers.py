@@ -62,7 +62,8 @@ def verdicts(program, directory):
 @pytest.mark.parametrize("client, habit", [
     ("crashes-at-reconnection", "asks"), ("crashes-at-reconnection", "metrics"), ("crashes-at-start", "banner"), ("crashes-at-loss", "asks"),
     ("leaks-cmap", "cmap"), ("leaks-handle", "banner"), ("polls keeps-dead-handle", "metrics"), ("gives-up", "metrics"), ("gives-up", "scrapes"),
-    ("gives-up", "watcher"), ("quits", "supervisor"), pytest.param("leaks-file", "workers", marks=pytest.mark.full("time")),
+    ("gives-up", "watcher"), ("quits", "supervisor"), ("quits", "workers"),
+    *(pytest.param(client, "workers", marks=pytest.mark.full("time")) for client in ("leaks-file", "gives-up")),
 ])
 def test_a_habit_hides_no_defect(program, tmp_path, client, habit):
     rule, only = DEFECTS[client]

@@ -606,9 +606,11 @@ static void end_tracking(const struct judge *judge, struct watched_connection *c
 static struct listener_call observed_call(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
+	const struct process_tree *tree = &instance_record(judge, seen->program_plus_one - 1)->tree;
 
-	return (struct listener_call){seen->time_ns, seen->client,
-				      (uint8_t)judge->scenario->clients[seen->client].library, seen->process};
+	return (struct listener_call){seen->time_ns, tree->processes[seen->process % INSTANCE_PROCESSES].started_ns,
+				      seen->client, (uint8_t)judge->scenario->clients[seen->client].library,
+				      seen->process};
 }
 
 static void tell_listeners(const struct judge *judge, const struct watched_connection *connection, bool has_failed)

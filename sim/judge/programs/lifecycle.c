@@ -197,18 +197,20 @@ static bool is_failure(const struct judge *judge, const struct process_end *end)
 }
 
 /*
- * A supervisor hides that its daemon exits with 0. But a client may also be meant to end after some time, so its exit counts
+ * A supervisor or a helper that lives on hides that a daemon exits with 0. But a client may also be meant to end after some time, so its exit counts
  * only if a change has caused it: at once, or twice soon after the client has learned of one, and never otherwise.
  */
 static void note_success(const struct judge *judge, struct instance_record *record, uint32_t process,
 			 const struct process_end *end)
 {
 	const struct process_record *ended = &record->tree.processes[process];
+	const bool has_forked_anew =
+		ended->heir && record->tree.processes[ended->heir].started_ns >= record->changed_ns;
 	const bool follows_change = ended->learned_ns && end->time_ns - ended->learned_ns <= TOOL_LIFETIME_NS;
 	const bool is_immediate = ended->learned_ns >= record->changed_ns &&
 				  end->time_ns - record->changed_ns <= PIPELINE_LAG_NS && ended->is_notified;
 
-	if (!end->is_of_client || ended->heir || end->client_ns <= TOOL_LIFETIME_NS ||
+	if (!end->is_of_client || has_forked_anew || end->client_ns <= TOOL_LIFETIME_NS ||
 	    process_tree_has_client_ancestor(&record->tree, process) ||
 	    end_reason(judge, (uint32_t)judge->seen->context, end) != END_WITHOUT_REASON)
 		return;
@@ -230,12 +232,12 @@ static void record_process_end(const struct judge *judge, struct instance_record
 	record->process_ended_ns = end.time_ns;
 	if (end.is_of_client && tree->living && !(tree->clients & tree->living))
 		lose_clients(judge, record);
+	if (!end.status && tree->living && judge->scenario->programs[judge->seen->context].grace_ns)
+		note_success(judge, record, event->process, &end);
 	if (is_first_process(record, event->process)) {
 		record->knows_first_end = event->is_exact && event->status != PROCESS_STATUS_UNKNOWN;
 		return;
 	}
-	if (!end.status && judge->scenario->programs[judge->seen->context].grace_ns)
-		note_success(judge, record, event->process, &end);
 	if (!end.status || record->has_lost_power)
 		return;
 	if (end.feeds_pipe && end.lifetime_ns > PIPELINE_LAG_NS)

@@ -24,7 +24,7 @@ enum instance_change {
 	LIFE_FAILS = 4,         /* its first process or a daemon ends with a status other than 0: see `failure` */
 	LIFE_LOSES_CLIENTS = 8, /* see is_gone */
 	LIFE_ENDS = 16,         /* its last process */
-	LIFE_QUITS = 32,        /* a daemon below its first process exits with 0 because of a change: see `quit` */
+	LIFE_QUITS = 32, /* a daemon exits with 0 because of a change, and other processes remain: see `quit` */
 };
 
 enum lasting_fault {

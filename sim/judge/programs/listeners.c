@@ -23,14 +23,17 @@ static struct listener *listener_of(struct listeners *listeners, uint32_t client
 	return NULL;
 }
 
-/* NULL: each of this kind has a connection. Only a tracker is bound to its library. */
-static struct listener *find_vacant(struct listeners *listeners, enum listener_kind kind, uint32_t library)
+/* A process that only asks, and has started since the failure, is a tool or a worker with a job of its own. */
+static bool may_stand_in(const struct listener *listener, struct listener_call call)
 {
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
-		if (each->kind == kind && !each->client_plus_one &&
-		    (kind != LISTENER_TRACKS || each->library == library))
-			return each;
-	return NULL;
+	return !listener->is_owed || listener->process == call.process || call.started_ns < listener->failed_ns;
+}
+
+/* Only a tracker is bound to its library. */
+static bool is_vacant(const struct listener *listener, enum listener_kind kind, uint32_t library)
+{
+	return listener->kind == kind && !listener->client_plus_one &&
+	       (kind != LISTENER_TRACKS || listener->library == library);
 }
 
 static void take_place(struct listener *listener, struct listener_call call)
@@ -64,14 +67,12 @@ static struct listener *place_asker(struct listeners *listeners, struct listener
 	static const enum listener_kind order[] = {LISTENER_BRIEF, LISTENER_POLLS, LISTENER_ASKS, LISTENER_TRACKS,
 						   LISTENER_UNUSED};
 
-	for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
-		struct listener *vacant = find_vacant(listeners, order[i], call.library);
-
-		if (vacant) {
-			take_place(vacant, call);
-			return vacant;
-		}
-	}
+	for (size_t i = 0; i < sizeof order / sizeof *order; i++)
+		for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+			if (is_vacant(each, order[i], call.library) && may_stand_in(each, call)) {
+				take_place(each, call);
+				return each;
+			}
 	return NULL;
 }
 
@@ -89,7 +90,7 @@ static struct listener *note_poll(struct listeners *listeners, struct listener *
 	const uint64_t interval_ns = call.time_ns - listener->asked_ns;
 
 	for (struct listener *owed = listeners->all; owed < listeners->all + LISTENERS_MAX; owed++)
-		if (may_succeed(listener, owed)) {
+		if (may_succeed(listener, owed) && may_stand_in(owed, call)) {
 			retire(listener);
 			take_place(owed, call);
 			listener = owed;
@@ -124,8 +125,11 @@ void listeners_note_query(struct listeners *listeners, struct listener_call call
 /* NULL: there is no space. */
 static struct listener *place_tracker(struct listeners *listeners, struct listener *own, struct listener_call call)
 {
-	struct listener *tracker = find_vacant(listeners, LISTENER_TRACKS, call.library);
+	struct listener *tracker = NULL;
 
+	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX && !tracker; each++)
+		if (is_vacant(each, LISTENER_TRACKS, call.library))
+			tracker = each;
 	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (!tracker && each->kind == LISTENER_TRACKS && each->library == call.library && !each->is_tracking)
 			tracker = each;

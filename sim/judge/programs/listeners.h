@@ -43,6 +43,7 @@ struct listeners {
 
 struct listener_call {
 	uint64_t time_ns;
+	uint64_t started_ns; /* of its process */
 	uint32_t client;
 	uint8_t library, process;
 };
