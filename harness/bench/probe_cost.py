@@ -103,6 +103,15 @@ def fail_fast_figure(program: str) -> Figure:
     return f"probe -x of {len(FAULTY)} faulty clients, CPU", measured, "<= 0.3 times", command, seconds / whole
 
 
+def power_figures(program: str, times: int) -> Iterator[Figure]:
+    """Release 1.5.0 has neither the power losses nor the burst. They may add 0.6 of its time."""
+    with tempfile.TemporaryDirectory() as directory:
+        command = [program, *PROBE, *request_store.OPTIONS, "--only", "cluster-*", "--", request_store.build("SOUND", Path(directory), "ledger")]
+        yield release_figure("ledger.c with power losses", command, directory, times, aim=1.6)
+        megabytes = peak_megabytes(command, directory)
+    yield "probe of ledger.c with power losses, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
+
+
 def client_figures(program: str, times: int) -> Iterator[Figure]:
     """Raises CalledProcessError, RevisionError and ValueError, as do the next two."""
     command = [program, *PROBE, "--", "./client"]
@@ -116,6 +125,7 @@ def client_figures(program: str, times: int) -> Iterator[Figure]:
     yield fail_fast_figure(program)
     yield from cluster_figures(program, times)
     yield from request_figures(program, times)
+    yield from power_figures(program, times)
 
 
 def loop_figure(program: str) -> Figure:

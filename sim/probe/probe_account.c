@@ -321,7 +321,7 @@ static void add_copies(const struct accountant *accountant, const struct cluster
 /* The caller frees it. */
 static char *describe_forgetting(const struct cluster_survey *cluster)
 {
-	static const char consequence[] = ASSUMED ", so the scenarios that cut the power of all nodes are left out";
+	static const char consequence[] = ", so the scenarios that cut the power of all nodes are left out";
 
 	if (!cluster->shown_words)
 		return text_format("after a reboot of all nodes it does not serve, as if it had lost its setup%s",
@@ -341,7 +341,7 @@ static void add_power_loss(const struct accountant *accountant)
 		.demand = unless_selection(accountant, client->is_durable ? DEMAND_ALWAYS : DEMAND_STRICT),
 		.count = readings,
 		.unit = "reading",
-		.reason = "no scenario has read a state after one",
+		.reason = "no scenario probe-cluster-power-* has read a state after one",
 		.failure = "--durable was never checked",
 		.is_quiet = !readings && !accountant->evidence->cluster.runs};
 	char *forgetting = NULL;

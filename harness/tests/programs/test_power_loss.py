@@ -9,6 +9,7 @@ import yaml
 from harness.mutation.request_store import DISK_VARIANTS, OPTIONS, build
 from harness.support import votesim
 
+from ..python.test_plugin import run_pytest
 from .test_probe_cluster import run, violated_rules
 from .test_requests import CHECK, IDLE, REAL, ids
 
@@ -129,7 +130,24 @@ def test_shrink_keeps_the_keys_and_the_power_loss(program, tmp_path):
 def test_swarm_cuts_the_power(program, tmp_path, variant, status):
     done = run(program, tmp_path, build(variant, tmp_path, "ledger"), keys(keeps="acknowledged", copies=1), [CHECK, *AGAIN, LAST],
                "swarm", "--seed", "0", "--runs", "30", "--output", "found")
-    assert done.returncode == status and ("lost-write" in done.stdout + done.stderr) == bool(status), done.stdout + done.stderr
+    assert done.returncode == status and ("lost-write:" in done.stdout + done.stderr) == bool(status), done.stdout + done.stderr
+
+
+SESSION = """
+import votesim
+
+def test_power():
+    with votesim.Cluster(nodes=3, programs={{"app": {{"node": "all", "boot": True, "run": "setsid -f ./store"}}}}, **{keys}) as cluster:
+        cluster.step('[start: all, wait: 40s, crash: {{node: all, unsynced: lost}}, start: all, wait: 40s]')
+"""
+
+
+@pytest.mark.parametrize("variant, outcome", [("OK_MEMORY", "1 failed"), ("SOUND", "1 passed")])
+def test_python_has_the_keys(program, tmp_path, variant, outcome):
+    build(variant, tmp_path, "ledger")
+    (tmp_path / "test_store.py").write_text(SESSION.format(keys=keys(keeps="acknowledged", copies=1, at_once=2)))
+    output = run_pytest(tmp_path, "test_store.py")
+    assert outcome in output and ("survives a power loss" in output) == (variant != "SOUND"), output
 
 
 # ---- probe ----
@@ -143,7 +161,7 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
     assert sorted(ids(votesim(program, *rerun, cwd=tmp_path))) == sorted(ids(done))
     assert votesim(program, *rerun, *(f"--known={each}" for each in ids(done)), cwd=tmp_path).returncode == 0
     if variant.name == "LONGEST_WINS":
-        assert "the state of store@1, which never got the word, has won" in done.stderr
+        assert "the state of store@1 seems to have won" in done.stderr
         assert len(list(tmp_path.glob("out/probe-cluster-power-*"))) == 11
 
 
@@ -155,7 +173,7 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
     ("mirror", "SOUND", ["--durable", "two.yaml"], ["copies: 2", "12 scenarios: all passed"]),
 ])
 def test_sound_services_pass(program, tmp_path, service, variant, options, facts):
-    (tmp_path / "two.yaml").write_text("{scenario: two, cluster: {nodes: 2}, quorum: {two_node: 1}, totem: {transport: knet}, steps: [start: all]}")
+    (tmp_path / "two.yaml").write_text("{scenario: two, cluster: {nodes: 2, quorum: {two_node: 1}}, totem: {transport: knet}, steps: [start: all]}")
     done = probe(program, tmp_path, service, variant, "--strict", "--only", "cluster-[bp]*", *options)
     assert done.returncode == 0 and all(each in done.stdout for each in facts), done.stdout + done.stderr
 
@@ -166,7 +184,7 @@ def test_a_daemon_that_stops_reading_its_disk_fails_its_baseline(program, tmp_pa
     assert "fact copies 1\n" in (tmp_path / "known").read_text()
     done = probe(program, tmp_path, "ledger", "OK_MEMORY", *options)
     assert done.returncode == 1 and "keeps is nothing, and was checked" in done.stdout, done.stdout + done.stderr
-    assert "has erased 6 of 6 old words, which is taken for its design" in done.stdout and not ids(done)
+    assert "has erased 6 of 6 old words, so the scenarios" in done.stdout and not ids(done)
 
 
 @pytest.mark.full("time")

@@ -215,6 +215,73 @@ static void without_quorum_only_the_word_of_a_check_counts(void **state)
 	assert_int_equal(count_lost(LOST_WITHOUT_QUORUM), 0);
 }
 
+static void lose_all_power(uint64_t now_ns)
+{
+	history_note_power_loss(&history, now_ns);
+	for (uint32_t i = 0; i < 3; i++)
+		history_note_exit(&history, i, now_ns);
+	history_note_partition(&history, ALL);
+	READ(ALL, "7\n");
+}
+
+static void show_one_word_of_two(enum kept_words keeps)
+{
+	history.keeps = keeps;
+	run_command(SENT_IN_ROUND, 0, 0);
+	READ(ALL, "7\nvsq0000");
+	history_note_reading(&history, &reading, 1);
+	run_command(SENT_IN_ROUND, 0, 0);
+}
+
+static void each_kept_word_has_one_kind_of_loss(void **state)
+{
+	(void)state;
+	show_one_word_of_two(KEEPS_ACKNOWLEDGED);
+	lose_all_power(2 + WRITTEN_BACK_NS);
+	history_start_command(&history, SENT_IN_ROUND, 0, 3 + WRITTEN_BACK_NS);
+	history_end_command(&history, 2, 0, ALL, 3 + WRITTEN_BACK_NS);
+	assert_true(rules_await_all_nodes(&history));
+	for (enum loss_kind kind = 0; kind < LOSS_KIND_COUNT; kind++)
+		assert_int_equal(count_lost(kind), kind >= LOST_IN_POWER_LOSS);
+	history.keeps = KEEPS_CHECKED;
+	assert_int_equal(count_lost(LOST_UNFLUSHED), 0);
+}
+
+static void a_word_that_was_too_young_for_one_power_loss_is_not_owed_after_the_next(void **state)
+{
+	(void)state;
+	show_one_word_of_two(KEEPS_CHECKED);
+	lose_all_power(1 + WRITTEN_BACK_NS);
+	lose_all_power(2 * WRITTEN_BACK_NS);
+	assert_int_equal(count_lost(LOST_IN_POWER_LOSS), 0);
+}
+
+static void a_split_brain_owes_the_words_of_neither_side(void **state)
+{
+	(void)state;
+	history.keeps = KEEPS_ACKNOWLEDGED;
+	for (uint32_t side = 0; side < 2; side++) {
+		history_note_partition(&history, side ? 6 : 1);
+		history_start_command(&history, SENT_IN_ROUND, side, 1);
+		history_end_command(&history, side, 0, side ? 6 : 1, 2);
+	}
+	lose_all_power(3);
+	assert_int_equal(count_lost(LOST_UNFLUSHED), 0);
+}
+
+static void a_failed_request_may_take_effect_once(void **state)
+{
+	uint32_t count;
+
+	(void)state;
+	run_command(SENT_IN_ROUND, 0, 1);
+	READ(ALL, "3\nvsq0000" AND "4\nvsq0000");
+	assert_null(rule_applied_twice(&history, &reading, 1, &count));
+	READ(ALL, "3\nvsq0000" AND "4\nvsq0000 vsq0000");
+	assert_non_null(rule_applied_twice(&history, &reading, 1, &count));
+	assert_null(rule_applied_twice(&history, &reading, 2, &count));
+}
+
 #define WITH_CLUSTER(test) cmocka_unit_test_setup_teardown(test, form_cluster, free_reading)
 
 int main(void)
@@ -231,6 +298,10 @@ int main(void)
 		WITH_CLUSTER(a_word_in_doubt_is_owed_once_a_reading_has_shown_it),
 		WITH_CLUSTER(a_word_needs_witnesses),
 		WITH_CLUSTER(without_quorum_only_the_word_of_a_check_counts),
+		WITH_CLUSTER(each_kept_word_has_one_kind_of_loss),
+		WITH_CLUSTER(a_word_that_was_too_young_for_one_power_loss_is_not_owed_after_the_next),
+		WITH_CLUSTER(a_split_brain_owes_the_words_of_neither_side),
+		WITH_CLUSTER(a_failed_request_may_take_effect_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

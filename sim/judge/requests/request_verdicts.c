@@ -240,7 +240,7 @@ static void append_winner(struct request_violation *violation, const struct comm
 	}
 	say(text, "\nthe state of ");
 	append_instances(text, violation->judge, absent);
-	say(text, ", which never got the word, has won");
+	say(text, " seems to have won: no other instance was absent for the word");
 }
 
 static void report_loss(struct request_violation *violation, const struct command_record *request, uint32_t count,
