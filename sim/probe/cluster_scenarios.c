@@ -35,13 +35,14 @@
 #define CHECKED STARTED "$aged; "
 #define OFF(unsynced) "crash: {node: all, unsynced: " unsynced "}"
 #define BOOT(nodes) "; start: {nodes: " nodes ", together: true}"
-#define THEN_BOOT(nodes) "$revive; wait: $stagger" BOOT(nodes)
+#define THEN_BOOT(nodes) "; wait: $stagger" BOOT(nodes)
+#define BOOT_LAST(role) "$but" role THEN_BOOT("$" role) LAST_CHECK
 #define LAST_CHECK "; wait: $soon; run: $app; wait: $calm"
 #define REBOOT(unsynced) OFF(unsynced) BOOT("all") LAST_CHECK
-#define HOLDER_LAST BOOT("$others") THEN_BOOT("$holder") LAST_CHECK
+#define HOLDER_LAST BOOT("$others") BOOT_LAST("holder")
 #define STALE_FIRST(stale, last)                                                                                    \
 	CHECKED "isolate: " stale "; wait: $calm$aged; " OFF("lost") "; heal: all" BOOT(stale) THEN_BOOT("$middle") \
-		THEN_BOOT(last) LAST_CHECK
+		BOOT_LAST(last)
 #define STALE_OF_TWO(stale, last) \
 	CHECKED "stop: " stale "; wait: $soon; " OFF("lost") BOOT(stale) THEN_BOOT(last) LAST_CHECK
 #define ALONE(wait)                                                                                                  \
@@ -228,10 +229,10 @@ static const struct cluster_situation {
 	  .flags = OUTAGE | SHOWS_SHARED_DATA}},
 	{2,
 	 {"power-stale-holder-first", "The holder misses writes, all nodes lose power, and the holder starts first.",
-	  STALE_FIRST("$holder", "$other"), .flags = OUTAGE}},
+	  STALE_FIRST("$holder", "other"), .flags = OUTAGE}},
 	{2,
 	 {"power-stale-other-first", "Another node misses writes, all nodes lose power, and that node starts first.",
-	  STALE_FIRST("$other", "$holder"), .flags = OUTAGE}},
+	  STALE_FIRST("$other", "holder"), .flags = OUTAGE}},
 	{2,
 	 {"power-holder-ahead",
 	  "Only the holder gets many requests, all nodes lose power, and the holder starts last.",

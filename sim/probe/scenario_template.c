@@ -78,6 +78,11 @@ static void write_nodes_apart(FILE *to, const struct scenario *cluster)
 	fputc(']', to);
 }
 
+static uint64_t startup_s(const struct client_survey *survey)
+{
+	return survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5;
+}
+
 /* A step for each node, and all at once. */
 static void write_suspension(FILE *to, const struct template_values *values)
 {
@@ -90,6 +95,19 @@ static void write_suspension(FILE *to, const struct template_values *values)
 				cluster->nodes[i].nodeid, count ? "\n    after: 0s" : "");
 			count++;
 		}
+}
+
+/* Like $revive, while one node has no power. */
+static void write_revival(FILE *to, const struct template_values *values, uint32_t excluded)
+{
+	const struct scenario *cluster = values->cluster;
+
+	if (!values->survey->exits_without_quorum)
+		return;
+	fprintf(to, "\n  - wait: %llus", (unsigned long long)startup_s(values->survey));
+	for (uint32_t i = 0; i < cluster->node_count; i++)
+		if (i != excluded && is_initial(&cluster->nodes[i]))
+			fprintf(to, "\n  - run: %s@%u", values->client->program.name, cluster->nodes[i].nodeid);
 }
 
 static bool is_device(const struct client_survey *survey)
@@ -139,7 +157,7 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"grace", period + 2, "s"}, /* long enough for each rule that has it as its deadline */
 		{"long", (period * 3 + 3) / 4,
 		 "s"}, /* a back-off that keeps doubling must end within the grace period */
-		{"startup", survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5, "s"},
+		{"startup", startup_s(survey), "s"},
 		{"resume", survey->role_ns / SECOND_NS + 5, "s"},
 		{"delay", delay, "s"},
 		{"delayed", delay + period + 2, "s"},
@@ -203,6 +221,8 @@ static void write_variable(FILE *to, const struct template_values *values, const
 		write_bystanders(to, values, WITH_PEER | WITHOUT_OTHER);
 	else if (strcmp(name, "suspension") == 0) /* of all but the holder */
 		write_suspension(to, values);
+	else if (strcmp(name, "butholder") == 0 || strcmp(name, "butother") == 0)
+		write_revival(to, values, strcmp(name, "butholder") == 0 ? values->own : values->other);
 	else if (strcmp(name, "apart") == 0)
 		write_nodes_apart(to, values->cluster);
 	else if (strcmp(name, "at") == 0)

@@ -44,6 +44,7 @@ DISK_VARIANTS = (
     Variant("ledger", "TORN_IS_KEPT", True, "lost-write:unflushed", "power-in-writes"),
     Variant("ledger", "IGNORES_FULL_DISK", True, "lost-write:unflushed", "power-disk-full"),
     Variant("mirror", "SOUND", True),
+    Variant("mirror", "OK_EXITS", True, scenario="power-*"),
     Variant("mirror", "STALE_TEMPORARY", False, "no-restart", "power-in-change"),
     Variant("mirror", "LONELY_TERM", False, "lost-write", "power-holder-alone"),
     Variant("mirror", "ONE_FOR_ALL", False, "lost-write", "burst"),

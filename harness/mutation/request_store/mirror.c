@@ -7,6 +7,7 @@
  */
 enum {
 	SOUND,
+	OK_EXITS, /* exits when its node loses quorum */
 	/* defects */
 	NO_DIRECTORY_FLUSH, /* a power loss undoes its last rename */
 	NO_FILE_FLUSH,      /* renames a file whose data is not on the disk */
@@ -112,6 +113,8 @@ static void on_change(size_t left, size_t joined)
 
 static void on_quorum(void)
 {
+	if (IS(OK_EXITS) && !quorate)
+		exit(1);
 	call_election();
 }
 

@@ -178,6 +178,13 @@ def test_sound_services_pass(program, tmp_path, service, variant, options, facts
     assert done.returncode == 0 and all(each in done.stdout for each in facts), done.stdout + done.stderr
 
 
+@pytest.mark.full("time")
+def test_a_daemon_that_exits_without_quorum_is_started_only_where_there_is_power(program, tmp_path):
+    done = votesim(program, "probe", "-q", "--strict", "--durable", *OPTIONS, "--only", "cluster-power-s*", "--",
+                   build("OK_EXITS", tmp_path, "mirror"), cwd=tmp_path, timeout=600)
+    assert done.returncode == 0 and "it exited in 0 " not in done.stdout, done.stdout + done.stderr
+
+
 def test_a_daemon_that_stops_reading_its_disk_fails_its_baseline(program, tmp_path):
     options = ["--only", "cluster-power-loss", "--baseline", "known"]
     assert probe(program, tmp_path, "ledger", "OK_LAZY", *options, "--update").returncode == 0
