@@ -54,6 +54,7 @@ CONTEXTS = {
     "dispatch": {"steps": [*START, {"dispatch": {"node": 1}}]},
     "getquorate": {"steps": [*START, {"getquorate": {"node": 1, "library": "quorum"}}]},
     "program": {"programs": {"agent": {"node": 1, "run": ["./agent"]}}, "steps": [*START, {"run": "agent"}]},
+    "requests": {"programs": {"agent": {"node": 1, "run": ["./agent"]}}, "requests": {"program": "agent", "command": "true", "within": "60s"}},
     "placeholder": {"cluster": {"nodes": "${nodes}"}},
     "pacemaker": {"pacemaker": {"cib": "cib.xml", "agents": "stand-ins"}},
 }
@@ -74,6 +75,7 @@ BESIDE = {
     "step.for": {"pause": 3}, "step.during": {"getinfo": {"node": 1}}, "ipc": {"node": 1, "connection": 0, "open": "cmap"},
     **dict.fromkeys(["ipc.send", "ipc.close"], {"node": 1, "connection": 0}),
     "crash.from_new_ring": {"node": 2, "packet": 3}, "kill.by": {"node": 3}, "call_keys.model": {"node": 1, "library": "quorum"},
+    **dict.fromkeys(["agree.keeps", "agree.copies"], {"program": "agent", "command": "true", "has_requests": True, "within": "60s"}),
     "expect.within": {"quorate": {"1": True}}, "program.ready_after": {"node": 1, "run": ["./agent"], "boot": True}, "info.of": {"node_votes": 1},
 }
 # Where an example does not describe a scenario that can pass.
