@@ -344,7 +344,8 @@ static bool is_leave_pending(const struct world *world, uint32_t node)
 
 		if (node_active(world, other) && ring_has_member(world, slot, node) &&
 		    ring_of(world, slot)->contact_ns != NEVER_NS &&
-		    form_ns <= ring_of(world, slot)->contact_ns + daemon_times(world, other).join_ms * SCENARIO_MS)
+		    form_ns <= ring_of(world, slot)->contact_ns + ring_of(world, slot)->leave_shift_ns +
+				       daemon_times(world, other).join_ms * SCENARIO_MS)
 			return true;
 	}
 	return false;

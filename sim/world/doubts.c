@@ -322,14 +322,17 @@ static uint32_t remembered_doubts(const struct world *world)
 	return has_flag(world, flags) ? doubts : doubts & (BIT(DOUBT_SERVER_RETURNS) | BIT(DOUBT_VOTE_ORDER));
 }
 
-/* The polls of a test go on until they succeed, so they do not depend on a window unless they expect something. */
+/* The polls of a test go on until they succeed, so they do not depend on a window unless they expect more than an exit. */
 static bool ends_at_own_time(const struct world *world, uint32_t index)
 {
 	const struct step *step = &world->scenario->steps[index];
 
 	if (index + 1 == world->scenario->step_count || step[1].settle)
 		return false;
-	return !step[1].is_in_group || (step->expect.at.line && !step->extends_period);
+	if (!step[1].is_in_group)
+		return true;
+	return step->verb == VERB_RUN ? step->expect.output_count || step->expect.output_exclude_count
+				      : step->expect.at.line && !step->extends_period;
 }
 
 void doubts_step_ends(struct world *world, uint32_t index)

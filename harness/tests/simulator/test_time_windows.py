@@ -104,6 +104,12 @@ def test_a_short_pause_may_leave_the_links_up(run):
     assert run(steps % "2500ms", "--strict", head=KNET).returncode == 0
 
 
+def test_a_second_pause_may_come_just_after_the_links_are_back(run):
+    steps = TRACK + "{wait: 200ms}, {pause: 3}, {resume: 3, after: 3500ms, expect: {callbacks: {app: []}}}, {pause: 3, after: %s}"
+    assert ids(run(steps % "2160ms", head=KNET)) == {"change-in-window"}
+    assert not run(steps % "1500ms", head=KNET).undecided
+
+
 def test_seeds_draw_from_the_window(run):
     done = run("{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT % "7700ms", "--seeds", "1..40")
     assert 2 <= len(done.failures) <= 20

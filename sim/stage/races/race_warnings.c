@@ -192,7 +192,7 @@ static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t
 static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t step, struct position at)
 {
 	const uint32_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
-	const struct window_note *window = doubts & ~DOUBTS_OF_WINDOW ? NULL : window_by(warner, step);
+	const struct window_note *window = !doubts || doubts & ~DOUBTS_OF_WINDOW ? NULL : window_by(warner, step);
 	const char *reason = unsimulated                 ? "votesim simulates only one outcome"
 			     : warner->setup->can_repeat ? "There are too many outcomes to try them all"
 			     : warner->setup->is_session

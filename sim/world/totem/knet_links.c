@@ -396,9 +396,10 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	return up_ns;
 }
 
-struct link_update {             /* what one update of all pairs has found */
-	uint32_t ping_is_lost;   /* the answer to that race; NONE: it has not been asked */
-	uint32_t pong_is_recent; /* likewise */
+struct link_update {                 /* what one update of all pairs has found */
+	uint32_t ping_is_lost;       /* the answer to that race; NONE: it has not been asked */
+	uint32_t pong_is_recent;     /* likewise */
+	struct window_choice resume; /* its number is 0 until it has been asked */
 	bool rings_have_met;
 };
 
@@ -436,6 +437,23 @@ static bool race_for_pong(struct world *world, uint32_t node, const struct knet_
 	return update->pong_is_recent != 0;
 }
 
+/* A daemon that resumes pings at once, so its links can be up without the allowance for the token's hold. */
+static uint64_t choose_return_ns(struct world *world, uint32_t node, const struct knet_link *link, bool has_resumed,
+				 struct link_update *update)
+{
+	const uint64_t usual_ns = allow_for_token_hold(world, node, link, link->up_ns);
+	const uint64_t join_ns = daemon_times(world, node).join_ms * SCENARIO_MS;
+	uint64_t up_ns;
+
+	if (!has_resumed || usual_ns <= link->up_ns || !windows_are_chosen(world))
+		return usual_ns;
+	if (!update->resume.number)
+		update->resume = window_choose(world, WINDOW_RESUME);
+	up_ns = window_time_ns(update->resume, (struct window_times){link->up_ns, usual_ns, usual_ns});
+	window_open(world, update->resume, link->up_ns, up_ns, usual_ns + join_ns);
+	return up_ns;
+}
+
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number,
 			 struct link_update *update)
 {
@@ -462,7 +480,7 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 				? choose_up_ns(world, node, other, link, &times, periods)
 				: now_ns + (periods - keeps_pong(world, node, other, periods)) * times.period_ns;
 	if (link->up_ns > now_ns && share_ring)
-		link->up_ns = allow_for_token_hold(world, node, link, link->up_ns);
+		link->up_ns = choose_return_ns(world, node, link, has_resumed, update);
 	link->silent_ns = NEVER_NS;
 }
 
