@@ -105,7 +105,7 @@ def test_a_short_pause_may_leave_the_links_up(run):
 
 
 def test_a_second_pause_may_come_just_after_the_links_are_back(run):
-    steps = TRACK + "{wait: 200ms}, {pause: 3}, {resume: 3, after: 3500ms, expect: {callbacks: {app: []}}}, {pause: 3, after: %s}"
+    steps = TRACK + "{wait: 300ms}, {pause: 3}, {resume: 3, after: 3500ms, expect: {callbacks: {app: []}}}, {pause: 3, after: %s}"
     assert ids(run(steps % "2160ms", head=KNET)) == {"change-in-window"}
     assert not run(steps % "1500ms", head=KNET).undecided
 
