@@ -162,6 +162,7 @@ const KIND_OF_EVENT: Record<string, EventKind> = {
   step_end: "step",
   run_end: "step",
   deadline: "step",
+  check: "step",
   signal: "program",
   node_up: "node",
   node_down: "node",
@@ -275,6 +276,8 @@ function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
       return entry.settled ? "settled" : "step ends, not settled";
     case "run_end":
       return "the run ends";
+    case "check":
+      return "a check fails";
     case "deadline":
       return "a deadline is missed";
     case "node_up":

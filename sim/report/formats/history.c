@@ -239,9 +239,11 @@ static void add_signals(struct history *history, const struct observation *obser
 	}
 }
 
-/* A deadline is noticed later, and may pass while nothing happens. The report can select only a moment with an event. */
-static void insert_deadline(struct history *history, uint64_t time_ns)
+/* The report can select only a moment that has an event, and a deadline or a check may come while nothing happens. */
+static void insert_moment(struct history *history, struct history_moment moment)
 {
+	const uint64_t time_ns = moment.time_ns;
+	const char *name = moment.is_deadline ? "deadline" : "check";
 	uint64_t at = history->count;
 
 	while (at && history->events[at - 1].time_ns > time_ns)
@@ -251,7 +253,7 @@ static void insert_deadline(struct history *history, uint64_t time_ns)
 	history->events = doubled(history->events, history->count, sizeof *history->events);
 	memmove(&history->events[at + 1], &history->events[at], (history->count++ - at) * sizeof *history->events);
 	history->events[at] = (struct history_event){time_ns, history->events[at - 1].step, UINT32_MAX, UINT32_MAX,
-						     history_text(history, text_copy("\"event\":\"deadline\""))};
+						     history_text(history, text_format("\"event\":\"%s\"", name))};
 }
 
 /* ---- all ---- */
@@ -310,10 +312,11 @@ static void history_verdict(void *ctx, const struct verdict *verdict)
 	struct history *history = ctx;
 
 	checker_events_verdict(history->checker, verdict);
-	if (!verdict->violated_ns && verdict->expectation != EXPECTED_PROGRESS)
+	if (!verdict->violated_ns && !verdict->programs[0])
 		return;
-	history->deadlines_ns = doubled(history->deadlines_ns, history->deadline_count, sizeof *history->deadlines_ns);
-	history->deadlines_ns[history->deadline_count++] = verdict_moment_ns(verdict);
+	history->moments = doubled(history->moments, history->moment_count, sizeof *history->moments);
+	history->moments[history->moment_count++] = (struct history_moment){
+		verdict_moment_ns(verdict), verdict->violated_ns || verdict->expectation == EXPECTED_PROGRESS};
 }
 
 static void history_sample(void *ctx, const struct judge *judge)
@@ -356,8 +359,8 @@ static void *end_history(void *ctx)
 {
 	struct history *history = ctx;
 
-	for (uint32_t i = 0; i < history->deadline_count; i++)
-		insert_deadline(history, history->deadlines_ns[i]);
+	for (uint32_t i = 0; i < history->moment_count; i++)
+		insert_moment(history, history->moments[i]);
 	return history;
 }
 
@@ -367,7 +370,7 @@ static void free_history(void *left)
 
 	checker_events_free(history->checker);
 	free(history->events);
-	free(history->deadlines_ns);
+	free(history->moments);
 	free(history->last);
 	texts_free(&history->texts);
 	trace_free(&history->trace);

@@ -4,8 +4,8 @@
  * Each event is what a full trace says of it (votesim(1), THE TRACE), split into
  * when and where, and the rest as a numbered text: a million messages have few
  * different ones. Some kinds of event are the history's own: "state", a node's
- * getinfo whenever it has changed, "reach" with who reaches whom, "signal", and a missed
- * "deadline". checker_events.h adds more.
+ * getinfo whenever it has changed, "reach" with who reaches whom, "signal", and the
+ * "deadline" or "check" of a verdict. checker_events.h adds more.
  * An event of a program's account has its "owner" instead of a client.
  */
 #ifndef SIM_REPORT_FORMATS_HISTORY_H
@@ -28,6 +28,11 @@ struct history_event {
 	uint32_t text;   /* into texts: the members of a JSON object, without its braces */
 };
 
+struct history_moment { /* of a verdict */
+	uint64_t time_ns;
+	bool is_deadline;
+};
+
 struct history {
 	const struct scenario *scenario;
 	struct history_event *events; /* owned */
@@ -38,8 +43,8 @@ struct history {
 	uint32_t touched;               /* the node of the last observation, whose state may have changed since */
 	struct checker_events *checker; /* owned */
 	const struct judge *judge;      /* NULL until the first sample */
-	uint64_t *deadlines_ns;         /* that verdicts have missed; owned */
-	uint32_t deadline_count;
+	struct history_moment *moments; /* owned */
+	uint32_t moment_count;
 	uint32_t touched_step;
 	uint64_t touched_ns;
 	uint64_t messages_end_ns, end_ns; /* when they ended to be kept; UINT64_MAX: they did not */

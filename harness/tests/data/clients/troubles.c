@@ -42,8 +42,8 @@ static void on_abort(int number)
 {
 	char line[] = "backtrace: frame ?\n";
 
-	for (char *frame = &line[sizeof line - 3], name = 'a'; name < 'a' + 12; name++) {
-		*frame = name;
+	for (int i = 0; i < 12; i++) {
+		line[sizeof line - 3] = (char)('a' + i);
 		(void)!write(STDERR_FILENO, line, sizeof line - 1);
 	}
 	if (is("panics-slowly"))
