@@ -307,8 +307,11 @@ static void add_copies(const struct accountant *accountant, const struct cluster
 	(void)snprintf(copies, sizeof copies, "%u", cast->copies);
 	check_account_add_fact(accountant->account, "copies", cast->copies ? copies : "any");
 	if (!cast->copies)
-		add_not_applicable(accountant, "applied-twice", NULL,
-				   "even without a fault, a state has some words more often than others" ASSUMED);
+		check_account_add(accountant->account,
+				  (struct check_entry){"applied-twice", .state = STATE_NOT_APPLICABLE,
+						       .is_quiet = true,
+						       .reason = "even without a fault, a state has some words more "
+								 "often than others" ASSUMED});
 	else
 		check_account_add(
 			accountant->account,
@@ -343,7 +346,7 @@ static void add_power_loss(const struct accountant *accountant)
 		.unit = "reading",
 		.reason = "no scenario probe-cluster-power-* has read a state after one",
 		.failure = "--durable was never checked",
-		.is_quiet = !readings && !accountant->evidence->cluster.runs};
+		.is_quiet = !readings && (is_selection(accountant->probe) || !accountant->evidence->cluster.runs)};
 	char *forgetting = NULL;
 
 	if (cluster->has_rebooted)
@@ -351,8 +354,10 @@ static void add_power_loss(const struct accountant *accountant)
 	if (cluster->has_rebooted && !cluster->keeps) {
 		entry.state = STATE_NOT_APPLICABLE;
 		entry.reason = forgetting = describe_forgetting(cluster);
+		entry.is_quiet = true; /* the line of `keeps` has it */
 	} else if (cluster->has_run && !cluster->has_rebooted && !cluster->is_broken) {
 		entry.demand = DEMAND_NONE;
+		entry.is_quiet = !client->state || cluster->casts->lacks_words; /* the line of lost-write says so */
 		entry.reason =
 			client->has_disks ? "it needs --state, and states that have every word" : NO_DISKS_TEXT;
 	}

@@ -19,42 +19,39 @@ void request_summary_add(struct request_evidence *total, const struct run_result
 	total->readings_with_owed_words += of_run->readings_with_owed_words;
 }
 
+static bool has_fact(const struct check_account *account, const char *name, const char *value)
+{
+	return check_account_fact(account, name) && strcmp(check_account_fact(account, name), value) == 0;
+}
+
 static void print_requests(FILE *to, const struct request_evidence *total, const struct check_account *account)
 {
-	const char *served_by = check_account_fact(account, "served_by");
+	const char *copies = check_account_fact(account, "copies");
 
 	fprintf(to, "  requests: %u sent, %u acknowledged", total->sent, total->acknowledged);
-	if (served_by)
-		fprintf(to, "; served_by: %s", served_by);
-	if (check_account_fact(account, "has_requests"))
-		fprintf(to, ", has_requests: %s", check_account_fact(account, "has_requests"));
-	if (served_by && strcmp(served_by, "one") == 0)
+	for (uint32_t i = 0; i < account->fact_count; i++)
+		if (strcmp(account->facts[i].name, "keeps") != 0)
+			fprintf(to, "%s %s: %s", i ? "," : ";", account->facts[i].name, account->facts[i].value);
+	if (has_fact(account, "served_by", "one"))
 		fputs(" (some nodes refuse even without a fault, which is taken for its design)", to);
+	if (copies && strcmp(copies, "1") != 0)
+		fputs(" (a state repeats words even without a fault, which is taken for its design)", to);
 	fputc('\n', to);
 }
 
-static void print_promises(FILE *to, const struct check_account *account)
+static void print_keeps(FILE *to, const struct check_account *account)
 {
-	const char *keeps = check_account_fact(account, "keeps"), *copies = check_account_fact(account, "copies");
-
-	if (copies && strcmp(copies, "1") == 0)
-		fputs("  copies: 1; no state may have a word twice\n", to);
-	else if (copies && strcmp(copies, "any") == 0)
-		fputs("  copies: any; a state may repeat a word\n", to);
-	else if (copies)
-		fprintf(to,
-			"  copies: %s; even without a fault, a state has each word %s times, which is taken for its "
-			"design\n",
-			copies, copies);
-	if (keeps)
-		fprintf(to, "  keeps: %s; %s\n", keeps,
-			strcmp(keeps, keeps_name(KEEPS_ACKNOWLEDGED)) == 0
-				? "every write that is acknowledged with quorum must survive a power loss"
-			: strcmp(keeps, keeps_name(KEEPS_CHECKED)) == 0
-				? "a power loss may erase the writes of its last minute, but no older ones; "
-				  "--durable "
-				  "demands all"
-				: "it is taken to promise no write after a power loss; --durable demands all");
+	if (has_fact(account, "keeps", keeps_name(KEEPS_ACKNOWLEDGED)))
+		fputs("  keeps: acknowledged; every write that is acknowledged with quorum must survive a power "
+		      "loss\n",
+		      to);
+	else if (has_fact(account, "keeps", keeps_name(KEEPS_CHECKED)))
+		fputs("  keeps: checked; a power loss may erase the writes of its last minute, but no older ones; "
+		      "--durable demands all\n",
+		      to);
+	else if (check_account_fact(account, "keeps"))
+		fprintf(to, "  keeps: nothing, which is taken for its design: %s\n",
+			check_account_find(account, "power-loss")->reason);
 }
 
 void request_summary_print(FILE *to, const struct request_evidence *total, const struct probed_client *client,
@@ -64,7 +61,7 @@ void request_summary_print(FILE *to, const struct request_evidence *total, const
 
 	if (client->request)
 		print_requests(to, total, account);
-	print_promises(to, account);
+	print_keeps(to, account);
 	fprintf(to, "  checks: %u made, %u skipped%s\n", total->checks_made, skipped,
 		!skipped        ? ""
 		: client->setup ? " for lack of an undisturbed quorate majority that has kept its setup"

@@ -107,18 +107,30 @@ char *check_entry_text(const struct check_entry *entry)
 			   entry->subject, entry->reason);
 }
 
+/* What was checked shares one line, so that the rest stands out. */
+static void print_entries(const struct check_account *account, bool are_checked, FILE *to)
+{
+	const char *before = "  ";
+
+	for (const struct check_entry *each = account->entries; each < account->entries + account->count; each++) {
+		char *text;
+
+		if (each->is_quiet || (each->state == STATE_CHECKED) != are_checked)
+			continue;
+		text = check_entry_text(each);
+		fputs(before, to);
+		put_printable(to, text);
+		free(text);
+		before = are_checked ? "; " : "\n  ";
+	}
+	if (strcmp(before, "  ") != 0)
+		fputc('\n', to);
+}
+
 void check_account_print(const struct check_account *account, FILE *to)
 {
-	for (uint32_t i = 0; i < account->count; i++) {
-		char *text = account->entries[i].is_quiet ? NULL : check_entry_text(&account->entries[i]);
-
-		if (!text)
-			continue;
-		fputs("  ", to);
-		put_printable(to, text);
-		fputc('\n', to);
-		free(text);
-	}
+	print_entries(account, true, to);
+	print_entries(account, false, to);
 }
 
 void check_account_free(struct check_account *account)
