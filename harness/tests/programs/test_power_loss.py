@@ -91,6 +91,13 @@ def test_an_instance_must_survive_its_second_start(program, tmp_path, line, step
     assert not rules or re.search(r'app@2 has exited .* status 3 .*\n +its last error was "locked"', done.stderr), done.stderr
 
 
+@pytest.mark.parametrize("damage, rules", [("test ! -e /var/lib/pid", ["no-restart"]), ("! rm /var/lib/pid", [])])
+def test_a_supervisor_does_not_hide_a_daemon_that_cannot_start(program, tmp_path, damage, rules):
+    line = f"while :; do {damage} && touch /var/lib/pid && {build('SOUND', tmp_path, 'ledger')}; sleep 1; done"
+    done = run(program, tmp_path, line, keys(keeps="acknowledged"), [CHECK, {"crash": 2}, {"start": 2}, LAST])
+    assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
+
+
 @pytest.mark.parametrize("copies, rules", [({"copies": 1}, ["applied-twice"]), ({"copies": 2}, []), ({}, [])])
 def test_copies_bounds_each_word(program, tmp_path, copies, rules):
     done = run(program, tmp_path, IDLE, keys("echo $VOTESIM_REQUEST=$VOTESIM_REQUEST >> shared", "cat shared", **copies), [CHECK])

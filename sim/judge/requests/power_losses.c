@@ -120,6 +120,22 @@ void power_note_running(struct power_losses *power, uint64_t instances)
 		power->instances[__builtin_ctzll(instances)].has_lost_power = 0;
 }
 
+uint64_t power_futile_supervisors(const struct judge *judge, const struct power_losses *power, uint64_t instances)
+{
+	const struct program_range programs = sender_instances(judge->scenario);
+	uint64_t futile = 0;
+
+	for (uint32_t i = 0; i < programs.count; i++) {
+		const struct instance_record *record = instance_record(judge, programs.first + i);
+
+		if (instances >> i & 1 && power->instances[i].has_lost_power && record->causes.has_connected_before &&
+		    !record->causes.has_connected && record->process_ended_ns > record->started_ns &&
+		    record->process_ended_ns + sender_grace_ns(judge->scenario) / 2 > judge->seen->time_ns)
+			futile |= instance_bit(i);
+	}
+	return futile;
+}
+
 /* ---- texts ---- */
 
 struct outage { /* the losses of one moment */

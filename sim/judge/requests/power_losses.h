@@ -38,6 +38,9 @@ static inline uint64_t power_failed_restarts(const struct power_losses *power, u
 	return power->retried & ~living;
 }
 
+/* Likewise for these instances of a calm partition, if a supervisor keeps starting a daemon that exits before it connects. */
+uint64_t power_futile_supervisors(const struct judge *judge, const struct power_losses *power, uint64_t instances);
+
 /* The first power loss after that time, or else the last before it. */
 void power_describe_loss(char text[512], const struct judge *judge, const struct power_losses *power,
 			 uint64_t after_ns);

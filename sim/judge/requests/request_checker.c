@@ -223,12 +223,14 @@ static void check_reading(const struct judge *judge, struct request_checker *che
 					  .is_served_by_all = !requests || requests->is_served_by_all};
 
 	checker->first_command = history->count;
-	if (requests)
-		request_verdict_of_restarts(judge, history, &checker->findings);
-	if (!reading.present || (rules_await_all_nodes(history) && !checker->has_all_nodes) ||
+	if ((rules_await_all_nodes(history) && !checker->has_all_nodes) ||
 	    (checker->is_half ? reading.present != checker->present
 			      : !history_is_majority(history, reading.present)) ||
 	    checker->calm_ns + sender_grace_ns(judge->scenario) > checker->check_ns)
+		reading.present = 0;
+	if (requests)
+		request_verdict_of_restarts(judge, history, reading.present, &checker->findings);
+	if (!reading.present)
 		return;
 	if (is_last)
 		history->restarted &= ~reading.present;

@@ -138,10 +138,11 @@ void request_verdicts_of_commands(const struct judge *judge, const struct reques
 
 /* ---- restarts ---- */
 
-void request_verdict_of_restarts(const struct judge *judge, const struct request_history *history,
+void request_verdict_of_restarts(const struct judge *judge, const struct request_history *history, uint64_t present,
 				 struct request_findings *findings)
 {
-	const uint64_t failed = power_failed_restarts(&findings->power, history->living);
+	const uint64_t exited = power_failed_restarts(&findings->power, history->living);
+	const uint64_t failed = exited ? exited : power_futile_supervisors(judge, &findings->power, present);
 	struct request_violation violation = {judge, history, .reading = NULL};
 	const struct instance_record *record;
 	const struct restart_watch *watch;
@@ -157,9 +158,12 @@ void request_verdict_of_restarts(const struct judge *judge, const struct request
 	verdict = begin_violation(&violation, RULE_NO_RESTART, failed, NULL);
 	say(verdict->expected, "after a power loss, each instance starts again");
 	append_instances(verdict->came, judge, failed & -failed);
-	say(verdict->came, " has exited after each of its %u starts, last with status %u", watch->starts,
-	    record->status);
-	append_time(verdict->came, " at ", record->ended_ns);
+	if (exited)
+		say(verdict->came, " has exited after each of its %u starts, last with status %u", watch->starts,
+		    record->status);
+	else
+		say(verdict->came, " has kept starting processes that exit before they connect to corosync, last");
+	append_time(verdict->came, " at ", exited ? record->ended_ns : record->process_ended_ns);
 	if (failed & (failed - 1)) {
 		say(verdict->came, "; so did ");
 		append_instances(verdict->came, judge, failed & (failed - 1));

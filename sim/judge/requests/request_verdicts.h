@@ -19,8 +19,8 @@ struct request_findings {
 /* At the end of a command. A shell reports a signal as a status, so the two cannot be told apart. */
 void request_verdict_of_crash(const struct judge *judge, const struct request_history *history,
 			      const struct command_record *command, struct request_findings *findings);
-/* At a reading, whether or not it counts for the other rules. */
-void request_verdict_of_restarts(const struct judge *judge, const struct request_history *history,
+/* At a reading, whether or not it counts for the other rules. present: its instances if it does, or else 0. */
+void request_verdict_of_restarts(const struct judge *judge, const struct request_history *history, uint64_t present,
 				 struct request_findings *findings);
 void request_verdicts_of_commands(const struct judge *judge, const struct request_history *history,
 				  const struct checked_reading *reading, struct request_findings *findings);

@@ -440,7 +440,7 @@ struct failure_details failure_details(const struct run_result *result, const st
 	struct failure_details details = {0};
 
 	add_detail(&details, "power", text_copy(verdict->power));
-	if (verdict->faults_from_plus_one)
+	if (verdict->faults_from_plus_one && !*verdict->power) /* that has the faults that matter */
 		add_detail(&details, "faults", faults_before_verdict(result->scenario, verdict));
 	add_detail(&details, "fix", text_copy(failure_fix(result, verdict)));
 	if (*verdict->id)
