@@ -34,7 +34,7 @@ static char words[MAX_TEXT];
 static uint64_t round_id, stamp, version, promised; /* stamp: of the last snapshot; version: changes so far */
 static uint32_t nodes, offers, promises, donor;
 static int log_fd = -1, appended, exchanging = 1, writable, has_served, waiting_count;
-static struct {
+static struct offer {
 	uint64_t stamp, version, promised, flags_of_all, flags_of_any;
 } best;
 static struct {
@@ -184,7 +184,7 @@ static void add_waiting(int client, char kind, const char *word)
 static void begin_exchange(uint64_t id)
 {
 	exchanging = 1, round_id = id, writable = offers = promises = donor = 0;
-	best = (typeof(best)){.flags_of_all = -1};
+	best = (struct offer){.flags_of_all = -1};
 }
 
 static void on_change(size_t left, size_t joined)
@@ -231,7 +231,7 @@ static void on_snapshot(const struct message *m)
 		if (!find(m->text, line) && waiting_count < MAX_CLIENTS)
 			add_waiting(-1, '+', line);
 	sprintf(record, "S%lu,%lu", promised, m->a);
-	if (strcmp(words, m->text))
+	if (strcmp(words, m->text) != 0)
 		strcpy(words, m->text), apply(record), compact();
 	else
 		append(record);
@@ -271,7 +271,7 @@ static void on_request(int client, const char *verb, const char *word)
 {
 	if (!strcmp(verb, "list"))
 		return answer(client, 1, words);
-	if ((strcmp(verb, "put") && strcmp(verb, "del")) || !*word || waiting_count == MAX_CLIENTS)
+	if ((strcmp(verb, "put") != 0 && strcmp(verb, "del") != 0) || !*word || waiting_count == MAX_CLIENTS)
 		return answer(client, 0, "bad request\n");
 	if (!exchanging && !writable) {
 		answer(client, 0, "refused: no quorum\n");

@@ -199,7 +199,7 @@ static void on_request(int client, const char *verb, const char *word)
 {
 	if (!strcmp(verb, "list"))
 		return list_words(client);
-	if (strcmp(verb, "put") || !*word || queued == MAX_CLIENTS)
+	if (strcmp(verb, "put") != 0 || !*word || queued == MAX_CLIENTS)
 		return answer(client, 0, "bad request\n");
 	if (!is_primary() || phase == IDLE)
 		return answer(client, 0, "refused: not a working primary\n");

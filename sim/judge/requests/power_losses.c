@@ -100,6 +100,7 @@ void power_observe(const struct judge *judge, struct power_losses *power)
 {
 	const struct observation *seen = judge->seen;
 	const struct program_range instances = sender_instances(judge->scenario);
+	const uint32_t instance = sender_instance_on(judge->scenario, seen->node);
 	const struct step *step = seen->kind == OBSERVE_STEP_BEGIN ? judge_step(judge, seen->step) : NULL;
 
 	if (step) {
@@ -108,8 +109,8 @@ void power_observe(const struct judge *judge, struct power_losses *power)
 	} else if (is_about_instance(seen)) {
 		if (range_has_program(instances, (uint32_t)seen->context))
 			note_instance(judge, power, (uint32_t)seen->context - instances.first);
-	} else if (sender_instance_on(judge->scenario, seen->node) < instances.count) {
-		note_node(judge, power, sender_instance_on(judge->scenario, seen->node));
+	} else if (instance < REQUEST_INSTANCES_MAX) {
+		note_node(judge, power, instance);
 	}
 }
 

@@ -10,7 +10,7 @@
 #ifndef SIM_JUDGE_REQUESTS_REQUEST_HISTORY_H
 #define SIM_JUDGE_REQUESTS_REQUEST_HISTORY_H
 
-#include "sim/scenario/properties.h"
+#include "sim/scenario/scenario.h"
 #include "sim/world/sender_event.h"
 
 #define WRITTEN_BACK_NS (60000 * SCENARIO_MS) /* by then Linux has written data that nobody has flushed */
