@@ -235,7 +235,7 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 		obstacle = survey_moment(probe, moment, options);
 	if (obstacle.reason || survey->has_runaway || !wants_cluster(probe))
 		return obstacle;
-	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(probe->only))
+	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(&probe->client, probe->only))
 		return obstacle;
 	probe->client.has_disks =
 		probe->client.request && probe->client.has_interception && options->programs->are_isolated();
@@ -338,7 +338,9 @@ const char *client_probe_broken_scenario(const struct client_probe *probe)
 {
 	if (probe->survey.is_broken && probe->scenarios.count)
 		return probe->scenarios.list->name;
-	return probe->survey.cluster.is_broken && probe_selects_cluster(probe->only) ? PROBE_CLUSTER_START : NULL;
+	return probe->survey.cluster.is_broken && probe_selects_cluster(&probe->client, probe->only)
+		       ? PROBE_CLUSTER_START
+		       : NULL;
 }
 
 /* A failure without any fault would pass for a milder one that is accepted in the selected scenarios. */
@@ -346,7 +348,8 @@ static bool is_selected(const struct client_probe *probe, const char *name)
 {
 	const char *broken = client_probe_broken_scenario(probe);
 
-	if (!broken && probe->survey.cluster.casts->fails_without_fault && probe_selects_cluster(probe->only))
+	if (!broken && probe->survey.cluster.casts->fails_without_fault &&
+	    probe_selects_cluster(&probe->client, probe->only))
 		broken = PROBE_CLUSTER_START;
 	if (probe->survey.cluster.tries_only_reboot && strcmp(name, PROBE_CLUSTER_REBOOT) == 0)
 		return true;
@@ -391,7 +394,8 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 		if ((probe->directory || is_selected(probe, each->name)) &&
 		    !add_run(probe, options, each, collection))
 			return false;
-	if (!collection->run_count && probe->survey.cluster.obstacle && probe_selects_cluster(probe->only))
+	if (!collection->run_count && probe->survey.cluster.obstacle &&
+	    probe_selects_cluster(&probe->client, probe->only))
 		return refuse(probe, collection,
 			      (struct probe_obstacle){text_format("it cannot run as several instances: %s",
 								  probe->survey.cluster.obstacle),

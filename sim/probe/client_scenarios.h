@@ -63,7 +63,7 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 						 enum cluster_phase phase);
 /* Does the pattern of --only match this name, which has the prefix; or any cluster scenario? NULL matches all. */
 bool probe_selects(const char *only, const char *name);
-bool probe_selects_cluster(const char *only);
+bool probe_selects_cluster(const struct probed_client *client, const char *only);
 /* Does it match cluster scenarios, all of which cut the power of all nodes? */
 bool probe_selects_only_outages(const char *only);
 /* All that apply to the program, the simplest and most telling first. */

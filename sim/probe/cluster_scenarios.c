@@ -346,6 +346,7 @@ void cluster_scenarios_add(struct client_writer *writer)
 	}
 }
 
+/* Does it match a row that has none of these flags? */
 static bool selects_row_without(const char *only, uint32_t flags)
 {
 	bool is_selected = false;
@@ -359,12 +360,12 @@ static bool selects_row_without(const char *only, uint32_t flags)
 	return is_selected;
 }
 
-bool probe_selects_cluster(const char *only)
+bool probe_selects_cluster(const struct probed_client *client, const char *only)
 {
-	return selects_row_without(only, 0);
+	return selects_row_without(only, client->request ? 0 : TESTS_DISKS | SENDS_BURST);
 }
 
 bool probe_selects_only_outages(const char *only)
 {
-	return probe_selects_cluster(only) && !selects_row_without(only, CUTS_ALL_POWER);
+	return selects_row_without(only, 0) && !selects_row_without(only, CUTS_ALL_POWER);
 }
