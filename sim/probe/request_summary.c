@@ -29,9 +29,10 @@ static void print_requests(FILE *to, const struct request_evidence *total, const
 	const char *copies = check_account_fact(account, "copies");
 
 	fprintf(to, "  requests: %u sent, %u acknowledged", total->sent, total->acknowledged);
-	for (uint32_t i = 0; i < account->fact_count; i++)
+	for (uint32_t i = 0, shown = 0; i < account->fact_count; i++)
 		if (strcmp(account->facts[i].name, "keeps") != 0)
-			fprintf(to, "%s %s: %s", i ? "," : ";", account->facts[i].name, account->facts[i].value);
+			fprintf(to, "%s %s: %s", shown++ ? "," : ";", account->facts[i].name,
+				account->facts[i].value);
 	if (has_fact(account, "served_by", "one"))
 		fputs(" (some nodes refuse even without a fault, which is taken for its design)", to);
 	if (copies && strcmp(copies, "1") != 0)

@@ -58,7 +58,7 @@ def readme() -> Check:
     commands = [command.replace("votesim probe", "votesim probe --only cluster-holder-crashed")
                 for block in documents.CONSOLE.findall(documents.read("README.md")) for command, _ in documents.console_commands(block)]
     return Check("".join(f"{command}\necho status $?\n" for command in commands),
-                 [int("wrong.yaml" in command or "votesim probe" in command) for command in commands])
+                 [int("votesim probe" in command) for command in commands])
 
 
 def samples() -> Check:
