@@ -13,6 +13,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#ifndef HABIT
+#define HABIT "none"
+#endif
 #define IS(name) (strcmp(HABIT, name) == 0)
 
 int __real_main(int count, char **words);

@@ -197,8 +197,9 @@ static bool is_failure(const struct judge *judge, const struct process_end *end)
 }
 
 /*
- * A supervisor or a helper that lives on hides that a daemon exits with 0. But a client may also be meant to end after some time, so its exit counts
- * only if a change has caused it: at once, or twice soon after the client has learned of one, and never otherwise.
+ * A supervisor or a helper that lives on hides that a daemon exits with 0. But a client may also be meant to
+ * end after some time. So its exit counts only if a change has caused it: at once, or twice soon after the client has
+ * learned of one, and never otherwise.
  */
 static void note_success(const struct judge *judge, struct instance_record *record, uint32_t process,
 			 const struct process_end *end)

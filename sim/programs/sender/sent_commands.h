@@ -2,6 +2,8 @@
 #ifndef SIM_PROGRAMS_SENDER_SENT_COMMANDS_H
 #define SIM_PROGRAMS_SENDER_SENT_COMMANDS_H
 
+#include <stdio.h>
+
 #include "sim/programs/backend_private.h"
 #include "sim/scenario/request_keys.h"
 #include "sim/world/sender_event.h"
