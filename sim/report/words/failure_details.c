@@ -256,6 +256,8 @@ static struct quotation quotation_of(const struct run_result *result, const stru
 	for (uint32_t i = 0; i < count && quotation.end->time_ns <= moment_ns && quotation.end->step <= verdict->step;
 	     i++)
 		quotation.end++;
+	if (verdict->rule == RULE_CLIENT_STUCK && find_stack(&quotation, verdict->programs[0] - 1))
+		quotation.end = find_stack(&quotation, verdict->programs[0] - 1) + 1; /* votesim then kills it */
 	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
 		quote_account(&quotation, verdict, verdict->programs[i] - 1);
 	return quotation;
@@ -326,7 +328,7 @@ static void add_stack(struct failure_details *details, const struct quotation *q
 {
 	const struct account_event *stack = quoted_stack(quotation, verdict);
 
-	if (stack) {
+	if (stack && verdict->expectation != EXPECTED_PROGRESS) { /* the crash's own verdict has the stack */
 		const struct observation event = account_observation(stack);
 
 		add_detail(details, "stack", program_event_stack(&event));
