@@ -37,7 +37,7 @@ int main(int argc, char **argv) {
     while (waitpid(-1, NULL, WNOHANG) <= 0 || argc > 1) for (int i = 0; i < 9; i++) poll(NULL, 0, 0);
     pause();
 }"""
-COSTLY = "sleep 8; exec perl -e 'while (1) { $x++ for 1..1e6; select undef, undef, undef, 0.01 }'"
+COSTLY = "until [ -e /run/asked ]; do sleep 5; done; exec perl -e 'while (1) { $x++ for 1..1e6; select undef, undef, undef, 0.01 }'"
 
 
 def requests(command, within="5s"):
@@ -84,7 +84,7 @@ def test_a_glib_loop_on_a_dead_descriptor_is_stopped_after_few_iterations(progra
 
 def start_costly_scenario(program, directory):
     scenario = {"scenario": "probe-costly", "tags": ["probe"], "cluster": {"nodes": 2}, "programs": {"app": {"node": "all", "boot": True, "run": COSTLY}},
-                **requests("sleep 9999", "1h"), "steps": [{"start": "all"}, {"wait": "2h"}]}
+                **requests("touch /run/asked; sleep 9999", "5m"), "steps": [{"start": "all"}, {"wait": "2h"}]}
     (directory / "s.yaml").write_text(json.dumps(scenario))
     return subprocess.Popen([program, "run", "--programs", "s.yaml"], cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
 
