@@ -152,8 +152,8 @@ def test_pytest_has_the_same(program, directory, pytest_reports, name):
     block, report = failure_of(program, directory, name), pytest_reports[file_of(name)]
     margin = re.search(r"^(E +)votesim", report, re.M)[1]
     found = block_for(name, report.replace(f"\n{margin}", "\n"))
-    # The times differ: the steps of a session do not wait for requests, and it reports a leak without waiting for the end.
-    if "requests" in ROWS[name].get("with", {}) or name == "leak":
+    # The times differ: the steps of a session do not wait for requests.
+    if "requests" in ROWS[name].get("with", {}):
         assert shape_of(found).keys() == shape_of(block).keys() and variables_of(report), report
     else:
         assert shape_of(found) == shape_of(block) and " ".join(variables_of(block.get("debug"))) in report, report

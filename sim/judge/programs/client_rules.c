@@ -550,7 +550,7 @@ static void follow_descriptors(const struct judge *judge, uint32_t program, cons
 		confirm_growth(judge, program, event->count);
 	if (event->kind == PROGRAM_IDLED_WITH)
 		count_at_change(judge, program, count);
-	if (judge->scenario->is_open || observed_life_changes(judge) & LIFE_ENDS ||
+	if (observed_life_changes(judge) & LIFE_ENDS ||
 	    (event->kind == PROGRAM_KEEPS_DESCRIPTORS && programs_are_ending(judge)))
 		check_leaks(judge, program);
 }
@@ -952,7 +952,8 @@ static void follow_program(const struct judge *judge, uint32_t program)
 	}
 	if (request)
 		follow_any_request(judge, program, request);
-	if (seen->kind == OBSERVE_STEP_END && seen->step + 1 == judge->scenario->step_count)
+	if (seen->kind == OBSERVE_STEP_END && seen->step + 1 == judge->scenario->step_count &&
+	    !judge->scenario->is_open)
 		check_leaks_at_changes(judge, program);
 	if (seen->kind == OBSERVE_RUN_END) {
 		check_leaks(judge, program);
