@@ -3,6 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/time_windows.h"
+#include "sim/world/totem/knet_links.h"
 
 #define BIT(doubt) (1u << (doubt))
 
@@ -50,6 +51,11 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 		 "the others may first form a ring without either, after up to three consensus timeouts"},
 	[DOUBT_LOST_PING] = {"lost-ping", "a short outage may cover one of knet's pings",
 			     "the link may go down, and the same members then form a new ring"},
+	[DOUBT_TOKEN_IN_SOCKET] = {"token-in-socket", "a lone node is paused while its token is on a slow path",
+				   "it may find the token when it resumes, and keep its ring"},
+	[DOUBT_LOSS_IN_RESUME] = {"loss-in-resume",
+				  "a node fails while knet's links to a resumed member are still down",
+				  "the others may give up either, after one consensus timeout or several"},
 	[DOUBT_CHANGE_IN_WINDOW] = {"change-in-window", "another change falls into that window",
 				    "it may come before or after that event"},
 	[DOUBT_STEP_IN_WINDOW] = {"step-in-window", "a step begins or ends in that window",
@@ -216,12 +222,28 @@ static bool joins_holder_of_lms_vote(const struct world *world, const struct ste
 
 /* ---- beginnings ---- */
 
+static bool crashes_in_resume(const struct world *world, const struct step *action)
+{
+	if (!world->knet || action->verb != VERB_CRASH || !action->nodes.count || !knet_links_block_any(world))
+		return false;
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		const uint32_t failing = action->nodes.index[0];
+
+		if (knet_resumed_ns(world, node) && knet_links_await(world, node, failing) &&
+		    node_of(world, node)->ring == node_of(world, failing)->ring)
+			return true;
+	}
+	return false;
+}
+
 void doubts_before_action(struct world *world, const struct step *action)
 {
 	struct races *races = &state_of(world)->races;
 
 	if (ends_outage_at_limit(world, action))
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
+	if (crashes_in_resume(world, action))
+		doubt_passes(world, DOUBT_LOSS_IN_RESUME);
 	if (action->verb == VERB_RELOAD && cuts_in_effect(world))
 		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)

@@ -110,6 +110,19 @@ def test_a_second_pause_may_come_just_after_the_links_are_back(run):
     assert not run(steps % "1500ms", head=KNET).undecided
 
 
+NEW_RING = "expect: {callbacks_include: {app: [nodelist]}}"
+
+
+@pytest.mark.parametrize("race, head, nodes, steps", [
+    ("token-in-socket", SLOW, 2, "{stop: 1}, {pause: 2}, {resume: 2, after: 9s, %s}"),
+    ("lost-ping", KNET, 3, "{restart: 3}, {pause: 3}, {resume: 3, after: 2500ms, %s}"),
+    ("loss-in-resume", KNET, 4, "{pause: 3}, {resume: 3, after: 4400ms}, {crash: 1, after: 600ms, %s}"),
+])
+def test_a_pause_beside_another_change_is_a_race(run, race, head, nodes, steps):
+    done = run(TRACK + steps % NEW_RING, head=head, cluster=f"{{nodes: {nodes}}}")
+    assert (done.failures, ids(done)) == ([], {race})
+
+
 def test_seeds_draw_from_the_window(run):
     done = run("{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT % "7700ms", "--seeds", "1..40")
     assert 2 <= len(done.failures) <= 20
@@ -161,22 +174,22 @@ static int exits;
 
 static void changed(quorum_handle_t handle, uint32_t quorate, uint64_t ring, uint32_t count, uint32_t *nodes)
 {
-	printf("%s with %u\\n", quorate ? "serving" : "suspended", count);
-	if (exits && !quorate)
-		exit(0);
+    printf("%s with %u\\n", quorate ? "serving" : "suspended", count);
+    if (exits && !quorate)
+        exit(0);
 }
 
 int main(int argc, char **argv)
 {
-	quorum_callbacks_t callbacks = {changed};
-	quorum_handle_t handle;
-	uint32_t type;
+    quorum_callbacks_t callbacks = {changed};
+    quorum_handle_t handle;
+    uint32_t type;
 
-	exits = argc > 1;
-	setlinebuf(stdout);
-	if (quorum_initialize(&handle, &callbacks, &type) == CS_OK && quorum_trackstart(handle, CS_TRACK_CHANGES) == CS_OK)
-		quorum_dispatch(handle, CS_DISPATCH_BLOCKING);
-	return 1;
+    exits = argc > 1;
+    setlinebuf(stdout);
+    if (quorum_initialize(&handle, &callbacks, &type) == CS_OK && quorum_trackstart(handle, CS_TRACK_CHANGES) == CS_OK)
+        quorum_dispatch(handle, CS_DISPATCH_BLOCKING);
+    return 1;
 }
 """
 PAUSE, NO_LOSS = "{run: app}, {pause: {node: 3, for: 20s}", "expect: {output_exclude: {app: [suspended]}}"

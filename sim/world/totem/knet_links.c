@@ -44,7 +44,8 @@ struct knet_node {
 	uint32_t presence;        /* enum knet_presence, at the last update */
 	uint8_t gathers_alone;    /* it was paused then */
 	uint8_t is_frozen;        /* its socket has not queued the others' pings */
-	uint16_t heard_drop;      /* see knet_may_have_heard_drop() */
+	uint8_t heard_drop;       /* see knet_may_have_heard_drop() */
+	uint8_t had_links;        /* a new link may have outlasted its pause, so it may have heard the others */
 };
 
 struct knet_state {
@@ -421,15 +422,18 @@ static bool race_for_ping(struct world *world, uint32_t node, const struct knet_
 
 /*
  * A daemon that resumes answers the pings in its socket. Its link has gone down only if the last pong before the pause is older
- * than the timeout by then. The model assumes the oldest.
+ * than the timeout by then. The model assumes the oldest, and ignores that a new link has a longer timeout.
  */
 static bool race_for_pong(struct world *world, uint32_t node, const struct knet_link *link,
 			  const struct knet_times *times, struct link_update *update)
 {
 	const struct totem_times totem = daemon_times(world, node);
 	const uint64_t pause_ns = state_of(world)->now_ns - link->silent_ns;
+	const uint64_t backoff_ns =
+		backoff_delay_ns(link->silent_ns + times->detect_ns, link->up_ns + BACKOFF_NS, times->timeout_ns);
 
-	if (!windows_are_chosen(world) || pause_ns >= times->detect_ns ||
+	if (!windows_are_chosen(world) || pause_ns >= times->detect_ns + backoff_ns ||
+	    pause_ns >= (totem.token_ms + totem.consensus_ms) * SCENARIO_MS ||
 	    pause_ns + times->pongs * times->period_ns < (totem.token_ms - totem.hold_ms) * SCENARIO_MS)
 		return false;
 	if (update->pong_is_recent == NONE)
@@ -468,6 +472,8 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 
 	ALWAYS(link->silent_ns <= now_ns && times.pongs > 0);
 	link->pinged_ns = 0;
+	if (has_resumed && link->up_ns <= link->silent_ns && link->silent_ns < link->up_ns + BACKOFF_NS)
+		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].had_links = true;
 	if (has_resumed && may_outlive_ring(world, node, link, &times))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
@@ -776,11 +782,13 @@ static void update_presence(struct world *world, uint32_t index)
 	const enum knet_presence presence = presence_of(world, index);
 
 	if (node->presence == KNET_PAUSED) {
-		if (presence != KNET_ACTIVE || !node->gathers_alone)
+		if (presence != KNET_ACTIVE || !node->gathers_alone ||
+		    (node->had_links && windows_are_chosen(world) && race_ask(world, DOUBT_REJOIN, CHOOSE_WINDOW, 2)))
 			node->resumed_ns = presence == KNET_ACTIVE ? state_of(world)->now_ns : 0;
 		node->is_frozen = 0;
 	}
 	node->gathers_alone = presence == KNET_PAUSED && gathers_alone(world, index);
+	node->had_links &= presence == KNET_ACTIVE || node->gathers_alone;
 	if (node->gathers_alone)
 		node->resumed_ns = later_of(node->resumed_ns, token_timeout_ns(world, index));
 	if ((presence == KNET_ABSENT) != (node->presence == KNET_ABSENT))

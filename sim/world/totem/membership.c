@@ -12,6 +12,7 @@
 #include "sim/world/totem/consensus.h"
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/totem/link_notes.h"
+#include "sim/world/totem/ring_traffic.h"
 #include "sim/world/device_races.h"
 #include "sim/world/races.h"
 #include "sim/world/time_windows.h"
@@ -166,6 +167,16 @@ static uint64_t gives_up_ns(const struct world *world, uint32_t slot, uint32_t c
 	return lost_ns < ring->resent_ns ? lost_ns : NEVER_NS;
 }
 
+/* Was a lone node paused before its token had come to rest? Only a slow path leaves time for that. */
+static bool may_find_token(const struct world *world, uint32_t slot)
+{
+	const struct ring_state *ring = ring_of(world, slot);
+
+	return ring->member_count == 1 && windows_are_chosen(world) &&
+	       world->scenario->network.latency_ns >= SCENARIO_MS &&
+	       ring->broken_ns < ring->quiet_ns + ring_rotation_ns(world, slot);
+}
+
 /* Every member is back, and the token was lost: is there still time to send it again? Otherwise they form anew. */
 static void note_return(struct world *world, uint32_t slot, uint32_t component)
 {
@@ -184,6 +195,8 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 			ring_has_token(world, slot);
 		}
 	}
+	if (forms_anew && may_find_token(world, slot) && race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2))
+		forms_anew = false;
 	if (forms_anew)
 		ring->flags |= RING_REFORM;
 	ring->broken_ns = NEVER_NS;
