@@ -5,6 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/config_version.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/network.h"
 
 /* The message of a step has one of these for each node. That of a program is empty. */
 struct reload_file {

@@ -205,8 +205,9 @@ def draw_scenarios(name: str, seed: int) -> list[dict[str, Any]]:
     size = chance.choice(family.sizes)
     draw = OperationDraw(chance, list(range(1, size + 1)), {}, listed=size)
     family.choose_cluster(draw)
-    scenario = {"scenario": f"{name}-{seed}", "cluster": {"nodes": size, **draw.cluster, "quorum": draw.quorum},
-                "totem": {"transport": "knet" if "links" in draw.cluster or chance.randrange(4) else "udpu"}}
+    scenario: dict[str, Any] = {
+        "scenario": f"{name}-{seed}", "cluster": {"nodes": size, **draw.cluster, "quorum": draw.quorum},
+        "totem": {"transport": "knet" if "links" in draw.cluster or chance.randrange(4) else "udpu"}}
     if chance.randrange(8) == 0:
         scenario["network"] = {"latency": f"{chance.choice((2, 5, 10, 20))}ms"}
     before: list[Step] = [{"start": "all"}, {"wait": f"{IDLE_MS}ms"}]
