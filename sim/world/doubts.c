@@ -56,6 +56,9 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_LOSS_IN_RESUME] = {"loss-in-resume",
 				  "a node fails while knet's links to a resumed member are still down",
 				  "the others may give up either, after one consensus timeout or several"},
+	[DOUBT_START_IN_LOSS] = {"start-in-loss",
+				 "with udpu, a node starts while the others wait for a silent member",
+				 "they may first form a ring without either, after several consensus timeouts"},
 	[DOUBT_CHANGE_IN_WINDOW] = {"change-in-window", "another change falls into that window",
 				    "it may come before or after that event"},
 	[DOUBT_STEP_IN_WINDOW] = {"step-in-window", "a step begins or ends in that window",
@@ -236,12 +239,33 @@ static bool crashes_in_resume(const struct world *world, const struct step *acti
 	return false;
 }
 
+/* Is a node of a ring down without a goodbye, and not among those that start? */
+static bool starts_in_loss(const struct world *world, const struct step *action)
+{
+	if (world->knet || action->verb != VERB_START || !action->nodes.count || state_of(world)->form_ns == NEVER_NS)
+		return false;
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		const uint32_t slot = node_of(world, node)->ring;
+
+		for (uint32_t i = 0; node_active(world, node) && i < ring_of(world, slot)->member_count; i++) {
+			const uint32_t member = ring_members(world, slot)[i];
+
+			if (!node_of(world, member)->up && node_of(world, member)->leaving != LEFT &&
+			    !index_list_has(&action->nodes, member))
+				return true;
+		}
+	}
+	return false;
+}
+
 void doubts_before_action(struct world *world, const struct step *action)
 {
 	struct races *races = &state_of(world)->races;
 
 	if (ends_outage_at_limit(world, action))
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
+	if (starts_in_loss(world, action))
+		doubt_passes(world, DOUBT_START_IN_LOSS);
 	if (crashes_in_resume(world, action))
 		doubt_passes(world, DOUBT_LOSS_IN_RESUME);
 	if (action->verb == VERB_RELOAD && cuts_in_effect(world))

@@ -123,6 +123,13 @@ def test_a_pause_beside_another_change_is_a_race(run, race, head, nodes, steps):
     assert (done.failures, ids(done)) == ([], {race})
 
 
+@pytest.mark.parametrize("after, expected", [("1400ms", {"start-in-loss"}), ("20s", set())])
+def test_with_udpu_a_start_may_prolong_the_wait_for_a_crashed_node(run, after, expected):
+    steps = TRACK + f"{{stop: 1}}, {{crash: 3}}, {{start: 1, after: {after}, expect: {{callbacks_exclude: {{app: [nodelist: {{members: [2]}}]}}}}}}"
+    done = run(steps)
+    assert (done.failures, ids(done)) == ([], expected)
+
+
 def test_seeds_draw_from_the_window(run):
     done = run("{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT % "7700ms", "--seeds", "1..40")
     assert 2 <= len(done.failures) <= 20
