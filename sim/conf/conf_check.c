@@ -673,6 +673,8 @@ static void check_ids(struct conf_check *check)
 	struct conf_place *sorted = take(file->reading, file->place_count, sizeof(*sorted));
 	uint32_t highest = 0;
 
+	if (!file->place_count)
+		return;
 	memcpy(sorted, file->places, file->place_count * sizeof(*sorted));
 	qsort(sorted, file->place_count, sizeof(*sorted), by_digits);
 	for (uint32_t i = 0; i < file->place_count; i++) {
