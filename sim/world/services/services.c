@@ -492,7 +492,7 @@ static void accept_or_refuse(struct world *world, uint32_t number)
 /*
  * On a real node, starting a program takes longer than a token rotation, so earlier clients' requests have been
  * delivered by the time it connects. Here programs start in zero time, so a new connection waits for that instead.
- * The sender itself needs no start, so it can connect again while its own request is still on the ring.
+ * The sender itself needs no start, so it can connect to cpg again while its own leave is still on the ring.
  */
 static bool has_undelivered_requests(const struct world *world, uint32_t number)
 {
@@ -501,7 +501,8 @@ static bool has_undelivered_requests(const struct world *world, uint32_t number)
 	const struct ring_position *sent = last_sent(world, index);
 	const struct ring_state *ring;
 
-	if (!node->up || (sent->pid && sent->pid == connection_counts(world, number)->pid))
+	if (!node->up || (connection_of(world, number)->service == SERVICE_CPG && sent->pid &&
+			  sent->pid == connection_counts(world, number)->pid))
 		return false;
 	ring = ring_of(world, node->ring);
 	return sent->generation == ring->generation && node->barriers == ring->member_count &&
