@@ -207,7 +207,7 @@ static void add_cluster(const struct accountant *accountant)
 					       : has_scenarios ? "no scenario probe-cluster-* was run"
 							       : "it ran as one instance",
 				     .failure = "the program cannot run as several instances",
-				     .is_quiet = evidence->runs || (!has_scenarios && !obstacle)});
+				     .is_quiet = evidence->runs || (!is_asked && !cluster->has_run)});
 	free(obstacle);
 	if (cluster->is_limited_to_three)
 		add_not_applicable(accountant, "five-nodes", "the scenarios that need more nodes",

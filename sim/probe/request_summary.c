@@ -51,7 +51,7 @@ static void print_keeps(FILE *to, const struct check_account *account)
 		      "--durable demands all\n",
 		      to);
 	else if (check_account_fact(account, "keeps"))
-		fprintf(to, "  keeps: nothing, which is taken for its design: %s\n",
+		fprintf(to, "  keeps: nothing; it is taken to promise no write after a power loss: %s\n",
 			check_account_find(account, "power-loss")->reason);
 }
 

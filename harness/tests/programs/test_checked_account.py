@@ -54,7 +54,7 @@ def test_only_a_bounded_state_or_a_digest_may_lack_words(graded, tmp_path, state
 
 
 @pytest.mark.parametrize("request_command, status, text", [
-    (f"{ON_FIRST} && ./graded put $VOTESIM_REQUEST", 0, "served_by: one, has_requests: true (some nodes refuse"),
+    (f"{ON_FIRST} && ./graded put $VOTESIM_REQUEST", 0, "served_by: one, has_requests: true, copies: 1 (some nodes refuse"),
     (f"echo >> /run/count; {ON_FIRST} || [ $(wc -l < /run/count) -lt 9 ] && ./graded put $VOTESIM_REQUEST", 1, "served_by: all"),
 ])
 def test_only_a_node_that_never_serves_is_taken_for_a_backup(graded, request_command, status, text):
