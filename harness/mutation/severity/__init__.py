@@ -28,6 +28,7 @@ RULES = {rule.name: rule for rule in (
     Rule("gives-up", ("--check-exits",)), Rule("exit-zero", ("--check-exits",)), Rule("needs-quorum", ROLE), Rule("no-resume", ROLE),
     Rule("two-holders", HOLDERS, 2), Rule("no-holder", HOLDERS, 1), Rule("disagree", ("--agree", "view:"), 2),
     Rule("request-hangs", REQUESTS, 2), Rule("request-fails", REQUESTS, 2), Rule("lost-write", REQUESTS, 2),
+    Rule("applied-twice", REQUESTS, 2), Rule("no-restart", REQUESTS, 2),
 )}
 
 

@@ -22,6 +22,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#define WORD_BYTES 7
 #define WAITING_MAX 1024
 #define OUTBOX_MAX 4096
 
@@ -68,8 +69,10 @@ static void on_message(cpg_handle_t handle, const struct cpg_name *group, uint32
 	char *rest = strndupa(data, size);
 
 	for (const char *word; (word = strsep(&rest, "\n")) && *word;) {
+		word += strlen(word) > WORD_BYTES ? WORD_BYTES : 0; /* a peer may have it twice */
 		if (!strstr(words, word) && !has("lost-write"))
-			(void)snprintf(words + strlen(words), sizeof words - strlen(words), "%s\n", word);
+			(void)snprintf(words + strlen(words), sizeof words - strlen(words), "%s%s\n", word,
+				       has("applied-twice") ? word : "");
 		for (int fd = 0; fd < WAITING_MAX; fd++)
 			if (waiting[fd] && strcmp(waiting[fd], word) == 0)
 				answer(fd, "ok", "");
@@ -139,6 +142,25 @@ static bool succeeds(cs_error_t error)
 	return error == CS_OK;
 }
 
+/* It damages its file at a boot that is not its first. The rare defect also needs a boot without quorum. */
+static void check_file(votequorum_handle_t votes)
+{
+	const bool has_rebooted = access("/var/lib/graded.used", F_OK) == 0 && access("/run/graded.used", F_OK) != 0;
+	struct votequorum_info info;
+
+	close(creat("/var/lib/graded.used", 0600));
+	close(creat("/run/graded.used", 0600));
+	if (has_rebooted) {
+		sleep(10);
+		has_met_fault =
+			votequorum_getinfo(votes, 0, &info) == CS_OK && !(info.flags & VOTEQUORUM_INFO_QUORATE);
+		if (has("no-restart"))
+			close(creat("/var/lib/graded.damaged", 0600));
+	}
+	if (access("/var/lib/graded.damaged", F_OK) == 0)
+		exit(1);
+}
+
 static void misbehave(void)
 {
 	if (has("crash"))
@@ -174,6 +196,8 @@ static void follow(votequorum_handle_t votes, cpg_handle_t group, int listener)
 		return;
 	own_id = info.node_id;
 	is_quorate = info.flags & VOTEQUORUM_INFO_QUORATE;
+	if (strcmp(defect, "no-restart") == 0)
+		check_file(votes);
 	if (is_cluster &&
 	    (!succeeds(cpg_join(group, &(struct cpg_name){3, "set"})) || !succeeds(cpg_fd_get(group, &fds[1].fd))))
 		return;

@@ -206,7 +206,7 @@ static uint32_t count_unlisted_scenarios(const struct baseline_option *option)
 
 	for (uint32_t i = 0; i < option->present.count; i++)
 		if (!i || strcmp(entries[i - 1].scenario, entries[i].scenario) != 0)
-			count += !baseline_lists(&option->stored, entries[i].scenario, NULL);
+			count += baseline_is_older_than(&option->stored, entries[i].scenario);
 	return count;
 }
 

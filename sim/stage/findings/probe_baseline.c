@@ -117,13 +117,25 @@ bool baseline_lists(const struct probe_baseline *baseline, const char *scenario,
 	return false;
 }
 
+/* A daemon that no longer starts after a reboot cannot show that it forgets, and so gets the scenarios that were left out. */
+bool baseline_is_older_than(const struct probe_baseline *baseline, const char *scenario)
+{
+	for (const struct baseline_entry *each = baseline->entries; each < baseline->entries + baseline->count;
+	     each++)
+		if (strcmp(each->scenario, BASELINE_FACT) == 0 && strcmp(each->key, "keeps") == 0 &&
+		    strcmp(each->id, keeps_name(KEEPS_NOTHING)) == 0 &&
+		    fnmatch("probe-cluster-power-*", scenario, 0) == 0)
+			return false;
+	return !baseline_lists(baseline, scenario, NULL);
+}
+
 bool baseline_accepts(const struct probe_baseline *baseline, const char *scenario, const struct verdict *verdict)
 {
 	char key[FINDING_ID_BYTES];
 
 	if (baseline->accepts_all)
 		return true;
-	if (baseline_lists(baseline, scenario, NULL))
+	if (!baseline_is_older_than(baseline, scenario))
 		return baseline_lists(baseline, scenario, key_of_verdict(verdict, key));
 	for (uint32_t i = 0; i < baseline->count; i++)
 		if (*baseline->entries[i].id && baseline_entry_is_run(&baseline->entries[i]) &&

@@ -46,7 +46,9 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id);
 int baseline_fact_strength(const char *name, const char *value);
 /* `key` NULL: any. */
 bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key);
-/* In a listed scenario, it accepts the listed keys. In any other, it accepts its ids as --known does. */
+/* Is the scenario new? One that is listed is not, nor one that a fact of the file has left out. */
+bool baseline_is_older_than(const struct probe_baseline *baseline, const char *scenario);
+/* In a new scenario, it accepts its ids as --known does. In any other, it accepts the listed keys. */
 bool baseline_accepts(const struct probe_baseline *baseline, const char *scenario, const struct verdict *verdict);
 void baseline_free(struct probe_baseline *baseline);
 
