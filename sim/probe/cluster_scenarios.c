@@ -313,7 +313,7 @@ static bool is_left_out(const struct client_writer *writer, const struct situati
 {
 	const struct cluster_survey *survey = &writer->survey->cluster;
 
-	if (survey->tries_only_reboot && strcmp(situation->name, "power-reboot") == 0)
+	if ((survey->tries_only_reboot || survey->fails_at_reboot) && strcmp(situation->name, "power-reboot") == 0)
 		return false;
 	return (situation->flags & FAILS_MULTICASTS && !survey->has_multicast) ||
 	       (situation->flags & TESTS_DISKS && !writer->client->has_disks) ||

@@ -25,6 +25,7 @@ struct cluster_survey {
 	enum kept_words keeps;                 /* of the scenarios that test disks */
 	uint32_t shown_words, surviving_words; /* before a reboot of all nodes, and those of them after it */
 	bool has_rebooted;
+	bool fails_at_reboot;   /* otherwise than by forgetting its words */
 	bool tries_only_reboot; /* that scenario stands for the selected ones, all of which are left out */
 	bool has_run;
 	bool has_holder;

@@ -122,6 +122,8 @@ static bool forgets_by_design(const struct run_result *result)
 void request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
 {
 	survey->has_rebooted = true;
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+		survey->fails_at_reboot |= (verdict_fails(each) || each->warning) && each->rule != RULE_LOST_WRITE;
 	survey->shown_words = result->clients.requests.shown_words;
 	survey->surviving_words = result->clients.requests.surviving_words;
 	if (result->not_executed || result->interrupted)

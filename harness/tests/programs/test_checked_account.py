@@ -192,7 +192,7 @@ def test_the_texts_of_a_role_may_be_repeated(program, tmp_path):
 @pytest.mark.parametrize("rule, nodes, only", [
     ("early-exit", 3, "corosync-killed"), ("no-resume", 2, "corosync-killed"), ("needs-quorum", 5, "corosync-*"),
     ("request-fails", 2, "cluster-holder-crashed"), ("lost-write", 3, "cluster-holder-crashed"),
-    ("no-restart", 2, "cluster-power-[hl]*[es]"), ("no-holder", 5, "cluster-holder-[cs][rt]*[dt]"),
+    ("no-restart", 2, "cluster-power-[hl]*[es]"), ("no-restart", 3, "cluster-power-[hr]*[et]"), ("no-holder", 5, "cluster-holder-[cs][rt]*[dt]"),
 ])
 def test_a_worse_defect_never_passes_where_a_milder_one_fails(program, tmp_path, rule, nodes, only):
     severity.build(tmp_path)
