@@ -28,7 +28,7 @@
 #include "sim/world/log_flags.h"
 
 #define QUOTED_OF_ONE 6u
-#define QUOTED_OF_EACH 4u       /* if the failure is about two programs */
+#define QUOTED_OF_EACH 4u       /* if the failure is about two programs, or follows from a crash */
 #define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
 #define LINES_BEFORE_SIGNAL 2u
 #define HANDLER_NS (10000 * SCENARIO_MS) /* from the start of a handler until its crash */
@@ -228,7 +228,8 @@ static void quote_account(struct quotation *quotation, const struct verdict *ver
 	const struct account_event *stack = find_stack(quotation, program);
 	const struct account_event *handler =
 		stack && ends_with_crash(quotation, verdict, stack) ? find_handler(quotation, stack) : NULL;
-	const uint32_t wanted = verdict->programs[1] ? QUOTED_OF_EACH : QUOTED_OF_ONE;
+	const bool shares_screen = verdict->programs[1] || (stack && verdict->expectation == EXPECTED_PROGRESS);
+	const uint32_t wanted = shares_screen ? QUOTED_OF_EACH : QUOTED_OF_ONE;
 	uint32_t used = quote_final_signal(quotation, program);
 
 	if (handler)
@@ -328,7 +329,7 @@ static void add_stack(struct failure_details *details, const struct quotation *q
 {
 	const struct account_event *stack = quoted_stack(quotation, verdict);
 
-	if (stack && verdict->expectation != EXPECTED_PROGRESS) { /* the crash's own verdict has the stack */
+	if (stack) {
 		const struct observation event = account_observation(stack);
 
 		add_detail(details, "stack", program_event_stack(&event));
