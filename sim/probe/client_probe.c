@@ -447,7 +447,7 @@ static void explain_unprinted_texts(const struct client_probe *probe, struct run
 	while (inactive && inactive[i] && probe->evidence.printed_inactive >> i & 1)
 		i++;
 	for (struct verdict *each = result->verdicts;
-	     inactive && inactive[i] && each < result->verdicts + result->verdict_count; each++) {
+	     inactive && inactive[i] && each && each < result->verdicts + result->verdict_count; each++) {
 		char *why;
 
 		if (each->expectation != EXPECTED_NEEDS_QUORUM && each->rule != RULE_TWO_HOLDERS)

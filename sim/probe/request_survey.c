@@ -9,7 +9,8 @@
 /* NULL: the run has none. */
 static const struct verdict *find_violation(const struct run_result *result, enum rule_number rule)
 {
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+	for (const struct verdict *each = result->verdicts; each && each < result->verdicts + result->verdict_count;
+	     each++)
 		if (each->rule == rule && each->faults_from_plus_one) /* not that of --agree */
 			return each;
 	return NULL;
@@ -98,7 +99,8 @@ static char *explain_shared_data(const struct run_result *result)
 				       ? "its words are still there after the disks of all nodes were wiped"
 				       : NULL;
 
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+	for (const struct verdict *each = result->verdicts; each && each < result->verdicts + result->verdict_count;
+	     each++)
 		if (each->warning == WARNING_SHARED_DATA)
 			evidence = each->came;
 	return evidence ? text_format(
@@ -122,7 +124,8 @@ static bool forgets_by_design(const struct run_result *result)
 void request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
 {
 	survey->has_rebooted = true;
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+	for (const struct verdict *each = result->verdicts; each && each < result->verdicts + result->verdict_count;
+	     each++)
 		survey->fails_at_reboot |= (verdict_fails(each) || each->warning) && each->rule != RULE_LOST_WRITE;
 	survey->shown_words = result->clients.requests.shown_words;
 	survey->surviving_words = result->clients.requests.surviving_words;

@@ -86,7 +86,8 @@ static void compare_scenarios(struct baseline_option *option, const struct scena
 	const bool lacks_cluster = cluster->state != STATE_CHECKED && cluster->demand == DEMAND_NONE;
 	uint32_t ran = 0, of_calls = 0, of_cluster = 0;
 
-	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++) {
+	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
+	     each++) {
 		ran += baseline_lists(&option->present, each->scenario, NULL);
 		if (!baseline_entry_is_run(each) || option->is_selection ||
 		    source->has_scenario(source->ctx, each->scenario))
@@ -130,7 +131,8 @@ char *baseline_compare(struct baseline_option *option, const struct scenario_sou
 		return NULL;
 	text_open(&weaker);
 	compare_scenarios(option, source, account);
-	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++)
+	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
+	     each++)
 		if (strcmp(each->scenario, BASELINE_CHECKED) == 0)
 			compare_check(option, account, each->key, weaker.file);
 		else if (strcmp(each->scenario, BASELINE_FACT) == 0)

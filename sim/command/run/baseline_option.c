@@ -47,7 +47,8 @@ void baseline_option_add_run(struct baseline_option *option, const struct run_re
 	if (!option->path || result->stuck)
 		return;
 	baseline_add_run(&option->present, result);
-	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++)
+	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
+	     each++)
 		if (*each->id && strcmp(each->scenario, result->scenario->name) == 0 &&
 		    !baseline_rule_was_checked(result, each->id) &&
 		    !baseline_lists(&option->present, each->scenario, each->key))
@@ -75,7 +76,8 @@ static int merge_lines(const struct baseline_option *option, const struct scenar
 {
 	const struct probe_baseline *present = &option->present, *stored = &option->stored;
 
-	for (const struct baseline_entry *each = present->entries; each < present->entries + present->count; each++)
+	for (const struct baseline_entry *each = present->entries; each && each < present->entries + present->count;
+	     each++)
 		(void)baseline_add(lines, each->scenario, each->key, each->id);
 	for (uint32_t i = 0; i < account->count; i++)
 		if (account->entries[i].state == STATE_CHECKED &&
@@ -83,7 +85,8 @@ static int merge_lines(const struct baseline_option *option, const struct scenar
 			(void)baseline_add(lines, BASELINE_CHECKED, account->entries[i].id, "");
 	for (uint32_t i = 0; i < account->fact_count; i++)
 		(void)baseline_add(lines, BASELINE_FACT, account->facts[i].name, account->facts[i].value);
-	for (const struct baseline_entry *each = stored->entries; each < stored->entries + stored->count; each++) {
+	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
+	     each++) {
 		if (baseline_lists(present, each->scenario, NULL) || !is_left_out(option, source, account, each))
 			continue;
 		if (each->conflict)

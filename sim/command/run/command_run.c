@@ -581,7 +581,7 @@ static bool fail_unchecked(struct run_command *command, enum check_demand demand
 	const struct check_account *account = &command->results.account;
 	const uint32_t before = command->results.failure_count;
 
-	for (const struct check_entry *each = account->entries; each < account->entries + account->count && !command->verdicts.failed; each++) {
+	for (const struct check_entry *each = account->entries; each && each < account->entries + account->count && !command->verdicts.failed; each++) {
 		if (each->state != STATE_NOT_CHECKED || each->demand != demand)
 			continue;
 		if (demand == DEMAND_ALWAYS) { /* the first explains the others */

@@ -37,7 +37,7 @@ static void add_claim(struct check_account *account, enum claim_kind kind, const
 	uint32_t tested = 0, untested = 0;
 	char *reason;
 
-	for (const struct run_result *run = runs; run < runs + count; run++) {
+	for (const struct run_result *run = runs; run && run < runs + count; run++) {
 		if (!(run->clients.untested_claims >> kind & 1))
 			tested += run->clients.tested_claims >> kind & 1u;
 		else if (untested++ == 0)
@@ -56,8 +56,9 @@ static void add_claim(struct check_account *account, enum claim_kind kind, const
 /* Those of the claims above have no step. */
 static void add_idle_expectations(struct check_account *account, const struct run_result *runs, uint32_t count)
 {
-	for (const struct run_result *run = runs; run < runs + count; run++)
-		for (const struct verdict *each = run->verdicts; each < run->verdicts + run->verdict_count; each++) {
+	for (const struct run_result *run = runs; run && run < runs + count; run++)
+		for (const struct verdict *each = run->verdicts; each && each < run->verdicts + run->verdict_count;
+		     each++) {
 			char *reason;
 
 			if (each->warning != WARNING_CANNOT_FAIL || each->step == UINT32_MAX)
@@ -112,7 +113,8 @@ static void print_entries(const struct check_account *account, bool are_checked,
 {
 	const char *before = "  ";
 
-	for (const struct check_entry *each = account->entries; each < account->entries + account->count; each++) {
+	for (const struct check_entry *each = account->entries; each && each < account->entries + account->count;
+	     each++) {
 		char *text;
 
 		if (each->is_quiet || (each->state == STATE_CHECKED) != are_checked)

@@ -120,8 +120,8 @@ bool baseline_lists(const struct probe_baseline *baseline, const char *scenario,
 /* A daemon that no longer starts after a reboot cannot show that it forgets, and so gets the scenarios that were left out. */
 bool baseline_is_older_than(const struct probe_baseline *baseline, const char *scenario)
 {
-	for (const struct baseline_entry *each = baseline->entries; each < baseline->entries + baseline->count;
-	     each++)
+	for (const struct baseline_entry *each = baseline->entries;
+	     each && each < baseline->entries + baseline->count; each++)
 		if (strcmp(each->scenario, BASELINE_FACT) == 0 && strcmp(each->key, "keeps") == 0 &&
 		    strcmp(each->id, keeps_name(KEEPS_NOTHING)) == 0 &&
 		    fnmatch("probe-cluster-power-*", scenario, 0) == 0)
