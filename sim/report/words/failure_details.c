@@ -248,6 +248,17 @@ static uint32_t count_candidates(const struct run_result *result, const struct v
 	return result->accounts.count;
 }
 
+/* The exit and the disconnections that follow a hang, or a crash that has stopped progress, add nothing. */
+static void end_at_stack(struct quotation *quotation, const struct verdict *verdict)
+{
+	const struct account_event *stack =
+		verdict->programs[0] ? find_stack(quotation, verdict->programs[0] - 1) : NULL;
+
+	if (stack && (verdict->rule == RULE_CLIENT_STUCK ||
+		      (verdict->expectation == EXPECTED_PROGRESS && ends_with_crash(quotation, verdict, stack))))
+		quotation->end = stack + 1;
+}
+
 static struct quotation quotation_of(const struct run_result *result, const struct verdict *verdict)
 {
 	struct quotation quotation = {result, .end = result->accounts.events};
@@ -257,8 +268,7 @@ static struct quotation quotation_of(const struct run_result *result, const stru
 	for (uint32_t i = 0; i < count && quotation.end->time_ns <= moment_ns && quotation.end->step <= verdict->step;
 	     i++)
 		quotation.end++;
-	if (verdict->rule == RULE_CLIENT_STUCK && find_stack(&quotation, verdict->programs[0] - 1))
-		quotation.end = find_stack(&quotation, verdict->programs[0] - 1) + 1; /* votesim then kills it */
+	end_at_stack(&quotation, verdict);
 	for (uint32_t i = 0; i < 2 && verdict->programs[i]; i++)
 		quote_account(&quotation, verdict, verdict->programs[i] - 1);
 	return quotation;
