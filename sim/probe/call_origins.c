@@ -97,7 +97,7 @@ static void remove_caller(struct origin_finder *finder, struct origin_caller *ca
 	const uint32_t count = origins->count;
 
 	origins->count = 0;
-	for (const struct call_origin *each = origins->list; each < origins->list + count; each++)
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + count; each++)
 		if (&finder->callers[each->caller] != caller)
 			origins->list[origins->count++] = *each;
 	*caller = (struct origin_caller){0};
@@ -140,7 +140,7 @@ static void close_caller(struct origin_finder *finder, struct origin_caller *cal
 
 /* ---- calls ---- */
 
-static void add_origin(struct origin_finder *finder, struct origin_caller *caller, struct call_origin origin)
+static void add_origin(struct origin_finder *finder, struct origin_caller *caller, struct surveyed_origin origin)
 {
 	struct call_origins *origins = finder->origins;
 	const uint32_t hash = hash_of(origin.event.function);
@@ -150,7 +150,7 @@ static void add_origin(struct origin_finder *finder, struct origin_caller *calle
 	origin.caller = (uint32_t)(caller - finder->callers);
 	origin.predecessor = is_dispatch ? 0 : caller->previous;
 	origin.is_first_of_connection = true;
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++)
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++)
 		if (each->caller == origin.caller && strcmp(each->event.function, origin.event.function) == 0) {
 			origin.is_first_of_connection = false;
 			is_known |= each->predecessor == origin.predecessor;
@@ -170,7 +170,7 @@ static void add_origin(struct origin_finder *finder, struct origin_caller *calle
 }
 
 /* A call as the faults count it: an initialize only if corosync would accept it, and a dispatch at each event. */
-static void note_served(struct origin_finder *finder, uint32_t key, uint32_t process, struct call_origin origin)
+static void note_served(struct origin_finder *finder, uint32_t key, uint32_t process, struct surveyed_origin origin)
 {
 	struct function_count *count = count_of(finder, origin.event.function);
 	struct origin_caller *caller = find_caller(finder, origin.event.library, key);
@@ -185,9 +185,9 @@ static void note_served(struct origin_finder *finder, uint32_t key, uint32_t pro
 		add_origin(finder, caller, origin);
 }
 
-static struct call_origin origin_of_verb(enum client_library library, enum verb verb, uint64_t after_ns)
+static struct surveyed_origin origin_of_verb(enum client_library library, enum verb verb, uint64_t after_ns)
 {
-	struct call_origin origin = {{.library = library, .call = verb}, .after_ns = after_ns};
+	struct surveyed_origin origin = {{.library = library, .call = verb}, .after_ns = after_ns};
 
 	(void)snprintf(origin.event.function, sizeof origin.event.function, "%s%s_%s",
 		       library == LIBRARY_CFG ? "corosync_" : "", client_library_name(library), verb_name(verb));
@@ -227,7 +227,7 @@ static void follow_request(struct origin_finder *finder, const struct request_ev
 		return;
 	else if (request->phase == REQUEST_SENT)
 		note_served(finder, request->connection, process,
-			    (struct call_origin){*request, .after_ns = after_ns});
+			    (struct surveyed_origin){*request, .after_ns = after_ns});
 	else if (request->phase == REQUEST_CONNECTED)
 		note_served(finder, request->connection, process,
 			    origin_of_verb(request->library, VERB_INITIALIZE, after_ns));
@@ -299,7 +299,7 @@ void origin_finder_close(struct origin_finder *finder)
 	limit_callers(finder);
 	count = origins->count;
 	origins->count = 0;
-	for (struct call_origin *each = origins->list; each < origins->list + count; each++) {
+	for (struct surveyed_origin *each = origins->list; each < origins->list + count; each++) {
 		if (finder->callers[each->caller].is_left_out && each->nth > 1)
 			continue;
 		each->number = 1 + call_origins_count(origins, each->event.function, false);
@@ -313,7 +313,7 @@ uint32_t call_origins_count(const struct call_origins *origins, const char *func
 {
 	uint32_t count = 0;
 
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++)
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++)
 		count += strcmp(each->event.function, function) == 0 &&
 			 (each->is_first_of_connection || !only_first_of_connection);
 	return count;

@@ -8,7 +8,7 @@
 #define ORIGINS_MAX 192u /* of a moment */
 
 /* The first call of a function on one connection, or the first after another kind of predecessor there. */
-struct call_origin {
+struct surveyed_origin {
 	struct request_event event;
 	uint32_t number;        /* among the origins of its function, from 1 */
 	uint32_t nth, nth_sent; /* the `nth` of a fault that fails this call; of one that delays it */
@@ -21,7 +21,7 @@ struct call_origin {
 
 struct call_origins { /* in the order of their calls */
 	uint32_t count;
-	struct call_origin list[ORIGINS_MAX];
+	struct surveyed_origin list[ORIGINS_MAX];
 };
 
 struct origin_finder;

@@ -144,7 +144,7 @@ static const char *caller_suffix(const struct surveyed_request *request, char te
 	return request->origin > 1 ? text : "";
 }
 
-static struct surveyed_request request_of_origin(const struct call_origin *origin)
+static struct surveyed_request request_of_origin(const struct surveyed_origin *origin)
 {
 	return (struct surveyed_request){origin->event, .nth_of_call = origin->nth, .after_ns = origin->after_ns,
 					 .origin = origin->number};
@@ -212,7 +212,7 @@ static void add_gaps_of_callers(struct client_writer *writer, enum survey_moment
 {
 	const struct call_origins *origins = &writer->survey->moments[moment].origins;
 
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++) {
 		struct surveyed_request request = request_of_origin(each);
 
 		request.nth_of_call = each->nth_sent;
@@ -433,7 +433,7 @@ static void add_injections_of_callers(struct client_writer *writer, const struct
 {
 	const struct call_origins *origins = &writer->survey->moments[injection->moment].origins;
 
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++) {
 		const struct surveyed_request request = request_of_origin(each);
 		const uint32_t callers = call_origins_count(origins, each->event.function, true);
 
@@ -577,7 +577,7 @@ static void add_request_errors_of_callers(struct client_writer *writer, enum sur
 	const struct call_origins *origins = &survey->moments[number].origins;
 	const struct moment *moment = &moments[number];
 
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++) {
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++) {
 		const struct surveyed_request request = request_of_origin(each), dispatch = dispatch_after(&request);
 		const uint32_t callers = call_origins_count(origins, each->event.function, true);
 

@@ -373,7 +373,7 @@ static void note_late_callers(struct client_survey *survey)
 {
 	const struct call_origins *origins = &survey->moments[MOMENT_START].origins;
 
-	for (const struct call_origin *each = origins->list; each < origins->list + origins->count; each++)
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++)
 		if (each->is_lasting && each->is_first_of_connection && each->event.library < CLIENT_LIBRARY_COUNT &&
 		    each->after_ns > survey->busy_ns[SURVEY_STARTUP])
 			survey->busy_ns[SURVEY_STARTUP] = each->after_ns;

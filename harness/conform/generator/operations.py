@@ -143,8 +143,9 @@ def change_and_track(draw: OperationDraw) -> list[Step]:
     if not steps or not (nodes := [node for node in draw.running() if node not in changed]):
         return steps
     draw.late_clients += 1
-    client = {"node": draw.chance.choice(nodes), "client": f"late{draw.late_clients}"}
-    call: Step = draw.chance.choice([{"trackstart": {**client, "flags": flags}} for flags in ("CURRENT", "CHANGES", "CHANGES_ONLY")] + [{"getinfo": client}])
+    client: Step = {"node": draw.chance.choice(nodes), "client": f"late{draw.late_clients}"}
+    calls: list[Step] = [{"trackstart": {**client, "flags": flags}} for flags in ("CURRENT", "CHANGES", "CHANGES_ONLY")]
+    call = draw.chance.choice([*calls, {"getinfo": client}])
     return [*steps, {**call, "after": f"{draw.chance.randint(max(GAP_MIN_MS, draw.change_ms // 3), draw.change_ms)}ms"}]
 
 

@@ -84,7 +84,8 @@ def test_words_of_an_earlier_run_are_refused(program, tmp_path):
 @pytest.mark.parametrize("command, rules", [("true", []), ("false", ["request-fails"]), ("sleep 999", ["request-hangs"])])
 def test_a_quorate_half_must_serve(program, tmp_path, cluster, fault, command, rules):
     properties = keys(f"[ ! -e /run/alone ] || {command}") | {"cluster": cluster, "tags": ["H3"]}
-    steps = [fault, *({"run": {"node": node, "command": "touch /run/alone"}} for node in (1, 2)[:cluster["nodes"] // 2 + ("isolate" in fault)]), {"wait": "45s"}]
+    survivors = (1, 2)[:cluster["nodes"] // 2 + ("isolate" in fault)]
+    steps = [fault, *({"run": {"node": node, "command": "touch /run/alone"}} for node in survivors), {"wait": "45s"}]
     done = run(program, tmp_path, IDLE, properties, steps)
     assert re.findall(r"^  rule +([\w-]+):", done.stderr, re.M) == rules and "never due" not in done.stdout, done.stderr + done.stdout
 
@@ -105,7 +106,8 @@ def test_a_daemon_that_waits_for_all_nodes_is_named(program, graded, tmp_path, s
 
 
 def test_each_report_has_the_account(graded, tmp_path):
-    (tmp_path / "s.yaml").write_text("{scenario: s, cluster: {nodes: 3}, programs: {x: {node: 1, run: 'true'}}, never: {output: {x: [a]}}, steps: [start: all]}")
+    (tmp_path / "s.yaml").write_text("{scenario: s, cluster: {nodes: 3}, programs: {x: {node: 1, run: 'true'}}, never: {output: {x: [a]}},"
+                                     " steps: [start: all]}")
     done = graded(*START, *commands(), "--json=r.json", "--junit=r.xml", "--report=html", "s.yaml")
     results, junit = json.loads((tmp_path / "r.json").read_text()), etree.parse(tmp_path / "r.xml")
     etree.XMLSchema(file=f"{ROOT}/reports/junit.xsd").assertValid(junit)

@@ -342,7 +342,7 @@ static void check_deaf(const struct judge *judge, uint32_t program)
 static void check_listeners(const struct judge *judge, uint32_t program)
 {
 	const struct watched_instance *instance = instance_of(judge, program);
-	const struct listener *behind = listeners_find_behind(&instance->listeners);
+	const struct client_listener *behind = listeners_find_behind(&instance->listeners);
 	char what[512] = "";
 
 	if (!behind || !is_overdue(judge, program, behind->behind_since_ns))

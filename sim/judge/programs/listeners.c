@@ -15,28 +15,28 @@
 #define REACTION_NS (1000 * SCENARIO_MS) /* a query so soon after a change, or after another query, is no poll */
 
 /* NULL: it is no listener's connection. */
-static struct listener *listener_of(struct listeners *listeners, uint32_t client)
+static struct client_listener *listener_of(struct listeners *listeners, uint32_t client)
 {
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+	for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (each->client_plus_one == client + 1)
 			return each;
 	return NULL;
 }
 
 /* A process that only asks, and has started since the failure, is a tool or a worker with a job of its own. */
-static bool may_stand_in(const struct listener *listener, struct listener_call call)
+static bool may_stand_in(const struct client_listener *listener, struct listener_call call)
 {
 	return !listener->is_owed || listener->process == call.process || call.started_ns < listener->failed_ns;
 }
 
 /* Only a tracker is bound to its library. */
-static bool is_vacant(const struct listener *listener, enum listener_kind kind, uint32_t library)
+static bool is_vacant(const struct client_listener *listener, enum listener_kind kind, uint32_t library)
 {
 	return listener->kind == kind && !listener->client_plus_one &&
 	       (kind != LISTENER_TRACKS || listener->library == library);
 }
 
-static void take_place(struct listener *listener, struct listener_call call)
+static void take_place(struct client_listener *listener, struct listener_call call)
 {
 	listener->is_new = listener->kind == LISTENER_UNUSED;
 	listener->kind = listener->is_new ? LISTENER_ASKS : listener->kind;
@@ -48,27 +48,27 @@ static void take_place(struct listener *listener, struct listener_call call)
 }
 
 /* The connection has turned out to be another listener's. */
-static void leave_place(struct listener *listener)
+static void leave_place(struct client_listener *listener)
 {
 	listener->client_plus_one = 0;
 	if (listener->is_new)
-		*listener = (struct listener){0};
+		*listener = (struct client_listener){0};
 }
 
-static void retire(struct listener *listener)
+static void retire(struct client_listener *listener)
 {
-	*listener = (struct listener){.kind = LISTENER_BRIEF};
+	*listener = (struct client_listener){.kind = LISTENER_BRIEF};
 }
 
 /* ---- queries ---- */
 
-static struct listener *place_asker(struct listeners *listeners, struct listener_call call)
+static struct client_listener *place_asker(struct listeners *listeners, struct listener_call call)
 {
 	static const enum listener_kind order[] = {LISTENER_BRIEF, LISTENER_POLLS, LISTENER_ASKS, LISTENER_TRACKS,
 						   LISTENER_UNUSED};
 
 	for (size_t i = 0; i < sizeof order / sizeof *order; i++)
-		for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+		for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 			if (is_vacant(each, order[i], call.library) && may_stand_in(each, call)) {
 				take_place(each, call);
 				return each;
@@ -77,7 +77,7 @@ static struct listener *place_asker(struct listeners *listeners, struct listener
 }
 
 /* A connection that stays open is not the next of a series of brief ones. */
-static bool may_succeed(const struct listener *brief, const struct listener *owed)
+static bool may_succeed(const struct client_listener *brief, const struct client_listener *owed)
 {
 	return brief->kind == LISTENER_BRIEF && brief->client_plus_one && owed->is_owed && !owed->client_plus_one &&
 	       brief->since_ns >= owed->failed_ns &&
@@ -85,11 +85,12 @@ static bool may_succeed(const struct listener *brief, const struct listener *owe
 }
 
 /* Returns the listener of the connection from now on. */
-static struct listener *note_poll(struct listeners *listeners, struct listener *listener, struct listener_call call)
+static struct client_listener *note_poll(struct listeners *listeners, struct client_listener *listener,
+					 struct listener_call call)
 {
 	const uint64_t interval_ns = call.time_ns - listener->asked_ns;
 
-	for (struct listener *owed = listeners->all; owed < listeners->all + LISTENERS_MAX; owed++)
+	for (struct client_listener *owed = listeners->all; owed < listeners->all + LISTENERS_MAX; owed++)
 		if (may_succeed(listener, owed) && may_stand_in(owed, call)) {
 			retire(listener);
 			take_place(owed, call);
@@ -106,7 +107,7 @@ static struct listener *note_poll(struct listeners *listeners, struct listener *
 
 void listeners_note_query(struct listeners *listeners, struct listener_call call, bool has_failed)
 {
-	struct listener *listener = listener_of(listeners, call.client);
+	struct client_listener *listener = listener_of(listeners, call.client);
 
 	if (!listener && !has_failed)
 		listener = place_asker(listeners, call);
@@ -123,14 +124,15 @@ void listeners_note_query(struct listeners *listeners, struct listener_call call
 /* ---- tracking ---- */
 
 /* NULL: there is no space. */
-static struct listener *place_tracker(struct listeners *listeners, struct listener *own, struct listener_call call)
+static struct client_listener *place_tracker(struct listeners *listeners, struct client_listener *own,
+					     struct listener_call call)
 {
-	struct listener *tracker = NULL;
+	struct client_listener *tracker = NULL;
 
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX && !tracker; each++)
+	for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX && !tracker; each++)
 		if (is_vacant(each, LISTENER_TRACKS, call.library))
 			tracker = each;
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+	for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (!tracker && each->kind == LISTENER_TRACKS && each->library == call.library && !each->is_tracking)
 			tracker = each;
 	if (tracker && own)
@@ -143,7 +145,7 @@ static struct listener *place_tracker(struct listeners *listeners, struct listen
 
 void listeners_note_trackstart(struct listeners *listeners, struct listener_call call, enum trackstart_phase phase)
 {
-	struct listener *listener = listener_of(listeners, call.client);
+	struct client_listener *listener = listener_of(listeners, call.client);
 
 	if (!listener || listener->kind != LISTENER_TRACKS)
 		listener = place_tracker(listeners, listener, call);
@@ -161,7 +163,7 @@ void listeners_note_trackstart(struct listeners *listeners, struct listener_call
 
 /* ---- ends ---- */
 
-static void lose_connection(struct listener *listener, uint64_t now_ns)
+static void lose_connection(struct client_listener *listener, uint64_t now_ns)
 {
 	if (listener->kind == LISTENER_POLLS && !listener->is_owed &&
 	    now_ns > listener->asked_ns + listener->interval_ns + REACTION_NS)
@@ -175,7 +177,7 @@ static void lose_connection(struct listener *listener, uint64_t now_ns)
 
 void listeners_note_loss(struct listeners *listeners, uint32_t client, uint64_t now_ns)
 {
-	struct listener *listener = listener_of(listeners, client);
+	struct client_listener *listener = listener_of(listeners, client);
 
 	if (listener)
 		lose_connection(listener, now_ns);
@@ -183,7 +185,7 @@ void listeners_note_loss(struct listeners *listeners, uint32_t client, uint64_t 
 
 void listeners_note_close(struct listeners *listeners, struct listener_call call)
 {
-	struct listener *listener = listener_of(listeners, call.client);
+	struct client_listener *listener = listener_of(listeners, call.client);
 
 	if (!listener)
 		return;
@@ -195,7 +197,7 @@ void listeners_note_close(struct listeners *listeners, struct listener_call call
 
 void listeners_note_exit(struct listeners *listeners, uint32_t process, uint32_t heir)
 {
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++) {
+	for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++) {
 		if (!each->kind || each->process != process)
 			continue;
 		if (heir)
@@ -210,7 +212,7 @@ void listeners_note_exit(struct listeners *listeners, uint32_t process, uint32_t
 void listeners_note_change(struct listeners *listeners, uint64_t now_ns)
 {
 	listeners->changed_ns = now_ns;
-	for (struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++) {
+	for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++) {
 		if (each->kind == LISTENER_POLLS && each->client_plus_one) /* its successor has not begun to track */
 			each->is_owed = 0;
 		if (!each->is_owed || each->is_behind)
@@ -220,7 +222,7 @@ void listeners_note_change(struct listeners *listeners, uint64_t now_ns)
 	}
 }
 
-static bool must_return(const struct listeners *listeners, const struct listener *listener)
+static bool must_return(const struct listeners *listeners, const struct client_listener *listener)
 {
 	return listener->is_owed &&
 	       (listener->kind != LISTENER_TRACKS || listener->has_lasted || !listeners->has_brief_tracker);
@@ -228,25 +230,25 @@ static bool must_return(const struct listeners *listeners, const struct listener
 
 bool listeners_lack_tracker(const struct listeners *listeners, enum client_library library)
 {
-	for (const struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+	for (const struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (each->kind == LISTENER_TRACKS && each->library == library && must_return(listeners, each))
 			return true;
 	return false;
 }
 
-static bool may_have_successor(const struct listeners *listeners, const struct listener *owed)
+static bool may_have_successor(const struct listeners *listeners, const struct client_listener *owed)
 {
-	for (const struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+	for (const struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (may_succeed(each, owed))
 			return true;
 	return false;
 }
 
-const struct listener *listeners_find_behind(const struct listeners *listeners)
+const struct client_listener *listeners_find_behind(const struct listeners *listeners)
 {
-	const struct listener *found = NULL;
+	const struct client_listener *found = NULL;
 
-	for (const struct listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
+	for (const struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 		if (each->is_behind && must_return(listeners, each) && !may_have_successor(listeners, each) &&
 		    (!found || each->behind_since_ns < found->behind_since_ns))
 			found = each;

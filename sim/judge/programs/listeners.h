@@ -20,7 +20,7 @@ enum listener_kind {
 	LISTENER_TRACKS,
 };
 
-struct listener {
+struct client_listener {
 	uint64_t since_ns;              /* when its connection first asked, or began to track */
 	uint64_t asked_ns, interval_ns; /* the latest query of that connection; between the last two polls */
 	uint64_t failed_ns, behind_since_ns;
@@ -38,7 +38,7 @@ struct listener {
 struct listeners {
 	uint64_t changed_ns; /* the latest change of the node */
 	uint64_t has_brief_tracker;
-	struct listener all[LISTENERS_MAX];
+	struct client_listener all[LISTENERS_MAX];
 };
 
 struct listener_call {
@@ -64,6 +64,6 @@ void listeners_note_exit(struct listeners *listeners, uint32_t process, uint32_t
 /* Has one of them asked to track in this library, and does not track? */
 bool listeners_lack_tracker(const struct listeners *listeners, enum client_library library);
 /* Of those that have failed and have no successor, the one that has been behind for the longest; or NULL. */
-const struct listener *listeners_find_behind(const struct listeners *listeners);
+const struct client_listener *listeners_find_behind(const struct listeners *listeners);
 
 #endif
