@@ -105,7 +105,7 @@ export function Console(props: ConsoleProps) {
         </ol>
       )}
       <ol ref={list}>
-        {evidence?.events!.split("\n").map((line, i) => (
+        {evidence?.events?.split("\n").map((line, i) => (
           <EvidenceRow key={i} {...props} line={line} end={run.eventOf(evidence)} />
         ))}
         {evidence?.stack && (
