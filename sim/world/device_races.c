@@ -4,6 +4,7 @@
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/races.h"
+#include "sim/world/time_windows.h"
 
 static bool device_runs(const struct world *world, uint32_t node)
 {
@@ -67,6 +68,56 @@ void race_for_device_order(struct world *world, const struct step *action)
 	answer = doubt == DOUBT_COUNT ? 0 : race_ask(world, doubt, CHOOSE_OUTAGE, 1 + count);
 	for (uint32_t turn = 1; answer && turn <= count; turn++)
 		take_turn(world, world->list[(answer + turn - 2) % count], turn, count);
+}
+
+static bool asks_lms(const struct world *world, uint32_t node)
+{
+	return device_runs(world, node) && device_of(world, node)->way >= WAY_OPEN &&
+	       device_of(world, node)->algorithm == QNETD_LMS;
+}
+
+static bool needs_device_vote(const struct world *world, uint32_t ring)
+{
+	uint32_t votes = 0, quorum = 0;
+	struct vq_info info;
+
+	for (uint32_t i = 0; i < ring_of(world, ring)->member_count; i++)
+		if (world->passive_view.getinfo(world, ring_members(world, ring)[i], 0, &info) == VQ_OK) {
+			votes += info.node_votes;
+			quorum = info.quorum > quorum ? info.quorum : quorum;
+		}
+	return votes < quorum;
+}
+
+/*
+ * lms judges the first device that reports a new ring by its old ring, and may refuse it the vote. Of two real members, the
+ * second reports first. If no ring has the vote, the order changes only who is told once more that there is no quorum.
+ */
+void race_for_report_order(struct world *world, uint32_t ring)
+{
+	const uint32_t *members = ring_members(world, ring), member_count = ring_of(world, ring)->member_count;
+	uint32_t count = 0, first = member_count == 2, known = NONE;
+	bool has_rivals = false, has_holder = false;
+
+	if (!devices(world) || !windows_are_chosen(world))
+		return;
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!asks_lms(world, node))
+			continue;
+		known = known == NONE ? node : known;
+		has_rivals |= device_of(world, node)->told_ring != device_of(world, known)->told_ring;
+		has_holder |= device_of(world, node)->holds == QNETD_ACK;
+	}
+	for (uint32_t i = 0; i < member_count; i++)
+		count += asks_lms(world, members[i]);
+	if (!has_rivals || count < 2 || !needs_device_vote(world, ring))
+		return;
+	if (has_holder)
+		first += race_ask(world, DOUBT_LMS_ORDER, CHOOSE_WINDOW, count);
+	for (uint32_t i = 0, place = 0; i < member_count; i++)
+		if (asks_lms(world, members[i]))
+			device_of(world, members[i])->report_turn =
+				(uint8_t)sooner((place++ + count - first % count) % count, UINT8_MAX);
 }
 
 /* A ring of all nodes ends with one total. Rings that a cut forms again and again would ask without end. */

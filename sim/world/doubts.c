@@ -8,7 +8,7 @@
 #define BIT(doubt) (1u << (doubt))
 
 /*
- * Trials do not replace tangled-cut, vote-in-sync and lms-order: real daemons fail expectations that only these warn of.
+ * Trials do not replace tangled-cut, vote-in-sync and lms-in-change: real daemons fail expectations that only these warn of.
  * See seeds 3000069 and 3000070 of harness.conform.links; with lms in every cluster, 4000043 and 4000116.
  */
 const struct doubt_text doubt_texts[DOUBT_COUNT] = {
@@ -51,10 +51,10 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 		 "the others may first form a ring without either, after up to three consensus timeouts"},
 	[DOUBT_LOST_PING] = {"lost-ping", "a short outage may cover one of knet's pings",
 			     "the link may go down, and the same members then form a new ring"},
-	[DOUBT_TOKEN_IN_SOCKET] = {"token-in-socket", "a lone node is paused while its token is on a slow path",
+	[DOUBT_TOKEN_IN_SOCKET] = {"token-in-socket", "a lone node is paused for longer than the token timeout",
 				   "it may find the token when it resumes, and keep its ring"},
 	[DOUBT_LOSS_IN_RESUME] = {"loss-in-resume",
-				  "a node fails while knet's links to a resumed member are still down",
+				  "with knet, one member of a ring is silent while another has just resumed",
 				  "the others may give up either, after one consensus timeout or several"},
 	[DOUBT_START_IN_LOSS] = {"start-in-loss",
 				 "with udpu, a node starts while the others wait for a silent member",
@@ -78,6 +78,8 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_LMS_ORDER] = {"lms-order",
 			     "lms compares a new ring with the old rings of devices that have not reported yet",
 			     "any node can be refused the vote for a moment"},
+	[DOUBT_LMS_IN_CHANGE] = {"lms-in-change", "several rings change while they compete for the vote of lms",
+				 "any node can be refused the vote for a moment"},
 	[DOUBT_QUICK_RESTART] = {"quick-restart", "a daemon dies just after it has joined, and starts again at once",
 				 "its peers can ignore it for several rounds of timeouts"},
 	[DOUBT_RELISTED_NODE] = {"relisted-node",
@@ -167,94 +169,78 @@ static bool lms_has_rivals(const struct world *world)
 	return false;
 }
 
-/* Do devices on different rings ask for the vote, and does every running node have such a device? */
-static bool lms_serves_several_rings(const struct world *world)
-{
-	uint32_t ring = NONE;
-	bool has_several = false;
-
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		if (!node_active(world, node))
-			continue;
-		if (!is_served(world, node) || device_of(world, node)->algorithm != QNETD_LMS)
-			return false;
-		has_several |= ring != NONE && ring != node_of(world, node)->ring;
-		ring = node_of(world, node)->ring;
-	}
-	return has_several;
-}
-
-/* After a heal, the first device to report may be refused. That shows only if the nodes lack quorum without its vote. */
-static bool needs_no_device(const struct world *world)
-{
-	struct vq_info info;
-	bool needs_none = world_at_rest(world);
-
-	for (uint32_t node = 0; node < world->node_count; node++)
-		if (node_info(world, node, &info) &&
-		    info.total_votes - (info.flags & VQ_INFO_QDEVICE_CAST_VOTE ? info.qdevice_votes : 0) <
-			    info.quorum)
-			needs_none = false;
-	return needs_none;
-}
-
 /* The two sides then report their rings at different times. */
 static bool cuts_one_way(const struct step *step)
 {
 	return step->verb == VERB_LINK && step->link_has_up && !step->link_up && !step->both_ways && !step->server;
 }
 
-/* With knet, a starting node is on a ring alone for long enough that its device reports it. */
-static bool joins_holder_of_lms_vote(const struct world *world, const struct step *step)
+/* The trials then cover it: see race_for_report_order(). */
+static bool changes_one_ring(const struct world *world, const struct step *action)
 {
-	struct vq_info info;
-
-	if (!world->knet || (step->verb != VERB_START && step->verb != VERB_RESTART))
-		return false;
-	for (uint32_t i = 0; i < step->nodes.count; i++) {
-		const uint32_t node = step->nodes.index[i];
-
-		if (is_served(world, node) && device_of(world, node)->algorithm == QNETD_LMS &&
-		    ring_of(world, node_of(world, node)->ring)->member_count > 1 && node_info(world, node, &info) &&
-		    info.flags & VQ_INFO_QDEVICE_CAST_VOTE && info.total_votes >= info.quorum &&
-		    info.total_votes - info.qdevice_votes < info.quorum)
-			return true;
-	}
-	return false;
+	return world_at_rest(world) && !cuts_in_effect(world) &&
+	       (action->verb == VERB_HEAL || (action->verb <= VERB_CRASH && action->nodes.count == 1));
 }
 
 /* ---- beginnings ---- */
 
-static bool crashes_in_resume(const struct world *world, const struct step *action)
+static bool silences_node(const struct step *action)
 {
-	if (!world->knet || action->verb != VERB_CRASH || !action->nodes.count || !knet_links_block_any(world))
-		return false;
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		const uint32_t failing = action->nodes.index[0];
+	return action->verb == VERB_CRASH || action->verb == VERB_PARTITION;
+}
 
-		if (knet_resumed_ns(world, node) && knet_links_await(world, node, failing) &&
-		    node_of(world, node)->ring == node_of(world, failing)->ring)
+/* Does the step silence a member of a ring in which a resumed node still waits for its links? */
+static bool loses_in_resume(const struct world *world, const struct step *action)
+{
+	if (!world->knet || action->server || !silences_node(action) || !knet_links_block_any(world))
+		return false;
+	for (uint32_t node = 0; node < world->node_count; node++)
+		for (uint32_t other = 0; knet_resumed_ns(world, node) && other < world->node_count; other++)
+			if (knet_links_await(world, node, other) &&
+			    node_of(world, node)->ring == node_of(world, other)->ring &&
+			    (action->verb == VERB_PARTITION || index_list_has(&action->nodes, other)))
+				return true;
+	return false;
+}
+
+/* Does the node's ring have a member that has fallen silent without a goodbye, and that the action does not name? */
+static bool awaits_silent_member(const struct world *world, uint32_t node, const struct step *action)
+{
+	const uint32_t slot = node_of(world, node)->ring;
+
+	for (uint32_t i = 0; node_active(world, node) && i < ring_of(world, slot)->member_count; i++) {
+		const uint32_t member = ring_members(world, slot)[i];
+		const struct node_state *state = node_of(world, member);
+
+		if ((!node_active(world, member) || state->group != node_of(world, node)->group) &&
+		    state->leaving != LEFT && !index_list_has(&action->nodes, member))
 			return true;
 	}
 	return false;
 }
 
-/* Is a node of a ring down without a goodbye, and not among those that start? */
+/* Does a node resume into a ring that others still gather for? */
+static bool resumes_in_loss(const struct world *world, const struct step *action)
+{
+	for (uint32_t i = 0; world->knet && action->verb == VERB_RESUME && i < action->nodes.count; i++) {
+		const struct node_state *resumed = node_of(world, action->nodes.index[i]);
+
+		for (uint32_t node = 0; resumed->paused && node < world->node_count; node++)
+			if (node_of(world, node)->ring == resumed->ring &&
+			    node_of(world, node)->group == resumed->group &&
+			    awaits_silent_member(world, node, action))
+				return true;
+	}
+	return false;
+}
+
 static bool starts_in_loss(const struct world *world, const struct step *action)
 {
 	if (world->knet || action->verb != VERB_START || !action->nodes.count || state_of(world)->form_ns == NEVER_NS)
 		return false;
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		const uint32_t slot = node_of(world, node)->ring;
-
-		for (uint32_t i = 0; node_active(world, node) && i < ring_of(world, slot)->member_count; i++) {
-			const uint32_t member = ring_members(world, slot)[i];
-
-			if (!node_of(world, member)->up && node_of(world, member)->leaving != LEFT &&
-			    !index_list_has(&action->nodes, member))
-				return true;
-		}
-	}
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (awaits_silent_member(world, node, action))
+			return true;
 	return false;
 }
 
@@ -266,15 +252,14 @@ void doubts_before_action(struct world *world, const struct step *action)
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
 	if (starts_in_loss(world, action))
 		doubt_passes(world, DOUBT_START_IN_LOSS);
-	if (crashes_in_resume(world, action))
+	if (loses_in_resume(world, action) || resumes_in_loss(world, action))
 		doubt_passes(world, DOUBT_LOSS_IN_RESUME);
 	if (action->verb == VERB_RELOAD && cuts_in_effect(world))
 		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
-	if (devices(world) && action->verb == VERB_HEAL && world_at_rest(world) && lms_serves_several_rings(world))
-		races->heals_lms_rivals = true;
-	else if (devices(world) && step_changes_members(action) && lms_has_rivals(world))
+	if (devices(world) && step_changes_members(action) && !changes_one_ring(world, action) &&
+	    lms_has_rivals(world))
 		races->had_lms_rivals = true;
 }
 
@@ -390,13 +375,12 @@ void doubts_step_ends(struct world *world, uint32_t index)
 		ends_at_own_time(world, index) && windows_meet_step(world, step_changes_cluster(step + 1));
 
 	if (devices(world) && step_may_form_ring(world) &&
-	    (races->had_lms_rivals || (races->heals_lms_rivals && !needs_no_device(world)) ||
-	     (cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step)))
-		doubt_passes(world, DOUBT_LMS_ORDER);
+	    (races->had_lms_rivals || (cuts_one_way(step) && lms_has_rivals(world))))
+		doubt_passes(world, DOUBT_LMS_IN_CHANGE);
 	doubts.at_end = standing_doubts(world) | remembered_doubts(world);
 	doubts.during = doubts.at_end | races->lasting | races->passing;
 	races->lasting = doubts.at_end;
-	races->was_reloaded = races->had_lms_rivals = races->heals_lms_rivals = false;
+	races->was_reloaded = races->had_lms_rivals = false;
 	races->ring_generation = state_of(world)->ring_generation;
 	if (world_at_rest(world)) {
 		races->passing = 0;

@@ -103,6 +103,8 @@ struct node_state {
 	uint64_t written_back_ns; /* from then on ring_seq survives a power loss; 0: there is no writeback */
 	uint64_t last_arrival_ns; /* of a packet that is under way to it */
 	uint64_t met_ns;          /* since when it hears another ring, and one of the two lost members; or NEVER_NS */
+	uint64_t lost_ns;         /* without knet: when lost_count last grew */
+	uint32_t lost_count;      /* of the members of its ring that have fallen silent */
 	uint32_t stored_barrier;  /* on disk */
 	uint32_t file_config;     /* the file on its disk, by the numbers of conf_files.h */
 	uint32_t running_config;  /* what the daemon has read, likewise */
@@ -316,7 +318,6 @@ struct races {
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
 	uint8_t was_reloaded;
-	uint8_t heals_lms_rivals;
 	uint8_t had_lms_rivals;   /* when this step acted */
 	uint32_t ring_generation; /* when it began */
 };

@@ -185,6 +185,7 @@ static void add_node(const struct world *world, XXH3_state_t *hash, uint32_t ind
 	node.last_arrival_ns = node.last_arrival_ns > now_ns ? node.last_arrival_ns - now_ns : 0;
 	node.written_back_ns = node.written_back_ns > now_ns ? node.written_back_ns - now_ns : 0;
 	node.met_ns = met_after_ns(world, index, moments);
+	node.lost_ns = node.lost_count = 0; /* the time of the next ring stands for them */
 	node.boots = 0;
 	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++) {
 		node.timers[i].due_ns =

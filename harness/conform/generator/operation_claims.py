@@ -16,7 +16,7 @@ from harness.conform.callbacks import run
 from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.operations import FAMILIES, draw_scenarios
 from harness.conform.links import write_scenario
-from harness.conform.overlaps import as_expected, state_after, trace_of
+from harness.conform.overlaps import Result, as_expected, state_after, trace_of
 
 STEP_PERCENT_MAX = 2
 CALLS = ("trackstart", "getinfo", "setexpected", "setvotes")
@@ -29,17 +29,6 @@ class Claim(NamedTuple):
     """An expectation that a run meets."""
     step: int | None  # None: it is about all operations together
     expect: Json
-
-
-class Checked(NamedTuple):
-    """One claim, compared with real daemons."""
-    scope: str
-    is_undecided: bool
-    failed_phases: int
-
-    def is_contradicted(self) -> bool:
-        """One failed phase may be a rare order of events."""
-        return not self.is_undecided and self.failed_phases >= 2
 
 
 def first_operation(scenario: Json) -> int:
@@ -108,7 +97,7 @@ def find_undecided(command: list[str], scenarios: list[Json]) -> list[bool]:
     return [any(verdict.get("warning") == "undecided" for verdict in verdicts[scenario["scenario"]]) for scenario in scenarios]
 
 
-def check(family: str, seed: int, context: Context) -> list[Checked] | None:
+def check(family: str, seed: int, context: Context) -> list[Result] | None:
     """Runs one scenario in the simulator, and in each phase on real daemons. None if a real daemon ends in the first step."""
     phases, results = draw_scenarios(family, seed), []
     traces = [context.stored(trace_of, phase) for phase in phases]
@@ -119,24 +108,24 @@ def check(family: str, seed: int, context: Context) -> list[Checked] | None:
     claims = claims_of(phases[0], trace_of(context.simulated, phases[0]))
     scenarios = [with_claim(phases[0], key, claim) for key, claim in claims.items()]
     for key, scenario, is_undecided in zip(claims, scenarios, find_undecided(context.simulated, scenarios)):
-        results.append(result := Checked(key[0], is_undecided, sum(own.get(key) != claims[key] for own in real)))
+        results.append(result := Result(key[0], is_undecided, sum(own.get(key) != claims[key] for own in real)))
         if label := "CONTRADICTED" if result.is_contradicted() else "undecided" if is_undecided else "one phase" if result.failed_phases else "":
             context.note(label, " ".join(key), is_minor=not result.is_contradicted())
             write_scenario(context.directory / scenario["scenario"], scenario, "")
     return results
 
 
-def count_strict(results: list[list[Checked]]) -> int:
+def count_strict(results: list[list[Result]]) -> int:
     """The scenarios in which no claim is undecided."""
     return sum(not any(claim.is_undecided for claim in claims) for claims in results)
 
 
-def count_contradicted(results: list[list[Checked]], scopes: tuple[str, ...]) -> int:
+def count_contradicted(results: list[list[Result]], scopes: tuple[str, ...]) -> int:
     """The scenarios with a contradicted claim of these scopes."""
-    return sum(any(claim.is_contradicted() and claim.scope in scopes for claim in claims) for claims in results)
+    return sum(any(claim.is_contradicted() and claim.kind in scopes for claim in claims) for claims in results)
 
 
-def summary(family: str, drawn: list[list[Checked] | None]) -> str:
+def summary(family: str, drawn: list[list[Result] | None]) -> str:
     """One paragraph."""
     results = [claims for claims in drawn if claims]
     replaced = f" Replaced, because a real daemon aborted in the first step: {len(drawn) - len(results)}." * (None in drawn)
@@ -148,7 +137,7 @@ def summary(family: str, drawn: list[list[Checked] | None]) -> str:
             f"about a step: {count_contradicted(results, ('step',))}; in one phase only: {once}.{replaced}")
 
 
-def limits(drawn: list[list[Checked] | None]) -> list[Limit]:
+def limits(drawn: list[list[Result] | None]) -> list[Limit]:
     """A step may be contradicted in a few scenarios, since real daemons have rare orders of events."""
     results = [claims for claims in drawn if claims]
     strict = count_strict(results)

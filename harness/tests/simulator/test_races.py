@@ -190,17 +190,17 @@ def test_a_passing_doubt_covers_only_the_events_of_its_step(run):
     assert not run(steps % "quorate: {3: true}", cluster=devices(4, "lms")).undecided
 
 
-@pytest.mark.parametrize("fault, expected", [
-    ("link: {between: [1, 3], up: false}", set()),
-    ("link: {from: 1, to: 3, up: false}", set()),
-    ("link: {between: [1, 2], number: 0, up: false}", set()),
-    ("crash: 3", set()),
-    ("restart: 3", {"lms-order"}),
-    ("heal: all", set()),
-])
-def test_lms_has_no_race_without_a_new_ring(run, fault, expected):
+@pytest.mark.parametrize("fault", ["link: {between: [1, 3], up: false}", "link: {from: 1, to: 3, up: false}",
+                                   "link: {between: [1, 2], number: 0, up: false}", "crash: 3", "restart: 3", "heal: all"])
+def test_lms_has_no_race_that_costs_the_winner_its_quorum(run, fault):
     done = run(f"{{wait: 20s}}, {{isolate: 3}}, {{wait: 20s}}, {{{fault}, {KEEPS % 1}}}", head=KNET, cluster=devices(3, "lms", links=2))
-    assert ids(done) == expected and not done.failures
+    assert not done.undecided and not done.failures
+
+
+def test_with_lms_a_change_of_several_rings_is_not_simulated(run):
+    steps = "{wait: 20s}, {isolate: 3}, {wait: 20s}, {partition: [[1], [2], [3]], expect: {callbacks_exclude: {app: [expected_votes]}}}"
+    steps = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, " + steps
+    assert ids(run(steps, head=KNET, cluster=devices(3, "lms"))) == {"lms-in-change"}
 
 
 def test_beyond_the_bound_every_expectation_under_a_race_warns(run):

@@ -115,6 +115,9 @@ NEW_RING = "expect: {callbacks_include: {app: [nodelist]}}"
 
 @pytest.mark.parametrize("race, head, nodes, steps", [
     ("token-in-socket", SLOW, 2, "{stop: 1}, {pause: 2}, {resume: 2, after: 9s, %s}"),
+    ("token-in-socket", KNET, 2, "{stop: 1}, {wait: 5s}, {pause: 2}, {resume: 2, after: 9s, %s}"),
+    ("loss-in-resume", KNET, 5, "{pause: 3}, {resume: 3, after: 4550ms}, {partition: [[1], [2, 3, 4, 5]], after: 1100ms, %s}"),
+    ("loss-in-resume", KNET, 3, "{kill: 1}, {pause: 3, after: 7100ms}, {resume: 3, after: 2900ms, %s}"),
     ("lost-ping", KNET, 3, "{restart: 3}, {pause: 3}, {resume: 3, after: 2500ms, %s}"),
     ("loss-in-resume", KNET, 4, "{pause: 3}, {resume: 3, after: 4400ms}, {crash: 1, after: 600ms, %s}"),
 ])
@@ -127,6 +130,38 @@ def test_a_pause_beside_another_change_is_a_race(run, race, head, nodes, steps):
 def test_with_udpu_a_start_may_prolong_the_wait_for_a_crashed_node(run, after, expected):
     steps = TRACK + f"{{stop: 1}}, {{crash: 3}}, {{start: 1, after: {after}, expect: {{callbacks_exclude: {{app: [nodelist: {{members: [2]}}]}}}}}}"
     done = run(steps)
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+def test_with_udpu_a_start_may_prolong_the_wait_for_another_partition(run):
+    steps = "{partition: [[1, 2], [3]]}, {stop: 1, after: 5800ms}, {start: 1, after: 700ms, %s}" % (KEEPS % 2)
+    assert ids(run(TRACK + steps)) == {"start-in-loss"}
+
+
+@pytest.mark.parametrize("head", ["", KNET])
+@pytest.mark.parametrize("after, within, is_in_time", [("2s", "8s", True), ("5s", "8s", False), ("5s", "10s", True)])
+def test_a_member_that_falls_silent_during_the_consensus_timeout_costs_another(run, head, after, within, is_in_time):
+    steps = f"{{wait: 10s}}, {{kill: 4}}, {{kill: 3, after: {after}, expect: {{within: {within}, members: {{1: [1, 2]}}}}}}"
+    done = run(steps, head=head, cluster="{nodes: 4}")
+    assert (not done.failures) == is_in_time
+
+
+@pytest.mark.parametrize("after, expected", [("2800ms", {"step-in-window"}), ("1500ms", set())])
+def test_links_return_in_a_window_after_a_short_outage(run, after, expected):
+    steps = "{partition: [[1], [2, 3]]}, {heal: all, after: 2400ms, expect: {callbacks: {app: []}}}, {getinfo: {node: 1}, after: %s}"
+    done = run(TRACK + "{wait: 4s}, " + steps % after, head=KNET)
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+def test_the_consensus_timeout_runs_on_through_a_pause_of_a_node_that_is_cut_off(run):
+    steps = "{isolate: 2}, {pause: 2, after: %s}, {resume: 2, after: 9s, expect: {within: 1s, members: {2: [2]}}}"
+    assert not run(TRACK + steps % "5700ms", head=KNET).failures
+    assert run(TRACK + steps % "1s", head=KNET).failures
+
+
+@pytest.mark.parametrize("nodes, expected", [(2, {"rejoin"}), (3, set())])
+def test_with_udpu_a_resume_may_make_a_lone_peer_form_its_ring_again(run, nodes, expected):
+    done = run(TRACK + "{pause: 1}, {resume: 1, after: 12s, expect: {callbacks: {app: [nodelist, quorum]}}}", cluster=f"{{nodes: {nodes}}}")
     assert (done.failures, ids(done)) == ([], expected)
 
 
@@ -148,11 +183,22 @@ def test_the_token_is_back_when_the_cluster_has_settled(run):
 
 # ---- needless warnings, and those that are not ----
 
-@pytest.mark.parametrize("nodes, before, expected", [(2, "", set()), (3, "", set()), (3, "{stop: 3}, ", {"lms-order"})])
-def test_a_heal_with_lms_is_a_race_only_if_quorum_needs_the_device(run, nodes, before, expected):
+@pytest.mark.parametrize("nodes, before, winner", [(2, "", 1), (3, "", 2), (3, "{stop: 3}, ", 1)])
+def test_the_winner_keeps_quorum_through_a_heal_with_lms(run, nodes, before, winner):
     groups = [[1], list(range(2, nodes + 1))]
-    winner = 2 if nodes == 3 and not before else 1
     done = run(f"{{wait: 22s}}, {before}{{partition: {groups}}}, {{heal: all, after: 30s, {KEEPS % winner}}}", head=KNET, cluster=devices(nodes, "lms"))
+    assert (done.failures, ids(done)) == ([], set())
+
+
+REFUSED_FIRST = "{heal: all, expect: {callbacks: {app: [nodelist, quorum: {quorate: false}, quorum: {quorate: true}]}}}"
+
+
+@pytest.mark.parametrize("before, expected", [
+    ("{stop: 3}, {partition: [[1], [2]]}, ", {"lms-order"}),
+    ("{partition: [[1], [2, 3]]}, {kill: 3}, ", set()),  # no partition has the vote
+])
+def test_lms_refuses_the_first_device_that_reports_a_merge_if_its_old_ring_loses(run, before, expected):
+    done = run(TRACK + before + REFUSED_FIRST, head=KNET, cluster=devices(3, "lms"))
     assert (done.failures, ids(done)) == ([], expected)
 
 

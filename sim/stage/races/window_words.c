@@ -13,7 +13,7 @@ static const char *const events[WINDOW_KIND_COUNT] = {
 	[WINDOW_LEAVE] = "the ring without a stopped node forms",
 	[WINDOW_MERGE] = "the nodes form their common ring",
 	[WINDOW_LINKS] = "knet's links come up and the nodes form their common ring",
-	[WINDOW_RESUME] = "knet's links to a resumed node come up",
+	[WINDOW_RETURN] = "knet's links come up again after an outage",
 	[WINDOW_DEVICE_LOST] = "qnetd gives up a silent node",
 	[WINDOW_SERVER_LOST] = "a quorum device gives up qnetd",
 };

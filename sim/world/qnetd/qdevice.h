@@ -70,7 +70,7 @@ struct device_state {                        /* of a node */
 	uint8_t elsewhere;  /* its server is none of the scenario's */
 	uint8_t is_disabled;
 	uint8_t is_silent; /* it and its server have lost each other, and the phase of their heartbeats is chosen */
-	uint8_t reserved;
+	uint8_t report_turn; /* so many other members report the next ring before it */
 	uint32_t lag_ns;   /* by which a race delays each message to and from the server */
 	uint64_t takes_ns; /* that its heuristics run */
 	struct device_starts starts;

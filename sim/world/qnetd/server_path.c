@@ -6,6 +6,7 @@
 
 #include "sim/world/qnetd/qdevice.h"
 
+#define REPORT_GAP_NS (SCENARIO_MS / 10) /* the members of a real ring learn of it one after the other */
 #define RESEND_NS (200 * SCENARIO_MS) /* TCP waits that long for a receipt, beside the way there and back */
 #define KNOCK_NS (1000 * SCENARIO_MS) /* and so long for the answer to the first packet of a connection */
 #define RESENDS_MAX 12u               /* then its owner has long given up */
@@ -154,6 +155,10 @@ void path_send(struct world *world, uint32_t node, enum server_direction way, co
 	struct parcels *parcels;
 	uint32_t reference;
 
+	if (parcel->kind == PARCEL_RING) {
+		arrival_ns += device_of(world, node)->report_turn * REPORT_GAP_NS;
+		device_of(world, node)->report_turn = 0;
+	}
 	if (members)
 		copy_members(world, copy, members); /* they may lie in the block, which moves */
 	world_reserve(world, 1, 4 * parcel_bytes(world));

@@ -31,22 +31,42 @@ static struct departures find_departures(const struct world *world, uint32_t nod
 	return found;
 }
 
+void consensus_note_lost(struct world *world, uint32_t slot, uint32_t component, uint32_t lost_count)
+{
+	const struct ring_state *ring = ring_of(world, slot);
+
+	for (uint32_t i = 0; !world->knet && i < ring->member_count; i++) {
+		const uint32_t member = ring_members(world, slot)[i];
+		struct node_state *node = node_of(world, member);
+
+		if (world->component[member] != component || node->ring != slot)
+			continue;
+		if (node->lost_ns < ring->broken_ns)
+			node->lost_ns = ring->broken_ns;
+		else if (lost_count > node->lost_count)
+			node->lost_ns = state_of(world)->now_ns;
+		node->lost_count = lost_count;
+	}
+}
+
 /*
- * The timeout starts when the token is given up, and again when a member leaves cleanly or a link to another ring comes up.
+ * The timeout starts when the token is given up, and with knet again when a member leaves cleanly or a link to another ring comes up.
  * A member that falls silent while it runs has already answered, so the others wait for it until the next timeout as well.
  */
 uint64_t consensus_ends_ns(const struct world *world, uint32_t node, const struct totem_times *times)
 {
 	uint64_t start_ns = ring_of(world, node_of(world, node)->ring)->broken_ns + times->token_ms * SCENARIO_MS;
 	uint64_t timeout_ns = times->consensus_ms * SCENARIO_MS, restart_ns;
-	struct departures departures;
+	struct departures departures = {.last_silent_ns = node_of(world, node)->lost_ns};
 
-	if (!world->knet || !timeout_ns)
-		return start_ns + timeout_ns;
-	departures = find_departures(world, node);
-	restart_ns = later_of(departures.last_leave_ns, knet_met_ns(world, node));
-	if (restart_ns > departures.first_silent_ns)
-		start_ns = restart_ns;
+	if (!timeout_ns)
+		return start_ns;
+	if (world->knet) {
+		departures = find_departures(world, node);
+		restart_ns = later_of(departures.last_leave_ns, knet_met_ns(world, node));
+		if (restart_ns > departures.first_silent_ns)
+			start_ns = restart_ns;
+	}
 	if (departures.last_silent_ns <= start_ns)
 		return start_ns + timeout_ns;
 	return start_ns + ((departures.last_silent_ns - start_ns) / timeout_ns + 2) * timeout_ns;

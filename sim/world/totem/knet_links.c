@@ -305,6 +305,22 @@ static uint64_t suspected_ns(const struct knet_link *link, const struct knet_tim
 	return due_ns + backoff_delay_ns(due_ns + BACKOFF_ERROR_NS, link->steady_ns, times->timeout_ns);
 }
 
+/* Was it up, and still in its backoff, when it went silent? */
+static bool was_new(const struct knet_link *link)
+{
+	return link->up_ns <= link->silent_ns && link->silent_ns < link->up_ns + BACKOFF_NS;
+}
+
+/* Can a link that was up when it went silent still be up? A new link has a longer timeout. */
+static bool may_be_up(const struct world *world, const struct knet_link *link, const struct knet_times *times)
+{
+	const uint64_t due_ns = link->silent_ns + times->detect_ns;
+
+	return link->up_ns <= link->silent_ns &&
+	       state_of(world)->now_ns <
+		       due_ns + backoff_delay_ns(due_ns, link->up_ns + BACKOFF_NS, times->timeout_ns);
+}
+
 /* Can a silent link still be up when totem gives up the peer? That takes a long timeout, or a new link's backoff. */
 static bool may_outlive_ring(const struct world *world, uint32_t node, const struct knet_link *link,
 			     const struct knet_times *times)
@@ -374,7 +390,7 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	const uint64_t boot_ns = nodes[node].presence == KNET_ABSENT || nodes[other].presence == KNET_ABSENT
 					 ? KNET_SETUP_MS * SCENARIO_MS
 					 : 0;
-	const bool has_pong = keeps_pong(world, node, other, periods);
+	const bool has_pong = keeps_pong(world, node, other, periods), has_resumed = periods < times->pongs;
 	uint64_t earliest_ns = now_ns + boot_ns + (times->pongs - 1 - has_pong) * times->period_ns;
 	const uint64_t usual_ns = later_of(now_ns + (periods - has_pong) * times->period_ns,
 					   boot_ns ? earliest_ns + KNET_CHECK_MS * SCENARIO_MS : 0);
@@ -382,6 +398,10 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 
 	if (has_pong && link->up_ns <= link->silent_ns + times->period_ns) /* only the last one was missing */
 		earliest_ns = now_ns + 1;
+	else if (has_resumed && was_new(link)) /* the pause has frozen its longer timeout at that end */
+		earliest_ns -= sooner(times->period_ns, earliest_ns - now_ns);
+	if (has_resumed) /* after a resume, knet's next check is not in step with the pings */
+		latest_ns += KNET_CHECK_MS * SCENARIO_MS;
 	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
@@ -397,10 +417,10 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	return up_ns;
 }
 
-struct link_update {                 /* what one update of all pairs has found */
-	uint32_t ping_is_lost;       /* the answer to that race; NONE: it has not been asked */
-	uint32_t pong_is_recent;     /* likewise */
-	struct window_choice resume; /* its number is 0 until it has been asked */
+struct link_update {                      /* what one update of all pairs has found */
+	uint32_t ping_is_lost;            /* the answer to that race; NONE: it has not been asked */
+	uint32_t pong_is_recent;          /* likewise */
+	struct window_choice return_time; /* its number is 0 until it has been asked */
 	bool rings_have_met;
 };
 
@@ -421,41 +441,73 @@ static bool race_for_ping(struct world *world, uint32_t node, const struct knet_
 }
 
 /*
- * A daemon that resumes answers the pings in its socket. Its link has gone down only if the last pong before the pause is older
- * than the timeout by then. The model assumes the oldest, and ignores that a new link has a longer timeout.
+ * A link has gone down only if the last pong before the outage is older than the timeout by its end. The model assumes the
+ * oldest. A daemon that resumes answers the pings in its socket at once.
  */
 static bool race_for_pong(struct world *world, uint32_t node, const struct knet_link *link,
 			  const struct knet_times *times, struct link_update *update)
 {
 	const struct totem_times totem = daemon_times(world, node);
-	const uint64_t pause_ns = state_of(world)->now_ns - link->silent_ns;
-	const uint64_t backoff_ns =
-		backoff_delay_ns(link->silent_ns + times->detect_ns, link->up_ns + BACKOFF_NS, times->timeout_ns);
+	const uint64_t outage_ns = state_of(world)->now_ns - link->silent_ns;
 
-	if (!windows_are_chosen(world) || pause_ns >= times->detect_ns + backoff_ns ||
-	    pause_ns >= (totem.token_ms + totem.consensus_ms) * SCENARIO_MS ||
-	    pause_ns + times->pongs * times->period_ns < (totem.token_ms - totem.hold_ms) * SCENARIO_MS)
+	if (!windows_are_chosen(world) || !may_be_up(world, link, times) || outage_ns >= ring_change_ns(&totem) ||
+	    outage_ns + times->pongs * times->period_ns < (totem.token_ms - totem.hold_ms) * SCENARIO_MS)
 		return false;
 	if (update->pong_is_recent == NONE)
 		update->pong_is_recent = race_ask(world, DOUBT_LOST_PING, CHOOSE_WINDOW, 2);
 	return update->pong_is_recent != 0;
 }
 
-/* A daemon that resumes pings at once, so its links can be up without the allowance for the token's hold. */
-static uint64_t choose_return_ns(struct world *world, uint32_t node, const struct knet_link *link, bool has_resumed,
-				 struct link_update *update)
+/* Has an earlier fault broken the node's ring, whose timeout may come before or after the link is up? */
+static bool has_earlier_timeout(const struct world *world, uint32_t node, const struct knet_link *link,
+				struct window_times times)
+{
+	const struct totem_times totem = daemon_times(world, node);
+	const uint64_t hold_ns = totem.hold_ms * SCENARIO_MS;
+	const uint64_t broken_ns = ring_of(world, node_of(world, node)->ring)->broken_ns;
+	const uint64_t timeouts_ns[] = {totem.token_ms * SCENARIO_MS, ring_change_ns(&totem)};
+
+	for (size_t i = 0; broken_ns != NEVER_NS && broken_ns + hold_ns < link->silent_ns && i < 2; i++)
+		if (times.earliest_ns < broken_ns + timeouts_ns[i] + hold_ns &&
+		    broken_ns + timeouts_ns[i] < times.latest_ns + hold_ns)
+			return true;
+	return false;
+}
+
+/* When a link within a ring is up again. The pings of real daemons can be in any phase. */
+static uint64_t choose_return_ns(struct world *world, uint32_t node, const struct knet_link *link,
+				 uint64_t shortest_ns, struct link_update *update)
 {
 	const uint64_t usual_ns = allow_for_token_hold(world, node, link, link->up_ns);
-	const uint64_t join_ns = daemon_times(world, node).join_ms * SCENARIO_MS;
+	const struct window_times times = {sooner(state_of(world)->now_ns + shortest_ns, usual_ns), usual_ns,
+					   usual_ns + window_sync_ns(world, world->node_count)};
 	uint64_t up_ns;
 
-	if (!has_resumed || usual_ns <= link->up_ns || !windows_are_chosen(world))
+	if (!windows_are_chosen(world))
 		return usual_ns;
-	if (!update->resume.number)
-		update->resume = window_choose(world, WINDOW_RESUME);
-	up_ns = window_time_ns(update->resume, (struct window_times){link->up_ns, usual_ns, usual_ns});
-	window_open(world, update->resume, link->up_ns, up_ns, usual_ns + join_ns);
+	if (!update->return_time.number)
+		update->return_time = window_choose(world, WINDOW_RETURN);
+	up_ns = window_time_ns(update->return_time, times);
+	window_open(world, update->return_time, times.earliest_ns, up_ns,
+		    times.latest_ns + daemon_times(world, node).join_ms * SCENARIO_MS);
+	if (has_earlier_timeout(world, node, link, times))
+		window_report(world, update->return_time.number, DOUBT_LINKS_COME_UP);
 	return up_ns;
+}
+
+/*
+ * The first ping may come at once. A link that went silent before it was up may still have its pongs, and a daemon that
+ * resumes finds one more in its socket.
+ */
+static uint64_t shortest_return_ns(const struct knet_link *link, const struct knet_times *times, bool has_resumed)
+{
+	uint64_t periods = times->pongs - 1;
+
+	if (link->up_ns > link->silent_ns && link->up_ns != NEVER_NS) {
+		periods = sooner(periods, (link->up_ns - link->silent_ns) / times->period_ns);
+		periods -= periods && has_resumed;
+	}
+	return later_of(periods * times->period_ns, 1);
 }
 
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number,
@@ -469,24 +521,27 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	const bool share_ring = node_of(world, node)->ring == node_of(world, other)->ring;
 	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
 	const uint32_t periods = times.pongs - has_resumed;
+	const bool went_down_lately = link->steady_ns > link->silent_ns;
+	const uint64_t shortest_ns = shortest_return_ns(link, &times, has_resumed);
 
 	ALWAYS(link->silent_ns <= now_ns && times.pongs > 0);
 	link->pinged_ns = 0;
-	if (has_resumed && link->up_ns <= link->silent_ns && link->silent_ns < link->up_ns + BACKOFF_NS)
+	if (has_resumed && was_new(link))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].had_links = true;
 	if (has_resumed && may_outlive_ring(world, node, link, &times))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
 	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
 	if (link->up_ns > link->silent_ns ||
-	    (now_ns >= down_ns && !(has_resumed && share_ring && race_for_pong(world, node, link, &times, update))) ||
+	    (now_ns >= down_ns && !((has_resumed || went_down_lately) && share_ring &&
+				    race_for_pong(world, node, link, &times, update))) ||
 	    (was_cut_off && share_ring && !has_resumed && race_for_ping(world, node, link, &times, update)))
 		link->up_ns =
 			was_cut_off && !share_ring
 				? choose_up_ns(world, node, other, link, &times, periods)
 				: now_ns + (periods - keeps_pong(world, node, other, periods)) * times.period_ns;
 	if (link->up_ns > now_ns && share_ring)
-		link->up_ns = choose_return_ns(world, node, link, has_resumed, update);
+		link->up_ns = choose_return_ns(world, node, link, shortest_ns, update);
 	link->silent_ns = NEVER_NS;
 }
 
@@ -761,17 +816,18 @@ static void watch_quick_restart(struct world *world, uint32_t index, bool has_ex
 }
 
 /*
- * Has it resumed, given up its token, and heard nobody since? Its consensus timeout then runs on through a further pause, and
- * may end before its links are up.
+ * Has it given up its token, and heard nobody since? Its consensus timeout then runs on through a pause, and may end before
+ * its links are up.
  */
 static bool gathers_alone(const struct world *world, uint32_t node)
 {
-	const uint64_t resumed_ns = knet_resumed_ns(world, node);
+	uint64_t since_ns = knet_resumed_ns(world, node);
 
-	if (!resumed_ns || !gathers_by(world, node, state_of(world)->now_ns))
+	if (!gathers_by(world, node, state_of(world)->now_ns))
 		return false;
+	since_ns = later_of(since_ns, token_timeout_ns(world, node));
 	for (uint32_t other = 0; other < world->node_count; other++)
-		if (other != node && pair_of(world, node, other)->contact.ended_ns >= resumed_ns)
+		if (other != node && pair_of(world, node, other)->contact.ended_ns >= since_ns)
 			return false;
 	return true;
 }

@@ -167,14 +167,17 @@ static uint64_t gives_up_ns(const struct world *world, uint32_t slot, uint32_t c
 	return lost_ns < ring->resent_ns ? lost_ns : NEVER_NS;
 }
 
-/* Was a lone node paused before its token had come to rest? Only a slow path leaves time for that. */
+/*
+ * Can a lone node that resumes get its token before it handles the timeout? With knet, other threads deliver it, and real
+ * daemons did so in 9 of 40 pauses. With udpu it must be on its way, which takes a slow path.
+ */
 static bool may_find_token(const struct world *world, uint32_t slot)
 {
 	const struct ring_state *ring = ring_of(world, slot);
 
 	return ring->member_count == 1 && windows_are_chosen(world) &&
-	       world->scenario->network.latency_ns >= SCENARIO_MS &&
-	       ring->broken_ns < ring->quiet_ns + ring_rotation_ns(world, slot);
+	       (world->knet || (world->scenario->network.latency_ns >= SCENARIO_MS &&
+				ring->broken_ns < ring->quiet_ns + ring_rotation_ns(world, slot)));
 }
 
 /* Every member is back, and the token was lost: is there still time to send it again? Otherwise they form anew. */
@@ -335,6 +338,7 @@ static void add_ready(struct world *world, uint32_t number, uint32_t component, 
 	const struct totem_times times =
 		found->one_file ? daemon_times(world, member) : ring_times(world, slot, component);
 	struct ring_state *ring = ring_of(world, slot);
+	const uint32_t lost_count = ring->broken_ns == NEVER_NS ? 0 : count_lost(world, slot, component);
 
 	note_contact(world, ring);
 	if (ring->flags & RING_FIRST) {
@@ -343,7 +347,8 @@ static void add_ready(struct world *world, uint32_t number, uint32_t component, 
 	} else if (ring->flags & RING_DISAGREES) {
 		ready->lost = later_of(ready->lost, ring->contact_ns + DISAGREEMENT_ROUNDS * ms(times.consensus_ms));
 		ready->late = found->disagrees = true;
-	} else if (ring->broken_ns != NEVER_NS && count_lost(world, slot, component)) {
+	} else if (lost_count) {
+		consensus_note_lost(world, slot, component, lost_count);
 		ready->lost = later_of(ready->lost, consensus_ends_ns(world, member, &times));
 		ready->late = ready->late || ring->early == CONTACT_LATE;
 		ready->has_new_link |= has_new_link(world, member, ring->broken_ns);
@@ -704,6 +709,7 @@ static void begin_opened(struct world *world)
 		node_of(world, ring_members(world, slot)[i])->met_ns = NEVER_NS;
 	state_of(world)->forming = (struct forming){0};
 	race_for_poll(world, slot);
+	race_for_report_order(world, slot);
 	ring_begin(world, slot);
 }
 
@@ -732,6 +738,19 @@ static bool goes_alone_first(struct world *world, const struct component *found)
 	return answer == (found->alone_first ? 0 : 1);
 }
 
+/*
+ * With udpu, a node that resumes and gives up its only peer makes that peer form its ring again: real daemons did so in 16 of
+ * 24 pauses. After a resume without a time of its own, this stays a choice of seeds, like the other steps of a merge.
+ */
+static bool peer_forms_again(struct world *world, const struct component *found)
+{
+	const struct step *step = &world->scenario->steps[state_of(world)->script.step];
+
+	return !world->knet && found->size == 2 && found->rings == 2 && has_resumed_node(world, found) &&
+	       (!step->settle || step->for_ns) && windows_are_chosen(world) &&
+	       race_ask(world, DOUBT_REJOIN, CHOOSE_WINDOW, 2);
+}
+
 static void form_component(struct world *world, uint32_t component)
 {
 	struct component found;
@@ -743,7 +762,9 @@ static void form_component(struct world *world, uint32_t component)
 		return;
 	if (found.has_lost)
 		join_races_overlap(world, component);
-	if (goes_alone_first(world, &found))
+	if (peer_forms_again(world, &found))
+		form_apart(world, component);
+	else if (goes_alone_first(world, &found))
 		form_first(world, component);
 	else if ((state_of(world)->races.forms_apart || found.disagrees) && found.has_lost && found.rings > 1)
 		form_apart(world, component);
