@@ -521,8 +521,10 @@ static void simulated_resume(struct world *world, uint32_t node)
 	take_missed_turn(world, node);
 	applications_daemon_back(world, node);
 	participants_hear(world, NODE_RESUMES, node);
+	state_of(world)->races.is_resuming = 1;
 	membership_changed(world);
-	ring_has_token(world, node_of(world, node)->ring); /* in a socket of that node */
+	state_of(world)->races.is_resuming = 0;
+	ring_has_token(world, node_of(world, node)->ring);
 }
 
 /* ---- what comes to the core ---- */

@@ -51,11 +51,18 @@ static void take_turn(struct world *world, uint32_t node, uint32_t turn, uint32_
 	}
 }
 
-/* Answer k begins with the k-th device, so each is first once and last once. */
+/* Of the devices in world->list. Answer k begins with the k-th, so each is first once and last once. */
+static void ask_device_order(struct world *world, enum doubt doubt, enum choice_kind kind, uint32_t count)
+{
+	const uint32_t answer = doubt == DOUBT_COUNT ? 0 : race_ask(world, doubt, kind, 1 + count);
+
+	for (uint32_t turn = 1; answer && turn <= count; turn++)
+		take_turn(world, world->list[(answer + turn - 2) % count], turn, count);
+}
+
 void race_for_device_order(struct world *world, const struct step *action)
 {
-	uint32_t count = 0, answer;
-	enum doubt doubt;
+	uint32_t count = 0;
 
 	if (!devices(world) || action->verb < VERB_START || action->verb > VERB_LINK)
 		return;
@@ -64,10 +71,22 @@ void race_for_device_order(struct world *world, const struct step *action)
 		if (action->server && device_runs(world, node))
 			world->list[count++] = node;
 	}
-	doubt = why_order_matters(world, count, action->verb == VERB_START || step_restores(action));
-	answer = doubt == DOUBT_COUNT ? 0 : race_ask(world, doubt, CHOOSE_OUTAGE, 1 + count);
-	for (uint32_t turn = 1; answer && turn <= count; turn++)
-		take_turn(world, world->list[(answer + turn - 2) % count], turn, count);
+	ask_device_order(world, why_order_matters(world, count, action->verb == VERB_START || step_restores(action)),
+			 CHOOSE_OUTAGE, count);
+}
+
+void race_for_reconnection(struct world *world)
+{
+	uint32_t count = 0;
+
+	if (!devices(world) || !windows_are_chosen(world) || !server_of(world)->up || server_of(world)->paused)
+		return;
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (device_runs(world, node) && device_of(world, node)->way < WAY_OPEN &&
+		    path_is_whole(world, node) && server_takes(world, node))
+			world->list[count++] = node;
+	if (why_order_matters(world, count, true) == DOUBT_SERVER_RETURNS)
+		ask_device_order(world, DOUBT_SERVER_RETURNS, CHOOSE_WINDOW, count);
 }
 
 static bool asks_lms(const struct world *world, uint32_t node)
@@ -163,6 +182,9 @@ void race_for_poll(struct world *world, uint32_t ring)
 			device_timer_start(world, node, DEVICE_CAST,
 					   answer == 1 ? sooner(ring_hold_ns(world, ring) / 2, period_ns)
 						       : period_ns);
+		if (answer == 2 && device_of(world, node)->way == WAY_NONE &&
+		    device_timer_runs(world, node, DEVICE_CONNECT)) /* a refused connection makes it poll too */
+			device_timer_start(world, node, DEVICE_CONNECT, period_ns);
 	}
 }
 

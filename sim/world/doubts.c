@@ -1,6 +1,7 @@
 #include "sim/world/doubts.h"
 
 #include "sim/base/ensure.h"
+#include "sim/world/core_ops.h"
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/time_windows.h"
 #include "sim/world/totem/knet_links.h"
@@ -78,8 +79,10 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_LMS_ORDER] = {"lms-order",
 			     "lms compares a new ring with the old rings of devices that have not reported yet",
 			     "any node can be refused the vote for a moment"},
-	[DOUBT_LMS_IN_CHANGE] = {"lms-in-change", "several rings change while they compete for the vote of lms",
-				 "any node can be refused the vote for a moment"},
+	[DOUBT_LMS_IN_CHANGE] =
+		{"lms-in-change",
+		 "several rings change while they compete for the vote of lms, or qnetd fails in a sync",
+		 "any node can be refused the vote for a moment"},
 	[DOUBT_QUICK_RESTART] = {"quick-restart", "a daemon dies just after it has joined, and starts again at once",
 				 "its peers can ignore it for several rounds of timeouts"},
 	[DOUBT_RELISTED_NODE] = {"relisted-node",
@@ -169,6 +172,16 @@ static bool lms_has_rivals(const struct world *world)
 	return false;
 }
 
+/* Each device then releases the sync when it gives the server up, and a node may count the old vote of another's. */
+static bool loses_lms_in_sync(const struct world *world, const struct step *action)
+{
+	for (uint32_t node = 0; action->server && action->verb == VERB_CRASH && node < world->node_count; node++)
+		if (is_served(world, node) && device_of(world, node)->algorithm == QNETD_LMS &&
+		    world->core_ops->holds_sync(world, node))
+			return true;
+	return false;
+}
+
 /* The two sides then report their rings at different times. */
 static bool cuts_one_way(const struct step *step)
 {
@@ -203,8 +216,8 @@ static bool loses_in_resume(const struct world *world, const struct step *action
 	return false;
 }
 
-/* Does the node's ring have a member that has fallen silent without a goodbye, and that the action does not name? */
-static bool awaits_silent_member(const struct world *world, uint32_t node, const struct step *action)
+/* Does the node's ring have a member that has fallen silent without a goodbye, other than these? */
+static bool awaits_silent_member(const struct world *world, uint32_t node, const struct index_list *returning)
 {
 	const uint32_t slot = node_of(world, node)->ring;
 
@@ -213,7 +226,7 @@ static bool awaits_silent_member(const struct world *world, uint32_t node, const
 		const struct node_state *state = node_of(world, member);
 
 		if ((!node_active(world, member) || state->group != node_of(world, node)->group) &&
-		    state->leaving != LEFT && !index_list_has(&action->nodes, member))
+		    state->leaving != LEFT && !index_list_has(returning, member))
 			return true;
 	}
 	return false;
@@ -228,7 +241,7 @@ static bool resumes_in_loss(const struct world *world, const struct step *action
 		for (uint32_t node = 0; resumed->paused && node < world->node_count; node++)
 			if (node_of(world, node)->ring == resumed->ring &&
 			    node_of(world, node)->group == resumed->group &&
-			    awaits_silent_member(world, node, action))
+			    awaits_silent_member(world, node, &action->nodes))
 				return true;
 	}
 	return false;
@@ -239,7 +252,21 @@ static bool starts_in_loss(const struct world *world, const struct step *action)
 	if (world->knet || action->verb != VERB_START || !action->nodes.count || state_of(world)->form_ns == NEVER_NS)
 		return false;
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (awaits_silent_member(world, node, action))
+		if (awaits_silent_member(world, node, &action->nodes))
+			return true;
+	return false;
+}
+
+/* A real daemon needs a moment before it calls the others, who may give it up meanwhile. */
+static bool starts_at_limit(const struct world *world, const struct step *action)
+{
+	const struct state *state = state_of(world);
+
+	if (world->knet || action->verb != VERB_START || state->form_ns == NEVER_NS ||
+	    state->form_ns - state->now_ns >= daemon_times(world, 0).hold_ms * SCENARIO_MS)
+		return false;
+	for (uint32_t node = 0; action->nodes.count && node < world->node_count; node++)
+		if (awaits_silent_member(world, node, &(struct index_list){0}))
 			return true;
 	return false;
 }
@@ -248,8 +275,10 @@ void doubts_before_action(struct world *world, const struct step *action)
 {
 	struct races *races = &state_of(world)->races;
 
-	if (ends_outage_at_limit(world, action))
+	if (ends_outage_at_limit(world, action) || starts_at_limit(world, action))
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
+	if (devices(world) && loses_lms_in_sync(world, action))
+		doubt_passes(world, DOUBT_LMS_IN_CHANGE);
 	if (starts_in_loss(world, action))
 		doubt_passes(world, DOUBT_START_IN_LOSS);
 	if (loses_in_resume(world, action) || resumes_in_loss(world, action))

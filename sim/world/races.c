@@ -286,6 +286,8 @@ void races_after_action(struct world *world, const struct step *action)
 		membership_changed(world);
 	if (devices(world))
 		devices_choose_phase(world);
+	if (action->server && action->verb == VERB_START)
+		devices_choose_reconnection(world);
 }
 
 void races_step_begins(struct world *world)

@@ -317,6 +317,7 @@ struct races {
 	uint32_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
+	uint8_t is_resuming;       /* a node continues right now, and has the token in its socket */
 	uint8_t was_reloaded;
 	uint8_t had_lms_rivals;   /* when this step acted */
 	uint32_t ring_generation; /* when it began */

@@ -98,6 +98,44 @@ def test_a_device_notices_a_silent_server_at_its_next_heartbeats(run, after, exp
     assert ids(run(steps, cluster=FFSPLIT)) == expected
 
 
+@pytest.mark.parametrize("after, expected", [("3s", {"step-in-window"}), ("9s", set())])
+def test_a_device_finds_a_server_that_has_started_at_its_next_attempt(run, after, expected):
+    votes = 3 if not expected else 2
+    steps = "{wait: 23s}, {stop: qnetd}, {start: qnetd}, {getinfo: {node: 1}, after: %s, expect: {reply: {total_votes: %d}}}" % (after, votes)
+    done = run(steps, cluster=FFSPLIT)
+    assert (done.failures, ids(done)) == ([], expected)
+
+
+@pytest.mark.parametrize("after, expected", [("6500ms", True), ("100ms", False)])
+def test_a_ring_may_form_before_its_devices_have_found_the_server_again(run, after, expected):
+    steps = f"{{stop: qnetd}}, {{partition: [[1, 2, 3], [4]], after: 15800ms}}, {{start: qnetd, after: {after}, {KEEPS % 1}}}"
+    assert bool(run(TRACK + steps, head=KNET, cluster=devices(4, "lms")).undecided) == expected
+
+
+@pytest.mark.parametrize("after, expected", [("900ms", {"lms-in-change"}), ("10s", set())])
+def test_with_lms_a_crash_of_the_server_in_a_sync_is_not_simulated(run, after, expected):
+    steps = "{stop: 3}, {crash: qnetd, after: %s, expect: {callbacks_include: {app: [quorum: {quorate: false}]}}}" % after
+    assert ids(run(TRACK + steps, cluster=devices(3, "lms"))) == expected
+
+
+@pytest.mark.parametrize("after, expected", [("7400ms", {"outage-at-limit"}), ("5s", set())])
+def test_with_udpu_a_node_that_starts_again_may_be_given_up_while_it_boots(run, after, expected):
+    steps = "{crash: 1}, {start: 1, after: %s, expect: {callbacks_exclude: {app: [nodelist: {members: [2, 3]}]}}}" % after
+    assert ids(run(TRACK + steps)) == expected
+
+
+@pytest.mark.parametrize("latency, expected", [("20ms", {"step-in-window"}), ("100us", set())])
+def test_latency_delays_the_ring_that_forms_anew_after_a_pause(run, latency, expected):
+    steps = "{pause: 3}, {resume: 3, after: 5s, %s}, {getinfo: {node: 1}, after: 500ms}" % NEW_RING
+    assert ids(run(TRACK + steps, head=f"network: {{latency: {latency}}}")) == expected
+
+
+@pytest.mark.parametrize("phase", range(0, 560, 70))
+def test_a_pause_near_the_token_timeout_is_a_race_in_every_phase(run, phase):
+    steps = f"{{wait: {phase}ms}}, {{pause: {{node: 1, for: 2760ms}}, expect: {{callbacks: {{app: []}}}}}}"
+    assert ids(run(TRACK + steps, cluster="{nodes: 2}")) == {"outage-near-token"}
+
+
 def test_a_short_pause_may_leave_the_links_up(run):
     steps = TRACK + "{pause: {node: 1, for: %s}, expect: {callbacks: {app: [nodelist: {members: [1, 2, 3]}, quorum]}}}"
     assert ids(run(steps % "1300ms", head=KNET)) == {"lost-ping"}

@@ -16,6 +16,7 @@ static const char *const events[WINDOW_KIND_COUNT] = {
 	[WINDOW_RETURN] = "knet's links come up again after an outage",
 	[WINDOW_DEVICE_LOST] = "qnetd gives up a silent node",
 	[WINDOW_SERVER_LOST] = "a quorum device gives up qnetd",
+	[WINDOW_RECONNECTION] = "a quorum device connects to qnetd again",
 };
 
 void window_describe(const struct scenario *scenario, const struct window_note *window, enum doubt doubt, char *text,

@@ -1,6 +1,7 @@
 /*
  * A device sends qnetd an echo request in each heartbeat interval. When the two lose each other silently, the phase of that
  * cycle decides when each gives the other up: qnetd after half an interval to one and a half, the device after one to two.
+ * A device that qnetd has refused tries again at intervals, so it finds a server that has started at any time of one.
  */
 #include "sim/world/qnetd/qdevice.h"
 #include "sim/world/time_windows.h"
@@ -89,5 +90,27 @@ void devices_choose_phase(struct world *world)
 			time_drop(world, node, choice);
 		if (misses)
 			time_echo(world, node, choice);
+	}
+}
+
+void devices_choose_reconnection(struct world *world)
+{
+	const uint64_t now_ns = state_of(world)->now_ns;
+	struct window_choice choice = {0};
+
+	for (uint32_t node = 0; devices(world) && windows_are_chosen(world) && node < world->node_count; node++) {
+		const struct device_state *device = device_of(world, node);
+		struct window_times times = {now_ns + 1, later_of(device->due_ns[DEVICE_CONNECT], now_ns + 1),
+					     now_ns + device_settings(world, node)->times.connect_ns};
+
+		if (device->way != WAY_NONE || !device_timer_runs(world, node, DEVICE_CONNECT) ||
+		    device_hangs(world, node))
+			continue;
+		if (!choice.number)
+			choice = window_choose(world, WINDOW_RECONNECTION);
+		times.latest_ns = later_of(times.latest_ns, times.usual_ns);
+		if (choice.answer != WINDOW_USUAL)
+			device_timer_start(world, node, DEVICE_CONNECT, window_time_ns(choice, times) - now_ns);
+		window_open(world, choice, times.earliest_ns, window_time_ns(choice, times), times.latest_ns);
 	}
 }

@@ -250,6 +250,8 @@ uint64_t server_silence_ns(const struct world *world, uint32_t node);
 /* ---- heartbeat_phase.c ---- */
 /* After an action of the script: opens a time window if devices and the server have lost each other silently. */
 void devices_choose_phase(struct world *world);
+/* After the server has started. */
+void devices_choose_reconnection(struct world *world);
 
 /* ---- qdevice.c ---- */
 void device_hear(struct world *world, uint32_t node, const struct server_parcel *parcel);

@@ -257,7 +257,8 @@ static bool must_wait_for_older(const struct world *world, uint32_t node)
 	const struct server_client *clients = server_of(world)->clients;
 
 	for (uint32_t other = 0; other < world->node_count; other++)
-		if (clients[other].place < clients[node].place && has_vote_due(world, other))
+		if (clients[other].place < clients[node].place && has_vote_due(world, other) &&
+		    (device_of(world, node)->lag_ns || !device_of(world, other)->lag_ns)) /* or time would stand still */
 			return true;
 	return false;
 }

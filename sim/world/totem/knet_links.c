@@ -400,8 +400,8 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 		earliest_ns = now_ns + 1;
 	else if (has_resumed && was_new(link)) /* the pause has frozen its longer timeout at that end */
 		earliest_ns -= sooner(times->period_ns, earliest_ns - now_ns);
-	if (has_resumed) /* after a resume, knet's next check is not in step with the pings */
-		latest_ns += KNET_CHECK_MS * SCENARIO_MS;
+	if (has_resumed) /* knet's next check is not in step with the pings, and a new link may save none of them */
+		latest_ns += KNET_CHECK_MS * SCENARIO_MS + was_new(link) * times->period_ns;
 	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))

@@ -194,7 +194,8 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 	if (!(ring->flags & RING_REFORM)) {
 		link_notes_on_return(world, &times, missed_ns);
 		if (race_for_token(world, &times, missed_ns)) {
-			forms_anew = !forms_anew && gives_up_ns(world, slot, component) == NEVER_NS;
+			forms_anew = !forms_anew && (state_of(world)->races.is_resuming ||
+						     gives_up_ns(world, slot, component) == NEVER_NS);
 			ring_has_token(world, slot);
 		}
 	}
@@ -379,44 +380,59 @@ static uint64_t note_meeting(struct world *world, uint32_t component)
 	return met_ns;
 }
 
+/* The rings of the component are in world->list. That of a node that starts has no id yet. */
+static bool has_resumed_node(const struct world *world, const struct component *found)
+{
+	for (uint32_t i = 0; i < found->rings; i++)
+		if (ring_of(world, world->list[i])->flags & RING_FIRST && ring_of(world, world->list[i])->id.seq)
+			return true;
+	return false;
+}
+
 /*
  * Without knet, rings find each other when one announces itself. An idle ring does so each time that its token comes round,
- * and a new one at once.
+ * and a new one at once. Nodes that return from an outage call the others at once, so that only latency delays their ring.
  */
-static void choose_merge_time(struct world *world, uint32_t component, const struct component *found)
+static void choose_merge_time(struct world *world, uint32_t component, const struct component *found, uint64_t ready_ns)
 {
 	const struct totem_times times = daemon_times(world, component);
-	const uint64_t now_ns = state_of(world)->now_ns;
-	uint64_t latest_ns = now_ns + ms(times.hold_ms + times.join_ms), chosen_ns;
+	const uint64_t now_ns = state_of(world)->now_ns, usual_ns = later_of(ready_ns, now_ns);
+	const bool has_returned = found->rings == 1 || found->first_ready_ns != NEVER_NS;
+	uint64_t latest_ns = has_returned ? 0 : now_ns + ms(times.hold_ms + times.join_ms), chosen_ns;
 	bool is_timed = true;
 
 	for (uint32_t i = 0; i < found->rings; i++) {
 		is_timed &= (ring_of(world, world->list[i])->flags & RING_MERGE_TIMED) != 0;
 		latest_ns = ring_of(world, world->list[i])->ordered ? latest_ns : 0;
 	}
-	if (is_timed || found->ready_ns <= now_ns)
+	if (is_timed || (has_returned ? world->scenario->network.latency_ns < SCENARIO_MS : ready_ns <= now_ns))
 		return;
-	latest_ns = later_of(latest_ns, found->ready_ns) + window_sync_ns(world, found->size);
-	chosen_ns = window_draw_ns(world, WINDOW_MERGE,
-				   (struct window_times){sooner(now_ns + ms(times.join_ms), found->ready_ns),
-							 found->ready_ns, latest_ns});
+	latest_ns = later_of(latest_ns, usual_ns) + window_sync_ns(world, found->size);
+	chosen_ns = window_draw_ns(
+		world, WINDOW_MERGE,
+		(struct window_times){sooner(now_ns + ms(times.join_ms), usual_ns), usual_ns, latest_ns});
 	for (uint32_t i = 0; i < found->rings; i++) {
 		ring_of(world, world->list[i])->flags |= RING_MERGE_TIMED;
-		ring_of(world, world->list[i])->shift_ns = (int64_t)chosen_ns - (int64_t)found->ready_ns;
+		ring_of(world, world->list[i])->shift_ns = (int64_t)chosen_ns - (int64_t)ready_ns;
 	}
 }
 
 static void apply_windows(struct world *world, uint32_t component, struct component *found)
 {
+	const bool has_first = found->first_ready_ns != NEVER_NS;
+	const bool rejoins = has_first && !world->knet && !found->has_lost && found->rings > 1 &&
+			     world->scenario->network.latency_ns >= SCENARIO_MS && has_resumed_node(world, found);
+	const bool forms_anew = found->size > 1 && ring_of(world, found->ring)->flags & RING_REFORM;
+	uint64_t *ready_ns = rejoins ? &found->first_ready_ns : &found->ready_ns;
 	int64_t shift_ns = found->has_lost ? 0 : INT64_MIN;
 
-	if (!world->knet && found->rings > 1 && !found->has_lost && found->first_ready_ns == NEVER_NS)
-		choose_merge_time(world, component, found);
+	if (rejoins || (!world->knet && !found->has_lost && !has_first && (found->rings > 1 || forms_anew)))
+		choose_merge_time(world, component, found, *ready_ns);
 	for (uint32_t i = 0; i < found->rings; i++)
 		if (ring_of(world, world->list[i])->shift_ns > shift_ns)
 			shift_ns = ring_of(world, world->list[i])->shift_ns;
-	if (shift_ns >= 0 || found->ready_ns > (uint64_t)-shift_ns)
-		found->ready_ns += (uint64_t)shift_ns;
+	if (shift_ns >= 0 || *ready_ns > (uint64_t)-shift_ns)
+		*ready_ns += (uint64_t)shift_ns;
 }
 
 /* When the component's rings, which are in world->list, are ready to form one. */
@@ -709,17 +725,9 @@ static void begin_opened(struct world *world)
 		node_of(world, ring_members(world, slot)[i])->met_ns = NEVER_NS;
 	state_of(world)->forming = (struct forming){0};
 	race_for_poll(world, slot);
+	race_for_reconnection(world);
 	race_for_report_order(world, slot);
 	ring_begin(world, slot);
-}
-
-/* The rings of the component are in world->list. That of a node that starts has no id yet. */
-static bool has_resumed_node(const struct world *world, const struct component *found)
-{
-	for (uint32_t i = 0; i < found->rings; i++)
-		if (ring_of(world, world->list[i])->flags & RING_FIRST && ring_of(world, world->list[i])->id.seq)
-			return true;
-	return false;
 }
 
 /* Do those that start, or were paused too long, form rings alone before they join the others? */
