@@ -152,6 +152,12 @@ def test_a_rule_that_was_not_checked_may_still_fail(graded, tmp_path):
     assert unchecked.returncode == 1 and "no longer fails" not in unchecked.stdout and "not checked, so it may still fail: lost-write" in unchecked.stdout
 
 
+def test_a_failed_restart_is_not_fixed_by_a_run_without_a_power_loss(graded, tmp_path):
+    (tmp_path / "file").write_text(FORMAT_1 + "probe-cluster-start no-restart no-restart:power-loss\n")
+    done = graded("--grace=5s", "--only=cluster-start", "--baseline=file", "--strict", *commands())
+    assert done.returncode == 1 and "not checked, so it may still fail: no-restart" in done.stdout, done.stdout + done.stderr
+
+
 @pytest.mark.parametrize("line, options, status, text", [
     ("probe-gone crash:main crash:main", [], 0, "not run, so it may still fail: crash:main, in probe-gone"),
     ("probe-gone crash:main crash:main", ["--strict"], 1, "not run, so it may still fail"),

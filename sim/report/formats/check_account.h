@@ -64,10 +64,4 @@ const char *check_state_name(enum check_state state);
 /* Its line of the summary. The caller frees it. */
 char *check_entry_text(const struct check_entry *entry);
 
-/* Has the user asked for it in vain? */
-static inline bool check_entry_is_missing(const struct check_entry *entry)
-{
-	return entry->state == STATE_NOT_CHECKED && entry->demand >= DEMAND_STRICT;
-}
-
 #endif

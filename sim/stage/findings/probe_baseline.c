@@ -87,7 +87,7 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 	if (rule == RULE_GIVES_UP || rule == RULE_EXIT_ZERO)
 		return scenario->programs->checks_exits;
 	return !rule_is_listed(RULE_LIST(RULE_TWO_HOLDERS, RULE_NO_HOLDER, RULE_DISAGREE, RULE_REQUEST_HANGS,
-					 RULE_REQUEST_FAILS, RULE_LOST_WRITE, RULE_APPLIED_TWICE),
+					 RULE_REQUEST_FAILS, RULE_LOST_WRITE, RULE_APPLIED_TWICE, RULE_NO_RESTART),
 			       rule) ||
 	       result->exercised[rule];
 }
