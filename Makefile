@@ -438,6 +438,7 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 	$(PYTHON) -m harness.mutation.request_store
 	$(PYTHON) -m harness.mutation.severity
 	$(PYTHON) -m harness.mutation.habits
+	$(PYTHON) -m harness.mutation.daemon_changes
 
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
