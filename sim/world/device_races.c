@@ -118,7 +118,7 @@ void race_for_report_order(struct world *world, uint32_t ring)
 	uint32_t count = 0, first = member_count == 2, known = NONE;
 	bool has_rivals = false, has_holder = false;
 
-	if (!devices(world) || !windows_are_chosen(world))
+	if (!devices(world))
 		return;
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		if (!asks_lms(world, node))
@@ -131,9 +131,9 @@ void race_for_report_order(struct world *world, uint32_t ring)
 		count += asks_lms(world, members[i]);
 	if (!has_rivals || count < 2 || !needs_device_vote(world, ring))
 		return;
-	if (has_holder)
+	if (has_holder && windows_are_chosen(world))
 		first += race_ask(world, DOUBT_LMS_ORDER, CHOOSE_WINDOW, count);
-	for (uint32_t i = 0, place = 0; i < member_count; i++)
+	for (uint32_t i = 0, place = 0; first % count && i < member_count; i++)
 		if (asks_lms(world, members[i]))
 			device_of(world, members[i])->report_turn =
 				(uint8_t)sooner((place++ + count - first % count) % count, UINT8_MAX);
