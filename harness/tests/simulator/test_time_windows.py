@@ -203,6 +203,13 @@ def test_with_udpu_a_resume_may_make_a_lone_peer_form_its_ring_again(run, nodes,
     assert (done.failures, ids(done)) == ([], expected)
 
 
+@pytest.mark.parametrize("head, before", [(KNET, "{stop: 1}, {wait: 5s}, {pause: 2}, {wait: 9s}, {resume: 2, "), ("", "{pause: 1}, {resume: 1, ")])
+def test_only_seeds_show_the_other_rings_after_a_resume_without_a_time(run, head, before):
+    steps = TRACK + before + "expect: {callbacks: {app: [nodelist, quorum]}}}"
+    assert run(steps, "--strict", head=head, cluster="{nodes: 2}").returncode == 0
+    assert run(steps, "--seeds", "1..60", head=head, cluster="{nodes: 2}").failures
+
+
 def test_seeds_draw_from_the_window(run):
     done = run("{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT % "7700ms", "--seeds", "1..40")
     assert 2 <= len(done.failures) <= 20
@@ -220,6 +227,18 @@ def test_the_token_is_back_when_the_cluster_has_settled(run):
 
 
 # ---- needless warnings, and those that are not ----
+
+@pytest.mark.parametrize("before", ["{wait: 12s}, ", "{wait: 12s}, {link: {between: [[2], [1, 3]], latency: 20ms}}, "])
+def test_a_node_that_resumes_has_its_links_before_its_consensus_timeout(run, before):
+    done = run(before + f"{{pause: 1}}, {{wait: 12s}}, {{resume: 1, {KEEPS % 1}}}", head="totem: {token: 1000, transport: knet}")
+    assert (done.failures, ids(done)) == ([], set())
+
+
+@pytest.mark.parametrize("after, expected", [("8040ms", {"outage-at-limit"}), ("8600ms", set())])
+def test_the_margin_of_an_outage_at_the_limit_is_not_added_to_the_window(run, after, expected):
+    steps = "{wait: 10500ms}, {isolate: 3}, {heal: all, after: %s, %s}" % (after, KEEPS % 1)
+    assert ids(run(steps, head=KNET)) == expected
+
 
 @pytest.mark.parametrize("nodes, before, winner", [(2, "", 1), (3, "", 2), (3, "{stop: 3}, ", 1)])
 def test_the_winner_keeps_quorum_through_a_heal_with_lms(run, nodes, before, winner):

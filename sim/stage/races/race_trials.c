@@ -112,6 +112,10 @@ static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts
 	uint64_t digest;
 
 	ALWAYS(step < search->setup->scenario->step_count);
+	if (trials->outcomes[search->index].moves_window) { /* the margin of this doubt is that window already */
+		doubts.during &= ~(1U << DOUBT_OUTAGE_AT_LIMIT);
+		doubts.at_end &= ~(1U << DOUBT_OUTAGE_AT_LIMIT);
+	}
 	if (doubts.during)
 		race_log_add(search->log, step, doubts);
 	if (search->index == 0) {

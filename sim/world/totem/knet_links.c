@@ -380,6 +380,12 @@ static uint64_t announcement_ns(const struct world *world, const struct totem_ti
 	return (active_count > 2 ? resent_ms : sooner(resent_ms, totem->hold_ms)) * SCENARIO_MS;
 }
 
+/* What delays a ring after its links are up must not make the links miss a consensus timeout. */
+static uint64_t delay_before_timeout(uint64_t up_ns, uint64_t delay_ns, uint64_t timeout_ns)
+{
+	return up_ns < timeout_ns ? sooner(up_ns + delay_ns, timeout_ns - 1) : up_ns + delay_ns;
+}
+
 /* When a link between two rings is up, if it needs so many more pings. */
 static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, struct knet_link *link,
 			     const struct knet_times *times, uint32_t periods)
@@ -400,15 +406,19 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 		earliest_ns = now_ns + 1;
 	else if (has_resumed && was_new(link)) /* the pause has frozen its longer timeout at that end */
 		earliest_ns -= sooner(times->period_ns, earliest_ns - now_ns);
-	if (has_resumed) /* knet's next check is not in step with the pings, and a new link may save none of them */
-		latest_ns += KNET_CHECK_MS * SCENARIO_MS + was_new(link) * times->period_ns;
 	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
 	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
 		latest_ns += announcement_ns(world, &totem);
 	consensus_widen(world, node, &earliest_ns, &latest_ns);
 	consensus_widen(world, other, &earliest_ns, &latest_ns);
-	latest_ns += window_sync_ns(world, world->node_count);
+	/* After a resume, knet's next check is not in step with the pings, and a new link may save none of them. */
+	latest_ns = delay_before_timeout(
+		latest_ns,
+		window_sync_ns(world, world->node_count) +
+			(has_resumed ? KNET_CHECK_MS * SCENARIO_MS + was_new(link) * times->period_ns : 0),
+		has_resumed ? now_ns + (totem.consensus_ms - sooner(totem.join_ms, totem.consensus_ms)) * SCENARIO_MS
+			    : NEVER_NS);
 	up_ns = join_races_open(world, knet_join_window(world, node, other),
 				(struct window_times){sooner(earliest_ns, usual_ns), usual_ns, latest_ns},
 				totem.join_ms * SCENARIO_MS);
@@ -479,8 +489,12 @@ static uint64_t choose_return_ns(struct world *world, uint32_t node, const struc
 				 uint64_t shortest_ns, struct link_update *update)
 {
 	const uint64_t usual_ns = allow_for_token_hold(world, node, link, link->up_ns);
-	const struct window_times times = {sooner(state_of(world)->now_ns + shortest_ns, usual_ns), usual_ns,
-					   usual_ns + window_sync_ns(world, world->node_count)};
+	const struct totem_times totem = daemon_times(world, node);
+	const uint64_t broken_ns = ring_of(world, node_of(world, node)->ring)->broken_ns;
+	const struct window_times times = {
+		sooner(state_of(world)->now_ns + shortest_ns, usual_ns), usual_ns,
+		delay_before_timeout(usual_ns, window_sync_ns(world, world->node_count),
+				     broken_ns == NEVER_NS ? NEVER_NS : broken_ns + ring_change_ns(&totem))};
 	uint64_t up_ns;
 
 	if (!windows_are_chosen(world))
@@ -489,7 +503,7 @@ static uint64_t choose_return_ns(struct world *world, uint32_t node, const struc
 		update->return_time = window_choose(world, WINDOW_RETURN);
 	up_ns = window_time_ns(update->return_time, times);
 	window_open(world, update->return_time, times.earliest_ns, up_ns,
-		    times.latest_ns + daemon_times(world, node).join_ms * SCENARIO_MS);
+		    times.latest_ns + totem.join_ms * SCENARIO_MS);
 	if (has_earlier_timeout(world, node, link, times))
 		window_report(world, update->return_time.number, DOUBT_LINKS_COME_UP);
 	return up_ns;

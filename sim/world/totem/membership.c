@@ -167,6 +167,13 @@ static uint64_t gives_up_ns(const struct world *world, uint32_t slot, uint32_t c
 	return lost_ns < ring->resent_ns ? lost_ns : NEVER_NS;
 }
 
+static bool step_has_own_time(const struct world *world)
+{
+	const struct step *step = &world->scenario->steps[state_of(world)->script.step];
+
+	return !step->settle || step->for_ns;
+}
+
 /*
  * Can a lone node that resumes get its token before it handles the timeout? With knet, other threads deliver it, and real
  * daemons did so in 9 of 40 pauses. With udpu it must be on its way, which takes a slow path.
@@ -199,8 +206,8 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 			ring_has_token(world, slot);
 		}
 	}
-	if (forms_anew && may_find_token(world, slot) && race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2))
-		forms_anew = false;
+	if (forms_anew && may_find_token(world, slot))
+		forms_anew = !(step_has_own_time(world) ? race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2) : world_pick(world, 2, CHOOSE_WINDOW));
 	if (forms_anew)
 		ring->flags |= RING_REFORM;
 	ring->broken_ns = NEVER_NS;
@@ -752,10 +759,8 @@ static bool goes_alone_first(struct world *world, const struct component *found)
  */
 static bool peer_forms_again(struct world *world, const struct component *found)
 {
-	const struct step *step = &world->scenario->steps[state_of(world)->script.step];
-
 	return !world->knet && found->size == 2 && found->rings == 2 && has_resumed_node(world, found) &&
-	       (!step->settle || step->for_ns) && windows_are_chosen(world) &&
+	       step_has_own_time(world) && windows_are_chosen(world) &&
 	       race_ask(world, DOUBT_REJOIN, CHOOSE_WINDOW, 2);
 }
 
