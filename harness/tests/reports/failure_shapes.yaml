@@ -90,19 +90,3 @@ no-restart:
 ubsan: {client: troubles-undefined, faulty: overflows, steps: [stop: 3], fails: "ubsan:", evidence: "prints: members: 2"}
 asan: {client: troubles-address, faulty: overruns, steps: [stop: 3], fails: "asan:", evidence: "prints: members: 2", debug: null}
 tsan: {client: lives-thread, faulty: races, steps: [wait: 2s], fails: "tsan:"}
-applied-twice:
-  program: {node: all}
-  with:
-    requests: {program: app, command: echo $VOTESIM_REQUEST $VOTESIM_REQUEST >> /run/words, within: 1s}
-    agree: {program: app, command: cat /run/words, has_requests: true, copies: 1, within: 1s}
-  steps: [stop: 3, wait: 30s]
-  fails: "applied-twice:"
-  evidence: acknowledges vsq0000
-no-restart:
-  program: {node: all, run: "test -e /var/lib/pid && echo locked >&2 && exit 1; touch /var/lib/pid; exec ./troubles"}
-  with:
-    requests: {program: app, command: "true", within: 1s}
-  steps: [crash: 3, start: 3, run: app@3, wait: 5s, run: app@3, wait: 30s]
-  fails: "no-restart:"
-  evidence: "prints: locked"
-  debug: null

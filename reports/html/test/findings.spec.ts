@@ -19,7 +19,7 @@ async function visitAllRuns() {
   let splits = 0;
   for (const run of runs) {
     const title = run.variant ? `${run.scenario} [${run.variant}]` : run.scenario;
-    const seen = run.verdicts.filter((verdict) => verdict.came.includes("are both quorate"));
+    const seen = run.verdicts.filter((verdict) => verdict.warning !== "undecided" && verdict.came.includes("are both quorate"));
     await show(`run=${encodeURIComponent(title)}`);
     if (!document.querySelector("h1")?.textContent?.endsWith(title) || !document.querySelector(".diagram .span")) wrong.push(`${title}: blank`);
     if (!seen.length && document.querySelector(".diagram .split, .banner")) wrong.push(`${title}: red`);
