@@ -247,12 +247,13 @@ static bool resumes_in_loss(const struct world *world, const struct step *action
 	return false;
 }
 
-static bool starts_in_loss(const struct world *world, const struct step *action)
+/* With udpu: does a node start while some ring waits for a silent member, other than these? */
+static bool starts_in_loss(const struct world *world, const struct step *action, const struct index_list *returning)
 {
 	if (world->knet || action->verb != VERB_START || !action->nodes.count || state_of(world)->form_ns == NEVER_NS)
 		return false;
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (awaits_silent_member(world, node, &action->nodes))
+		if (awaits_silent_member(world, node, returning))
 			return true;
 	return false;
 }
@@ -262,13 +263,8 @@ static bool starts_at_limit(const struct world *world, const struct step *action
 {
 	const struct state *state = state_of(world);
 
-	if (world->knet || action->verb != VERB_START || state->form_ns == NEVER_NS ||
-	    state->form_ns - state->now_ns >= daemon_times(world, 0).hold_ms * SCENARIO_MS)
-		return false;
-	for (uint32_t node = 0; action->nodes.count && node < world->node_count; node++)
-		if (awaits_silent_member(world, node, &(struct index_list){0}))
-			return true;
-	return false;
+	return starts_in_loss(world, action, &(struct index_list){0}) &&
+	       state->form_ns - state->now_ns < daemon_times(world, 0).hold_ms * SCENARIO_MS;
 }
 
 void doubts_before_action(struct world *world, const struct step *action)
@@ -279,7 +275,7 @@ void doubts_before_action(struct world *world, const struct step *action)
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
 	if (devices(world) && loses_lms_in_sync(world, action))
 		doubt_passes(world, DOUBT_LMS_IN_CHANGE);
-	if (starts_in_loss(world, action))
+	if (starts_in_loss(world, action, &action->nodes))
 		doubt_passes(world, DOUBT_START_IN_LOSS);
 	if (loses_in_resume(world, action) || resumes_in_loss(world, action))
 		doubt_passes(world, DOUBT_LOSS_IN_RESUME);
