@@ -27,6 +27,8 @@ NEVER_ACCEPTED = {
     **{(form, name): "it needs an instrumented build: test_code_coverage.py"
        for form in ("exec", "explore", "swarm", "campaign") for name in ("coverage", "coverage-exclude")},
 }
+# The runner follows the advice of a refusal by one option. The first of these options needs both others.
+TOGETHER = {"probe": ("durable", "request", "state")}
 
 
 @pytest.fixture
@@ -38,6 +40,11 @@ def runner(program, tmp_path):
 
 def combinations(form, backend, kind):
     return [case for plain in cases.plain_cases(form, backend) for case in [plain, *kind(plain)]] if backend in cases.backends(form) else []
+
+
+def singles_and_groups(plain):
+    group = [setting for setting in cases.settings(plain.form) if setting.name in TOGETHER.get(plain.form, ())]
+    return cases.singles(plain) + ([plain.plus(*group)] if group else [])
 
 
 def in_process(form, backend, kind):
@@ -83,7 +90,7 @@ def test_some_options_with_real_daemons(runner):
 @pytest.mark.parametrize("form", INPUTS)
 def test_each_option_on_each_backend(runner, form):
     need("pacemakerd", "pacemaker")
-    accepted = runner.check_all([case for backend in cases.backends(form) for case in combinations(form, backend, cases.singles)])
+    accepted = runner.check_all([case for backend in cases.backends(form) for case in combinations(form, backend, singles_and_groups)])
     missing = {setting.name for setting in cases.settings(form)} - {setting.name for case in accepted for setting in case.settings}
     assert missing == {name for listed, name in NEVER_ACCEPTED if listed == form}
 
