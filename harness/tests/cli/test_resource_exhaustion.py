@@ -110,7 +110,9 @@ def test_runs_that_fit_in_memory_only_one_at_a_time_pass(program, directory):
 def test_a_search_that_exhausts_memory_reports_its_findings(program, directory, jobs):
     """Raises the limit step by step, until the search finds something."""
     (directory / "c.conf").write_text(conf(5, last_man_standing=1, wait_for_all=1))
-    for limit in range(12 << 20, 64 << 20, 1 << 20):
+    # The kernel ends a program with SIGSEGV if its own segments do not fit, and those of an instrumented build are large.
+    segments = int(subprocess.check_output(["size", program], text=True).splitlines()[1].split()[3])
+    for limit in range(max(12 << 20, segments + (1 << 20)), 64 << 20, 1 << 20):
         run = votesim(program, "explore", "--format", "list", "--depth", "64", "--states", "100000000", "-j", jobs, "c.conf", cwd=directory,
                       preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (limit, resource.RLIM_INFINITY)))
         assert run.returncode in (2, 127), run  # 127: not even the program was loaded
