@@ -1,5 +1,5 @@
 scenario: pacemaker-three-nodes
-description: The node with the primary copy of the data is isolated, rejoins, and later crashes. The web server follows the primary, and nothing runs twice.
+description: The node with the primary copy of the data is isolated and fenced, starts again, and later crashes. The web server follows the primary, and nothing runs twice.
 tags: [programs]
 cluster: {nodes: 3}
 pacemaker: {cib: web.xml, fencing: votesim}
@@ -8,7 +8,10 @@ steps:
     expect: {resources: {address: [3], server: [3], data: all}, never_twice: [address, server]}
   - partition: [[1, 2], [3]]
     expect: {resources: {address: [1], server: [1], data: [1, 2]}, never_twice: [address, server, data]}
+  # Node 3 stays off until the network has healed. After a reboot it would elect itself DC. When two DCs meet,
+  # Pacemaker 2.1.5 can apply a late status update of the old DC, which leaves the fenced node pending.
   - heal: all
+  - start: 3
     expect: {resources: {address: [3], server: [3], data: all}, never_twice: [address, server, data]}
   - crash: 3
     expect: {resources: {address: [1], server: [1], data: [1, 2]}, never_twice: [address, server, data]}

@@ -1,6 +1,10 @@
 <cib validate-with="pacemaker-3.7" admin_epoch="0" epoch="1" num_updates="0">
   <configuration>
-    <crm_config/>
+    <crm_config>
+      <cluster_property_set id="options">
+        <nvpair id="fenced-nodes-stay-off" name="stonith-action" value="off"/>
+      </cluster_property_set>
+    </crm_config>
     <nodes/>
     <resources>
       <group id="web">

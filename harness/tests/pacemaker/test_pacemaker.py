@@ -69,6 +69,15 @@ def test_the_cleanup_in_the_examples_does_not_race_with_a_start(program):
     assert "8 runs of 1 file: all passed" in done.stdout
 
 
+def test_the_fenced_node_in_the_examples_rejoins_without_an_election(program):
+    """Pacemaker's race after such an election is too rare to test, so this checks that the election does not happen."""
+    done = votesim(program, "run", "--programs", "--time", "running", "-v", "--only", "pacemaker-three-nodes", EXAMPLES, timeout=500)
+    assert done.returncode == 0, done.stdout + done.stderr
+    before, after = done.stdout.split("step 2 heal all\n")
+    assert "Taking over DC status" in before and "node 3 is fenced" in before
+    assert "Taking over DC status" not in after and "data promoted on node 3" in after
+
+
 def test_a_scenario_runs_with_speed(program, tmp_path):
     """The clock must not run ahead while Pacemaker's daemons start, or they would time out and be respawned."""
     write_cib(tmp_path)
