@@ -116,7 +116,10 @@ def test_a_finding_that_its_run_does_not_show_is_reported_without_a_command(prog
     then = unpack(release, tmp_path)["searches"]["conf"]["report"]
     search = ("swarm", "corosync.conf")
     quiet = next(run for run in range(100) if not json.loads(votesim(program, *search, f"--run={run}", "--format=json", cwd=tmp_path).stdout)["findings"])
-    (tmp_path / "moved").write_text(re.sub(r"^finding \S+", f"finding {quiet}", (tmp_path / "conf.findings").read_text(), flags=re.M))
+    text = re.sub(r"^finding \S+", f"finding {quiet}", (tmp_path / "conf.findings").read_text(), flags=re.M)
+    if "\nformat 2\n" in text:  # a build trusts its own findings, and this one may still have the release's rules: change the origin
+        text = re.sub(r"^(finding(?: \S+){20}) \d+", r"\1 7", text, flags=re.M)
+    (tmp_path / "moved").write_text(text)
     now = load(program, tmp_path, "moved", "corosync.conf")
     assert runs_by_finding(now) == runs_by_finding(then) and {(each["command"], each["scenario"]) for each in now["findings"]} == {(None, None)}
     done = votesim(program, *search, "--load=moved", "--output=out", cwd=tmp_path)

@@ -10,12 +10,12 @@ import argparse
 import hashlib
 import json
 import subprocess
-import tarfile
 import tempfile
 from pathlib import Path
 from typing import Any
 
 from harness.support import ROOT
+from harness.tests.data.recordings.releases import write_archive
 
 STORED = Path(ROOT, "harness", "tests", "data", "recordings", "findings")
 COROSYNC = Path("/usr/sbin/corosync")
@@ -76,10 +76,8 @@ def main() -> None:
             (directory / name).write_text(text)
         results = {name: search(options.tree.resolve() / "votesim", directory, name) for name in options.searches}
         text = json.dumps({"corosync": corosync_digest(), "searches": results}, indent=1)
-        (directory / "results.json").write_text(text.replace(f"{options.tree.resolve()}/", ""))
-        with tarfile.open(STORED / f"{options.name}.tar.xz", "w:xz") as archive:
-            for path in sorted(directory.iterdir()):
-                archive.add(path, path.name)
+        (directory / "results.json").write_text(text.replace(f"{options.tree.resolve()}/", "").replace(temporary, "."))
+        write_archive(STORED / f"{options.name}.tar.xz", {path.name: path.read_bytes() for path in directory.iterdir()})
 
 
 if __name__ == "__main__":

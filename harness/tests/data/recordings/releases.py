@@ -10,6 +10,7 @@ import argparse
 import io
 import json
 import re
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -64,18 +65,27 @@ def recorded_events(trace: str, real: bool) -> list[dict[str, Any]]:
     return [event for event in map(json.loads, trace.splitlines()) if keys & event.keys()]
 
 
-def with_timing(recording: bytes, timing: dict[str, str]) -> bytes:
-    """Adds timing keys to a recording's scenario. They go at the end, so that line numbers do not change."""
+def split_at_scenario(recording: bytes) -> tuple[bytes, bytes, bytes]:
+    """What precedes the line `scenario SIZE`, the scenario, and what follows it."""
     head = re.search(rb"^scenario (\d+)\n", recording, re.MULTILINE)
     assert head
     end = head.end() + int(head[1])
-    scenario = recording[head.end():end]
+    return recording[:head.start()], recording[head.end():end], recording[end:]
+
+
+def joined(before: bytes, scenario: bytes, after: bytes) -> bytes:
+    return before + b"scenario %d\n" % len(scenario) + scenario + after
+
+
+def with_timing(recording: bytes, timing: dict[str, str]) -> bytes:
+    """Adds timing keys to a recording's scenario. They go at the end, so that line numbers do not change."""
+    before, scenario, after = split_at_scenario(recording)
     if b"\nsetting " in recording:  # the daemons' settings are checked against `totem`
         timing = {key: value for key, value in timing.items() if key != "totem"}
     for key, value in timing.items():
         if not re.search(rb"^%s:|corosync_conf:" % key.encode(), scenario, re.MULTILINE):
             scenario += f"{key}: {value}\n".encode()
-    return recording[:head.start()] + b"scenario %d\n" % len(scenario) + scenario + recording[end:]
+    return joined(before, scenario, after)
 
 
 def scenario_names(path: Path) -> list[str]:
@@ -99,7 +109,7 @@ def commands(tree: Path) -> Iterator[tuple[str, list[str]]]:
         if path.exists():
             yield f"{path.stem}-real", ["run", "--real", str(path), "--only", first_run(tree / "votesim", path)]
     run = ["exec", str(SOURCES / "exec" / "faults.yaml"), "--node", "3"]
-    program = ["--", "sh", str(SOURCES / "watch.sh")]
+    program = ["--", "sh", "watch.sh"]
     yield "exec", run + program
     yield "exec-with-step", [*run, "--step", "2", *program]
 
@@ -107,11 +117,14 @@ def commands(tree: Path) -> Iterator[tuple[str, list[str]]]:
 def record(votesim: Path, arguments: list[str], directory: Path) -> tuple[bytes, dict[str, Any]] | None:
     """The recording and the release's result for it; None if the release lacks an option or a key that this needs."""
     recording, trace = directory / "recording", directory / "trace"
+    shutil.copy(SOURCES / "watch.sh", directory)  # a recording has the command of exec, which must not name this checkout
     done = subprocess.run([str(votesim), arguments[0], "--record", str(recording), *arguments[1:]], cwd=directory,
                           capture_output=True, text=True, errors="replace", check=False)
     if done.returncode == 2:
         print(f"  skipped: {done.stderr.splitlines()[0]}", file=sys.stderr)
         return None
+    before, scenario, after = split_at_scenario(recording.read_bytes())
+    recording.write_bytes(joined(before, scenario.replace(bytes(directory), b"."), after))  # exec stores its working directory
     replay = subprocess.run([str(votesim), "run", "-q", "--json", "-", "--trace", str(trace), recording.name], cwd=directory,
                             capture_output=True, text=True, check=False)
     [verdict] = verdicts(replay.stdout).values()
