@@ -18,7 +18,7 @@ import warnings
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal, TypeVar, Union, cast, overload
 
-from . import conditions, pickled_call, program
+from . import conditions, environment, pickled_call, program
 from .client import Client, Node
 from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
@@ -137,6 +137,8 @@ class Cluster(Verbs):
         if self._has_programs:
             tags: Any = head.get("tags") or []
             head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
+        if "programs" in head and head.get("inherit_env") in (None, True):
+            head["programs"] = environment.without_inherited(head["programs"])
         if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
             keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
         head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
@@ -610,6 +612,7 @@ class Cluster(Verbs):
     def save(self, path: str | os.PathLike[str]) -> str:
         """Writes the scenario, and returns the command that reproduces the session from it.
 
+        The command has no values of environment variables: programs inherit them from whoever runs it.
         It replaces a saved session, but raises InputError for an input, or for another scenario, corosync.conf, CIB, log or program.
         """
         save(self.scenario, path)

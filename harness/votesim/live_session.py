@@ -11,7 +11,7 @@ import pathlib
 import subprocess
 from typing import Any
 
-from . import program
+from . import environment, program
 from .child_process import SESSION, ChildProcess
 from .exceptions import InputError, VotesimError, is_ours
 from .locate import program_path
@@ -22,14 +22,6 @@ from .session import in_python_terms, save_if_wanted
 __tracebackhide__ = is_ours
 NO_STEPS = "  - wait: 0s\n"  # a file needs a step
 RESTARTED = "so votesim has run all earlier steps again, and the programs have repeated their writes to the host's directories"
-
-
-def _environment() -> dict[str, str]:
-    """Without what differs between a test and the run of its saved scenario."""
-    return {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")}
-
-
-FIRST_ENVIRONMENT = _environment()
 
 
 def _verdicts(text: str) -> list[str]:
@@ -47,7 +39,7 @@ def _continues(new: list[Event], old: list[Event]) -> bool:
 
 class LiveSession:
     def __init__(self, scenario: str, options: list[str]) -> None:
-        self._environment = _environment()
+        self._environment = environment.inherited()
         self._start_child = functools.partial(ChildProcess, options, os.getcwd(), self._environment)
         self._child = self._start_child()
         self.output = ProgramOutput()
@@ -186,10 +178,13 @@ class LiveSession:
         return str(self._state["hash"])
 
     def environment_command(self) -> list[str]:
-        """A prefix for a command, which repeats the test's own changes of the environment."""
-        words = [f"--unset={name}" for name in sorted(FIRST_ENVIRONMENT.keys() - self._environment.keys())]
-        words += [f"{name}={value}" for name, value in sorted(self._environment.items() - FIRST_ENVIRONMENT.items())]
+        """A prefix for a command, which removes the variables that the test has removed."""
+        words = [f"--unset={name}" for name in environment.unset_since_import(self._environment)]
         return ["env", *words] if words else []
+
+    def changed_variables(self) -> list[str]:
+        """The names of the variables that the test has set."""
+        return environment.set_since_import(self._environment)
 
     def _fetch_accounts(self) -> None:
         if self._child.close.alive and self.output.events and self._kept_description is None:
@@ -219,6 +214,6 @@ class LiveSession:
         (directory / "run/coverage.json").write_text(reply["coverage"], encoding="utf-8")
         if reply["counters"]:
             done = subprocess.run([program_path(), *SESSION, f"--counters={directory}/code"], input=b"".join(map(base64.b64decode, reply["counters"])),
-                                  cwd=base, env=FIRST_ENVIRONMENT, capture_output=True)
+                                  cwd=base, env=environment.AT_IMPORT, capture_output=True)
             if done.returncode:
                 raise VotesimError(done.stderr.decode("utf-8", "replace").strip())

@@ -10,6 +10,7 @@ import subprocess
 from collections.abc import Sequence
 from typing import Union
 
+from .environment import Environment
 from .exceptions import VotesimError
 from .locate import program_path
 
@@ -28,7 +29,7 @@ def command_line(arguments: Sequence[str], prefix: Sequence[str] = ()) -> str:
 
 
 def run(arguments: Sequence[str], cwd: str | os.PathLike[str]) -> "subprocess.CompletedProcess[str]":
-    environment = {name: value for name, value in os.environ.items() if name not in ("FORCE_COLOR", "CLICOLOR_FORCE")}
+    environment = Environment((name, value) for name, value in os.environ.items() if name not in ("FORCE_COLOR", "CLICOLOR_FORCE"))
     try:
         done = subprocess.run([_name(), *arguments], executable=program_path(), cwd=cwd, env=environment, stdin=subprocess.DEVNULL,
                               capture_output=True, encoding="utf-8", errors="replace")

@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from . import pickled_call
+from . import environment, pickled_call
 from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
@@ -237,7 +237,8 @@ def _abridge(scenario: str) -> list[str]:
     def fold(match: re.Match[str]) -> str:
         return f"{match[1]}  # ... {len(match[0]) // len(match[1]) - 1} more times\n"
 
-    folded = re.sub(r"^((?:  [-#] .*\n(?:    .*\n)*){1,4}?)\1{2,}(?!    )", fold, pickled_call.without_pickles(scenario), flags=re.M)
+    shown = environment.without_values(pickled_call.without_pickles(scenario))
+    folded = re.sub(r"^((?:  [-#] .*\n(?:    .*\n)*){1,4}?)\1{2,}(?!    )", fold, shown, flags=re.M)
     lines = [line[:REPORTED_CHARACTERS] + "..." * (len(line) > REPORTED_CHARACTERS) for line in folded.splitlines()]
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
@@ -263,6 +264,8 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
         saved = f"saved     {path}\nreproduce {command}"
         for variables in cluster._live.debug_variables(exception) if cluster._live else []:
             saved += f"\ndebug     {variables} {command}"
+        if cluster._live and cluster._has_programs and (names := cluster._live.changed_variables()):
+            saved += f"\nvariables {', '.join(names)}: the test has set {'it, so set it' if len(names) == 1 else 'them, so set them'} first"
         if not death and not any(failure in exception for failure in cluster.failures):
             saved += f"\nnote      {WITHOUT_ASSERTION}{'' if cluster.failures else ', so it can pass'}"
     except (OSError, VotesimError) as error:

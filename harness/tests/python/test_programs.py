@@ -370,8 +370,10 @@ def test_a_failed_test_explains_itself(project):
     assert re.search(r"app on node 1\n  output .*hello there\n.*alive\n  events .*app begins", assertion) and "\033" not in output, output
     assert re.search(r"stack .*write_nowhere.*forking.c:7", crash) and "write_nowhere" in (project / "junit.xml").read_text(), output
     assert ["without the failed Python assertion" in part for part in (assertion, command)] == [True, False]
-    done = subprocess.run(re.search("^reproduce (.*)", assertion, re.M)[1], shell=True, capture_output=True, text=True)
-    assert done.returncode == 0 and "hello there" in done.stdout + done.stderr
+    assert "\nvariables GREETING: the test has set it, so set it first\n" in assertion and "variables" not in command
+    done = subprocess.run(re.search("^reproduce (.*)", assertion, re.M)[1], shell=True, env=os.environ | {"GREETING": "hello again"},
+                          capture_output=True, text=True)
+    assert done.returncode == 0 and "hello again" in done.stdout + done.stderr
 
 
 COVERED = """
