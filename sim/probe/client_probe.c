@@ -235,14 +235,15 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 		obstacle = survey_moment(probe, moment, options);
 	if (obstacle.reason || survey->has_runaway || !wants_cluster(probe))
 		return obstacle;
-	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(&probe->client, probe->only))
+	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(&probe->client, probe->selection.only))
 		return obstacle;
 	probe->client.has_disks =
 		probe->client.request && probe->client.has_interception && options->programs->are_isolated();
 	if (probe->client.is_durable && !probe->client.has_disks)
 		return (struct probe_obstacle){text_copy("--durable would check nothing: " NO_DISKS_TEXT), NULL};
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
-	probe->survey.cluster.tries_only_reboot = !survey->cluster.keeps && probe_selects_only_outages(probe->only);
+	probe->survey.cluster.tries_only_reboot =
+		!survey->cluster.keeps && probe_selects_only_outages(probe->selection.only);
 	if (probe->client.has_default_cluster)
 		survey_cluster(probe, CLUSTER_OF_FIVE, options);
 	if (survey->cluster.obstacle && probed_client_has_commands(&probe->client))
@@ -260,8 +261,13 @@ static bool run_surveys(struct client_probe *probe, const struct run_options *op
 		later = survey_rest(probe, options);
 	show_activity(probe, "");
 	probe->uses_shared_files = file_watch_close(watch);
-	if (later.reason || survey->cluster.has_holder || survey->cluster.disagrees || survey->cluster.is_broken ||
-	    survey->cluster.obstacle) {
+	if (options->stop &&
+	    atomic_load(options->stop)) { /* A run that was cut short says nothing about the program. */
+		clear_obstacle(&first);
+		clear_obstacle(&later);
+		first.reason = text_copy("votesim was interrupted during the survey, so it has written no scenario");
+	} else if (later.reason || survey->cluster.has_holder || survey->cluster.disagrees ||
+		   survey->cluster.is_broken || survey->cluster.obstacle) {
 		clear_obstacle(&first);
 		first = later;
 	} else if (survey->lacks_role && !survey->cluster.has_run) {
@@ -338,7 +344,7 @@ const char *client_probe_broken_scenario(const struct client_probe *probe)
 {
 	if (probe->survey.is_broken && probe->scenarios.count)
 		return probe->scenarios.list->name;
-	return probe->survey.cluster.is_broken && probe_selects_cluster(&probe->client, probe->only)
+	return probe->survey.cluster.is_broken && probe_selects_cluster(&probe->client, probe->selection.only)
 		       ? PROBE_CLUSTER_START
 		       : NULL;
 }
@@ -349,11 +355,11 @@ static bool is_selected(const struct client_probe *probe, const char *name)
 	const char *broken = client_probe_broken_scenario(probe);
 
 	if (!broken && probe->survey.cluster.casts->fails_without_fault &&
-	    probe_selects_cluster(&probe->client, probe->only))
+	    probe_selects_cluster(&probe->client, probe->selection.only))
 		broken = PROBE_CLUSTER_START;
 	if (probe->survey.cluster.tries_only_reboot && strcmp(name, PROBE_CLUSTER_REBOOT) == 0)
 		return true;
-	return probe_selects(probe->only, name) || (broken && strcmp(name, broken) == 0);
+	return probe_selects(probe->selection.only, name) || (broken && strcmp(name, broken) == 0);
 }
 
 /* One that --only leaves out is only checked, because -o writes it. */
@@ -395,7 +401,7 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 		    !add_run(probe, options, each, collection))
 			return false;
 	if (!collection->run_count && probe->survey.cluster.obstacle &&
-	    probe_selects_cluster(&probe->client, probe->only))
+	    probe_selects_cluster(&probe->client, probe->selection.only))
 		return refuse(probe, collection,
 			      (struct probe_obstacle){text_format("it cannot run as several instances: %s",
 								  probe->survey.cluster.obstacle),
@@ -470,14 +476,6 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 		explain_unprinted_texts(probe, &results->runs[i]);
 	probe_findings_merge(&probe->findings, results);
 	probe_account_fill(&results->account, probe);
-}
-
-bool client_probe_has_scenario(const struct client_probe *probe, const char *name)
-{
-	for (uint32_t i = 0; i < probe->scenarios.count; i++)
-		if (strcmp(probe->scenarios.list[i].name, name) == 0)
-			return true;
-	return false;
 }
 
 void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts)

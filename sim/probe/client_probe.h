@@ -5,14 +5,15 @@
 #include "sim/base/text_set.h"
 #include "sim/probe/probe_evidence.h"
 #include "sim/probe/probe_findings.h"
+#include "sim/probe/probe_selection.h"
 #include "sim/stage/collect.h"
 
 struct client_probe {
 	/* The caller sets these. */
-	char **arguments;                            /* the program's */
-	const char *conf, *directory, *only, *grace; /* as given; NULL: not given */
+	char **arguments;                     /* the program's */
+	const char *conf, *directory, *grace; /* as given; NULL: not given */
 	bool is_verbose;
-	bool is_shard; /* the caller runs only some of the selected scenarios */
+	struct probe_selection selection;
 	struct probed_client client;
 
 	char name[PROBED_NAME_BYTES + 16];
@@ -35,8 +36,6 @@ void client_probe_announce(struct client_probe *probe, const struct run_result *
 void client_probe_merge_results(struct client_probe *probe, struct results *results, bool is_interrupted);
 /* A crash or a loop without any fault leaves one scenario. It stands for those of the selection. NULL: there is none. */
 const char *client_probe_broken_scenario(const struct client_probe *probe);
-/* Whether or not it was selected. */
-bool client_probe_has_scenario(const struct client_probe *probe, const char *name);
 void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts);
 void client_probe_free(struct client_probe *probe);
 

@@ -55,6 +55,7 @@ void probed_cluster_parse(const char *cluster, struct scenario_set *set);
 uint32_t probed_node_count(const struct scenario *cluster);
 /* With `boot`. They have their nodes, and the probed one may depend on them, or conflict with them. */
 bool probed_cluster_has_programs(const struct scenario *cluster);
+bool programs_have_same_command(const struct scenario_program *one, const struct scenario_program *other);
 /* The one that surveys this moment. For all but the first, `survey` must have the first. */
 struct client_scenarios client_scenarios_survey(const struct probed_client *client,
 						const struct client_survey *survey, enum survey_moment moment);

@@ -431,6 +431,7 @@ static void run_surveyed(const struct scenario *scenario, const struct run_optio
 {
 	survey_run_watched(scenario, options, &survey_watcher, start, result);
 	start->survey->has_runaway |= run_has_runaway(result);
+	start->survey->is_incomplete |= result->not_executed;
 	if (start->survey->polls_with_tools)
 		drop_repeated_starts(start->survey, start->moment);
 }

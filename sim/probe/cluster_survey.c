@@ -233,7 +233,7 @@ bool cluster_survey_run(const struct scenario *scenario, const struct run_option
 		is_complete = conclude_requests(&surveyor, &result);
 	if (phase == CLUSTER_REBOOTS)
 		request_survey_conclude_reboot(&result, survey);
-	if (size == CLUSTER_OF_FIVE && survey->obstacle) {
+	if (size == CLUSTER_OF_FIVE && survey->obstacle && !result.not_executed && !result.interrupted) {
 		survey->is_limited_to_three = true;
 		free(survey->obstacle);
 		survey->obstacle = NULL;

@@ -23,7 +23,7 @@ struct accountant {
 
 static bool is_selection(const struct client_probe *probe)
 {
-	return probe->only || probe->is_shard;
+	return probe->selection.only || probe->selection.is_shard;
 }
 
 /* Any scenario of a selection may lack the situation. */
@@ -50,10 +50,10 @@ static void add_not_applicable(const struct accountant *accountant, const char *
 /* Has a crash or a loop kept a selected scenario from running? */
 static bool is_cut_short(const struct client_probe *probe)
 {
-	const bool selects_one = probe->only && !strpbrk(probe->only, "*?[");
+	const bool selects_one = probe->selection.only && !strpbrk(probe->selection.only, "*?[");
 	const char *broken = client_probe_broken_scenario(probe);
 
-	return broken ? !(selects_one && probe_selects(probe->only, broken))
+	return broken ? !(selects_one && probe_selects(probe->selection.only, broken))
 		      : probe->evidence.has_runaway && !selects_one;
 }
 
@@ -73,7 +73,7 @@ static void add_unrun_scenarios(const struct accountant *accountant)
 		check_account_add(
 			accountant->account,
 			(struct check_entry){"scenarios", "the other scenarios",
-					     .demand = is_cut_short(probe) ? DEMAND_ALWAYS : DEMAND_LEFT_OUT,
+					     .demand = is_cut_short(probe) ? DEMAND_ERROR : DEMAND_LEFT_OUT,
 					     .reason = reason,
 					     .failure = "a known finding kept the other scenarios from running"});
 }
@@ -85,7 +85,7 @@ static void add_client_rules(const struct accountant *accountant)
 
 	check_account_add(accountant->account,
 			  (struct check_entry){"client-rules", "the rules for clients",
-					       .demand = unless_selection(accountant, DEMAND_STRICT),
+					       .demand = unless_selection(accountant, DEMAND_FAILURE),
 					       .count = evidence->runs_with_client_rules, .unit = "run",
 					       .reason = "its grace period never ran out after a change",
 					       .is_quiet = evidence->runs_with_client_rules ||
@@ -104,7 +104,7 @@ static void add_client_rules(const struct accountant *accountant)
 	check_account_add(
 		accountant->account,
 		(struct check_entry){"check-exits", "--check-exits",
-				     .demand = is_tool ? DEMAND_ALWAYS : unless_selection(accountant, DEMAND_STRICT),
+				     .demand = is_tool ? DEMAND_ERROR : unless_selection(accountant, DEMAND_FAILURE),
 				     .count = is_tool ? 0 : evidence->runs_with_check_exits, .unit = "run",
 				     .reason = is_tool ? "a tool always exits"
 						       : "no call of it has failed, and it has never lost corosync",
@@ -125,7 +125,7 @@ static void add_quorum_losses(const struct accountant *accountant)
 		check_account_add(
 			accountant->account,
 			(struct check_entry){
-				id, subject, .demand = unless_selection(accountant, DEMAND_STRICT),
+				id, subject, .demand = unless_selection(accountant, DEMAND_FAILURE),
 				.count = evidence->quorum_losses, .unit = "case",
 				.reason = "no run took quorum from a running corosync while it had the role",
 				.is_quiet = evidence->quorum_losses || !evidence->losses});
@@ -144,7 +144,7 @@ static void add_resuming(const struct accountant *accountant)
 	}
 	check_account_add(
 		accountant->account,
-		(struct check_entry){"no-resume", resumes, .demand = unless_selection(accountant, DEMAND_STRICT),
+		(struct check_entry){"no-resume", resumes, .demand = unless_selection(accountant, DEMAND_FAILURE),
 				     .count = evidence->runs_with_resume, .unit = "run",
 				     .reason = "it never ran for the grace period in a complete cluster",
 				     .is_quiet = evidence->runs_with_resume || is_selection(accountant->probe) ||
@@ -175,7 +175,7 @@ static void add_role(const struct accountant *accountant)
 	check_account_add(
 		accountant->account,
 		(struct check_entry){"needs-quorum", "whether it gives up its role",
-				     .demand = unless_selection(accountant, DEMAND_ALWAYS), .count = losses,
+				     .demand = unless_selection(accountant, DEMAND_ERROR), .count = losses,
 				     .unit = "case",
 				     .reason = "it never held the role at a loss that outlasted the grace period",
 				     .failure = "the role of --active was never tested", .is_quiet = losses > 0});
@@ -200,7 +200,7 @@ static void add_cluster(const struct accountant *accountant)
 		(struct check_entry){"cluster", "the cluster",
 				     .demand = !has_scenarios ? DEMAND_NONE
 							      : unless_selection(accountant, is_asked && obstacle
-												     ? DEMAND_ALWAYS
+												     ? DEMAND_ERROR
 												     : DEMAND_NONE),
 				     .count = evidence->runs, .unit = "run",
 				     .reason = obstacle        ? obstacle
@@ -223,7 +223,7 @@ static void add_cluster(const struct accountant *accountant)
 /* The line of the cluster has its count. */
 static void add_cluster_option(const struct accountant *accountant, struct check_entry entry)
 {
-	entry.demand = unless_cluster_left_out(accountant, DEMAND_ALWAYS);
+	entry.demand = unless_cluster_left_out(accountant, DEMAND_ERROR);
 	entry.is_quiet = entry.count || !accountant->evidence->cluster.runs;
 	check_account_add(accountant->account, entry);
 }
@@ -268,7 +268,7 @@ static void add_rule_of_states(const struct accountant *accountant, const char *
 		accountant->account,
 		(struct check_entry){
 			rule,
-			.demand = unless_cluster_left_out(accountant, has_checked ? DEMAND_STRICT : DEMAND_ALWAYS),
+			.demand = unless_cluster_left_out(accountant, has_checked ? DEMAND_FAILURE : DEMAND_ERROR),
 			.count = readings, .unit = "reading",
 			.reason = accountant->cluster->is_broken ? "an instance crashes or loops without a fault"
 								 : reason,
@@ -316,7 +316,7 @@ static void add_copies(const struct accountant *accountant, const struct cluster
 		check_account_add(
 			accountant->account,
 			(struct check_entry){"applied-twice",
-					     .demand = unless_cluster_left_out(accountant, DEMAND_STRICT),
+					     .demand = unless_cluster_left_out(accountant, DEMAND_FAILURE),
 					     .count = accountant->evidence->cluster.requests.readings_with_copies,
 					     .unit = "reading", .reason = "no state had a word", .is_quiet = true});
 }
@@ -341,7 +341,7 @@ static void add_power_loss(const struct accountant *accountant)
 	struct check_entry entry = {
 		"power-loss",
 		"a power loss",
-		.demand = unless_selection(accountant, client->is_durable ? DEMAND_ALWAYS : DEMAND_STRICT),
+		.demand = unless_selection(accountant, client->is_durable ? DEMAND_ERROR : DEMAND_FAILURE),
 		.count = readings,
 		.unit = "reading",
 		.reason = "no scenario probe-cluster-power-* has read a state after one",
@@ -392,29 +392,51 @@ static void add_commands(const struct accountant *accountant)
 		add_copies(accountant, cast);
 }
 
-/* ---- the whole ---- */
+/* ---- the claims of the user's scenario ---- */
 
-static void add_ignored_property(struct check_account *account, const char *name)
+static void add_ignored_claim(struct check_account *account, const char *key)
 {
-	char *id = text_format("property:%s", name), *subject = text_format("the scenario's '%s'", name);
+	char *id = text_format("property:%s", key), *subject = text_format("the scenario's '%s'", key);
 
-	check_account_add(
-		account,
-		(struct check_entry){
-			id, subject, .demand = DEMAND_STRICT,
-			.reason = "probe ignores its properties and steps. Check it with votesim run or swarm"});
+	if (!check_account_find(account, id))
+		check_account_add(account, (struct check_entry){
+						   id, subject, .demand = DEMAND_FAILURE,
+						   .reason = "probe takes only its cluster and its programs. Check "
+							     "that key with votesim run, and give probe a file "
+							     "without it"});
 	free(id);
 	free(subject);
 }
 
-static void add_ignored_properties(struct check_account *account, const struct scenario *scenario)
+static void add_ignored_claims(struct check_account *account, const struct probed_client *client)
 {
+	const struct scenario *scenario = client->cluster;
+
 #define ADD_PROPERTY(name, count, ...) \
 	if (count)                     \
-		add_ignored_property(account, #name);
+		add_ignored_claim(account, #name);
 	SCENARIO_CHECKS(SKIP_ROW, ADD_PROPERTY)
 #undef ADD_PROPERTY
+	if (scenario->finding_count)
+		add_ignored_claim(account, "findings");
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		if (scenario->steps[i].always_after)
+			add_ignored_claim(account, "always");
+		if (scenario->steps[i].expect.at.line)
+			add_ignored_claim(account, "expect");
+	}
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const struct scenario_program *program = &scenario->programs[i];
+		const bool is_probed = program->grace_ns && programs_have_same_command(program, &client->program);
+
+		if (program->checks_exits && !(is_probed && client->program.checks_exits))
+			add_ignored_claim(account, "check_exits");
+		else if (program->grace_ns && !(is_probed && client->program.grace_ns <= program->grace_ns))
+			add_ignored_claim(account, "client_rules");
+	}
 }
+
+/* ---- the whole ---- */
 
 void probe_account_fill(struct check_account *account, const struct client_probe *probe)
 {
@@ -428,5 +450,5 @@ void probe_account_fill(struct check_account *account, const struct client_probe
 	add_comparisons(&accountant);
 	if (probed_client_has_commands(&probe->client))
 		add_commands(&accountant);
-	add_ignored_properties(account, probe->client.cluster);
+	add_ignored_claims(account, &probe->client);
 }

@@ -271,7 +271,7 @@ static struct scenario cluster_alone(const struct scenario *from)
 	cluster.finding_count = cluster.step_count = 0;
 #define REMOVE_PROPERTY(name, count, scope, field, ...) cluster.field = 0;
 	SCENARIO_CHECKS(SKIP_ROW, REMOVE_PROPERTY)
-	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
+	cluster.has_seed = cluster.has_choices = false;
 	cluster.simulated_only = NULL;
 	cluster.pacemaker = NULL;
 	cluster.workload = (struct scenario_workload){0};
@@ -279,7 +279,7 @@ static struct scenario cluster_alone(const struct scenario *from)
 }
 
 /* Paths differ, because the two start in different directories. */
-static bool has_same_command(const struct scenario_program *one, const struct scenario_program *other)
+bool programs_have_same_command(const struct scenario_program *one, const struct scenario_program *other)
 {
 	uint32_t i = 0;
 
@@ -310,7 +310,7 @@ static struct scenario_program *list_programs(const struct template_values *valu
 		programs[*count].grace_ns = 0;
 		programs[*count].checks_exits = false;
 		*count += cluster->programs[i].boots &&
-			  !(values->cast && has_same_command(programs, &cluster->programs[i]));
+			  !(values->cast && programs_have_same_command(programs, &cluster->programs[i]));
 	}
 	return programs;
 }

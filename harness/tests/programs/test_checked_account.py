@@ -111,7 +111,7 @@ def test_each_report_has_the_account(graded, tmp_path):
     done = graded(*START, *commands(), "--json=r.json", "--junit=r.xml", "--report=html", "s.yaml")
     results, junit = json.loads((tmp_path / "r.json").read_text()), etree.parse(tmp_path / "r.xml")
     etree.XMLSchema(file=f"{ROOT}/reports/junit.xsd").assertValid(junit)
-    assert done.returncode == 1 and "but not everything was checked (--strict)" in done.stdout
+    assert done.returncode == 1 and "but not everything was checked" in done.stdout
     assert results["facts"]["has_requests"] == "true" and [each["id"] for each in results["failures"]] == ["not-checked"]
     assert {f"{state}:{name}" for name, state in account(tmp_path / "r.json").items()} <= set(junit.xpath("//property/@name"))
     assert junit.xpath("//failure/@type") == ["not-checked"] and "property:never" in (tmp_path / "html/index.html").read_text()
@@ -159,8 +159,7 @@ def test_a_failed_restart_is_not_fixed_by_a_run_without_a_power_loss(graded, tmp
 
 
 @pytest.mark.parametrize("line, options, status, text", [
-    ("probe-gone crash:main crash:main", [], 0, "not run, so it may still fail: crash:main, in probe-gone"),
-    ("probe-gone crash:main crash:main", ["--strict"], 1, "not run, so it may still fail"),
+    ("probe-gone crash:main crash:main", [], 1, "not run, so it may still fail: crash:main, in probe-gone"),
     ("probe-gone passes", ["--strict"], 0, "not applicable: 1 line of the baseline"),
     ("probe-cluster-two-leave no-holder no-holder:peer-failure", [], 2, "give --holders"),
     ("probe-cluster-start passes", [], 2, "give --holders"),

@@ -18,7 +18,7 @@
 /* --update accepts any difference. */
 static enum check_demand demand_of_line(const struct baseline_option *option, enum check_demand demand)
 {
-	return option->updates ? DEMAND_NONE : option->is_selection ? DEMAND_LEFT_OUT : demand;
+	return option->updates ? DEMAND_NONE : option->source->selection->only ? DEMAND_LEFT_OUT : demand;
 }
 
 /* Frees `reason`. */
@@ -29,10 +29,10 @@ static void add_lost_option(const struct baseline_option *option, struct check_a
 
 	if (!check_account_find(account, own))
 		check_account_add(account,
-				  (struct check_entry){own, subject, .demand = demand_of_line(option, DEMAND_ALWAYS),
+				  (struct check_entry){own, subject, .demand = demand_of_line(option, DEMAND_ERROR),
 						       .reason = reason,
 						       .failure = "the baseline has checks that this command lacks",
-						       .is_quiet = option->is_selection});
+						       .is_quiet = option->source->selection->only});
 	free(own);
 	free(subject);
 	free(reason);
@@ -48,7 +48,7 @@ static void compare_check(const struct baseline_option *option, struct check_acc
 				text_copy("give the options with which the file was written, or drop this check with "
 					  "--update"));
 	else if (check->state == STATE_NOT_APPLICABLE ||
-		 (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_STRICT))
+		 (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_FAILURE))
 		fprintf(weaker, "; %s is no longer checked", id);
 }
 
@@ -78,8 +78,7 @@ static void add_lines(struct check_account *account, const char *id, enum check_
  * A scenario about a call goes away with that call, which is harmless if it has passed. The cluster scenarios go away
  * with an option. With --only, probe does not know all scenarios that the program has.
  */
-static void compare_scenarios(struct baseline_option *option, const struct scenario_source *source,
-			      struct check_account *account)
+static void compare_scenarios(struct baseline_option *option, struct check_account *account)
 {
 	const struct probe_baseline *stored = &option->stored;
 	const struct check_entry *cluster = check_account_find(account, "cluster");
@@ -89,8 +88,8 @@ static void compare_scenarios(struct baseline_option *option, const struct scena
 	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
 	     each++) {
 		ran += baseline_lists(&option->present, each->scenario, NULL);
-		if (!baseline_entry_is_run(each) || option->is_selection ||
-		    source->has_scenario(source->ctx, each->scenario))
+		if (!baseline_entry_is_run(each) || option->source->selection->only ||
+		    baseline_option_has_scenario(option, each->scenario))
 			continue;
 		if (*each->id)
 			(void)baseline_add(&option->unrun, each->scenario, each->key, each->id);
@@ -109,20 +108,19 @@ static void compare_scenarios(struct baseline_option *option, const struct scena
 			text_copy(
 				"give --holders, --agree or --request again, or drop these scenarios with --update"));
 	else if (!option->updates)
-		add_lines(account, BASELINE_CHECK_ID ":cluster-scenarios", DEMAND_STRICT, of_cluster,
+		add_lines(account, BASELINE_CHECK_ID ":cluster-scenarios", DEMAND_FAILURE, of_cluster,
 			  "this command does not have their cluster scenarios", false);
 	if (option->updates)
 		return;
 	add_lines(account, BASELINE_CHECK_ID ":calls", DEMAND_NONE, of_calls,
 		  "they pass, and the program no longer makes the calls of their scenarios", false);
-	add_lines(account, BASELINE_CHECK_ID ":not-run", DEMAND_STRICT, option->unrun.count,
+	add_lines(account, BASELINE_CHECK_ID ":not-run", DEMAND_FAILURE, option->unrun.count,
 		  "their findings may remain, but their scenarios were not run", true);
-	add_lines(account, BASELINE_CHECK_ID ":not-checked", DEMAND_STRICT, option->unchecked.count,
+	add_lines(account, BASELINE_CHECK_ID ":not-checked", DEMAND_FAILURE, option->unchecked.count,
 		  "their findings may remain, but their rules were not checked", true);
 }
 
-char *baseline_compare(struct baseline_option *option, const struct scenario_source *source,
-		       struct check_account *account)
+char *baseline_compare(struct baseline_option *option, struct check_account *account)
 {
 	const struct probe_baseline *stored = &option->stored;
 	struct text_stream weaker;
@@ -130,7 +128,7 @@ char *baseline_compare(struct baseline_option *option, const struct scenario_sou
 	if (check_account_find(account, "scenarios")) /* a crash or a loop has cut the probe short */
 		return NULL;
 	text_open(&weaker);
-	compare_scenarios(option, source, account);
+	compare_scenarios(option, account);
 	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
 	     each++)
 		if (strcmp(each->scenario, BASELINE_CHECKED) == 0)

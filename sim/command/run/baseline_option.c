@@ -55,24 +55,35 @@ void baseline_option_add_run(struct baseline_option *option, const struct run_re
 			(void)baseline_add(&option->unchecked, each->scenario, each->key, each->id);
 }
 
+bool baseline_option_has_scenario(const struct baseline_option *option, const char *name)
+{
+	const struct scenario_source *source = option->source;
+	const char *each;
+
+	for (uint32_t i = 0; (each = source->scenario_name(source->ctx, i)); i++)
+		if (strcmp(each, name) == 0)
+			return true;
+	return false;
+}
+
 /* Has --only or --shard left out what would decide this line? */
-static bool is_left_out(const struct baseline_option *option, const struct scenario_source *source,
-			const struct check_account *account, const struct baseline_entry *line)
+static bool is_left_out(const struct baseline_option *option, const struct check_account *account,
+			const struct baseline_entry *line)
 {
 	const struct check_entry *check = check_account_find(account, line->key);
 
 	if (baseline_entry_is_run(line))
-		return option->is_selection || source->has_scenario(source->ctx, line->scenario);
+		return option->source->selection->only || baseline_option_has_scenario(option, line->scenario);
 	if (strcmp(line->scenario, BASELINE_FACT) == 0)
-		return option->is_selection && !check_account_fact(account, line->key);
+		return option->source->selection->only && !check_account_fact(account, line->key);
 	if (!check || (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_NONE))
-		return option->is_selection;
+		return option->source->selection->only;
 	return check->state == STATE_NOT_CHECKED && check->demand == DEMAND_LEFT_OUT;
 }
 
 /* Adds to `lines` what the runs have shown, and the stored lines of which they say nothing. */
-static int merge_lines(const struct baseline_option *option, const struct scenario_source *source,
-		       const struct check_account *account, struct probe_baseline *lines)
+static int merge_lines(const struct baseline_option *option, const struct check_account *account,
+		       struct probe_baseline *lines)
 {
 	const struct probe_baseline *present = &option->present, *stored = &option->stored;
 
@@ -87,12 +98,13 @@ static int merge_lines(const struct baseline_option *option, const struct scenar
 		(void)baseline_add(lines, BASELINE_FACT, account->facts[i].name, account->facts[i].value);
 	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
 	     each++) {
-		if (baseline_lists(present, each->scenario, NULL) || !is_left_out(option, source, account, each))
+		if (baseline_lists(present, each->scenario, NULL) || !is_left_out(option, account, each))
 			continue;
 		if (each->conflict)
 			return input_error("votesim: %s:%u: this merge conflict is about scenarios that were not "
 					   "selected: run --update without %s",
-					   option->path, each->conflict, option->is_shard ? "--shard" : "--only");
+					   option->path, each->conflict,
+					   option->source->selection->is_shard ? "--shard" : "--only");
 		(void)baseline_add(lines, each->scenario, each->key, each->id);
 	}
 	baseline_sort(lines);
@@ -124,8 +136,7 @@ static int lock_directory(const char *path)
 	return fd;
 }
 
-int baseline_option_finish(struct baseline_option *option, const struct scenario_source *source,
-			   const struct check_account *account, bool is_complete)
+int baseline_option_finish(struct baseline_option *option, const struct check_account *account, bool is_complete)
 {
 	struct baseline_option latest;
 	struct probe_baseline lines = {0};
@@ -142,7 +153,7 @@ int baseline_option_finish(struct baseline_option *option, const struct scenario
 	latest.stored = (struct probe_baseline){0};
 	status = baseline_option_read(&latest);
 	if (status == 0)
-		status = merge_lines(&latest, source, account, &lines);
+		status = merge_lines(&latest, account, &lines);
 	if (status == 0)
 		status = write_lines(&latest, &lines);
 	if (lock >= 0)

@@ -9,9 +9,8 @@
 
 struct baseline_option {
 	const char *path; /* NULL: the option was not given, and these functions do nothing */
+	const struct scenario_source *source;
 	bool updates;
-	bool is_selection; /* --only was given */
-	bool is_shard;
 	bool is_complete, is_written;
 	struct probe_baseline stored;
 	struct probe_baseline present; /* of the runs that have ended */
@@ -22,9 +21,10 @@ struct baseline_option {
 
 int baseline_option_read(struct baseline_option *option);
 void baseline_option_add_run(struct baseline_option *option, const struct run_result *result);
+/* Does the program have this scenario, whether or not it was selected? */
+bool baseline_option_has_scenario(const struct baseline_option *option, const char *name);
 /* After the runs. With --update, it replaces the file if they are complete: each has ended, and none is missing. */
-int baseline_option_finish(struct baseline_option *option, const struct scenario_source *source,
-			   const struct check_account *account, bool is_complete);
+int baseline_option_finish(struct baseline_option *option, const struct check_account *account, bool is_complete);
 void baseline_option_free(struct baseline_option *option);
 
 #endif

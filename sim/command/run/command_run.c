@@ -22,6 +22,7 @@
 #include "sim/command/output.h"
 #include "sim/command/backend/program_options.h"
 #include "sim/command/backend/real_corosync.h"
+#include "sim/command/run/job_account.h"
 #include "sim/command/run/run_update.h"
 #include "sim/command/run/scenario_source.h"
 #include "sim/command/run/seed_list.h"
@@ -132,8 +133,6 @@ static int take_run_option(void *ctx, const struct option_given *given)
 	const int status =
 		command->source ? command->source->parse_option(command->source->ctx, given) : OPTION_IS_OF_RUN;
 
-	command->baseline.is_selection |= given->option == OPTION_PROBE_ONLY;
-	command->baseline.is_shard |= given->option == OPTION_SHARD;
 	if (status != OPTION_IS_OF_RUN)
 		return status;
 	switch (given->option) {
@@ -575,51 +574,6 @@ static int check_coverage(struct run_command *command, const char *path)
 	return status;
 }
 
-/* A failed run has priority, because it is often why something was not checked. Returns whether the job fails. */
-static bool fail_unchecked(struct run_command *command, enum check_demand demand, const char *path)
-{
-	const struct check_account *account = &command->results.account;
-	const uint32_t before = command->results.failure_count;
-
-	for (const struct check_entry *each = account->entries; each && each < account->entries + account->count && !command->verdicts.failed; each++) {
-		if (each->state != STATE_NOT_CHECKED || each->demand != demand)
-			continue;
-		if (demand == DEMAND_ALWAYS) { /* the first explains the others */
-			fail_job(command, (struct job_failure){JOB_NOTHING_RUN, "each check comes due", path, text_copy(each->failure)}, each->failure);
-			break;
-		} else {
-			struct job_failure failure = {JOB_NOT_CHECKED, .path = path, .message = check_entry_text(each)};
-
-			(void)snprintf(failure.name, sizeof failure.name, "check %.*s", (int)sizeof failure.name - 8, each->id);
-			fail_job(command, failure, "not everything was checked (--strict)");
-		}
-	}
-	return command->results.failure_count > before;
-}
-
-/* Decides the status from the account, to which a baseline adds its own lines. */
-static int decide_from_account(struct run_command *command, const char *path, bool has_run_all, int status)
-{
-	struct baseline_option *baseline = &command->baseline;
-	char *weaker = NULL;
-
-	if (baseline->path && has_run_all)
-		weaker = baseline_compare(baseline, command->source, &command->results.account);
-	if (!command->results.failure_count && fail_unchecked(command, DEMAND_ALWAYS, path))
-		status = EXIT_USAGE;
-	if (weaker && !baseline->updates)
-		fail_job(command, (struct job_failure){JOB_WEAKER_THAN_BASELINE, "the checks of the baseline apply", path, weaker}, "less was checked than in the baseline");
-	else
-		free(weaker);
-	if (baseline_option_finish(baseline, command->source, &command->results.account, status == EXIT_HELD && !command->verdicts.failed && has_run_all)) {
-		fail_job(command, (struct job_failure){JOB_OUTPUT_UNWRITTEN, "the baseline is written", path, text_copy("the baseline could not be written")}, "a file could not be written");
-		status = EXIT_USAGE;
-	}
-	if (command->options.strict && status == EXIT_HELD && has_run_all)
-		(void)fail_unchecked(command, DEMAND_STRICT, path);
-	return status;
-}
-
 /* Everything but the runs' own failures that decides the status, so that each report can show it. */
 static int check_job(struct run_command *command, const char *path)
 {
@@ -637,7 +591,9 @@ static int check_job(struct run_command *command, const char *path)
 			 NULL);
 		status = EXIT_USAGE;
 	}
-	status = decide_from_account(command, path, has_run_all, status);
+	status = job_account_decide(&(struct accounted_job){&command->results, &command->verdicts, &command->baseline,
+							    &command->known, path, has_run_all},
+				    status);
 	if (check_kept_files(&command->programs) != 0 || command->unwritten) {
 		fail_job(command,
 			 (struct job_failure){JOB_OUTPUT_UNWRITTEN, "all files are written", path,
@@ -924,7 +880,8 @@ static int collect_from_source(const struct run_command *command, char **operand
 
 int run_from_source(const struct scenario_source *source, int argc, char **argv)
 {
-	struct run_command command = {.source = source, .jobs = usable_cores(), .programs = PROGRAM_OPTIONS_NONE};
+	struct run_command command = {
+		.source = source, .baseline.source = source, .jobs = usable_cores(), .programs = PROGRAM_OPTIONS_NONE};
 	struct collection collection = {0};
 	int status = parse_run(&command, argc, argv);
 

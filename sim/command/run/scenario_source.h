@@ -3,6 +3,7 @@
 #define SIM_COMMAND_RUN_SCENARIO_SOURCE_H
 
 #include "sim/command/options.h"
+#include "sim/probe/probe_selection.h"
 #include "sim/report/formats/results.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/stage/collect.h"
@@ -20,12 +21,13 @@ struct scenario_source {
 	void (*merge_results)(void *ctx, struct results *results, bool is_interrupted);
 	void (*print_verdicts)(void *ctx, const struct check_account *account, struct verdicts *verdicts);
 	bool (*ends_batch)(const struct run_result *result);
-	/* After collect(). Also true for one that was not selected. */
-	bool (*has_scenario)(const void *ctx, const char *name);
+	/* After collect(). The names of all its scenarios, selected or not; NULL after the last. */
+	const char *(*scenario_name)(const void *ctx, uint32_t index);
 	/* After collect(). True: the runs use the same files, so they must not overlap. */
 	bool (*runs_share_files)(void *ctx);
 	/* After each run, in their order. */
 	void (*announce)(void *ctx, const struct run_result *result, const struct verdicts *verdicts);
+	const struct probe_selection *selection; /* parse_option() fills it in */
 };
 
 /* Returns the exit status. */

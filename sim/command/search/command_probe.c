@@ -136,13 +136,13 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 		probe->client.program.checks_exits = true;
 		return 0;
 	case OPTION_PROBE_ONLY:
-		probe->only = given->text;
+		probe->selection.only = given->text;
 		return 0;
 	case OPTION_PROBE_FORCE:
 		command->is_forced = true;
 		return 0;
 	case OPTION_SHARD:
-		probe->is_shard = true;
+		probe->selection.is_shard = true;
 		return OPTION_IS_OF_RUN;
 	case OPTION_VERBOSE:
 		probe->is_verbose = true;
@@ -182,11 +182,12 @@ static int refuse_unknown_name(const struct client_probe *probe)
 
 	for (uint32_t i = 0; i < probe->scenarios.count; i++)
 		names[i] = probe->scenarios.list[i].name;
-	nearest = nearest_word(probe->only, names, probe->scenarios.count);
+	nearest = nearest_word(probe->selection.only, names, probe->scenarios.count);
 	if (nearest)
-		return usage_error("--only: this program has no scenario '%s': did you mean '%s'?", probe->only,
-				   nearest);
-	return usage_error("--only: this program has no scenario '%s': -o DIR writes those that it has", probe->only);
+		return usage_error("--only: this program has no scenario '%s': did you mean '%s'?",
+				   probe->selection.only, nearest);
+	return usage_error("--only: this program has no scenario '%s': -o DIR writes those that it has",
+			   probe->selection.only);
 }
 
 /* Writes all, or none if one would replace a file that it must not. */
@@ -267,9 +268,11 @@ static void merge_results(void *ctx, struct results *results, bool is_interrupte
 	client_probe_merge_results(&((struct probe_command *)ctx)->probe, results, is_interrupted);
 }
 
-static bool has_scenario(const void *ctx, const char *name)
+static const char *scenario_name(const void *ctx, uint32_t index)
 {
-	return client_probe_has_scenario(&((const struct probe_command *)ctx)->probe, name);
+	const struct client_scenarios *scenarios = &((const struct probe_command *)ctx)->probe.scenarios;
+
+	return index < scenarios->count ? scenarios->list[index].name : NULL;
 }
 
 static void print_verdicts(void *ctx, const struct check_account *account, struct verdicts *verdicts)
@@ -285,9 +288,10 @@ static bool runs_share_files(void *ctx)
 int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.probe.client.program = {.grace_ns = CLIENT_GRACE_NS}};
-	const struct scenario_source source = {COMMAND_PROBE,    &command,         parse_probe_option, collect_runs,
-					       merge_results,    print_verdicts,   run_has_runaway,    has_scenario,
-					       runs_share_files, announce_findings};
+	const struct scenario_source source = {
+		COMMAND_PROBE,    &command,          parse_probe_option,      collect_runs,
+		merge_results,    print_verdicts,    run_has_runaway,         scenario_name,
+		runs_share_files, announce_findings, &command.probe.selection};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)

@@ -12,7 +12,7 @@ void check_account_add(struct check_account *account, struct check_entry entry)
 	if (entry.state != STATE_NOT_APPLICABLE)
 		entry.state = entry.count ? STATE_CHECKED : STATE_NOT_CHECKED;
 	ALWAYS(entry.state == STATE_CHECKED ? entry.unit != NULL : entry.reason != NULL);
-	ALWAYS(entry.demand != DEMAND_ALWAYS || entry.failure);
+	ALWAYS(entry.demand != DEMAND_ERROR || entry.failure);
 	entry.subject = text_copy(entry.subject ? entry.subject : entry.id);
 	entry.id = text_copy(entry.id);
 	entry.reason = entry.state == STATE_CHECKED ? NULL : text_copy(entry.reason);

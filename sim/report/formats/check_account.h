@@ -19,8 +19,8 @@ enum check_state {
 enum check_demand {
 	DEMAND_NONE,     /* nothing: no option asks for it, or a warning of its run has reported it */
 	DEMAND_LEFT_OUT, /* nothing: --only or --shard has left out the scenarios for it */
-	DEMAND_STRICT,   /* the job fails with --strict */
-	DEMAND_ALWAYS,   /* the status is 2, because the whole option has checked nothing */
+	DEMAND_FAILURE,  /* the job fails, unless `--known cannot-fail` accepts that */
+	DEMAND_ERROR,    /* the status is 2, because the whole option has checked nothing */
 };
 
 struct check_entry {
@@ -31,7 +31,7 @@ struct check_entry {
 	uint32_t count;      /* how often it was checked, in */
 	const char *unit;    /* these, in the singular */
 	const char *reason;  /* why it is not checked, or the evidence that it is not applicable */
-	const char *failure; /* with DEMAND_ALWAYS: completes "3 passed, but" */
+	const char *failure; /* with DEMAND_ERROR: completes "3 passed, but" */
 	bool is_quiet;       /* it has no line of its own in the summary */
 };
 
