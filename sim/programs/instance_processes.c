@@ -198,13 +198,22 @@ static bool is_ended_by_instance(const struct backend_program *program, const st
 		process->signal == SIGINT);
 }
 
-/* A loop of the shell reads a pipe without any exec(). It is still there, or has reported its own end since. */
-static bool has_reader(const struct instance_activity *activity, const struct known_process *writer,
-		       const struct process_report *end)
+/* A writer that ends at once may do so before the shell has started its reader. */
+static bool has_reported_reader(const struct instance_activity *activity, const struct known_process *writer,
+				const struct process_report *end)
 {
-	for (; writer->output && end < activity->reports + activity->report_count; end++)
-		if (end->action == ACTION_ENDS && end->input == writer->output)
+	for (uint32_t i = 0; writer->output && i < activity->process_count; i++)
+		if (activity->processes[i].input == writer->output)
 			return true;
+	for (; writer->output && end < activity->reports + activity->report_count; end++)
+		if ((end->action == ACTION_EXECUTES || end->action == ACTION_ENDS) && end->input == writer->output)
+			return true;
+	return false;
+}
+
+/* A loop of the shell reads a pipe without any exec(). */
+static bool has_living_reader(const struct instance_activity *activity, const struct known_process *writer)
+{
 	for (uint32_t i = 0; writer->output && i < activity->process_count; i++) {
 		struct stat input;
 		char path[32];
@@ -238,8 +247,11 @@ static void end_process(struct backend_program *program, const struct process_re
 		note_process_crash(program, process,
 				   &(struct process_report){ACTION_CRASHES, .value = end.crash_signal});
 	program->last_status = process->crash_signal ? 128 + process->crash_signal : end.status;
-	if (program->last_status && !process->feeds_pipe)
-		process->feeds_pipe = has_reader(activity, process, report);
+	if (!process->output) /* it has not executed anything */
+		process->output = report->output;
+	if (!process->feeds_pipe)
+		process->feeds_pipe = has_reported_reader(activity, process, report) ||
+				      (program->last_status && has_living_reader(activity, process));
 	activity_add_event(program, process->number,
 			   LOG_PROCESS_ENDS | (process->feeds_pipe ? LOG_FEEDS_PIPE : 0u) |
 				   (is_ended_by_instance(program, process) ? LOG_HANDLED : 0u),
