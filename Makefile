@@ -336,9 +336,9 @@ run:  ## install missing dependencies, build, run the scenario library on the bu
 	@harness/setup.sh run
 	+@$(BUILD_QUIETLY) all
 	@echo "Running the scenario library on the built-in core..."
-	@./votesim run -q -j $(JOBS) scenarios/
+	@./votesim run -q -j $(JOBS) --skip-tag programs scenarios/
 	@harness/make/get_corosync.sh ./votesim build/corosync || exit 0; \
-		echo "Running it on corosync's own votequorum..."; ./votesim run -q -j $(JOBS) --real-core scenarios/
+		echo "Running it on corosync's own votequorum..."; ./votesim run -q -j $(JOBS) --real-core --skip-tag programs scenarios/
 	@echo "votesim works. Next, test your own client:              ./votesim probe -- ./client"
 	@echo "               Explore failures of your cluster:        ./votesim explore corosync.conf"
 	@echo "               Generate scenarios for it:               ./votesim new corosync.conf"

@@ -30,6 +30,7 @@ def _library() -> ctypes.CDLL:
         "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer], "save_text": [status, text, text],
         "notes": [text, pointer], "private_read_trace": [pointer, pointer, ctypes.c_uint64, ctypes.POINTER(ctypes.c_size_t)],
         "private_can_save": [ctypes.c_bool, pointer], "private_accept_error": [None, pointer, ctypes.c_uint64, ctypes.c_int],
+        "private_raise_rejections": [None, pointer],
         "private_strict_failures": [text, pointer], "private_resume": [None, pointer], "private_save_in": [text, text, text],
     }
     try:
@@ -92,6 +93,7 @@ class Session:
         discard = weakref.finalize(self, self._library.votesim_discard, handle)
         discard.atexit = False  # a daemon thread may still use it
         self._handle, self._discard, self._is_finished = handle, discard, False
+        self._library.votesim_private_raise_rejections(handle)
         self._library.votesim_private_read_trace(handle, 0, ctypes.c_size_t())  # from now on, it keeps what has not been read
 
     def _live(self) -> int:
@@ -139,7 +141,7 @@ class Session:
         return program.split_verdicts(program.without_reproduce(_decode(self._library.votesim_notes(self._handle))))
 
     def strict_failures(self) -> list[str]:
-        """After finish(): the warnings and unexpected hazards, as failures."""
+        """After finish(): the warnings that fail only a strict session, as failures."""
         return program.split_verdicts(program.without_reproduce(_decode(self._library.votesim_private_strict_failures(self._handle))))
 
     def accept_error(self, step: int, error: int) -> None:

@@ -1,7 +1,7 @@
 # Nodes start with a value left in the expected votes tracking file by an earlier run of the cluster.
 scenario: feature-stored-expected-votes
 description: A node with seven stored expected votes joins a three-node cluster, which then needs four votes and is inquorate. Without tracking, the file is ignored.
-tags: [features, tracking, hazard]
+tags: [features, tracking, hazard, H10]
 matrix: {tracking: [0, 1]}
 cluster:
   nodes: 3
@@ -18,7 +18,7 @@ steps:
 # Daemon defect I2: the node with the file stays inquorate in a ring of quorate nodes.
 scenario: feature-stored-expected-votes-and-setexpected
 description: An administrator lowers expected votes that came from a tracking file. The node with the file keeps its value and stays inquorate; the others become quorate.
-tags: [features, tracking, finding, setting]
+tags: [features, tracking, finding, setting, H10]
 findings: [I2]
 cluster:
   nodes: 3

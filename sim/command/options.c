@@ -122,7 +122,8 @@ int take_known(const struct option_given *given, struct known_ids *known)
 {
 	const char *nearest;
 
-	if (is_loss_id(given->text)) /* the checker itself assigns these */
+	/* The checker itself assigns these. */
+	if (is_loss_id(given->text) || (warning_find(given->text) && check_rule_find(given->text) == check_rule_count))
 		return take_known_finding(given, known);
 	if (finding_id_is_valid(given->text))
 		return usage_error("--known %s names a finding of probe: a search accepts only a whole rule",

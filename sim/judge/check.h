@@ -60,7 +60,7 @@ enum verdict_kind {
 	VERDICT_FINDING, /* not the judge's: a breach of a rule that the scenario names, see sim/stage/findings/findings.h */
 	VERDICT_REMARK,  /* what a reader has to know, in `came`: real clusters do something else; no failure */
 	VERDICT_UNHEARD, /* beside VERDICT_VACUOUS: where to add a tracker; no failure */
-	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; a failure only with --strict */
+	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; see verdict_decide() */
 };
 
 enum expectation_kind {
@@ -139,7 +139,7 @@ struct verdict {
 	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
 	uint32_t situations;       /* all that have preceded it */
 	bool has_late_role;        /* it has learned of quorum, and has taken its role only after the loss */
-	uint32_t cause_plus_one;   /* the verdict of its run from which it follows */
+	uint32_t cause_plus_one;   /* the verdict of its run from which it follows; also outside probe */
 	/* Set by probe, which reports each finding once, by its best example. */
 	uint32_t is_duplicate; /* another verdict is that example, or the cause of this one */
 	uint32_t other_runs;   /* of an example: how many more runs have the finding */
@@ -195,6 +195,12 @@ static inline bool verdict_blames_build(const struct verdict *verdict)
 static inline bool verdict_fails(const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_BREACH || verdict->kind == VERDICT_EXPECTATION;
+}
+
+/* Has the checker reported it as a warning or a hazard, whatever verdict_decide() has made of it? */
+static inline bool verdict_was_warning(const struct verdict *verdict)
+{
+	return verdict->reported_kind == VERDICT_WARNING || verdict->reported_kind == VERDICT_HAZARD;
 }
 
 /* Does the scenario declare this VERDICT_HAZARD: by `split_brain: true`, by expecting the `quorate` in question, or by

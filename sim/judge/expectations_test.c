@@ -114,7 +114,7 @@ static void what_runs_are_told(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
-		const struct run_options options = {0};
+		const struct run_options options = {.keeps_warnings = true};
 		struct run_result result;
 		struct play play;
 		uint32_t told = 0;

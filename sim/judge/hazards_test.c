@@ -71,7 +71,7 @@ static void a_split_brain_is_told_as_what_brings_it(void **state)
 {
 	(void)state;
 	for (uint32_t i = 0; i < sizeof stories / sizeof *stories; i++) {
-		const struct run_options options = {0};
+		const struct run_options options = {.keeps_warnings = true};
 		struct run_result result;
 		struct play play;
 		uint32_t told = 0;

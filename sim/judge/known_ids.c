@@ -29,7 +29,7 @@ bool is_loss_id(const char *id)
 
 const char *known_ids_nearest(const char *id, bool only_rules)
 {
-	const char **ids = allocate(check_rule_count + corosync_defect_count, sizeof *ids), *nearest;
+	const char **ids = allocate(check_rule_count + corosync_defect_count + WARNING_COUNT, sizeof *ids), *nearest;
 	uint32_t count = 0;
 
 	if (!only_rules)
@@ -38,14 +38,29 @@ const char *known_ids_nearest(const char *id, bool only_rules)
 		ids[count++] = check_rules[i].id;
 	for (uint32_t i = 1; i < corosync_defect_count && !only_rules; i++)
 		ids[count++] = corosync_defects[i].id;
+	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT && !only_rules; warning++)
+		ids[count++] = warning_id(warning);
 	nearest = nearest_word(id, ids, count);
 	free(ids);
 	return nearest;
 }
 
+/* 0: no hazard has this id. */
+static uint32_t hazard_find(const char *id)
+{
+	for (uint32_t hazard = 1; hazard < HAZARD_COUNT; hazard++) {
+		char own[16];
+
+		(void)snprintf(own, sizeof own, "H%u", hazard);
+		if (strcmp(id, own) == 0)
+			return hazard;
+	}
+	return 0;
+}
+
 bool known_ids_add(struct known_ids *known, const char *id, const char **nearest)
 {
-	uint32_t rule = check_rule_find(id), defect = corosync_defect_find(id);
+	uint32_t rule = check_rule_find(id), defect = corosync_defect_find(id), hazard = hazard_find(id);
 
 	ALWAYS(corosync_defect_count <= 64);
 	if (strcmp(id, REFERENCE_MODEL_ID) == 0)
@@ -54,21 +69,32 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 		known->rules[rule] = true;
 	else if (defect)
 		known->defects |= 1ull << defect;
+	else if (hazard)
+		known->hazards |= 1u << hazard;
 	else
 		*nearest = known_ids_nearest(id, false);
-	return rule < check_rule_count || defect;
+	return rule < check_rule_count || defect || hazard;
+}
+
+static bool is_named(const struct known_ids *known, const char *id)
+{
+	for (uint32_t i = 0; i < known->finding_count; i++)
+		if (strcmp(known->findings[i], id) == 0)
+			return true;
+	return false;
 }
 
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict)
 {
+	if (known && verdict->warning && is_named(known, warning_id(verdict->warning)))
+		return warning_id(verdict->warning);
 	if (!known || verdict->rule >= check_rule_count ||
 	    (verdict->kind != VERDICT_BREACH && verdict->warning != WARNING_CLIENT_RULE))
 		return NULL;
 	if (known->rules[verdict->rule])
 		return check_rules[verdict->rule].id;
-	for (uint32_t i = 0; i < known->finding_count && loss_id_of(verdict); i++)
-		if (strcmp(known->findings[i], loss_id_of(verdict)) == 0)
-			return loss_id_of(verdict);
+	if (loss_id_of(verdict) && is_named(known, loss_id_of(verdict)))
+		return loss_id_of(verdict);
 	if (known->defects >> verdict->defect & 1)
 		return corosync_defects[verdict->defect].id;
 	return known->differences && verdict_is_difference(verdict) ? REFERENCE_MODEL_ID : NULL;
@@ -93,12 +119,15 @@ void known_ids_print(const struct known_ids *known, FILE *to)
 	for (uint32_t i = 1; i < corosync_defect_count; i++)
 		if (known->defects >> i & 1)
 			fprintf(to, " --known %s", corosync_defects[i].id);
+	for (uint32_t i = 1; i < HAZARD_COUNT; i++)
+		if (known->hazards >> i & 1)
+			fprintf(to, " --known H%u", i);
 }
 
 const char *known_id_of(const struct verdict *verdict)
 {
 	if (verdict->kind != VERDICT_BREACH)
-		return NULL;
+		return verdict->warning ? warning_id(verdict->warning) : NULL;
 	if (loss_id_of(verdict))
 		return loss_id_of(verdict);
 	return verdict->defect ? corosync_defects[verdict->defect].id : check_rules[verdict->rule].id;

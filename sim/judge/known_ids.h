@@ -1,4 +1,4 @@
-/* The option --known: rules, and known defects of corosync, whose violations do not count as failures. */
+/* The option --known: rules, known defects of corosync, warnings and hazards that do not count as failures. */
 #ifndef SIM_JUDGE_KNOWN_IDS_H
 #define SIM_JUDGE_KNOWN_IDS_H
 
@@ -18,11 +18,12 @@ struct known_ids {
 	bool differences;
 	bool rules[RULE_COUNT];
 	uint64_t defects; /* a bit for each index into corosync_defects */
+	uint32_t hazards; /* a bit for each number; such a hazard stays one, as if the scenario had its tag */
 };
 
 /* The id that a misspelt one may stand for. NULL: none is similar. */
 const char *known_ids_nearest(const char *id, bool only_rules);
-/* False: no rule or defect has this id. *nearest is then a similar one, or NULL. */
+/* False: no rule, defect or hazard has this id. *nearest is then a similar one, or NULL. */
 bool known_ids_add(struct known_ids *known, const char *id, const char **nearest);
 /* `known` may be NULL. */
 bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict);
@@ -30,7 +31,7 @@ bool known_ids_accept(const struct known_ids *known, const struct verdict *verdi
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict);
 /* " --known ID" for each, for a command that reproduces a result. `known` may be NULL. */
 void known_ids_print(const struct known_ids *known, FILE *to);
-/* The most specific id that accepts the verdict. NULL: it is not a violation of a rule. */
+/* The most specific id that accepts the verdict. NULL: it is neither a violation of a rule nor a warning. */
 const char *known_id_of(const struct verdict *verdict);
 /* The failure of a run in which a rule was violated and no daemon completed a sync. No id accepts it. */
 struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint64_t now_ns);

@@ -30,6 +30,25 @@ void verdict_accept(struct verdict *verdict, enum acceptance reason)
 	verdict->acceptance = reason > verdict->acceptance ? reason : verdict->acceptance;
 }
 
+static bool warning_fails(enum strictness strictness, enum warning_kind warning)
+{
+	switch (strictness) {
+	case STRICTNESS_DEFAULT:
+		return !warning_needs_strict(warning);
+	case STRICTNESS_SEARCH:
+		return warning_fails_search(warning);
+	default:
+		return strictness == STRICTNESS_STRICT;
+	}
+}
+
+static bool hazard_fails(const struct verdict_policy *policy, const struct verdict *verdict)
+{
+	return (policy->strictness == STRICTNESS_DEFAULT || policy->strictness == STRICTNESS_STRICT) &&
+	       !(policy->known && policy->known->hazards >> verdict->hazard & 1) &&
+	       !hazard_is_expected(policy->scenario, verdict);
+}
+
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict)
 {
 	verdict->reported_kind = verdict->kind;
@@ -39,12 +58,12 @@ bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict
 		verdict_accept(verdict, ACCEPTED_AS_KNOWN);
 	} else if (is_beside_probe(policy->scenario, verdict)) {
 		verdict->kind = VERDICT_REMARK;
-	} else if (policy->strict && verdict->kind == VERDICT_WARNING) {
+	} else if (verdict->kind == VERDICT_WARNING && warning_fails(policy->strictness, verdict->warning)) {
 		verdict->kind = VERDICT_EXPECTATION;
-		if (verdict->warning != WARNING_CLIENT_RULE) /* that says which rule */
-			(void)snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
-	} else if (policy->strict && verdict->kind == VERDICT_HAZARD &&
-		   !hazard_is_expected(policy->scenario, verdict)) {
+		if (warning_expectation(verdict->warning))
+			(void)snprintf(verdict->expected, sizeof verdict->expected, "%s",
+				       warning_expectation(verdict->warning));
+	} else if (verdict->kind == VERDICT_HAZARD && hazard_fails(policy, verdict)) {
 		verdict->kind = VERDICT_EXPECTATION;
 	}
 	return verdict_fails(verdict);
@@ -54,7 +73,7 @@ bool verdict_fails_search(const struct known_ids *known, const struct verdict *v
 {
 	struct verdict decided = *verdict;
 
-	return verdict_decide(&(struct verdict_policy){.known = known}, &decided);
+	return verdict_decide(&(struct verdict_policy){.known = known, .strictness = STRICTNESS_NONE}, &decided);
 }
 
 const struct verdict *worst_violation(const struct known_ids *known, const struct verdict *verdicts, uint32_t count)

@@ -4,15 +4,23 @@
 
 #include "sim/judge/check.h"
 
+/* Which warnings and hazards fail a run. Violations and failed expectations always do. */
+enum strictness {
+	STRICTNESS_DEFAULT, /* undeclared hazards, and all warnings except those that are no error of the user */
+	STRICTNESS_STRICT,  /* those too */
+	STRICTNESS_SEARCH,  /* a search has added steps, so only the warnings about what a program has done */
+	STRICTNESS_NONE,    /* none yet: the caller reads the warnings and hazards, and decides later */
+};
+
 struct verdict_policy {
 	const struct scenario *scenario; /* for its `findings`, and the hazards that it declares; NULL in a search */
 	const struct known_ids *known;   /* may be NULL */
-	bool strict;
+	enum strictness strictness;
 };
 
 /*
  * Does the checker's verdict fail a run? Stores the answer in its kind, where verdict_fails() reads it: an accepted
- * violation becomes a VERDICT_FINDING, and what fails only in strict mode a VERDICT_EXPECTATION.
+ * violation becomes a VERDICT_FINDING, and a warning or hazard that fails a VERDICT_EXPECTATION.
  */
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict);
 /* The only function that turns a verdict into an accepted finding. For a counted verdict, use run_result_accept(). */

@@ -13,37 +13,70 @@
 /* A fault is "much longer" if it lasts at least twice its written duration, and at least this much longer. */
 #define LONG_CUT_EXCESS_NS (1000 * SCENARIO_MS)
 
+enum warning_weight {
+	FAILS_WRITTEN_STEPS, /* it is about the scenario as written, which a search changes */
+	FAILS_ANY_STEPS,
+	FAILS_WITH_STRICT, /* it is no error of the user */
+};
+
+/* A search reports how a program ends by itself, so that it can add an `exit` to the scenario that it saves. */
+static const struct {
+	const char *id, *expectation;
+	enum warning_weight weight;
+} warning_table[WARNING_COUNT] = {
+	[WARNING_NONE] = {""},
+	[WARNING_SETTING] = {"setting", "each setting has an effect"},
+	[WARNING_REFUSED_CALL] = {"refused-call", "the call succeeds"},
+	[WARNING_NO_CONNECTION] = {"no-connection", "the client has a connection that can receive callbacks"},
+	[WARNING_UNCHECKED_CALLBACKS] = {"unchecked-callbacks", "each callback between two expectations is checked"},
+	[WARNING_LONG_CUT] = {"long-cut", "the fault lasts about as long as the wait"},
+	[WARNING_MACHINE_STAYS_UP] = {"machine-stays-up", "the step also restarts the node's programs"},
+	[WARNING_UNUSED_FAULT] = {"unused-fault", "each injected fault takes effect"},
+	[WARNING_PROGRAM_FAILED] = {"program-failed", "no program exits with an error"},
+	[WARNING_PROGRAM_KILLED] = {"program-killed", "no program crashes or is killed"},
+	[WARNING_PROGRAM_RUNNING] = {"program-running", "the program ends before the scenario does"},
+	[WARNING_NO_NODE_STARTED] = {"no-node-started", "a node starts"},
+	[WARNING_MISALIGNED] = {"misaligned", "corosync's memory accesses are aligned", FAILS_WITH_STRICT},
+	[WARNING_NO_PACKETS] = {"undecoded-packets", "corosync's packets can be decoded"},
+	[WARNING_WAIVED] = {"waived-violation", "no rule is violated"},
+	[WARNING_REFUSED_SYSCALL] = {"refused-syscall", "the virtual node supports each system call", FAILS_ANY_STEPS},
+	[WARNING_PREEMPTED] = {"preempted", "the run is reproducible", FAILS_WITH_STRICT},
+	[WARNING_SHARED_DATA] = {"shared-data", "the fault reaches all data of the node", FAILS_ANY_STEPS},
+	[WARNING_OUT_OF_MEMORY] = {"out-of-memory", "each node stays within its memory limit", FAILS_ANY_STEPS},
+	[WARNING_EMPTY_EXPECTATION] = {"empty-expectation", "each expectation compares something"},
+	[WARNING_CANNOT_FAIL] = {"cannot-fail", "the run tests each expectation"},
+	[WARNING_CLIENT_RULE] = {"client-rule", NULL, FAILS_WITH_STRICT},
+	[WARNING_EARLY_EXIT] = {"early-exit", "the program keeps running", FAILS_ANY_STEPS},
+	[WARNING_UNDECIDED] = {"undecided", "the result does not depend on a race"},
+	[WARNING_PROGRAM_NOT_STARTED] = {"program-not-started", "each declared program starts"},
+};
+
 const char *warning_id(enum warning_kind warning)
 {
-	static const char *const ids[WARNING_COUNT] = {
-		[WARNING_NONE] = "",
-		[WARNING_SETTING] = "setting",
-		[WARNING_REFUSED_CALL] = "refused-call",
-		[WARNING_NO_CONNECTION] = "no-connection",
-		[WARNING_UNCHECKED_CALLBACKS] = "unchecked-callbacks",
-		[WARNING_LONG_CUT] = "long-cut",
-		[WARNING_MACHINE_STAYS_UP] = "machine-stays-up",
-		[WARNING_UNUSED_FAULT] = "unused-fault",
-		[WARNING_PROGRAM_FAILED] = "program-failed",
-		[WARNING_PROGRAM_KILLED] = "program-killed",
-		[WARNING_PROGRAM_RUNNING] = "program-running",
-		[WARNING_NO_NODE_STARTED] = "no-node-started",
-		[WARNING_MISALIGNED] = "misaligned",
-		[WARNING_NO_PACKETS] = "undecoded-packets",
-		[WARNING_WAIVED] = "waived-violation",
-		[WARNING_REFUSED_SYSCALL] = "refused-syscall",
-		[WARNING_PREEMPTED] = "preempted",
-		[WARNING_SHARED_DATA] = "shared-data",
-		[WARNING_OUT_OF_MEMORY] = "out-of-memory",
-		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
-		[WARNING_CANNOT_FAIL] = "cannot-fail",
-		[WARNING_CLIENT_RULE] = "client-rule",
-		[WARNING_EARLY_EXIT] = "early-exit",
-		[WARNING_UNDECIDED] = "undecided",
-		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",
-	};
+	return warning_table[warning].id;
+}
 
-	return ids[warning];
+enum warning_kind warning_find(const char *id)
+{
+	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
+		if (strcmp(id, warning_id(warning)) == 0)
+			return warning;
+	return WARNING_NONE;
+}
+
+const char *warning_expectation(enum warning_kind warning)
+{
+	return warning_table[warning].expectation;
+}
+
+bool warning_needs_strict(enum warning_kind warning)
+{
+	return warning_table[warning].weight == FAILS_WITH_STRICT;
+}
+
+bool warning_fails_search(enum warning_kind warning)
+{
+	return warning_table[warning].weight == FAILS_ANY_STEPS;
 }
 
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)

@@ -1,6 +1,6 @@
 /*
- * Warnings about an expectation that cannot fail, or a result that no step checks. They fail a run only with
- * --strict.
+ * Warnings about an expectation that cannot fail, or a result that no step checks. Most of them fail a run, unless a
+ * tag or --known accepts them: verdict_decide() decides that.
  */
 #ifndef SIM_JUDGE_WARNINGS_H
 #define SIM_JUDGE_WARNINGS_H
@@ -40,6 +40,14 @@ enum warning_kind {
 
 /* Stable: reports and `lint --ignore` use it. */
 const char *warning_id(enum warning_kind warning);
+/* WARNING_NONE: no warning has this id. */
+enum warning_kind warning_find(const char *id);
+/* What a failure says was expected. NULL: the verdict has its own text, that of a rule. */
+const char *warning_expectation(enum warning_kind warning);
+/* Does it fail a run only with --strict? */
+bool warning_needs_strict(enum warning_kind warning);
+/* Does it also fail a run to which a search has added steps? */
+bool warning_fails_search(enum warning_kind warning);
 /* Is its id among the scenario's tags? */
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning);
 

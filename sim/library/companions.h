@@ -92,6 +92,8 @@ bool votesim_private_can_save(struct votesim *sim);
 const char *votesim_private_read_trace(struct votesim *sim, uint64_t offset, size_t *size);
 /* The test has seen the error of the call in this step of the trace, so it needs no warning. */
 void votesim_private_accept_error(struct votesim *sim, uint64_t step, int error);
+/* The caller raises an exception for each rejected step, which the test cannot overlook. So none fails the session. */
+void votesim_private_raise_rejections(struct votesim *sim);
 /* After votesim_finish(): what fails if the session is strict. */
 const char *votesim_private_strict_failures(struct votesim *sim);
 /* Undoes votesim_finish(), except that scheduled steps have run. */

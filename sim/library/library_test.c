@@ -237,7 +237,8 @@ static void a_rejected_step_changes_nothing(void **state)
 	assert_int_equal(votesim_on_node(sim, 4), VOTESIM_INVALID);
 	assert_string_equal(votesim_scenario(sim), before);
 	assert_int_equal(votesim_quorate(sim, 2), 1);
-	close_with(VOTESIM_OK);
+	close_with(VOTESIM_FAILED);
+	assert_non_null(strstr(votesim_error(NULL), "did you mean 'partition'?"));
 }
 
 static void a_failed_expectation_fails_its_step_and_the_close(void **state)
@@ -374,7 +375,7 @@ static void faults_queue_repeat_and_reach_both_libraries(void **state)
 	int value;
 
 	(void)state;
-	connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
+	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("fault: {node: 1, call: getinfo, error: TRY_AGAIN, times: 2}");
 	STEP("fault: {node: 1, call: initialize, error: ACCESS}");
 	STEP("fault: {node: 1, call: getquorate, error: INTERRUPT}");
@@ -396,7 +397,7 @@ static void faults_queue_repeat_and_reach_both_libraries(void **state)
 static void a_fault_waits_for_a_client_that_reconnects(void **state)
 {
 	(void)state;
-	connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
+	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("[kill: 1, fault: {node: 1, call: trackstart, error: TRY_AGAIN}]");
 	OK(votequorum_finalize(handle));
 	assert_int_equal(votequorum_initialize(&handle, NULL), VQ_ERR_LIBRARY);
@@ -406,7 +407,7 @@ static void a_fault_waits_for_a_client_that_reconnects(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void a_strict_session_fails_on_a_rejected_step_or_a_warning(void **state)
+static void a_session_fails_on_a_rejected_step_or_a_warning(void **state)
 {
 	static const char *const cases[][2] = {
 		{"{crash: 2, expect: {qourate: {1: true}}}", "did you mean 'quorate'?"},
@@ -418,12 +419,12 @@ static void a_strict_session_fails_on_a_rejected_step_or_a_warning(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		connect_to("cluster: {nodes: 3}", 1, 0);
 		(void)votesim_step(sim, cases[i][0]);
-		close_with(VOTESIM_OK);
-		connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
-		(void)votesim_step(sim, cases[i][0]);
 		close_with(VOTESIM_FAILED);
 		assert_non_null(strstr(votesim_error(NULL), cases[i][1]));
 	}
+	connect_to("{tags: [unused-fault], cluster: {nodes: 3}}", 1, 0);
+	STEP(cases[1][0]);
+	close_with(VOTESIM_OK);
 }
 
 static uint64_t seconds_since(uint64_t start_ns)
@@ -571,7 +572,7 @@ int main(void)
 		cmocka_unit_test(libquorum_reports_who_joined_and_left),
 		cmocka_unit_test(faults_queue_repeat_and_reach_both_libraries),
 		cmocka_unit_test(a_fault_waits_for_a_client_that_reconnects),
-		cmocka_unit_test(a_strict_session_fails_on_a_rejected_step_or_a_warning),
+		cmocka_unit_test(a_session_fails_on_a_rejected_step_or_a_warning),
 		cmocka_unit_test(calls_happen_in_the_middle_of_a_long_step),
 		cmocka_unit_test(a_scheduled_step_starts_at_its_time),
 		cmocka_unit_test(a_null_pointer_fails_the_session),

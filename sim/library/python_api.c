@@ -30,13 +30,20 @@ void votesim_private_accept_error(struct votesim *sim, uint64_t step, int error)
 	library_unlock();
 }
 
+void votesim_private_raise_rejections(struct votesim *sim)
+{
+	library_lock();
+	sim->caller_raises = true;
+	library_unlock();
+}
+
 const char *votesim_private_strict_failures(struct votesim *sim)
 {
 	char *text;
 
 	library_lock();
 	free(sim->returned);
-	sim->returned = text = format_strict_failures(sim->session);
+	sim->returned = text = format_final_failures(sim->session, true);
 	library_unlock();
 	return text;
 }

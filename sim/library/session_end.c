@@ -58,14 +58,15 @@ char *format_verdicts(struct api_session *session, enum verdict_selection select
 }
 
 /* Only at its end does a session know the steps that expect a hazard. */
-char *format_strict_failures(struct api_session *session)
+char *format_final_failures(struct api_session *session, bool strict)
 {
 	struct run_result result = *session_result(session);
-	const struct verdict_policy policy = {result.scenario, .strict = true};
+	const struct verdict_policy policy = {result.scenario,
+					      .strictness = strict ? STRICTNESS_STRICT : STRICTNESS_DEFAULT};
 	char *text;
 
 	result.verdicts = allocate(result.verdict_count, sizeof *result.verdicts);
-	result.strict = true;
+	result.strict = strict;
 	for (uint32_t i = 0; i < result.verdict_count; i++) {
 		result.verdicts[i] = session_result(session)->verdicts[i];
 		(void)verdict_decide(&policy, &result.verdicts[i]);

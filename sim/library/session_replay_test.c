@@ -128,7 +128,8 @@ static void assert_file_agrees(struct votesim *sim, uint32_t seed)
 
 	if (scenario_parse(text, strlen(text), "session.yaml", &set, message, sizeof message) != 0)
 		fail_msg("seed %u: %s\n%s", seed, message, text);
-	run_scenario(set.scenarios, &(struct run_options){.trace = true}, &result);
+	run_scenario(set.scenarios, &(struct run_options){.trace = true, .tries_choices = true, .is_session = true},
+		     &result);
 	trace = votesim_trace(sim, &size);
 	/* A file's later reload can turn an earlier violation into a hazard. */
 	if (size != result.trace_size || (size && memcmp(trace, result.trace, size) != 0) ||
@@ -162,6 +163,7 @@ static bool run_random_session(uint32_t seed, uint32_t length, uint32_t interval
 	bool has_forgotten;
 
 	random_state = seed;
+	sim->caller_raises = true; /* a rejected step is in no file */
 	if (interval)
 		session_tidy_every(sim->session, interval);
 	assert_int_equal(votesim_step(sim, "start: all"), VOTESIM_OK);

@@ -62,10 +62,8 @@ void simulation_warn(struct votesim *sim, const char *text)
 /* After simulation_error() for bad input. */
 static int reject(struct votesim *sim)
 {
-	if (session_scenario(sim->session)->strict)
+	if (!sim->caller_raises)
 		simulation_fail(sim);
-	else if (!sim->rejected)
-		sim->rejected = text_copy(sim->error);
 	return VOTESIM_INVALID;
 }
 
@@ -183,7 +181,6 @@ static void destroy(struct votesim *sim)
 		session_close(sim->session);
 	free(sim->call.entries);
 	free(sim->misuse);
-	free(sim->rejected);
 	free(sim->error);
 	free(sim->returned);
 	free(sim);
@@ -258,20 +255,27 @@ static const char *leave_with(struct votesim *sim, char *text)
 	return text;
 }
 
+static char *final_failures(struct votesim *sim)
+{
+	return format_final_failures(sim->session, session_scenario(sim->session)->strict);
+}
+
+/* Unlike a misuse, these failures end when a session resumes: a later step may still expect the hazard. */
 static void report_warnings(struct votesim *sim)
 {
 	const struct run_result *result = session_result(sim->session);
-	const bool strict = session_scenario(sim->session)->strict;
-	char *text = NULL;
+	char *text;
 
-	if (strict && !sim->has_failed && (result->warnings || result->hazards))
-		text = format_strict_failures(sim->session);
-	else if (!sim->has_failed && result->warnings && !(sim->flags & VOTESIM_QUIET))
+	if (sim->has_failed || !(result->warnings || result->hazards))
+		return;
+	text = final_failures(sim);
+	sim->has_failed = *text != '\0';
+	if (!sim->has_failed && !(sim->flags & VOTESIM_QUIET)) {
+		free(text);
 		text = format_verdicts(sim->session, SELECT_WARNINGS, 0);
-	if (text && *text)
+	}
+	if (*text)
 		simulation_error(sim, "%s", text);
-	if (text && *text && strict)
-		simulation_fail(sim);
 	free(text);
 }
 
@@ -286,9 +290,9 @@ static int finish(struct votesim *sim, bool may_resume)
 	if (!sim->has_failed)
 		return VOTESIM_OK;
 	free(sim->error);
-	sim->error = session_result(sim->session)->failures || !sim->misuse
-			     ? format_verdicts(sim->session, SELECT_FAILURES, 0)
-			     : text_copy(sim->misuse);
+	sim->error = session_result(sim->session)->failures ? format_verdicts(sim->session, SELECT_FAILURES, 0)
+		     : sim->misuse                          ? text_copy(sim->misuse)
+							    : final_failures(sim);
 	return VOTESIM_FAILED;
 }
 
@@ -322,11 +326,6 @@ int votesim_close(struct votesim *sim)
 	if (!enter(sim))
 		return VOTESIM_INVALID;
 	status = save_if_wanted(sim, finish(sim, false));
-	if (sim->rejected)
-		fprintf(stderr,
-			"votesim: warning: this was rejected, and the test went on without it ('strict: true' makes "
-			"that a failure): %s\n",
-			sim->rejected);
 	set_thread_error(status ? sim->error : "", VOTESIM_QUIET);
 	destroy(sim);
 	return library_unlock_with(status);
@@ -498,10 +497,6 @@ const char *votesim_error(struct votesim *sim)
 {
 	if (!enter(sim))
 		return thread_error;
-	if (sim->flags & VOTESIM_QUIET && sim->rejected && sim->error && strcmp(sim->rejected, sim->error) == 0) {
-		free(sim->rejected); /* the caller reports it */
-		sim->rejected = NULL;
-	}
 	return leave_with(sim, text_copy(sim->error ? sim->error : ""));
 }
 

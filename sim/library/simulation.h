@@ -21,8 +21,8 @@ struct votesim {
 	struct votesim *next_bound;
 	uint32_t failures_reported;
 	bool is_stuck_reported, is_finished, has_failed;
+	bool caller_raises;     /* see votesim_private_raise_rejections() */
 	char *misuse;           /* the first error of the test that fails the session, or NULL */
-	char *rejected;         /* the first error that the test may have ignored, or NULL */
 	const char *warning;    /* see simulation_warn() */
 	char *error, *returned; /* the strings that the caller may hold */
 	struct {                /* of the libvotequorum or libquorum call in progress */
@@ -49,7 +49,7 @@ bool simulation_sleep(struct votesim *sim, uint64_t until_ns, bool (*done)(void 
 __attribute__((format(printf, 2, 3))) void simulation_error(struct votesim *sim, const char *format, ...);
 /* The last error fails the session. */
 void simulation_fail(struct votesim *sim);
-/* A warning about the test itself, which fails a strict session. Only the first is reported. `text` is static. */
+/* The library's form of the warning `preempted`, which fails a strict session. Only the first is reported. `text` is static. */
 void simulation_warn(struct votesim *sim, const char *text);
 
 #endif

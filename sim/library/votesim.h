@@ -4,7 +4,7 @@
  * The library also exports the functions of libvotequorum and libquorum. Link it instead of those, and the code under test
  * talks to a simulated node, in one ordinary process and in virtual time. Between its calls, the test injects faults:
  *
- *     struct votesim *sim = votesim_open("{strict: true, cluster: {nodes: 3}}");
+ *     struct votesim *sim = votesim_open("{cluster: {nodes: 3}}");
  *     votesim_step(sim, "start: all");
  *     votesim_on_node(sim, 3);
  *     votequorum_initialize(&handle, &callbacks);
@@ -35,13 +35,12 @@ struct votesim;
 enum votesim_status {
 	VOTESIM_OK = 0,
 	VOTESIM_FAILED = 1,  /* an expectation or a rule failed */
-	VOTESIM_INVALID = 2, /* bad input; nothing was done, and the simulation is still usable */
+	VOTESIM_INVALID = 2, /* bad input; nothing was done, and votesim_close() will fail */
 };
 
 /*
  * Creates a simulation with every node down, and makes its first node the one that clients connect to. `scenario` is a
- * scenario in YAML, of which only `cluster` is required; any steps in it are run. With `strict: true`, a rejected step
- * or a warning makes votesim_close() fail. Returns NULL on error.
+ * scenario in YAML, of which only `cluster` is required; any steps in it are run. Returns NULL on error.
  */
 struct votesim *votesim_open(const char *scenario);
 
@@ -57,9 +56,11 @@ struct votesim *votesim_open_core(const char *scenario, unsigned int flags, cons
 
 /*
  * Runs the final checks, and frees the simulation. Returns VOTESIM_FAILED if any expectation or rule has failed since it was
- * opened. Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died. If $VOTESIM_SAVE names a
- * directory, the session is saved there as a scenario. It prints the first rejected step again; with VOTESIM_QUIET, only
- * one whose error the caller has not read.
+ * opened, if a step or an argument was rejected, or for a warning or a hazard that the scenario's `tags` do not accept.
+ * Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died. If $VOTESIM_SAVE names a
+ * directory, the session is saved there as a scenario.
+ *
+ * With cmocka, call it in the test or in the test's own teardown. cmocka 1.1.5 does not count a failed group teardown.
  */
 int votesim_close(struct votesim *sim);
 

@@ -5,7 +5,7 @@
 
 #define VERDICTS_KEPT 1000u
 
-/* `change` is 1 or -1. A warning or a hazard that --strict has turned into a failure counts as both. */
+/* `change` is 1 or -1. A hazard that fails the run counts as both. */
 static void count_verdict(struct run_result *result, const struct verdict *verdict, int change)
 {
 	const uint32_t one = (uint32_t)change;
@@ -15,7 +15,7 @@ static void count_verdict(struct run_result *result, const struct verdict *verdi
 	result->failures += one * verdict_fails(verdict);
 	result->findings += one * is_accepted;
 	result->hazards += one * (reported == VERDICT_HAZARD && !is_accepted);
-	result->warnings += one * (reported == VERDICT_WARNING && !is_accepted);
+	result->warnings += one * (verdict->kind == VERDICT_WARNING);
 	result->inert += one * (verdict->kind == VERDICT_INERT);
 	result->remarks += one * (verdict->kind == VERDICT_REMARK);
 	result->vacuous |= verdict->kind == VERDICT_VACUOUS;
@@ -26,7 +26,7 @@ static void count_verdict(struct run_result *result, const struct verdict *verdi
 static void append_verdict(struct run_result *result, const struct verdict *verdict)
 {
 	uint32_t failures = result->failures < VERDICTS_KEPT ? result->failures : VERDICTS_KEPT;
-	/* A session applies `strict` at its end, so other notes leave space for what may then fail. */
+	/* A session decides about its warnings at its end, so other notes leave space for what may then fail. */
 	const bool is_minor =
 		result->scenario->is_open && verdict->kind != VERDICT_WARNING && verdict->kind != VERDICT_HAZARD;
 

@@ -82,7 +82,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	/* A daemon may retry the request without a pause, which is as slow. */
 	if (verdict.rule == RULE_REQUEST_HANGS && verdict_fails(&verdict) && !scenario_is_stepwise(run->scenario))
 		run->is_ended_early = true;
-	if (verdict.kind == VERDICT_FINDING) {
+	if (verdict.kind == VERDICT_FINDING && verdict.rule < check_rule_count) {
 		run->shown[verdict.rule] = true;
 		run->has_accepted = run->has_accepted || known_ids_accept(run->policy.known, given);
 	}
@@ -393,6 +393,16 @@ static void open_stage(struct run *run, const struct run_options *options)
 	world_watch_races(run->stage.world, (struct race_watcher){.ctx = run, .step_ended = note_doubts});
 }
 
+/* A session decides about its warnings and hazards at its end, when it knows all its steps. */
+static enum strictness strictness_of(const struct scenario *scenario, const struct run_options *options)
+{
+	if (options->keeps_warnings || scenario->is_open)
+		return STRICTNESS_NONE;
+	if (options->strict || scenario->strict)
+		return STRICTNESS_STRICT;
+	return options->is_search ? STRICTNESS_SEARCH : STRICTNESS_DEFAULT;
+}
+
 static void set_up(struct run *run, const struct run_options *options)
 {
 	const struct scenario *scenario = run->scenario;
@@ -406,9 +416,8 @@ static void set_up(struct run *run, const struct run_options *options)
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;
-	/* A session applies `strict` at its end, when it knows all its steps. */
-	result->strict = options->strict || (scenario->strict && !scenario->is_open);
-	run->policy = (struct verdict_policy){scenario, options->known, result->strict};
+	run->policy = (struct verdict_policy){scenario, options->known, strictness_of(scenario, options)};
+	result->strict = run->policy.strictness == STRICTNESS_STRICT;
 	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
 	if (options->hash_events)
 		run->all_events = event_hash_new();

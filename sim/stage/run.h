@@ -40,7 +40,9 @@ struct run_options {
 	bool trace; /* keep the text of the trace */
 	bool trace_all;
 	bool hash_events;              /* compute run_result.events_hash */
-	bool strict;                   /* warnings and unexpected hazards are failures */
+	bool strict;                   /* every warning is a failure */
+	bool is_search;                /* a search has made or changed the steps: see STRICTNESS_SEARCH */
+	bool keeps_warnings;           /* no warning or hazard fails, because the caller reads them itself */
 	bool tries_choices;            /* warn of races, and explain a failure under a seed: see race_trials.h */
 	bool is_session;               /* a test made its steps, and may have checked the cluster by itself */
 	bool twice;                    /* for batch_run(): see twice.h */
@@ -81,7 +83,7 @@ struct run_result {
 	uint32_t failures;        /* breaches and expectations; result_counts.h changes these counters */
 	uint32_t hazards;
 	uint32_t findings; /* breaches that the scenario is there to show */
-	uint32_t warnings;
+	uint32_t warnings; /* that do not fail the run */
 	uint32_t inert;
 	uint32_t remarks;    /* what real clusters do otherwise */
 	bool vacuous;        /* nothing was expected, and no client was told anything */

@@ -318,7 +318,7 @@ def test_jobs_change_nothing_but_time(program, jobs, folder):
     for count in ("1", jobs):
         files = {name: folder / f"{name}-{count}" for name in ("trace", "junit")}
         run = votesim(program, "run", "-j", count, "--trace", str(files["trace"]), "--junit", str(files["junit"]),
-                      str(folder), os.path.join(ROOT, "scenarios"))
+                      "--skip-tag", "programs", str(folder), os.path.join(ROOT, "scenarios"))
         assert run.returncode == 1
         timeless = [re.sub(r"\d+(\.\d+)? (ns|us|ms|s)\b", "TIME", text) for text in (run.stdout, run.stderr)]
         junit = re.sub(r'\b(time|timestamp)="[^"]*"', "", files["junit"].read_text())

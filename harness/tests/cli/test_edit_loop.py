@@ -143,15 +143,14 @@ int main(int argc, char **argv)
     votesim_step(sim, "crahs: 1");
     if (argc > 2)
         votesim_error(sim);
-    fputs("closing\n", stderr);
     return votesim_close(sim);
 }
 """
 
 
-def test_close_prints_a_rejected_step_unless_a_quiet_test_has_read_the_error(program, tmp_path):
+def test_a_rejected_step_fails_the_close_even_if_the_test_has_read_the_error(program, tmp_path):
     (tmp_path / "t.c").write_text(IGNORED_STEP)
     subprocess.run(["cc", "t.c", f"-I{ROOT}/build/include", f"-L{ROOT}/build/lib", f"-Wl,-rpath,{ROOT}/build/lib", "-lvotesim"], cwd=tmp_path, check=True)
-    for arguments, is_printed in ([], True), (["quiet"], True), (["quiet", "read"], False):
-        done = subprocess.run(["./a.out", *arguments], cwd=tmp_path, capture_output=True, text=True, check=True)
-        assert ("'crahs'" in done.stderr.partition("closing\n")[2]) == is_printed, done.stderr
+    for arguments in [], ["quiet"], ["quiet", "read"]:
+        done = subprocess.run(["./a.out", *arguments], cwd=tmp_path, capture_output=True, text=True)
+        assert (done.returncode, done.stderr.count("'crahs'")) == (1, 0 if arguments else 1), done.stderr

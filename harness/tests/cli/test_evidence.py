@@ -47,14 +47,14 @@ def titles(done):
 
 # ---- hazards and --strict ----
 
-@pytest.mark.parametrize("options, status", [([], 0), (["--strict"], 1)])
-def test_a_hazard_is_in_every_format_and_fails_only_with_strict(run, tmp_path, options, status):
+@pytest.mark.parametrize("options, status", [([], 1), (["--known", "H2"], 1), (["--known", "H3"], 0)])
+def test_a_hazard_is_in_every_format_and_fails_unless_it_is_accepted(run, tmp_path, options, status):
     done = run(HAZARD, *ALL_FORMATS, *options)
     reports = reports_in(tmp_path)
     assert done.returncode == status
     assert [name for name, text in reports.items() if "are both quorate" not in text] == []
     assert reports["github"].startswith("::error " if status else "::warning ")
-    assert ("<failure" in reports["junit"], "not ok 1" in reports["tap"], "--strict -v" in done.stderr) == (bool(status),) * 3
+    assert ("<failure" in reports["junit"], "not ok 1" in reports["tap"], "FAILED H3" in done.stderr) == (bool(status),) * 3
 
 
 def test_strict_passes_a_clean_run(run):
@@ -102,9 +102,10 @@ def test_a_skipped_run_is_in_every_format(program, tmp_path):
     assert done.returncode == 2 and "nothing was run" in done.stdout
     (tmp_path / "d" / "passes.yaml").write_text(passes())
     done = votesim(program, "run", "d", *ALL_FORMATS, cwd=tmp_path)
-    assert done.returncode == 0 and done.stdout.endswith("; 1 not run\n")
+    assert done.returncode == 2 and done.stdout.endswith("; 1 not run\n") and "1 passed, but the scenarios with programs did not run" in done.stdout
     assert [name for name, text in reports_in(tmp_path).items() if "it starts real programs" not in text] == []
-    assert votesim(program, "run", "--strict", "d", cwd=tmp_path).returncode == 1
+    assert "<failure" in reports_in(tmp_path)["junit"]
+    assert votesim(program, "run", "--strict", "d", cwd=tmp_path).returncode == 2
 
 
 def test_the_events_hash_distinguishes_runs_without_clients(run):

@@ -25,9 +25,8 @@ def call(program, tmp_path):
 
 def check_warning(call, text, warning, *options):
     """`run` and `lint` agree, it is reported once, and the tag suppresses it."""
-    plain, strict = call(text, "run", *options), call(text, "run", "--strict", *options)
-    assert (plain.returncode, strict.returncode) == (0, 1), plain.stderr
-    assert plain.stdout.count(f"warning [{warning}]") == 1 and f"FAILED [{warning}]" in strict.stderr
+    done = call(text, "run", *options)
+    assert (done.returncode, done.stderr.count(f"FAILED [{warning}]")) == (1, 1), done.stderr
     assert call(text, "lint").stdout.count(f"[{warning}]") == 1
     assert call(text + f"tags: [{warning}]\n", "run", "--strict", *options).returncode == 0
 
@@ -149,8 +148,8 @@ def test_the_error_says_what_the_name_is(call, step, advice):
 def test_votes_that_are_set_on_one_side_are_a_hazard_on_every_backend(call, backend):
     text = TRACK + "  - isolate: 2\n  - setvotes: {node: 2, of: 2, votes: 4}\n"
     done = call(text, "run", *backend)
-    assert done.returncode == 0 and "hazard H9" in " ".join(done.stdout.split())
-    assert call(text, "run", "--strict", *backend).returncode == 1
+    assert done.returncode == 1 and "FAILED H9" in done.stderr
+    assert call(text + "tags: [H9]\n", "run", *backend).returncode == 0
 
 
 @pytest.mark.parametrize("options, warning", [

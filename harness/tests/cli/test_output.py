@@ -15,7 +15,7 @@ HEAD = "cluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n"
 TRACK = "  - trackstart: {node: 1}\n"
 FILES = {
     "fails": HEAD + TRACK + "  - crash: 2\n    expect: {quorate: {1: false}}\n",
-    "hazard": HEAD + TRACK + "  - partition: [[1], [2]]\n",
+    "hazard": HEAD + TRACK + "  - partition: [[1], [2]]\ntags: [H3]\n",
     "vacuous": HEAD + "  - crash: 2\n",
     "inert": HEAD + TRACK + "  - heal: all\n",
 }
@@ -134,8 +134,9 @@ def test_a_cluster_that_does_not_start_is_told_once(program, tmp_path):
     """Without a word on each step that such nodes cannot take."""
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1, device: {model: net, votes: 1}}}\n"
                                      "steps:\n  - start: all\n  - crash: 1\n  - stop: 2\n")
-    out = votesim(program, "run", "s.yaml", cwd=tmp_path).stdout
-    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "two_node and quorum" in out
+    done = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    out = done.stdout + done.stderr
+    assert out.count("  note ") == out.count("  got ") == 1 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "two_node and quorum" in out
 
 
 def test_expected_votes_that_are_refused_are_told(program, tmp_path):
@@ -143,7 +144,7 @@ def test_expected_votes_that_are_refused_are_told(program, tmp_path):
     steps = "steps:\n  - start: all\n  - crash: [3, 4, 5]\n  - setexpected: {node: 1, votes: %d}\n"
     for votes, told in ((1, True), (2, False)):
         (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 5}\n" + steps % votes)
-        out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
+        out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stderr.split())
         assert ("refused with INVALID_PARAM" in out and "votes cannot be lower than the votes present, 2 now" in out) == told
 
 
@@ -158,5 +159,5 @@ def test_devices_that_end_for_one_reason_are_told_once(program, tmp_path):
 def test_a_node_that_does_not_start_is_told_unless_that_is_expected(program, tmp_path, expected, remarks):
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 1}}\ntotem: {{join: 1}}\nsteps:\n  - start: all{expected}\n")
     run = votesim(program, "run", "s.yaml", cwd=tmp_path)
-    assert run.returncode == 0
+    assert run.returncode == remarks
     assert (run.stdout + run.stderr).count("node 1 does not start: ") == remarks

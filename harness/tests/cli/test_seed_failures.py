@@ -38,10 +38,10 @@ def test_a_failure_that_depends_on_the_seed_names_callbacks_last(program, tmp_pa
     assert always.returncode == 1 and "callbacks_last" not in always.stderr
 
 
-@pytest.mark.parametrize("options, status", [([], 0), (["--strict"], 1)])
+@pytest.mark.parametrize("options, status", [(["--known", "long-cut"], 0), ([], 1)])
 def test_a_warning_is_printed_once_for_each_variant_with_its_seeds(program, tmp_path, options, status):
-    steps = [*TRACK, "isolate: ${node}", "wait: 500ms", "{heal: all, expect: {quorate: true}}"]
-    done = run(program, tmp_path, "{nodes: 3}", steps, "-q", "--seeds=1..5,9", *options, more="matrix: {node: [2, 3]}\n")
+    steps = [*TRACK, "isolate: 3", "wait: ${wait}", "{heal: all, expect: {quorate: true}}"]
+    done = run(program, tmp_path, "{nodes: 3}", steps, "--seeds=1..5,9", *options, more="matrix: {wait: [400ms, 500ms]}\n")
     text = done.stdout + done.stderr
     assert (done.returncode, text.count("[long-cut]"), text.count("  seeds     1..5, 9 (6 of 6 runs)\n")) == (status, 2, 2), text
 
@@ -50,5 +50,5 @@ def test_a_warning_is_printed_once_for_each_variant_with_its_seeds(program, tmp_
 def test_a_long_warning_ends_with_a_whole_line(program, tmp_path, nodes):
     states = ", ".join(f"{node}: member" for node in range(1, nodes + 1))
     steps = [*TRACK, "pause: 1", f"{{resume: 1, expect: {{callbacks: {{app: [nodelist: {{members: [1..{nodes}]}}, quorum: {{nodes: {{{states}}}}}]}}}}}}"]
-    text = run(program, tmp_path, f"{{nodes: {nodes}}}", steps).stdout
+    text = run(program, tmp_path, f"{{nodes: {nodes}}}", steps).stderr
     assert marks(text) == ["1 not expected", "2 not expected"] and re.search(r"(\}| \.\.\.)\n  fix .*callbacks_last", text), text

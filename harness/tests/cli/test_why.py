@@ -189,7 +189,8 @@ def first_verdict(program, directory, cluster: str, steps: list[str], expect: st
     (directory / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "\n".join(lines) + f"\n    expect: {expect}\n")
     done = votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=directory)
     assert done.returncode == 1, done.stderr
-    verdict = next(verdict for verdict in json.loads((directory / "r.json").read_text())["runs"][0]["verdicts"] if verdict["kind"] == "expectation")
+    verdict = next(verdict for verdict in json.loads((directory / "r.json").read_text())["runs"][0]["verdicts"]
+                   if verdict["kind"] == "expectation" and "warning" not in verdict and "rule" not in verdict)
     assert ("\n  why       " in done.stderr) == ("why" in verdict)
     return verdict
 

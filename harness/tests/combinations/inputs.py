@@ -26,7 +26,7 @@ steps:
 """
 FAILING = PASSING.replace("1: false", "1: true")
 # Every backend skips it: the built-in core lacks --programs, and the others cannot perform `profile`.
-SKIPPED = PASSING.replace("{nodes: 2}", "{nodes: 2, profile: documented}\nprograms: {p: {node: 1, run: ['true']}}") + "  - run: p\n"
+SKIPPED = PASSING.replace("{nodes: 2}", "{nodes: 2, profile: documented}")  # only the built-in core can run it
 WITH_PROGRAM = PASSING.replace("steps:", "programs: {p: {node: 1, run: [sh, -c, 'echo 1 > /var/kept']}}\nsteps:") + "  - run: p\n  - wait: 1s\n"
 CIB = """\
 <cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0"><configuration>

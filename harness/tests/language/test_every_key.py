@@ -208,7 +208,7 @@ def names_key(text, name):
 
 
 def failures(run):
-    return sorted(verdict["kind"] for verdict in run["verdicts"] if verdict["kind"] in ("expectation", "breach"))
+    return sorted(verdict["kind"] for verdict in run["verdicts"] if verdict["kind"] in ("expectation", "breach") and "warning" not in verdict)
 
 
 def problem(name, scenario, options, run, simulated):

@@ -62,6 +62,10 @@ def follow(message, found, root):
         become(found[0][0], re.search(r": write (?:\d+ms, (\d+s) .*|(.*?)(?: \[\w+=.*)?)$", message).expand(r"\1\2"))
 
 
+# These files are valid after one round, but only a run shows that they do not test what they mean to.
+RUN_FAILURES = {"jepsen-halves": ["[long-cut]"], "pytest-inject": ["[unused-fault]"]}
+
+
 @pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.needs("virtual nodes")] if name in WITH_PROGRAMS else []) for name in GUESSES])
 def test_one_round_of_messages_is_enough(program, tmp_path, name):
     (tmp_path / "service").write_text("#!/bin/sh\necho ready\nexec sleep 9999\n")
@@ -74,7 +78,8 @@ def test_one_round_of_messages_is_enough(program, tmp_path, name):
         follow(message, [place[2:] for place in places if place[:2] == (int(line), int(column))], root)
     (tmp_path / "s.yaml").write_text(yaml.serialize(root))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
-    assert done.returncode == 0, done.stderr + errors
+    assert re.findall(r"^FAILED (\S+)", done.stderr, re.M) == RUN_FAILURES.get(name, []), done.stderr + errors
+    assert done.returncode == (name in RUN_FAILURES)
 
 
 def test_a_third_of_the_guesses_has_programs():

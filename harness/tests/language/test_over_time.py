@@ -27,7 +27,8 @@ def verdicts(call, text, *options):
     """The exit status, and the failures and warnings of the run."""
     done = call(text, "run", "--json", "-", *options)
     assert done.returncode in (0, 1), done.stderr
-    return done.returncode, [one for one in json.loads(done.stdout)["runs"][0]["verdicts"] if one["kind"] in ("expectation", "warning")]
+    return done.returncode, [one for one in json.loads(done.stdout)["runs"][0]["verdicts"]
+                             if one["kind"] in ("expectation", "warning") and "hazard" not in one]
 
 
 @pytest.mark.parametrize("real", [False, pytest.param(True, marks=pytest.mark.needs("corosync"))])
@@ -81,14 +82,14 @@ WARNINGS = {
 
 
 @pytest.mark.parametrize("name", WARNINGS)
-def test_a_warning_is_in_run_lint_and_every_format_and_fails_with_strict(call, tmp_path, name):
+def test_a_warning_is_in_run_lint_and_every_format_and_fails(call, tmp_path, name):
     text, words, remedy = WARNINGS[name]
     done = call(text, "run", "-q", "--report", "report", *ALL_FORMATS)
-    assert done.returncode == 0 and f"warning [{name}]" in done.stdout
+    assert done.returncode == 1 and f"FAILED [{name}]" in done.stderr
     reports = {**reports_in(tmp_path), "html": (tmp_path / "report" / "index.html").read_text()}
     assert [kind for kind, report in reports.items() if name not in report or words not in report.replace("\\", "")] == []
     assert f"[{name}]" in call(text, "lint").stdout and f"[{name}]" not in call(text, "lint", "--ignore", name).stdout
-    assert call(text, "run", "--strict").returncode == 1
+    assert call(text, "run", "--known", name).returncode == 0
     assert call(text + remedy, "run", "--strict").returncode == 0
 
 

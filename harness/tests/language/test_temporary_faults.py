@@ -37,18 +37,17 @@ def test_a_call_during_a_long_step_leaves_that_in_progress(program, tmp_path):
     assert done.returncode == 0 and "no effect" not in done.stdout, done.stdout + done.stderr
 
 
-def test_faults_queue_and_one_that_is_left_fails_a_strict_file(program, tmp_path):
+def test_faults_queue_and_one_that_is_left_fails(program, tmp_path):
     steps = ["fault: {client: app, call: trackstop, error: ACCESS}", "fault: {client: app, call: getinfo, error: TRY_AGAIN, times: 3}",
              "{getinfo: app, expect: {reply: TRY_AGAIN}}", "{trackstop: app, expect: {reply: ACCESS}}", "{getinfo: app, expect: {reply: TRY_AGAIN}}"]
     done = run(program, tmp_path, steps)
-    assert done.returncode == 0 and "the fault was used 2 of 3 times" in done.stdout
-    assert run(program, tmp_path, steps, head="strict: true\n").returncode == 1
-    assert run(program, tmp_path, [*steps, steps[-1], "{getinfo: app, expect: {reply: OK}}"], head="strict: true\n").returncode == 0
+    assert done.returncode == 1 and "the fault was used 2 of 3 times" in done.stderr
+    assert run(program, tmp_path, [*steps, steps[-1], "{getinfo: app, expect: {reply: OK}}"]).returncode == 0
 
 
 def test_a_full_queue_is_reported(program, tmp_path):
     steps = [*["fault: {client: app, error: ACCESS}"] * 33, *["{getinfo: app, expect: {reply: ACCESS}}"] * 32]
-    assert run(program, tmp_path, steps).stdout.count("queue already had 32 faults") == 1
+    assert run(program, tmp_path, steps).stderr.count("queue already had 32 faults") == 1
 
 
 @pytest.mark.parametrize("step, message", [

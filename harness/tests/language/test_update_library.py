@@ -18,6 +18,7 @@ OTHER_WORD = {"true": "false", "false": "true", "member": "dead", "dead": "membe
 # After a direct move, a damaged list of members is such an outcome.
 DECLARES = re.compile(r"split_brain: true|^tags:.*\b(undecided|direct-move)\b", re.M)
 ANCHOR = re.compile(r": &\w")
+EMPTIED = {"[empty-expectation]", "[unchecked-callbacks]"}
 DECLARED_HAZARD = "(as the scenario expects)"
 
 
@@ -107,7 +108,7 @@ def texts(directory: pathlib.Path) -> dict[str, bytes]:
 
 
 def test_files_that_pass_stay_as_they_are(program, copy):
-    done = votesim(program, "run", "-q", "--update", ".", cwd=copy)
+    done = votesim(program, "run", "-q", "--update", "--skip-tag", "programs", ".", cwd=copy)
     assert done.returncode == 0 and "updated" not in done.stdout + done.stderr, done.stdout + done.stderr
     assert texts(copy) == texts(pathlib.Path(ROOT, "scenarios"))
 
@@ -138,7 +139,8 @@ def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, lib
     assert len(patterns) > len(library[False]) / 2 > 50
     assert any(ANCHOR.search((copy / name).read_text()) for name in patterns)
     done = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
-    assert done.returncode == 0, done.stderr
+    # A list from which all items were dropped checks nothing, and the run says so.
+    assert done.returncode in (0, 1) and set(re.findall(r"^FAILED (\S+)", done.stderr, re.M)) <= EMPTIED, done.stderr
     # What depends on a variant or a round is left out, and its key with it.
     with_gaps = set(re.findall(r"^(\S+?):\d+:\d+: left out", done.stderr, re.M))
     assert len(with_gaps) < len(patterns) / 4
@@ -147,7 +149,7 @@ def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, lib
         assert outside_expectations((copy / name).read_text()) == outside_expectations(pathlib.Path(ROOT, "scenarios", name).read_text())
     updated = texts(copy)
     again = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
-    assert (again.returncode, texts(copy)) == (0, updated) and "updated" not in again.stdout + again.stderr
+    assert (again.returncode, texts(copy)) == (done.returncode, updated) and "updated" not in again.stdout + again.stderr
 
 
 @pytest.mark.full("a hundred runs of each scenario")

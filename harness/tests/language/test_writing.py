@@ -41,7 +41,8 @@ def workspace(program, tmp_path):
             return run
 
         def trace(self, text: str, *arguments: str) -> str:
-            return self.run(text, "--trace", "-", "--trace-all", *arguments).stdout
+            """Of a run without expectations, whose result may therefore depend on a race."""
+            return self.run(text, "--trace", "-", "--trace-all", "--known", "undecided", *arguments).stdout
 
     return Workspace()
 
@@ -261,14 +262,15 @@ def test_a_node_in_two_groups_reaches_both(workspace):
     """Two sites and an arbiter: the sites do not reach each other."""
     split = FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n"
     assert last_rings(workspace.trace(split)) == last_rings(workspace.trace(FIVE + links(*APART))) != []
-    run = workspace.run(split + "    expect: {split_brain: false, quorate: {5: true}}\n  - heal:\n    expect: {quorate: {all: true}}\n", "-v")
+    run = workspace.run(split + "    expect: {split_brain: false, quorate: {5: true}}\n  - heal:\n    expect: {quorate: {all: true}}\n", "-v",
+                        "--known", "undecided")
     assert "partition 1 2 5 | 3 4 5" in run.stdout
 
 
 def test_a_clean_split_is_predictable(workspace):
     """Also if it comes from `link`, or if the node that is in two groups is down."""
     expect = "    expect: {quorate: {1: %s}}\n"
-    assert "[undecided]" in workspace.run(FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n" + expect % "true").stdout
+    assert "[undecided]" in workspace.run(FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n" + expect % "true", status=1).stderr
     assert "[undecided]" not in workspace.run(FIVE + "  - stop: 5\n  - partition: [[1, 2, 5], [3, 4, 5]]\n" + expect % "false").stdout
     assert "[undecided]" not in workspace.run(FIVE + "  - link: {between: [[1, 2], [3, 4, 5]], up: false}\n" + expect % "false").stdout
 

@@ -58,8 +58,8 @@ def test_what_needs_virtual_nodes_is_refused(files, command):
 
 
 def test_a_directory_names_what_it_skips(files):
-    done = run(files, "run", "--strict", ".")
-    assert done.returncode == 1 and "skipped 1 run" in done.stderr and LEFT_OUT in done.stderr
+    done = run(files, "run", ".")
+    assert done.returncode == 2 and "skipped 1 run" in done.stderr and LEFT_OUT in done.stderr
 
 
 def test_doctor_names_what_is_left_out(files):

@@ -225,18 +225,18 @@ def split_two_nodes(expect=None, **keys):
         cluster.partition([1], [2], expect=expect)
 
 
-def test_a_hazard_is_a_warning(real):
+def test_an_accepted_hazard_is_a_warning(real):
     with pytest.warns(VotesimWarning, match="HAZARD H3") as caught:
-        split_two_nodes(real=real)
+        split_two_nodes(real=real, tags=["H3"])
     assert [warning.filename for warning in caught] == [__file__]
 
 
-def test_strict_fails_only_on_an_unexpected_hazard():
+def test_only_an_unexpected_hazard_fails():
     with pytest.raises(CheckFailed, match="FAILED H3"):
-        split_two_nodes(strict=True)
+        split_two_nodes()
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")
-        split_two_nodes({"split_brain": True}, strict=True)
+        split_two_nodes({"split_brain": True})
 
 
 def test_constants_have_the_values_of_the_core():

@@ -32,7 +32,7 @@ def test_final(votesim_cluster):
 
 @pytest.fixture
 def app(votesim_cluster):
-    cluster = votesim_cluster(nodes=2, quorum={"two_node": 1})
+    cluster = votesim_cluster(nodes=2, quorum={"two_node": 1}, tags=["H3"])
     cluster.start()
     yield (app := cluster.trackstart(1))
     app.finalize()
@@ -48,6 +48,7 @@ cluster: {nodes: "${n}"}
 steps: [{start: all}, {partition: [[1, 2]], expect: {quorate: {1: true}}}]
 ---
 scenario: two-node
+tags: [H3]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 steps: [{start: all}, {partition: [[1]], expect: {quorate: {1: true}}}]
 """
@@ -67,7 +68,7 @@ def outcomes(output):
 @pytest.fixture(scope="module")
 def suite(tmp_path_factory):
     directory = tmp_path_factory.mktemp("suite")
-    for name, text in {"test_api.py": TESTS, "test_runs.yaml": SCENARIOS, "other.yaml": SCENARIOS}.items():
+    for name, text in {"test_api.py": TESTS, "test_runs.yaml": SCENARIOS, "other.yaml": SCENARIOS.replace("tags: [H3]\n", "")}.items():
         (directory / name).write_text(text)
     return directory
 
@@ -93,8 +94,8 @@ def test_a_failure_shows_the_verdict_and_a_scenario_that_reproduces_it(suite, ou
     assert "--seed 7" in commands[-1]
 
 
-def test_tags_select_runs_of_a_named_file_and_strict_fails_a_hazard(suite):
-    output = run_pytest(suite, "other.yaml", "--votesim-strict", "-m", "votesim and not (network and two_words and tag_timeout)")
+def test_tags_select_runs_of_a_named_file_and_an_undeclared_hazard_fails(suite):
+    output = run_pytest(suite, "other.yaml", "-m", "votesim and not (network and two_words and tag_timeout)")
     assert "FAILED other.yaml::two-node" in output and "1 failed, 2 deselected" in output
 
 

@@ -38,7 +38,7 @@ def save_from_c(path):
     library.votesim_open.restype, library.votesim_error.restype = ctypes.c_void_p, ctypes.c_char_p
     sim = ctypes.c_void_p(library.votesim_open(b"cluster: {corosync_conf: three.conf}\nsteps: [start: all]"))
     status, error = library.votesim_save(sim, os.fsencode(path)), library.votesim_error(sim).decode()
-    assert library.votesim_close(sim) == 0 and status == (2 if error else 0)
+    assert (status, library.votesim_close(sim)) == ((2, 1) if error else (0, 0))
     return error
 
 

@@ -22,7 +22,7 @@ def test_the_limits_agree_with_a_run(program, tmp_path, key, begin, end):
     for duration, status in ((limit, 0), (limit + 1000, 1)):
         (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nalways: {members: {1: [1, 2, 3]}}\n"
                                          f"steps: [start: all, wait: 15s, {begin}, {{{end}, after: {duration}ms}}, wait: 20s]\n")
-        assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == status
+        assert votesim(program, "run", "--known", "undecided", "s.yaml", cwd=tmp_path).returncode == status  # the limit is at a race
 
 
 @pytest.mark.parametrize("totem, has_margin", [("", True), ("  transport: udpu\n", False)])
@@ -346,7 +346,7 @@ def test_a_run_says_when_knet_would_drop_the_node(program, tmp_path, begin, end,
     for totem in ("", "totem: {transport: knet}\n", "totem: {transport: udpu}\n"):
         (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\n{totem}always: {{members: {{1: [1, 2, 3]}}}}\n"
                                          f"steps: [start: all, {begin}, {{{end}, after: {duration}}}, wait: 20s]\n")
-        result = votesim(program, "run", "s.yaml", cwd=tmp_path)
+        result = votesim(program, "run", "--known", "undecided", "s.yaml", cwd=tmp_path)  # on knet, 4s is near the limit
         results[totem] = (result.returncode, "this run simulates udpu" in result.stdout)
     is_long = duration != "4s"
     assert list(results.values()) == [(0, is_long), (int(is_long), False), (0, False)]

@@ -20,7 +20,7 @@ from harness.support import NAMED, ROOT, missing, need, votesim
 HEAD = "cluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - trackstart: {node: 1, client: a}\n"
 FILES = {
     "good/holds.yaml": f"scenario: holds\n{HEAD}",
-    "good/hazard.yaml": f"scenario: hazard\n{HEAD}  - partition: [[1], [2]]\n",
+    "good/hazard.yaml": f"scenario: hazard\n{HEAD}  - partition: [[1], [2]]\ntags: [H3]\n",
     "bad,1/fails.yaml": f"scenario: 'fails # | <b>: 100%'\n{HEAD}  - name: 'it | dies'\n    crash: 2\n"
                         "    expect: {quorate: {1: false}, callbacks: {a: [nodelist: {members: [1, 2]}]}}\n",
     "bad,1/inert.yaml": f"scenario: inert\n{HEAD}  - heal: all\n",

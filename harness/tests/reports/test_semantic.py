@@ -69,7 +69,8 @@ def small(program, tmp_path_factory):
 @pytest.fixture(scope="module")
 def library(program, tmp_path_factory):
     folder = tmp_path_factory.mktemp("library")
-    done, data = cover(program, folder, "-q", "-j", "2", "--coverage-min", f"{ROOT}/reports/coverage.minimum", f"{ROOT}/scenarios")
+    done, data = cover(program, folder, "-q", "-j", "2", "--coverage-min", f"{ROOT}/reports/coverage.minimum", "--skip-tag", "programs",
+                       f"{ROOT}/scenarios")
     assert done.returncode == 0, done.stderr
     return folder, data
 
@@ -119,7 +120,7 @@ def test_what_is_called_impossible_was_never_seen(library):
 def test_threads_change_no_byte(program, library, tmp_path):
     folder, _ = library
     for jobs in ("1", "5"):
-        assert votesim(program, "run", "-q", "-j", jobs, "--coverage", str(folder / "out"), f"{ROOT}/scenarios").returncode == 0
+        assert votesim(program, "run", "-q", "-j", jobs, "--coverage", str(folder / "out"), "--skip-tag", "programs", f"{ROOT}/scenarios").returncode == 0
         (tmp_path / jobs).mkdir()
         for name in ("coverage.json", "coverage.html"):
             shutil.copy(folder / "out" / name, tmp_path / jobs / name)

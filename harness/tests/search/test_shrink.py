@@ -84,11 +84,11 @@ steps:
 
 
 def failure(program, path):
-    """The expected and observed text of the first failure, without the numbers that depend on earlier steps."""
+    """The expected and observed text of the first failure that is no warning, without the numbers that depend on earlier steps."""
     run = votesim(program, "run", str(path))
     assert run.returncode == 1, run.stdout + run.stderr
-    found = re.search(r"^  expected .*?(?=^  (also|where|rule) )", run.stdout + run.stderr, re.MULTILINE | re.DOTALL)
-    return re.sub(r"(ring|context|step) [\d.]+", r"\1", found[0])
+    found = re.search(r"^FAILED [^[\n][^\n]*\n(  expected .*?)^  (also|where|rule) ", run.stderr, re.MULTILINE | re.DOTALL)
+    return re.sub(r"(ring|context|step) [\d.]+", r"\1", found[1])
 
 
 @pytest.mark.parametrize("name", SCENARIOS)

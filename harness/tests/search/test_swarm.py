@@ -90,7 +90,7 @@ def test_what_is_written_fails_by_itself(program, tmp_path):
         text = (tmp_path / path).read_text()
         run = votesim(program, "run", path, cwd=tmp_path)
         if text.startswith("# hazard"):
-            assert "HAZARD" in run.stdout, path
+            assert run.returncode == 1 and re.search(r"^FAILED (H\d+|swarm-\w+-hazard)", run.stderr, re.M), path
             continue
         assert run.returncode == 1, path
         came = re.search(r"^# got +(.*)", text, re.M).group(1)
@@ -175,7 +175,7 @@ def test_the_server_of_quorum_devices_fails_as_well(program, tmp_path):
     (tmp_path / "ffsplit.yaml").write_text(cluster.format(", votes: 1"))
     result = votesim(program, "swarm", "lms.yaml", "--no-administrator", "--runs", "2000", "--output", "found", cwd=tmp_path)
     path = re.search(r"hazard H11 .* both quorate\n   with a quorum device; .*\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M).group(1)
-    assert "qnetd: true" in (tmp_path / path).read_text() and "HAZARD H11" in votesim(program, "run", path, cwd=tmp_path).stdout
+    assert "qnetd: true" in (tmp_path / path).read_text() and "FAILED H11" in votesim(program, "run", path, cwd=tmp_path).stderr
     assert "H11" not in votesim(program, "swarm", "ffsplit.yaml", "--no-administrator", "--runs", "500", cwd=tmp_path).stdout
     for algorithm, told in (("lms", True), ("ffsplit", False)):
         listed = votesim(program, "explore", f"{algorithm}.yaml", "--depth", "2", cwd=tmp_path).stdout

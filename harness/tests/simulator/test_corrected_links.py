@@ -30,5 +30,6 @@ def test_a_cut_between_neighbours_above_the_lowest_node_leaves_the_lower_one_alo
   - start: all
   - link: {{between: [{lower}, {lower + 1}], up: false}}
     expect: {{quorate: {{{lower}: false, {lower + 1}: true}}}}
+tags: [undecided]  # this is the usual outcome of a race
 """
     assert status(program, tmp_path, nodes, totem, steps) == 0

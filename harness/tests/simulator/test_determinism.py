@@ -19,11 +19,10 @@ import time
 import pytest
 
 from harness.conform.truth import to_scenario as truth_to_scenario
-from harness.support import BUILD, ROOT, lock, missing, need
+from harness.support import BUILD, ROOT, WITH_PROGRAMS, lock, missing, need, scenario_files
 from harness.tests.sizes import small_and_large
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"
-NO_MACHINE = b"this votesim was built with MACHINE=0, so it has no virtual nodes: build it again without that"
 RUNS = {"plain": [], "seeded": ["--seed", "7"]}
 
 
@@ -38,7 +37,8 @@ def corpus(request) -> list[str]:
         if not glob.glob(f"{folder}/*.yaml"):
             for recording in truth_to_scenario.read(os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl")):
                 truth_to_scenario.write(recording, folder)
-    return [*(os.path.join(ROOT, "scenarios", name).rstrip("/") for name in request.param), folder]
+    names = request.param if request.param != [""] else sorted({path.split("/")[1] for path in scenario_files() if not path.startswith(WITH_PROGRAMS)})
+    return [*(os.path.join(ROOT, "scenarios", name) for name in names), folder]
 
 
 def run(command: list[str], corpus: list[str], environment: dict | None = None, **options) -> dict[str, tuple]:
@@ -52,7 +52,6 @@ def run(command: list[str], corpus: list[str], environment: dict | None = None, 
             with open(f"{directory}/json", encoding="utf-8") as file:
                 events = [one["events_hash"] for one in json.load(file)["runs"]]
         told = done.stderr.replace(os.fsencode(command[-1]), b"votesim")  # a run is told to be made again by the program as it was called
-        told = told.replace(NO_MACHINE, b"pass --programs to allow them")
         results[kind] = (done.returncode, hashlib.sha256(done.stdout).hexdigest(), len(done.stdout), told, events)
     return results
 

@@ -1,5 +1,6 @@
 """Nodes that cannot join: an old config_version, another key or cluster name, a loopback address, a shared address or id."""
 
+import re
 import subprocess
 
 import pytest
@@ -66,7 +67,8 @@ def test_only_a_reload_that_changes_the_file_raises_its_version(program, tmp_pat
 
 
 def test_without_a_version_every_node_gets_the_new_file(program, tmp_path):
-    assert votesim(program, tmp_path, ["run"], conf(), [*OLD_FILE[:-1], ending(ALL)])[0] == 0
+    status, output = votesim(program, tmp_path, ["run"], conf(), [*OLD_FILE[:-1], ending(ALL)])
+    assert status == 1 and re.findall(r"FAILED (\S+)", output) == ["[setting]"] and "later starts with the new file" in output
 
 
 @BOTH
@@ -85,7 +87,7 @@ def test_a_node_stays_alone(program, tmp_path, real, text, overrides, reason):
 def test_another_cluster_name_and_an_unused_key_keep_no_node_out(program, tmp_path, real, transport):
     status, output = votesim(program, tmp_path, ["run", *real], conf(f"transport: {transport}"), ["start: all", ending(ALL)],
                              "{3: {cluster_name: two, authkey: x}}")
-    assert status == 0, output
+    assert status == 1 and set(re.findall(r"FAILED (\S+)", output)) == {"[setting]"}, output
 
 
 def test_with_multicast_another_cluster_name_does(program, tmp_path):

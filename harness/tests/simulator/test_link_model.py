@@ -93,7 +93,7 @@ def test_priority_0_counts_as_1(program, tmp_path, options):
 def test_a_restarted_node_does_not_lower_the_expected_votes_of_the_others(program, tmp_path, options, restarted, other):
     cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}"
     steps = f"{{crash: 2}}, {{restart: {restarted}, expect: {{info: {{{other}: {{highest_expected: 4, quorum: 3}}}}}}}}"
-    result, _ = run(program, tmp_path, cluster, "transport: knet, token: 1s", steps, *options)
+    result, _ = run(program, tmp_path, cluster, "transport: knet, token: 1s", steps, "--known", "undecided", *options)
     assert not result["failed"], result["verdicts"]
 
 

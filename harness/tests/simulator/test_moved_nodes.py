@@ -36,8 +36,8 @@ def test_both_sides_may_form_their_own_rings_first(program, tmp_path, transport)
 
     steps = ["isolate: 4", "trackstart: {node: 1, client: a}", "trackstart: {node: 4, client: b}", "wait: 15s",
              f"{{isolate: 3, expect: {{callbacks: {{a: {rings([1, 2])}, b: {rings([4])}}}}}}}"]
-    choices = re.search(r"choices: .*\n", run(program, tmp_path, transport, steps, nodes=4).stdout)[0]
-    assert run(program, tmp_path, transport, steps, nodes=4, head=choices).returncode == 0
+    choices = re.search(r"choices: .*\n", run(program, tmp_path, transport, steps, nodes=4).stderr)[0]
+    assert run(program, tmp_path, transport, steps, nodes=4, head=choices + "tags: [undecided]\n").returncode == 0
 
 
 @pytest.mark.parametrize("transport", TRANSPORTS)

@@ -77,8 +77,9 @@ def test_the_simulator_matches_the_recording(name, program, tmp_path):
         missing("yaml", "python3-yaml")
     recording = RECORDINGS[name]
     path, trace = tmp_path / f"{name}.yaml", tmp_path / "trace"
-    path.write_text(converted(recording))
-    done = votesim(program, "run", str(path), "--trace-all", "--trace", str(trace))
+    path.write_text(converted(recording))  # it expects the outcome that its races had
+    done = votesim(program, "run", str(path), "--known", "undecided", *["--known", "H11"] * ("both-halves" in name),
+                   "--trace-all", "--trace", str(trace))
     assert done.returncode == 0, done.stdout + done.stderr
     simulated_s = durations(path.read_text(), trace.read_text())
     assert len(simulated_s) == len(recording["steps"])

@@ -24,6 +24,19 @@ def unpacked(tmp_path_factory):
     return found
 
 
+def verdicts_apart_from_warnings(report):
+    """Up to 1.6.0, warnings and undeclared hazards did not fail a run. All other verdicts must be the stored ones."""
+    results = json.loads(report)
+    for run in results["runs"]:
+        former = [each for each in run["verdicts"] if each["kind"] == "expectation" and ("warning" in each or {"rule", "step"} <= each.keys())]
+        assert run["failed"] or not former
+        for each in former:
+            each["kind"] = "warning" if "warning" in each else "hazard"
+        if former:
+            run["failed"] = run["stuck"] is not None or any(each["kind"] in ("expectation", "breach") for each in run["verdicts"])
+    return releases.verdicts(json.dumps(results))
+
+
 # The first tier has each release with its own timing, and the oldest with the others.
 @pytest.mark.parametrize("release, timing", [
     pytest.param(release, timing, marks=[] if timing == "recorded" or release == "74fcaf2" else pytest.mark.full("time"))
@@ -38,8 +51,8 @@ def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp
         (tmp_path / "r").write_bytes(with_timing((directory / "recordings" / f"{name}.recording").read_bytes(), TIMINGS[timing]))
         done = votesim(program, "run", "-q", "--json", "-", "--trace", "trace", "r", cwd=tmp_path)
         assert done.returncode in (0, 1), (name, done.stderr)
-        [verdict] = releases.verdicts(done.stdout).values()
-        assert done.returncode == verdict["failed"]
+        [verdict] = verdicts_apart_from_warnings(done.stdout).values()
+        assert done.returncode == json.loads(done.stdout)["runs"][0]["failed"]
         if (verdict != expected["verdict"]) != ((release, "recording", name) in corrected):
             different[name] = f"{verdict}, recorded as {expected['verdict']}: {done.stderr}"
             continue
@@ -65,8 +78,8 @@ def test_replay_steps_forward_and_back_through_recordings(program, unpacked, rel
 def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
     directory, results = unpacked[release]
     done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
-    assert done.returncode in (0, 1), done.stderr
-    today = releases.verdicts(done.stdout)
+    assert done.returncode in (0, 1) or "with real programs: pass --programs" in done.stderr, done.stderr
+    today = verdicts_apart_from_warnings(done.stdout)
     assert today.keys() == results["scenarios"].keys()
     changed = {(release, *run.removeprefix("scenarios/").split(" [")[0].split(": ")): (verdict, today[run])
                for run, verdict in results["scenarios"].items() if today[run] != verdict}

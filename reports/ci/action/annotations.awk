@@ -16,7 +16,8 @@ BEGIN { split("error warning notice", levels, " ") }
 	written[core, level]++
 	# Only one core runs with --strict, and the commands that reproduce a finding differ.
 	finding = substr($0, length($1) + 1)
-	sub(/expected no warning \(--strict\)%0Agot /, "", finding)
+	sub(/::warning /, "::", finding)
+	sub(/: expected [^%]*%0Agot /, ": ", finding)
 	sub(/%0A(seed|reproduce) .*/, "", finding)
 	if (!(finding in cores)) {
 		lines[finding] = $0

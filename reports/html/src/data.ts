@@ -6,7 +6,7 @@ export interface Verdict {
   says?: string;
   source?: string;
   hazard?: number;
-  /** the warning's id, even if --strict made it a failure */
+  /** the warning's id, also if it is a failure */
   warning?: string;
   line: number;
   column: number;

@@ -50,9 +50,8 @@ export const leadingVerdict = (result: Result) =>
 export const classOf = (verdict: Verdict) => ["failed", "warning", "remark"][rank(verdict)];
 
 export function headOf(verdict: Verdict): string {
-  const strict = failsRun(verdict) ? ", with --strict" : "";
-  if (verdict.warning) return `Warning ${verdict.warning}${strict}`;
-  if (verdict.hazard) return `Hazard H${verdict.hazard}${strict}`;
+  if (verdict.warning) return `${failsRun(verdict) ? "Failed:" : "Warning"} ${verdict.warning}`;
+  if (verdict.hazard) return `${failsRun(verdict) ? "Unexpected hazard" : "Hazard"} H${verdict.hazard}`;
   if (verdict.rule)
     return failsRun(verdict) ? `Rule ${verdict.rule} was violated` : `${verdict.kind === "finding" ? "Known finding" : "Hazard"} ${verdict.rule}`;
   return verdict.kind === "mistake" ? "Error in the file" : failsRun(verdict) ? "Expectation failed" : "Remark";

@@ -1,6 +1,6 @@
 scenario: etcd-keeps-acknowledged-writes
 description: Three members that start at the same moment keep every acknowledged write through a partition, a freeze and a crash.
-tags: [stack]
+tags: [programs, stack]
 requires: {etcd-server: etcd, python3: python3}
 cluster: {nodes: 3}
 programs:

@@ -1,6 +1,6 @@
 scenario: galera-keeps-acknowledged-writes
 description: An isolated member refuses writes, a crashed one catches up, and no acknowledged write is lost.
-tags: [stack]
+tags: [programs, stack]
 requires: {mariadb-server: mariadbd, galera-4: /usr/lib/galera/libgalera_smm.so, rsync: rsync, iproute2: ss}
 cluster: {nodes: 3}
 programs:

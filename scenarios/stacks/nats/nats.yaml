@@ -1,6 +1,6 @@
 scenario: jetstream-keeps-acknowledged-messages
 description: A stream with three replicas has each message that it has acknowledged. `votesim swarm` finds that an outage loses some.
-tags: [stack]
+tags: [programs, stack]
 requires: {nats-server: nats-server, python3: python3}
 cluster: {nodes: 3}
 programs:

@@ -1,6 +1,6 @@
 scenario: patroni-keeps-commits
 description: The primary crashes, a synchronous standby takes over, and the old primary returns as a standby. No commit is lost.
-tags: [stack]
+tags: [programs, stack]
 requires:
   etcd-server: etcd
   patroni: patroni

@@ -1,6 +1,6 @@
 scenario: patroni-takes-the-lock-back
 description: The primary is cut off, and a synchronous standby takes over. After the heal, Patroni 3.0.2 overwrites the new leader's lock, and that leader's commits are lost.
-tags: [stack]
+tags: [programs, stack]
 requires:
   etcd-server: etcd
   patroni: patroni

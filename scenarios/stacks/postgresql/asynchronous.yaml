@@ -1,6 +1,6 @@
 scenario: postgresql-asynchronous-loses-commits
 description: The primary is cut off and fenced, and the address moves to a standby. The old primary's last commits are lost.
-tags: [stack]
+tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
   pacemaker: pacemakerd

@@ -1,6 +1,6 @@
 scenario: postgresql-fsync-off-loses-commits
 description: The server loses power, and with it all that it has not flushed. With fsync = off, that includes acknowledged commits.
-tags: [stack]
+tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
 cluster: {nodes: 2}

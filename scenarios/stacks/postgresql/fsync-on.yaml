@@ -1,6 +1,6 @@
 scenario: postgresql-fsync-on-keeps-commits
 description: The server loses power, and with it all that it has not flushed. Every acknowledged commit is in its log.
-tags: [stack]
+tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
 cluster: {nodes: 2}

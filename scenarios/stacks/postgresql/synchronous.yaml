@@ -1,6 +1,6 @@
 scenario: postgresql-synchronous-keeps-commits
 description: The primary is cut off and fenced, and the address moves to a standby, which has every acknowledged commit.
-tags: [stack]
+tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
   pacemaker: pacemakerd

@@ -1,6 +1,6 @@
 scenario: redis-sentinel-failover
 description: Sentinel replaces a crashed master, and no acknowledged write is lost. `votesim swarm` finds faults that lose some.
-tags: [stack]
+tags: [programs, stack]
 requires: {redis-server: redis-server, redis-sentinel: redis-sentinel, python3: python3}
 cluster: {nodes: 3}
 programs:

@@ -55,11 +55,24 @@ static void name_finding(struct skeleton *skeleton, struct reading *reading, uin
 	skeleton->findings[skeleton->finding_count++] = (struct finding){{1, 1}, check_rules[rule].id};
 }
 
+/* The logs show what has happened, so a race or a hazard in them is no error of the scenario. False: it has that tag. */
+static bool add_tag(struct skeleton *skeleton, struct reading *reading, const struct verdict *verdict)
+{
+	const char *tag = verdict->warning ? warning_id(verdict->warning) : take_format(reading, "H%u", verdict->hazard);
+
+	for (uint32_t i = 0; i < skeleton->tag_count; i++)
+		if (strcmp(skeleton->tags[i], tag) == 0)
+			return false;
+	skeleton->tags = take_doubled(reading, skeleton->tags, skeleton->tag_count, sizeof *skeleton->tags);
+	skeleton->tags[skeleton->tag_count++] = tag;
+	return true;
+}
+
 /* Notes what comes out otherwise; false: nothing does. */
 static bool play_skeleton(const char *text, size_t size, struct skeleton *skeleton, struct lives_story *story,
 			  const struct members *members)
 {
-	static const struct run_options options;
+	static const struct run_options options = {.tries_choices = true};
 	struct reading *reading = &members->record->reading;
 	struct scenario_set set;
 	struct run_result result;
@@ -76,12 +89,18 @@ static bool play_skeleton(const char *text, size_t size, struct skeleton *skelet
 	for (uint32_t i = 0; i < result.verdict_count; i++) {
 		const struct verdict *verdict = &result.verdicts[i];
 
+		if (verdict_was_warning(verdict))
+			continue;
 		noted = noted || verdict_fails(verdict);
 		if (verdict->kind == VERDICT_EXPECTATION)
 			doubt(story, members, set.scenarios, verdict);
 		else if (verdict->kind == VERDICT_BREACH)
 			name_finding(skeleton, reading, verdict->rule);
 	}
+	/* Only now: a warning may be about an expectation that the next round leaves out. */
+	for (uint32_t i = 0, count = noted ? 0 : result.verdict_count; i < count; i++)
+		if (verdict_fails(&result.verdicts[i]))
+			noted |= add_tag(skeleton, reading, &result.verdicts[i]);
 	if (!skeleton->unplayed && (events == skeleton->events_most || result.stuck))
 		noted = skeleton->unplayed = true;
 	run_result_free(&result);

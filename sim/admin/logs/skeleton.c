@@ -380,6 +380,8 @@ static const char *head(struct skeleton_maker *maker)
 		fputs("This scenario violates the rules listed under findings: a corosync defect, unless a GUESS is "
 		      "wrong.\n",
 		      to);
+	if (maker->skeleton->tag_count)
+		fputs("The tags accept the warnings and hazards of this run: remove one to see its explanation.\n", to);
 	if (maker->skeleton->unplayed)
 		fputs("GUESS: votesim did not run this scenario to the end, because that takes too long: "
 		      "expectations may fail.\n",
@@ -402,6 +404,8 @@ static void write_steps(void *context)
 			maker->begin_ms = maker->story->steps[i].ms - 5000;
 	maker->scenario->findings = maker->skeleton->findings;
 	maker->scenario->finding_count = maker->skeleton->finding_count;
+	maker->scenario->tags = maker->skeleton->tags;
+	maker->scenario->tag_count = maker->skeleton->tag_count;
 	add_steps(maker);
 	notes.head = head(maker);
 	notes.before_step = maker->comments;

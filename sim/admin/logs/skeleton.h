@@ -15,6 +15,8 @@ struct skeleton {
 	/* what came of playing it */
 	uint32_t finding_count;
 	struct finding *findings; /* rules that it breaches */
+	uint32_t tag_count;
+	const char **tags;        /* of its warnings and hazards */
 	bool unplayed;            /* it did not come to its end */
 };
 

@@ -277,7 +277,8 @@ static void run_sequence(struct outage_runner *runner, uint32_t number, uint64_t
 	struct outcome *outcome = runner->outcome;
 	struct outcome_sequence *sequence = &outcome->sequences[number];
 	const struct live_settings live = {.foreground_program = BACKEND_NO_PROGRAM};
-	struct run_options options = {.has_seed = true,
+	struct run_options options = {.keeps_warnings = true,
+				      .has_seed = true,
 				      .seed = seed,
 				      .programs = &live_programs,
 				      .program_settings = &live,

@@ -50,7 +50,8 @@ static uint32_t parse_features(const char *line, size_t size)
 static struct build_facts run_probe(const struct scenario *scenario)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
-	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
+	const struct run_options options = {
+		.keeps_warnings = true, .programs = &live_programs, .program_settings = &settings};
 	struct run_result result;
 	struct build_facts facts = {0};
 

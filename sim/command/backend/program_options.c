@@ -219,6 +219,17 @@ static int preempt_all(const struct program_options *options, struct collection 
 	return 0;
 }
 
+const char programs_skip_reason[] = "it starts real programs, which requires --programs";
+
+uint32_t count_skipped_programs(const struct collection *collection)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < collection->skipped_count; i++)
+		count += collection->skipped[i].reason == programs_skip_reason;
+	return count;
+}
+
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count)
 {
@@ -237,13 +248,13 @@ int refuse_programs(const struct program_options *options, struct collection *co
 			print_refusal(scenario);
 			return EXIT_USAGE;
 		} else {
-			collection_skip(collection, scenario, "it starts real programs, which requires --programs");
+			collection_skip(collection, scenario, programs_skip_reason);
 		}
 	}
 	collection->run_count = kept;
 	if (kept < total && !collection->skips_are_known)
-		fprintf(stderr, "votesim: skipped %u run%s with real programs: %s\n", total - kept,
-			total - kept == 1 ? "" : "s",
+		fprintf(stderr, "votesim: skipped %u run%s with real programs: %s; or leave them out with --skip-tag\n",
+			total - kept, total - kept == 1 ? "" : "s",
 			live_programs_left_out() ? live_programs_left_out() : "pass --programs to allow them");
 	return 0;
 }

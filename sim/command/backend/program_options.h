@@ -35,10 +35,13 @@ int parse_pacemaker_option(const char *directory);
 int parse_program_option(struct program_options *options, const struct option_given *given);
 /*
  * Scenarios may be untrusted. Without --programs, a scenario that starts programs is an error if its file was named
- * on the command line, and is skipped if it was found in a directory.
+ * on the command line, and is skipped if it was found in a directory. The command then runs the others, but must end
+ * with EXIT_USAGE: a suite that has not run the user's program is not green.
  */
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count);
+extern const char programs_skip_reason[];
+uint32_t count_skipped_programs(const struct collection *collection);
 /* refuse_programs() does this for all runs of its collection. */
 int apply_preempt_option(const struct program_options *options, struct scenario *scenario);
 /* Checks that the users that programs run as exist. */

@@ -98,7 +98,8 @@ static bool print_result(const struct feature_check *check, const struct run_res
 static bool run_check(const struct feature_check *check)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
-	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
+	const struct run_options options = {
+		.keeps_warnings = true, .programs = &live_programs, .program_settings = &settings};
 	const char *corosync;
 	struct run_result result;
 	struct scenario_set set;

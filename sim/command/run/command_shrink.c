@@ -227,7 +227,6 @@ static int shrink_by_whole_runs(struct shrink_command *command, const struct sce
 	}
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
-	command->options.tries_choices = scenario->strict;
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
 			&shrunk)) {
 		status = write_whole_run(command, scenario, &shrunk);
@@ -258,7 +257,7 @@ static int shrink_scenario(struct shrink_command *command, const struct scenario
 	int status;
 
 	look_for_target(command, scenario, choice, seed);
-	if (!command->has_target) /* it may still fail by `strict` or `findings` */
+	if (!command->has_target) /* it may still fail by a warning, or by `findings` */
 		return shrink_by_whole_runs(command, scenario);
 	if (!shrink_simulated(scenario, choice, seed, &command->target, &options, &shrunk)) {
 		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario was shrunk"
@@ -280,6 +279,8 @@ static int shrink_run(struct shrink_command *command, struct collection *collect
 {
 	int status = refuse_programs(&command->programs, collection, paths, 1);
 
+	if (count_skipped_programs(collection))
+		return EXIT_USAGE;
 	if (status == 0 && command->programs.corosync)
 		status = real_corosync_use_for_all(collection, command->programs.corosync, paths, 1);
 	if (status == 0)

@@ -27,7 +27,7 @@ static bool fails_expectation(const struct scenario *scenario, const struct run_
 		return false;
 	run_scenario(scenario, options, &result);
 	for (uint32_t i = 0; i < result.verdict_count && !result.interrupted && !result.not_executed; i++)
-		fails |= result.verdicts[i].kind == VERDICT_EXPECTATION;
+		fails |= result.verdicts[i].kind == VERDICT_EXPECTATION && !verdict_was_warning(&result.verdicts[i]);
 	run_result_free(&result);
 	return fails;
 }

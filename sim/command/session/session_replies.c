@@ -179,40 +179,15 @@ void reply_failures(struct json *json, const struct run_result *result, struct s
 	json_close(json, ']');
 }
 
-/* The test passes, so this warning is all that its author sees of the crash. */
-static void reword_crash(const struct run_result *result, struct verdict *warning)
-{
-	char *summary = failure_stack_summary(result, warning), *details = text_copy(warning->came);
-	const char *place = summary ? strchr(summary, ' ') : NULL;
-
-	if (place)
-		(void)fail_with(warning->came, sizeof warning->came, "%s crashed%s\n%s",
-				trace_program_name(result->scenario, warning->programs[0] - 1), place, details);
-	(void)snprintf(warning->why, sizeof warning->why,
-		       "create the cluster with strict=True to fail the test for this, or with tags=[\"%s\"] if it "
-		       "is intended",
-		       warning_id(WARNING_PROGRAM_KILLED));
-	free(summary);
-	free(details);
-}
-
 void reply_notes(struct json *json, const struct run_result *result)
 {
 	struct verdicts printer = {0};
 	struct text_stream text;
 
 	printer.out = printer.err = text_open(&text);
-	for (uint32_t i = 0; i < result->verdict_count; i++) {
-		struct verdict *note = &result->verdicts[i]; /* reports identify it by its address */
-		const struct verdict original = *note;
-
-		if (verdict_fails(note))
-			continue;
-		if (note->warning == WARNING_PROGRAM_KILLED && note->programs[0])
-			reword_crash(result, note);
-		verdicts_print_one(&printer, result, note);
-		*note = original;
-	}
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (!verdict_fails(&result->verdicts[i]))
+			verdicts_print_one(&printer, result, &result->verdicts[i]);
 	reply_stream(json, "notes", &text);
 }
 

@@ -207,7 +207,7 @@ int command_lint(int argc, char **argv)
 			.scenarios = collection.runs,
 			.count = collection.run_count,
 			.jobs = command.jobs,
-			.options = {.tries_choices = true},
+			.options = {.tries_choices = true, .keeps_warnings = true},
 			.done = lint_run_done,
 			.ctx = &command,
 		};

@@ -578,11 +578,16 @@ static void append_exit_key(char text[512], const struct judge *judge, uint32_t 
 
 static void advise_exit_key(struct verdict *verdict, const struct judge *judge, uint32_t program, uint32_t status)
 {
-	char why[512] = "expect ", number[16];
+	char why[512] = "", number[16];
 
 	(void)snprintf(number, sizeof number, "%u", status);
-	append_exit_key(why, judge, program, "0");
-	say(why, " if it must succeed, or ");
+	if (crash_signal_name(status - 128)) {
+		say(why, "fix the crash, or expect ");
+	} else {
+		say(why, "expect ");
+		append_exit_key(why, judge, program, "0");
+		say(why, " if it must succeed, or ");
+	}
 	append_exit_key(why, judge, program, number);
 	say(why, " if this is intended; 'any' accepts every status");
 	(void)fail_with(verdict->why, sizeof verdict->why, "%s", why);
@@ -672,6 +677,8 @@ static void note_first_end(const struct judge *judge, uint32_t program)
 	const struct instance_record *record = instance_record(judge, program);
 
 	if (exec_failure_reason(record->first_status) && !is_exit_expected(judge, program)) {
+		if (program_of(judge, program)->held_end.status == record->first_status) /* the shell has passed it on */
+			program_of(judge, program)->held_end.status = 0;
 		report_exec_failure(judge, program);
 	} else if (record->first_status && record->step_plus_one) {
 		note_failed_process(judge, program);

@@ -162,7 +162,7 @@ static void print_result(const struct run_result *result)
 static XXH128_hash_t run_and_hash(const struct scenario *scenario, struct ipc_server *server, struct outside outside,
 				  struct run_result *result)
 {
-	struct run_options options = {.trace = true};
+	struct run_options options = {.trace = true, .keeps_warnings = true};
 	struct run *run = run_begin(scenario, &options, result);
 
 	server->world = run_stage(run)->world;

@@ -99,7 +99,7 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
 	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX], title[512];
-	struct failure_details details = failure_details(note->run, verdict, NULL);
+	struct failure_details details = note_details(note);
 
 	run_title(note->run->scenario, title, sizeof title);
 	write_command_head(file, command, note->run->scenario->path, verdict->at, title);
@@ -205,6 +205,7 @@ void report_github(FILE *file, const struct results *results)
 	}
 	write_job_failures(file, results);
 	notes_collect(&notes, results);
+	counts[0].notes -= notes.repeats;
 	for (uint32_t i = 0; i < notes.count; i++)
 		counts[1].notes += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;
 	if (counts[1].written)

@@ -24,7 +24,7 @@ static void write_description(struct json *json, const char *title, const char *
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
 	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came);
 	const char *colon = *note_label(note->verdict, label) ? ": " : "";
-	struct failure_details details = failure_details(note->run, note->verdict, NULL);
+	struct failure_details details = note_details(note);
 	struct text_stream text;
 	FILE *to = text_open(&text);
 

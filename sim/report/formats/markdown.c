@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/ensure.h"
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/base/printable.h"
@@ -258,18 +259,27 @@ static bool put_part(FILE *file, size_t *room, const struct run_result *result, 
 
 static void put_failed_runs(FILE *file, size_t *room, const struct results *results)
 {
-	uint32_t failed = 0, shown = 0;
+	bool *is_repeat = allocate(results->count + 1, sizeof *is_repeat);
+	struct shared_causes shared = {0};
+	uint32_t failed = 0, shown = 0, repeats = 0;
 
+	for (uint32_t i = 0; i < results->count; i++) {
+		is_repeat[i] = !results->runs[i].same_as && shared_causes_explain(&shared, i, &results->runs[i]);
+		repeats += is_repeat[i];
+	}
 	for (enum note_kind kind = 0; kind <= NOTE_KINDS; kind++)
 		for (uint32_t i = 0; i < results->count; i++) {
 			const struct run_result *run = &results->runs[i];
 
-			if (run->failures && !run->same_as && worst_note(run) == kind && failed++ == shown &&
-			    shown < RUNS_SHOWN)
+			if (run->failures && !run->same_as && !is_repeat[i] && worst_note(run) == kind &&
+			    failed++ == shown && shown < RUNS_SHOWN)
 				shown += put_part(file, room, run, NULL);
 		}
 	if (failed > shown)
 		fprintf(file, "\nand %u more\n", failed - shown);
+	if (repeats)
+		fprintf(file, "\n%u more %s in the same way.\n", repeats, repeats == 1 ? "run fails" : "runs fail");
+	free(is_repeat);
 }
 
 static void put_notes(FILE *file, size_t *room, const struct results *results, enum note_kind kind,

@@ -35,7 +35,8 @@ const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]
 {
 	label[0] = '\0';
 	if (verdict->warning)
-		snprintf(label, NOTE_LABEL_MAX, "warning %s", warning_id((enum warning_kind)verdict->warning));
+		snprintf(label, NOTE_LABEL_MAX, "%s%s", verdict->kind == VERDICT_WARNING ? "warning " : "",
+			 warning_id((enum warning_kind)verdict->warning));
 	else if (verdict->hazard)
 		snprintf(label, NOTE_LABEL_MAX, "hazard H%u", verdict->hazard);
 	return label;
@@ -87,18 +88,24 @@ struct verdict verdict_of_unfinished_run(const struct run_result *run)
 	return verdict;
 }
 
-static void collect_run(struct report_notes *notes, const struct run_result *run)
+static void collect_run(struct report_notes *notes, const struct run_result *run, uint32_t number)
 {
 	uint32_t rank[NOTE_KINDS] = {0};
 
 	for (uint32_t i = 0; i < run->verdict_count + (run->stuck && !run->same_as); i++) {
 		const struct verdict *verdict = &run->verdicts[i];
 		enum note_kind kind = NOTE_UNFINISHED;
+		struct shared_cause *cause = NULL;
 
 		if (i < run->verdict_count) {
 			kind = note_kind_of(verdict);
 			if (kind == NOTE_KINDS || failure_is_repeat(run, run->verdicts, verdict))
 				continue;
+			cause = shared_causes_find(&notes->shared, number, run, verdict);
+			if (shared_cause_repeats(cause, number)) {
+				notes->repeats++;
+				continue;
+			}
 		} else {
 			struct verdict *end = allocate(1, sizeof *end);
 
@@ -109,7 +116,7 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 			verdict = end;
 		}
 		notes->all = grown_memory(notes->all, notes->count, &notes->capacity, sizeof *notes->all);
-		notes->all[notes->count] = (struct report_note){run, verdict, kind, rank[kind]++, notes->count};
+		notes->all[notes->count] = (struct report_note){run, verdict, kind, rank[kind]++, notes->count, cause};
 		notes->count++;
 	}
 }
@@ -118,7 +125,19 @@ void notes_collect(struct report_notes *notes, const struct results *results)
 {
 	memset(notes, 0, sizeof *notes);
 	for (uint32_t i = 0; i < results->count; i++)
-		collect_run(notes, &results->runs[i]);
+		collect_run(notes, &results->runs[i], i);
+}
+
+struct failure_details note_details(const struct report_note *note)
+{
+	struct failure_details details = failure_details(note->run, note->verdict, NULL);
+	const uint32_t more = note->cause ? note->cause->more_runs : 0;
+
+	ALWAYS(details.count < sizeof details.all / sizeof *details.all);
+	if (more)
+		details.all[details.count++] =
+			(struct failure_detail){"also", text_format("in %u more run%s", more, more == 1 ? "" : "s")};
+	return details;
 }
 
 void notes_free(struct report_notes *notes)

@@ -6,6 +6,8 @@
 #define SIM_REPORT_FORMATS_NOTES_H
 
 #include "sim/report/formats/results.h"
+#include "sim/report/words/failure_details.h"
+#include "sim/report/words/shared_causes.h"
 
 /* In order of decreasing severity. */
 enum note_kind {
@@ -25,6 +27,7 @@ struct report_note {
 	enum note_kind kind;
 	uint32_t rank;   /* number of earlier notes of the same run and kind */
 	uint32_t number; /* in the order of the runs */
+	const struct shared_cause *cause; /* NULL: it has none that other runs can share */
 };
 
 struct report_notes {
@@ -32,10 +35,14 @@ struct report_notes {
 	uint32_t count, capacity;
 	struct verdict **unfinished; /* owned; the verdicts made for runs that did not finish */
 	uint32_t unfinished_count, unfinished_capacity;
+	struct shared_causes shared;
+	uint32_t repeats; /* failures that have no note, because an earlier run has the same */
 };
 
 void notes_collect(struct report_notes *notes, const struct results *results);
 void notes_free(struct report_notes *notes);
+/* Those of the note's verdict, and how many more runs fail in the same way. */
+struct failure_details note_details(const struct report_note *note);
 /* Sorts by severity; within a kind, every run's first note precedes any run's second. */
 void notes_sort_worst_first(struct report_notes *notes);
 /* Is it a reason why the run failed? */
@@ -43,7 +50,7 @@ bool note_fails(const struct report_note *note);
 
 /* NOTE_KINDS if the verdict gets no annotation. */
 enum note_kind note_kind_of(const struct verdict *verdict);
-/* "hazard H3" or "warning long-cut", even if --strict made it a failure; "" for other verdicts. */
+/* "hazard H3"; "warning preempted", or only the id if the warning is a failure or accepted; "" for other verdicts. */
 #define NOTE_LABEL_MAX 64
 const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]);
 /* "expected X, got Y", or "Y" if nothing was expected; the caller frees it. */

@@ -406,12 +406,14 @@ char *failure_debug_variables(const struct run_result *result, const struct verd
 	return text_close(&stream);
 }
 
-char *failure_stack_summary(const struct run_result *result, const struct verdict *verdict)
+char *failure_stack(const struct run_result *result, const struct verdict *verdict)
 {
 	const struct quotation quotation = quotation_of(result, verdict);
-	const struct account_event *stack = quoted_stack(&quotation, verdict);
+	struct failure_details details = {0};
 
-	return stack ? text_of(&quotation, stack) : NULL;
+	add_stack(&details, &quotation, verdict);
+	ALWAYS(details.count <= 1);
+	return details.count ? details.all[0].text : NULL;
 }
 
 /* The first of each rule. */
@@ -424,11 +426,12 @@ static char *consequences_text(const struct run_result *result, const struct ver
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		const struct verdict *effect = &result->verdicts[i];
 		const uint32_t known = rules.count;
-		const size_t length = strcspn(effect->came, "\n"), rule = strcspn(effect->id, ":");
+		const char *id = *effect->id ? effect->id : warning_id(effect->warning);
+		const size_t length = strcspn(effect->came, "\n"), rule = strcspn(id, ":");
 
 		if (effect->cause_plus_one && &result->verdicts[effect->cause_plus_one - 1] == verdict &&
-		    texts_number(&rules, effect->id, rule) == known)
-			(void)fprintf(to, "%s%.*s: %.*s", known ? "\n" : "", (int)rule, effect->id,
+		    texts_number(&rules, id, rule) == known)
+			(void)fprintf(to, "%s%.*s: %.*s", known ? "\n" : "", (int)rule, id,
 				      (int)length - (length && strchr(":;", effect->came[length - 1])), effect->came);
 	}
 	texts_free(&rules);
@@ -438,6 +441,9 @@ static char *consequences_text(const struct run_result *result, const struct ver
 /* A run of real programs is not repeated without its seed, so whether that matters is unknown. */
 const char *failure_fix(const struct run_result *result, const struct verdict *verdict)
 {
+	if (verdict_fails(verdict) && verdict->reported_kind == VERDICT_HAZARD)
+		return verdict->hazard ? "if the scenario is meant to show this hazard, add the hazard's id to its tags"
+				       : "if this is intended, expect it in this step";
 	if (!verdict_is_of_exact_list(result->scenario, verdict))
 		return "";
 	if (verdict->depends_on_seed)
@@ -456,7 +462,7 @@ struct failure_details failure_details(const struct run_result *result, const st
 	if (verdict->faults_from_plus_one && !*verdict->power) /* that has the faults that matter */
 		add_detail(&details, "faults", faults_before_verdict(result->scenario, verdict));
 	add_detail(&details, "fix", text_copy(failure_fix(result, verdict)));
-	if (*verdict->id)
+	if (*verdict->id || verdict->warning)
 		add_detail(&details, "then", consequences_text(result, verdict));
 	add_detail(&details, "also",
 		   verdict->other_runs ? text_format("in %u more scenario%s", verdict->other_runs,

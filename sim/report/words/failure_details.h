@@ -27,7 +27,7 @@ void failure_details_free(struct failure_details *details);
 /* The caller frees these texts. */
 /* What `debug` puts before the command: "VOTESIM_GDB=app@1 VOTESIM_GDB_AT=8.5s", or "". */
 char *failure_debug_variables(const struct run_result *result, const struct verdict *verdict);
-/* "crashes (Segmentation fault) in changed at app.c:8". NULL: it has no stack. */
-char *failure_stack_summary(const struct run_result *result, const struct verdict *verdict);
+/* The text of `stack`. NULL: it has none. */
+char *failure_stack(const struct run_result *result, const struct verdict *verdict);
 
 #endif

@@ -436,7 +436,8 @@ static void note_matches(struct verdicts *verdicts, const struct run_result *res
 	for (uint32_t i = 0; result->known && i < result->known->finding_count; i++)
 		for (uint32_t k = 0; k < result->verdict_count; k++)
 			verdicts->has_matched[i] |=
-				finding_id_covers(result->known->findings[i], &result->verdicts[k]);
+				finding_id_covers(result->known->findings[i], &result->verdicts[k]) ||
+				strcmp(result->known->findings[i], warning_id(result->verdicts[k].warning)) == 0;
 }
 
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
@@ -457,7 +458,8 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	verdicts->with_known += result->findings || result->hazards || result->remarks;
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		verdicts->has_program_finding |=
-			result->verdicts[i].kind == VERDICT_FINDING && result->verdicts[i].programs[0];
+			result->verdicts[i].kind == VERDICT_FINDING &&
+			(result->verdicts[i].programs[0] || result->verdicts[i].warning);
 	verdicts->inert += scenario_has_tag(result->scenario, "inert-fault") ? 0 : result->inert; /* on purpose */
 	verdicts->vacuous += result->vacuous;
 	verdicts->callbacks += result->callbacks;
@@ -555,14 +557,16 @@ static void keep_seeded_warning(FILE *file, struct verdicts *verdicts, const str
 void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
 {
 	FILE *file = verdict_fails(verdict) ? verdicts->err : verdicts->out;
+	struct shared_cause *cause;
 
 	if (!verdicts->first_printed)
 		verdicts->first_printed = verdict;
 	if (!is_shown(verdicts, verdict) || failure_is_repeat(result, verdicts->first_printed, verdict))
 		return;
-	if (verdicts->has_seeds && verdict->warning)
+	cause = shared_causes_find(&verdicts->shared, verdicts->runs, result, verdict);
+	if (verdicts->has_seeds && verdict->warning && (!cause || cause->scenario->steps == result->scenario->steps))
 		keep_seeded_warning(file, verdicts, result, verdict);
-	else
+	else if (!shared_cause_repeats(cause, verdicts->runs))
 		put_verdict(file, verdicts, result, verdict);
 }
 
@@ -595,6 +599,7 @@ void verdicts_end(struct verdicts *verdicts)
 
 	seeded_warnings_print(&verdicts->seeded);
 	repeated_causes_print(&verdicts->repeats, verdicts->err);
+	shared_causes_print(&verdicts->shared, verdicts->err);
 	put_unheard(verdicts);
 	put_waived(verdicts);
 	put_failed(verdicts);

@@ -10,6 +10,7 @@
 #include "sim/judge/known_ids.h"
 #include "sim/report/words/repeated_causes.h"
 #include "sim/report/words/seeded_warnings.h"
+#include "sim/report/words/shared_causes.h"
 #include "sim/stage/run.h"
 
 #define VERDICTS_TITLES 20u
@@ -36,6 +37,7 @@ struct verdicts {
 	char *mend_unheard;             /* what would change that, for the first of them; owned until verdicts_end */
 	bool limits_told;               /* what the machine does not allow programs: once */
 	struct repeated_causes repeats; /* on a real core */
+	struct shared_causes shared;
 	bool has_seeds;                 /* set by the caller: each scenario runs with several */
 	struct seeded_warnings seeded;
 	const struct known_ids *known;

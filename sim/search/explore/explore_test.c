@@ -131,7 +131,7 @@ static void two_node_with_three_is_found_at_once(void **unused)
 
 static void run_told(const struct scenario *scenario, const struct explore_finding *finding)
 {
-	const struct run_options options = {0};
+	const struct run_options options = {.keeps_warnings = true};
 	struct scenario_set set;
 	struct run_result result;
 	bool same = false;

@@ -9,6 +9,7 @@
 #include "sim/search/findings/search_finding.h"
 #include "sim/search/findings/startup.h"
 #include "sim/stage/batch.h"
+#include "sim/stage/collect.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define RUNS_PER_THREAD 8u /* in a batch; the runs after the last relevant packet are wasted */
@@ -211,6 +212,7 @@ static void try_node(struct packet_trial *trial)
 		for (uint32_t i = 0; i < count; i++)
 			scenarios[i] = scenario_with_crash(search->scenario, trial->step, trial->node,
 							   trial->packet + i + 1);
+		batch.options.is_search = true;
 		run_watch(&batch.options, &times_watcher, NULL);
 		batch_run(&batch);
 		for (uint32_t i = 0; i < count; i++)
@@ -227,6 +229,7 @@ bool packets_run_baseline(struct packet_search *search)
 	const struct verdict *violation;
 
 	options.known = search->known;
+	options.is_search = !is_scenario_name(basename(search->scenario->path));
 	run_watch(&options, &times_watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
 	run_scenario(search->scenario, &options, &search->baseline);

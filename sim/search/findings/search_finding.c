@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -58,8 +59,7 @@ bool finding_is_defect(const struct search_finding *finding)
 
 bool finding_fails(const struct known_ids *known, const struct search_finding *finding)
 {
-	return finding_is_defect(finding) &&
-	       (finding->verdict.kind != VERDICT_BREACH || verdict_fails_search(known, &finding->verdict));
+	return finding_is_defect(finding) && !known_ids_accept(known, &finding->verdict);
 }
 
 void finding_print_title(const struct search_finding *finding, FILE *to)

@@ -313,25 +313,38 @@ void shrink_real_finding(const struct scenario *scenario, const struct run_optio
 	shrunk->runs = (uint32_t)shrinking.shrinker.runs;
 }
 
+/* A crash is a better target than what follows from it, but a warning about the scenario's text is the last choice. */
+static bool is_last_choice(const struct verdict *verdict)
+{
+	return verdict_was_warning(verdict) && !verdict->programs[0];
+}
+
 static bool first_failure(const struct run_result *result, uint32_t rule, struct search_finding *finding)
 {
-	for (uint32_t i = 0; i < result->verdict_count && !result->interrupted; i++)
-		if (verdict_fails(&result->verdicts[i]) && (rule == UINT32_MAX || result->verdicts[i].rule == rule)) {
-			*finding = finding_of_verdict(&result->verdicts[i]);
-			return true;
-		}
-	return false;
+	const struct verdict *first = NULL;
+
+	for (uint32_t i = 0; i < result->verdict_count && !result->interrupted; i++) {
+		const struct verdict *verdict = &result->verdicts[i];
+
+		if (verdict_fails(verdict) && (rule == UINT32_MAX || verdict->rule == rule) &&
+		    (!first || (is_last_choice(first) && !is_last_choice(verdict))))
+			first = verdict;
+	}
+	if (first)
+		*finding = finding_of_verdict(first);
+	return first != NULL;
 }
 
 bool shrink_real(const struct scenario *scenario, const struct run_options *options, uint32_t rule,
 		 struct shrunk_real *shrunk)
 {
 	const struct sometimes *sometimes = scenario_sometimes(scenario);
-	struct run_options watched = *options;
+	struct run_options watched = *options, shrinking = *options;
 	struct search_finding finding;
 	struct run_result result;
 	bool fails;
 
+	watched.tries_choices = true;
 	run_watch(&watched, &startup_watcher, NULL);
 	run_scenario(scenario, &watched, &result);
 	*shrunk = (struct shrunk_real){.error = startup_error(&result)};
@@ -344,7 +357,8 @@ bool shrink_real(const struct scenario *scenario, const struct run_options *opti
 	run_result_free(&result);
 	if (!fails)
 		return false;
-	shrink_real_finding(scenario, options, &finding, UINT32_MAX, shrunk);
+	shrinking.tries_choices = finding.verdict.warning == WARNING_UNDECIDED; /* it costs further runs */
+	shrink_real_finding(scenario, &shrinking, &finding, UINT32_MAX, shrunk);
 	shrunk->runs++;
 	return true;
 }

@@ -13,6 +13,7 @@
 #include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"
+#include "sim/stage/collect.h"
 
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
 
@@ -298,6 +299,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 	const struct inject_observer *observer;
 
 	options.tries_choices = true;
+	options.is_search = !is_scenario_name(basename(target->scenario->path));
 	run_watch(&options, &watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
 	run_scenario(target->scenario, &options, result);
@@ -323,6 +325,7 @@ static void run_observed(const struct inject_target *target, const struct scenar
 	const struct inject_observer *observer;
 	struct run_result result;
 
+	options.is_search = true;
 	run_watch(&options, &watcher, &target->baseline);
 	run_scenario(scenario, &options, &result);
 	observer = run_left(&result, &watcher);

@@ -85,7 +85,6 @@ static struct scenario_program *make_warning_fail(struct scenario *scenario)
 		programs[i].grace_ns = 0;
 	}
 	scenario->programs = programs;
-	scenario->strict = true;
 	return programs;
 }
 

@@ -23,7 +23,7 @@ static struct run_options run_options_of(const struct swarm_options *options)
 {
 	struct run_options run = options->target->options;
 
-	run.ends_at_storm = true;
+	run.ends_at_storm = run.is_search = true;
 	return run;
 }
 

@@ -24,10 +24,7 @@ static const char *rule_of(const struct verdict *verdict)
 
 bool finding_id_is_whole_kind(const char *id)
 {
-	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
-		if (strcmp(id, warning_id(warning)) == 0)
-			return true;
-	return strcmp(id, NEEDS_QUORUM_ID) == 0;
+	return warning_find(id) != WARNING_NONE || strcmp(id, NEEDS_QUORUM_ID) == 0;
 }
 
 bool finding_id_is_valid(const char *id)
@@ -226,10 +223,47 @@ static void advise_known(struct verdict *verdict)
 	}
 }
 
+/* A program that has failed leaves properties untested and faults unused. Those warnings are no further failures. */
+static void blame_failed_program(struct run_result *result)
+{
+	uint32_t cause_plus_one = 0;
+
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+
+		if (!verdict_fails(verdict))
+			continue;
+		if (!cause_plus_one && verdict->warning &&
+		    (stage_of(verdict) == STAGE_DEAD || verdict->warning == WARNING_PROGRAM_FAILED))
+			cause_plus_one = i + 1;
+		else if (verdict->warning && stage_of(verdict) == STAGE_UNTESTED)
+			verdict->cause_plus_one = cause_plus_one;
+	}
+}
+
+/* A split brain that fails an expectation is one failure, although it is also a hazard that nothing declares. */
+static void blame_split_brain(struct run_result *result)
+{
+	struct verdict *const end = result->verdicts + result->verdict_count;
+
+	for (struct verdict *hazard = result->verdicts; hazard < end; hazard++) {
+		if (hazard->reported_kind != VERDICT_HAZARD || hazard->rule != RULE_I1 || !verdict_fails(hazard))
+			continue;
+		for (const struct verdict *each = result->verdicts; each < end && !hazard->cause_plus_one; each++)
+			if (each->expectation == EXPECTED_SPLIT_BRAIN && each->step == hazard->step)
+				hazard->cause_plus_one = (uint32_t)(each - result->verdicts) + 1;
+	}
+}
+
 void finding_ids_assign(struct run_result *result)
 {
-	if (result->scenario->is_open || !scenario_is_from_probe(result->scenario))
+	if (result->scenario->is_open)
 		return;
+	if (!scenario_is_from_probe(result->scenario)) {
+		blame_failed_program(result);
+		blame_split_brain(result);
+		return;
+	}
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 

@@ -187,7 +187,8 @@ static bool fails_with(struct mark_list list, struct run_options options, const 
 	scenario.choice_count = list.count;
 	scenario.choices = list.marks;
 	scenario.seed = result->seed;
-	options.has_seed = options.strict = false;
+	options.has_seed = false;
+	options.keeps_warnings = true;
 	return fails_again(&scenario, options, failure, passes);
 }
 

@@ -23,7 +23,7 @@ static struct lint lint_of(struct play *play, const char *text)
 	struct lint lint = {0};
 
 	play_read(play, text);
-	run_scenario(play->scenario, &(struct run_options){0}, &result);
+	run_scenario(play->scenario, &(struct run_options){.keeps_warnings = true}, &result);
 	lint_scenario(&lint, play->scenario, &result);
 	run_result_free(&result);
 	return lint;

@@ -31,7 +31,7 @@ static void put_findings(const struct run_result *result, FILE *to)
 	free(told);
 }
 
-/* The hazards and idle settings of the cluster that was asked for: --strict accepts those that a tag declares. */
+/* The hazards and idle settings of the cluster that was asked for: a run fails for them unless a tag accepts them. */
 static void put_tags(const struct run_result *result, uint32_t hazards, FILE *to)
 {
 	const char *between = "tags: [";
@@ -61,7 +61,7 @@ static void put_tags(const struct run_result *result, uint32_t hazards, FILE *to
 	if (has_idle_setting)
 		fprintf(to, "%s%s", between, warning_id(WARNING_SETTING));
 	if (hazards || has_idle_setting)
-		fputs("] # --strict accepts these\n", to);
+		fputs("] # without these tags, the run fails\n", to);
 }
 
 /* Without a corosync.conf, the values also hold after the user has selected knet. */
@@ -96,7 +96,8 @@ char *sketch_fill_in(const char *text, const char *path, char *message, size_t m
 		free(filled);
 		return NULL;
 	}
-	run_scenario(set.scenarios, &(struct run_options){0}, &result); /* some warnings depend on the expectations */
+	/* Some warnings depend on the expectations. */
+	run_scenario(set.scenarios, &(struct run_options){.keeps_warnings = true}, &result);
 	if (result.stuck) {
 		(void)fail_with(message, message_size, "the run did not finish: %s", result.stuck);
 	} else {

@@ -115,7 +115,7 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 static uint32_t observe_outcomes(struct update *update, struct scenario scenario, struct run_options options)
 {
 	const struct rerun_setup setup = {&scenario, options.core, options.stop, .can_repeat = true,
-					  .policy = {&scenario, options.known, false}};
+					  .policy = {&scenario, options.known, STRICTNESS_NONE}};
 	struct race_trials *trials = race_trials_run(&setup, &update->races);
 	const uint32_t untried_step = trials->untried_step;
 
@@ -226,7 +226,6 @@ static struct scenario scenario_to_run(const struct update *update, const struct
 {
 	struct scenario scenario = *run;
 
-	scenario.strict = false;
 	scenario.keeps_latest = true;
 	scenario.steps = (update->candidate.count ? &update->candidate : update->base)
 				 ->scenarios[update->observed.variant]
@@ -266,7 +265,8 @@ static void observe_all_runs(struct update *update)
 {
 	const struct scenario_set *set = update->request->set;
 	const struct run_options *given = update->request->options;
-	const struct run_options options = {.has_seed = given->has_seed,
+	const struct run_options options = {.keeps_warnings = true,
+					    .has_seed = given->has_seed,
 					    .seed = given->seed,
 					    .known = given->known,
 					    .is_repetition = true,
@@ -462,8 +462,8 @@ char *update_example(const struct scenario_set *sets, uint32_t count, uint32_t *
 
 		update.base = &sets[i];
 		scenario = scenario_to_run(&update, sets[i].scenarios);
-		observe_one_run(&update, &scenario, (struct run_options){0});
-		observe_other_orders(&update, scenario, (struct run_options){0});
+		observe_one_run(&update, &scenario, (struct run_options){.keeps_warnings = true});
+		observe_other_orders(&update, scenario, (struct run_options){.keeps_warnings = true});
 	}
 	text = rewrite_expectations(sets, &first, 1, &update.observed, text_open(&notes));
 	*hazards |= update.hazards;
