@@ -32,6 +32,7 @@
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/report/coverage/coverage_files.h"
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/formats/history.h"
 #include "sim/report/formats/html.h"
 #include "sim/report/formats/report.h"
@@ -524,7 +525,8 @@ static void end_coverage(struct run_command *command)
 
 static bool skip_fails(const struct run_command *command, const struct skipped_run *skipped)
 {
-	return skipped->reason != selection_skip_reason && (command->options.strict || skipped->scenario->strict);
+	return skipped->reason != selection_skip_reason && skipped->reason != programs_skip_reason &&
+	       (command->options.strict || skipped->scenario->strict);
 }
 
 static void fail_skipped(struct run_command *command, struct skipped_run skipped)
@@ -607,6 +609,22 @@ static int check_job(struct run_command *command, const char *path)
 												   : status;
 }
 
+static int fail_skipped_programs(struct run_command *command, const struct collection *collection)
+{
+	const struct skipped_run *first = collection->skipped;
+	const uint32_t count = count_skipped_programs(collection);
+
+	while (first->reason != programs_skip_reason)
+		first++;
+	fail_job(command,
+		 (struct job_failure){JOB_NOTHING_RUN, "the scenarios with programs run", first->scenario->path,
+				      text_format("%u run%s with real programs did not run: pass --programs, or leave "
+						  "them out with --skip-tag",
+						  count, count == 1 ? "" : "s")},
+		 "the scenarios with programs did not run");
+	return EXIT_USAGE;
+}
+
 static int run_all(struct run_command *command, const struct collection *collection)
 {
 	struct batch batch = {
@@ -646,6 +664,8 @@ static int run_all(struct run_command *command, const struct collection *collect
 			command->cut_short, command->cut_short == 1 ? " was" : "s were");
 	status = check_job(command,
 			   (collection->run_count ? collection->runs[0] : collection->skipped[0].scenario)->path);
+	if (collection->run_count && count_skipped_programs(collection))
+		status = fail_skipped_programs(command, collection);
 	if (close_outputs(command) != 0) {
 		command->verdicts.job_failure = "a file could not be written";
 		status = EXIT_USAGE;
@@ -769,6 +789,8 @@ static int compare_builds(const struct run_command *command, const struct collec
 					command->verbose};
 	const int status = run_against(&against, collection);
 
+	if (count_skipped_programs(collection))
+		return EXIT_USAGE;
 	for (uint32_t i = 0; i < collection->skipped_count && status != EXIT_USAGE; i++) {
 		if (!skip_fails(command, &collection->skipped[i]))
 			continue;
