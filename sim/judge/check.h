@@ -255,6 +255,7 @@ struct service_evidence {   /* of the requests in checks, or of the state comman
 };
 struct request_evidence {       /* of `requests`, and of `agree` with `command` */
 	uint64_t acknowledging; /* a bit for each instance that has acknowledged a request */
+	uint64_t state_digest;  /* of the states of all readings, in their order */
 	struct service_evidence of_requests, of_states;
 	uint32_t sent, acknowledged;
 	uint32_t checks_begun, checks_made;
@@ -263,13 +264,15 @@ struct request_evidence {       /* of `requests`, and of `agree` with `command` 
 	uint32_t fewest_copies, most_copies;                      /* of a word in a state that has it */
 	/* Of the words that a check had shown before a power loss, at the first reading after the latest one. */
 	uint32_t shown_words, surviving_words;
+	uint32_t bound;      /* the fewest items of a state that has lacked a word; 0: none has */
+	uint8_t has_shrunk;  /* such a state has had fewer items than an earlier one */
+	uint8_t has_burst;   /* two of the requests of `at_once` have been acknowledged */
 	uint8_t has_words;   /* a state has had a word */
 	uint8_t has_gap;     /* a state has lacked a word, although it or another state had an older or the same one */
 	uint8_t has_outgrown_loss; /* the last state lacks only what an early one did, and is far larger than that was */
 	uint8_t has_effect;  /* a state has changed after a request */
 	uint8_t lacks_effect; /* a state has stayed the same after one */
 	uint8_t has_gap_after_power_loss; /* like has_gap, among shown_words */
-	uint8_t reserved[6];
 };
 struct client_evidence {             /* what a run has shown of its client programs */
 	struct request_evidence requests;
