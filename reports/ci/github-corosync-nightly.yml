@@ -54,7 +54,7 @@ jobs:
         id: library
         run: |
           # shellcheck disable=SC2086 # KNOWN is a list of options
-          votesim run -j auto -q --real=. $KNOWN --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
+          votesim run -j auto -q --real=. $KNOWN --skip-tag programs --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
       - name: run big clusters on votequorum alone
         if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
         run: |

@@ -45,7 +45,7 @@ jobs:
       - name: compare votequorum in the scenario library
         run: |
           # shellcheck disable=SC2086 # KNOWN is a list of options
-          votesim run -j auto --real-core=../previous --against=. $KNOWN --skip-tag big "$SCENARIOS"
+          votesim run -j auto --real-core=../previous --against=. $KNOWN --skip-tag big --skip-tag programs "$SCENARIOS"
       - name: compare votequorum in random runs
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |

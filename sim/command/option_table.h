@@ -106,7 +106,7 @@ OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every sce
 OPTION(PROBE_FORCE, "force", 0, NOTHING, 7, PROBE, "with -o: replace the scenarios that probe wrote there before")
 OPTION(PROBE_ONLY, "only", 0, TEXT("NAME"), 7, PROBE, "run only the scenario of this name; accepts * and ?")
 OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
-	"also fail on warnings, and on anything that was asked for but not checked")
+	"also fail on the warnings preempted, misaligned and client-rule")
 OPTION(BASELINE, "baseline", 0, TEXT("FILE"), 9, PROBE,
 	"accept the findings that FILE lists for each scenario, and fail for any other")
 OPTION(BASELINE_UPDATE, "update", 0, NOTHING, 9, PROBE, "with --baseline: accept the present findings, and write them to FILE")
@@ -124,7 +124,8 @@ OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that
 OPTION(PROBE_FAIL_FAST, "fail-fast", 'x', NOTHING, 10, PROBE, "stop at the first scenario with a finding that is not accepted")
 OPTION(SHARD, "shard", 0, TEXT("K/N"), 10, RUN | PROBE, "run only part K of N disjoint parts, for N parallel jobs")
 OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")
-OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
+OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC,
+	"also fail on the warnings preempted, misaligned and client-rule, and on runs that need another backend")
 OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | PROBE | LINT, "run N scenarios in parallel (default 1, for probe auto: one per core)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN | PROBE, "print only failures and the summary")
 OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | PROBE | EXEC, "print each run as a table: rings, quorum, callbacks")
@@ -289,7 +290,7 @@ OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
 	"no administrative operations: reloads, setvotes, setexpected and the like")
 OPTION(KNOWN, "known", 0, TEXT("ID"), 4, RUN | PROBE | EXPLORE | SWARM | CAMPAIGN,
-	"a violation of this rule, or this known defect, is listed but does not fail; may be repeated. RULE:PLACE: one finding of probe. reference-model: every difference from that model")
+	"this rule, known defect, warning or hazard is listed but does not fail; may be repeated. RULE:PLACE: one finding of probe. reference-model: every difference from that model")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
 OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1; auto: one per core)")
 OPTION(AROUND_PROGRAMS, "programs", 0, NOTHING, 2, SWARM,

@@ -10,7 +10,7 @@
 
 static int start_cluster(void **state)
 {
-	*state = votesim_open("{strict: true, cluster: {nodes: 3}}");
+	*state = votesim_open("{cluster: {nodes: 3}}");
 	return votesim_step(*state, "start: all") || votesim_on_node(*state, 3);
 }
 

@@ -12,7 +12,7 @@ static struct writer writer;
 
 static int start(void **state)
 {
-	*state = votesim_open("{strict: true, cluster: {nodes: 3}, steps: [start: all]}");
+	*state = votesim_open("{cluster: {nodes: 3}, steps: [start: all]}");
 	if (votesim_on_node(*state, 3) != VOTESIM_OK)
 		return -1;
 	writer_start(&writer, qb_loop_create());

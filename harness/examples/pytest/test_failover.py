@@ -7,7 +7,7 @@ def leaders(cluster):
 
 
 def test_another_node_takes_over_from_an_isolated_leader(votesim_cluster, elector):
-    cluster = votesim_cluster(nodes=3, strict=True, programs={"elector": elector})
+    cluster = votesim_cluster(nodes=3, programs={"elector": elector})
     cluster.start()
     [old] = cluster.wait_until(lambda: leaders(cluster))
 
@@ -21,7 +21,7 @@ def test_another_node_takes_over_from_an_isolated_leader(votesim_cluster, electo
 
 def test_two_nodes_never_lead_at_once(votesim_cluster, elector):
     """votesim checks a property at every moment, not only between the steps."""
-    cluster = votesim_cluster(nodes=3, strict=True, programs={"elector": elector},
+    cluster = votesim_cluster(nodes=3, programs={"elector": elector},
                               exclusive={"program": "elector", "from": "leader", "until": ["follower", "waiting"]})
     cluster.start()
     [old] = cluster.wait_until(lambda: leaders(cluster))

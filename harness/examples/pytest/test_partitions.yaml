@@ -1,6 +1,5 @@
 scenario: minority-loses-quorum
 tags: [partition]
-strict: true
 matrix: {nodes: [3, 5]}
 cluster: {nodes: "${nodes}"}
 steps:

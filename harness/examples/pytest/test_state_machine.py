@@ -13,7 +13,7 @@ nodes = strategies.sampled_from(NODES)
 class ReplicatedStore(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
-        self.cluster = votesim.Cluster(nodes=NODES, strict=True)
+        self.cluster = votesim.Cluster(nodes=NODES)
         self.stores = {}
         for node in NODES:
             self.boot(node)

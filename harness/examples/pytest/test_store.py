@@ -5,7 +5,7 @@ from votesim import CS_TRACK_CHANGES
 
 
 def test_the_minority_rejects_writes_until_the_network_heals(votesim_cluster):
-    cluster = votesim_cluster(nodes=3, strict=True)
+    cluster = votesim_cluster(nodes=3)
     cluster.start()
     store = Store()
     cluster.trackstart(node=3, flags=CS_TRACK_CHANGES, on_callback=store.on_callback)

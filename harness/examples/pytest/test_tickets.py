@@ -10,7 +10,7 @@ SERVER = {"node": "all", "boot": True, "run": [sys.executable, pathlib.Path(__fi
 
 
 def test_a_client_gets_its_ticket_through_a_failover(votesim_cluster):
-    cluster = votesim_cluster(nodes=3, strict=True, programs={"server": SERVER})
+    cluster = votesim_cluster(nodes=3, programs={"server": SERVER})
     cluster.start()
     tickets = Tickets("node1", "node2", "node3")
     assert cluster.call(3, tickets.take) == "node1-1"

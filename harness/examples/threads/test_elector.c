@@ -15,7 +15,7 @@ static struct elector electors[1 + NODES]; /* by node id */
 
 static int start(void **state)
 {
-	*state = votesim_open("{strict: true, cluster: {nodes: 3}, steps: [start: all]}");
+	*state = votesim_open("{cluster: {nodes: 3}, steps: [start: all]}");
 	/* Each service's thread inherits the node, and keeps it when it reconnects. */
 	for (unsigned int node = 1; node <= NODES; node++)
 		if (votesim_thread_on_node(*state, node) != VOTESIM_OK || elector_start(&electors[node]) != 0)

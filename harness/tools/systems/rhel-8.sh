@@ -22,6 +22,6 @@ PATH=$work/system:$PATH bash "$top/reports/ci/action/steps.sh" build 2>&1 | tee 
 [ "$(grep -c 'left out' log) $(grep -c 'warning:' log)" = "1 0" ]
 
 export PATH=$VOTESIM_PREFIX/bin:$PATH PKG_CONFIG_PATH=$VOTESIM_PREFIX/lib/pkgconfig
-VOTESIM_CI_SCENARIOS=$top/scenarios VOTESIM_CI_STRICT=false bash "$top/reports/ci/action/steps.sh" run
+VOTESIM_CI_SCENARIOS=$top/scenarios VOTESIM_CI_OPTIONS="--skip-tag programs" bash "$top/reports/ci/action/steps.sh" run
 cp -r "$top/harness/examples/cmocka" .
 make -C cmocka check

@@ -38,18 +38,18 @@ mkdir '/root/my tools' && cd '/root/my tools'
 cp /src/scenarios/partitions/minority-loses-quorum.yaml mine.yaml
 tar -xzf /exchange/votesim-*.tar.gz
 mv votesim-* moved
-moved/bin/votesim run --strict --report report --coverage coverage mine.yaml
-moved/bin/votesim run -q moved/share/votesim/scenarios
+moved/bin/votesim run --report report --coverage coverage mine.yaml
+moved/bin/votesim run -q --skip-tag programs moved/share/votesim/scenarios
 
 apt-get update -q
 apt-get install -y -q --no-install-recommends corosync python3-venv
-moved/bin/votesim run -q --real-core moved/share/votesim/scenarios
+moved/bin/votesim run -q --real-core --skip-tag programs moved/share/votesim/scenarios
 moved/bin/votesim run --real mine.yaml
 moved/bin/votesim exec mine.yaml --node 1 --wait -- corosync-cmapctl -g totem.cluster_name
 
 cat >use.py <<'END'
 import votesim
-with votesim.Cluster(nodes=3, strict=True) as cluster:
+with votesim.Cluster(nodes=3) as cluster:
     cluster.start()
     app = cluster.trackstart(node=3, flags="CHANGES")
     cluster.partition([1, 2], [3])

@@ -8,7 +8,7 @@ inputs:
     description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the sum.
     default: ""
   strict:
-    description: Whether a warning fails a run on the built-in core.
+    description: Whether the warnings preempted, misaligned and client-rule also fail a run on the built-in core. Other warnings always do.
     default: "true"
   coverage-min:
     description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. It applies to the sum of the probe, the scenarios, and votesim-results/*.info.

@@ -144,8 +144,8 @@ static void add_hazards(struct rule_catalogue *catalogue)
 				  .group = "Hazards: documented causes of a violation",
 				  .description = check_hazards[i].says,
 				  .source = check_hazards[i].source,
-				  .effect = "The run passes and shows the hazard. With --strict it fails, unless the "
-					    "scenario expects the hazard.",
+				  .effect = "The run fails, unless the scenario expects the hazard, or a tag or "
+					    "--known has its id.",
 			  });
 	}
 }
@@ -193,7 +193,7 @@ static void add_waivers(struct rule_catalogue *catalogue)
 			.group = skips ? "Waivers that skip a check (--real)" : "Waivers of a violation (--real)",
 			.description = waiver->condition,
 			.effect = skips ? "The check is not made. Results count it as waived."
-					: "A violation is a warning, and fails --strict unless this id is among the "
+					: "A violation is a warning, and fails the run unless this id is among the "
 					  "scenario's tags.",
 			.expiry = waiver->expiry,
 			.reason = waiver->reason,
@@ -214,8 +214,11 @@ static void add_warning(struct rule_catalogue *catalogue, enum lint_check check)
 		.effect =
 			check < LINT_OF_RUN
 				? "lint exits with status 1. The id among the scenario's tags suppresses the warning."
-				: "lint and run --strict exit with status 1. The id among the scenario's tags "
-				  "suppresses the warning.",
+			: warning_needs_strict(warning_find(lint_id(check)))
+				? "Only lint and run --strict exit with status 1. The id among the scenario's tags "
+				  "suppresses the warning."
+				: "lint and run exit with status 1. The id among the scenario's tags suppresses the "
+				  "warning, and --known accepts it.",
 	};
 
 	for (size_t i = 0; i < sizeof warnings / sizeof *warnings; i++)
