@@ -14,6 +14,7 @@ BACKEND_DRIVER = os.path.join(BUILD, "backend-driver")
 # In the environment: everything is built, as in a test run.
 BUILT = "VOTESIM_BUILT"
 WITH_PROGRAMS = ("scenarios/programs/", "scenarios/pacemaker/", "scenarios/services/", "scenarios/stacks/")  # each run by tests of its own
+LIBRARY_WITHOUT_PROGRAMS = ("--skip-tag", "programs", "scenarios/")  # arguments of `votesim run`
 CLEAN = {"PATH": os.environ["PATH"], "LC_ALL": "C", "HOME": os.environ.get("HOME", "/")}
 
 
@@ -79,6 +80,21 @@ def votesim(program: str | list, *arguments: str, timeout: float = 120, **option
         options = {"executable": program, **options}
     options = {"cwd": ROOT, "capture_output": True, "text": True, "timeout": timeout, "stdin": subprocess.DEVNULL, **options}
     return subprocess.run([*command, *arguments], **options)
+
+
+def was_warning(verdict: dict) -> bool:
+    """Is this verdict of the JSON results a warning or a hazard that has failed its run? Those have the kind `expectation`, too."""
+    return verdict["kind"] == "expectation" and ("warning" in verdict or {"rule", "step"} <= verdict.keys())
+
+
+def is_failed_expectation(verdict: dict) -> bool:
+    """Is it the failure of something that the scenario itself expects?"""
+    return verdict["kind"] == "expectation" and not was_warning(verdict)
+
+
+def fails_apart_from_warnings(run: dict) -> bool:
+    """For tools that draw random scenarios: has this run of the JSON results failed for more than a race or a hazard?"""
+    return run["stuck"] is not None or any(each["kind"] == "breach" or is_failed_expectation(each) for each in run["verdicts"])
 
 
 def scenario_files() -> list[str]:

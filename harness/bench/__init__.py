@@ -31,7 +31,7 @@ from collections.abc import Callable
 from harness.bench import spin
 from harness.bench import cluster_report, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
 from harness.bench import real_core, real_search, release_ratio, slowdown
-from harness.support import ROOT, make
+from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
 RELEASE = "build/release"
 PROGRAM = os.environ.get("VOTESIM", f"{RELEASE}/votesim")
@@ -149,7 +149,8 @@ def start_up(times: int) -> list[dict]:
 
 def library(times: int) -> list[dict]:
     """The whole scenario library."""
-    return [row("the scenario library", f"{wall_s([PROGRAM, 'run', 'scenarios/'], times) * 1e3:.0f} ms", "", [PROGRAM, "run", "scenarios/"], 0)]
+    command = [PROGRAM, "run", *LIBRARY_WITHOUT_PROGRAMS]
+    return [row("the scenario library", f"{wall_s(command, times) * 1e3:.0f} ms", "", command, 0)]
 
 
 def cores(times: int) -> list[dict]:
@@ -188,7 +189,7 @@ def clients(nodes: int, count: int) -> str:
     """A scenario in which so many clients, ./poll, go through a split: 17 s of story with 3 nodes."""
     named = "".join(f"  c{i}: {{node: {i % nodes + 1}, run: [./poll]}}\n" for i in range(count))
     started = "".join(f"  - run: c{i}\n" for i in range(count))
-    return (f"scenario: clients-{count}\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
+    return (f"scenario: clients-{count}\ntags: [program-running]\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
             f"  - partition: [{list(range(1, nodes // 2 + 2))}]\n  - wait: 3s\n  - heal: all\n  - wait: 3s\n")
 
 
@@ -301,7 +302,7 @@ def pages(times: int) -> list[dict]:
                 file.write(text)
             subprocess.run([PROGRAM, "run", "--report", f"{folder}/{name}.d", f"{folder}/{name}"], cwd=ROOT, capture_output=True, check=False)
             files.append(f"{folder}/{name}.d/index.html")
-        subprocess.run([PROGRAM, "run", "--report", f"{folder}/library", "scenarios/"], cwd=ROOT, capture_output=True, check=True)
+        subprocess.run([PROGRAM, "run", "--report", f"{folder}/library", *LIBRARY_WITHOUT_PROGRAMS], cwd=ROOT, capture_output=True, check=True)
         files.append(f"{folder}/library/index.html")
         done = subprocess.run(["node", "test/times.mjs", str(times), *files], cwd=f"{ROOT}/reports/html", capture_output=True, text=True, check=True)
         names = ["a failing run of 3 nodes"] + [f"{nodes} nodes, {events_in(file) / 1e6:.1f} M events" for nodes, file in ((384, files[1]), (500, files[2]))] + ["the scenario library"]

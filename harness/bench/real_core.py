@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from harness.bench import release_ratio, vqsim
 from harness.bench.release_ratio import side_by_side
 from harness.conform.live.cluster import Configuration
-from harness.support import ROOT, WITH_PROGRAMS, scenario_files
+from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, WITH_PROGRAMS, scenario_files
 
 LARGEST = "scenarios/partitions/big-clusters.yaml"
 VQSIM_CHANGES = 100
@@ -61,10 +61,10 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
            [name, "bench", "changes", "--real-core"], ratio)
     smaller = sorted({os.path.dirname(path) for path in scenario_files() if not path.startswith(WITH_PROGRAMS)} - {os.path.dirname(LARGEST)})
     smaller += [path for path in scenario_files() if os.path.dirname(path) == os.path.dirname(LARGEST) and "nodes-than" not in path and path != LARGEST]
-    for what, paths in (("the library", ["scenarios"]), ("the library without its largest clusters", smaller)):
+    for what, paths in (("the library", LIBRARY_WITHOUT_PROGRAMS), ("the library without its largest clusters", smaller)):
         real, ratio = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
         yield (f"real core: {what}", f"CPU {real:.2f} s, {ratio:.1f} times the built-in core's", "<= 5 times",
-               [name, "run", "--real-core", "scenarios/"], ratio)
+               [name, "run", "--real-core", *LIBRARY_WITHOUT_PROGRAMS], ratio)
     yield from search_figures(program, times)
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(START)

@@ -1,7 +1,7 @@
 """Checks that real daemons send the callbacks that `--update` expects, on random joins, leaves, partitions, votes and reloads.
 
 Each seed gives one scenario, with knet or udpu, and a tracker on each node. `run --update` fills in each step's expectations. A scenario is
-  answered      if --update has left nothing out, and it then passes --strict;
+  answered      if --update has left nothing out, and it then passes;
   contradicted  if real daemons, in virtual time, fail what --update has written with two of three seeds.
 --update refuses a run in which the drawn votes cause a split brain or a known defect. Such seeds are counted, and replaced by later ones.
 """
@@ -14,6 +14,7 @@ from typing import NamedTuple
 from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.tracked_changes import draw_scenario
 from harness.conform.links import LIMIT_S, write_scenario
+from harness.support import is_failed_expectation
 
 UNANSWERED_PERCENT_MAX = 15
 # Without this, --update writes only what holds with every seed, and most exact lists would not be compared.
@@ -22,7 +23,7 @@ USUAL_ORDER = b"choices: {}\n"
 
 class Result(NamedTuple):
     """Of one scenario."""
-    is_strict_pass: bool
+    has_passed: bool
     unanswered: str  # why
     failures: list[str]  # one for each seed that fails on real daemons
 
@@ -47,7 +48,7 @@ def real_failure(command: list[str], path: Path, seed: int) -> list[str]:
     if result["stuck"]:
         return [f"did not finish: {result['stuck']}"]
     return [f"step {verdict['step']}: expected {verdict['expected']}; got {verdict['came']}"
-            for verdict in result["verdicts"] if verdict["kind"] == "expectation"][:1]
+            for verdict in result["verdicts"] if is_failed_expectation(verdict)][:1]
 
 
 def real_failures(command: list[str], path: Path) -> list[str]:
@@ -66,9 +67,9 @@ def check(seed: int, context: Context) -> Result | None:
     if path.read_bytes() == blank:
         return None
     path.write_bytes(path.read_bytes().replace(USUAL_ORDER, b""))
-    strict = run(context.simulated, "--strict", path)
-    reasons = [note.partition(" ")[2] for note in notes if "left out" in note] + ["it fails --strict"] * strict.returncode
-    result = Result(strict.returncode == 0, "".join(reasons[:1]), real_failures(context.real, path))
+    updated = run(context.simulated, path)
+    reasons = [note.partition(" ")[2] for note in notes if "left out" in note] + ["it fails"] * updated.returncode
+    result = Result(updated.returncode == 0, "".join(reasons[:1]), real_failures(context.real, path))
     if result.failures:
         context.note("CONTRADICTED" if result.is_contradicted() else "one seed", result.failures[0])
     if result.unanswered:
@@ -80,8 +81,8 @@ def summary(results: list[Result | None]) -> str:
     compared = list(filter(None, results))
     contradicted = [result for result in compared if result.is_contradicted()]
     return (f"- {len(compared)} scenarios were compared; `--update` refused {len(results) - len(compared)} more.\n"
-            f"- {sum(not result.unanswered for result in compared)} pass `--strict` with all their callbacks.\n"
-            f"- {len(contradicted)} are contradicted by real daemons; {sum(result.is_strict_pass for result in contradicted)} of them pass `--strict`.\n"
+            f"- {sum(not result.unanswered for result in compared)} pass with all their callbacks.\n"
+            f"- {len(contradicted)} are contradicted by real daemons; {sum(result.has_passed for result in contradicted)} of them pass.\n"
             f"- {sum(len(result.failures) == 1 for result in compared)} more fail with one seed of three.")
 
 

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from harness.support import ROOT
+from harness.support import ROOT, fails_apart_from_warnings
 
 TRIES = 3
 RANDOM_DELAY_TRIES = 100  # an outcome that depends on three draws of pcmk_delay_max recurs in about one run of 25
@@ -203,10 +203,10 @@ def run_once(directory: str, name: str, resources: list[str], seed: int = 1) -> 
     with tempfile.TemporaryDirectory() as output_dir:
         names, numbers = write_scenario(directory, name, output_dir)
         done = subprocess.run([os.environ.get("VOTESIM", f"{ROOT}/votesim"), "run", "--programs", "--seed", str(seed), "--trace-all",
-                               "--trace", f"{output_dir}/trace", f"{output_dir}/{name}.yaml"],
+                               "--trace", f"{output_dir}/trace", "--json", "-", f"{output_dir}/{name}.yaml"],
                               capture_output=True, text=True, timeout=RUN_TIMEOUT_S)
-        if done.returncode != 0:
-            raise RuntimeError(f"{name}: {done.stdout}{done.stderr}")
+        if done.returncode not in (0, 1) or fails_apart_from_warnings(json.loads(done.stdout)["runs"][0]):
+            raise RuntimeError(f"{name}: {done.stderr}")
         tracker = ResourceTracker(dict(enumerate(names, 1)), resources)
         ends: dict[int, int] = {}  # by original step number
         history: list[tuple[int, Placement]] = [(0, tracker.placement())]  # (start time, placement)

@@ -19,6 +19,7 @@ from typing import Any, NamedTuple, TypedDict
 
 from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.link_faults import CONF, draw_scenario
+from harness.support import is_failed_expectation
 
 CONTRADICTED_PERCENT_MAX = 0.4
 EXCLUDED_PERCENT_MAX = 4
@@ -108,7 +109,7 @@ def observe(command: list[str], scenario: dict[str, Any], conf: str) -> list[Ste
         return []
     ends = [StepEnd(states={}, lost_quorum=[]) for _ in scenario["steps"]]
     for verdict in run["verdicts"]:
-        if verdict["kind"] == "expectation":
+        if is_failed_expectation(verdict):
             states, node = ends[verdict["step"]]["states"], str(verdict["node"])
             states[node] = f"{states.get(node, 'members')} {verdict['came']};"
     for event in trace:
@@ -248,7 +249,7 @@ def check(seed: int, context: Context) -> Result:
 def summary(results: list[Result]) -> str:
     total = Result(*map(sum, zip(*results)))
     return (f"- {total.compared} of {len(results)} scenarios finished on real daemons, and were compared.\n"
-            f"- {total.contradicted} have an expectation that passes `--strict` and that real daemons contradict.\n"
+            f"- {total.contradicted} have an expectation that passes and that real daemons contradict.\n"
             f"- {total.compared - total.excluded} have a real outcome that is among the simulator's; "
             f"in {total.compared - total.differs} it is the default run.\n"
             f"- {total.undecided} have the warning `undecided`; {total.unsimulated} of them for an outcome that is not simulated.")

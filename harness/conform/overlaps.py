@@ -1,4 +1,4 @@
-"""Checks that real daemons on knet do what passes --strict, when two changes of members overlap.
+"""Checks that real daemons on knet do what passes in the simulator, when two changes of members overlap.
 
 Each seed gives one scenario. Its default run gives these claims:
   quorum     a quorate node that runs throughout keeps quorum, or loses it
@@ -16,6 +16,7 @@ from harness.conform.callbacks import run
 from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.overlapping_changes import draw_scenarios
 from harness.conform.links import write_scenario
+from harness.support import is_failed_expectation
 
 CONTRADICTED_PERCENT_MAX = {"quorum": 0, "callbacks": 2, "settled": 0}
 Json = dict[str, Any]
@@ -96,7 +97,7 @@ def claims_of(scenario: Json, trace: list[Json]) -> dict[tuple[str, str], Claim]
 def is_undecided(command: list[str], scenario: Json) -> bool:
     """Raises ValueError if the default run fails the expectations that were taken from it."""
     verdicts = output_of(command, scenario, "--json", "-")[0]["runs"][0]["verdicts"]
-    if any(verdict["kind"] == "expectation" for verdict in verdicts):
+    if any(is_failed_expectation(verdict) for verdict in verdicts):
         raise ValueError(f"the simulator fails its own claim: {json.dumps(scenario)}")
     return any(verdict.get("warning") == "undecided" for verdict in verdicts)
 

@@ -163,7 +163,7 @@ def shrunk(workspace: Workspace) -> Iterator[tuple[str, list[str]]]:
 def reported(workspace: Workspace) -> Iterator[tuple[str, list[str]]]:
     """The library's results in each report format, and its lint warnings."""
     for name in REPORTS:
-        yield f"run --{name}", workspace.run("run", f"--{name}", "-", "scenarios")
+        yield f"run --{name}", workspace.run("run", f"--{name}", "-", "--skip-tag", "programs", "--skip-tag", "stack", "scenarios")
     yield "lint", workspace.run("lint", "scenarios")
 
 

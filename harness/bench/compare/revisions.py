@@ -95,7 +95,7 @@ def runs(tree: str, base: str) -> list[str]:
     """The verdict line of every run in the base revision's library."""
     lines = []
     for seed in ["", *SEEDS]:
-        done = votesim(tree, base, "run", *(["--seed", seed] if seed else []), "scenarios")
+        done = votesim(tree, base, "run", *(["--seed", seed] if seed else []), "--skip-tag", "programs", "--skip-tag", "stack", "scenarios")
         name = f"seed {seed}: " if seed else ""
         verdicts = [line for line in done.stdout.splitlines() if re.match(r"\w+ +[0-9a-f]{32} ", line)]
         lines += [name + line for line in sorted(verdicts, key=lambda line: line.split(None, 2)[2])]

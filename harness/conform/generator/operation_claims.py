@@ -1,4 +1,4 @@
-"""Checks the scenarios of operations.py: do real daemons do what passes --strict?
+"""Checks the scenarios of operations.py: do real daemons do what passes in the simulator?
 
 The simulator's default run gives the claims. They have three scopes:
   run      a node keeps quorum throughout, or a client gets exactly these callbacks
@@ -17,6 +17,7 @@ from harness.conform.driver import Comparison, Context, Limit
 from harness.conform.generator.operations import FAMILIES, draw_scenarios
 from harness.conform.links import write_scenario
 from harness.conform.overlaps import Result, as_expected, state_after, trace_of
+from harness.support import is_failed_expectation
 
 STEP_PERCENT_MAX = 2
 CALLS = ("trackstart", "getinfo", "setexpected", "setvotes")
@@ -92,7 +93,7 @@ def find_undecided(command: list[str], scenarios: list[Json]) -> list[bool]:
         paths = [write_scenario(Path(name, str(number)), scenario, "") for number, scenario in enumerate(scenarios)]
         verdicts = {result["scenario"]: result["verdicts"] for result in json.loads(run(command, "-j", "1", "--json", "-", *paths).stdout)["runs"]}
     for scenario in scenarios:
-        if any(verdict["kind"] == "expectation" for verdict in verdicts[scenario["scenario"]]):
+        if any(is_failed_expectation(verdict) for verdict in verdicts[scenario["scenario"]]):
             raise ValueError(f"the simulator fails its own claim: {json.dumps(scenario)}")
     return [any(verdict.get("warning") == "undecided" for verdict in verdicts[scenario["scenario"]]) for scenario in scenarios]
 
@@ -115,7 +116,7 @@ def check(family: str, seed: int, context: Context) -> list[Result] | None:
     return results
 
 
-def count_strict(results: list[list[Result]]) -> int:
+def count_decided(results: list[list[Result]]) -> int:
     """The scenarios in which no claim is undecided."""
     return sum(not any(claim.is_undecided for claim in claims) for claims in results)
 
@@ -131,7 +132,7 @@ def summary(family: str, drawn: list[list[Result] | None]) -> str:
     replaced = f" Replaced, because a real daemon aborted in the first step: {len(drawn) - len(results)}." * (None in drawn)
     claims = [claim for own in results for claim in own]
     once = sum(any(claim.failed_phases == 1 and not claim.is_undecided for claim in own) for own in results)
-    return (f"**{FAMILIES[family].title}:** {len(results)} scenarios, {count_strict(results)} of them without `undecided`; "
+    return (f"**{FAMILIES[family].title}:** {len(results)} scenarios, {count_decided(results)} of them without `undecided`; "
             f"{len(claims)} claims, {sum(claim.is_undecided for claim in claims)} of them `undecided`. "
             f"Scenarios contradicted about the whole run or the settled state: {count_contradicted(results, ('run', 'settled'))}; "
             f"about a step: {count_contradicted(results, ('step',))}; in one phase only: {once}.{replaced}")
@@ -140,9 +141,9 @@ def summary(family: str, drawn: list[list[Result] | None]) -> str:
 def limits(drawn: list[list[Result] | None]) -> list[Limit]:
     """A step may be contradicted in a few scenarios, since real daemons have rare orders of events."""
     results = [claims for claims in drawn if claims]
-    strict = count_strict(results)
+    decided = count_decided(results)
     return [Limit("scenarios contradicted about the whole run or the settled state", count_contradicted(results, ("run", "settled")), len(results)),
-            Limit("scenarios contradicted about a step", count_contradicted(results, ("step",)), strict, STEP_PERCENT_MAX * strict / 100)]
+            Limit("scenarios contradicted about a step", count_contradicted(results, ("step",)), decided, STEP_PERCENT_MAX * decided / 100)]
 
 
 COMPARISONS = {family: Comparison(partial(check, family), partial(summary, family), limits, count=50, page="accuracy.md") for family in FAMILIES}

@@ -27,7 +27,8 @@ def scenario(scripts: list[str], steps: list[Step], transport: str = "udpu") -> 
     """Node N runs the program cN with the Nth script, which begins when all have joined."""
     programs = {f"c{node}": {"node": node, "run": ["./traffic_client", f"members:{len(scripts)}", *script.split()]}
                 for node, script in enumerate(scripts, 1)}
-    return {"scenario": "traffic", "tags": ["cannot-fail"], "cluster": {"nodes": len(scripts)}, "totem": {"transport": transport},
+    tags = ["cannot-fail", "program-running", "program-killed"]  # the caller checks what the programs print, and crashes their nodes
+    return {"scenario": "traffic", "tags": tags, "cluster": {"nodes": len(scripts)}, "totem": {"transport": transport},
             "programs": programs, "steps": [{"start": "all"}, *({"run": name} for name in programs), *steps]}
 
 

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from harness.support import votesim
+from harness.support import is_failed_expectation, votesim
 
 START = "start: all"
 TRACK = "trackstart: {node: 1, client: a}"
@@ -190,7 +190,7 @@ def first_verdict(program, directory, cluster: str, steps: list[str], expect: st
     done = votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=directory)
     assert done.returncode == 1, done.stderr
     verdict = next(verdict for verdict in json.loads((directory / "r.json").read_text())["runs"][0]["verdicts"]
-                   if verdict["kind"] == "expectation" and "warning" not in verdict and "rule" not in verdict)
+                   if is_failed_expectation(verdict))
     assert ("\n  why       " in done.stderr) == ("why" in verdict)
     return verdict
 

@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from harness.mutation.faulty_builds import Executable
-from harness.support import ROOT, votesim
+from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, votesim
 from harness.votesim import Cluster, InputError
 
 COROSYNC = "/usr/sbin/corosync"
@@ -49,7 +49,7 @@ def failures(run):
 
 
 def test_the_library_gives_the_same_results_on_both_cores(program):
-    (status, real), (_, built_in) = results(program, "--real-core", "scenarios"), results(program, "scenarios")
+    (status, real), (_, built_in) = results(program, "--real-core", *LIBRARY_WITHOUT_PROGRAMS), results(program, *LIBRARY_WITHOUT_PROGRAMS)
     by_name = {(run["path"], run["scenario"], run["variant"]): run for run in built_in["runs"]}
     assert status == 0 and len(real["runs"]) > 750
     assert real["core"]["kind"] == "real" and built_in["core"] == {"kind": "built-in", "version": "3.1.7"}

@@ -353,7 +353,8 @@ def test_the_page_in_a_browser(program, folder, page):
         missing("chromium", "chromium")
     assert votesim(program, "run", "--only", "partition-384-nodes", "--report", "big", f"{ROOT}/scenarios/partitions/big-clusters.yaml", cwd=folder).returncode == 0
     assert votesim(program, "run", "-j", "2", "--report", "library", "splits", "trial", f"{ROOT}/scenarios/", cwd=folder).returncode == 1
-    assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage #1", "scenarios", cwd=ROOT).returncode == 0
+    assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage #1", "--skip-tag", "programs", "scenarios",
+                   cwd=ROOT).returncode == 0
     for name in ("split-brain", "rolling-restart", "lost-server", "halves"):
         assert votesim(program, "run", "--report", f"{folder}/{name}", f"{name}.yaml", cwd=f"{ROOT}/harness/tests/reports/inputs").returncode == 1
     (folder / "stuck.yaml").write_text(STUCK)

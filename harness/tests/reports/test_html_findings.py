@@ -67,7 +67,7 @@ def test_the_library_and_planted_bugs_in_a_browser(program, tmp_path):
     npm("reports/html")
     need("chromium", "chromium")
     watched_library(tmp_path)
-    assert votesim(program, "run", "-q", "--report", "watched", "scenarios", cwd=tmp_path).returncode == 1
+    assert votesim(program, "run", "-q", "--report", "watched", "--skip-tag", "programs", "scenarios", cwd=tmp_path).returncode == 1
     planted_bugs.build(tmp_path, "-g")
     assert votesim(program, "run", "--programs", "--report", "planted", "elect.yaml", cwd=tmp_path).returncode == 1
     report_of(program, tmp_path, "scenario: largest\ncluster: {nodes: 384}\nsteps:\n  - start: all\n  - isolate: 1\n    expect: {quorate: true}\n", "largest")

@@ -6,7 +6,7 @@ import pytest
 
 from harness.tests.data.recordings import releases
 from harness.tests.data.recordings.releases import TIMINGS, corrected_results, with_timing
-from harness.support import votesim
+from harness.support import fails_apart_from_warnings, votesim, was_warning
 from harness.tests.sizes import sampled
 
 RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in releases.STORED.glob("*.tar.xz"))
@@ -28,12 +28,10 @@ def verdicts_apart_from_warnings(report):
     """Up to 1.6.0, warnings and undeclared hazards did not fail a run. All other verdicts must be the stored ones."""
     results = json.loads(report)
     for run in results["runs"]:
-        former = [each for each in run["verdicts"] if each["kind"] == "expectation" and ("warning" in each or {"rule", "step"} <= each.keys())]
-        assert run["failed"] or not former
-        for each in former:
+        assert run["failed"] == (fails_apart_from_warnings(run) or any(map(was_warning, run["verdicts"])))
+        run["failed"] = fails_apart_from_warnings(run)
+        for each in filter(was_warning, run["verdicts"]):
             each["kind"] = "warning" if "warning" in each else "hazard"
-        if former:
-            run["failed"] = run["stuck"] is not None or any(each["kind"] in ("expectation", "breach") for each in run["verdicts"])
     return releases.verdicts(json.dumps(results))
 
 

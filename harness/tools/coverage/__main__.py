@@ -19,7 +19,7 @@ import sys
 import time
 
 from harness.tools.coverage import ASSERTIONS
-from harness.support import BUILD, BUILT, ROOT, make
+from harness.support import BUILD, BUILT, LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
 FOLDER = os.path.join(BUILD, "coverage")
 TRACEFILE = os.path.join(FOLDER, "votesim.info")
@@ -49,7 +49,8 @@ def commands(program: str) -> list[list[str]]:
 
     tests = [[path] for path in sorted(glob.glob(f"{FOLDER}/**/*_test", recursive=True), key=rank)]
     # The whole library once, as it is run; the rest where clusters are small, so that 384 nodes are not traced at -O0.
-    tests += [[program, "run", "-j", "2", "--junit", f"{FOLDER}/junit.xml", "--coverage", f"{FOLDER}/semantic", "--report", f"{FOLDER}/semantic", "scenarios/"],
+    tests += [[program, "run", "-j", "2", "--junit", f"{FOLDER}/junit.xml", "--coverage", f"{FOLDER}/semantic", "--report", f"{FOLDER}/semantic",
+               *LIBRARY_WITHOUT_PROGRAMS],
               [program, "run", "--seed", "1", "-q", *(f"scenarios/{name}" for name in SMALL)],
               [program, "run", "--trace-all", "--trace", "/dev/null", *(f"scenarios/{name}" for name in SMALL)],
               [program, "check", "scenarios/"], [program, "check", "--json", "scenarios/"],
@@ -139,7 +140,7 @@ def semantic() -> bool:
     """What the scenario library covers; whether that is enough is told by votesim."""
     make("all")
     done = subprocess.run(["./votesim", "run", "-q", "-j", str(JOBS), "--coverage", f"{FOLDER}/semantic", "--report", f"{FOLDER}/semantic",
-                           "--coverage-min", "reports/coverage.minimum", "scenarios/"], cwd=ROOT, capture_output=True, text=True)
+                           "--coverage-min", "reports/coverage.minimum", *LIBRARY_WITHOUT_PROGRAMS], cwd=ROOT, capture_output=True, text=True)
     print(done.stdout[done.stdout.find("coverage of "):], done.stderr, sep="", end="")
     return done.returncode == 0
 
