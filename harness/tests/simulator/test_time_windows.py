@@ -203,10 +203,15 @@ def test_with_udpu_a_resume_may_make_a_lone_peer_form_its_ring_again(run, nodes,
     assert (done.failures, ids(done)) == ([], expected)
 
 
-@pytest.mark.parametrize("head, before", [(KNET, "{stop: 1}, {wait: 5s}, {pause: 2}, {wait: 9s}, {resume: 2, "), ("", "{pause: 1}, {resume: 1, ")])
-def test_only_seeds_show_the_other_rings_after_a_resume_without_a_time(run, head, before):
+@pytest.mark.parametrize("race, head, before", [
+    ("token-in-socket", KNET, "{stop: 1}, {wait: 5s}, {pause: 2}, {wait: 9s}, {resume: 2, "),
+    ("rejoin", "", "{pause: 1}, {resume: 1, "),
+    ("rejoin", "", "{freeze: 1}, {resume: 1, "),
+])
+def test_a_resume_without_a_time_has_the_same_races(run, race, head, before):
     steps = TRACK + before + "expect: {callbacks: {app: [nodelist, quorum]}}}"
-    assert run(steps, "--strict", head=head, cluster="{nodes: 2}").returncode == 0
+    done = run(steps, head=head, cluster="{nodes: 2}")
+    assert (done.failures, ids(done)) == ([], {race})
     assert run(steps, "--seeds", "1..60", head=head, cluster="{nodes: 2}").failures
 
 

@@ -167,13 +167,6 @@ static uint64_t gives_up_ns(const struct world *world, uint32_t slot, uint32_t c
 	return lost_ns < ring->resent_ns ? lost_ns : NEVER_NS;
 }
 
-static bool step_has_own_time(const struct world *world)
-{
-	const struct step *step = &world->scenario->steps[state_of(world)->script.step];
-
-	return !step->settle || step->for_ns;
-}
-
 /*
  * Can a lone node that resumes get its token before it handles the timeout? With knet, other threads deliver it, and real
  * daemons did so in 9 of 40 pauses. With udpu it must be on its way, which takes a slow path.
@@ -207,7 +200,7 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 		}
 	}
 	if (forms_anew && may_find_token(world, slot))
-		forms_anew = !(step_has_own_time(world) ? race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2) : world_pick(world, 2, CHOOSE_WINDOW));
+		forms_anew = !race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2);
 	if (forms_anew)
 		ring->flags |= RING_REFORM;
 	ring->broken_ns = NEVER_NS;
@@ -755,13 +748,12 @@ static bool goes_alone_first(struct world *world, const struct component *found)
 
 /*
  * With udpu, a node that resumes and gives up its only peer makes that peer form its ring again: real daemons did so in 16 of
- * 24 pauses. After a resume without a time of its own, this stays a choice of seeds, like the other steps of a merge.
+ * 24 pauses.
  */
 static bool peer_forms_again(struct world *world, const struct component *found)
 {
 	return !world->knet && found->size == 2 && found->rings == 2 && has_resumed_node(world, found) &&
-	       step_has_own_time(world) && windows_are_chosen(world) &&
-	       race_ask(world, DOUBT_REJOIN, CHOOSE_WINDOW, 2);
+	       windows_are_chosen(world) && race_ask(world, DOUBT_REJOIN, CHOOSE_WINDOW, 2);
 }
 
 static void form_component(struct world *world, uint32_t component)
