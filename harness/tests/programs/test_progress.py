@@ -28,7 +28,7 @@ def check(program, tmp_path, steps, *options, nodes=3, cluster=None, **keys):
 def blamed(done):
     """The instances that a violation names; "" if progress was not checked; None if it holds."""
     text = done.stdout + done.stderr
-    found = re.findall(r"undisturbed and in a majority: (.*)", text)
+    found = re.findall(r"undisturbed and in a (?:majority|quorate partition): (.*)", text)
     assert done.returncode == len(found) and not (found and NOT_CHECKED in text), text
     return found[0] if found else "" if NOT_CHECKED in text else None
 
@@ -82,6 +82,30 @@ def test_the_majority_is_of_instances_not_of_nodes(program, tmp_path):
     programs = {"app": daemon(node=[1, 2, 3])}
     assert blamed(check(program, tmp_path, [{"crash": [1, 2]}, LONG], nodes=5, programs=programs)) == ""
     assert blamed(check(program, tmp_path, [{"crash": [4, 5]}, ONCE], nodes=5, programs=programs)) == "app@1 app@2 app@3"
+
+
+TWO_NODE = {"quorum": {"two_node": 1}}
+CLIENT = "corosync-quorumtool -s; exec sleep 9999"
+
+
+@pytest.mark.parametrize("nodes, cluster, script, faults, instances", [
+    *((2, TWO_NODE, "exec sleep 9999", [{fault: 2}], "app@1") for fault in ("crash", "stop", "kill", "freeze", "pause", "isolate")),
+    (2, {"quorum": {"device": {"model": "net", "votes": 1}}, "qnetd": True}, "exec sleep 9999", [{"crash": 1}], "app@2"),
+    (4, {"quorum": {"auto_tie_breaker": 1}}, "exec sleep 9999", [{"partition": [[1, 2], [3, 4]]}], "app@1 app@2"),
+    (3, {"quorum": {"device": {"model": "net", "votes": 2, "net": {"algorithm": "lms"}}}, "qnetd": True}, CLIENT, [{"crash": [1, 2]}], "app@3"),
+    # It has no quorum; it may count a majority of its own; it cannot know that its peer has died.
+    (2, {}, CLIENT, [{"crash": 2}], ""),
+    (3, {"quorum": {"device": {"model": "net", "votes": 2, "net": {"algorithm": "lms"}}}, "qnetd": True}, "exec sleep 9999", [{"crash": [1, 2]}], ""),
+    (2, TWO_NODE, CLIENT, [{"signal": {"app@2": "KILL"}}], ""),
+], ids=json.dumps)
+def test_a_quorate_partition_must_move_without_a_majority(program, tmp_path, nodes, cluster, script, faults, instances):
+    def result(line):
+        done = check(program, tmp_path, [{"wait": "1s"}, *faults, TWICE], nodes=nodes, cluster=cluster, tags=["H3"],
+                     programs={"app": daemon(line), "other": daemon(script)})
+        return blamed(done)
+
+    assert result(script) == instances
+    assert result(script.replace("exec sleep 9999", "while sleep 5; do echo moved; done")) == (None if instances else "")
 
 
 @pytest.mark.parametrize("other, fault, instances", [

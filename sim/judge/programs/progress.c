@@ -2,7 +2,7 @@
  * The clock of `progress` runs only while the programs have no excuse:
  *
  * 1. Some partition is settled and quorate, and every other machine is either fully reachable or fully cut off.
- * 2. It has a majority of the watched instances, and of each other program, on which they may depend.
+ * 2. It has enough of the watched instances, and of each other program, on which they may depend: see are_enough().
  * 3. No fault has touched any instance in it for `every`.
  *
  * Any fault and any new ring resets the clock. A search injects faults as steps, so they need no special treatment.
@@ -119,6 +119,16 @@ static uint32_t silent_program_plus_one(const struct judge *judge)
 	return watch->line_program_plus_one;
 }
 
+static bool is_majority(const struct judge *judge)
+{
+	int32_t lead = 0;
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (is_watched(judge, i))
+			lead += watch_of(judge)->instances[i].is_counted ? 1 : -1;
+	return lead > 0;
+}
+
 /* Reports a silence when it ends, because its length tells a slow recovery from none. */
 static void end_silence(const struct judge *judge)
 {
@@ -148,7 +158,7 @@ static void end_silence(const struct judge *judge)
 	say(verdict.came, watch->line_program_plus_one ? "; the last one before:\n" : ", and none before");
 	if (watch->line_program_plus_one)
 		append_quote(verdict.came, judge, watch->line_program_plus_one - 1, watch->line_ns, watch->line);
-	say(verdict.came, ";\nundisturbed and in a majority:");
+	say(verdict.came, ";\nundisturbed and in a %s:", is_majority(judge) ? "majority" : "quorate partition");
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (watch->instances[i].is_counted && is_watched(judge, i))
 			say(verdict.came, " %s%s", scenario->programs[i].name,
@@ -186,7 +196,7 @@ bool progress_was_tested(const struct judge *judge, uint32_t number, struct unte
 	claim->at = judge->scenario->progress->at;
 	say(claim->reason, "progress was not checked: its clock never ran for ");
 	say_seconds(claim->reason, judge->scenario->progress->every_ns / SCENARIO_MS);
-	claim->fix = "it runs while a settled, quorate partition has a majority of each program's instances, and no "
+	claim->fix = "it runs while a settled, quorate partition has enough of each program's instances, and no "
 		     "fault has touched them for 'every': wait longer, or lower 'every'";
 	return watch_of(judge)->is_checked;
 }
@@ -264,31 +274,66 @@ static bool is_present(const struct judge *judge, uint32_t first, uint32_t progr
 	       is_in_partition(judge, first, machine_of(judge, program));
 }
 
-static bool has_majorities(const struct judge *judge, uint32_t first)
+struct head_count { /* of the watched instances, or of those of one program */
+	uint32_t present, missing;
+	bool lacks_member; /* an instance is missing although its node is in the partition */
+	bool uses_corosync, has_group;
+};
+
+static void count_instance(const struct judge *judge, uint32_t first, uint32_t program, struct head_count *heads)
+{
+	const struct instance_record *record = instance_record(judge, program);
+	const uint32_t declared = judge->scenario->programs[program].node;
+
+	if (is_present(judge, first, program)) {
+		heads->present++;
+		heads->uses_corosync |= record->causes.has_had_client;
+		heads->has_group |= record->has_joined;
+		return;
+	}
+	heads->missing++;
+	heads->lacks_member |= declared >= judge->scenario->node_count || is_in_partition(judge, first, declared);
+}
+
+/*
+ * A majority must always work. Where quorum has decided which side goes on, a half must work too, as with two_node. Less
+ * than a half must work only if the program asks corosync, because it may otherwise count a majority of its own. Quorum
+ * says nothing about an instance that has died on a member; only a process group reports that.
+ */
+static bool are_enough(const struct judge *judge, const struct head_count *heads)
+{
+	if (heads->present > heads->missing)
+		return true;
+	if (!watch_of(judge)->has_corosync || !heads->present)
+		return false;
+	if (heads->present == heads->missing)
+		return !heads->lacks_member || heads->has_group;
+	return !heads->lacks_member && heads->uses_corosync;
+}
+
+static bool has_enough_instances(const struct judge *judge, uint32_t first)
 {
 	const struct scenario_program *programs = judge->scenario->programs;
 	const uint32_t count = judge->scenario->program_count;
-	int32_t watched_lead = 0,
-		lead = 0; /* present instances minus missing ones: the watched; those of one program */
+	struct head_count watched = {0}, of_program = {0};
 	bool is_needed = false;
 
 	for (uint32_t i = 0; i < count; i++) {
-		const int32_t vote = is_present(judge, first, i) ? 1 : -1;
-
 		if (is_watched(judge, i))
-			watched_lead += vote;
+			count_instance(judge, first, i, &watched);
 		if (is_running(judge, i) || watch_of(judge)->instances[i].exit != EXIT_FINISHED) {
-			lead += vote;
+			count_instance(judge, first, i, &of_program);
 			is_needed |= !is_watched(judge, i);
 		}
 		if (i + 1 < count && programs[i].instance_of &&
 		    programs[i + 1].instance_of == programs[i].instance_of)
 			continue;
-		if (is_needed && lead <= 0)
+		if (is_needed && !are_enough(judge, &of_program))
 			return false;
-		lead = is_needed = 0;
+		of_program = (struct head_count){0};
+		is_needed = false;
 	}
-	return watched_lead > 0;
+	return are_enough(judge, &watched);
 }
 
 /* ---- faults ---- */
@@ -471,7 +516,8 @@ static void review_clock(const struct judge *judge)
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (is_running(judge, i))
 			follow_lasting_faults(judge, i);
-	while (first < scenario->node_count && !(is_settled_partition(judge, first) && has_majorities(judge, first)))
+	while (first < scenario->node_count &&
+	       !(is_settled_partition(judge, first) && has_enough_instances(judge, first)))
 		first++;
 	if (first == scenario->node_count || watch->has_link_fault)
 		earliest_ns = NEVER_NS;
