@@ -44,3 +44,37 @@ const char *command_line_for_shell(const char *const *arguments)
 	return strcmp(arguments[0], SHELL_PATH) == 0 && arguments[1] && strcmp(arguments[1], "-c") == 0 ? arguments[2]
 													: NULL;
 }
+
+static bool is_name_at(const char *line, const char *at, const char *name)
+{
+	const size_t length = strlen(name);
+
+	return length && (at == line || strchr("/" WORD_SEPARATORS SHELL_CHARACTERS, at[-1])) &&
+	       strncmp(at, name, length) == 0 && strchr(WORD_SEPARATORS SHELL_CHARACTERS, at[length]);
+}
+
+bool command_line_has_in_background(const char *line, const char *name)
+{
+	bool has_name = false; /* the current pipeline */
+	char quote = '\0';
+
+	for (const char *at = line; *at; at++) {
+		has_name |= is_name_at(line, at, name);
+		if (at[1] && ((*at == '\\' && quote != '\'') || (strchr("<>", *at) && at[1] == '&'))) {
+			at++;
+		} else if (quote) {
+			if (*at == quote)
+				quote = '\0';
+		} else if (*at == '"' || *at == '\'') {
+			quote = *at;
+		} else if (strchr("&|", *at) && at[1] == *at) {
+			has_name = false;
+			at++;
+		} else if (*at == '&' && has_name) {
+			return true;
+		} else if (strchr("&;\n", *at)) {
+			has_name = false;
+		}
+	}
+	return false;
+}

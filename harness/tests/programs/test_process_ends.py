@@ -114,6 +114,41 @@ def test_which_ends_have_a_reason(run, line, steps, verdicts):
     assert list(run({"s": watched(line, steps)})["s"]) == verdicts
 
 
+MISSING = ["./missing 2>&1 | logger", "missing 2>&1 | logger", "./missing 2>&1 | tee /run/log | logger", "./missing | cat; sleep 99",
+           "./missing 2>&1 | while read line; do :; done", "timeout 99 ./missing 2>&1 | cat", "/etc/passwd 2>&1 | cat", "./missing & wait",
+           "nohup ./missing >/dev/null 2>&1 & sleep 99", "./missing; sleep 99", "missing; sleep 99", "(./missing); true", "./missing || true",
+           "while :; do missing; sleep 1; done", "sleep 2; ./missing 2>/dev/null | cat", "sh -c './missing | cat'"]
+FAILING = ["ls /missing 2>&1 | logger", "ls /missing | grep word | cat", "sleep 2; ls /missing | cat", "ls /missing | cat; rm -f /run/pid",
+           "ls /missing & wait", "ls /missing 2>&1 | logger & sleep 99", "perl -e 'sleep 2; exit 3' & wait", "sh -c 'ls /missing | cat'"]
+SOUND = ["ls / 2>&1 | logger", "yes | head -1", "ls /missing | cat; sleep 99", "ls /missing; sleep 9 & wait", "ls /missing || sleep 9 & wait",
+         "command -v missing || sleep 99", "echo 'missing: not found'; sleep 99", "while ls /missing | grep -q word; do sleep 1; done",
+         "sh -c 'count=$(ls /missing | wc -l); rm -f /run/pid'", "sh -c 'missing --version; sleep 99'", "timeout 1 sleep 9 & wait",
+         "sh -c 'ls /missing; echo set up' 2>&1 | logger", "(ls /missing; echo set up) | cat",
+         "sleep 9 & sleep 1; kill $!; wait", "until corosync-quorumtool -s | grep 'Quorate: *No'; do sleep 1; done"]
+
+
+@pytest.mark.parametrize("backend", ["built-in", "preload"])
+@pytest.mark.parametrize("keys", [{}, {"seed": 1}], ids=json.dumps)
+def test_a_shell_hides_no_program_that_fails_to_start(run, backend, keys):
+    found = run({f"s{i}": watched(line, [{"stop": [2, 3]}, {"wait": "6s"}]) | keys for i, line in enumerate(MISSING + FAILING + SOUND)}, backend)
+    wrong = {line: list(each) for line, each in zip(MISSING + FAILING + SOUND, found.values()) if list(each) != ["program-failed"] * (line not in SOUND)}
+    assert not wrong, json.dumps(wrong)
+
+
+@pytest.mark.parametrize("line, expect, verdicts", [
+    ("ls /missing | cat", {"output_exclude": ["panic"]}, ["program-failed"]),
+    ("./missing | cat", {"exit": 0}, ["program-failed"]),
+    ("ls /missing | wc -l", {"output": ["0"]}, []),
+    ("corosync-quorumtool -s | grep -q 'Quorate: *No'", {"exit": 0}, []),
+    ("missing || echo fallback", {"output": ["fallback"]}, []),
+    ("true; missing", {"exit": 127}, []),
+    ("./missing; exit $?", {"output_exclude": ["panic"]}, [None]),  # the failure to execute it, and no warning beside that
+])
+def test_a_command_fails_before_a_pipe_unless_its_result_is_expected(run, line, expect, verdicts):
+    steps = [{"stop": [2, 3]}, {"run": {"node": 1, "command": line}, "expect": expect}]
+    assert list(run({"s": watched("sleep 99", steps)})["s"]) == verdicts
+
+
 @pytest.mark.parametrize("pause, verdicts", [(2, []), (9, ["early-exit"])])
 def test_a_start_without_quorum_is_a_reason_for_the_grace_period(run, pause, verdicts):
     """A client of libcpg never reads that quorum has come."""

@@ -1,10 +1,12 @@
 #include "sim/judge/programs/lifecycle.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
+#include "sim/scenario/command_line.h"
 
 #define LIBQB_WAIT_NS (2000 * SCENARIO_MS) /* while libqb waits for a reply, it checks its connection this often */
 
@@ -184,6 +186,8 @@ static struct process_end describe_end(const struct judge *judge, const struct i
 		.is_orphan = (tree->orphans & own) != 0,
 		.feeds_pipe = event->feeds_pipe,
 		.was_dismissed = event->was_dismissed,
+		.is_line_command = ended->is_line_command,
+		.is_from_start = ended->started_ns - record->started_ns <= PIPELINE_LAG_NS,
 		.follows_exit = now_ns - record->process_ended_ns <= PIPELINE_LAG_NS,
 	};
 
@@ -223,6 +227,41 @@ static void note_success(const struct judge *judge, struct instance_record *reco
 	record->has_quit |= follows_change;
 }
 
+static bool is_brief(const struct process_end *end)
+{
+	return end->lifetime_ns <= PIPELINE_LAG_NS;
+}
+
+/*
+ * Of the brief failures in one pipeline, the first is the cause. If its last command fails too, the shell has learned of
+ * a failure, as in `while ./status | grep -q ok`.
+ */
+static void follow_pipeline(const struct judge *judge, struct instance_record *record, const struct process_end *end,
+			    const struct process_record *ended)
+{
+	if (!end->feeds_pipe) {
+		if (is_brief(&record->piped_end))
+			record->piped_end.status = 0;
+	} else if (!is_brief(end) || !has_just_failed(judge, &record->piped_end)) {
+		record->piped_end = *end;
+		record->piped_serial = ended->serial;
+		record->piped_parent = ended->parent;
+		record->has_reader_ended = 0;
+	}
+}
+
+/* A script that goes on to another command has only asked a tool, as in `count=$(grep word file | wc -l)`. */
+static void note_next_command(struct instance_record *record, uint32_t child)
+{
+	if (!record->has_reader_ended || !is_brief(&record->piped_end) || record->piped_end.is_line_command)
+		return;
+	for (uint32_t i = 1; i < INSTANCE_PROCESSES; i++)
+		if (i != child && record->tree.living & process_mask(i) &&
+		    record->tree.processes[i].serial > record->piped_serial)
+			return;
+	record->piped_end.status = 0;
+}
+
 /* A parent that learns of the failure decides the instance's status itself. */
 static void record_process_end(const struct judge *judge, struct instance_record *record,
 			       const struct program_event *event)
@@ -239,16 +278,43 @@ static void record_process_end(const struct judge *judge, struct instance_record
 		record->knows_first_end = event->is_exact && event->status != PROCESS_STATUS_UNKNOWN;
 		return;
 	}
+	record->has_reader_ended |= tree->processes[event->process].serial > record->piped_serial;
+	/* In `./script | logger`, the script has learned the status of each of its commands. */
+	if (!end.status && end.feeds_pipe && event->process == record->piped_parent && is_brief(&record->piped_end))
+		record->piped_end.status = 0;
 	if (!end.status || record->has_lost_power)
 		return;
-	if (end.feeds_pipe && end.lifetime_ns > PIPELINE_LAG_NS)
-		record->piped_end = end;
+	follow_pipeline(judge, record, &end, &tree->processes[event->process]);
 	if (!is_failure(judge, &end))
 		return;
 	note_failure(judge, record, end);
 	record->changes |= LIFE_FAILS;
 	if (end.is_orphan)
 		record->status = end.status;
+}
+
+/* The first process executes the shell of its command line, and may then replace that by `exec`. */
+static void note_executable(const struct judge *judge, struct instance_record *record, uint32_t process)
+{
+	const bool is_start = is_first_process(record, process) && !record->has_executed;
+
+	record->has_executed |= is_start;
+	record->tree.processes[process].is_line_shell =
+		is_start && command_line_for_shell(judge->scenario->programs[judge->seen->context].arguments);
+}
+
+/* dash starts no process for a command that is not in PATH, so only its message shows that failure. */
+static void note_missing_command(const struct judge *judge, struct instance_record *record, uint32_t writer)
+{
+	const struct process_record *shell = &record->tree.processes[writer];
+	struct process_end end = {.status = 127, .is_line_command = 1};
+
+	if (!shell->is_line_shell || fnmatch("/bin/sh: [0-9]*: *: not found", judge->seen->text, 0) != 0 ||
+	    !is_failure(judge, &end))
+		return;
+	memcpy(end.name, shell->name, sizeof end.name);
+	note_failure(judge, record, end);
+	record->changes |= LIFE_FAILS;
 }
 
 static void note_crash(const struct judge *judge, struct instance_record *record, const struct program_event *event)
@@ -306,8 +372,14 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 		note_start(judge, record);
 		break;
 	case PROGRAM_PRINTS:
+		record->is_mute = 0;
+		note_missing_command(judge, record, event->process);
+		break;
 	case PROGRAM_CLOSES_OUTPUT:
-		record->is_mute = event->kind == PROGRAM_CLOSES_OUTPUT;
+		record->is_mute = 1;
+		break;
+	case PROGRAM_EXECUTES:
+		note_executable(judge, record, event->process);
 		break;
 	case PROGRAM_SPINS:
 	case PROGRAM_RETRIES_HOT:
@@ -328,6 +400,7 @@ static void note_life(const struct judge *judge, struct instance_record *record,
 	case PROGRAM_FORKS:
 		if (!record->first_serial && !event->parent)
 			record->first_serial = record->tree.serials;
+		note_next_command(record, event->process);
 		break;
 	case PROGRAM_LOSES_PROCESS:
 		if (event->process)

@@ -87,7 +87,11 @@ struct instance_record {
 	uint8_t knows_first_end; /* so any crash of its first process has had its own event */
 	uint8_t has_quit;        /* a daemon has exited with 0 right after it had learned of a change */
 	uint8_t renews_clients;  /* one has done so at another time */
-	uint8_t padding[4];
+	uint8_t has_executed;    /* its first process has become the program, or the shell of its command line */
+	uint8_t padding[5];
+	uint8_t has_reader_ended; /* these three are of the process of piped_end */
+	uint8_t piped_parent;
+	uint32_t piped_serial;
 };
 
 size_t lifecycle_size(const struct scenario *scenario);

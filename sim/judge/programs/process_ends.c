@@ -5,7 +5,11 @@
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/scenario/command_line.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/scenario/stepwise.h"
+
+#define STATUS_TIMED_OUT 124u /* of timeout(1) */
 
 /* ---- what an instance has met ---- */
 
@@ -148,6 +152,53 @@ static bool is_end_expected(const struct judge *judge, uint32_t program, const s
 
 /* ---- the reason ---- */
 
+static bool is_terminated(const struct process_end *end)
+{
+	return end->was_dismissed || end->status == 128 + SIGTERM || end->status == 128 + SIGINT ||
+	       end->status == PROCESS_STATUS_UNKNOWN;
+}
+
+/* The scenario then decides whether the program has done its job, as with `corosync-quorumtool -s | grep -q No`. */
+static bool is_result_expected(const struct judge *judge, uint32_t program)
+{
+	const struct exit_pattern *pattern = next_exit_expected(judge, program);
+	const struct step *step = judge_step(judge, judge->check->step);
+
+	if (pattern && pattern->status != STATUS_RUNNING && !judge->scenario->programs[program].boots)
+		return true;
+	if (judge->scenario->programs[program].name)
+		return false;
+	for (uint32_t i = 0; step && i < step->expect.output_count; i++)
+		if (step->expect.outputs[i].program == program)
+			return true;
+	return scenario_is_stepwise(judge->scenario);
+}
+
+/*
+ * A shell drops the status of most commands, so a program that never ran would satisfy each claim that forbids something.
+ * However short its life, these are failures:
+ *
+ * 1. A command of the command line cannot be executed.
+ * 2. A command of the command line fails in the background.
+ * 3. A process fails before a pipe, and the instance ends with it. But a later call of a tool such as
+ *    corosync-quorumtool has given an answer, on which a loop may end.
+ */
+static bool is_hidden_by_shell(const struct judge *judge, uint32_t program, const struct process_end *end)
+{
+	const char *line = command_line_for_shell(judge->scenario->programs[program].arguments);
+	const bool is_unexecuted = end->is_line_command && (end->status == 126 || end->status == 127);
+
+	if (is_unexecuted && end->feeds_pipe)
+		return true;
+	if (!end->status || is_terminated(end) || end->status == 128 + SIGPIPE || is_result_expected(judge, program))
+		return false;
+	if (is_unexecuted || (end->is_line_command && end->status != STATUS_TIMED_OUT &&
+			      command_line_has_in_background(line, end->name)))
+		return true;
+	return end->feeds_pipe && !instance_lives(instance_record(judge, program)) &&
+	       (!end->is_of_client || end->is_from_start);
+}
+
 /*
  * 1. A process that soon ends is a tool, whose status is an answer.
  * 2. One that is terminated, or that the instance itself ends by any signal, is a helper, as in `timeout 5 ./monitor`, or in `sleep 99 & ./daemon; kill $!`.
@@ -157,23 +208,23 @@ static bool is_end_expected(const struct judge *judge, uint32_t program, const s
 static bool is_of_daemon(const struct instance_record *record, const struct process_end *end)
 {
 	const bool is_lasting = end->lifetime_ns > PIPELINE_LAG_NS;
-	const bool is_terminated = end->was_dismissed || end->status == 128 + SIGTERM ||
-				   end->status == 128 + SIGINT || end->status == PROCESS_STATUS_UNKNOWN;
 
 	if (end->feeds_pipe && end->status == 128 + SIGPIPE && !end->is_of_oldest) /* its reader has had enough */
+		return false;
+	if (end->feeds_pipe && end->status == PROCESS_STATUS_UNKNOWN && !is_lasting) /* the same, noticed late */
 		return false;
 	if (end->is_orphan && end->is_of_client)
 		return end->is_of_oldest ||
 		       (record->tree.clients & record->tree.living ? end->client_ns > PIPELINE_LAG_NS : is_lasting);
 	if (end->is_of_oldest)
-		return !(is_lasting && is_terminated && end->follows_exit && end->status != 128 + record->signal);
+		return !(is_lasting && is_terminated(end) && end->follows_exit && end->status != 128 + record->signal);
 	if (!is_lasting)
 		return false;
 	if (end->feeds_pipe && !instance_lives(record))
 		return end->status != PROCESS_STATUS_UNKNOWN;
 	if (end->is_of_client)
-		return !is_terminated && end->client_ns > TOOL_LIFETIME_NS;
-	return !is_terminated && end->is_orphan && !record->causes.has_had_client;
+		return !is_terminated(end) && end->client_ns > TOOL_LIFETIME_NS;
+	return !is_terminated(end) && end->is_orphan && !record->causes.has_had_client;
 }
 
 static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
@@ -214,7 +265,7 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 	const bool has_rules = declared->grace_ns && declared->node < judge->check->node_count;
 
 	if (!end->is_crash && !end->is_of_first && !end->is_of_instance &&
-	    !(declared->name && is_of_daemon(record, end)))
+	    !(declared->name && is_of_daemon(record, end)) && !is_hidden_by_shell(judge, program, end))
 		return END_OF_HELPER;
 	if (programs_are_ending(judge) || record->has_lost_power || is_caused_by_signal(record, end) ||
 	    (has_rules && record->is_terminated))

@@ -30,6 +30,7 @@ static void add_child(struct process_tree *tree, const struct program_event *eve
 	struct process_record *child = &tree->processes[event->process];
 
 	*child = (struct process_record){.started_ns = now_ns, .serial = ++tree->serials, .parent = (uint8_t)parent};
+	child->is_line_shell = child->is_line_command = parent && tree->processes[parent].is_line_shell;
 	memcpy(child->name, tree->processes[parent].name, sizeof child->name);
 	tree->living |= process_mask(event->process);
 	tree->orphans =
