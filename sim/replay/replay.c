@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/stage/sometimes_tally.h"
 
 #define INTERVAL_FIRST 32u
 
@@ -49,11 +50,12 @@ static void survey_run(struct replay *replay, const struct run_options *options)
 {
 	struct survey survey = {.replay = replay};
 	struct run_options keeping = *options;
+	struct sometimes_tally tally = {0};
 	struct run *run;
 	uint32_t dated = 0;
 	bool more = true;
 
-	keeping.keeps_all_inputs = true;
+	keeping.keeps_all_inputs = keeping.tries_choices = true;
 	run = run_begin(replay->scenario, &keeping, &replay->result);
 	stage_observe(run_stage(run), (struct observer){.ctx = &survey, .observe = survey_observe});
 	while (more) {
@@ -66,6 +68,8 @@ static void survey_run(struct replay *replay, const struct run_options *options)
 		if (!replay->steps[i].ended)
 			replay->steps[i].end = replay->events;
 	run_end(run);
+	sometimes_tally_add(&tally, replay->result.sometimes);
+	sometimes_fail_unreached(&tally, 1, &replay->result);
 	date_verdicts(replay, &dated, survey.event);
 }
 
