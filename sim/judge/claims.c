@@ -1,5 +1,7 @@
 #include "sim/judge/claims.h"
 
+#include "sim/scenario/expect_keys.h"
+
 const char *claim_name(enum claim_kind kind)
 {
 	static const char *const names[CLAIM_KIND_COUNT] = {[CLAIM_CLIENT_RULES] = "client_rules",
@@ -36,4 +38,28 @@ bool claim_is_made(const struct scenario *scenario, enum claim_kind kind, uint32
 	default:
 		return true;
 	}
+}
+
+static bool has_condition_at(const struct expectation *always, struct position at)
+{
+	for (enum expect_key key = 0; always && key < EXPECT_KEY_COUNT; key++)
+		for (uint32_t i = 0; i < expect_count(always, key); i++) {
+			const struct position *own = (const void *)expect_item_at(always, key, i);
+
+			if (own->line == at.line && own->column == at.column)
+				return true;
+		}
+	return false;
+}
+
+const struct verdict *first_violated_property(const struct scenario *scenario, const struct verdict *verdicts,
+					      uint32_t count)
+{
+	for (const struct verdict *each = verdicts; each < verdicts + count; each++)
+		if (each->kind == VERDICT_EXPECTATION && !each->warning &&
+		    (each->expectation == EXPECTED_EXCLUSIVE || each->expectation == EXPECTED_NEVER ||
+		     each->expectation == EXPECTED_NEEDS_QUORUM || each->expectation == EXPECTED_PROGRESS ||
+		     has_condition_at(scenario_always(scenario), each->at)))
+			return each;
+	return NULL;
 }

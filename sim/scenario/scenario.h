@@ -553,10 +553,10 @@ struct step {
 	struct clock_fault clock;
 
 	struct expectation expect;
-	/* The top-level `always`, kept in the first step: it holds from the end of that step on, and a search that
-	 * replaces the steps must not inherit it. NULL: none. */
+	/* The top-level `always`, kept in the first step: it holds from the end of that step on. A search that
+	 * replaces the steps takes it over, or refuses it. NULL: none. */
 	const struct expectation *always_after;
-	const struct sometimes *sometimes; /* the top-level key, kept there for the same reasons; NULL: none */
+	const struct sometimes *sometimes; /* the top-level key, kept there too; NULL: none */
 };
 
 /* Of a `run` or `signal` step; none for any other. */
@@ -742,6 +742,11 @@ struct scenario {
 	bool primary_only;                 /* reserved; false */
 };
 
+/* The top-level key; NULL: it has none. */
+static inline const struct expectation *scenario_always(const struct scenario *scenario)
+{
+	return scenario->step_count ? scenario->steps[0].always_after : NULL;
+}
 /* NULL: it has none. */
 static inline const struct sometimes *scenario_sometimes(const struct scenario *scenario)
 {

@@ -110,10 +110,22 @@ def _claims() -> Iterator[Claim]:
             passing = _scenario_of(entry)
             for place, path in PLACES[mapping].items():
                 yield Claim(f"{place}.{key}".lstrip("."), entry.get("needs", ""), with_value(passing, (*path, key), entry["value"]), passing)
+    varied = _scenario_of({"steps": [{"crash": 3, "expect": {"quorate": {1: "${quorate}"}}}]})
+    yield Claim("matrix", "", {"matrix": {"quorate": [True, False]}} | varied, {"matrix": {"quorate": [True]}} | varied)
     for warning, entry in table()["warnings"].items():
         failing = _scenario_of(entry) | {"strict": True}
         tags = [*entry.get("with", {}).get("tags", []), warning]
         yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": tags})
+
+
+def top_level_claims() -> list[str]:
+    return [key for key in keys_of("scenario") if PLACES.get(key, {}).get(key) == (key,) or key not in table()["not_claims"]["scenario"]]
+
+
+def _under_faults() -> Iterator[Claim]:
+    for name, entry in table()["under_faults"].items():
+        passing = _scenario_of(entry | {"steps": [{"wait": "20s"}]})
+        yield Claim(name, entry.get("needs", ""), passing | {name.split(".")[0]: entry["value"]}, passing)
 
 
 def claims_that_wait() -> set[str]:
@@ -129,4 +141,5 @@ def _never_due() -> Iterator[tuple[Claim, str]]:
 
 
 CLAIMS = list(_claims())
+UNDER_FAULTS = list(_under_faults())
 NEVER_DUE = list(_never_due())

@@ -141,6 +141,30 @@ not_claims:
   program: [node, run, env, folder, user, log, boot, ready_after]
   expect: [info, reply, always]
 
+# For each top-level claim about a whole run: a value that holds in 20 s without a fault, and that a search must violate.
+under_faults:
+  always.split_brain: {value: {split_brain: false}, with: {cluster: {nodes: 2, quorum: {two_node: 1}}}}
+  always.quorate: {value: {quorate: {1: true}}, with: {cluster: {nodes: 2}}}
+  never:
+    <<: &upset # an instance that has seen a node leave does everything wrong
+      needs: programs
+      with:
+        tags: [cannot-fail, program-failed, program-killed]
+        programs:
+          p:
+            node: all
+            boot: true
+            run: >-
+              echo view all; perl -e '$| = 1; print "committed\n" while sleep 4' &
+              stdbuf -oL corosync-quorumtool -m | { grep -q 'Nodes: *3'; hostname | grep -q 1 && echo leader; grep -q 'Nodes: *[12]';
+              kill $!; touch /run/upset; echo panic; echo leader; echo view $(hostname); exec sleep 9999; }
+    value: {output: {p: [panic]}}
+  exclusive: {<<: *upset, value: {program: p, from: leader, until: follower}}
+  needs_quorum: {<<: *upset, value: {program: p, from: leader, within: 2s}}
+  requests: {<<: *upset, value: {program: p, command: test ! -e /run/upset, within: 2s}}
+  agree: {<<: *upset, value: {program: p, output: view, within: 2s}}
+  progress: {<<: *upset, value: {output: {p: [committed]}, every: 5s}}
+
 # These get `strict: true`. They must fail, and pass with the warning's id as a tag.
 warnings:
   setting: {with: {cluster: {nodes: 3, quorum: {two_node: 1, auto_tie_breaker: 1}}}, steps: [wait: 1s]}

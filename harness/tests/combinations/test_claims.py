@@ -18,7 +18,6 @@ from .claims import CLAIMS, text_of
 from .test_options import HAS_REAL_CORE, SEED
 
 FAILS, PASSES, REFUSED = "fails", "passes", "refused"
-UNCHECKED = "warns"  # it passes, and says that it has not checked the claim
 STORED = refusals.CLAIMS
 BACKENDS = {"built-in": [], "real-core": ["--real-core"], "real": ["--real"]}
 REPORTS = " ".join(f"--{name}=out/{name}" for name in outputs.FORMATS)
@@ -38,9 +37,18 @@ MODES = {
     "swarm-load": ["swarm --runs=1 --findings=found", "swarm --load=found"],
     "explore": ["explore"],
     "explore-against": [f"explore --against={CHANGED}"],
+    "explore-page": ["explore --format=page"],
+    "explore-json": ["explore --format=json"],
+    "explore-compare": ["explore plain.yaml --compare FILE"],
+    "explore-interleavings": ["explore --interleavings=2"],
     "campaign": ["campaign --runs=1 -j1 -o campaign"],
+    "probe": ["probe --only=leave-and-join FILE -- /usr/sbin/corosync-quorumtool -m"],
+    "replay": ["replay --command=why"],  # a debugger: it must show the failure, and its status is that of its commands
     "session": [],
 }
+# The other commands. These read a scenario, but their result is not about its claims: `explain` compares its steps with a recording.
+WITHOUT_VERDICT = {"check": [], "lint": [], "fmt": [], "explain": ["--recording=trace"]}
+WITHOUT_SCENARIO = ("new", "rules", "coverage", "diagnose", "record", "doctor", "bench")
 VARIANT_MODES = ("run", "shrink", "session")  # for the scenarios with `within`
 SLOW = ("pacemaker", "busy-program")  # each run takes seconds
 SLOW_MODES = ("run", "run-recording", "swarm", "shrink")
@@ -52,6 +60,8 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
+    if name == "probe":
+        options = chosen
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
         words = [word.replace(CHANGED, claim.needs) for word in words]
     if name == "explore":
@@ -74,6 +84,7 @@ def call(program, tmp_path_factory):
         """Returns the last process, and the directory."""
         directory = tmp_path_factory.mktemp("claim")
         (directory / "s.yaml").write_text(text)
+        (directory / "plain.yaml").write_text(text_of(claims.BASE))
         (directory / "cib.xml").write_text(claims.CIB)
         if any(f"--against={CHANGED}" in arguments for arguments in commands):
             with_other_text(directory / CHANGED, "corosync profile loading service")
@@ -98,7 +109,7 @@ def outcome_of(call, claim, backend, mode):
         for name, (suffix, read) in outputs.FORMATS.items():
             assert read((directory / f"out/{name}{suffix}").read_text()).fails, f"{claim.name}: --{name} passes"
     if done.returncode == 0:
-        return UNCHECKED if re.search("warning: .*(not checked here|are not started)", done.stderr) else PASSES, done.stdout + done.stderr
+        return FAILS if mode == "replay" and re.search("(?m)^  expected ", done.stdout) else PASSES, done.stdout + done.stderr
     return REFUSED if done.returncode == 2 else PASSES if done.args[1] == "shrink" else FAILS, done.stdout + done.stderr
 
 
@@ -108,11 +119,13 @@ def applies(claim, backend, mode):
         return False
     if claim.name == "warning.undecided" and backend == "real":  # real daemons decide the race
         return False
+    if mode == "probe" and (claim.name == "strict" or claim.name.startswith("warning.")):  # they come from steps that probe replaces
+        return False
     if claim.needs in SLOW:
         return backend == "built-in" and mode in SLOW_MODES
     return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
                 "real-core": mode in ("exec", "run-recording"),
-                "real": mode in ("session", "swarm-against", "explore-against")}[backend]
+                "real": mode in ("session", "swarm-against") or mode.startswith("explore-")}[backend]
 
 
 def cases_of(claim, backend):
@@ -137,6 +150,20 @@ MARKS = {"": [], **dict.fromkeys(SLOW, [pytest.mark.full("seconds")])}
 
 def case_of(claim, *values):
     return pytest.param(claim, *values, id=claim.name, marks=MARKS.get(claim.needs, [pytest.mark.needs("virtual nodes")]))
+
+
+def test_every_command_is_tried_or_reads_no_scenario(program, call):
+    tried = {commands[0].split()[0] for commands in MODES.values() if commands}
+    assert sorted([*tried, *WITHOUT_VERDICT, *WITHOUT_SCENARIO]) == sorted(re.findall(r"(?m)^  ([a-z]+) ", votesim(program, "--help").stdout))
+    for command in WITHOUT_SCENARIO:
+        assert call(text_of(claims.BASE), [command, "s.yaml"])[0].returncode == 2, command
+
+
+@pytest.mark.parametrize("command", WITHOUT_VERDICT)
+def test_a_command_without_a_verdict_still_rejects_a_claim_that_it_cannot_read(call, command):
+    for key in claims.top_level_claims():
+        done, _ = call(text_of(claims.BASE | {key: {"misspelt": 1}}), [command, *WITHOUT_VERDICT[command], "s.yaml"])
+        assert done.returncode == 2 and "s.yaml:3:" in done.stderr, f"{key}: {done.stderr}"
 
 
 def test_every_warning_has_a_scenario(program):
@@ -205,9 +232,67 @@ def test_an_expectation_in_a_race_is_undecided(call):
 @pytest.mark.parametrize("backend", ["built-in", pytest.param("real-core", marks=HAS_REAL_CORE)])
 def test_some_claims_in_each_mode(call, backend):
     """Those of a whole run take other paths through the commands than a step's, so one of each is always tried."""
-    cases = [case for claim in SIMULATED for case in cases_of(claim, backend) if case[2] not in ("exec", "campaign")]
-    chosen = [case for case in cases if case[0].name in ("expect.quorate", "findings", "strict", "sometimes.quorate", "warning.undecided")]
-    check_all(call, chosen + random.Random(SEED).sample(cases, 60))
+    cases = [case for claim in SIMULATED for case in cases_of(claim, backend) if case[2] not in ("exec", "campaign", "probe")]
+    names = ("expect.quorate", "findings", "strict", "matrix", "always.quorate", "sometimes.quorate", "warning.undecided")
+    check_all(call, [case for case in cases if case[0].name in names] + random.Random(SEED).sample(cases, 60))
+
+
+@pytest.mark.needs("virtual nodes", "corosync")
+def test_probe_fails_each_top_level_claim_and_passes_without_one(call):
+    chosen = [claim for claim in CLAIMS if claim.name.split(".")[0] in claims.top_level_claims() and claim.needs in ("", "programs")]
+    check_all(call, [(claim, "built-in", "probe") for claim in chosen if applies(claim, "built-in", "probe")])
+    assert outcome_of(call, claims.Claim("none", "", claims.BASE, claims.BASE), "built-in", "probe")[0] == PASSES
+
+
+# ---- claims that only the faults of a search violate ----
+
+SEARCHES = {
+    "swarm": ["swarm RUNS"],
+    "swarm-load": ["swarm RUNS --findings=found", "swarm --load=found"],
+    "campaign": ["campaign RUNS -j1 -o campaign"],
+    "explore": ["explore"],
+}
+
+
+def test_each_claim_about_a_whole_run_has_a_scenario_that_only_a_search_fails():
+    assert set(claims.top_level_claims()) - {"findings", "strict", "sometimes"} == {claim.name.split(".")[0] for claim in claims.UNDER_FAULTS}
+
+
+@pytest.mark.parametrize("claim, mode", [
+    pytest.param(claim, mode, id=f"{claim.name}-{mode}", marks=[pytest.mark.needs("virtual nodes")] * bool(claim.needs or mode == "campaign")
+                 + [pytest.mark.full("each search repeats the one of swarm")] * bool(claim.needs and mode in ("swarm-load", "campaign")))
+    for claim in claims.UNDER_FAULTS for mode in SEARCHES])
+def test_a_search_checks_a_claim_under_its_own_faults(call, claim, mode):
+    def status(scenario, commands):
+        runs = "--runs=4" if claim.needs else "--runs=40"
+        without_defects = ["--no-administrator"] * (not claim.needs and commands[0].startswith(("swarm", "campaign")))
+        done, _ = call(text_of(scenario), *([*arguments_of(each.replace("RUNS", runs), claim, "built-in"), *without_defects] for each in commands))
+        assert "fails without any injected fault" not in done.stderr
+        return done.returncode
+
+    assert status(claim.failing, ["run"]) == 0
+    expected = (2, 2) if claim.needs and mode == "explore" else (1, 0)
+    assert (status(claim.failing, SEARCHES[mode]), status(claim.passing, SEARCHES[mode])) == expected
+
+
+@pytest.mark.parametrize("search", ["swarm --runs=200 --no-administrator", "explore"])
+def test_a_search_passes_an_always_that_holds_and_saves_one_that_does_not(program, call, search):
+    def outcome(cluster):
+        text = text_of(claims.BASE | {"cluster": cluster, "always": {"split_brain": False}})
+        done, directory = call(text, [*search.split(), "--output=found", "s.yaml"])
+        return done.returncode, any("always: at most one partition" in votesim(program, "run", path).stderr for path in directory.glob("found/*"))
+
+    assert outcome({"nodes": 2}) == (0, False)
+    assert outcome({"nodes": 2, "quorum": {"two_node": 1}}) == (1, True)
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("name", ["always.quorate", "never"])
+def test_explore_checks_a_claim_while_it_crashes_real_daemons(call, name):
+    claim = next(claim for claim in claims.UNDER_FAULTS if claim.name == name)
+    steps = [{"start": "all"}, {"link": {"between": [1, 2], "latency": "1ms"}}]
+    done, _ = call(text_of(claim.failing | {"steps": steps}), ["explore", "--real", "--programs", "--step=1", "s.yaml"])
+    assert done.returncode == 1 and "FOUND property: node" in done.stdout, done.stdout + done.stderr
 
 
 @HAS_REAL_CORE

@@ -74,9 +74,10 @@ def test_a_cluster_without_votequorum_is_not_searched_as_if_it_had_it(program, t
     assert (done.returncode, done.stdout) == (2, "") and "quorum.provider is missing" in done.stderr
 
 
-def test_explore_warns_that_it_starts_no_programs(program, tmp_path):
+def test_explore_refuses_programs_that_it_would_not_start(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps:\n  - start: all\n  - run: {node: 1, command: 'true'}\n")
-    assert "s.yaml: its programs are not started" in votesim(program, "explore", "s.yaml", cwd=tmp_path).stderr
+    done = votesim(program, "explore", "s.yaml", cwd=tmp_path)
+    assert (done.returncode, done.stdout) == (2, "") and "s.yaml: explore starts no programs" in done.stderr
 
 
 @pytest.mark.parametrize("command", [SWARM, ("explore", "--depth", "1"), ("explore", "--depth", "1", "--format", "list")], ids=" ".join)

@@ -115,24 +115,26 @@ int require_votequorum(const struct scenario *scenario)
 				      "'provider: corosync_votequorum' into the quorum section");
 }
 
-static void warn_about(const struct scenario *scenario, const char *text)
+static int refuse_claim(const struct scenario *scenario, struct position at, const char *key, const char *command,
+			const char *instead)
 {
-	print_escaped_line(stderr, "votesim: warning: %s: %s", scenario->path, text);
+	return input_error("%s:%u:%u: %s: %s does not check this: remove the key, or %s", scenario->path, at.line,
+			   at.column, key, command, instead);
 }
 
-void warn_about_sometimes(const struct scenario *scenario)
+int refuse_always(const struct scenario *scenario, const char *command, const char *instead)
 {
-	if (scenario_sometimes(scenario))
-		warn_about(scenario, "'sometimes' is not checked here; votesim run and votesim swarm check it");
+	const struct expectation *always = scenario_always(scenario);
+
+	return always ? refuse_claim(scenario, always->at, "always", command, instead) : 0;
 }
 
-void warn_about_programs(const struct scenario *scenario)
+int refuse_sometimes(const struct scenario *scenario)
 {
-	if (scenario_has_programs(scenario))
-		warn_about(scenario, "its programs are not started, so the result does not cover them; votesim swarm "
-				     "--programs tests them");
-	else
-		warn_about_sometimes(scenario);
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
+
+	return sometimes ? refuse_claim(scenario, sometimes->conditions->at, "sometimes", "explore", "use votesim swarm")
+			 : 0;
 }
 
 struct cib_notes_reading {

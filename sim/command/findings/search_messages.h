@@ -23,9 +23,9 @@ int save_finding(const char *directory, const char *name, const char *command,
 		 void (*print)(const void *ctx, FILE *to), const void *ctx);
 /* Refuses a cluster without votequorum, to which the results would not apply. 0, or EXIT_USAGE after a message. */
 int require_votequorum(const struct scenario *scenario);
-void warn_about_sometimes(const struct scenario *scenario);
-/* For commands that use only the simulated cluster of a scenario: a warning if it has programs or Pacemaker. */
-void warn_about_programs(const struct scenario *scenario);
+/* For a search that cannot check that top-level key. 0 if the scenario lacks it, or EXIT_USAGE after a message. */
+int refuse_always(const struct scenario *scenario, const char *command, const char *instead);
+int refuse_sometimes(const struct scenario *scenario);
 /*
  * One line for each limitation of the runs that are based on this baseline: its warnings, the parts of its CIB that
  * are not simulated, and what the host does not allow. To be freed.

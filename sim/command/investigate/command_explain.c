@@ -140,10 +140,11 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 	uint64_t began_ms = host_clock_ms(CLOCK_MONOTONIC), took_ms;
 	int status;
 
+	if (scenario_has_programs(scenario))
+		return search_error(scenario, "explain starts no programs: remove them, or use votesim replay");
 	if (recording_read(path, scenario, limits->bytes / 4, &recording, message, sizeof message) != 0)
 		return input_error("%s", message);
 	left.bytes -= recording.bytes < left.bytes ? recording.bytes : left.bytes;
-	warn_about_programs(scenario);
 	left.stop = interrupt_stops();
 	explain(scenario, &recording, &left, &explanation);
 	took_ms = host_clock_ms(CLOCK_MONOTONIC) - began_ms;

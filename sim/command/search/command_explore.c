@@ -257,7 +257,9 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 		puts("\n   all nodes start at once");
 	tell_way(scenario, finding);
 	printf("   then: %s\n", words.came);
-	if (!finding->step_count || verdict_blames_build(verdict))
+	if (verdict->kind == VERDICT_EXPECTATION)
+		printf("   expected: %s\n", words.expected);
+	else if (!finding->step_count || verdict_blames_build(verdict))
 		printf("   expected: %s\n   rule: %s\n", words.expected, check_rules[verdict->rule].id);
 	verdict_words_free(&words);
 	if (verdict->hazard)
@@ -361,11 +363,17 @@ static void print_extent(void *ctx, const struct exploration *exploration)
 
 static void tell_covered(struct explore_command *command, const struct exploration *exploration)
 {
+	const uint32_t failures = count_defects(exploration, NULL), hazards = exploration->finding_count - failures;
+	uint32_t defects = failures;
+
+	for (uint32_t i = 0; i < exploration->finding_count; i++)
+		defects -= exploration->findings[i].verdict.kind == VERDICT_EXPECTATION;
 	print_extent(command, exploration);
-	printf(": %u defect%s, %u documented hazard%s.\n", count_defects(exploration, NULL),
-	       count_defects(exploration, NULL) == 1 ? "" : "s",
-	       exploration->finding_count - count_defects(exploration, NULL),
-	       exploration->finding_count - count_defects(exploration, NULL) == 1 ? "" : "s");
+	printf(": %u defect%s, %u documented hazard%s", defects, defects == 1 ? "" : "s", hazards,
+	       hazards == 1 ? "" : "s");
+	if (command->options.always)
+		printf("; 'always' %s", defects == failures ? "holds" : "is violated");
+	puts(".");
 }
 
 struct written_way { /* a finding, and what its scenario is made of */
@@ -484,6 +492,7 @@ static void search_failures(struct explore_command *command, const struct scenar
 	if (!command->options.states_max)
 		command->options.states_max = STATES_DEFAULT;
 	command->options.timed_states_max = TIMED_STATES_MAX;
+	command->options.always = scenario_always(scenario);
 	command->options.ctx = command;
 	command->options.keep_now = keep_now;
 	options = command->options;
@@ -672,6 +681,35 @@ static int status_of_paste(const struct scenario *scenario, int status)
 	return input_error("%s", scenario->conf->paste_refusal);
 }
 
+/* The option that keeps the search from checking `always`; NULL: it is checked. */
+static const char *obstacle_to_always(const struct explore_command *command)
+{
+	const struct explore_options *options = &command->options;
+
+	return command->against                  ? "explore --against"
+	       : command->other                  ? "explore --compare"
+	       : command->services.report_folder ? "explore --report"
+	       : command->format == FORMAT_PAGE  ? "explore --format page"
+	       : command->format == FORMAT_JSON  ? "explore --format json"
+	       : options->interleavings          ? "explore --interleavings"
+	       : options->symmetry               ? "explore --symmetry"
+	       : options->resume_path            ? "explore --resume"
+						 : NULL;
+}
+
+/* 0, or EXIT_USAGE after a message if the scenario claims something that this search does not check. */
+static int require_checked_claims(const struct explore_command *command, const struct scenario *scenario)
+{
+	const char *obstacle = obstacle_to_always(command);
+
+	if (scenario_has_programs(scenario))
+		return search_error(scenario, "explore starts no programs without --real: give it the cluster alone, or "
+					      "use votesim swarm --programs");
+	if (obstacle && refuse_always(scenario, obstacle, "omit that option") != 0)
+		return EXIT_USAGE;
+	return refuse_sometimes(scenario);
+}
+
 static int tell_page(struct explore_command *command, const struct scenario *scenario)
 {
 	struct page_command page = {
@@ -695,12 +733,15 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	status = read_cluster_file(command, command->other, &other);
 	if (status)
 		return status;
-	warn_about_programs(&other.scenarios[0]);
-	status = real_core_option_require(&other.scenarios[0]);
+	status = require_checked_claims(command, &other.scenarios[0]);
+	if (status == 0)
+		status = real_core_option_require(&other.scenarios[0]);
 	if (status == 0)
 		status = check_start(command, command->other, &other.scenarios[0]);
 	if (status == 0)
 		status = command_page(&page, scenario, &other.scenarios[0]);
+	if (status == 0)
+		status = check_written_steps(&other.scenarios[0], &command->known);
 	status = status_of_paste(&other.scenarios[0], status_of_paste(scenario, status));
 	scenario_free(&other);
 	return status;
@@ -851,13 +892,14 @@ int command_explore(int argc, char **argv)
 		scenario_free(&set);
 		return status;
 	}
-	warn_about_programs(&set.scenarios[0]);
 	command.options.stop = interrupt_stops();
 	if (command.format != FORMAT_LIST && set.scenarios[0].node_count > QUICK_NODES) {
 		command.options.looks = interrupt_is_looked_at;
 		interrupt_is_looked_at(false);
 	}
-	status = check_node_count(&command, &set.scenarios[0]);
+	status = require_checked_claims(&command, &set.scenarios[0]);
+	if (status == 0)
+		status = check_node_count(&command, &set.scenarios[0]);
 	if (status == 0)
 		status = real_core_option_require(&set.scenarios[0]);
 	if (status == 0 && command.format == FORMAT_LIST)

@@ -408,6 +408,8 @@ static int search_cluster(struct swarm_command *command)
 	if (!status && command->against && scenario_has_programs(&set.scenarios[0]))
 		status = search_error(&set.scenarios[0],
 				      "--against does not start programs: give it the cluster alone");
+	if (!status && command->against)
+		status = refuse_always(&set.scenarios[0], "swarm --against", "search each build by itself");
 	if (status || scenario_has_programs(&set.scenarios[0])) {
 		status = status ? status : search_programs(command, &set.scenarios[0]);
 		scenario_free(&set);

@@ -66,6 +66,11 @@ static void write_scenario(const struct scenario *scenario, const char *director
 	absolute_scenario_free(&absolute);
 }
 
+static const char *id_of(const struct packet_finding *finding)
+{
+	return finding->verdict.rule < check_rule_count ? check_rules[finding->verdict.rule].id : "property";
+}
+
 static int save_scenario(const struct explore_real *command, const struct packet_finding *finding)
 {
 	struct text_stream stream;
@@ -74,8 +79,8 @@ static int save_scenario(const struct explore_real *command, const struct packet
 
 	write_scenario(finding->scenario, command->directory, text_open(&stream));
 	text = text_close(&stream);
-	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", check_rules[finding->verdict.rule].id, finding->step,
-		       finding->node + 1, finding->first);
+	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", id_of(finding), finding->step, finding->node + 1,
+		       finding->first);
 	path = finding_file_path(command->directory, name, text);
 	status = finding_file_write(path, text);
 	if (status == 0)
@@ -91,7 +96,7 @@ static int print_finding(const struct explore_real *command, const struct scenar
 	struct verdict_words words = verdict_words(scenario, &finding->verdict);
 	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
 
-	printf("\nFOUND %s: node %s crashes after packet %u", check_rules[finding->verdict.rule].id,
+	printf("\nFOUND %s: node %s crashes after packet %u", id_of(finding),
 	       node_called(scenario, finding->node, id), finding->first);
 	if (finding->last > finding->first)
 		printf(" to %u", finding->last);
@@ -157,7 +162,6 @@ static int report_search(const struct explore_real *command, const struct packet
 		return search_error(scenario, "interrupted; --step K explores one step");
 	warnings = baseline_warnings(&search->baseline);
 	print_warnings(warnings);
-	warn_about_sometimes(scenario);
 	free(warnings);
 	if (search->error_count)
 		return search_error(scenario, search->errors[0].reason);
@@ -186,7 +190,7 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 		return usage_error(
 			"explore: %s starts programs on your machine: review it, then pass --programs to allow them",
 			command->path);
-	if (check_users(&search.scenario, 1) != 0)
+	if (refuse_sometimes(scenario) != 0 || check_users(&search.scenario, 1) != 0)
 		return EXIT_USAGE;
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,

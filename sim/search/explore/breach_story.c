@@ -195,6 +195,8 @@ void tell_scenario(const struct scenario *scenario, const struct explore_finding
 		script.steps[i + 1] = finding->steps[i];
 		script.steps[i + 1].settle = true;
 	}
+	if (finding->verdict.kind == VERDICT_EXPECTATION)
+		script.steps[0].always_after = scenario_always(scenario);
 	tell_name(&finding->verdict, number, name);
 	(void)snprintf(description, sizeof description,
 		       "Found by votesim explore, %u event%s from a settled cluster.", finding->step_count,

@@ -69,6 +69,8 @@ struct explore_options {
 	/* Devices that vote by themselves; NULL: clients play them. The server remembers what was, so each event is run,
 	 * and all that the world holds tells states apart. */
 	const struct probe_service *service;
+	/* It must hold during each event, so each is run. Not with symmetry, interleavings or resume_path. May be NULL. */
+	const struct expectation *always;
 	bool admin; /* an administrator's calls are among the events */
 	/* What may befall; NULL: events_make_for(), with the server's or the device's. Calls are
 	 * made by a client of the index of its node. Must outlive the exploration. */

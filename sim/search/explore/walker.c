@@ -83,7 +83,8 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 	struct walker *walker = ctx;
 	struct event_outcome *outcome = &walker->outcomes[walker->event];
 
-	if (!walker->judging || (verdict->kind != VERDICT_BREACH && verdict->kind != VERDICT_HAZARD))
+	if (!walker->judging ||
+	    (verdict->kind != VERDICT_BREACH && verdict->kind != VERDICT_HAZARD && verdict->kind != VERDICT_EXPECTATION))
 		return;
 	outcome->breached = outcome->breached || verdict_ends_sequence(verdict);
 	if (!outcome->shown_count)
@@ -125,12 +126,22 @@ static void start_walker(struct walker *walker)
 	stage_save(&walker->stage, &walker->snapshots[0]);
 }
 
+/* The checker reports a top-level `always` only when the run ends, so each event gets it as its own. */
+static void expect_always(struct walker *walker, uint32_t step)
+{
+	const struct expectation *always = walker->options->always;
+
+	if (always)
+		walker->script.steps[step].expect = (struct expectation){.at = always->at, .always = always};
+}
+
 /* It is the next on the way. Returns the index of its step. */
 static uint32_t write_event(struct walker *walker, uint32_t event)
 {
 	const uint32_t step = walker->script.first_event + walker->way_count;
 
 	walker->script.steps[step] = walker->events->steps[event];
+	expect_always(walker, step);
 	return step;
 }
 
@@ -547,6 +558,8 @@ struct walker *walker_create(const struct scenario *scenario, const struct explo
 	walker->has_essences = !options->exact && !options->service;
 	walker->requests = makes_requests(events);
 	event_script_open(&walker->script, scenario, options->service, walker->requests, options->depth);
+	ALWAYS(!options->always || !(options->symmetry || options->interleavings || options->resume_path));
+	expect_always(walker, walker->script.first_event); /* so that the checker is laid out for it */
 	set_stage(walker);
 	walker->snapshots = allocate(options->depth + 1, sizeof *walker->snapshots);
 	walker->way = allocate(options->depth + 1, sizeof *walker->way);
@@ -556,7 +569,7 @@ struct walker *walker_create(const struct scenario *scenario, const struct explo
 	if (options->visit)
 		walker->seen = allocate(events->count * nodes, sizeof *walker->seen);
 	if (walker->has_essences && !options->run_all && !walker->stage.core && !walker->symmetry &&
-	    !walker->interleaver)
+	    !walker->interleaver && !options->always)
 		walker->shortcuts =
 			shortcuts_create(scenario, events, walker->requests, walker_changes_bytes(options));
 	return walker;

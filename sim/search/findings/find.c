@@ -20,7 +20,7 @@ struct finding_run {
 	uint8_t refusals[VQ_PROCESSORS_MAX]; /* by node: enum vq_refusal, of its last start */
 };
 
-/* The node of an expectation of quorum; none: it is about something else. */
+/* Is it the step's own expectation of quorum? No reason excuses the same condition under `always`. */
 static bool wants_quorum(const struct finding_run *run, const struct verdict *verdict)
 {
 	const struct expectation *expect;
@@ -29,7 +29,8 @@ static bool wants_quorum(const struct finding_run *run, const struct verdict *ve
 		return false;
 	expect = &run->scenario->steps[verdict->step].expect;
 	for (uint32_t i = 0; i < expect->quorate_count; i++)
-		if (expect->quorate[i].node == verdict->node && expect->quorate[i].quorate)
+		if (expect->quorate[i].node == verdict->node && expect->quorate[i].quorate &&
+		    expect->quorate[i].at.line == verdict->at.line && expect->quorate[i].at.column == verdict->at.column)
 			return true;
 	return false;
 }

@@ -558,8 +558,10 @@ static const struct drawn *draw_story(struct draw *draw)
 	draw_rare_clients(draw);
 	draw_events(draw, events);
 	end_all_faults(draw);
-	if (draw->options->base)
+	if (draw->options->base) {
+		draw->steps[0].always_after = scenario_always(draw->options->base);
 		draw->steps[0].sometimes = scenario_sometimes(draw->options->base);
+	}
 	return &draw->drawn;
 }
 

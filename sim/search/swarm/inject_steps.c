@@ -413,8 +413,6 @@ void inject_scenario_build(const struct scenario *scenario, const struct inject_
 	built->scenario.programs = builder.programs;
 	built->scenario.steps = built->steps = builder.steps;
 	built->scenario.step_count = built->fault_steps[plan->count] = builder.count;
-	if (plan->count) /* the top-level `always` would also cover the faults, which it was not written for */
-		builder.steps[0].always_after = NULL;
 	if (plan->workload.is_on)
 		built->scenario.workload = plan->workload;
 	inject_apply_schedule(plan, &built->scenario);
