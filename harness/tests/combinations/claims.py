@@ -113,7 +113,7 @@ def _claims() -> Iterator[Claim]:
     varied = _scenario_of({"steps": [{"crash": 3, "expect": {"quorate": {1: "${quorate}"}}}]})
     yield Claim("matrix", "", {"matrix": {"quorate": [True, False]}} | varied, {"matrix": {"quorate": [True]}} | varied)
     for warning, entry in table()["warnings"].items():
-        failing = _scenario_of(entry) | {"strict": True}
+        failing = _scenario_of(entry) | ({"strict": True} if warning in ("preempted", "misaligned", "client-rule") else {})
         tags = [*entry.get("with", {}).get("tags", []), warning]
         yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": tags})
 

@@ -15,7 +15,11 @@
 keys:
   scenario:
     findings: {value: [I1]}
-    strict: {value: true, steps: [isolate: 1, setvotes: {node: 1, of: 1, votes: 3}]}
+    strict:  # the warning client-rule passes without it
+      needs: programs
+      with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [cannot-fail, unlikely-error]}
+      steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
+      value: true
     exclusive:
       <<: &two_instances {needs: programs, with: {programs: {p: {node: [1, 2], run: echo leader}}}, steps: [run: p, {wait: 1s, expect: {exit: {p: any}}}]}
       with: {programs: {p: {node: [1, 2], run: echo leader; sleep 9}}}
@@ -165,7 +169,7 @@ under_faults:
   agree: {<<: *upset, value: {program: p, output: view, within: 2s}}
   progress: {<<: *upset, value: {output: {p: [committed]}, every: 5s}}
 
-# These get `strict: true`. They must fail, and pass with the warning's id as a tag.
+# They must fail, and pass with the warning's id as a tag. The three that pass by default get `strict: true`.
 warnings:
   setting: {with: {cluster: {nodes: 3, quorum: {two_node: 1, auto_tie_breaker: 1}}}, steps: [wait: 1s]}
   refused-call: {steps: [trackstop: {node: 2}]}

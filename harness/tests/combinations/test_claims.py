@@ -192,12 +192,12 @@ def test_each_claim_that_waits_has_a_scenario_in_which_it_is_never_due():
 
 
 @pytest.mark.parametrize("claim, warning", [case_of(*row) for row in claims.NEVER_DUE])
-def test_a_claim_that_is_never_due_warns(call, claim, warning):
+def test_a_claim_that_is_never_due_fails(call, claim, warning):
     def outcome(scenario, *options):
         done, _ = call(text_of(scenario), ["run", "--programs", "--json=-", *options, "s.yaml"])
         return done.returncode, {each["warning"] for each in json.loads(done.stdout)["runs"][0]["verdicts"] if each.get("warning")}
 
-    assert outcome(claim.failing) == (0, {warning})
+    assert outcome(claim.failing) == (1, {warning})
     assert outcome(claim.passing, "--strict") == (0, set())
 
 
@@ -233,7 +233,7 @@ def test_an_expectation_in_a_race_is_undecided(call):
 def test_some_claims_in_each_mode(call, backend):
     """Those of a whole run take other paths through the commands than a step's, so one of each is always tried."""
     cases = [case for claim in SIMULATED for case in cases_of(claim, backend) if case[2] not in ("exec", "campaign", "probe")]
-    names = ("expect.quorate", "findings", "strict", "matrix", "always.quorate", "sometimes.quorate", "warning.undecided")
+    names = ("expect.quorate", "findings", "matrix", "always.quorate", "sometimes.quorate", "warning.undecided")
     check_all(call, [case for case in cases if case[0].name in names] + random.Random(SEED).sample(cases, 60))
 
 

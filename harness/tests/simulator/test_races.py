@@ -7,7 +7,7 @@ import re
 import pytest
 
 from harness.support import votesim
-from harness.votesim import CheckFailed, Cluster, VotesimWarning
+from harness.votesim import CheckFailed, Cluster
 
 PAIR = "{link: {between: [1, 3], up: false}"
 KNET = "totem: {transport: knet}"
@@ -144,8 +144,7 @@ def test_a_device_times_out_while_the_commit_tokens_of_the_lowest_node_are_lost(
 def test_a_rule_that_only_another_outcome_violates_is_undecided(run, rule, cluster, steps):
     steps = "{trackstart: {node: 2}}, " + steps
     done = run(steps, cluster=cluster)
-    assert done.returncode == 0 and [f"Another outcome violates {rule}:" in each["came"] for each in done.undecided] == [True]
-    assert run(steps, "--strict", cluster=cluster).returncode == 1
+    assert done.returncode == 1 and [f"Another outcome violates {rule}:" in each["came"] for each in done.undecided] == [True]
     other = run(steps, head=choices(done), cluster=cluster)
     assert rule in [each.get("rule") for each in other.verdicts] and not any("violates" in each["came"] for each in other.undecided)
 
@@ -270,11 +269,10 @@ def cut_pair(expect=None, **options):
 
 
 @pytest.mark.parametrize("expect, text", [({"quorate": {1: True}}, "node 1 is quorate"), (None, "the test would see other members")])
-def test_a_session_warns_of_its_expectations_or_else_of_its_assertions(expect, text):
-    with pytest.warns(VotesimWarning, match=rf"(?s)\[undecided\].*{text}.*choices: "):
+def test_a_session_fails_for_a_race_of_its_expectations_or_else_of_its_assertions(expect, text):
+    with pytest.raises(CheckFailed, match=rf"(?s)\[undecided\].*{text}.*choices: "):
         cut_pair(expect)
-    with pytest.raises(CheckFailed, match="undecided"):
-        cut_pair(expect, strict=True)
+    cut_pair(expect, tags=["undecided"])
 
 
 @pytest.mark.filterwarnings("error")
