@@ -29,7 +29,7 @@ def blamed(done):
     """The instances that a violation names; "" if progress was not checked; None if it holds."""
     text = done.stdout + done.stderr
     found = re.findall(r"undisturbed and in a (?:majority|quorate partition): (.*)", text)
-    assert done.returncode == len(found) and not (found and NOT_CHECKED in text), text
+    assert done.returncode == len(found) + (NOT_CHECKED in text), text
     return found[0] if found else "" if NOT_CHECKED in text else None
 
 
