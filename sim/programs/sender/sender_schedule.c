@@ -1,7 +1,8 @@
 /*
  * When the commands run. The cluster is calm once nothing has disturbed it for the grace period.
  *
- * 1. At the first calm, the setup runs, and then a round: one request for each instance, or `at_once` of them.
+ * 1. At the first calm, the setup runs, and then a round: one request for each instance. With `at_once`, such rounds
+ *    repeat until the service has acknowledged a request, and then the burst follows.
  * 2. A round precedes each fault and repair, and another follows it.
  * 3. At each later calm, a check reads the states, sends requests, and reads the states again. Each reading waits
  *    until no request has been sent or acknowledged for the grace period.
@@ -26,6 +27,7 @@ enum sender_phase {
 	AWAITING_CLUSTER,
 	AWAITING_SETUP,
 	RUNNING_SETUP,
+	AWAITING_SERVICE,
 	IN_FIRST_ROUND,
 	AWAITING_CALM,
 	CHECK_DONE,
@@ -55,7 +57,8 @@ struct sender {
 	uint64_t phase_ns;
 	uint32_t phase_command; /* the first that this phase has started */
 	uint32_t awaited;       /* open setup and state commands of this phase */
-	bool is_last_reading, has_read_states;
+	uint64_t retry_ns;      /* of the next round while the service is awaited, or of the burst */
+	bool is_last_reading, has_read_states, has_acknowledgement;
 };
 
 static void report_sender(const struct sender *sender, enum sender_action action, const char *data, size_t size)
@@ -152,7 +155,7 @@ static void send_planned_round(struct sender *sender, uint64_t *time_ns)
 	*time_ns = 0;
 	if (sender->phase > AWAITING_CALM)
 		restart_calm(sender);
-	if (sender->phase >= IN_FIRST_ROUND)
+	if (sender->phase >= AWAITING_SERVICE)
 		send_round(sender);
 }
 
@@ -183,14 +186,32 @@ static void fail_setup(struct sender *sender, struct sent_command *setup, const 
 		sent_command_refuse(&sender->commands, setup, problem);
 }
 
+/* A service that is not open yet would refuse the whole burst, which then tests nothing. The pauses grow. */
+static void await_service(struct sender *sender)
+{
+	const uint32_t at_once = sender->commands.backend->scenario->requests->at_once;
+	const uint64_t waited_ns = sender->now_ns - sender->phase_ns;
+
+	if (!time_has_come(sender, sender->retry_ns))
+		return;
+	if (at_once > 1 && !sender->has_acknowledgement && waited_ns < sender->grace_ns) {
+		send_round(sender);
+		sender->retry_ns = sooner(sender->now_ns + PAUSE_NS + waited_ns / 2, sender->phase_ns + sender->grace_ns);
+		sender->wake_ns = sooner(sender->wake_ns, sender->retry_ns);
+		return;
+	}
+	enter_phase(sender, IN_FIRST_ROUND);
+	for (uint32_t i = 0; i < at_once * sender->count; i++)
+		send_request(sender, SENT_IN_ROUND, i % sender->count);
+}
+
 static void follow_setup(struct sender *sender)
 {
 	struct sent_command *setup = sender->commands.first;
 
 	if (!sender->awaited) {
-		enter_phase(sender, IN_FIRST_ROUND);
-		for (uint32_t i = 0; i < sender->commands.backend->scenario->requests->at_once * sender->count; i++)
-			send_request(sender, SENT_IN_ROUND, i % sender->count);
+		enter_phase(sender, AWAITING_SERVICE);
+		await_service(sender);
 	} else if (time_has_come(sender, sender->disturbed_ns + sender->grace_ns)) {
 		while (setup->next)
 			setup = setup->next;
@@ -311,6 +332,9 @@ static void advance_sender(struct sender *sender)
 	case RUNNING_SETUP:
 		follow_setup(sender);
 		break;
+	case AWAITING_SERVICE:
+		await_service(sender);
+		break;
 	case IN_FIRST_ROUND:
 		if (!time_has_come(sender, sender->phase_ns + PAUSE_NS))
 			break;
@@ -349,8 +373,10 @@ static void note_command_end(struct backend *backend, struct sent_command *comma
 	char problem[48];
 
 	sender->wake_ns = sender->now_ns;
-	if (sent_is_request(command->kind) && !status)
+	if (sent_is_request(command->kind) && !status) {
 		target->active_ns = sender->now_ns;
+		sender->has_acknowledgement = true;
+	}
 	if (command->number < sender->phase_command)
 		return;
 	sender->awaited -= !sent_is_request(command->kind);
