@@ -318,22 +318,70 @@ static void put_account(FILE *file, const struct check_account *account)
 	fputs("    </properties>\n", file);
 }
 
+/* An entry of the account that fails the job has the test case of that failure. */
+static bool fails_job(const struct results *results, const struct check_entry *entry)
+{
+	char name[sizeof results->failures->name];
+
+	(void)snprintf(name, sizeof name, "check %.*s", (int)sizeof name - 8, entry->id);
+	for (uint32_t i = 0; entry->state == STATE_NOT_CHECKED && i < results->failure_count; i++)
+		if (strcmp(results->failures[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+struct job_cases {
+	uint32_t count, skipped;
+};
+
+static struct job_cases count_job_cases(const struct results *results)
+{
+	struct job_cases cases = {.count = results->failure_count};
+
+	for (uint32_t i = 0; i < results->account.count; i++)
+		if (!fails_job(results, &results->account.entries[i])) {
+			cases.count++;
+			cases.skipped += results->account.entries[i].state != STATE_CHECKED;
+		}
+	return cases;
+}
+
+/* Jenkins and GitLab show no properties, and drop a suite that has no test case. */
+static void put_check_case(FILE *file, const struct check_entry *entry)
+{
+	const bool is_checked = entry->state == STATE_CHECKED;
+	char *text = check_entry_text(entry);
+
+	fputs("    <testcase classname=\"votesim\" name=\"check ", file);
+	put_text(file, entry->id);
+	fprintf(file, "\" time=\"0.000\">\n      %s", is_checked ? "<system-out>" : "<skipped message=\"");
+	put_text(file, text);
+	fprintf(file, "%s\n    </testcase>\n", is_checked ? "</system-out>" : "\"/>");
+	free(text);
+}
+
 /* What belongs to no run. */
 static void put_job_suite(FILE *file, const struct results *results)
 {
-	put_suite_head(file, "votesim", results->failure_count, results->failure_count, 0, 0);
+	const struct job_cases cases = count_job_cases(results);
+
+	put_suite_head(file, "votesim", cases.count, results->failure_count, cases.skipped, 0);
 	if (results->account.count)
 		put_account(file, &results->account);
 	for (uint32_t i = 0; i < results->failure_count; i++) {
 		const struct job_failure *failure = &results->failures[i];
 
-		fprintf(file, "    <testcase classname=\"votesim\" name=\"%s\" time=\"0.000\">\n", failure->name);
-		fprintf(file, "      <failure type=\"%s\" message=\"", job_failure_id(failure));
+		fputs("    <testcase classname=\"votesim\" name=\"", file);
+		put_text(file, failure->name);
+		fprintf(file, "\" time=\"0.000\">\n      <failure type=\"%s\" message=\"", job_failure_id(failure));
 		put_text(file, failure->message);
 		fputs("\">", file);
 		put_text(file, failure->message);
 		fputs("</failure>\n    </testcase>\n", file);
 	}
+	for (uint32_t i = 0; i < results->account.count; i++)
+		if (!fails_job(results, &results->account.entries[i]))
+			put_check_case(file, &results->account.entries[i]);
 	fputs("  </testsuite>\n", file);
 }
 
@@ -344,7 +392,7 @@ void report_junit(FILE *file, const struct results *results)
 	fprintf(file,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"votesim\" tests=\"%u\" "
 		"failures=\"%u\"",
-		tally.runs + results->unrun_count + results->failure_count,
+		tally.runs + results->unrun_count + count_job_cases(results).count,
 		tally.failed - tally.duplicates + results->failure_count);
 	put_time(file, virtual_ms(results->runs, results->count));
 	fputs(">\n", file);
