@@ -20,10 +20,9 @@
 #include "sim/scenario/program_faults.h"
 #include "sim/world/program_event.h"
 
-#define CALLERS_MAX 96u
+#define CALLERS_MAX 256u
 #define FUNCTIONS_MAX 96u
-#define CALLERS_OF_A_LIBRARY 4u /* that get faults in one moment */
-#define AFTER_EVENT 1u          /* as a predecessor; those of functions are their hashes */
+#define AFTER_EVENT 1u /* as a predecessor; those of functions are their hashes */
 
 struct origin_caller {
 	uint32_t key; /* the client of a connection to quorum or votequorum, and otherwise its number */
@@ -83,11 +82,12 @@ static struct origin_caller *add_caller(struct origin_finder *finder, struct ori
 	const char *executable = finder->executables[process % INSTANCE_PROCESSES];
 
 	caller.executable = hash_of(executable);
-	caller.is_tool = text_is_in(executable, tools);
+	caller.is_left_out = caller.is_tool = text_is_in(executable, tools);
 	caller.is_used = caller.is_open = true;
 	for (struct origin_caller *each = finder->callers; each < finder->callers + CALLERS_MAX; each++)
 		if (!each->is_used)
 			return memcpy(each, &caller, sizeof caller);
+	finder->origins->omitted[caller.library].has_too_many = true;
 	return NULL;
 }
 
@@ -127,6 +127,7 @@ static void drop_if_repeated(struct origin_finder *finder, struct origin_caller 
 	same[1]->is_left_out |= !same[1]->has_successor && first_pause_ns >= second_pause_ns / 10 * 9 &&
 				first_pause_ns <= second_pause_ns / 10 * 11;
 	same[1]->has_successor = true;
+	finder->origins->omitted[caller->library].repeated += caller->is_open && !caller->is_tool;
 	remove_caller(finder, caller);
 }
 
@@ -167,6 +168,8 @@ static void add_origin(struct origin_finder *finder, struct origin_caller *calle
 	}
 	if (!is_known && origins->count < ORIGINS_MAX)
 		origins->list[origins->count++] = origin;
+	else if (!is_known)
+		origins->omitted[origin.event.library].has_too_many = true;
 }
 
 /* A call as the faults count it: an initialize only if corosync would accept it, and a dispatch at each event. */
@@ -261,30 +264,10 @@ struct origin_finder *origin_finder_open(struct call_origins *origins, uint32_t 
 {
 	struct origin_finder *finder = allocate(1, sizeof *finder);
 
-	origins->count = 0;
+	memset(origins, 0, sizeof *origins);
 	finder->origins = origins;
 	finder->program = program;
 	return finder;
-}
-
-/* Those that stay open come first, because a daemon does its work on them. */
-static void limit_callers(struct origin_finder *finder)
-{
-	uint32_t counts[PROGRAM_LIBRARY_COUNT] = {0};
-	bool is_counted[CALLERS_MAX] = {0};
-
-	for (uint32_t is_closed = 0; is_closed < 2; is_closed++)
-		for (uint32_t i = 0; i < finder->origins->count; i++) {
-			const uint32_t number = finder->origins->list[i].caller;
-			struct origin_caller *caller = &finder->callers[number];
-
-			if (caller->is_open == is_closed || is_counted[number])
-				continue;
-			is_counted[number] = true;
-			caller->is_left_out |= caller->is_tool;
-			caller->is_left_out |=
-				!caller->is_left_out && ++counts[caller->library] > CALLERS_OF_A_LIBRARY;
-		}
 }
 
 /* The first call of each function stays, because the scenarios without `nth` are about it. */
@@ -296,7 +279,8 @@ void origin_finder_close(struct origin_finder *finder)
 	for (uint32_t i = CALLERS_MAX; i-- > 0;)
 		if (finder->callers[i].is_open)
 			drop_if_repeated(finder, &finder->callers[i]);
-	limit_callers(finder);
+	for (const struct origin_caller *each = finder->callers; each < finder->callers + CALLERS_MAX; each++)
+		origins->omitted[each->library].repeated += each->is_open && each->is_left_out && !each->is_tool;
 	count = origins->count;
 	origins->count = 0;
 	for (struct surveyed_origin *each = origins->list; each < origins->list + count; each++) {

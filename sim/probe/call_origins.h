@@ -5,7 +5,7 @@
 #include "sim/world/observe.h"
 #include "sim/world/request_event.h"
 
-#define ORIGINS_MAX 192u /* of a moment */
+#define ORIGINS_MAX 768u /* of a moment */
 
 /* The first call of a function on one connection, or the first after another kind of predecessor there. */
 struct surveyed_origin {
@@ -22,6 +22,10 @@ struct surveyed_origin {
 struct call_origins { /* in the order of their calls */
 	uint32_t count;
 	struct surveyed_origin list[ORIGINS_MAX];
+	struct omitted_callers {
+		uint32_t repeated; /* lasting connections that have the pattern of an earlier one */
+		bool has_too_many; /* a table was full */
+	} omitted[PROGRAM_LIBRARY_COUNT];
 };
 
 struct origin_finder;

@@ -14,6 +14,7 @@
 #include "sim/probe/probe_account.h"
 #include "sim/probe/probe_files.h"
 #include "sim/probe/request_survey.h"
+#include "sim/probe/scenario_template.h"
 #include "sim/programs/live_run.h"
 #include "sim/scenario/program_clients.h"
 #include "sim/stage/referenced_files.h"
@@ -90,11 +91,13 @@ static bool begin_phase(struct client_probe *probe, enum cluster_size size, enum
 
 	if (phase == CLUSTER_SERVES)
 		return probed_client_has_commands(client);
+	if (phase == CLUSTER_VARIES_WORDS)
+		return size == CLUSTER_AS_GIVEN && survey->casts->lacks_words && !survey->casts->has_newest_words;
 	if (client->is_durable && survey->casts->lacks_words)
 		survey->obstacle = text_format(
 			"--durable would check nothing: even without a fault, the states %s (has_requests: false). "
 			"--state must print the word of every request",
-			survey->casts->has_newest_words ? "keep only the newest words" : "show no word");
+			survey->casts->has_newest_words ? "drop their oldest words" : "show no word");
 	if (phase != CLUSTER_REBOOTS || survey->obstacle)
 		return !survey->obstacle;
 	if (size != CLUSTER_AS_GIVEN || !client->has_disks || !client->state || survey->casts->lacks_words)
@@ -215,12 +218,6 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 	return obstacle;
 }
 
-static bool wants_cluster(const struct client_probe *probe)
-{
-	return probed_client_needs_cluster(&probe->client) ||
-	       (probe->survey.joins_group && !probe->client.is_repeated);
-}
-
 static struct probe_obstacle survey_rest(struct client_probe *probe, const struct run_options *options)
 {
 	/* A tool knows no other moment than its start. */
@@ -233,12 +230,13 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 	for (enum survey_moment moment = MOMENT_START + 1; moment < end && !obstacle.reason && !survey->has_runaway;
 	     moment++)
 		obstacle = survey_moment(probe, moment, options);
-	if (obstacle.reason || survey->has_runaway || !wants_cluster(probe))
+	if (obstacle.reason || survey->has_runaway || !probed_client_wants_cluster(&probe->client, survey))
 		return obstacle;
 	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(&probe->client, probe->selection.only))
 		return obstacle;
+	probe->client.has_isolation = options->programs->are_isolated();
 	probe->client.has_disks =
-		probe->client.request && probe->client.has_interception && options->programs->are_isolated();
+		probe->client.request && probe->client.has_interception && probe->client.has_isolation;
 	if (probe->client.is_durable && !probe->client.has_disks)
 		return (struct probe_obstacle){text_copy("--durable would check nothing: " NO_DISKS_TEXT), NULL};
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
@@ -257,7 +255,8 @@ static bool run_surveys(struct client_probe *probe, const struct run_options *op
 	struct file_watch *watch = watch_shared_directories(probe);
 	struct probe_obstacle first = survey_start(probe, options), later = {0};
 
-	if (!survey->is_broken && (!first.reason || (survey->lacks_role && wants_cluster(probe))))
+	if (!survey->is_broken &&
+	    (!first.reason || (survey->lacks_role && probed_client_wants_cluster(&probe->client, survey))))
 		later = survey_rest(probe, options);
 	show_activity(probe, "");
 	probe->uses_shared_files = file_watch_close(watch);
@@ -350,14 +349,14 @@ const char *client_probe_broken_scenario(const struct client_probe *probe)
 }
 
 /* A failure without any fault would pass for a milder one that is accepted in the selected scenarios. */
-static bool is_selected(const struct client_probe *probe, const char *name)
+static bool is_selected(const struct client_probe *probe, const struct client_scenario *scenario)
 {
-	const char *broken = client_probe_broken_scenario(probe);
+	const char *name = scenario->name, *broken = client_probe_broken_scenario(probe);
 
 	if (!broken && probe->survey.cluster.casts->fails_without_fault &&
 	    probe_selects_cluster(&probe->client, probe->selection.only))
 		broken = PROBE_CLUSTER_START;
-	if (probe->survey.cluster.tries_only_reboot && strcmp(name, PROBE_CLUSTER_REBOOT) == 0)
+	if (probe->survey.cluster.tries_only_reboot && scenario->flags & IS_REBOOT)
 		return true;
 	return probe_selects(probe->selection.only, name) || (broken && strcmp(name, broken) == 0);
 }
@@ -374,7 +373,7 @@ static bool add_run(const struct client_probe *probe, const struct run_options *
 		free(path); /* the cluster does not allow one of its steps */
 		return refuse(probe, collection, (struct probe_obstacle){text_copy(error), NULL});
 	}
-	if (!is_selected(probe, written->name)) {
+	if (!written->is_selected) {
 		scenario_free(set);
 		free(path);
 		return true;
@@ -396,10 +395,11 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 	collection->sets = allocate(written->count, sizeof *collection->sets);
 	collection->files = allocate(written->count, sizeof *collection->files);
 	collection->runs = allocate(written->count, sizeof(const struct scenario *));
-	for (struct client_scenario *each = written->list; each < written->list + written->count; each++)
-		if ((probe->directory || is_selected(probe, each->name)) &&
-		    !add_run(probe, options, each, collection))
+	for (struct client_scenario *each = written->list; each < written->list + written->count; each++) {
+		each->is_selected = is_selected(probe, each);
+		if ((probe->directory || each->is_selected) && !add_run(probe, options, each, collection))
 			return false;
+	}
 	if (!collection->run_count && probe->survey.cluster.obstacle &&
 	    probe_selects_cluster(&probe->client, probe->selection.only))
 		return refuse(probe, collection,
@@ -412,6 +412,7 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 bool client_probe_collect(struct client_probe *probe, const struct run_options *options,
 			  struct collection *collection)
 {
+	probe->options = options;
 	probe->survey_path = probe_file_path(probe->directory, PROBE_PREFIX "survey");
 	return run_surveys(probe, options, collection) && add_runs(probe, options, collection);
 }
@@ -467,22 +468,37 @@ static void explain_unprinted_texts(const struct client_probe *probe, struct run
 	}
 }
 
+static void note_run(struct client_probe *probe, const struct run_result *result)
+{
+	struct client_scenario *scenario = probe->scenarios.list;
+
+	while (&scenario->generated != result->scenario->generated)
+		scenario++;
+	ALWAYS(scenario < probe->scenarios.list + probe->scenarios.count);
+	scenario->has_run = true;
+	probe_evidence_add(&probe->evidence, result, scenario->flags);
+}
+
 void client_probe_merge_results(struct client_probe *probe, struct results *results, bool is_interrupted)
 {
-	for (uint32_t i = 0; i < results->count; i++)
-		probe_evidence_add(&probe->evidence, &results->runs[i]);
+	bool has_failed = is_interrupted;
+
+	for (uint32_t i = 0; i < results->count; i++) {
+		note_run(probe, &results->runs[i]);
+		has_failed |= results->runs[i].failures || results->runs[i].not_executed;
+	}
 	probe->evidence.is_interrupted |= is_interrupted && results->unrun_count;
 	for (uint32_t i = 0; i < results->count; i++)
 		explain_unprinted_texts(probe, &results->runs[i]);
 	probe_findings_merge(&probe->findings, results);
-	probe_account_fill(&results->account, probe);
+	probe_account_fill(&results->account, probe, &probe->evidence);
+	probe_selection_excuse(&results->account, probe, has_failed);
 }
 
 void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts)
 {
 	probe_findings_print(&probe->findings, verdicts, command_word(probe), probe->evidence.is_interrupted);
-	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, &probe->scenarios,
-			     account);
+	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, account);
 }
 
 void client_probe_free(struct client_probe *probe)

@@ -16,6 +16,7 @@ struct client_probe {
 	struct probe_selection selection;
 	struct probed_client client;
 
+	const struct run_options *options; /* of the runs */
 	char name[PROBED_NAME_BYTES + 16];
 	char *survey_path;
 	struct client_survey survey;

@@ -38,11 +38,11 @@
 static const struct situation situations[] = {
 	{"leave-and-join", "Another node leaves, and joins again.", STARTUP FINAL_CHANGE, .flags = IS_PLAIN},
 	{"quorum-lost", "All other nodes crash, and come back later.",
-	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = 0},
+	 STARTUP "crash: $voters; wait: $grace; start: $voters; wait: $grace", .flags = SHOWS_LASTING_QUORUM},
 	{"first-node", "The program starts before the other nodes.",
 	 "start: $own; run: $app; wait: $grace; start: $others; wait: $grace", .flags = 0},
 	{"absent-node", "One node is down from the start, and joins much later.",
-	 "start: $majority; run: $app; wait: $grace; start: $peer; wait: $grace", .flags = 0},
+	 "start: $majority; run: $app; wait: $grace; start: $peer; wait: $grace", .flags = SHOWS_ABSENT_NODE},
 	{"flapping", "The other nodes leave and join in quick succession.", STARTUP FLAP FLAP FLAP "wait: $grace",
 	 .flags = 0},
 	/* Some configurations refuse setexpected. */
@@ -596,7 +596,6 @@ static void add_request_errors_of_callers(struct client_writer *writer, enum sur
 	}
 }
 
-/* They come last, so that PROBE_RUNS_MAX cuts them off first. */
 static void add_further_callers(struct client_writer *writer)
 {
 	const enum survey_moment end =
@@ -690,6 +689,5 @@ void client_scenarios_free(struct client_scenarios *scenarios)
 		free(scenarios->list[i].text);
 		free(scenarios->list[i].command);
 	}
-	free(scenarios->first_left_out);
 	free(scenarios->list);
 }

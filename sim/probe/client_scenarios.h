@@ -6,8 +6,6 @@
 
 #define PROBE_PREFIX "probe-" /* of their names */
 #define PROBE_CLUSTER_START PROBE_PREFIX "cluster-start"
-#define PROBE_CLUSTER_REBOOT PROBE_PREFIX "cluster-power-reboot"
-#define PROBE_RUNS_MAX 500u
 #define PROBE_TEXTS_MAX 16u /* of --active, and of --inactive */
 
 struct probed_client {
@@ -18,6 +16,7 @@ struct probed_client {
 	enum role_holders holders;
 	const char *agree, *agree_until; /* NULL: not given */
 	bool has_default_cluster, has_interception;
+	bool has_isolation; /* of the nodes, by namespaces; known once the cluster has been surveyed */
 	const char *request, *state, *setup; /* commands; NULL: not given */
 	bool is_durable;                     /* --durable */
 	bool has_disks;     /* of the nodes, which can lose data; known once the cluster has been surveyed */
@@ -36,14 +35,21 @@ static inline bool probed_client_needs_cluster(const struct probed_client *clien
 	return client->holders || client->agree || probed_client_has_commands(client);
 }
 
+/* Does it get the cluster scenarios? */
+static inline bool probed_client_wants_cluster(const struct probed_client *client, const struct client_survey *survey)
+{
+	return probed_client_needs_cluster(client) || (survey->joins_group && !client->is_repeated);
+}
+
 struct client_scenarios {
 	struct client_scenario {
 		char *name, *text, *command; /* owned */
 		struct generated_scenario generated;
+		uint32_t flags;   /* enum situation_flag */
+		bool is_selected; /* by --only; a shard runs only some of these */
+		bool has_run;
 	} * list; /* owned */
 	uint32_t count;
-	uint32_t left_out;                           /* beyond PROBE_RUNS_MAX */
-	char *first_left_out;                        /* its name; owned */
 	uint32_t need_more_nodes, need_interception; /* situations of the cluster that are left out */
 	uint32_t need_default_cluster;               /* any situations that are left out */
 	const char *problem;                         /* what of the cluster no scenario can express; NULL: nothing */

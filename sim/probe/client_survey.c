@@ -274,6 +274,7 @@ static void note_life(void *ctx, const struct judge *judge)
 		note_respawns(surveyor, event);
 	if (surveyor->moment != MOMENT_START)
 		return;
+	surveyor->survey->sanitizers |= event->sanitizers;
 	if (event->kind == PROGRAM_CONNECTS && !*surveyor->survey->name)
 		(void)snprintf(surveyor->survey->name, sizeof surveyor->survey->name, "%s", event->name);
 	note_clients(surveyor, record, event, judge->seen->time_ns);

@@ -58,6 +58,7 @@ struct client_survey {
 	struct vq_info info;          /* of its node, when all nodes run */
 	char name[PROBED_NAME_BYTES]; /* of the executable that connected */
 	struct cluster_survey cluster;
+	uint32_t sanitizers; /* of the processes that connected; a bit for each sanitizer_name() */
 	bool takes_role_at_start;
 	bool lacks_role; /* nothing else is wrong, but a lone instance has not printed the line of its role */
 	bool exits_without_quorum;

@@ -27,6 +27,7 @@ void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_re
 	evidence->runs++;
 	evidence->runs_on_five += probed_node_count(result->scenario) >= 5;
 	request_summary_add(&evidence->requests, result);
+	evidence->runs_with_burst += shown->requests.has_burst;
 	evidence->runs_without_holder += lacks_holder(result);
 	evidence->runs_with_holders += shown->tested_claims >> CLAIM_HOLDERS & 1u;
 	evidence->runs_with_agree += shown->tested_claims >> CLAIM_AGREE & 1u;
@@ -46,7 +47,7 @@ static void print_longest(FILE *to, const char *what, const struct longest_time 
 }
 
 void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			    const struct check_account *account)
+			    const struct cluster_survey *survey, const struct check_account *account)
 {
 	if (!evidence->runs)
 		return;
@@ -60,7 +61,7 @@ void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, c
 		      : ", because it joins a process group; --holders and --agree compare its instances\n",
 	      to);
 	if (probed_client_has_commands(client))
-		request_summary_print(to, &evidence->requests, client, account);
+		request_summary_print(to, &evidence->requests, client, survey, account);
 	if (client->holders == HOLDERS_ONE) {
 		if (evidence->runs_without_holder)
 			fprintf(to, "  longest failover: over the grace period, in %u run%s\n",

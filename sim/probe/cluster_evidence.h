@@ -13,13 +13,13 @@ struct longest_time {
 struct cluster_evidence {
 	uint32_t runs, runs_on_five;
 	uint32_t runs_with_holders, runs_with_agree; /* which have tested these */
-	uint32_t runs_without_holder;
+	uint32_t runs_without_holder, runs_with_burst;
 	struct longest_time failover, overlap;
 	struct request_evidence requests;
 };
 
 void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_result *result);
 void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			    const struct check_account *account);
+			    const struct cluster_survey *survey, const struct check_account *account);
 
 #endif

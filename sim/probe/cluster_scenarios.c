@@ -5,6 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/probe/scenario_template.h"
+#include "sim/scenario/request_keys.h"
 
 /* $soon outlasts a take-over, and $calm also the grace period after it. A check of requests prolongs its wait. */
 #define UP "start: all$revive$setup; wait: $soon; "
@@ -63,7 +64,7 @@ static const struct cluster_situation {
 	uint32_t nodes; /* at least. With two, $other is $successor. */
 	struct situation situation;
 } cluster_situations[] = {
-	{2, {"start", "All nodes start, and nothing fails.", STARTED, .flags = 0}},
+	{2, {"start", "All nodes start, and nothing fails.", STARTED, .flags = HAS_NO_FAULT}},
 	{2,
 	 {"holder-crashed", "The holder's node crashes, and starts much later.",
 	  FOR_LONG("crash: $holder", "start: $holder"), .flags = 0}},
@@ -223,7 +224,7 @@ static const struct cluster_situation {
 
 	{2,
 	 {"power-reboot", "All nodes reboot, and their disks lose nothing.", CHECKED REBOOT("kept"),
-	  .flags = OUTAGE | KEEPS_UNSYNCED}},
+	  .flags = OUTAGE | KEEPS_UNSYNCED | IS_REBOOT}},
 	{2,
 	 {"power-loss", "All nodes lose power, and what they have not flushed.", CHECKED REBOOT("lost"),
 	  .flags = OUTAGE | SHOWS_SHARED_DATA}},
@@ -299,12 +300,20 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 				  [CLUSTER_REBOOTS] = OUTAGE | SHOWS_SHARED_DATA};
 	const char *const steps[] = {[CLUSTER_STARTS] = "start: all$revive; wait: $grace; wait: $grace",
 				     [CLUSTER_SERVES] = size == CLUSTER_AS_GIVEN ? LONG_USE : STARTED,
+				     [CLUSTER_VARIES_WORDS] = STARTED,
 				     [CLUSTER_FAILS_OVER] =
 					     UP "stop: $holder; wait: $grace; start: $holder; wait: $grace",
 				     [CLUSTER_REBOOTS] = client->is_durable ? wiped : CHECKED REBOOT("kept")};
-	struct client_writer writer = {client, .survey = survey};
+	struct probed_client surveyed = *client;
+	struct client_writer writer = {&surveyed, .survey = survey};
+	char *request = NULL;
 
+	if (phase == CLUSTER_VARIES_WORDS) /* Both runs start tr, so that they differ in nothing but the words. */
+		surveyed.request = request =
+			text_format(REQUEST_VARIABLE "=$(echo $" REQUEST_VARIABLE " | tr 0123456789 %s); %s",
+				    survey->cluster.has_digest ? "1234567890" : "0123456789", client->request);
 	add_for_cluster(&writer, (struct situation){"survey", "", steps[phase], .flags = flags[phase]}, size);
+	free(request);
 	return writer.scenarios;
 }
 
@@ -313,7 +322,7 @@ static bool is_left_out(const struct client_writer *writer, const struct situati
 {
 	const struct cluster_survey *survey = &writer->survey->cluster;
 
-	if ((survey->tries_only_reboot || survey->fails_at_reboot) && strcmp(situation->name, "power-reboot") == 0)
+	if ((survey->tries_only_reboot || survey->fails_at_reboot) && situation->flags & IS_REBOOT)
 		return false;
 	return (situation->flags & FAILS_MULTICASTS && !survey->has_multicast) ||
 	       (situation->flags & TESTS_DISKS && !writer->client->has_disks) ||

@@ -196,6 +196,7 @@ static bool conclude_requests(const struct cluster_surveyor *surveyor, const str
 	if (has_broken_instance(surveyor, result)) {
 		survey->is_broken |= is_as_given;
 		cast->is_served_by_one = cast->lacks_words = true;
+		cast->bound = 0;
 		return true;
 	}
 	if (request_survey_weaken(result, is_as_given ? CLUSTER_AS_GIVEN : CLUSTER_OF_FIVE, cast))
@@ -211,6 +212,7 @@ static bool conclude_requests(const struct cluster_surveyor *surveyor, const str
 	if (is_as_given) { /* the run on five nodes is too short to show a bounded state */
 		survey->casts[CLUSTER_OF_FIVE].is_served_by_one = cast->is_served_by_one;
 		survey->casts[CLUSTER_OF_FIVE].lacks_words = cast->lacks_words;
+		survey->casts[CLUSTER_OF_FIVE].bound = cast->bound;
 	}
 	return true;
 }
@@ -231,8 +233,10 @@ bool cluster_survey_run(const struct scenario *scenario, const struct run_option
 		conclude_start(&surveyor, &result);
 	if (phase == CLUSTER_SERVES)
 		is_complete = conclude_requests(&surveyor, &result);
+	if (phase == CLUSTER_VARIES_WORDS)
+		is_complete = request_survey_conclude_digest(&result, survey);
 	if (phase == CLUSTER_REBOOTS)
-		request_survey_conclude_reboot(&result, survey);
+		is_complete = request_survey_conclude_reboot(&result, survey);
 	if (size == CLUSTER_OF_FIVE && survey->obstacle && !result.not_executed && !result.interrupted) {
 		survey->is_limited_to_three = true;
 		free(survey->obstacle);

@@ -1,6 +1,7 @@
 /*
  * probe derives its checks from the program, so a worse defect could switch a check off. Here each check is therefore
  * either counted, or excused by evidence of a design, or demanded in vain. A baseline stores the ids that were counted.
+ * The demands are those of a whole probe; probe_selection.c lowers them for --only and --shard.
  */
 #include "sim/probe/probe_account.h"
 
@@ -9,7 +10,11 @@
 
 #include "sim/base/text.h"
 #include "sim/probe/portable_command.h"
+#include "sim/probe/probe_omissions.h"
 #include "sim/probe/request_survey.h"
+#include "sim/probe/scenario_template.h"
+#include "sim/stage/findings/probe_baseline.h"
+#include "sim/world/program_event.h"
 
 #define ASSUMED ", which is taken for its design"
 
@@ -20,23 +25,6 @@ struct accountant {
 	const struct probe_evidence *evidence;
 	const struct cluster_survey *cluster;
 };
-
-static bool is_selection(const struct client_probe *probe)
-{
-	return probe->selection.only || probe->selection.is_shard;
-}
-
-/* Any scenario of a selection may lack the situation. */
-static enum check_demand unless_selection(const struct accountant *accountant, enum check_demand demand)
-{
-	return is_selection(accountant->probe) ? DEMAND_LEFT_OUT : demand;
-}
-
-/* Each cluster scenario ends with all checks of the cluster. */
-static enum check_demand unless_cluster_left_out(const struct accountant *accountant, enum check_demand demand)
-{
-	return accountant->evidence->cluster.runs ? demand : unless_selection(accountant, demand);
-}
 
 static void add_not_applicable(const struct accountant *accountant, const char *id, const char *subject,
 			       const char *evidence)
@@ -84,13 +72,10 @@ static void add_client_rules(const struct accountant *accountant)
 	const bool is_tool = accountant->client->is_repeated;
 
 	check_account_add(accountant->account,
-			  (struct check_entry){"client-rules", "the rules for clients",
-					       .demand = unless_selection(accountant, DEMAND_FAILURE),
+			  (struct check_entry){"client-rules", "the rules for clients", .demand = DEMAND_FAILURE,
 					       .count = evidence->runs_with_client_rules, .unit = "run",
 					       .reason = "its grace period never ran out after a change",
-					       .is_quiet = evidence->runs_with_client_rules ||
-							   is_selection(accountant->probe) ||
-							   accountant->probe->survey.is_broken});
+					       .checked_by = IS_ANY});
 	if (is_tool)
 		add_not_applicable(accountant, "early-exit", NULL,
 				   "it exits with 0 by itself, or at the end of its standard input: as a tool, it "
@@ -98,18 +83,28 @@ static void add_client_rules(const struct accountant *accountant)
 	else
 		check_account_add(accountant->account,
 				  (struct check_entry){"early-exit", .count = evidence->runs, .unit = "run",
-						       .reason = "nothing was run", .is_quiet = true});
+						       .reason = "nothing was run", .checked_by = IS_ANY});
 	if (!accountant->client->program.checks_exits)
 		return;
-	check_account_add(
-		accountant->account,
-		(struct check_entry){"check-exits", "--check-exits",
-				     .demand = is_tool ? DEMAND_ERROR : unless_selection(accountant, DEMAND_FAILURE),
-				     .count = is_tool ? 0 : evidence->runs_with_check_exits, .unit = "run",
-				     .reason = is_tool ? "a tool always exits"
-						       : "no call of it has failed, and it has never lost corosync",
-				     .failure = "--check-exits cannot check a tool, which always exits",
-				     .is_quiet = !is_tool && evidence->runs_with_check_exits});
+	check_account_add(accountant->account,
+			  (struct check_entry){
+				  "check-exits", "--check-exits", .demand = is_tool ? DEMAND_ERROR : DEMAND_FAILURE,
+				  .count = is_tool ? 0 : evidence->runs_with_check_exits, .unit = "run",
+				  .reason = is_tool ? "a tool always exits"
+						    : "no call of it has failed, and it has never lost corosync",
+				  .failure = "--check-exits cannot check a tool, which always exits",
+				  .checked_by = is_tool ? 0 : IS_ANY});
+}
+
+/* Nobody asks for a sanitizer but the build, so only a baseline can miss one. */
+static void add_sanitizers(const struct accountant *accountant)
+{
+	for (uint32_t i = 0; i < SANITIZER_COUNT; i++)
+		if (accountant->probe->survey.sanitizers >> i & 1)
+			check_account_add(accountant->account,
+					  (struct check_entry){sanitizer_name(i), .count = accountant->evidence->runs,
+							       .unit = "run", .reason = "nothing was run",
+							       .checked_by = IS_ANY});
 }
 
 static void add_quorum_losses(const struct accountant *accountant)
@@ -125,10 +120,10 @@ static void add_quorum_losses(const struct accountant *accountant)
 		check_account_add(
 			accountant->account,
 			(struct check_entry){
-				id, subject, .demand = unless_selection(accountant, DEMAND_FAILURE),
-				.count = evidence->quorum_losses, .unit = "case",
+				id, subject, .demand = DEMAND_FAILURE, .count = evidence->quorum_losses,
+				.unit = "case",
 				.reason = "no run took quorum from a running corosync while it had the role",
-				.is_quiet = evidence->quorum_losses || !evidence->losses});
+				.checked_by = IS_ANY});
 }
 
 static void add_resuming(const struct accountant *accountant)
@@ -142,29 +137,25 @@ static void add_resuming(const struct accountant *accountant)
 				   "a lone instance does not take the role" ASSUMED);
 		return;
 	}
-	check_account_add(
-		accountant->account,
-		(struct check_entry){"no-resume", resumes, .demand = unless_selection(accountant, DEMAND_FAILURE),
-				     .count = evidence->runs_with_resume, .unit = "run",
-				     .reason = "it never ran for the grace period in a complete cluster",
-				     .is_quiet = evidence->runs_with_resume || is_selection(accountant->probe) ||
-						 accountant->probe->survey.is_broken});
+	check_account_add(accountant->account,
+			  (struct check_entry){"no-resume", resumes, .demand = DEMAND_FAILURE,
+					       .count = evidence->runs_with_resume, .unit = "run",
+					       .reason = "it never ran for the grace period in a complete cluster",
+					       .checked_by = IS_ANY});
 	if (evidence->waits_for_node)
 		add_not_applicable(accountant, "absent-node", absent,
 				   "with quorum, it stayed idle until all nodes had joined" ASSUMED);
 	else /* in some clusters, quorum itself waits for all nodes */
-		check_account_add(accountant->account,
-				  (struct check_entry){
-					  "absent-node", absent, .demand = unless_selection(accountant, DEMAND_NONE),
-					  .count = evidence->serves_without_node, .unit = "run",
-					  .reason = "it never ran with quorum before all nodes had started",
-					  .is_quiet = true});
+		check_account_add(
+			accountant->account,
+			(struct check_entry){"absent-node", absent, .count = evidence->serves_without_node,
+					     .unit = "run",
+					     .reason = "it never ran with quorum before all nodes had started",
+					     .checked_by = SHOWS_ABSENT_NODE});
 }
 
 static void add_role(const struct accountant *accountant)
 {
-	const uint32_t losses = accountant->evidence->losses;
-
 	if (!accountant->client->active) {
 		check_account_add(
 			accountant->account,
@@ -174,57 +165,70 @@ static void add_role(const struct accountant *accountant)
 	}
 	check_account_add(
 		accountant->account,
-		(struct check_entry){"needs-quorum", "whether it gives up its role",
-				     .demand = unless_selection(accountant, DEMAND_ERROR), .count = losses,
-				     .unit = "case",
+		(struct check_entry){"needs-quorum", "whether it gives up its role", .demand = DEMAND_ERROR,
+				     .count = accountant->evidence->losses, .unit = "case",
 				     .reason = "it never held the role at a loss that outlasted the grace period",
-				     .failure = "the role of --active was never tested", .is_quiet = losses > 0});
+				     .failure = "the role of --active was never tested", .checked_by = IS_ANY});
 	add_quorum_losses(accountant);
 	add_resuming(accountant);
 }
 
 /* ---- the cluster ---- */
 
+/*
+ * A program that joins a group fails if it exits when a peer leaves, so it must not pass if it exits when a peer comes.
+ * But on a host without namespaces, its instances may only conflict over a port or a file.
+ */
+static enum check_demand demand_of_cluster(const struct accountant *accountant)
+{
+	if (probed_client_needs_cluster(accountant->client))
+		return DEMAND_ERROR;
+	return accountant->cluster->obstacle && accountant->client->has_isolation ? DEMAND_FAILURE : DEMAND_NONE;
+}
+
 static void add_cluster(const struct accountant *accountant)
 {
 	const struct cluster_survey *cluster = accountant->cluster;
 	const struct cluster_evidence *evidence = &accountant->evidence->cluster;
-	const bool is_asked = probed_client_needs_cluster(accountant->client);
-	const bool has_scenarios = is_asked || (accountant->probe->survey.joins_group &&
-						!accountant->client->is_repeated && !cluster->obstacle);
-	char *obstacle =
-		cluster->obstacle ? text_format("it cannot run as several instances: %s", cluster->obstacle) : NULL;
+	struct check_entry entry = {"cluster",
+				    "the cluster",
+				    .demand = demand_of_cluster(accountant),
+				    .count = evidence->runs,
+				    .unit = "run",
+				    .reason = "no scenario probe-cluster-* was run",
+				    .failure = "the program cannot run as several instances",
+				    .checked_by = ON_ALL_NODES};
+	char *obstacle = NULL;
 
-	check_account_add(
-		accountant->account,
-		(struct check_entry){"cluster", "the cluster",
-				     .demand = !has_scenarios ? DEMAND_NONE
-							      : unless_selection(accountant, is_asked && obstacle
-												     ? DEMAND_ERROR
-												     : DEMAND_NONE),
-				     .count = evidence->runs, .unit = "run",
-				     .reason = obstacle        ? obstacle
-					       : has_scenarios ? "no scenario probe-cluster-* was run"
-							       : "it ran as one instance",
-				     .failure = "the program cannot run as several instances",
-				     .is_quiet = evidence->runs || (!is_asked && !cluster->has_run)});
+	if (!probed_client_wants_cluster(accountant->client, &accountant->probe->survey)) {
+		check_account_add(accountant->account,
+				  (struct check_entry){entry.id, entry.subject, .reason = "it ran as one instance",
+						       .is_summarized = true});
+		return;
+	}
+	if (cluster->obstacle)
+		entry.reason = obstacle = text_format("it cannot run as several instances: %s", cluster->obstacle);
+	if (cluster->obstacle && !probe_selects_cluster(accountant->client, accountant->probe->selection.only)) {
+		entry.demand = DEMAND_NONE; /* It still explains why -o has written no cluster scenario. */
+		entry.checked_by = 0;
+	}
+	check_account_add(accountant->account, entry);
 	free(obstacle);
 	if (cluster->is_limited_to_three)
 		add_not_applicable(accountant, "five-nodes", "the scenarios that need more nodes",
 				   "it does not run on five" ASSUMED);
-	else if (has_scenarios && accountant->client->has_default_cluster)
-		check_account_add(
-			accountant->account,
-			(struct check_entry){"five-nodes", .demand = unless_selection(accountant, DEMAND_NONE),
-					     .count = evidence->runs_on_five, .unit = "run",
-					     .reason = "no scenario with five nodes was run", .is_quiet = true});
+	else if (!cluster->obstacle && accountant->client->has_default_cluster)
+		check_account_add(accountant->account,
+				  (struct check_entry){"five-nodes", .count = evidence->runs_on_five, .unit = "run",
+						       .reason = "no scenario with five nodes was run",
+						       .checked_by = HAS_FIVE_NODES});
 }
 
 /* The line of the cluster has its count. */
 static void add_cluster_option(const struct accountant *accountant, struct check_entry entry)
 {
-	entry.demand = unless_cluster_left_out(accountant, DEMAND_ERROR);
-	entry.is_quiet = entry.count || !accountant->evidence->cluster.runs;
+	entry.demand = DEMAND_ERROR;
+	entry.checked_by = ON_ALL_NODES;
 	check_account_add(accountant->account, entry);
 }
 
@@ -264,15 +268,14 @@ static void add_rule_of_states(const struct accountant *accountant, const char *
 	const struct request_evidence *total = &accountant->evidence->cluster.requests;
 	const bool has_checked = total->readings_compared || total->readings_with_owed_words;
 
-	check_account_add(
-		accountant->account,
-		(struct check_entry){
-			rule,
-			.demand = unless_cluster_left_out(accountant, has_checked ? DEMAND_FAILURE : DEMAND_ERROR),
-			.count = readings, .unit = "reading",
-			.reason = accountant->cluster->is_broken ? "an instance crashes or loops without a fault"
+	check_account_add(accountant->account,
+			  (struct check_entry){rule, .demand = has_checked ? DEMAND_FAILURE : DEMAND_ERROR,
+					       .count = readings, .unit = "reading",
+					       .reason = accountant->cluster->is_broken
+								 ? "an instance crashes or loops without a fault"
 								 : reason,
-			.failure = "--state was never checked", .is_quiet = !accountant->evidence->cluster.runs});
+					       .failure = "--state was never checked", .checked_by = ON_ALL_NODES,
+					       .shows_count = true});
 }
 
 static void add_states(const struct accountant *accountant, const struct cluster_cast *cast)
@@ -286,14 +289,15 @@ static void add_states(const struct accountant *accountant, const struct cluster
 		add_rule_of_states(accountant, "disagree", total->readings_compared,
 				   "no two instances printed a state together");
 	if (!accountant->client->request || !accountant->client->state)
-		check_account_add(accountant->account,
-				  (struct check_entry){"lost-write", .reason = "it needs both --request and --state",
-						       .is_quiet = !accountant->evidence->cluster.runs});
+		check_account_add(
+			accountant->account,
+			(struct check_entry){"lost-write", .reason = "it needs both --request and --state"});
 	else if (cast->lacks_words && !accountant->cluster->is_broken)
 		add_not_applicable(
 			accountant, "lost-write", NULL,
 			cast->has_newest_words
-				? "even without a fault, the states keep only the newest words" ASSUMED
+				? "even without a fault, the states drop their oldest words, and have no fixed "
+				  "size" ASSUMED
 				: "requests change the states, but these show no word, which is taken for a digest");
 	else
 		add_rule_of_states(accountant, "lost-write", total->readings_with_owed_words,
@@ -307,62 +311,56 @@ static void add_copies(const struct accountant *accountant, const struct cluster
 	(void)snprintf(copies, sizeof copies, "%u", cast->copies);
 	check_account_add_fact(accountant->account, "copies", cast->copies ? copies : "any");
 	if (!cast->copies)
-		check_account_add(accountant->account,
-				  (struct check_entry){"applied-twice", .state = STATE_NOT_APPLICABLE,
-						       .is_quiet = true,
-						       .reason = "even without a fault, a state has some words more "
-								 "often than others" ASSUMED});
+		add_not_applicable(accountant, "applied-twice", NULL,
+				   "even without a fault, a state has some words more often than others" ASSUMED);
 	else
 		check_account_add(
 			accountant->account,
-			(struct check_entry){"applied-twice",
-					     .demand = unless_cluster_left_out(accountant, DEMAND_FAILURE),
+			(struct check_entry){"applied-twice", .demand = DEMAND_FAILURE,
 					     .count = accountant->evidence->cluster.requests.readings_with_copies,
-					     .unit = "reading", .reason = "no state had a word", .is_quiet = true});
+					     .unit = "reading", .reason = "no state had a word",
+					     .checked_by = ON_ALL_NODES});
 }
 
-/* The caller frees it. */
-static char *describe_forgetting(const struct cluster_survey *cluster)
+/* Its words are owed only as long as they fit. */
+static void add_bound(const struct accountant *accountant, const struct cluster_cast *cast)
 {
-	static const char consequence[] = ", so the scenarios that cut the power of all nodes are left out";
+	char *reason =
+		text_format("even without a fault, the states keep only the newest %u items" ASSUMED, cast->bound);
 
-	if (!cluster->shown_words)
-		return text_format("after a reboot of all nodes it does not serve, as if it had lost its setup%s",
-				   consequence);
-	return text_format("a reboot of all nodes has erased %u of %u old words%s",
-			   cluster->shown_words - cluster->surviving_words, cluster->shown_words, consequence);
+	add_not_applicable(accountant, "lost-write:displaced", "lost-write for the older words", reason);
+	free(reason);
 }
 
 static void add_power_loss(const struct accountant *accountant)
 {
 	const struct probed_client *client = accountant->client;
 	const struct cluster_survey *cluster = accountant->cluster;
-	const uint32_t readings = accountant->evidence->cluster.requests.readings_after_power_loss;
-	struct check_entry entry = {
-		"power-loss",
-		"a power loss",
-		.demand = unless_selection(accountant, client->is_durable ? DEMAND_ERROR : DEMAND_FAILURE),
-		.count = readings,
-		.unit = "reading",
-		.reason = "no scenario probe-cluster-power-* has read a state after one",
-		.failure = "--durable was never checked",
-		.is_quiet = !readings && (is_selection(accountant->probe) || !accountant->evidence->cluster.runs)};
-	char *forgetting = NULL;
+	struct check_entry entry = {"power-loss",
+				    "a power loss",
+				    .demand = client->is_durable ? DEMAND_ERROR : DEMAND_FAILURE,
+				    .count = accountant->evidence->cluster.requests.readings_after_power_loss,
+				    .unit = "reading",
+				    .reason = "no scenario probe-cluster-power-* has read a state after one",
+				    .failure = "--durable was never checked",
+				    .checked_by = TESTS_DISKS,
+				    .shows_count = true};
 
 	if (cluster->has_rebooted)
-		check_account_add_fact(accountant->account, "keeps", keeps_name(cluster->keeps));
+		check_account_add_fact(accountant->account, "keeps",
+				       cluster->snapshot_s ? FACT_SNAPSHOTS : keeps_name(cluster->keeps));
 	if (cluster->has_rebooted && !cluster->keeps) {
 		entry.state = STATE_NOT_APPLICABLE;
-		entry.reason = forgetting = describe_forgetting(cluster);
-		entry.is_quiet = true; /* the line of `keeps` has it */
+		entry.reason = cluster->shown_words
+				       ? "a reboot of all nodes erases all words, so it promises no write"
+				       : "after a reboot of all nodes it does not serve, as if it had "
+					 "lost its setup";
 	} else if (cluster->has_run && !cluster->has_rebooted && !cluster->is_broken) {
 		entry.demand = DEMAND_NONE;
-		entry.is_quiet = !client->state || cluster->casts->lacks_words; /* the line of lost-write says so */
-		entry.reason =
-			client->has_disks ? "it needs --state, and states that have every word" : NO_DISKS_TEXT;
+		entry.checked_by = 0;
+		entry.reason = client->has_disks ? "it needs --state, and states that show the words" : NO_DISKS_TEXT;
 	}
 	check_account_add(accountant->account, entry);
-	free(forgetting);
 }
 
 static void add_commands(const struct accountant *accountant)
@@ -370,85 +368,54 @@ static void add_commands(const struct accountant *accountant)
 	const struct probed_client *client = accountant->client;
 	const struct cluster_survey *cluster = accountant->cluster;
 	const struct cluster_cast *cast = &cluster->casts[CLUSTER_AS_GIVEN];
+	const struct cluster_evidence *evidence = &accountant->evidence->cluster;
 
 	if (client->request)
 		add_cluster_option(accountant,
 				   (struct check_entry){"requests", "--request",
-							.count = accountant->evidence->cluster.requests.checks_made,
-							.unit = "check",
+							.count = evidence->requests.checks_made, .unit = "check",
 							.reason = "no check found an undisturbed quorate majority",
 							.failure = "--request was never checked"});
 	add_states(accountant, cast);
-	if (client->request)
-		add_power_loss(accountant);
-	if (!client->request || !cluster->has_run || cluster->is_broken)
+	if (!client->request)
+		return;
+	add_power_loss(accountant);
+	check_account_add(accountant->account,
+			  (struct check_entry){"burst", "concurrent requests", .demand = DEMAND_FAILURE,
+					       .count = evidence->runs_with_burst, .unit = "run",
+					       .reason = "it has not acknowledged two requests of the burst",
+					       .checked_by = SENDS_BURST});
+	if (!cluster->has_run || cluster->is_broken)
 		return;
 	check_account_add_fact(accountant->account, "served_by",
 			       cast->is_served_by_one || cluster->casts[CLUSTER_OF_FIVE].is_served_by_one ? "one"
 													  : "all");
-	if (client->state)
-		check_account_add_fact(accountant->account, "has_requests", cast->lacks_words ? "false" : "true");
-	if (client->state && !cast->lacks_words)
+	if (!client->state)
+		return;
+	check_account_add_fact(accountant->account, "has_requests",
+			       cast->lacks_words ? "false"
+			       : cast->bound     ? FACT_NEWEST
+						 : "true");
+	if (cast->bound)
+		add_bound(accountant, cast);
+	if (!cast->lacks_words)
 		add_copies(accountant, cast);
-}
-
-/* ---- the claims of the user's scenario ---- */
-
-static void add_ignored_claim(struct check_account *account, const char *key)
-{
-	char *id = text_format("property:%s", key), *subject = text_format("the scenario's '%s'", key);
-
-	if (!check_account_find(account, id))
-		check_account_add(account, (struct check_entry){
-						   id, subject, .demand = DEMAND_FAILURE,
-						   .reason = "probe takes only its cluster and its programs. Check "
-							     "that key with votesim run, and give probe a file "
-							     "without it"});
-	free(id);
-	free(subject);
-}
-
-static void add_ignored_claims(struct check_account *account, const struct probed_client *client)
-{
-	const struct scenario *scenario = client->cluster;
-
-#define ADD_PROPERTY(name, count, ...) \
-	if (count)                     \
-		add_ignored_claim(account, #name);
-	SCENARIO_CHECKS(SKIP_ROW, ADD_PROPERTY)
-#undef ADD_PROPERTY
-	if (scenario->finding_count)
-		add_ignored_claim(account, "findings");
-	for (uint32_t i = 0; i < scenario->step_count; i++) {
-		if (scenario->steps[i].always_after)
-			add_ignored_claim(account, "always");
-		if (scenario->steps[i].expect.at.line)
-			add_ignored_claim(account, "expect");
-	}
-	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		const struct scenario_program *program = &scenario->programs[i];
-		const bool is_probed = program->grace_ns && programs_have_same_command(program, &client->program);
-
-		if (program->checks_exits && !(is_probed && client->program.checks_exits))
-			add_ignored_claim(account, "check_exits");
-		else if (program->grace_ns && !(is_probed && client->program.grace_ns <= program->grace_ns))
-			add_ignored_claim(account, "client_rules");
-	}
 }
 
 /* ---- the whole ---- */
 
-void probe_account_fill(struct check_account *account, const struct client_probe *probe)
+void probe_account_fill(struct check_account *account, const struct client_probe *probe,
+			const struct probe_evidence *evidence)
 {
-	const struct accountant accountant = {account, probe, &probe->client, &probe->evidence,
-					      &probe->survey.cluster};
+	const struct accountant accountant = {account, probe, &probe->client, evidence, &probe->survey.cluster};
 
 	add_unrun_scenarios(&accountant);
 	add_client_rules(&accountant);
+	add_sanitizers(&accountant);
 	add_role(&accountant);
 	add_cluster(&accountant);
 	add_comparisons(&accountant);
 	if (probed_client_has_commands(&probe->client))
 		add_commands(&accountant);
-	add_ignored_claims(account, &probe->client);
+	probe_omissions_add(account, probe);
 }

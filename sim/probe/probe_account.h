@@ -4,7 +4,8 @@
 
 #include "sim/probe/client_probe.h"
 
-/* After the runs. Each option that was given has its entries, whichever scenarios were selected. */
-void probe_account_fill(struct check_account *account, const struct client_probe *probe);
+/* As if the runs of `evidence` were a whole probe. Each option that was given has its entries. */
+void probe_account_fill(struct check_account *account, const struct client_probe *probe,
+			const struct probe_evidence *evidence);
 
 #endif

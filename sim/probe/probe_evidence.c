@@ -1,12 +1,10 @@
 #include "sim/probe/probe_evidence.h"
 
-#include <string.h>
-
 #include "sim/judge/claims.h"
 #include "sim/judge/rules.h"
-#include "sim/scenario/program_clients.h"
+#include "sim/probe/scenario_template.h"
 
-void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result)
+void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result, uint32_t flags)
 {
 	evidence->runs++;
 	cluster_evidence_add(&evidence->cluster, result);
@@ -19,9 +17,9 @@ void probe_evidence_add(struct probe_evidence *evidence, const struct run_result
 	evidence->runs_with_client_rules += result->clients.tested_claims >> CLAIM_CLIENT_RULES & 1u;
 	evidence->runs_with_check_exits += result->clients.tested_claims >> CLAIM_CHECK_EXITS & 1u;
 	evidence->runs_with_resume += result->exercised && result->exercised[RULE_NO_RESUME];
-	if (strcmp(result->scenario->name, PROBE_PREFIX "quorum-lost") == 0 && !result->stuck)
+	if (flags & SHOWS_LASTING_QUORUM && !result->stuck)
 		evidence->has_lasting_quorum = !result->clients.has_lacked_quorum;
-	if (strcmp(result->scenario->name, PROBE_PREFIX "absent-node") == 0) {
+	if (flags & SHOWS_ABSENT_NODE) {
 		evidence->waits_for_node = result->clients.has_idled_incomplete;
 		evidence->serves_without_node = result->clients.has_served_incomplete && !evidence->waits_for_node;
 	}
@@ -51,39 +49,8 @@ static void print_exits(FILE *to, const char *how, uint32_t runs)
 			runs == 1 ? "" : "s");
 }
 
-static void print_unstarted(FILE *to, const struct scenario *cluster)
-{
-	for (uint32_t i = 0; i < cluster->program_count; i++) {
-		const struct scenario_program *program = &cluster->programs[i];
-
-		if (program->name && !program->boots &&
-		    !(i && program->instance_of && program[-1].instance_of == program->instance_of))
-			fprintf(to, "  not started: %s, which has no 'boot: true'\n", program_declared_name(program));
-	}
-	if (cluster->pacemaker)
-		fputs("  not started: the scenario's Pacemaker\n", to);
-}
-
-static void print_left_out(FILE *to, const struct client_scenarios *scenarios, const struct cluster_survey *survey)
-{
-	if (scenarios->need_more_nodes && !survey->is_limited_to_three)
-		fprintf(to, "  left out: %u cluster scenarios that need more nodes\n", scenarios->need_more_nodes);
-	if (scenarios->need_interception)
-		fprintf(to, "  left out: %u cluster scenarios that need system call interception\n",
-			scenarios->need_interception);
-	if (scenarios->need_default_cluster)
-		fprintf(to,
-			"  left out: %u scenarios that change the nodes or add a quorum device; they need the "
-			"default cluster\n",
-			scenarios->need_default_cluster);
-	if (scenarios->left_out)
-		fprintf(to, "  left out: %u scenarios above the limit of %u, from %s on\n", scenarios->left_out,
-			PROBE_RUNS_MAX, scenarios->first_left_out);
-}
-
 void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct client_scenarios *scenarios,
-			  const struct check_account *account)
+			  const struct client_survey *survey, const struct check_account *account)
 {
 	if (evidence->is_interrupted)
 		fputs("  probe was interrupted: the scenarios that it cut short count as failed, and later ones were "
@@ -105,8 +72,6 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 		fputs("  a lone instance ran on the last node, because it does not take the role on the first\n", to);
 	if (!survey->cluster.has_run && !probed_client_needs_cluster(client))
 		fputs("  it ran as one instance; --holders and --agree test an instance on every node\n", to);
-	cluster_evidence_print(to, &evidence->cluster, client, account);
+	cluster_evidence_print(to, &evidence->cluster, client, &survey->cluster, account);
 	check_account_print(account, to);
-	print_left_out(to, scenarios, &survey->cluster);
-	print_unstarted(to, client->cluster);
 }

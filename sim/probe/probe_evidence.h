@@ -18,9 +18,9 @@ struct probe_evidence {
 	bool is_interrupted, has_runaway;
 };
 
-void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result);
+/* `flags` are those of its situation. */
+void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result, uint32_t flags);
 void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct client_scenarios *scenarios,
-			  const struct check_account *account);
+			  const struct client_survey *survey, const struct check_account *account);
 
 #endif

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/stage/findings/probe_baseline.h"
+
 void request_summary_add(struct request_evidence *total, const struct run_result *result)
 {
 	const struct request_evidence *of_run = &result->clients.requests;
@@ -35,34 +37,41 @@ static void print_requests(FILE *to, const struct request_evidence *total, const
 				account->facts[i].value);
 	if (has_fact(account, "served_by", "one"))
 		fputs(" (some nodes refuse even without a fault, which is taken for its design)", to);
-	if (copies && strcmp(copies, "1") != 0)
+	if (copies && strcmp(copies, "1") != 0 && strcmp(copies, "any") != 0)
 		fputs(" (a state repeats words even without a fault, which is taken for its design)", to);
 	fputc('\n', to);
 }
 
-static void print_keeps(FILE *to, const struct check_account *account)
+static void print_keeps(FILE *to, const struct cluster_survey *survey)
 {
-	if (has_fact(account, "keeps", keeps_name(KEEPS_ACKNOWLEDGED)))
+	if (!survey->has_rebooted)
+		return;
+	if (survey->keeps == KEEPS_ACKNOWLEDGED)
 		fputs("  keeps: acknowledged; every write that is acknowledged with quorum must survive a power "
 		      "loss\n",
 		      to);
-	else if (has_fact(account, "keeps", keeps_name(KEEPS_CHECKED)))
+	else if (survey->snapshot_s)
+		fprintf(to,
+			"  keeps: " FACT_SNAPSHOTS
+			"; a reboot erases its newer writes, which is taken for its design, so "
+			"each power loss waits for %u s more\n",
+			survey->snapshot_s);
+	else if (survey->keeps == KEEPS_CHECKED)
 		fputs("  keeps: checked; a power loss may erase the writes of its last minute, but no older ones; "
 		      "--durable demands all\n",
 		      to);
-	else if (check_account_fact(account, "keeps"))
-		fprintf(to, "  keeps: nothing; it is taken to promise no write after a power loss: %s\n",
-			check_account_find(account, "power-loss")->reason);
+	else
+		fputs("  keeps: nothing; the scenarios that cut the power of all nodes are left out\n", to);
 }
 
 void request_summary_print(FILE *to, const struct request_evidence *total, const struct probed_client *client,
-			   const struct check_account *account)
+			   const struct cluster_survey *survey, const struct check_account *account)
 {
 	const uint32_t skipped = total->checks_begun - total->checks_made;
 
 	if (client->request)
 		print_requests(to, total, account);
-	print_keeps(to, account);
+	print_keeps(to, survey);
 	fprintf(to, "  checks: %u made, %u skipped%s\n", total->checks_made, skipped,
 		!skipped        ? ""
 		: client->setup ? " for lack of an undisturbed quorate majority that has kept its setup"

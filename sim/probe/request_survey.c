@@ -6,6 +6,10 @@
 #include "sim/judge/rules.h"
 #include "sim/scenario/request_keys.h"
 
+#define WORD_ADVICE                                  \
+	"Each request must write $" REQUEST_VARIABLE \
+	": put the command in single quotes, and write $$ for $ in a variable of GitLab"
+
 /* NULL: the run has none. */
 static const struct verdict *find_violation(const struct run_result *result, enum rule_number rule)
 {
@@ -14,6 +18,21 @@ static const struct verdict *find_violation(const struct run_result *result, enu
 		if (each->rule == rule && each->faults_from_plus_one) /* not that of --agree */
 			return each;
 	return NULL;
+}
+
+/* A design would have shown in the longer run before the one on five nodes. */
+static void explain_lost_words(const struct request_evidence *evidence, enum cluster_size size,
+			       struct cluster_cast *cast)
+{
+	if (size != CLUSTER_AS_GIVEN || evidence->has_gap || evidence->has_outgrown_loss) {
+		cast->fails_without_fault = true;
+	} else if (evidence->has_words && evidence->bound && !evidence->has_shrunk && !cast->bound) {
+		cast->bound = evidence->bound;
+	} else {
+		cast->bound = 0;
+		cast->lacks_words = true;
+		cast->has_newest_words = evidence->has_words;
+	}
 }
 
 bool request_survey_weaken(const struct run_result *result, enum cluster_size size, struct cluster_cast *cast)
@@ -28,14 +47,10 @@ bool request_survey_weaken(const struct run_result *result, enum cluster_size si
 		cast->fails_without_fault |= evidence_has_unsteady_service(evidence);
 		cast->is_served_by_one |= !evidence_has_unsteady_service(evidence);
 	}
-	if (find_violation(
-		    result,
-		    RULE_LOST_WRITE)) { /* a bound would have shown in the longer run before the one on five nodes */
-		cast->lacks_words = size == CLUSTER_AS_GIVEN && !evidence->has_gap && !evidence->has_outgrown_loss;
-		cast->has_newest_words = evidence->has_words;
-		cast->fails_without_fault |= !cast->lacks_words;
-	}
-	return cast->is_served_by_one != before.is_served_by_one || cast->lacks_words != before.lacks_words;
+	if (find_violation(result, RULE_LOST_WRITE))
+		explain_lost_words(evidence, size, cast);
+	return cast->is_served_by_one != before.is_served_by_one || cast->lacks_words != before.lacks_words ||
+	       cast->bound != before.bound;
 }
 
 static char *describe_violation(const struct verdict *verdict, const char *advice)
@@ -77,9 +92,8 @@ char *request_survey_obstacle(const struct run_result *result, const struct clus
 	if (scenario_state_command(result->scenario) && !evidence->readings_with_lines)
 		return text_copy("the state is always empty: --state must print it to standard output");
 	if (evidence_lacks_effect(evidence))
-		return text_copy("no acknowledged request has changed the state, so --state would check nothing. "
-				 "Each request must write $" REQUEST_VARIABLE
-				 ": put the command in single quotes, and write $$ for $ in a variable of GitLab");
+		return text_copy("no acknowledged request has changed the state, so --state would check "
+				 "nothing. " WORD_ADVICE);
 	return NULL;
 }
 
@@ -90,6 +104,23 @@ uint32_t request_survey_copies(const struct run_result *result)
 	return evidence->fewest_copies == evidence->most_copies && evidence->most_copies <= COPIES_MAX
 		       ? evidence->most_copies
 		       : 0;
+}
+
+bool request_survey_conclude_digest(const struct run_result *result, struct cluster_survey *survey)
+{
+	const uint64_t digest = result->clients.requests.state_digest;
+	const bool is_first = !survey->has_digest;
+
+	if (result->not_executed || result->interrupted)
+		survey->obstacle = text_copy(result->stuck);
+	else if (!is_first && digest == survey->digest)
+		survey->obstacle =
+			text_copy("requests with other words give the same states, so --state would not "
+				  "notice a lost write. " WORD_ADVICE ". The state must show the words, or a "
+				  "digest of them");
+	survey->digest = digest;
+	survey->has_digest = true;
+	return !is_first;
 }
 
 /* That run has also wiped all disks, so no daemon can show a word unless it has stored it elsewhere. */
@@ -116,23 +147,45 @@ static bool forgets_by_design(const struct run_result *result)
 	const struct request_evidence *evidence = &result->clients.requests;
 
 	if (evidence->shown_words)
-		return evidence->surviving_words < evidence->shown_words && !evidence->has_gap_after_power_loss;
+		return !evidence->surviving_words;
 	return result->scenario->requests->setup && !find_violation(result, RULE_NO_RESTART) &&
 	       (find_violation(result, RULE_REQUEST_FAILS) || find_violation(result, RULE_REQUEST_HANGS));
 }
 
-void request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
+/*
+ * A daemon that keeps some words means to keep them. If it has lost only the newest, it may save its state now and then,
+ * so the reboot is tried again later. If no wait helps, the loss is a finding. Returns whether there is another try.
+ */
+static bool awaits_snapshot(const struct request_evidence *evidence, struct cluster_survey *survey)
+{
+	static const uint32_t waits_s[] = {330, 930};
+
+	if (evidence->shown_words && evidence->surviving_words == evidence->shown_words)
+		return false;
+	for (size_t i = 0; i < sizeof waits_s / sizeof *waits_s; i++)
+		if (waits_s[i] > survey->snapshot_s && evidence->surviving_words &&
+		    !evidence->has_gap_after_power_loss) {
+			survey->snapshot_s = waits_s[i];
+			return true;
+		}
+	survey->snapshot_s = 0;
+	return false;
+}
+
+bool request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
 {
 	survey->has_rebooted = true;
 	for (const struct verdict *each = result->verdicts; each && each < result->verdicts + result->verdict_count;
 	     each++)
 		survey->fails_at_reboot |= (verdict_fails(each) || each->warning) && each->rule != RULE_LOST_WRITE;
 	survey->shown_words = result->clients.requests.shown_words;
-	survey->surviving_words = result->clients.requests.surviving_words;
 	if (result->not_executed || result->interrupted)
 		survey->obstacle = text_copy(result->stuck);
 	else if (survey->keeps == KEEPS_ACKNOWLEDGED)
 		survey->obstacle = explain_shared_data(result);
-	else if (forgets_by_design(result))
+	else if (!survey->snapshot_s && forgets_by_design(result))
 		survey->keeps = KEEPS_NOTHING;
+	else
+		return !awaits_snapshot(&result->clients.requests, survey);
+	return true;
 }

@@ -16,7 +16,9 @@ bool request_survey_weaken(const struct run_result *result, enum cluster_size si
 char *request_survey_obstacle(const struct run_result *result, const struct cluster_cast *cast);
 /* The value of `copies`; 0: words differ in it, or there are none. */
 uint32_t request_survey_copies(const struct run_result *result);
+/* These return false if the run must be repeated. The first sets an obstacle if a digest does not depend on the words. */
+bool request_survey_conclude_digest(const struct run_result *result, struct cluster_survey *survey);
 /* After a reboot of all nodes: lowers `keeps` if the daemon has forgotten by design, or sets an obstacle to --durable. */
-void request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey);
+bool request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey);
 
 #endif

@@ -170,7 +170,9 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"soon", soon_s(cast), "s"},
 		{"calm", soon_s(cast) + period, "s"},
 		{"stagger", (period + 2) / 3, "s"},
-		{"remainder", WRITTEN_BACK_NS / SECOND_NS + 1 - period, "s"},
+		{"remainder",
+		 survey->cluster.snapshot_s ? survey->cluster.snapshot_s : WRITTEN_BACK_NS / SECOND_NS + 1 - period,
+		 "s"},
 		{"takeover", during_ms(cast->takeover_ns), "ms"},
 		{"handback", during_ms(cast->handback_ns), "ms"},
 	};
@@ -254,7 +256,10 @@ static void write_steps(FILE *to, const struct template_values *values, const ch
 				    values->has_commands && values->client->request ? "; wait: $grace" : "");
 		else if (strcmp(name, "aged") == 0) /* a check shows words that are a grace period old */
 			write_steps(to, values,
-				    values->client->program.grace_ns < WRITTEN_BACK_NS ? "; wait: $remainder" : "");
+				    values->survey->cluster.snapshot_s ||
+						    values->client->program.grace_ns < WRITTEN_BACK_NS
+					    ? "; wait: $remainder"
+					    : "");
 		else if (strcmp(name, "role") != 0)
 			write_variable(to, values, name);
 		else if (values->awaits_role)
@@ -377,6 +382,7 @@ static void add_commands(const struct template_values *values, uint32_t flags, s
 			.programs = instances,
 			.command = client->state,
 			.has_requests = client->request && !values->cast->lacks_words,
+			.bound = values->cast->bound,
 			.keeps = flags & TESTS_DISKS ? values->survey->cluster.keeps : KEEPS_NOTHING,
 			.copies = values->cast->lacks_words ? 0 : values->cast->copies,
 			.within_ns = client->program.grace_ns};
@@ -531,7 +537,7 @@ bool situation_applies(const struct client_writer *writer, const struct situatio
 void situation_add(struct client_writer *writer, const struct situation *situation)
 {
 	struct client_scenarios *scenarios = &writer->scenarios;
-	char *name;
+	char *name, *text;
 
 	if (situation->flags & NEEDS_DEFAULT_CLUSTER && !writer->client->has_default_cluster) {
 		scenarios->need_default_cluster++;
@@ -540,14 +546,8 @@ void situation_add(struct client_writer *writer, const struct situation *situati
 	name = text_format(PROBE_PREFIX "%s", situation->name);
 	for (char *at = name; *at; at++)
 		*at = *at == '_' ? '-' : (char)tolower((unsigned char)*at);
-	if (scenarios->count < PROBE_RUNS_MAX) {
-		char *text = scenario_text(writer, situation, name);
-
-		scenarios->list = doubled(scenarios->list, scenarios->count, sizeof *scenarios->list);
-		scenarios->list[scenarios->count++] = (struct client_scenario){.name = name, .text = text};
-	} else if (scenarios->left_out++ == 0) {
-		scenarios->first_left_out = name;
-	} else {
-		free(name);
-	}
+	text = scenario_text(writer, situation, name);
+	scenarios->list = doubled(scenarios->list, scenarios->count, sizeof *scenarios->list);
+	scenarios->list[scenarios->count++] =
+		(struct client_scenario){.name = name, .text = text, .flags = situation->flags | IS_ANY};
 }

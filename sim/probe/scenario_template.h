@@ -31,6 +31,12 @@ enum situation_flag {
 	SHOWS_SHARED_DATA = 1 << 19, /* each node has had the time to write its data, so that warning is true */
 	KEEPS_UNSYNCED = 1 << 20,    /* so `writeback` would have no effect */
 	SENDS_BURST = 1 << 21,
+	/* What the account learns from it. */
+	IS_ANY = 1 << 22, /* each scenario gets this one */
+	SHOWS_LASTING_QUORUM = 1 << 23,
+	SHOWS_ABSENT_NODE = 1 << 24,
+	HAS_NO_FAULT = 1 << 25, /* of the cluster scenarios */
+	IS_REBOOT = 1 << 26,    /* it stands for the others that cut all power, if those are left out */
 };
 
 struct situation {

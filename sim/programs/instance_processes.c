@@ -148,16 +148,27 @@ static void begin_children(struct backend_program *program, const struct process
 
 /* ---- other events ---- */
 
-/* A program that retries is refused many times in a row, which is one event. */
-static void note_connection(struct backend_program *program, struct known_process *process,
-			    enum reached_service reached)
+static char *describe_connection(const struct known_process *process, uint32_t sanitizers)
 {
+	struct text_stream text;
+
+	fprintf(text_open(&text), "votesim: '%s' connects%s", process->name, sanitizers ? ", built with" : "");
+	for (uint32_t i = 0; i < SANITIZER_COUNT; i++)
+		if (sanitizers >> i & 1)
+			fprintf(text.file, " %s", sanitizer_name(i));
+	return text_close(&text);
+}
+
+/* A program that retries is refused many times in a row, which is one event. */
+static void note_connection(struct backend_program *program, struct known_process *process, uint32_t value)
+{
+	const enum reached_service reached = value & ((1u << SANITIZERS_SHIFT) - 1);
 	static const uint32_t flags[] = {[REACHED_NOTHING] = LOG_REFUSED, LOG_TO_QUORUM, LOG_TO_CPG};
 	const bool is_new = reached || program->activity.was_accepted;
 
 	if (is_new || !process->has_connected)
 		activity_add_event(program, process->number, LOG_CONNECTS | (is_new ? flags[reached] : 0),
-				   text_format("votesim: '%s' connects", process->name));
+				   describe_connection(process, value >> SANITIZERS_SHIFT));
 	process->has_connected = true;
 	program->activity.was_accepted = reached;
 }

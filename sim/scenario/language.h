@@ -411,7 +411,7 @@ VOCABULARY(words_agree, "agree",
 	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED},
 	{"command", WORD_TEXT, OPTIONAL},
-	{"has_requests", WORD_BOOL, OPTIONAL},
+	{"has_requests", WORD_OTHER, OPTIONAL},
 	{"keeps", WORD_OTHER, OPTIONAL},
 	{"copies", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_progress, "progress",

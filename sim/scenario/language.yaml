@@ -2733,8 +2733,10 @@ mappings:
         examples: [./ask list]
         default: none
       has_requests:
-        value: boolean
-        description: With `command` and `requests`. Each state must have the word of every acknowledged request, and only the lines with such words are compared.
+        value: boolean | 1..4294967295
+        read: other
+        label: bool or number
+        description: With `command` and `requests`. Each state must have the word of every acknowledged request, and only the lines with such words are compared. A number is the bound of a state that keeps only its newest items. A state of that size may lack older words, and all its lines are compared.
         examples: [false]
         default: "false"
       keeps:

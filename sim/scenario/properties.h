@@ -77,6 +77,7 @@ struct agreement { /* an entry of `agree` */
 	const char *until;   /* at which that state ends; NULL: with the line */
 	const char *command; /* for /bin/sh: it prints the state, and `text` is NULL; or NULL */
 	bool has_requests;   /* that state has the word of each acknowledged request */
+	uint32_t bound;      /* with has_requests: a state of so many items may lack older words; 0: none may */
 	enum kept_words keeps;
 	uint32_t copies; /* how often a state may have a word; 0: any number of times */
 };

@@ -49,6 +49,8 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 			event.kind = logged_events[i].kind;
 	if (name && name != end)
 		(void)snprintf(event.name, sizeof event.name, "%.*s", (int)(end - name - 1), name + 1);
+	for (uint32_t i = 0; i < SANITIZER_COUNT && end && event.kind == PROGRAM_CONNECTS; i++)
+		event.sanitizers |= (uint8_t)((strstr(end, sanitizer_name(i)) != NULL) << i);
 	return event;
 }
 

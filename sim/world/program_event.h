@@ -16,12 +16,12 @@ enum program_event_kind {
 	PROGRAM_PRINTS,      /* process: the one that has written the line, also through a pipe */
 	PROGRAM_MIXES_LINES, /* count: the order of so many last lines is not known */
 	PROGRAM_CLOSES_OUTPUT,
-	PROGRAM_DETACHES,        /* precedes the exit of its first process if others remain */
-	PROGRAM_FIRST_EXITS,     /* status */
-	PROGRAM_LAST_EXITS,      /* status: after it has detached */
-	PROGRAM_FORKS,           /* process: a new one; parent */
-	PROGRAM_EXECUTES,        /* process, name */
-	PROGRAM_CONNECTS,        /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name */
+	PROGRAM_DETACHES,    /* precedes the exit of its first process if others remain */
+	PROGRAM_FIRST_EXITS, /* status */
+	PROGRAM_LAST_EXITS,  /* status: after it has detached */
+	PROGRAM_FORKS,       /* process: a new one; parent */
+	PROGRAM_EXECUTES,    /* process, name */
+	PROGRAM_CONNECTS, /* process: to quorum, votequorum or cpg, or tries to; has_reached_quorum; name; sanitizers */
 	PROGRAM_CRASHES,         /* process, signal, name, was_handled */
 	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe, is_exact, was_dismissed */
 	PROGRAM_FAILS_MULTICAST, /* once or more, with CS_ERR_TRY_AGAIN */
@@ -54,8 +54,17 @@ struct program_event {
 	bool has_reached_quorum; /* the service quorum or votequorum is listening */
 	bool feeds_pipe;         /* another process of the instance reads its output */
 	bool is_exact;           /* any crash has had its own event; not in recordings of version 1.4 or earlier */
+	uint8_t sanitizers;      /* a bit for each; not in recordings of version 1.6 or earlier */
 	char name[PROCESS_NAME_BYTES];
 };
+
+#define SANITIZER_COUNT 3u
+
+/* In the order of their rules. */
+static inline const char *sanitizer_name(uint32_t number)
+{
+	return number == 0 ? "asan" : number == 1 ? "ubsan" : "tsan";
+}
 
 /* Is the observation about the program in its `context`? Its `data` is then a program_event. */
 static inline bool is_about_instance(const struct observation *seen)

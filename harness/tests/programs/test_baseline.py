@@ -101,3 +101,64 @@ def test_a_second_defect_between_instances_is_found(program, tmp_path):
     missed = [pair for pair in itertools.permutations(defects, 2) if status(pair) != 1]
     print("missed:", missed)
     assert len(missed) <= 3
+
+
+# ---- edits of the daemon ----
+
+# Each word adds something: `asks` a harmless query at start-up, `worse` a second defect. It crashes if its own query fails.
+EDITED = """#include <corosync/votequorum.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+static void query(votequorum_handle_t handle) { if (votequorum_getinfo(handle, 0, &(struct votequorum_info){0}) == CS_ERR_LIBRARY) abort(); }
+static void ask(int is_worse) {
+    votequorum_handle_t handle;
+    if (votequorum_initialize(&handle, NULL) != CS_OK) return;
+    if (votequorum_getinfo(handle, 0, &(struct votequorum_info){0}) == CS_ERR_LIBRARY && is_worse) abort();
+    votequorum_finalize(handle);
+}
+int main(int count, char **words) {
+    volatile int largest = INT_MAX;
+    votequorum_handle_t handle;
+    if (strstr(words[1], "overflows")) largest += count;
+    if (strstr(words[1], "asks")) ask(strstr(words[1], "worse") != NULL);
+    if (votequorum_initialize(&handle, NULL) != CS_OK) return 1;
+    query(handle);
+    return votequorum_trackstart(handle, 0, CS_TRACK_CHANGES) != CS_OK || votequorum_dispatch(handle, CS_DISPATCH_BLOCKING);
+}"""
+
+
+@pytest.fixture
+def edited(program, tmp_path):
+    def run(words, *options, flags=()):
+        subprocess.run(["gcc", "-g", *flags, "-xc", "-", "-lvotequorum", "-o", "app"], input=EDITED, text=True, cwd=tmp_path, check=True)
+        return probe(program, tmp_path, ["./app", words], "--grace=5s", "--baseline=file", *options)
+    return run
+
+
+@pytest.mark.parametrize("before, after", [("plain", "asks"), ("asks", "plain")])
+def test_a_harmless_query_keeps_the_baseline_green(edited, before, after):
+    assert edited(before, "--update").returncode == 0
+    done = edited(after)
+    assert done.returncode == 0 and "known: crash:query" in done.stdout, done.stdout + done.stderr
+    assert "no longer fails" not in done.stdout and "new since" not in done.stdout and "may still fail" not in done.stdout
+    assert "no longer fails" not in edited(after, "--only=votequorum-getinfo-library").stdout
+    worse = edited("asks worse", "--only=votequorum-getinfo*")
+    assert (worse.returncode, ids(worse)) == (1, ["crash:ask"]), worse.stdout + worse.stderr
+
+
+@pytest.mark.parametrize("flag, rule", [("undefined", "ubsan"), ("address", "asan")])
+def test_a_build_that_has_lost_its_sanitizer_fails(edited, tmp_path, flag, rule):
+    only, flags = "--only=leave-and-join", [f"-fsanitize={flag}"]
+    assert [edited("plain", only, *options, flags=flags).returncode for options in (["--update"], [])] == [0, 0]
+    assert [line for line in (tmp_path / "file").read_text().splitlines() if line.endswith("san")] == [f"checked {rule}"]
+    done = edited("plain", only)
+    assert done.returncode == 1 and f"the build has lost its sanitizer {rule}" in done.stdout, done.stdout + done.stderr
+
+
+def test_the_finding_of_a_sanitizer_is_not_fixed_by_a_build_without_it(edited, tmp_path):
+    (tmp_path / "file").write_text(f"{HEADER}probe-leave-and-join ubsan:main ubsan:main\n")
+    only, flags = "--only=leave-and-join", ["-fsanitize=undefined"]
+    same, fixed, lost = edited("overflows", only, flags=flags), edited("plain", only, flags=flags), edited("overflows", only)
+    assert [done.returncode for done in (same, fixed, lost)] == [0, 0, 1], same.stderr
+    assert ["no longer fails" in done.stdout for done in (same, fixed, lost)] == [False, True, False]

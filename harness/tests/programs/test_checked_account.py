@@ -40,7 +40,7 @@ def account(path):
 
 @pytest.mark.parametrize("state, status, lost_write", [
     ("", 0, "checked"),
-    (" | tail -n 12", 0, "not-applicable"),
+    (" | tail -n 12", 0, "checked"),
     (" | sort | md5sum", 0, "not-applicable"),
     (" | awk 'NR % 3 == 0'", 1, "checked"),  # as if concurrent writes overwrote each other
     (" | head -n 60", 1, "checked"),  # it takes more requests than any scenario has
@@ -50,7 +50,7 @@ def account(path):
 def test_only_a_bounded_state_or_a_digest_may_lack_words(graded, tmp_path, state, status, lost_write):
     done = graded(*START, *commands(state), "--json=r.json")
     assert (done.returncode, account(tmp_path / "r.json")["lost-write"]) == (status, lost_write), done.stdout + done.stderr
-    assert ("lost-write:with-peers" in ids(done)) == bool(status) and ("which is taken for" in done.stdout) == (lost_write != "checked")
+    assert ("lost-write:with-peers" in ids(done)) == bool(status) and ("which is taken for" in done.stdout) == (not status and state != "")
 
 
 @pytest.mark.parametrize("request_command, status, text", [
@@ -134,7 +134,8 @@ def test_the_tag_probe_excuses_nothing_without_a_probed_client(program, tmp_path
 # ---- baselines ----
 
 @pytest.mark.parametrize("weaker, text", [
-    (commands(" | tail -n 12"), "has_requests is false, and was true"),
+    (commands(" | tail -n 12"), "has_requests is newest, and was true"),
+    (commands(" | sort | md5sum"), "has_requests is false, and was true"),
     (commands(request=f"{ON_FIRST} && ./graded put $VOTESIM_REQUEST"), "served_by is one, and was all"),
 ])
 def test_a_weaker_fact_fails_until_it_is_accepted(graded, weaker, text):

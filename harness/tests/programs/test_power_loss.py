@@ -198,7 +198,7 @@ def test_a_daemon_that_stops_reading_its_disk_fails_its_baseline(program, tmp_pa
     assert "fact copies 1\n" in (tmp_path / "known").read_text()
     done = probe(program, tmp_path, "ledger", "OK_MEMORY", *options)
     assert done.returncode == 1 and "keeps is nothing, and was checked" in done.stdout, done.stdout + done.stderr
-    assert "has erased 6 of 6 old words, so the scenarios" in done.stdout and not ids(done)
+    assert "a reboot of all nodes erases all words" in done.stdout and not ids(done)
 
 
 @pytest.mark.full("time")

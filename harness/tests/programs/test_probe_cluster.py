@@ -141,10 +141,10 @@ def test_a_role_that_nobody_takes_is_a_finding_only_if_the_instances_disagree(pr
 
 def test_a_split_of_two_nodes_is_not_blamed_on_the_program(program, tmp_path):
     scenario = "{scenario: s, cluster: {nodes: 2, quorum: {two_node: 1}}, programs: {peer: {node: 2, boot: true, run: ./app}}, steps: [start: all]%s}"
-    for never, options, status in ("", ["--strict"], 0), (", never: {output: {peer: [view]}}", [], 0), (", never: {output: {peer: [view]}}", ["--strict"], 1):
+    for never, options, status in ("", [], 0), (", never: {output: {peer: [view]}}", [], 1):
         (tmp_path / "s.yaml").write_text(scenario % never)
         done = probe_variant(program, tmp_path, Variant("rank"), *options, "--only", "cluster-holder-isolated", "s.yaml")
-        assert done.returncode == status and "0 findings, 0 warnings" in done.stdout and "that need more nodes" in done.stdout, done.stderr
+        assert done.returncode == status and "0 findings, 0 warnings" in done.stdout and "they need more nodes" in done.stdout, done.stderr
         assert ("not checked: the scenario's 'never'" in done.stdout) == bool(never)
 
 

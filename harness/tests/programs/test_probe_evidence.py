@@ -37,7 +37,7 @@ def test_buffered_output_is_no_evidence(program, tmp_path, client):
 
 def test_a_role_that_never_meets_a_loss_is_no_evidence(program, tmp_path, client):
     done = probe(program, tmp_path, [client, "traps"], *ROLE, "--known", "crash", "--junit", "r.xml")
-    assert done.returncode == 2 and "not checked: whether it gives up its role" in done.stdout
+    assert done.returncode == 2 and "left to other scenarios: whether it gives up its role" in done.stdout
     assert all("a known finding kept the other scenarios" in text for text in (done.stdout, (tmp_path / "r.xml").read_text()))
 
 
@@ -67,7 +67,7 @@ def test_the_summary_counts_what_another_cluster_leaves_out(program, tmp_path, c
     (tmp_path / "knet.yaml").write_text("{scenario: s, cluster: {nodes: 3}, totem: {transport: knet}, steps: [start: all]}")
     summaries = [probe(program, tmp_path, [client], *ROLE, "--holders=all", *ONE, "-o", name, *cluster).stdout
                  for name, cluster in (("default", []), ("knet", ["knet.yaml"]))]
-    left_out = [sum(map(int, re.findall(r"left out: (\d+)", summary))) for summary in summaries]
+    left_out = [sum(map(int, re.findall(r"not checked: (\d+) scenario", summary))) for summary in summaries]
     missing = {path.name for path in tmp_path.glob("default/*")} - {path.name for path in tmp_path.glob("knet/*")}
     assert left_out == [0, len(missing)] and "probe-large-ids.yaml" in missing
 
@@ -95,7 +95,7 @@ def test_a_scenario_brings_its_programs(program, tmp_path, client):
     (tmp_path / "in").mkdir()
     (tmp_path / "in/peer").write_text("touch /run/ready; exec sleep 9999")
     done = with_peer("sh peer")
-    assert done.returncode == 0 and "not started: other" in done.stdout, done.stderr
+    assert done.returncode == 0 and "not checked: the program other; it was not started" in done.stdout, done.stderr
     missing = with_peer("./missing")
     assert missing.returncode == 2 and "another program of its scenario could not be started" in missing.stderr
 

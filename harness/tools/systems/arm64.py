@@ -98,7 +98,7 @@ def differences(check: Check) -> list[str]:
             return [*expected.splitlines(), f"expected the statuses {check.statuses} on this host"]
         prepare(Path(there), check, BUILT / "votesim", f"{CROSS_COMPILER} {CROSS_INCLUDES} {CROSS_LINKING}")
         output = arm64_machine.run(check.script, Path(there), check.page_bytes)
-    output = re.sub(r"(?m)^  left out: .* need system call interception\r?\n", "", output)
+    output = re.sub(r"(?m)^  not checked: .* need system call interception\r?\n", "", output)
     return list(difflib.unified_diff(expected.splitlines(), output.splitlines(), "this host", "arm64", lineterm="", n=1))
 
 

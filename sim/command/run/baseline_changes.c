@@ -8,6 +8,7 @@
 #include "sim/base/text_set.h"
 #include "sim/base/text_wrap.h"
 #include "sim/command/commands.h"
+#include "sim/world/program_event.h"
 
 #define CHANGES_WIDTH 100u
 #define CHANGES_INDENT 4u
@@ -31,11 +32,33 @@ static void add_lost_option(const struct baseline_option *option, struct check_a
 		check_account_add(account,
 				  (struct check_entry){own, subject, .demand = demand_of_line(option, DEMAND_ERROR),
 						       .reason = reason,
-						       .failure = "the baseline has checks that this command lacks",
-						       .is_quiet = option->source->selection->only});
+						       .failure = "the baseline has checks that this command lacks"});
 	free(own);
 	free(subject);
 	free(reason);
+}
+
+/* Is it the rule of a sanitizer, or an id of that rule? */
+static bool is_sanitizer_id(const char *id)
+{
+	for (uint32_t i = 0; i < SANITIZER_COUNT; i++)
+		if (strcspn(id, ":") == strlen(sanitizer_name(i)) &&
+		    strncmp(id, sanitizer_name(i), strcspn(id, ":")) == 0)
+			return true;
+	return false;
+}
+
+/* An older file does not list the sanitizers, but its findings show them. */
+static void note_lost_sanitizer(struct baseline_option *option, const struct check_account *account,
+				const struct baseline_entry *line)
+{
+	char *rule = text_format("%.*s", (int)strcspn(line->id, ":"), line->id);
+
+	if (is_sanitizer_id(rule) && !check_account_find(account, rule) &&
+	    baseline_lists(&option->present, line->scenario, NULL) &&
+	    !baseline_lists_nearby(&option->present, line->scenario, line->id))
+		(void)baseline_add(&option->unchecked, line->scenario, line->key, line->id);
+	free(rule);
 }
 
 static void compare_check(const struct baseline_option *option, struct check_account *account, const char *id,
@@ -43,7 +66,9 @@ static void compare_check(const struct baseline_option *option, struct check_acc
 {
 	const struct check_entry *check = check_account_find(account, id);
 
-	if (!check || (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_NONE))
+	if (!check && is_sanitizer_id(id))
+		fprintf(weaker, "; the build has lost its sanitizer %s", id);
+	else if (!check || (check->state == STATE_NOT_CHECKED && check->demand == DEMAND_NONE))
 		add_lost_option(option, account, id,
 				text_copy("give the options with which the file was written, or drop this check with "
 					  "--update"));
@@ -61,22 +86,45 @@ static void compare_fact(const struct check_account *account, const struct basel
 }
 
 static void add_lines(struct check_account *account, const char *id, enum check_demand demand, uint32_t count,
-		      const char *reason, bool is_quiet)
+		      const char *reason)
 {
 	char *subject = text_format("%u line%s of the baseline", count, count == 1 ? "" : "s");
 
 	if (count)
 		check_account_add(account, (struct check_entry){id, subject, .demand = demand, .reason = reason,
-								.is_quiet = is_quiet,
-								.state = demand == DEMAND_NONE && !is_quiet
-										 ? STATE_NOT_APPLICABLE
-										 : STATE_NOT_CHECKED});
+								.state = demand == DEMAND_NONE ? STATE_NOT_APPLICABLE
+											       : STATE_NOT_CHECKED});
 	free(subject);
 }
 
+/* Does the program have a sibling of this scenario? With `not_run`, only those count that this command has not run. */
+static bool has_sibling(const struct baseline_option *option, const char *scenario, bool not_run)
+{
+	const struct scenario_source *source = option->source;
+	const char *name;
+
+	for (uint32_t i = 0; (name = source->scenario_name(source->ctx, i)); i++)
+		if (baseline_are_siblings(name, scenario) &&
+		    !(not_run && baseline_lists(&option->present, name, NULL)))
+			return true;
+	return false;
+}
+
+/* For a line whose scenario is gone: can another scenario still show its finding? */
+static bool is_still_tested(const struct baseline_option *option, const struct baseline_entry *line)
+{
+	const struct probe_baseline *stored = &option->stored;
+
+	for (uint32_t i = 0; i < stored->count; i++)
+		if (strcmp(stored->entries[i].id, line->id) == 0 &&
+		    has_sibling(option, stored->entries[i].scenario, false))
+			return true;
+	return false;
+}
+
 /*
- * A scenario about a call goes away with that call, which is harmless if it has passed. The cluster scenarios go away
- * with an option. With --only, probe does not know all scenarios that the program has.
+ * A scenario about a call goes away with that call, which is harmless unless nothing else tests its finding. The cluster
+ * scenarios go away with an option. With --only, probe does not know all scenarios that the program has.
  */
 static void compare_scenarios(struct baseline_option *option, struct check_account *account)
 {
@@ -87,21 +135,23 @@ static void compare_scenarios(struct baseline_option *option, struct check_accou
 
 	for (const struct baseline_entry *each = stored->entries; each && each < stored->entries + stored->count;
 	     each++) {
+		const bool is_of_cluster = fnmatch(CLUSTER_SCENARIOS, each->scenario, 0) == 0;
+
 		ran += baseline_lists(&option->present, each->scenario, NULL);
+		note_lost_sanitizer(option, account, each);
 		if (!baseline_entry_is_run(each) || option->source->selection->only ||
 		    baseline_option_has_scenario(option, each->scenario))
 			continue;
-		if (*each->id)
+		of_cluster += is_of_cluster;
+		if (*each->id && (is_of_cluster || !is_still_tested(option, each)))
 			(void)baseline_add(&option->unrun, each->scenario, each->key, each->id);
-		if (fnmatch(CLUSTER_SCENARIOS, each->scenario, 0) == 0)
-			of_cluster++;
 		else
-			of_calls += !*each->id;
+			of_calls += !is_of_cluster;
 	}
 	ran -= option->unchecked.count;
 	if (ran)
 		check_account_add(account, (struct check_entry){BASELINE_CHECK_ID, "the baseline", .count = ran,
-								.unit = "line", .is_quiet = true});
+								.unit = "line"});
 	if (of_cluster && lacks_cluster)
 		add_lost_option(
 			option, account, "cluster",
@@ -109,15 +159,15 @@ static void compare_scenarios(struct baseline_option *option, struct check_accou
 				"give --holders, --agree or --request again, or drop these scenarios with --update"));
 	else if (!option->updates)
 		add_lines(account, BASELINE_CHECK_ID ":cluster-scenarios", DEMAND_FAILURE, of_cluster,
-			  "this command does not have their cluster scenarios", false);
+			  "this command does not have their cluster scenarios");
 	if (option->updates)
 		return;
 	add_lines(account, BASELINE_CHECK_ID ":calls", DEMAND_NONE, of_calls,
-		  "they pass, and the program no longer makes the calls of their scenarios", false);
+		  "the program no longer makes the calls of their scenarios");
 	add_lines(account, BASELINE_CHECK_ID ":not-run", DEMAND_FAILURE, option->unrun.count,
-		  "their findings may remain, but their scenarios were not run", true);
+		  "their findings may remain, but their scenarios were not run");
 	add_lines(account, BASELINE_CHECK_ID ":not-checked", DEMAND_FAILURE, option->unchecked.count,
-		  "their findings may remain, but their rules were not checked", true);
+		  "their findings may remain, but their rules were not checked");
 }
 
 char *baseline_compare(struct baseline_option *option, struct check_account *account)
@@ -148,6 +198,8 @@ struct baseline_difference { /* the failures that `own` lists, and neither `othe
 	const struct probe_baseline *own;
 	const struct probe_baseline *other;     /* only its scenarios count; NULL: all do */
 	const struct probe_baseline *unchecked; /* may be NULL */
+	const struct baseline_option
+		*selection; /* a finding may have moved to a sibling that it has not run; or NULL */
 };
 
 static bool is_in_difference(const struct baseline_difference *difference, uint32_t index)
@@ -157,8 +209,12 @@ static bool is_in_difference(const struct baseline_difference *difference, uint3
 	if (!*entry->id ||
 	    (difference->unchecked && baseline_lists(difference->unchecked, entry->scenario, entry->key)))
 		return false;
-	return !difference->other || (baseline_lists(difference->other, entry->scenario, NULL) &&
-				      !baseline_lists(difference->other, entry->scenario, entry->key));
+	if (!difference->other)
+		return true;
+	return baseline_lists(difference->other, entry->scenario, NULL) &&
+	       !baseline_lists(difference->other, entry->scenario, entry->key) &&
+	       !baseline_lists_nearby(difference->other, entry->scenario, entry->id) &&
+	       !(difference->selection && has_sibling(difference->selection, entry->scenario, true));
 }
 
 static void print_scenarios_of_key(FILE *to, const struct baseline_difference *difference, const char *key)
@@ -206,17 +262,17 @@ static uint32_t count_unlisted_scenarios(const struct baseline_option *option)
 
 	for (uint32_t i = 0; i < option->present.count; i++)
 		if (!i || strcmp(entries[i - 1].scenario, entries[i].scenario) != 0)
-			count += baseline_is_older_than(&option->stored, entries[i].scenario);
+			count += baseline_lacks_scenario(&option->stored, entries[i].scenario);
 	return count;
 }
 
 void baseline_print_changes(const struct baseline_option *option, FILE *to)
 {
 	const struct baseline_difference differences[] = {
-		{"new since the baseline", &option->present, &option->stored, NULL},
-		{"no longer fails", &option->stored, &option->present, &option->unchecked},
-		{"not checked, so it may still fail", &option->unchecked, NULL, NULL},
-		{"not run, so it may still fail", &option->unrun, NULL, NULL},
+		{"new since the baseline", &option->present, &option->stored, NULL, NULL},
+		{"no longer fails", &option->stored, &option->present, &option->unchecked, option},
+		{"not checked, so it may still fail", &option->unchecked, NULL, NULL, NULL},
+		{"not run, so it may still fail", &option->unrun, NULL, NULL, NULL},
 	};
 	const uint32_t unlisted = option->updates ? 0 : count_unlisted_scenarios(option);
 	const bool loses_checks = option->weaker || option->unchecked.count || option->unrun.count;

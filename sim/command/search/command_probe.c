@@ -178,11 +178,12 @@ static int read_cluster(struct probe_command *command)
 
 static int refuse_unknown_name(const struct client_probe *probe)
 {
-	const char *names[PROBE_RUNS_MAX], *nearest;
+	const char **names = allocate(probe->scenarios.count, sizeof *names), *nearest;
 
 	for (uint32_t i = 0; i < probe->scenarios.count; i++)
 		names[i] = probe->scenarios.list[i].name;
 	nearest = nearest_word(probe->selection.only, names, probe->scenarios.count);
+	free(names);
 	if (nearest)
 		return usage_error("--only: this program has no scenario '%s': did you mean '%s'?",
 				   probe->selection.only, nearest);

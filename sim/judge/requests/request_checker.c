@@ -17,6 +17,7 @@ struct request_checker {
 	uint32_t first_command;    /* see checked_reading */
 	uint16_t is_counted;       /* that check, as made */
 	uint16_t has_changed;      /* rings, instances or words, at the present time */
+	uint64_t acknowledged_in_burst;
 	struct state_trend trend;
 	struct request_findings findings;
 	struct request_history history;
@@ -236,7 +237,9 @@ static void check_reading(const struct judge *judge, struct request_checker *che
 		history->restarted &= ~reading.present;
 	power_note_running(&checker->findings.power, reading.present);
 	state_reading_parse(&reading.states, judge->seen->text, state ? judge->seen->size : 0, reading.present,
-			    state && state->has_requests);
+			    state && state->has_requests && !state->bound);
+	if (state && state->bound)
+		rules_excuse_displaced(history, &reading, state->bound);
 	if (rules_expect_service(history, &reading))
 		check_commands(judge, checker, &reading, is_last);
 	if (!checker->is_half && rules_trust_states(history, &reading)) {
@@ -273,6 +276,9 @@ static void note_command(const struct judge *judge, struct request_checker *chec
 	if (command_is_acknowledged(&history->commands[number])) {
 		evidence->acknowledged++;
 		evidence->acknowledging |= instance_bit(instance);
+		checker->acknowledged_in_burst += history->commands[number].is_in_burst;
+		evidence->has_burst = judge->scenario->requests && judge->scenario->requests->at_once > 1 &&
+				      checker->acknowledged_in_burst > 1;
 	}
 }
 
@@ -371,6 +377,12 @@ bool request_claim_was_tested(const struct judge *judge, uint32_t number, struct
 		    "keeps was not checked: all instances have exited, and no later check had all nodes");
 		claim->fix =
 			"start all nodes and their instances, and end with a wait of four times 'within' plus 20s";
+		return false;
+	}
+	if (!state && evidence->checks_made && judge->scenario->requests->at_once > 1 && !evidence->has_burst) {
+		claim->at = judge->scenario->requests->at;
+		say(claim->reason, "at_once checked nothing: the service has not acknowledged two of those requests");
+		claim->fix = "let the service accept requests at the same time, or remove 'at_once'";
 		return false;
 	}
 	if (!state                ? evidence->checks_made

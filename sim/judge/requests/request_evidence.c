@@ -75,6 +75,16 @@ static void note_survivors(struct request_evidence *evidence, const struct reque
 	evidence->has_gap_after_power_loss |= first_lost_ns < last_kept_ns;
 }
 
+/* A state that only its size bounds never shrinks. One that expires its words does, and so does a log that is compacted. */
+static void note_size(struct request_evidence *evidence, struct state_trend *trend, uint32_t items, bool lacks_word)
+{
+	if (lacks_word && (!trend->has_lacked_word || items < evidence->bound))
+		evidence->bound = items;
+	evidence->has_shrunk |= lacks_word && items < trend->most_items;
+	trend->has_lacked_word |= lacks_word;
+	trend->most_items = items > trend->most_items ? items : trend->most_items;
+}
+
 void evidence_note_states(struct request_evidence *evidence, struct state_trend *trend,
 			  const struct request_history *history, const struct checked_reading *reading)
 {
@@ -97,6 +107,8 @@ void evidence_note_states(struct request_evidence *evidence, struct state_trend 
 		evidence->has_effect |= states->digest != trend->digest;
 		evidence->lacks_effect |= states->digest == trend->digest;
 	}
+	evidence->state_digest = 31 * evidence->state_digest + states->digest;
+	note_size(evidence, trend, states->states->items, missing != 0);
 	note_copies(evidence, history, states);
 	if (history->power_lost_ns > trend->read_ns)
 		note_survivors(evidence, history, states);

@@ -10,6 +10,8 @@ struct state_trend {                                /* of the readings so far */
 	uint32_t acknowledged;                      /* by then */
 	uint32_t first_missing, first_acknowledged; /* of the first one that lacked a word; 0: none has */
 	uint32_t has_reading;
+	uint32_t most_items; /* of a state */
+	uint32_t has_lacked_word;
 	uint64_t read_ns; /* of the previous one */
 };
 

@@ -2,6 +2,22 @@
 
 #include "sim/base/ensure.h"
 
+#define BURST_SPREAD_NS (50 * SCENARIO_MS) /* a running clock advances while the commands start */
+
+static void note_burst(struct request_history *history)
+{
+	struct command_record *last = &history->commands[history->count - 1];
+
+	for (uint32_t i = history->count - 1; i-- > 0 && last->kind == SENT_IN_ROUND;) {
+		struct command_record *other = &history->commands[i];
+
+		if (other->started_ns + BURST_SPREAD_NS < last->started_ns)
+			return;
+		if (other->kind == SENT_IN_ROUND && other->instance == last->instance && other->result == RESULT_OPEN)
+			other->is_in_burst = last->is_in_burst = 1;
+	}
+}
+
 void history_start_command(struct request_history *history, enum sent_kind kind, uint32_t instance, uint64_t now_ns)
 {
 	ALWAYS(history->count < SENDER_COMMANDS_MAX);
@@ -15,6 +31,7 @@ void history_start_command(struct request_history *history, enum sent_kind kind,
 					.instance = (uint8_t)instance,
 					.is_orphan = !(history->living >> instance & 1),
 					.is_in_doubt = history->doubting >> instance & 1};
+	note_burst(history);
 }
 
 void history_end_command(struct request_history *history, uint32_t number, uint32_t status, uint64_t ring,

@@ -31,8 +31,11 @@ struct command_record { /* its index is the number in its word */
 	uint8_t lacked_quorum; /* when it was acknowledged; no reading has shown the word since */
 	uint8_t is_shown;      /* by a reading, and no exit has come too early for it since */
 	uint8_t is_settled;    /* it was shown and old enough at the latest exit */
-	uint8_t reserved[3];
+	uint8_t is_in_burst;   /* it was sent to its instance together with another */
+	uint16_t first_newer;  /* the first command after a reading had shown the word; 0: none has */
 };
+
+_Static_assert(SENDER_COMMANDS_MAX <= UINT16_MAX, "first_newer is the number of a command");
 
 struct request_history {
 	uint64_t living, quorate;

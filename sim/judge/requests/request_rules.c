@@ -93,6 +93,32 @@ bool rules_trust_states(const struct request_history *history, const struct chec
 	return true;
 }
 
+/*
+ * A write may be applied long after its request, for example at a merge. So a word is known to be older than another only
+ * if a reading had shown it before the other was sent.
+ */
+void rules_excuse_displaced(const struct request_history *history, struct checked_reading *reading, uint32_t bound)
+{
+	struct state_reading *states = &reading->states;
+
+	for (const struct sorted_state *state = states->states; state < states->states + states->count; state++) {
+		uint32_t first_owed = history->count;
+		bool has_word = false; /* A line such as "empty" fills a state of one item, but displaces nothing. */
+
+		for (uint32_t i = 0; i < history->count; i++) {
+			const uint32_t first_newer = history->commands[i].first_newer;
+
+			if (!(states->holders[i] & state->instances))
+				continue;
+			has_word = true;
+			first_owed = first_newer && first_newer < first_owed ? first_newer : first_owed;
+		}
+		for (uint32_t i = 0; i < first_owed && has_word && state->items >= bound; i++)
+			if (command_is_acknowledged(&history->commands[i]))
+				states->holders[i] |= state->instances;
+	}
+}
+
 const struct sorted_state *rule_disagree(const struct checked_reading *reading)
 {
 	const struct sorted_state *states = reading->states.states;
@@ -170,6 +196,7 @@ void history_note_reading(struct request_history *history, const struct checked_
 		command->witnesses = reading->present;
 		command->keepers |= history->keeps ? reading->present : 0;
 		command->is_shown = 1;
+		command->first_newer = command->first_newer ? command->first_newer : (uint16_t)history->count;
 		command->shown_ns = reading->now_ns;
 		command->safe_step = history->checked_step;
 		command->lacked_quorum = 0;

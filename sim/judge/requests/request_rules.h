@@ -32,6 +32,8 @@ const struct command_record *rule_request_fails(const struct request_history *hi
 
 /* Do the others apply? Not while an acknowledged word may still be on its way. */
 bool rules_trust_states(const struct request_history *history, const struct checked_reading *reading);
+/* For states that keep only their newest items: counts the words that a full state has displaced as held by it. */
+void rules_excuse_displaced(const struct request_history *history, struct checked_reading *reading, uint32_t bound);
 /* A state that differs from the first. */
 const struct sorted_state *rule_disagree(const struct checked_reading *reading);
 /* What its loss would be. LOSS_KIND_COUNT: the word is not owed. */

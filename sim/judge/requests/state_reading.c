@@ -6,10 +6,10 @@
 #include "sim/base/xxhash.h"
 #include "sim/world/sender_event.h"
 
-/* Adds to `counts`, by command. False: the line has no word. */
-static bool count_words(const char *line, uint32_t *counts)
+/* Adds to `counts`, by command. Returns how many words the line has. */
+static uint32_t count_words(const char *line, uint32_t *counts)
 {
-	bool found = false;
+	uint32_t found = 0;
 
 	while ((line = strstr(line, WORD_PREFIX))) {
 		uint32_t number = 0, digits = 0;
@@ -19,7 +19,7 @@ static bool count_words(const char *line, uint32_t *counts)
 		if (digits < WORD_DIGITS || number >= SENDER_COMMANDS_MAX)
 			continue;
 		counts[number]++;
-		found = true;
+		found++;
 	}
 	return found;
 }
@@ -55,9 +55,12 @@ static void add_state(struct state_reading *reading, char *text, uint64_t instan
 	state->instances = instances;
 	reading->readers |= instances;
 	for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+		const uint32_t words = count_words(line, counts);
+
+		state->items += words ? words : 1;
 		if (reading->count == 1)
 			reading->digest += XXH3_64bits(line, strlen(line));
-		if (count_words(line, counts) || !only_words) {
+		if (words || !only_words) {
 			state->lines = doubled(state->lines, state->count, sizeof *state->lines);
 			state->lines[state->count++] = line;
 		}

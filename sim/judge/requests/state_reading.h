@@ -7,6 +7,7 @@
 struct sorted_state {
 	uint64_t instances; /* that have printed it */
 	uint32_t count;
+	uint32_t items; /* its words, and its lines without one */
 	const char **lines;
 };
 

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/preload/own_sanitizers.h"
 #include "sim/machine/preload/preload_reports.h"
 #include "sim/machine/preload/preload_syslog.h"
 #include "sim/machine/preload/preload_thread.h"
@@ -214,7 +215,7 @@ static int report_connect(const struct sockaddr *address, int result)
 	const char *service = ((const struct sockaddr_un *)(const void *)address)->sun_path + 1;
 
 	if (service_has_clients(service))
-		report_process(ACTION_CONNECTS, service_reached(service, result != 0));
+		report_process(ACTION_CONNECTS, service_reached(service, result != 0) | own_sanitizers());
 	if (result != 0 && errno == ECONNREFUSED && my_client() &&
 	    client_count_refusal(my_client(), virtual_now_ns())) {
 		sleep_until(virtual_after_ns(SECOND_NS / 1000));

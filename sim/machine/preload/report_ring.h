@@ -21,7 +21,7 @@ enum process_action {
 	ACTION_LOGS,             /* one message to syslog or the journal */
 	ACTION_FORKED,           /* value: the parent's pid */
 	ACTION_EXECUTES,         /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */
-	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service */
+	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service, and own_sanitizers() */
 	ACTION_SIGNALS,          /* another process; value: see sent_signal_encode() */
 	ACTION_CRASHES,          /* value: the signal; name */
 	ACTION_EXITS_IN_HANDLER, /* of a crash; the same */
@@ -29,6 +29,7 @@ enum process_action {
 };
 
 enum reached_service { REACHED_NOTHING, REACHED_QUORUM, REACHED_CPG };
+#define SANITIZERS_SHIFT 8u /* in the value of ACTION_CONNECTS */
 
 struct process_report {
 	uint32_t action;

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <sys/prctl.h>
 
+#include "sim/machine/preload/own_sanitizers.h"
 #include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -159,7 +160,7 @@ void client_watch_note_connect(const char *service, long result)
 	struct shared_client *client = my_client();
 
 	if (service_has_clients(service))
-		report_action(ACTION_CONNECTS, service_reached(service, result != 0));
+		report_action(ACTION_CONNECTS, service_reached(service, result != 0) | own_sanitizers());
 	if (result != -ECONNREFUSED || !client || !client_count_refusal(client, now_ns()))
 		return;
 	shared->handoff.clock_limit_ns = 0;

@@ -13,6 +13,7 @@ void check_account_add(struct check_account *account, struct check_entry entry)
 		entry.state = entry.count ? STATE_CHECKED : STATE_NOT_CHECKED;
 	ALWAYS(entry.state == STATE_CHECKED ? entry.unit != NULL : entry.reason != NULL);
 	ALWAYS(entry.demand != DEMAND_ERROR || entry.failure);
+	entry.failure = entry.demand == DEMAND_ERROR ? entry.failure : NULL;
 	entry.subject = text_copy(entry.subject ? entry.subject : entry.id);
 	entry.id = text_copy(entry.id);
 	entry.reason = entry.state == STATE_CHECKED ? NULL : text_copy(entry.reason);
@@ -49,7 +50,7 @@ static void add_claim(struct check_account *account, enum claim_kind kind, const
 				       tested + untested, example->scenario->name)
 			 : NULL;
 	check_account_add(account, (struct check_entry){claim_name(kind), .count = example ? 0 : tested,
-							.unit = "run", .reason = reason, .is_quiet = true});
+							.unit = "run", .reason = reason});
 	free(reason);
 }
 
@@ -64,8 +65,7 @@ static void add_idle_expectations(struct check_account *account, const struct ru
 			if (each->warning != WARNING_CANNOT_FAIL || each->step == UINT32_MAX)
 				continue;
 			reason = text_format("in %s, %s", run->scenario->name, each->came);
-			check_account_add(account,
-					  (struct check_entry){"expectations", .reason = reason, .is_quiet = true});
+			check_account_add(account, (struct check_entry){"expectations", .reason = reason});
 			free(reason);
 			return;
 		}
@@ -108,31 +108,44 @@ char *check_entry_text(const struct check_entry *entry)
 			   entry->subject, entry->reason);
 }
 
-/* What was checked shares one line, so that the rest stands out. */
-static void print_entries(const struct check_account *account, bool are_checked, FILE *to)
-{
-	const char *before = "  ";
+/* The summary has one line for the counts, one for each gap, and one for the options that a selection has left out. */
+enum summary_part { PART_NONE, PART_COUNTS, PART_GAPS, PART_LEFT_OUT };
 
-	for (const struct check_entry *each = account->entries; each && each < account->entries + account->count;
-	     each++) {
+static enum summary_part summary_part_of(const struct check_entry *entry)
+{
+	if (entry->state == STATE_CHECKED)
+		return entry->shows_count ? PART_COUNTS : PART_NONE;
+	if (entry->state == STATE_NOT_CHECKED && entry->demand == DEMAND_LEFT_OUT)
+		return entry->failure ? PART_LEFT_OUT : PART_NONE;
+	return entry->is_summarized ? PART_NONE : PART_GAPS;
+}
+
+static void print_summary_part(const struct check_account *account, enum summary_part part, const char *start,
+			       const char *separator, FILE *to)
+{
+	const char *before = start;
+
+	for (uint32_t i = 0; i < account->count; i++) {
+		const struct check_entry *entry = &account->entries[i];
 		char *text;
 
-		if (each->is_quiet || (each->state == STATE_CHECKED) != are_checked)
+		if (summary_part_of(entry) != part)
 			continue;
-		text = check_entry_text(each);
+		text = part == PART_LEFT_OUT ? text_copy(entry->subject) : check_entry_text(entry);
 		fputs(before, to);
 		put_printable(to, text);
 		free(text);
-		before = are_checked ? "; " : "\n  ";
+		before = separator;
 	}
-	if (strcmp(before, "  ") != 0)
+	if (before != start)
 		fputc('\n', to);
 }
 
 void check_account_print(const struct check_account *account, FILE *to)
 {
-	print_entries(account, true, to);
-	print_entries(account, false, to);
+	print_summary_part(account, PART_COUNTS, "  ", "; ", to);
+	print_summary_part(account, PART_GAPS, "  ", "\n  ", to);
+	print_summary_part(account, PART_LEFT_OUT, "  left to other scenarios: ", ", ", to);
 }
 
 void check_account_free(struct check_account *account)

@@ -18,7 +18,7 @@ enum check_state {
 /* What follows if it is not checked. */
 enum check_demand {
 	DEMAND_NONE,     /* nothing: no option asks for it, or a warning of its run has reported it */
-	DEMAND_LEFT_OUT, /* nothing: --only or --shard has left out the scenarios for it */
+	DEMAND_LEFT_OUT, /* nothing: the scenarios that can check it are not part of this job */
 	DEMAND_FAILURE,  /* the job fails, unless `--known cannot-fail` accepts that */
 	DEMAND_ERROR,    /* the status is 2, because the whole option has checked nothing */
 };
@@ -32,7 +32,9 @@ struct check_entry {
 	const char *unit;    /* these, in the singular */
 	const char *reason;  /* why it is not checked, or the evidence that it is not applicable */
 	const char *failure; /* with DEMAND_ERROR: completes "3 passed, but" */
-	bool is_quiet;       /* it has no line of its own in the summary */
+	uint32_t checked_by; /* of probe: a scenario with one of these flags can check it; 0: no run matters */
+	bool shows_count;    /* the summary says how often it was checked */
+	bool is_summarized;  /* another line of the summary says why it is not checked */
 };
 
 /* A value that probe has derived from the program, and on which its checks depend. */

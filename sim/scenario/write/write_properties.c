@@ -107,7 +107,9 @@ static void write_agree(struct yaml *yaml, const struct scenario *scenario)
 			yaml_text(yaml, "command", scenario->agreements[i].command);
 		else
 			write_line_text(yaml, "output", scenario->agreements[i].text);
-		if (scenario->agreements[i].has_requests)
+		if (scenario->agreements[i].bound)
+			yaml_number(yaml, "has_requests", scenario->agreements[i].bound);
+		else if (scenario->agreements[i].has_requests)
 			yaml_bool(yaml, "has_requests", true);
 		if (scenario->agreements[i].keeps)
 			yaml_text(yaml, "keeps", keeps_name(scenario->agreements[i].keeps));
@@ -283,6 +285,8 @@ static void dump_agreements(struct json *json, const struct scenario *scenario)
 			json_text(json, "command", agreement->command);
 			json_bool(json, "has_requests", agreement->has_requests);
 		}
+		if (agreement->bound)
+			json_number(json, "bound", agreement->bound);
 		if (agreement->keeps)
 			json_text(json, "keeps", keeps_name(agreement->keeps));
 		if (agreement->copies)

@@ -94,10 +94,12 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 
 int baseline_fact_strength(const char *name, const char *value)
 {
-	static const char *const facts[][2] = {
-		/* each from its weakest value to its strongest */
-		{"served_by", "one"}, {"served_by", "all"}, {"has_requests", "false"}, {"has_requests", "true"},
-		{"keeps", "nothing"}, {"keeps", "checked"}, {"keeps", "acknowledged"}, {"copies", "any"}};
+	static const char *const facts[][2] = {/* each from its weakest value to its strongest */
+					       {"served_by", "one"},      {"served_by", "all"},
+					       {"has_requests", "false"}, {"has_requests", FACT_NEWEST},
+					       {"has_requests", "true"},  {"keeps", "nothing"},
+					       {"keeps", FACT_SNAPSHOTS}, {"keeps", "checked"},
+					       {"keeps", "acknowledged"}, {"copies", "any"}};
 	const unsigned long number = value[strspn(value, "0123456789")] ? 0 : strtoul(value, NULL, 10);
 
 	if (strcmp(name, "copies") == 0 && number && number <= COPIES_MAX) /* the fewer, the stronger */
@@ -118,7 +120,7 @@ bool baseline_lists(const struct probe_baseline *baseline, const char *scenario,
 }
 
 /* A daemon that no longer starts after a reboot cannot show that it forgets, and so gets the scenarios that were left out. */
-bool baseline_is_older_than(const struct probe_baseline *baseline, const char *scenario)
+bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *scenario)
 {
 	for (const struct baseline_entry *each = baseline->entries;
 	     each && each < baseline->entries + baseline->count; each++)
@@ -129,14 +131,49 @@ bool baseline_is_older_than(const struct probe_baseline *baseline, const char *s
 	return !baseline_lists(baseline, scenario, NULL);
 }
 
+/* Skips the parts of a scenario's name that select a caller: "-caller", "-all-callers", and a number. */
+static const char *skip_caller(const char *name)
+{
+	while (*name == '-') {
+		const size_t length = strncmp(name, "-all-callers", 12) == 0 ? 12
+				      : strncmp(name, "-caller", 7) == 0     ? 7
+									     : 1 + strspn(name + 1, "0123456789");
+
+		if (length == 1 || (name[length] && name[length] != '-'))
+			break;
+		name += length;
+	}
+	return name;
+}
+
+bool baseline_are_siblings(const char *scenario, const char *other)
+{
+	for (;; scenario++, other++) {
+		scenario = skip_caller(scenario);
+		other = skip_caller(other);
+		if (*scenario != *other || !*scenario)
+			return *scenario == *other;
+	}
+}
+
+bool baseline_lists_nearby(const struct probe_baseline *baseline, const char *scenario, const char *id)
+{
+	for (uint32_t i = 0; i < baseline->count; i++)
+		if (strcmp(baseline->entries[i].id, id) == 0 &&
+		    baseline_are_siblings(baseline->entries[i].scenario, scenario))
+			return true;
+	return false;
+}
+
 bool baseline_accepts(const struct probe_baseline *baseline, const char *scenario, const struct verdict *verdict)
 {
 	char key[FINDING_ID_BYTES];
 
 	if (baseline->accepts_all)
 		return true;
-	if (!baseline_is_older_than(baseline, scenario))
-		return baseline_lists(baseline, scenario, key_of_verdict(verdict, key));
+	if (!baseline_lacks_scenario(baseline, scenario))
+		return baseline_lists(baseline, scenario, key_of_verdict(verdict, key)) ||
+		       baseline_lists_nearby(baseline, scenario, verdict->id);
 	for (uint32_t i = 0; i < baseline->count; i++)
 		if (*baseline->entries[i].id && baseline_entry_is_run(&baseline->entries[i]) &&
 		    finding_id_covers(baseline->entries[i].id, verdict))

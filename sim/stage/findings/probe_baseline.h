@@ -13,6 +13,9 @@
 /* These take the place of a scenario. */
 #define BASELINE_CHECKED "checked"
 #define BASELINE_FACT "fact"
+/* Values of facts that no key of a scenario has. */
+#define FACT_NEWEST "newest"       /* has_requests: up to a bound */
+#define FACT_SNAPSHOTS "snapshots" /* keeps: like `checked`, but only after a longer wait */
 
 struct baseline_entry { /* owns its texts */
 	char *scenario;
@@ -47,8 +50,12 @@ int baseline_fact_strength(const char *name, const char *value);
 /* `key` NULL: any. */
 bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key);
 /* Is the scenario new? One that is listed is not, nor one that a fact of the file has left out. */
-bool baseline_is_older_than(const struct probe_baseline *baseline, const char *scenario);
-/* In a new scenario, it accepts its ids as --known does. In any other, it accepts the listed keys. */
+bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *scenario);
+/* Do the two scenarios differ at most in which call or caller of a function they hit? An added call changes that number. */
+bool baseline_are_siblings(const char *scenario, const char *other);
+/* Does it list this id in the scenario, or in one of its siblings? */
+bool baseline_lists_nearby(const struct probe_baseline *baseline, const char *scenario, const char *id);
+/* In a new scenario, it accepts its ids as --known does. In any other, it accepts the listed keys, and its siblings' ids. */
 bool baseline_accepts(const struct probe_baseline *baseline, const char *scenario, const struct verdict *verdict);
 void baseline_free(struct probe_baseline *baseline);
 

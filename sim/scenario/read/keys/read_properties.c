@@ -1,5 +1,6 @@
 #include "sim/scenario/read/keys/read_properties.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -220,6 +221,13 @@ static void read_word_keys(struct reader *reader, const struct fields *fields, s
 			copies ? "copies" : "keeps");
 }
 
+static void read_has_requests(struct reader *reader, const struct tree *tree, struct agreement *agreement)
+{
+	if (tree->kind == TREE_SCALAR && isdigit((unsigned char)*tree->text))
+		agreement->bound = (uint32_t)read_number(reader, tree, "has_requests", 1, UINT32_MAX);
+	agreement->has_requests = agreement->bound || read_bool(reader, tree, "has_requests");
+}
+
 /* `first` is the first entry of the list. */
 static void read_state_command(struct reader *reader, const struct fields *fields, const struct agreement *first,
 			       struct agreement *agreement)
@@ -227,7 +235,8 @@ static void read_state_command(struct reader *reader, const struct fields *field
 	const struct requests *requests = reader->scenario->requests;
 
 	agreement->command = read_shell_command(reader, fields, "command");
-	agreement->has_requests = field(fields, "has_requests") && field(fields, "has_requests")->number;
+	if (field(fields, "has_requests"))
+		read_has_requests(reader, field(fields, "has_requests")->tree, agreement);
 	if (!agreement->command == !field(fields, "output"))
 		mistake(&reader->reading, agreement->at,
 			"agree: it needs either 'output', with a part of a line, or 'command', which prints the "

@@ -1,0 +1,122 @@
+/*
+ * What the user has claimed fails the job if probe leaves it out, and so does a limit of probe's own tables. What nobody
+ * has asked for, such as a scenario that the user's cluster is too small for, is only mentioned.
+ */
+#include "sim/probe/probe_omissions.h"
+
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/program_clients.h"
+
+/* Frees the id and the subject. Of two entries with one id, the first stays. */
+static void add_omission(struct check_account *account, enum check_demand demand, char *id, char *subject,
+			 const char *reason)
+{
+	if (!check_account_find(account, id))
+		check_account_add(account, (struct check_entry){id, subject, .demand = demand, .reason = reason});
+	free(id);
+	free(subject);
+}
+
+/* ---- the user's scenario ---- */
+
+static void add_ignored_claim(struct check_account *account, const char *key)
+{
+	add_omission(account, DEMAND_FAILURE, text_format("property:%s", key),
+		     text_format("the scenario's '%s'", key),
+		     "probe takes only its cluster and its programs. Check that key with votesim run, and give probe "
+		     "a file without it");
+}
+
+static void add_ignored_claims(struct check_account *account, const struct probed_client *client)
+{
+	const struct scenario *scenario = client->cluster;
+
+#define ADD_PROPERTY(name, count, ...) \
+	if (count)                     \
+		add_ignored_claim(account, #name);
+	SCENARIO_CHECKS(SKIP_ROW, ADD_PROPERTY)
+#undef ADD_PROPERTY
+	if (scenario->finding_count)
+		add_ignored_claim(account, "findings");
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		if (scenario->steps[i].always_after)
+			add_ignored_claim(account, "always");
+		if (scenario->steps[i].expect.at.line)
+			add_ignored_claim(account, "expect");
+	}
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const struct scenario_program *program = &scenario->programs[i];
+		const bool is_probed = program->grace_ns && programs_have_same_command(program, &client->program);
+
+		if (program->checks_exits && !(is_probed && client->program.checks_exits))
+			add_ignored_claim(account, "check_exits");
+		else if (program->grace_ns && !(is_probed && client->program.grace_ns <= program->grace_ns))
+			add_ignored_claim(account, "client_rules");
+	}
+}
+
+static void add_unstarted_programs(struct check_account *account, const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const struct scenario_program *program = &scenario->programs[i];
+
+		if (program->name && !program->boots)
+			add_omission(account, DEMAND_NONE, text_format("program:%s", program_declared_name(program)),
+				     text_format("the program %s", program_declared_name(program)),
+				     "it was not started, because it has no 'boot: true'");
+	}
+	if (scenario->pacemaker)
+		add_omission(account, DEMAND_NONE, text_copy("pacemaker"), text_copy("the scenario's Pacemaker"),
+			     "it was not started");
+}
+
+/* ---- probe's scenarios ---- */
+
+static void add_left_out(struct check_account *account, const char *id, uint32_t count, const char *reason)
+{
+	if (count)
+		add_omission(account, DEMAND_NONE, text_format("scenarios:%s", id),
+			     text_format("%u scenario%s", count, count == 1 ? "" : "s"), reason);
+}
+
+static void add_left_out_callers(struct check_account *account, const struct client_survey *survey)
+{
+	for (enum client_library library = 0; library < PROGRAM_LIBRARY_COUNT; library++) {
+		const char *name = client_library_name(library);
+		uint32_t repeated = 0;
+		bool has_too_many = false;
+
+		for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++) {
+			const struct omitted_callers *omitted = &survey->moments[moment].origins.omitted[library];
+
+			repeated = omitted->repeated > repeated ? omitted->repeated : repeated;
+			has_too_many |= omitted->has_too_many;
+		}
+		if (has_too_many)
+			add_omission(account, DEMAND_FAILURE, text_format("callers:%s", name),
+				     text_format("errors for the last callers of lib%s", name),
+				     "the program has more connections and calls than probe can tell apart");
+		else if (repeated)
+			add_omission(account, DEMAND_NONE, text_format("callers:%s", name),
+				     text_format("errors for %u lasting connection%s to lib%s", repeated,
+						 repeated == 1 ? "" : "s", name),
+				     "an earlier connection makes the same calls, and gets the errors");
+	}
+}
+
+void probe_omissions_add(struct check_account *account, const struct client_probe *probe)
+{
+	const struct client_scenarios *scenarios = &probe->scenarios;
+
+	add_left_out(account, "more-nodes",
+		     probe->survey.cluster.is_limited_to_three ? 0 : scenarios->need_more_nodes,
+		     "they need more nodes");
+	add_left_out(account, "interception", scenarios->need_interception, "they need system call interception");
+	add_left_out(account, "default-cluster", scenarios->need_default_cluster,
+		     "they change the nodes or add a quorum device, so they need the default cluster");
+	add_left_out_callers(account, &probe->survey);
+	add_unstarted_programs(account, probe->client.cluster);
+	add_ignored_claims(account, &probe->client);
+}
