@@ -420,8 +420,10 @@ bool run_has_runaway(const struct run_result *result)
 void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
 			const struct watcher *watcher, const void *settings, struct run_result *result)
 {
-	struct run_options watched = {
-		.programs = options->programs, .program_settings = options->program_settings, .stop = options->stop};
+	struct run_options watched = {.keeps_warnings = true,
+				      .programs = options->programs,
+				      .program_settings = options->program_settings,
+				      .stop = options->stop};
 
 	run_watch(&watched, watcher, settings);
 	run_scenario(scenario, &watched, result);

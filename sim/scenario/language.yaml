@@ -231,7 +231,7 @@ mappings:
         default: it runs on every backend
       strict:
         value: boolean
-        description: Fail on warnings and unexpected hazards, as with `--strict`. In a session of libvotesim, a rejected step fails too.
+        description: Also fail on the warnings `preempted`, `misaligned` and `client-rule`, and if the run needs another backend, as with `--strict`. Other warnings fail in any case.
         examples: [true]
         default: "false"
       matrix:

@@ -42,7 +42,7 @@ class Daemon:
             subprocess.run(["cc", Path(ROOT, self.client), "-o", directory / "client"], check=True)
 
     def probe(self, votesim: Path, directory: Path, *options: str) -> subprocess.CompletedProcess[str]:
-        command = [str(votesim), "probe", "-q", "--strict", *self.options, "--baseline", BASELINE, *options, "--", "./daemon"]
+        command = [str(votesim), "probe", "-q", *self.options, "--baseline", BASELINE, *options, "--", "./daemon"]
         return subprocess.run(command, cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
     def write_baseline(self, votesim: Path, directory: Path, *options: str) -> None:

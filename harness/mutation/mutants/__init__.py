@@ -20,7 +20,7 @@ import sys
 from dataclasses import dataclass, field
 
 from harness.conform.truth import to_scenario as truth
-from harness.support import BUILD, ROOT, make, object_of, units
+from harness.support import BUILD, LIBRARY_WITHOUT_PROGRAMS, ROOT, is_failed_expectation, make, object_of, units
 
 PATCHES = os.path.join(ROOT, "harness", "mutation", "mutants")
 FOLDER = os.path.join(BUILD, "mutants")
@@ -122,7 +122,8 @@ def failures(results: str) -> set[tuple[str, str]]:
         return set()
     with open(results, encoding="utf-8") as file:
         runs = json.load(file)["runs"]
-    found = {(title(run), verdict.get("rule", "expectation")) for run in runs for verdict in run["verdicts"] if verdict["kind"] in ("breach", "expectation")}
+    found = {(title(run), verdict.get("rule", "expectation")) for run in runs for verdict in run["verdicts"]
+             if verdict["kind"] == "breach" or is_failed_expectation(verdict)}
     return found | {(title(run), "rest") for run in runs if run["stuck"]}
 
 
@@ -139,7 +140,7 @@ def blame(mutant: Mutant, failed: set[tuple[str, str]]) -> None:
 
 def judge_library(program: str, mutant: Mutant, results: str) -> None:
     """Run the scenario library; note what failed."""
-    mutant.end, _ = run([program, "run", "-q", "--json", results, "scenarios/"])
+    mutant.end, _ = run([program, "run", "-q", "--json", results, *LIBRARY_WITHOUT_PROGRAMS])
     blame(mutant, failures(results))
 
 

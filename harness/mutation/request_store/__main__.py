@@ -21,11 +21,11 @@ def run_variant(arguments: argparse.Namespace, variant: Variant, directory: Path
     only = f"cluster-{variant.scenario or '*'}"
     selection = ["--only", "cluster-start", "-o", "out"] if arguments.real else ["--only", only]
     store = build(variant.name, directory, variant.service)
-    done = run("probe", "-q", "--strict", *variant.options, *selection, *["knet.yaml"] * arguments.knet, "--", store)
+    done = run("probe", "-q", *variant.options, *selection, *["knet.yaml"] * arguments.knet, "--", store)
     if not arguments.real or done.returncode:
         return done
     files = [path for path in sorted(directory.glob(f"out/probe-{only}.yaml")) if "error:" not in path.read_text(encoding="utf-8")]
-    return run("run", "-q", "--strict", "--programs", "--real", *files)
+    return run("run", "-q", "--programs", "--real", *files)
 
 
 def is_probed_correctly(arguments: argparse.Namespace, variant: Variant) -> bool:

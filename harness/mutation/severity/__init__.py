@@ -45,7 +45,7 @@ class Trial:
         cluster = CLUSTERS[self.nodes]
         if cluster:
             (self.directory / "cluster.yaml").write_text(f"{{scenario: s, cluster: {cluster}, steps: [start: all]}}", encoding="utf-8")
-        command = [str(self.votesim), "probe", "-q", "--strict", *self.rule.options, *options, *(["--only", only] if only else []),
+        command = [str(self.votesim), "probe", "-q", *self.rule.options, *options, *(["--only", only] if only else []),
                    *(["cluster.yaml"] if cluster else []), "--", "./graded", "cluster" if self.rule.node else "alone", self.rule.name, grade]
         return subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=False)
 

@@ -17,7 +17,7 @@ from .test_requests import CHECK, IDLE, ON_FIRST, ids, keys
 
 pytestmark = pytest.mark.needs("virtual nodes", "corosync's client libraries")
 
-START = ["--strict", "--grace=5s", "--only=cluster-start"]
+START = ["--grace=5s", "--only=cluster-start"]
 FORMAT_1 = "# votesim baseline 1\n"
 
 
@@ -67,7 +67,7 @@ def test_requests_without_effect_check_nothing(program, graded, tmp_path):
     assert done.returncode == 2 and "no acknowledged request has changed the state" in done.stderr
     for command, status in ("echo >> shared", 0), ("true", 1):
         (tmp_path / "shared").touch()
-        done = run(program, tmp_path, IDLE, keys(command, "wc -l < shared") | {"tags": ["shared-data"]}, [CHECK], "run", "--strict")
+        done = run(program, tmp_path, IDLE, keys(command, "wc -l < shared") | {"tags": ["shared-data"]}, [CHECK], "run")
         assert done.returncode == status and ("no acknowledged request has changed the state" in done.stderr) == bool(status), done.stderr
 
 
@@ -92,14 +92,14 @@ def test_a_quorate_half_must_serve(program, tmp_path, cluster, fault, command, r
 
 @pytest.mark.parametrize("ending, found", [("kill -SEGV $$", ["crash:client-command"]), ("exit 1", [])])
 def test_a_command_may_fail_but_not_crash(graded, ending, found):
-    done = graded("--strict", "--grace=5s", "--only=cluster-holder-isolated", "--request", f"./graded put $VOTESIM_REQUEST || {ending}")
+    done = graded("--grace=5s", "--only=cluster-holder-isolated", "--request", f"./graded put $VOTESIM_REQUEST || {ending}")
     assert (ids(done), done.returncode) == (found, len(found)), done.stderr
 
 
 @pytest.mark.parametrize("script, waits", [("exec ./graded alone none 99", False),
                                            ("until [ $(corosync-quorumtool -l | grep -c node) = 3 ]; do sleep 5; done; exec ./graded alone none 99", True)])
 def test_a_daemon_that_waits_for_all_nodes_is_named(program, graded, tmp_path, script, waits):
-    options = [*severity.ROLE, "--strict", "--only=absent-node", "--baseline=file"]
+    options = [*severity.ROLE, "--only=absent-node", "--baseline=file"]
     assert graded(*options, "--update", kind="alone").returncode == 0
     done = probe(program, tmp_path, ["sh", "-c", script], *options)
     assert done.returncode == waits and ("it stayed idle until all nodes had joined" in done.stdout) == waits, done.stdout + done.stderr
@@ -119,7 +119,7 @@ def test_each_report_has_the_account(graded, tmp_path):
 
 @pytest.mark.parametrize("wait, state", [("12s", "checked"), ("1s", "not-checked")])
 def test_run_has_an_account_of_its_claims(program, tmp_path, wait, state):
-    done = run(program, tmp_path, IDLE, keys("true"), [{"wait": wait}], "run", "--strict", "--json=r.json")
+    done = run(program, tmp_path, IDLE, keys("true"), [{"wait": wait}], "run", "--json=r.json")
     assert account(tmp_path / "r.json") == {"requests": state} and done.returncode == (state != "checked")
 
 
@@ -148,20 +148,20 @@ def test_a_weaker_fact_fails_until_it_is_accepted(graded, weaker, text):
 
 def test_a_rule_that_was_not_checked_may_still_fail(graded, tmp_path):
     (tmp_path / "file").write_text(FORMAT_1 + "probe-cluster-start lost-write lost-write:with-peers\n")
-    fixed, unchecked = (graded("--grace=5s", "--only=cluster-start", "--baseline=file", "--strict", *commands(state)) for state in ("", " | md5sum"))
+    fixed, unchecked = (graded("--grace=5s", "--only=cluster-start", "--baseline=file", *commands(state)) for state in ("", " | md5sum"))
     assert fixed.returncode == 0 and "no longer fails: lost-write" in fixed.stdout
     assert unchecked.returncode == 1 and "no longer fails" not in unchecked.stdout and "not checked, so it may still fail: lost-write" in unchecked.stdout
 
 
 def test_a_failed_restart_is_not_fixed_by_a_run_without_a_power_loss(graded, tmp_path):
     (tmp_path / "file").write_text(FORMAT_1 + "probe-cluster-start no-restart no-restart:power-loss\n")
-    done = graded("--grace=5s", "--only=cluster-start", "--baseline=file", "--strict", *commands())
+    done = graded("--grace=5s", "--only=cluster-start", "--baseline=file", *commands())
     assert done.returncode == 1 and "not checked, so it may still fail: no-restart" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("line, options, status, text", [
     ("probe-gone crash:main crash:main", [], 1, "not run, so it may still fail: crash:main, in probe-gone"),
-    ("probe-gone passes", ["--strict"], 0, "not applicable: 1 line of the baseline"),
+    ("probe-gone passes", [], 0, "not applicable: 1 line of the baseline"),
     ("probe-cluster-two-leave no-holder no-holder:peer-failure", [], 2, "give --holders"),
     ("probe-cluster-start passes", [], 2, "give --holders"),
     ("probe-cluster-start passes", ["--update"], 0, "wrote the baseline"),
@@ -171,7 +171,7 @@ def test_a_line_that_the_command_cannot_check(graded, tmp_path, line, options, s
     (tmp_path / "file").write_text(f"{FORMAT_1}{line}\n")
     done = graded("--baseline=file", "--grace=5s", "--shard=1/40", *options, kind="alone")
     assert done.returncode == status and text in done.stdout and "no longer fails" not in done.stdout, done.stdout + done.stderr
-    assert graded("--baseline=file", "--strict", "--only=leave-and-join", kind="alone").returncode == 0
+    assert graded("--baseline=file", "--only=leave-and-join", kind="alone").returncode == 0
 
 
 def test_an_update_resolves_a_merge_conflict(graded, tmp_path):
@@ -188,7 +188,7 @@ def test_an_update_resolves_a_merge_conflict(graded, tmp_path):
 
 def test_the_texts_of_a_role_may_be_repeated(program, tmp_path):
     command = ["sh", "-c", f"stdbuf -oL {build_client(tmp_path, 'variants')} | sed -u 's/serving/up  (1+)/; s/suspended/down/'"]
-    both = probe(program, tmp_path, command, "--active=leads", "--active=up (1+)", "--inactive=down", "--inactive=fenced", "--only=quorum-lost", "--strict")
+    both = probe(program, tmp_path, command, "--active=leads", "--active=up (1+)", "--inactive=down", "--inactive=fenced", "--only=quorum-lost")
     assert both.returncode == 0 and "gave the role up" in both.stdout and not both.stderr, both.stderr
     typo = probe(program, tmp_path, command, "--active=up (1+)", "--inactive=dwon", "--only=quorum-lost")
     assert typo.returncode == 1 and 'no run printed "dwon"' in typo.stderr

@@ -157,14 +157,14 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
 def test_the_summary_says_what_was_checked(program, tmp_path, variant):
     done = probe(program, tmp_path, [build(variant, tmp_path)], *OPTIONS, "--strict", "--only", "cluster-all-apart")
     assert done.returncode == 0 and "checks: 1 made, 1 skipped" in done.stdout, done.stderr + done.stdout
-    assert ("has_requests: false" in done.stdout) == ("not applicable: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
+    assert ("has_requests: newest" in done.stdout) == ("not applicable: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
 
 
 def test_the_summary_draws_no_conclusion_from_a_run_with_a_crash(program, tmp_path):
     helper = "while sleep 5; do [ -e /run/asked ] && rm /run/asked && sh -c 'kill -SEGV $$'; done"
     done = probe(program, tmp_path, ["sh", "-c", f"{helper} & exec {build('SOUND', tmp_path)}"], "--grace=5s", "--only=cluster-start",
                  "--request", "touch /run/asked; ./ask put $VOTESIM_REQUEST", "--state", "./ask list")
-    assert done.returncode == 1 and "not checked: lost-write; an instance crashes" in done.stdout and "has_requests" not in done.stdout, done.stdout
+    assert done.returncode == 1 and "lost-write was checked" not in done.stdout and "an instance crashes or loops" in done.stdout and "has_requests" not in done.stdout, done.stdout
 
 
 def test_the_node_that_acknowledges_is_the_holder_and_commands_stay_text(program, tmp_path):

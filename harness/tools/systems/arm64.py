@@ -62,13 +62,13 @@ def readme() -> Check:
 
 
 def samples() -> Check:
-    return Check("".join(f"./votesim probe -q --strict {options} -- ./{client}-{variant} >log 2>&1; echo status $? of {client}-{variant}\n"
+    return Check("".join(f"./votesim probe -q {options} -- ./{client}-{variant} >log 2>&1; echo status $? of {client}-{variant}\n"
                          "grep -E '^(FAILED|votesim|  rule|  expected)' log\n" for client, defect, options in SAMPLES for variant in ("SOUND", defect)),
                  [0, 1] * len(SAMPLES))
 
 
 CHECKS = {
-    "library": Check(library("scenarios") + library("--real-core scenarios"), [0, 0]),
+    "library": Check(library("--skip-tag programs scenarios") + library("--real-core --skip-tag programs scenarios"), [0, 0]),
     "large-pages": Check(library("--real-core scenarios/reload"), [0], 16384),
     "readme": readme(),
     "samples": samples(),
