@@ -39,5 +39,5 @@ steps:
   - dispatch: {node: 1, client: disk}
     expect: {callbacks: {disk: []}}
   - resume: 1
-    at: 20s
+    after: 1s
     expect: {callbacks_include: {disk: [quorum, {nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}}

@@ -1,7 +1,7 @@
 # Ten flag values on one daemon, through every kind of membership change: no feature changes what they mean.
 scenario: flags-in-a-blocking-dispatch
 description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks, whichever feature is on.
-tags: [flags, several-trackers, blocking, auto_tie_breaker, qdevice]
+tags: [flags, several-trackers, blocking, auto_tie_breaker, qdevice, H2]
 matrix:
   case:
     - {feature: none, quorum: {}}

@@ -1,7 +1,7 @@
 # Ten flag values on one daemon, through every kind of membership change: no feature changes what they mean.
 scenario: flags-whatever-the-feature
 description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, whichever feature is on.
-tags: [flags, several-trackers, auto_tie_breaker, qdevice]
+tags: [flags, several-trackers, auto_tie_breaker, qdevice, H2]
 matrix:
   case:
     - {feature: none, quorum: {}}

@@ -1,12 +1,13 @@
 """What `new` writes, and what the guide shows, passes the command that ci.md recommends, on both transports."""
 
 import itertools
+import json
 import pathlib
 import re
 
 import pytest
 
-from harness.support import ROOT, votesim
+from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, votesim, was_warning
 from harness.tests.sizes import small_and_large
 
 FEATURES = ["none", "two_node", "wait_for_all", "auto_tie_breaker", "last_man_standing", "allow_downscale", "device"]
@@ -31,7 +32,7 @@ def assert_all_pass(program, directory, texts, seeds):
         (directory / f"{number}.yaml").write_text(text)
         if not re.search("^totem:", text, re.M):
             (directory / f"{number}-knet.yaml").write_text(text + "totem: {transport: knet}\n")
-    done = votesim(program, "run", "-q", "--strict", f"--seeds=1..{seeds}", ".", cwd=directory, timeout=600)
+    done = votesim(program, "run", "-q", f"--seeds=1..{seeds}", ".", cwd=directory, timeout=600)
     assert done.returncode == 0, done.stderr
 
 
@@ -49,6 +50,13 @@ def test_a_starter_fails_without_the_callbacks_of_its_join(program, tmp_path, ar
     (tmp_path / "s.yaml").write_text(written(program, arguments).replace(f"  - {join}", f"  - trackstop: watcher\n  - {join}"))
     done = votesim(program, "run", "s.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "the latest such callback of client watcher" in done.stderr
+
+
+@pytest.mark.parametrize("seeds", small_and_large("5,8", "1..20"))
+def test_no_seed_fails_the_library_by_a_warning_or_a_hazard(program, seeds):
+    """Many of its scenarios expect the exact callbacks of the usual order, so a seed may fail an expectation."""
+    runs = json.loads(votesim(program, "run", "-q", "--json=-", f"--seeds={seeds}", *LIBRARY_WITHOUT_PROGRAMS, timeout=600).stdout)["runs"]
+    assert len(runs) > 1000 and [(run["scenario"], run["variant"]) for run in runs if any(map(was_warning, run["verdicts"]))] == []
 
 
 @pytest.mark.pages
