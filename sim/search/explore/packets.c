@@ -10,6 +10,7 @@
 #include "sim/search/findings/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/stage/collect.h"
+#include "sim/judge/claims.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define RUNS_PER_THREAD 8u /* in a batch; the runs after the last relevant packet are wasted */
@@ -94,6 +95,8 @@ static struct scenario *scenario_with_crash(const struct scenario *from, uint32_
 	block->scenario = *from;
 	block->node = node;
 	memcpy(block->steps, from->steps, (step + 1) * sizeof *block->steps);
+	if (step == 0) /* `always` begins when that step is complete, and the crash cuts it short */
+		block->steps[0].always_after = NULL;
 	block->steps[step + 1] = (struct step){
 		.verb = VERB_CRASH,
 		.at = from->steps[step].at,
@@ -175,6 +178,8 @@ static void run_finished(void *ctx, struct run_result *result)
 
 	if (trial->is_over || is_interrupted(trial->search))
 		return;
+	if (!violation && !trial->search->baseline.failures)
+		violation = first_violated_property(trial->search->scenario, result->verdicts, result->verdict_count);
 	if (result->not_executed || (result->stuck && !violation)) {
 		add_error(trial, result->stuck);
 		return;

@@ -160,5 +160,7 @@ void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_S
 		(void)snprintf(name, FINDING_NAME_SIZE, "%s", check_rules[finding->rule].id);
 	else
 		(void)snprintf(name, FINDING_NAME_SIZE, "%s",
-			       finding->kind == FINDING_NOTHING_CHECKED ? "nothing-checked" : "restless");
+			       finding->kind == FINDING_NOTHING_CHECKED ? "nothing-checked"
+			       : finding->kind == FINDING_EXPECTATION   ? "expectation"
+									: "restless");
 }
