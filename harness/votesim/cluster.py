@@ -108,7 +108,7 @@ class Cluster(Verbs):
     seed: selects another order of events.
     real: True runs the installed corosync on every node; a path runs that build.
     real_core: the same for corosync's own votequorum alone, on simulated nodes.
-    strict: a warning or an unexpected hazard fails the final checks.
+    strict: the warnings preempted, misaligned and client-rule fail the final checks, as all others do.
     """
 
     def __init__(self, nodes: int | Iterable[Node | Mapping[str, Any]] | None = None, *, seed: int | str | None = None,

@@ -139,7 +139,8 @@ def collect(tree: Path) -> dict[str, bytes]:
     votesim = tree / "votesim"
     files = {str(path.relative_to(tree)): path.read_bytes() for path in (tree / "scenarios").rglob("*")
              if path.is_file() and path.suffix not in (".md", ".json")}
-    library = subprocess.run([str(votesim), "run", "-q", "--json", "-", "scenarios"], cwd=tree, capture_output=True, text=True, check=True)
+    library = subprocess.run([str(votesim), "run", "-q", "--json", "-", "--skip-tag", "programs", "scenarios"], cwd=tree,
+                             capture_output=True, text=True, check=True)
     results: dict[str, Any] = {"scenarios": verdicts(library.stdout), "recordings": {}}
     for name, arguments in commands(tree):
         print(name, file=sys.stderr)
