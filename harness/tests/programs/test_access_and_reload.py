@@ -188,4 +188,4 @@ def test_an_edit_that_is_not_simulated_ends_the_run_when_it_is_read(program, tmp
 def test_a_node_outside_on_that_starts_with_the_new_file_gets_a_warning(program, tmp_path, on, totem, warns):
     steps = [{"stop": 3}, {"reload": {"on": on, "nodes": 4}}, {"isolate": 3}, {"start": 3, "expect": {"info": {3: {"highest_expected": 3 if totem else 4}}}}]
     done = attempt(program, tmp_path, steps, cluster={"nodes": 3}, totem=totem)
-    assert done.returncode == 0 and ("node 3 is not in 'on'" in done.stdout) == warns, done.stdout
+    assert (done.returncode, "node 3 is not in 'on'" in done.stderr) == (warns, warns), done.stderr

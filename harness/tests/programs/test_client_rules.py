@@ -57,7 +57,8 @@ def test_each_rule_tells_a_defect_from_its_fix_behind_a_shell(program, tmp_path,
 def test_the_rules_are_off_by_default_and_the_grace_period_can_be_set(program, tmp_path):
     poller = [build_client(tmp_path, "poller")]
     assert violated(check(program, tmp_path, poller, CHANGE, rules="5s")) == ["deaf"]
-    assert check(program, tmp_path, [build_client(tmp_path, "poller", "ASKS_ONCE")], CHANGE, rules=False).returncode == 0
+    assert check(program, tmp_path, [build_client(tmp_path, "poller", "ASKS_ONCE")], [*CHANGE, {"expect": {"exit": {"app": "running"}}}],
+                 rules=False).returncode == 0
 
 
 @pytest.mark.parametrize("steps", [
@@ -68,7 +69,7 @@ def test_the_rules_are_off_by_default_and_the_grace_period_can_be_set(program, t
     [{"signal": {"app": "KILL"}}, *CHANGE],
 ])
 def test_what_a_scenario_does_to_a_client_is_not_its_fault(program, tmp_path, steps):
-    done = check(program, tmp_path, [build_client(tmp_path, "poller")], steps)
+    done = check(program, tmp_path, [build_client(tmp_path, "poller")], steps, tags=["cannot-fail"])  # no rule comes due
     assert (done.returncode, violated(done)) == (0, []), done.stderr
 
 
@@ -126,7 +127,8 @@ def test_needs_quorum(program, tmp_path, script, steps, failure):
     ("true", [{"disk": {"node": 1, "full": True}}, {"heal": "all"}], True),
 ])
 def test_resumes(program, tmp_path, script, steps, fails):
-    done = check(program, tmp_path, script + "; sleep 999", [*steps, {"wait": "20s"}], rules=False, needs_quorum=NEEDS | {"resumes": True})
+    done = check(program, tmp_path, script + "; sleep 999", [*steps, {"wait": "20s"}], rules=False, needs_quorum=NEEDS | {"resumes": True},
+                 tags=["cannot-fail"])  # most cases have no loss of quorum
     assert (done.returncode, violated(done)) == (fails, ["no-resume"] * fails), done.stderr
     assert votesim(program, "run", "--programs", "--known", "no-resume", "s.yaml", cwd=tmp_path).returncode == 0
 
@@ -136,7 +138,7 @@ def test_a_poller_may_act_on_the_quorum_that_getinfo_reports_during_a_sync(progr
     cluster = {"nodes": 3, "quorum": {"device": {"votes": 1}}}
     device = [{"qdevice_register": {"node": 3, "client": "d", "name": "d"}}, {"qdevice_poll": {"client": "d", "name": "d", "cast_vote": False}}]
     steps = [*device, {"partition": [[1], [2], [3]], "settle": False}, {"wait": "10s"}, device[1], {"run": "app"}, {"heal": "all"}, {"wait": "1s"}]
-    write_scenario(tmp_path, steps, cluster, programs={"app": {"node": 1, "run": poller}}, needs_quorum=NEEDS)
+    write_scenario(tmp_path, steps, cluster, programs={"app": {"node": 1, "run": poller}}, needs_quorum=NEEDS, tags=["cannot-fail"])  # it loses no quorum
     done = votesim(program, "run", "--programs", "-v", "s.yaml", cwd=tmp_path)
     assert done.returncode == 0 and ": serving" in done.stdout, done.stderr
 
@@ -150,8 +152,8 @@ def test_a_poller_may_act_on_the_quorum_that_getinfo_reports_during_a_sync(progr
     ([*RESTART, {"wait": "1m"}, {"stop": 3}], True),
 ])
 def test_an_exit_is_early_unless_it_has_a_recent_cause(program, tmp_path, steps, warns):
-    done = check(program, tmp_path, [build_client(tmp_path, "variants"), "quits"], steps)
-    assert (done.returncode, "[early-exit]" in done.stdout) == (0, warns)
+    done = check(program, tmp_path, [build_client(tmp_path, "variants"), "quits"], steps, tags=["cannot-fail"])  # it quits before a rule is due
+    assert (done.returncode, "[early-exit]" in done.stderr) == (warns, warns), done.stderr
 
 
 def test_a_shrunk_scenario_keeps_both_keys(program, tmp_path):

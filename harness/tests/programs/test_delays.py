@@ -26,7 +26,8 @@ def run(program, tmp_path, command, fault, steps, *options, **keys):
 def test_a_race_fails_and_replays_and_shrinks(program, tmp_path, request_keys):
     client = [build_client(tmp_path, "variants"), "more-libraries"]
     race = request_keys | {"delay": "2s"}, [{"wait": "3s"}, AWAIT, {"stop": [2, 3]}, {"wait": "20s"}]
-    assert run(program, tmp_path, client, *race, needs_quorum=NEEDS).returncode == 0
+    sound = run(program, tmp_path, client, *race, needs_quorum=NEEDS)  # it never takes the role, so nothing is due
+    assert re.findall(r"^FAILED (\S+)", sound.stderr, re.M) == ["[cannot-fail]"], sound.stderr
     assert GAP in run(program, tmp_path, [*client, "asks-first"], *race, "--record", "r", needs_quorum=NEEDS).stderr
     assert votesim(program, "shrink", "--programs", "-o", "small.yaml", "s.yaml", cwd=tmp_path).returncode == 0
     for arguments in ["r"], ["--programs", "small.yaml"], ["--programs", "--real-core", "s.yaml"]:
@@ -46,7 +47,7 @@ def test_a_request_waits_for_its_delay_which_excuses_the_program(program, tmp_pa
 ])
 def test_delayed_can_fail(program, tmp_path, call, step, words):
     done = run(program, tmp_path, [build_client(tmp_path, "variants")], {"call": call, "delay": "2s"}, [{"run": "app"}, step | {"expect": {"delayed": "app"}}])
-    assert done.returncode == 1 and words in done.stderr and ("unused-fault" in done.stdout) == (call == "setvotes")
+    assert done.returncode == 1 and words in done.stderr and ("unused-fault" in done.stderr) == (call == "setvotes")
 
 
 @pytest.mark.parametrize("library, command", [("cmap", "corosync-cmapctl -g totem.version"), ("cfg", "corosync-cfgtool -R"), ("cpg", "corosync-cpgtool")])
@@ -55,7 +56,7 @@ def test_an_error_reaches_another_library_only_by_its_name(program, tmp_path, li
     for keys in {"library": library}, {"library": library, "nth": 2}, {}:
         done = run(program, tmp_path, command, keys | {"error": "NO_MEMORY"}, steps, "--trace", "t")
         assert bool(re.search(r"CS_ERR_NO_MEMORY|\b8\b[.)]?\"", (tmp_path / "t").read_text())) == bool(keys), (tmp_path / "t").read_text()
-        assert ("unused-fault" in done.stdout) == (not keys)
+        assert ("unused-fault" in done.stderr) == (not keys)
 
 
 @pytest.mark.parametrize("library, call, command", [("cmap", "iter_init", "corosync-cmapctl"), ("cfg", "reload_config", "corosync-cfgtool -R"),

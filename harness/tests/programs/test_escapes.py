@@ -80,15 +80,14 @@ def test_a_program_can_change_its_user_whoever_starts_votesim(user):
 def test_a_refused_call_is_reported_once_unless_it_is_a_routine_probe(program, tmp_path, number, error, call):
     command = f"test $({probes()} call {number}) = {error} && {probes()} call {number}"
     status, result = report(program, tmp_path, command)
-    assert status == 0 and len(warnings_of(result)) == bool(call)
+    assert status == len(warnings_of(result)) == bool(call)
     assert all(f"'probes' called {call}" in warning and "refused-syscall" in warning for warning in warnings_of(result))
-    assert report(program, tmp_path, command, "--strict")[0] == bool(call)
 
 
 def test_a_recording_keeps_the_warning_and_a_tag_silences_it(program, tmp_path):
     path = write_scenario(str(tmp_path), 1, run(1, f"{probes()} call 999"))
-    assert votesim(program, "run", "--programs", "--record", f"{tmp_path}/r", path).returncode == 0
-    assert "[refused-syscall]" in votesim(program, "run", f"{tmp_path}/r").stdout
+    assert votesim(program, "run", "--programs", "--record", f"{tmp_path}/r", path).returncode == 1
+    assert "[refused-syscall]" in votesim(program, "run", f"{tmp_path}/r").stderr
     with open(path, "a", encoding="utf-8") as file:
         file.write("tags: [refused-syscall]\n")
     assert votesim(program, "run", "--programs", "--strict", path).returncode == 0
@@ -97,7 +96,7 @@ def test_a_recording_keeps_the_warning_and_a_tag_silences_it(program, tmp_path):
 @pytest.mark.parametrize("command, call", [("chroot /usr /bin/true", "execve(true)"), ("unshare --pid --fork true", "unshare(CLONE_NEWPID)")])
 def test_a_call_that_would_lead_out_of_the_simulation_is_refused(program, tmp_path, command, call):
     status, result = report(program, tmp_path, f"! {command}")
-    assert status == 0 and [call in warning for warning in warnings_of(result)] == [True]
+    assert status == 1 and [call in warning for warning in warnings_of(result)] == [True]
 
 
 def test_a_child_that_was_forked_in_a_chroot_is_still_watched(program, tmp_path):

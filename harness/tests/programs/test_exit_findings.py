@@ -36,7 +36,7 @@ SLOW_DAEMON = "./app -1 10000"  # it exits only when corosync starts again
 @pytest.mark.parametrize("script, keys, steps", [
     (DAEMON, "boot: true", "wait: 2s, wait: 1s, crash: 1, start: 1"),
     (DAEMON, "boot: true", "{wait: 2s, expect: {quorate: true}}, crash: 1, {start: 1, expect: {exit: {app: running}}}"),
-    (DAEMON, "boot: false", "run: app, wait: 2s, wait: 1s, {signal: {app: TERM}, expect: {exit: {app: 143}}}, run: app"),
+    (DAEMON, "boot: false", "run: app, wait: 2s, wait: 1s, {signal: {app: TERM}, expect: {exit: {app: 143}}}, {run: app, expect: {exit: {app: running}}}"),
     (SLOW_DAEMON, "boot: true", "wait: 2s, wait: 1s, crash: 1, start: 1"),
     (JOB, "boot: true", "wait: 2s, wait: 5s, crash: 1, start: 1"),
     (JOB, "boot: false", "run: app, wait: 2s, wait: 5s"),

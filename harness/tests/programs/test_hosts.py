@@ -137,7 +137,8 @@ def test_the_first_call_does_not_turn_work_at_the_start_into_a_spin(directory, b
         #define WORK for (int i = 0; i < 240; i++) sched_yield() /* for about half a second */
         #define CONNECT votequorum_initialize(&(votequorum_handle_t){0}, NULL)
         int main(void) { %s pause(); }""" % body, "-lvotequorum")
-    write_scenario(directory, [{"run": "app"}, {"wait": "5s"}], programs={"app": {"node": 1, "run": "./app", "client_rules": True}})
+    write_scenario(directory, [{"run": "app"}, {"wait": "5s"}], programs={"app": {"node": 1, "run": "./app", "client_rules": True}},
+                   tags=["cannot-fail"])  # only the rule spin is due
     status, text = call("plain", directory, "run", "--programs", "s.yaml")
     assert (status, "keeps a CPU busy" in text) == (spins, spins), text
 

@@ -65,7 +65,7 @@ def test_a_role_ends_with_its_client_and_not_before(run, engine, line):
 ])
 def test_a_script_keeps_the_role_that_a_helper_has_printed(run, engine, line, is_kept):
     outcome = run(scenario_of(f"{line}; sleep 99", LOSS, **NEEDS), engine)
-    assert ("it keeps the role" in outcome.failures, outcome.status) == (is_kept, is_kept), outcome
+    assert ("it keeps the role" in outcome.failures, bool(outcome.failures)) == (is_kept, is_kept), outcome
 
 
 @ENGINES
@@ -77,7 +77,7 @@ def test_a_script_keeps_the_role_that_a_helper_has_printed(run, engine, line, is
 ])
 def test_a_worker_holds_the_role_without_its_client_and_until_it_is_killed(run, engine, habit, worker, is_kept):
     outcome = run(scenario_of(f"WORKER='echo serving; {worker}' HOOK='sh -c \"$WORKER\" &' ./lives {habit}; sleep 99", LOSS, **NEEDS), engine)
-    assert ("it keeps the role" in outcome.failures, outcome.status) == (is_kept, is_kept), outcome
+    assert ("it keeps the role" in outcome.failures, bool(outcome.failures)) == (is_kept, is_kept), outcome
 
 
 @pytest.mark.parametrize("log, status", [("/var/log/app", 0), ("/var/log/mistyped", 1)])
@@ -92,7 +92,8 @@ def test_a_standby_need_not_log_if_the_leader_does(program, tmp_path, log, statu
 def test_an_instance_that_starts_after_a_loss_has_no_grace_period(run):
     steps = [{"signal": {"app": "KILL"}}, {"stop": [2, 3]}, {"run": "app"}, {"wait": "6s"}]
     assert "no quorum since the program started" in run(scenario_of("echo serving; echo suspended; sleep 99", steps, **NEEDS)).failures
-    assert run(scenario_of("./lives", steps, **NEEDS)).status == 0
+    sound = run(scenario_of("./lives", steps, **NEEDS))
+    assert (sound.failures, list(sound.warnings)) == ("", ["cannot-fail"])  # it never takes the role
 
 
 def test_real_daemons_tell_a_late_claim_from_the_return_of_quorum(run):
@@ -162,7 +163,7 @@ def test_the_status_of_the_first_process_does_not_accept_a_crash(run):
 def test_the_node_decides_whether_an_exit_in_a_sync_was_early(run, cluster, is_early):
     for start in STARTS["foreground"], STARTS["supervised"]:
         outcome = run(scenario_of(start.format("counts-members"), [{"stop": 2}, {"wait": "6s"}], RULES, cluster=cluster))
-        assert (outcome.status, list(outcome.warnings)) == (0, ["early-exit"] * is_early)
+        assert (outcome.status, list(outcome.warnings)) == (is_early, ["early-exit"] * is_early)
 
 
 @pytest.mark.parametrize("ending, quoted", [
@@ -204,7 +205,7 @@ def test_a_field_of_the_other_library_fails(run, directory, key, wrong, right):
 
     assert "only libquorum reports this, but app uses libvotequorum" in run(scenario(wrong), "built-in", "--update").failures
     assert json.loads((directory / "s.yaml").read_text()) == scenario(wrong)
-    assert run(scenario(right)).status == 0
+    assert not run(scenario(right)).failures
 
 
 # ---- other commands ----
@@ -242,7 +243,7 @@ def test_the_time_inside_a_delayed_call_is_no_grace_period(run):
              {"restart": 1}, {"wait": "6s"}]
     outcomes = [run(scenario_of(line, steps, needs_quorum=ROLE | {"within": "1s", "resumes": True}))
                 for line in ("./lives", "HOOK='[ -e /run/once ] || echo serving; : >/run/once' ./lives")]
-    assert [(each.status, "no-resume" in each.failures) for each in outcomes] == [(0, False), (1, True)]
+    assert not outcomes[0].failures and "no-resume" in outcomes[1].failures
 
 
 @pytest.mark.parametrize("within, status", [({"within": "5s"}, 0), ({}, 1)])

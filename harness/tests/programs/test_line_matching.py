@@ -30,7 +30,7 @@ def run(program, tmp_path):
     ([WAIT], {"never": LINES}, "active"),
     ([WAIT], {"sometimes": LINES}, "inactive"),
     ([WAIT], {"progress": LINES | {"every": "2s"}}, "inactive"),
-    ([WAIT], {"exclusive": {"program": "app", "from": ACTIVE}}, "active"),
+    ([WAIT], {"exclusive": {"program": "app", "from": ACTIVE}, "tags": ["cannot-fail"]}, "active"),  # otherwise nobody holds it
     ([{"stop": 2}, WAIT], {"needs_quorum": {"program": "app", "from": "begun", "until": ["other", ACTIVE], "within": "2s"}}, "inactive"),
 ])
 def test_a_regex_may_stand_for_any_text(run, steps, keys, failing):

@@ -44,7 +44,7 @@ def test_the_disk_survives_a_crash_and_memory_does_not(user):
     write = "for place in /etc /var/lib $HOME /tmp /run /dev/shm; do echo $place > $place/mine; done; rm /etc/issue; sed -i s/root/toor/ /etc/group"
     inspect = "cat /etc/mine /var/lib/mine $HOME/mine; ls /tmp/mine /run/mine /dev/shm/mine /etc/issue 2>/dev/null | wc -l; head -1 /etc/group"
     seen = ("/etc", "/var/lib", "/", "0", "toor")
-    done = call("run", "--programs", write_scenario(directory, 2, run(1, write), "crash: [1]", "wait: 5s", "start: [1]", run(1, inspect, *seen),
+    done = call("run", "--programs", write_scenario(directory, 2, run(1, write), "crash: [1]", "start: [1]", run(1, inspect, *seen),
                                                     "crash: [1]", "start: [1]", run(1, inspect, *seen)))
     assert done.returncode == 0, done.stderr
 
@@ -265,7 +265,7 @@ def test_the_peer_sees_a_closed_connection_at_once(program, tmp_path, how):
 
 
 def test_killing_a_program_closes_its_connections(program, tmp_path):
-    (tmp_path / "s.yaml").write_text(ENDS.replace('{output: {client: ["3"]}}', "{output: {client: []}}") % "pass")
+    (tmp_path / "s.yaml").write_text(ENDS.replace('{output: {client: ["3"]}}', "{exit: {client: 0}}") % "pass")
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
 

@@ -102,7 +102,7 @@ def test_the_run_says_who_ran_out_and_so_does_its_recording(program, directory):
     write_scenario(directory, [command("./hog large 200"), fill("/var/lib/f")], cluster=SMALL["cluster"])
     text = warnings(program, directory, "--record", "r")
     assert "'hog' could not allocate" in text and "memory limit of 64M" in text and "'dd' could not write to a file" in text
-    assert "[out-of-memory]" in votesim(program, "run", "r", cwd=directory).stdout
+    assert "[out-of-memory]" in votesim(program, "run", "r", cwd=directory).stderr
 
 
 def test_empty_files_are_limited_too(program, tmp_path):

@@ -53,12 +53,13 @@ def write_scenario(directory, programs, steps, **more):
     return f"{directory}/s.yaml"
 
 
-def client_scenario(directory, client, faults, output, before=(), **more):
+def client_scenario(directory, client, faults, output, before=(), tags=(), **more):
     """Nodes 1 and 2 serve. The client on node 3 has one second before the faults, and must print `output`."""
     programs = {"one": python(1, SERVER), "two": python(2, SERVER), "client": python(3, client)}
     steps = [{"run": "one"}, {"run": "two"}, *before, {"run": "client"}, {"wait": "1s"}, *faults,
              {"wait": "20m", "expect": {"output": {"client": output}, "exit": {"client": 0}}}]
-    return write_scenario(directory, programs, steps, **more)
+    lives = ["program-running", "program-killed"]  # a server ends only with its node
+    return write_scenario(directory, programs, steps, tags=[*lives, *tags], **more)
 
 
 def passes(done):
@@ -165,7 +166,8 @@ ADDRESS_CASES = {
 def test_a_floating_address(program, tmp_path, case):
     need("ip", "iproute2")
     need("arping", "iputils-arping")
-    passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *ADDRESS_CASES[case], before=[address(1, "add")])))
+    tags = ["refused-syscall"] * ("is down" in case)  # it does not cut off the simulated corosync
+    passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *ADDRESS_CASES[case], before=[address(1, "add")], tags=tags)))
 
 
 # ---- listing sockets, and refusals ----
@@ -209,5 +211,6 @@ timed(lambda: socket.socket(socket.AF_INET, socket.SOCK_RAW, 112))
 s = socket.socket(type=socket.SOCK_DGRAM)
 timed(lambda: s.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, socket.inet_aton('224.0.0.18') + bytes(4)))
 """
-    done = passes(votesim(program, "run", "--programs", client_scenario(tmp_path, client, [], ["EPERM", "ENODEV"])))
-    assert "socket(SOCK_RAW)" in done.stdout + done.stderr and "multicast" in done.stdout + done.stderr
+    done = votesim(program, "run", "--programs", client_scenario(tmp_path, client, [], ["EPERM", "ENODEV"]))
+    assert set(re.findall(r"^FAILED (\S+)", done.stderr, re.M)) == {"[refused-syscall]"}
+    assert "socket(SOCK_RAW)" in done.stderr and "multicast" in done.stderr

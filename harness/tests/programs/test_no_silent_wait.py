@@ -66,7 +66,8 @@ def test_a_pipe_does_not_hide_the_crash_of_a_request(program, tmp_path):
 def test_a_program_may_loop_during_a_slow_flush(program, tmp_path, arguments, rules):
     compile_c(tmp_path, "polls", POLLS_FOR_FLUSH)
     app = {"node": 1, "run": ["./polls", *arguments], "client_rules": True}
-    write_scenario(tmp_path, [{"disk": {"node": 1, "slow": "3s"}}, {"run": "app"}, {"wait": "9s"}], programs={"app": app})
+    write_scenario(tmp_path, [{"disk": {"node": 1, "slow": "3s"}}, {"run": "app"}, {"wait": "9s"}], programs={"app": app},
+                   tags=["cannot-fail"])  # only the rule spin is due
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
     assert not rules or re.search(r"it keeps a CPU busy: 'polls' \(pid \d+\) loops", done.stderr), done.stderr

@@ -13,7 +13,7 @@ from harness.tests.programs.quorum_caller import run
 
 pytestmark = pytest.mark.needs("a compiler, and corosync's client libraries")
 
-SPLIT = [{"run": "app"}, {"isolate": 1}, {"heal": "all"}]
+SPLIT = [{"run": "app"}, {"isolate": 1}, {"heal": "all", "expect": {"exit": {"app": "running"}}}]
 
 
 @pytest.fixture(scope="module")
@@ -62,7 +62,7 @@ def test_calls_of_a_simulated_client_do_not_count(cover):
 
 @pytest.mark.parametrize("library, last", [("votequorum", ["expected-votes"]), ("quorum", []), ("quorum1", [])])
 def test_every_behaviour_can_be_covered(cover, library, last):
-    steps = [{"run": "app"}, {"isolate": 1}, {"setexpected": {"node": 1, "votes": 1}}, {"heal": "all"}]
+    steps = [{"run": "app"}, {"isolate": 1}, {"setexpected": {"node": 1, "votes": 1}, "expect": {"split_brain": True}}, SPLIT[-1]]
     _, report = cover(f"{library} flags 5 initialize trackstart listen", steps)
     changes = ["join", "leave", "quorum-lost", "quorum-gained", "quorum-alone", *last]
     assert [name for name, count in behaviours(report).items() if count] == ["current-snapshot", *(f"changes-only-{name}" for name in changes)]

@@ -182,7 +182,7 @@ def test_for_beside_the_fault_gets_a_hint(program, tmp_path):
 
 @pytest.mark.parametrize("library, kinds", [("quorum", ["quorum"]), ("quorum1", ["nodelist", "quorum"])])
 def test_libquorum_callbacks_are_checked_traced_and_counted(program, caller, tmp_path, library, kinds):
-    steps = [{"run": "app"}, {"isolate": 1}, {"crash": 2}, {"heal": "all"}]
+    steps = [{"run": "app"}, {"isolate": 1}, {"crash": 2}, {"heal": "all", "expect": {"exit": {"app": "running"}}}]
     done = run(program, tmp_path, {"app": {"node": 1, "run": [caller, library, "initialize", "trackstart", "listen"]}}, steps, "--coverage", "out")
     callbacks = [event for event in trace(tmp_path) if "callback" in event]
     assert done.returncode == 0 and f"{len(callbacks)} callbacks checked" in done.stdout, done.stdout + done.stderr

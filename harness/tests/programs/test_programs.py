@@ -74,7 +74,7 @@ def test_no_program_starts_without_the_programs_option(program, tmp_path):
 
 @pytest.mark.parametrize("command, status, output", [
     ("corosync-quorumtool -s | grep Quorate:; exit 5", 5, "Quorate:          No\n"),
-    ("sleep 100000; echo late", 0, ""),
+    ("sleep 100000; echo late", 1, ""),  # program-running
     ("kill -9 $$", 137, ""),
     ("cat", 0, "typed\n"),
 ])
@@ -172,6 +172,7 @@ def test_the_ci_action_runs_programs(program, tmp_path):
 
 ON_THE_SERVER = """\
 scenario: on-the-server
+tags: [program-running]
 cluster: {nodes: 2, qnetd: %s, quorum: {device: {model: net, votes: 1, net: {host: %s}}}}
 programs:
   answers: {node: qnetd, run: [python3, -c, "import socket; s = socket.create_server(('', 80))\\nwhile 1: s.accept()[0].sendall(b'hello')"]}
@@ -218,6 +219,7 @@ def test_a_program_on_the_quorum_server_requires_a_quorum_device(program, tmp_pa
 
 DATAGRAMS = """\
 scenario: datagrams
+tags: [program-running]
 cluster: {nodes: 2}
 network: {latency: 1ms, jitter: 2ms, loss: 20%}
 programs:

@@ -38,7 +38,8 @@ def test_alternating_lines_are_folded_and_the_trace_keeps_them(program, tmp_path
 @pytest.mark.parametrize("run, spins", [("./poller", True), ("./poller reads", False)])
 def test_a_spin_that_logs_is_found_early(program, tmp_path, run, spins):
     compile_c(tmp_path, "poller", POLLER)
-    write_scenario(tmp_path, [{"run": "app"}, {"wait": "5s"}], programs={"app": {"node": 1, "run": run, "client_rules": True}})
+    write_scenario(tmp_path, [{"run": "app"}, {"wait": "5s"}], programs={"app": {"node": 1, "run": run, "client_rules": True}},
+                   tags=["cannot-fail"])  # only the rule spin is due
     done = votesim(program, "run", "--programs", "--trace", "trace", "s.yaml", cwd=tmp_path)
     assert (done.returncode, "keeps a CPU busy" in done.stderr) == (spins, spins)
     assert (tmp_path / "trace").read_text().count('"ready"') in (range(1, 4000) if spins else [8000])

@@ -33,8 +33,8 @@ def run(program, directory, programs, steps, options, **more):
 @BACKENDS
 def test_only_a_tracker_of_the_ordinary_map_gets_the_old_value(program, tmp_path, client, options):
     lines = ["add requests: old 0, new 0", "delete requests: old 2, new 2", "modify connected: old 0, new 0"]
-    steps = [{"wait": "5s"}, {"run": "stats"}, prints("corosync-cmapctl -g totem.version"), {"run": "keys"},
-             prints("corosync-cmapctl -s my.key u8 5 && corosync-cmapctl -s my.key u8 6"), {"isolate": 3}, {"wait": "10s"}]
+    steps = [{"wait": "5s"}, {"run": "stats"}, prints("corosync-cmapctl -g totem.version", "= 2"), {"run": "keys"},
+             prints("corosync-cmapctl -s my.key u8 5 && corosync-cmapctl -s my.key u8 6 && echo set", "set"), {"isolate": 3}, {"wait": "10s"}]
     run(program, tmp_path, {name: {"node": 1, "run": [client, name]} for name in ("stats", "keys")}, steps, options, totem={"transport": "knet"},
         sometimes={"output": {"stats": lines, "keys": ["modify key: old 5, new 6"]}}, tags=["cannot-fail"])
 

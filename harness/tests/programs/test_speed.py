@@ -14,6 +14,7 @@ pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools, corosync")
 
 PARTITION = """\
 scenario: tcp
+tags: [program-running]
 cluster: {nodes: 3}
 programs:
   server: {node: 1, run: [python3, -c, "import socket; s = socket.create_server(('', 80))\\nwhile 1: s.accept()[0].sendall(b'hello')"]}

@@ -45,4 +45,4 @@ def test_a_denied_connection_names_uidgid(program, tmp_path):
 def test_the_status_of_a_process_in_the_background_is_reported(program, tmp_path, child):
     write_scenario(tmp_path, [{"wait": "2s"}], programs={"app": {"node": 1, "boot": True, "run": f"({child}) &"}})
     for arguments in ["--programs", "--record", "r", "s.yaml"], ["r"]:
-        assert "its process 'sh' failed with exit status 3" in votesim(program, "run", *arguments, cwd=tmp_path).stdout
+        assert "its process 'sh' failed with exit status 3" in votesim(program, "run", *arguments, cwd=tmp_path).stderr

@@ -54,7 +54,7 @@ def test_a_sound_client_passes(preloading, directory, row):
 ])
 def test_both_engines_follow_a_detached_process(program, preloading, directory, habit, violated, words):
     for command in (program, preloading):
-        done = rules.check(command, directory, f"setsid -f env -i ./waits {habit} >&- 2>&-", [{"wait": "20s"}], "-v")
+        done = rules.check(command, directory, f"setsid -f env -i ./waits {habit} >&- 2>&-", [{"wait": "20s"}], "-v", tags=["cannot-fail"])
         assert (done.returncode, rules.violated(done)) == (len(violated), violated), done.stderr
         assert words in done.stdout + done.stderr
 
@@ -66,7 +66,8 @@ def test_a_stack_overflow_in_a_thread_that_blocks_all_signals(preloading, direct
 
 @pytest.mark.parametrize("habit", ["sleeps", "polls"])
 def test_a_stopped_client_misses_its_timeout(preloading, directory, habit):
-    done = rules.check(preloading, directory, ["./waits", habit], [{"signal": {"app": "STOP"}}, {"wait": "3h"}, {"signal": {"app": "CONT"}}, {"wait": "9s"}])
+    done = rules.check(preloading, directory, ["./waits", habit], [{"signal": {"app": "STOP"}}, {"wait": "3h"}, {"signal": {"app": "CONT"}}, {"wait": "9s"}],
+                       tags=["cannot-fail"])  # the membership does not change
     assert (done.returncode, rules.violated(done)) == (0, []), done.stderr
 
 
@@ -109,7 +110,8 @@ def test_both_engines_know_whether_a_multicast_has_met_a_fault(program, preloadi
         "{scenario: s, cluster: {nodes: 1}, programs: {app: {node: 1, run: /usr/bin/python3 app.py}}, steps: [start: all, run: app, wait: 2s, "
         f"fault: {{program: app, library: cpg, error: TRY_AGAIN, for: {period}}}, wait: 30s]}}")
     for command in [program], preloading:
-        output = subprocess.run([*command, "run", "-v", "--programs", "s.yaml"], cwd=tmp_path, capture_output=True, text=True).stdout
+        output = subprocess.run([*command, "run", "-v", "--programs", "s.yaml"], cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                text=True).stdout
         assert f"result {6 if is_met else 1}" in output, output
         assert ("from cpg_mcast_joined()" in output, "unused-fault" in output) == (is_met, not is_met), output
 

@@ -1,6 +1,6 @@
 scenario: a-standby-follows-its-primary
 description: PostgreSQL replicates from node 1 to node 2. The standby falls behind in a partition and catches up when it heals.
-tags: [programs]
+tags: [programs, program-running]
 cluster: {nodes: 2}
 programs:
   primary: {node: 1, user: postgres, run: sh primary.sh}

@@ -1,6 +1,6 @@
 scenario: a-quorum-device-and-its-server
 description: The real corosync-qdevice on nodes 1 and 2 gets the vote of a real corosync-qnetd on node 4.
-tags: [programs]
+tags: [programs, program-running]
 cluster: {corosync_conf: device.conf, qnetd: false}
 programs:
   server: {node: 4, run: "mkdir -p /run/corosync-qnetd; exec corosync-qnetd -f -s off"}

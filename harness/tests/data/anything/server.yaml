@@ -1,6 +1,6 @@
 scenario: the-server-of-quorum-devices
 description: When two nodes are partitioned, the real corosync-qnetd keeps the one that can reach it quorate.
-tags: [programs]
+tags: [programs, program-running]
 cluster:
   nodes: 2
   qnetd: false
@@ -23,7 +23,7 @@ steps:
   - partition: [[1], [2, qnetd]]
   - wait: 20s
   - run: {node: 1, command: corosync-quorumtool -s}
-    expect: {output: ["Quorate: No"]}
+    expect: {exit: 2, output: ["Quorate: No"]}
   - run: {node: 2, command: corosync-quorumtool -s}
     expect: {output: ["Quorate: Yes"]}
   - heal: all

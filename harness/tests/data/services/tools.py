@@ -225,6 +225,10 @@ def scenario(transcript: list[Action], conf: str | None) -> tuple[str, dict[int,
     return json.dumps(document if programs else {key: value for key, value in document.items() if key != "programs"}), of_step
 
 
+# A transcript has the exit status of each command, and its monitors run until the end.
+TRANSCRIBED = ("--known=program-failed", "--known=program-running")
+
+
 def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None) -> list[str]:
     """Run a transcript on virtual nodes, and return the new transcript. `program` is votesim. Raises ValueError if it fails."""
     transcript = actions(recorded)
@@ -235,7 +239,7 @@ def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None)
     with tempfile.TemporaryDirectory() as directory:
         with open(f"{directory}/tools.yaml", "w", encoding="utf-8") as file:
             file.write(text)
-        done = votesim(program, "run", "--programs", "--trace", "-", f"{directory}/tools.yaml")
+        done = votesim(program, "run", "--programs", *TRANSCRIBED, "--trace", "-", f"{directory}/tools.yaml")
     if done.returncode:
         raise ValueError(done.stdout + done.stderr)
     events = [event for event in map(json.loads, filter(lambda line: line.startswith("{"), done.stdout.splitlines())) if event.get("step") in of_step]
