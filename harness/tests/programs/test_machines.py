@@ -265,7 +265,7 @@ def test_the_peer_sees_a_closed_connection_at_once(program, tmp_path, how):
 
 
 def test_killing_a_program_closes_its_connections(program, tmp_path):
-    (tmp_path / "s.yaml").write_text(ENDS.replace('{output: {client: ["3"]}}', "{exit: {client: 0}}") % "pass")
+    (tmp_path / "s.yaml").write_text(ENDS.replace('{output: {client: ["3"]}}', "{exit: {client: running}}") % "pass")
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
 

@@ -103,7 +103,8 @@ TCP_CASES = {
 
 @pytest.mark.parametrize("case", TCP_CASES)
 def test_a_client_learns_of_a_fault_when_it_would_on_linux(program, tmp_path, case):
-    passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *TCP_CASES[case])))
+    tags = ["long-cut"] * ("does not block" in case)  # the time that it expects includes the settling
+    passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *TCP_CASES[case], tags=tags)))
 
 
 def test_nodes_without_namespaces_have_a_network_too(program, tmp_path):

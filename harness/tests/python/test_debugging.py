@@ -1,4 +1,4 @@
-"""gdb at a virtual time, from the `debug` lines of run, probe and pytest; a crash in a test that passes."""
+"""gdb at a virtual time, from the `debug` lines of run, probe and pytest; a crash in a test."""
 
 import os
 import re
@@ -125,7 +125,7 @@ def test_a_finding_of_probe_has_the_line(program, directory):
     ("app", "8.5", 2, "=8.5: expected a virtual time with a unit"), ("app", "-1s", 2, "expected"), ("", "2s", 2, "name the program"),
 ])
 def test_names_and_times(program, directory, name, time, status, message):
-    done = run(program, directory, "steps: [start: [1, 2], wait: 5s]", VOTESIM_GDB=name, VOTESIM_GDB_AT=time)
+    done = run(program, directory, "tags: [program-not-started]\nsteps: [start: [1, 2], wait: 5s]", VOTESIM_GDB=name, VOTESIM_GDB_AT=time)
     assert done.returncode == status and re.search(message, done.stderr, re.S), done.stderr
 
 
@@ -161,7 +161,7 @@ def test_pytest_reports_debug_lines_and_crashes(directory):
     (directory / "test_it.py").write_text(SUITE)
     output = run_pytest(directory, "--junitxml=junit.xml", "-p", "xdist.plugin", "-n1")
     deadline, violation, *crashes, sound = ElementTree.parse(directory / "junit.xml").iter("testcase")
-    assert "2 failed, 3 passed, 2 warnings" in output and "# ... 3 more times" in output and not list(sound), output
+    assert "4 failed, 1 passed" in output and "# ... 3 more times" in output and not list(sound), output
     assert [debug(directory, case.find("failure").text)[0] for case in (deadline, violation)] == ["node1 3 4", "node1 1 0"]
-    for text in (output, *(case.find("properties/property").get("value") for case in crashes)):
-        assert "app@1 crashed (Segmentation fault) in changed at app.c:11" in text and "strict=True" in text, text
+    for text in (output, *(case.find("failure").text for case in crashes)):
+        assert "FAILED [program-killed]" in text and "app@1 crashes (Segmentation fault) in changed at app.c:11" in text, text
