@@ -22,6 +22,7 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 	uint32_t versions;                 /* of corosync, for a corosync.conf; 0: all that are released */
 	bool json, learns, verbose;
 	bool runs_given, first_given, nodes_given, events_given;
+	bool has_failed_baseline; /* by a warning, and the findings of --load are reported nonetheless */
 };
 
 /* These return 0, or EXIT_USAGE after a message. A file from a search with another identity is refused, unless that is

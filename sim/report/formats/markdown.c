@@ -381,6 +381,25 @@ void report_markdown_coverage(FILE *file, const struct results *results)
 	put_coverage(file, results);
 }
 
+/* GitHub shows this summary, and no JUnit file. */
+static void put_unchecked(FILE *file, const struct check_account *account)
+{
+	const char *heading = "\n### Not checked\n\n";
+
+	for (uint32_t i = 0; i < account->count; i++) {
+		char *text;
+
+		if (account->entries[i].state == STATE_CHECKED)
+			continue;
+		text = check_entry_text(&account->entries[i]);
+		fprintf(file, "%s- ", heading);
+		put_plain(file, text);
+		fputc('\n', file);
+		free(text);
+		heading = "";
+	}
+}
+
 static void put_overview(FILE *file, const struct results *results)
 {
 	if (results->mistaken && !results->files_with_errors) {
@@ -392,6 +411,7 @@ static void put_overview(FILE *file, const struct results *results)
 	} else {
 		put_headline(file, results);
 		put_directories(file, results);
+		put_unchecked(file, &results->account);
 		if (results->coverage_count)
 			put_coverage(file, results);
 	}
