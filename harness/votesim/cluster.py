@@ -46,6 +46,7 @@ if TYPE_CHECKING:  # Python 3.9 has neither
     Parameters = ParamSpec("Parameters")
 Result = TypeVar("Result")
 Command = Union[str, os.PathLike[str], Sequence[Union[str, int, os.PathLike[str]]]]
+Directory = Union[str, os.PathLike[str]]
 Machine = Union[Node, Mapping[str, str]]  # also "qnetd", or {"has": RESOURCE}
 
 
@@ -105,6 +106,8 @@ class Cluster(Verbs):
 
     programs: real programs by name, as in a scenario; {} allows commands alone. The keys pacemaker, requires, inherit_env and preempt,
         and properties such as exclusive and agree, go with it.
+    share: a directory, or several, that all nodes write through to. Everywhere else, each node has its own view of the host's files.
+    keep: close() saves the files that programs wrote on each node in this directory, as KEEP/NODE.
     seed: selects another order of events.
     real: True runs the installed corosync on every node; a path runs that build.
     real_core: the same for corosync's own votequorum alone, on simulated nodes.
@@ -112,7 +115,8 @@ class Cluster(Verbs):
     """
 
     def __init__(self, nodes: int | Iterable[Node | Mapping[str, Any]] | None = None, *, seed: int | str | None = None,
-                 real: program.Real | None = None, real_core: program.Real | None = None, strict: bool | None = None, **keys: Any) -> None:
+                 real: program.Real | None = None, real_core: program.Real | None = None, strict: bool | None = None,
+                 share: Directory | Iterable[Directory] = (), keep: Directory | None = None, **keys: Any) -> None:
         self.seed = defaults.seed if seed is None else seed
         if real and real_core:
             raise InputError("real runs whole daemons, and real_core only their votequorum: use one of them")
@@ -144,7 +148,12 @@ class Cluster(Verbs):
         head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
         text = flow({key: value for key, value in head.items() if value is not None})
         self._options = [*program.real_options(self.real, self.real_core), *["--strict"] * self.strict]
-        self._live = LiveSession(text, self._options + ["--coverage"] * defaults.coverage) if self.real or self._has_programs else None
+        shared = [share] if isinstance(share, (str, os.PathLike)) else list(share)
+        if (shared or keep is not None) and not (self.real or self._has_programs):
+            raise InputError(f"{'share' if shared else 'keep'} requires programs or real daemons: other clusters write no files")
+        self._options += [f"--share={os.path.abspath(directory)}" for directory in shared]
+        outputs = ["--coverage"] * defaults.coverage + ([] if keep is None else [f"--keep={os.path.abspath(keep)}"])
+        self._live = LiveSession(text, self._options + outputs) if self.real or self._has_programs else None
         self._session = self._live or Session(text, self.real_core)
         if defaults.on_open:
             defaults.on_open(self)

@@ -21,7 +21,7 @@ from .session import in_python_terms, save_if_wanted
 
 __tracebackhide__ = is_ours
 NO_STEPS = "  - wait: 0s\n"  # a file needs a step
-RESTARTED = "so votesim has run all earlier steps again, and the programs have repeated their writes to the host's directories"
+RESTARTED = "so votesim has run all earlier steps again"
 
 
 def _verdicts(text: str) -> list[str]:
@@ -41,6 +41,7 @@ class LiveSession:
     def __init__(self, scenario: str, options: list[str]) -> None:
         self._environment = environment.inherited()
         self._start_child = functools.partial(ChildProcess, options, os.getcwd(), self._environment)
+        self._shares = any(option.startswith("--share=") for option in options)
         self._child = self._start_child()
         self.output = ProgramOutput()
         self._state: Event = {}  # the latest value of each key of the replies
@@ -95,8 +96,8 @@ class LiveSession:
             if not _continues(_trace_of(reply), self._trace) or not _continues(reply["events"], self.output.events):
                 return {"error": f"{rejection['error']}, {RESTARTED}; but those steps then had other results: "
                                  "pass this step to step() in one list with the first step"}
-            if self.output.events:
-                self.warnings.append(f"{rejection['error']}, {RESTARTED}")
+            if self._shares and self.output.events:
+                self.warnings.append(f"{rejection['error']}, {RESTARTED}, and the programs have repeated their writes to shared directories")
             self._child, child = child, self._child
             self._text, self._trace, self.output = [opened["scenario"]], [], ProgramOutput(self.output.calls)
             return reply
@@ -134,9 +135,12 @@ class LiveSession:
     def close(self) -> None:
         try:
             self._fetch_accounts()
+            reply = self._child.ask("close") if self._child.close.alive else {}
         finally:
             self._child.close()
         save_if_wanted(self.scenario())
+        if "error" in reply:
+            raise VotesimError(reply["error"])
 
     # ---- state ----
 

@@ -5,7 +5,13 @@
 #include <string.h>
 
 /* Numbered as in proc(5). */
-enum proc_stat_field { STAT_STATE = 3, STAT_THREADS = 20, STAT_ARGUMENTS_START = 48, STAT_ARGUMENTS_END = 49 };
+enum proc_stat_field {
+	STAT_STATE = 3,
+	STAT_PARENT = 4,
+	STAT_THREADS = 20,
+	STAT_ARGUMENTS_START = 48,
+	STAT_ARGUMENTS_END = 49
+};
 
 /* The text from that field on; "" if it ends earlier. The name before the fields may contain any character. */
 static inline const char *proc_stat_field(const char *text, enum proc_stat_field field)

@@ -219,7 +219,7 @@ static void wipe_disks(const struct judge *judge, const struct step *step)
 /* Losing power may lose the ring id on its disk. */
 void cluster_fenced(const struct judge *judge)
 {
-	if (judge->seen->number != POWER_ON && judge->scenario->unsynced > UNSYNCED_KEPT)
+	if (judge->seen->number != POWER_ON && unsynced_of(judge->scenario, NULL) != UNSYNCED_KEPT)
 		wipe_disks(judge, &(struct step){.nodes = {1, &(uint32_t){judge->seen->node}}});
 }
 

@@ -25,7 +25,7 @@ static bool has_idle_writeback(const struct scenario *scenario)
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (unsynced_of(scenario, &scenario->steps[i]) != UNSYNCED_KEPT)
 			return false;
-	return scenario_writeback_ns(scenario) != 0;
+	return scenario->writeback_ns && scenario_writeback_ns(scenario);
 }
 
 /* Does a step start the node after this reload, and before the next? */

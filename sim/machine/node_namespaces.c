@@ -23,9 +23,12 @@
 #include "sim/base/new_file.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
+#include "sim/machine/cleanup_process.h"
 #include "sim/machine/host_limits.h"
+#include "sim/machine/host_lock.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/machine/node/host_mounts.h"
+#include "sim/machine/node/host_undo.h"
 #include "sim/machine/node/interfaces.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/node/private_files.h"
@@ -238,7 +241,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 		format_isolation_warning(plan);
 		if (plan->keep_directory)
 			return fail_with(why, why_size, "--keep needs isolated nodes: %s", isolation_warning);
-		return unisolated_enter(scenario_has_private_files(scenario), why, why_size);
+		return unisolated_enter(why, why_size);
 	}
 	if (setup_was_denied)
 		return fail_with_errno(why, why_size, "cannot map the user's uid in the new user namespace");
@@ -260,12 +263,6 @@ bool nodes_setup_was_denied(void)
 	return setup_was_denied;
 }
 
-void nodes_leave(void)
-{
-	if (isolation_warning[0])
-		unisolated_leave();
-}
-
 const char *nodes_isolation_warning(void)
 {
 	return isolation_warning[0] ? isolation_warning : NULL;
@@ -276,11 +273,6 @@ const char *nodes_proc_warning(void)
 	return !isolation_warning[0] && host_masks_proc() ? "this container masks parts of /proc, so /proc shows its "
 							    "processes instead of the node's; " UNMASK_PROC_ADVICE
 							  : NULL;
-}
-
-pid_t nodes_cleanup_pid(void)
-{
-	return isolation_warning[0] ? unisolated_cleanup_pid() : 0;
 }
 
 const char *nodes_run_directory(void)
@@ -388,6 +380,16 @@ static void share_with_users(void)
 	chmod(path, 0666);
 }
 
+/* Only a boot shows that a directory allows no overlay. */
+static void prepare_undo(const struct machine *machine)
+{
+	file_journal->init_pids[machine->node % JOURNAL_NODES] = machine->init_pid;
+	if (cleanup_pid())
+		return;
+	file_journal->is_locked_out = !host_lock_acquire();
+	cleanup_start(host_undo_after_kill);
+}
+
 bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 		  bool (*prepare)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
 		  size_t why_size)
@@ -420,8 +422,8 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 	ALWAYS_GETS(machine->init_pidfd >= 0);
 	if (length == 1) {
 		node_files_booted(node);
-		if (file_journal && file_journal->has_undone_root)
-			unisolated_await_other_runs();
+		if (host_undo_is_needed())
+			prepare_undo(machine);
 		return true;
 	}
 	snprintf(why, why_size, "%s", length > 0 ? message : "a node's init process exited unexpectedly");
@@ -445,9 +447,11 @@ void machine_reap(struct machine *machine)
 		close(machine->init_pidfd);
 		free(machine->stack);
 	}
+	if (machine->init_pid && host_undo_is_needed())
+		file_journal->init_pids[machine->node % JOURNAL_NODES] = 0;
 	if (machine->is_on && isolation_warning[0]) {
 		unisolated_reap_orphans();
-		private_files_lose_memory(machine->node);
+		host_undo_memory(machine->node);
 	}
 	*machine = (struct machine){0};
 }

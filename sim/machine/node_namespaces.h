@@ -30,9 +30,6 @@ const char *nodes_isolation_warning(void);
 const char *nodes_proc_warning(void);
 /* Holds the files that votesim shares with programs; removed when the run ends. */
 const char *nodes_run_directory(void);
-/* The child of the caller that cleans up unisolated nodes; 0: none. */
-pid_t nodes_cleanup_pid(void);
-void nodes_leave(void);
 /* The prefix of socket names, before the node's index and "-"; "" if nodes have network namespaces. */
 const char *nodes_socket_prefix(void);
 /* The same, including the node's index and "-". */

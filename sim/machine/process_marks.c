@@ -25,8 +25,10 @@ bool marks_open(void)
 	struct rlimit limit;
 	unsigned long number;
 
-	ALWAYS_GETS(getrandom(&number, sizeof number, 0) == sizeof number);
-	run_mark = TAG << TAG_SHIFT | (number >> (MARK_BITS - TAG_SHIFT) & ~(unsigned long)MARK_ANY_NODE);
+	if (!run_mark) {
+		ALWAYS_GETS(getrandom(&number, sizeof number, 0) == sizeof number);
+		run_mark = TAG << TAG_SHIFT | (number >> (MARK_BITS - TAG_SHIFT) & ~(unsigned long)MARK_ANY_NODE);
+	}
 	return getrlimit(RLIMIT_LOCKS, &limit) == 0 && limit.rlim_max == RLIM_INFINITY;
 }
 

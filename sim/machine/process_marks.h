@@ -11,7 +11,7 @@
 
 #define MARK_ANY_NODE 0xffffu
 
-/* Draws the number that distinguishes this run's marks. False: the host's own limit leaves no room for them. */
+/* Draws the number of this run's marks, once. False: the host's own limit leaves no room for them. */
 bool marks_open(void);
 /* Marks a process (0: the caller) and its future descendants. */
 void mark_process(pid_t pid, uint32_t node);

@@ -7,21 +7,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
+#include "sim/machine/cleanup_process.h"
 #include "sim/machine/host_limits.h"
-#include "sim/machine/node/output_files.h"
+#include "sim/machine/host_lock.h"
+#include "sim/machine/node/host_undo.h"
 #include "sim/machine/node/private_files.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/machine/orphans.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
@@ -30,16 +29,11 @@
 #define BASE_PATH_MAX 200u /* the libraries keep their own path in small buffers */
 
 static char outer_directory[256], directory[512];
-static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
+static pid_t run_pid; /* the process that starts the programs */
 
 const char *unisolated_directory(void)
 {
 	return directory;
-}
-
-pid_t unisolated_cleanup_pid(void)
-{
-	return cleanup_pid;
 }
 
 const char *unisolated_run_prefix(void)
@@ -79,35 +73,13 @@ static bool is_adopted(pid_t child)
 	for (size_t i = 0; i < started_count; i++)
 		if (started[i] == child)
 			return false;
-	return child != cleanup_pid && is_marked(child);
+	return child != cleanup_pid() && is_marked(child);
 }
 
 void unisolated_reap_orphans(void)
 {
 	if (run_pid)
 		(void)reap_children(is_adopted);
-}
-
-/* ---- one run at a time ---- */
-
-static int lock_file = -1, own_lock = -1;
-
-void unisolated_create_lock(void)
-{
-	lock_file = memfd_create("votesim-runs", MFD_CLOEXEC);
-}
-
-/* flock() needs an open file of the run's own. */
-void unisolated_await_other_runs(void)
-{
-	char path[64];
-
-	if (own_lock >= 0)
-		return;
-	(void)snprintf(path, sizeof path, "/proc/self/fd/%d", lock_file);
-	own_lock = open(path, O_RDONLY | O_CLOEXEC);
-	while (own_lock >= 0 && flock(own_lock, LOCK_EX) != 0 && errno == EINTR)
-		;
 }
 
 /* ---- the cleanup process ---- */
@@ -143,24 +115,12 @@ static void remove_libqb_rings(void)
 		closedir(dir);
 }
 
-/* It holds the lock until the last process of the run is gone. */
-static _Noreturn void run_cleanup(int alive)
+static void clean_host(void)
 {
-	char byte;
-
-	prctl(PR_SET_NAME, "votesim-cleanup");
-	setsid(); /* out of reach of the terminal's signals */
-	dup2(own_lock, STDIN_FILENO);
-	dup2(alive, STDOUT_FILENO);
-	syscall(SYS_close_range, 2u, ~0u, 0u);
-	while (read(STDOUT_FILENO, &byte, 1) < 0 && errno == EINTR)
-		;
 	kill_marked(MARK_ANY_NODE);
-	output_files_detach();
-	private_files_undo(); /* if the run was killed before it could */
+	host_undo_after_kill();
 	remove_libqb_rings();
 	tree_remove(outer_directory);
-	_exit(0);
 }
 
 /* ---- the run directory ---- */
@@ -205,13 +165,12 @@ static bool create_run_directory(char *why, size_t why_size)
 			 bases[0], base_obstacle(bases[0]));
 }
 
-static int lifeline = -1; /* a pipe: the cleanup process acts when this end is closed */
-
-bool unisolated_enter(bool has_private_files, char *why, size_t why_size)
+bool unisolated_enter(char *why, size_t why_size)
 {
-	int ends[2];
+	bool has_lock;
 
-	unisolated_await_other_runs();
+	shared_directories_lock_all();
+	has_lock = host_lock_acquire();
 	if (access(LIBQB_FILE_SOCKETS, F_OK) == 0)
 		return fail_with(why, why_size,
 				 "with " LIBQB_FILE_SOCKETS
@@ -226,26 +185,15 @@ bool unisolated_enter(bool has_private_files, char *why, size_t why_size)
 	run_pid = getpid();
 	if (!create_run_directory(why, why_size))
 		return false;
-	if (has_private_files && !private_files_open()) {
+	if (!private_files_open()) {
 		(void)fail_with_errno(why, why_size, "%s", directory);
 		tree_remove(outer_directory);
 		return false;
 	}
-	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
-	cleanup_pid = fork();
-	ALWAYS_GETS(cleanup_pid >= 0);
-	if (cleanup_pid == 0)
-		run_cleanup(ends[0]);
-	close(ends[0]);
-	mark_process(cleanup_pid, MARK_ANY_NODE); /* so that orphans.c waits for it */
-	lifeline = ends[1];
+	if (file_journal)
+		file_journal->is_locked_out = !has_lock;
+	cleanup_start(clean_host);
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_CHILD_SUBREAPER, 1);
 	return true;
-}
-
-void unisolated_leave(void)
-{
-	close(lifeline);
-	waitpid(cleanup_pid, NULL, 0);
 }

@@ -8,10 +8,8 @@
 #include <sys/types.h>
 
 /* Creates the run directory, and a cleanup process that kills what is left when the caller exits, for any reason. */
-bool unisolated_enter(bool has_private_files, char *why, size_t why_size);
-void unisolated_leave(void);
+bool unisolated_enter(char *why, size_t why_size);
 const char *unisolated_directory(void);
-pid_t unisolated_cleanup_pid(void);
 /* The start of every node's socket prefix. */
 const char *unisolated_run_prefix(void);
 /* The prefix of corosync's socket names on that node; its programs have it in ENV_SOCKET_PREFIX. */
@@ -28,10 +26,5 @@ bool unisolated_guard_covers_files(void);
  * except terminals and the harmless ones. False: errno.
  */
 bool unisolated_guard_enter(bool intercepts_calls);
-
-/* Before runs are forked. Those without namespaces then wait for each other. */
-void unisolated_create_lock(void);
-/* For any run that shares the host's files. It then excludes the others until its process exits. */
-void unisolated_await_other_runs(void);
 
 #endif

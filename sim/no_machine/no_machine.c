@@ -27,6 +27,11 @@ static void *open_nothing(const struct scenario *scenario, const struct run_opti
 
 const struct run_programs live_programs = {.open = open_nothing};
 
+void live_programs_deliver_log(const char *log)
+{
+	(void)log;
+}
+
 bool live_programs_finish(void)
 {
 	return true;

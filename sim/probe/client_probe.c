@@ -9,7 +9,6 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/judge/known_ids.h"
-#include "sim/probe/file_watch.h"
 #include "sim/probe/portable_command.h"
 #include "sim/probe/probe_account.h"
 #include "sim/probe/probe_files.h"
@@ -164,26 +163,6 @@ static void name_program(struct client_probe *probe, const char *executable)
 	probe->client.program.name = probe->name;
 }
 
-static struct file_watch *watch_shared_directories(const struct client_probe *probe)
-{
-	const struct scenario *cluster = probe->client.cluster;
-	const char *base = probe->directory ? probe->directory : ".";
-	struct file_watch *watch = file_watch_open();
-
-	file_watch_add(watch, ".");
-	if (probe->directory)
-		file_watch_add(watch, probe->directory);
-	for (uint32_t i = 0; i < cluster->program_count; i++) {
-		const char *own = cluster->programs[i].directory;
-		char *path = own ? text_format("%s/%s", *own == '/' ? "" : base, own) : NULL;
-
-		if (path)
-			file_watch_add(watch, path);
-		free(path);
-	}
-	return watch;
-}
-
 /* Keeps the survey of the first node, unless the program takes its role on the last. */
 static void try_last_node(struct client_probe *probe, const struct run_options *options,
 			  struct probe_obstacle *obstacle)
@@ -252,14 +231,12 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 static bool run_surveys(struct client_probe *probe, const struct run_options *options, struct collection *collection)
 {
 	const struct client_survey *survey = &probe->survey;
-	struct file_watch *watch = watch_shared_directories(probe);
 	struct probe_obstacle first = survey_start(probe, options), later = {0};
 
 	if (!survey->is_broken &&
 	    (!first.reason || (survey->lacks_role && probed_client_wants_cluster(&probe->client, survey))))
 		later = survey_rest(probe, options);
 	show_activity(probe, "");
-	probe->uses_shared_files = file_watch_close(watch);
 	if (options->stop &&
 	    atomic_load(options->stop)) { /* A run that was cut short says nothing about the program. */
 		clear_obstacle(&first);

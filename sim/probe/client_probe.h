@@ -20,7 +20,6 @@ struct client_probe {
 	char name[PROBED_NAME_BYTES + 16];
 	char *survey_path;
 	struct client_survey survey;
-	bool uses_shared_files;
 	struct client_scenarios scenarios;
 	struct probe_findings findings;
 	struct probe_evidence evidence;

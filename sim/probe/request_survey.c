@@ -135,8 +135,8 @@ static char *explain_shared_data(const struct run_result *result)
 		if (each->warning == WARNING_SHARED_DATA)
 			evidence = each->came;
 	return evidence ? text_format(
-				  "--durable would check nothing: %s [shared-data]. A power loss spares the working "
-				  "directory and those of --share: let the daemon keep its data below /var/lib",
+				  "--durable would check nothing: %s [shared-data]. A power loss spares a "
+				  "directory that allows no overlay: let the daemon keep its data below /var/lib",
 				  evidence)
 			: NULL;
 }

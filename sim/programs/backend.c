@@ -9,7 +9,9 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/boots.h"
+#include "sim/machine/cleanup_process.h"
 #include "sim/machine/disk/disks.h"
+#include "sim/machine/node/host_undo.h"
 #include "sim/machine/program_processes.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/self_reset.h"
@@ -38,6 +40,8 @@ static bool power_on(struct backend *backend, uint32_t node, char *why, size_t w
 		return false;
 	if (machine->init_pid)
 		backend->engine->ops->set_helper(backend->engine, machine->init_pid, true);
+	if (cleanup_pid()) /* the first boot may have started it */
+		backend->engine->ops->set_helper(backend->engine, cleanup_pid(), true);
 	if (backend->network)
 		network_node_on(backend->network, node);
 	if (backend->dev_logs && (backend->dev_logs[node] = dev_log_listen(node)) < 0)
@@ -175,7 +179,7 @@ static void handle_node_event(struct backend *backend, enum node_news event, uin
 	backend->layers[0]->node_event(backend, event, node);
 	if (backend->disks && event == NODE_BOOTS)
 		disks_node_boots(backend->disks, node);
-	if (backend->disks && event == NODE_LOSES_POWER)
+	if (event == NODE_LOSES_POWER)
 		backend_lose_unsynced(backend, node);
 	if (event == NODE_LOSES_POWER)
 		self_reset_clear(backend->engine->power, node);
@@ -387,8 +391,8 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 	backend->engine = engine;
 	backend_watch_crashes(backend);
 	backend_prepare_debugger(backend);
-	if (nodes_cleanup_pid())
-		engine->ops->set_helper(engine, nodes_cleanup_pid(), true);
+	if (cleanup_pid())
+		engine->ops->set_helper(engine, cleanup_pid(), true);
 	if (engine->intercepts_calls)
 		backend->network = network_open(&(struct network_plan){.scenario = backend->scenario,
 								       .engine = engine,
@@ -435,6 +439,14 @@ void backend_add_programs(struct backend *backend, uint32_t first)
 			.backend = backend, .process = NO_PROCESS, .node = backend->scenario->programs[i].node};
 }
 
+/* `votesim exec` runs the user's own command, whose files are its result. */
+static enum start_directories use_of_start_directories(const struct backend_plan *plan)
+{
+	if (!plan->programs_allowed)
+		return START_DIRECTORIES_UNUSED;
+	return plan->foreground_program == BACKEND_NO_PROGRAM ? START_DIRECTORIES_PRIVATE : START_DIRECTORIES_SHARED;
+}
+
 struct backend *backend_open(const struct scenario *original, const struct backend_plan *plan, char *why,
 			     size_t why_size)
 {
@@ -449,7 +461,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 	if (!nodes_enter(&(struct node_files_plan){.scenario = scenario,
 						   .directory = plan->directory,
 						   .keep_directory = plan->keep_directory,
-						   .programs_allowed = plan->programs_allowed,
+						   .start_directories = use_of_start_directories(plan),
 						   .intercepts_calls = intercepts_calls,
 						   .namespace_error = plan->namespace_error},
 			 why, why_size))
@@ -501,13 +513,26 @@ const char *backend_warning(const struct backend *backend)
 											      : NULL;
 }
 
-bool backend_keep_files(struct backend *backend, char *why, size_t why_size)
+static void power_off_all(struct backend *backend)
 {
 	for (uint32_t i = 0; i < backend->scenario->node_count; i++) {
 		power_off(backend, i);
 		disconnect_clients(backend, i);
 	}
+}
+
+bool backend_keep_files(struct backend *backend, char *why, size_t why_size)
+{
+	power_off_all(backend);
 	return node_files_keep(why, why_size);
+}
+
+bool backend_undo_files(struct backend *backend, char *why, size_t why_size)
+{
+	if (!host_undo_is_needed())
+		return true;
+	power_off_all(backend);
+	return host_undo_all(why, why_size);
 }
 
 struct counter_reader *backend_counters(const struct backend *backend)
@@ -530,7 +555,7 @@ void backend_close(struct backend *backend)
 	backend_free_inputs(backend);
 	if (backend->engine)
 		backend->engine->ops->close(backend->engine);
-	nodes_leave();
+	cleanup_finish();
 	free(backend->machines);
 	free(backend->has_power);
 	free(backend->dev_logs);

@@ -45,6 +45,8 @@ struct backend *backend_open(const struct scenario *scenario, const struct backe
 void backend_close(struct backend *backend);
 /* After the run: powers off all nodes and copies the files that they wrote to keep_directory. */
 bool backend_keep_files(struct backend *backend, char *why, size_t why_size);
+/* After the run: if programs have changed the host's files, powers off all nodes and undoes that. */
+bool backend_undo_files(struct backend *backend, char *why, size_t why_size);
 /* NULL without backend_plan.counts_code. */
 struct counter_reader *backend_counters(const struct backend *backend);
 /* What programs have to do without on this host; NULL: nothing. */

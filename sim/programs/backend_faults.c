@@ -5,10 +5,13 @@
 #include "sim/base/xxhash.h"
 #include "sim/machine/boots.h"
 #include "sim/machine/disk/disks.h"
+#include "sim/machine/node/host_undo.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/syscalls/node_clock.h"
 #include "sim/machine/syscalls/preemption.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
+#include "sim/scenario/tags.h"
 #include "sim/world/log_flags.h"
 
 bool backend_has_interception(const struct backend *backend, const char *who, char *why, size_t why_size)
@@ -39,19 +42,25 @@ bool backend_open_faults(struct backend *backend, char *why, size_t why_size)
 		preemption_seed(&turns_shared_state(backend->engine)->preemption, backend->plan.seed);
 		process_pad_environments(); /* one call more would change the whole schedule */
 	}
-	if (!scenario_has_disk_faults(scenario))
+	if (scenario_has_disk_faults(scenario)) {
+		if (!backend_has_interception(backend, "a disk fault", why, why_size))
+			return false;
+		if (nodes_isolation_warning())
+			return fail_with(why, why_size, "a disk fault requires isolated nodes: %s",
+					 nodes_isolation_warning());
+	} else if (unsynced_of(scenario, NULL) == UNSYNCED_KEPT) {
 		return true;
-	if (!backend_has_interception(backend, "a disk fault", why, why_size))
-		return false;
-	if (nodes_isolation_warning())
-		return fail_with(why, why_size, "a disk fault requires isolated nodes: %s",
-				 nodes_isolation_warning());
+	} else if (!backend->engine->intercepts_calls || nodes_isolation_warning()) {
+		private_files_lack_disks(); /* a power loss then fails the run only if it matters */
+		return true;
+	}
 	backend->disks = disks_open(scenario, backend->engine, backend->machines);
 	return true;
 }
 
 void backend_apply_faults(struct backend *backend, const struct step *step)
 {
+	backend->discards_data = step->wipe ? host_undo_is_needed() : unsynced_of(backend->scenario, step) != UNSYNCED_KEPT;
 	if (backend->disks)
 		disks_step_begins(backend->disks, step);
 	backend_warn_of_missed_faults(backend, false);
@@ -72,6 +81,10 @@ void backend_lose_unsynced(struct backend *backend, uint32_t node)
 {
 	char *line;
 
+	if (backend->discards_data && !scenario_probes_client(backend->scenario)) /* probe's account covers that */
+		private_files_note_loss(node);
+	if (!backend->disks)
+		return;
 	backend_warn_of_shared_data(backend, node);
 	if (!disks_lose_power(backend->disks, node, &line))
 		backend_fail(backend, LOST_ERROR, line);

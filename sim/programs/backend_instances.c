@@ -115,7 +115,8 @@ bool backend_open_log(struct backend_program *program, struct process_plan *plan
 	plan->log_socket = program_log_name(program->log);
 	if (!declaration_of(program)->logs || program->log_files)
 		return true;
-	program->log_files = log_files_open(declaration_of(program)->logs, plan);
+	program->log_files = log_files_open(declaration_of(program)->logs, plan, program->backend->scenario->name,
+					    &program->backend->machines[program->node]);
 	return program->log_files || fail_with_errno(why, why_size, "cannot follow the files of 'log'");
 }
 

@@ -75,7 +75,8 @@ struct backend {
 	uint64_t streams[CHOOSE_KIND_COUNT];
 	struct engine *engine;
 	struct node_network *network; /* NULL with the preload engine */
-	struct disks *disks;          /* NULL: the scenario has no disk faults */
+	struct disks *disks;          /* NULL: no disk can fail or lose anything */
+	bool discards_data;           /* a power loss in the current step should */
 	struct memory_limit *memory;
 	struct world_view view;   /* zero until the first observation */
 	struct machine *machines; /* by node; booted only where something runs */
@@ -198,7 +199,7 @@ void backend_debug_before(struct backend *backend, const struct outgoing *outgoi
 bool backend_has_interception(const struct backend *backend, const char *who, char *why, size_t why_size);
 bool backend_open_faults(struct backend *backend, char *why, size_t why_size);
 void backend_apply_faults(struct backend *backend, const struct step *step);
-/* With backend.disks, after a power loss has ended the node's processes. */
+/* After a power loss has ended the node's processes. */
 void backend_lose_unsynced(struct backend *backend, uint32_t node);
 void backend_reseed_preemption(struct backend *backend, uint32_t index);
 

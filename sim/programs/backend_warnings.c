@@ -6,10 +6,12 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/disk/disks.h"
+#include "sim/machine/node/private_files.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/turns.h"
 #include "sim/machine/waits.h"
 #include "sim/programs/backend_private.h"
+#include "sim/scenario/request_keys.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/world/log_flags.h"
 
@@ -61,11 +63,13 @@ void backend_warn_of_preemption(struct backend *backend, pid_t pid)
 				 *process_name(pid, name) ? name : "a program"));
 }
 
+/* The default loss is expected to spare the directories of --share. */
 void backend_warn_of_shared_data(struct backend *backend, uint32_t node)
 {
+	const struct scenario *scenario = backend->scenario;
 	char *name = disks_missed_by_power_loss(backend->disks, node);
 
-	if (name)
+	if (name && (scenario_has_disk_faults(scenario) || scenario_keeps(scenario) != KEEPS_NOTHING))
 		emit_warning(
 			backend, node, WARNING_SHARED_DATA,
 			text_format(
@@ -77,15 +81,27 @@ void backend_warn_of_shared_data(struct backend *backend, uint32_t node)
 
 void backend_warn_of_missed_faults(struct backend *backend, bool has_run_ended)
 {
-	for (uint32_t i = 0; backend->disks && i < backend->scenario->node_count; i++) {
-		char *name = disks_missed_by_fault(backend->disks, i, has_run_ended);
+	const char *lack = nodes_isolation_warning() ? "namespaces"
+			   : backend->disks          ? "a working directory that allows an overlay"
+						     : "system call interception";
+
+	for (uint32_t i = 0; i < backend->scenario->node_count; i++) {
+		const uint32_t node = i < backend->cluster->node_count ? i : UINT32_MAX;
+		char *name = backend->disks ? disks_missed_by_fault(backend->disks, i, has_run_ended) : NULL;
+		char *spared = private_files_pop_spared(i);
 
 		if (name)
-			emit_warning(backend, i < backend->cluster->node_count ? i : UINT32_MAX, WARNING_SHARED_DATA,
+			emit_warning(backend, node, WARNING_SHARED_DATA,
 				     text_format("the disk fault has affected no data: the node has used only files "
 						 "that are not on its disk, such as '%s'",
 						 name));
+		if (spared)
+			emit_warning(backend, node, WARNING_SHARED_DATA,
+				     text_format("the node has read '%s' after a power loss that could not discard its "
+						 "unsynced data: that needs %s",
+						 spared, lack));
 		free(name);
+		free(spared);
 	}
 }
 

@@ -21,10 +21,10 @@
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/output_files.h"
-#include "sim/machine/node/private_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
+#include "sim/machine/runtime_options.h"
 #include "sim/programs/live_setup.h"
 #include "sim/scenario/node_name.h"
 
@@ -203,7 +203,10 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 	stage_run(&stage);
 	if (backend_plan.keep_directory && !backend_keep_files(child.backend, why, sizeof why))
 		write_status(to, LIVE_KEEP_FAILED, why);
-	node_files_end_run();
+	if (!backend_undo_files(child.backend, why, sizeof why))
+		output_files_note_error(why);
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		runtime_options_end_run(node);
 	if (backend_plan.counts_code)
 		write_counters(&child, backend_counters(child.backend));
 	write_status(to, LIVE_END, "");
@@ -221,7 +224,7 @@ struct live {
 	const atomic_int *stop;
 	bool is_interrupted; /* the child has been sent SIGTERM */
 	int timeout_ms;      /* what is left of its time to respond */
-	bool ended, has_private_files, keeps_all_inputs;
+	bool ended, has_user_programs, keeps_all_inputs;
 	bool namespaces_denied; /* a second child can try without them */
 	struct live_keep *keep;
 	struct code_counters *counters;
@@ -321,7 +324,7 @@ static void handle_final_message(struct live *live, const struct live_message *m
 	live->ended = message->type == LIVE_END;
 }
 
-/* The run is over, but the child may still be copying the nodes' files, or reading their counters. */
+/* The run is over, but the child may still be copying or restoring files, or reading their counters. */
 static void wait_for_end(struct live *live)
 {
 	struct live_message message;
@@ -410,7 +413,7 @@ static struct code_edges close_live(void *ctx)
 	struct live *live = ctx;
 	struct code_edges edges;
 
-	if (live->keep || live->counters || live->has_private_files)
+	if (live->keep || live->counters || live->has_user_programs)
 		wait_for_end(live);
 	edges = live->edges;
 	texts_free(&live->sanitizer_places);
@@ -431,8 +434,8 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	pid_t parent = getpid();
 	int ends[2];
 
-	live->has_private_files = scenario_has_private_files(scenario);
-	output_files_open(live->has_private_files);
+	live->has_user_programs = scenario_has_user_programs(scenario);
+	output_files_open();
 	orphans_reap();
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->child_pid = fork();
@@ -517,6 +520,11 @@ const struct run_programs live_programs = {.open = open_live,
 					   .are_isolated = host_allows_namespaces,
 					   .why_runs_differ = host_makes_runs_differ,
 					   .print_options = print_options};
+
+void live_programs_deliver_log(const char *log)
+{
+	output_files_want_log(log);
+}
 
 bool live_programs_finish(void)
 {

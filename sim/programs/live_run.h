@@ -20,16 +20,19 @@ struct live_settings {
 	bool has_time; /* false: the scenario's default */
 	enum time_mode time;
 	uint32_t speed;
-	bool programs_allowed;          /* --programs was given, so programs may write to the user's directories */
+	bool programs_allowed;          /* --programs was given, so the nodes get the user's directories */
 	uint32_t foreground_program;    /* inherits votesim's stdio; or BACKEND_NO_PROGRAM */
 	struct live_keep *keep;         /* NULL: no --keep */
 	struct code_counters *counters; /* all runs add their coverage counters here; NULL: they are not read */
+	pid_t session_owner;            /* the process that drives a session; 0: this is none */
 };
 
 /* run_options.program_settings must point to a struct live_settings. */
 extern const struct run_programs live_programs;
 
-/* After the last run: waits for its processes to end, and writes the programs' logs. False: it has printed an error. */
+/* Before the first run: the user's file will get the lines that all runs write to this file of `log`. */
+void live_programs_deliver_log(const char *log);
+/* After the last run: waits for its processes to end, and writes those logs. False: it has printed an error. */
 bool live_programs_finish(void);
 
 /* Why this build cannot start programs; NULL: it can. */

@@ -6,7 +6,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/node_namespaces.h"
-#include "sim/machine/unisolated_nodes.h"
 #include "sim/programs/corosync/ipc.h"
 #include "sim/programs/instrumented/debug_request.h"
 #include "sim/programs/instrumented/stack_report.h"
@@ -18,7 +17,6 @@ static void prepare_for_children(void)
 {
 	(void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING_BYTES);
 	ipc_preload();
-	unisolated_create_lock();
 	node_files_scan_host();
 }
 

@@ -8,8 +8,9 @@
 
 struct log_files;
 
-/* `paths` ends with NULL. Relative ones start where the process does. NULL: errno. */
-struct log_files *log_files_open(const char *const *paths, const struct process_plan *plan);
+/* `paths` ends with NULL. Relative ones start where the process does. `run` is the scenario's name. NULL: errno. */
+struct log_files *log_files_open(const char *const *paths, const struct process_plan *plan, const char *run,
+				 const struct machine *machine);
 
 /* The other functions accept NULL, for a program without that key. */
 void log_files_close(struct log_files *logs);

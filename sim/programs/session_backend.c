@@ -1,6 +1,8 @@
 #include "sim/programs/session_backend.h"
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/machine/host_lock.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
 #include "sim/machine/node_namespaces.h"
@@ -27,7 +29,7 @@ struct growing_backend {
 
 static uint32_t needs_of(const struct backend *backend, const struct scenario *scenario)
 {
-	uint32_t needs = (uint32_t)(scenario_has_disk_faults(scenario) << NEED_DISKS |
+	uint32_t needs = (uint32_t)((backend->disks || scenario_has_disk_faults(scenario)) << NEED_DISKS |
 				    scenario_has_server_programs(scenario) << NEED_SERVER);
 
 	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++) {
@@ -141,14 +143,27 @@ static void read_counters(void *ctx)
 		code_counters_add(counters, module);
 }
 
+static bool release_files(void *ctx, char *why, size_t why_size)
+{
+	const struct growing_backend *growing = ctx;
+	char reason[BACKEND_ERROR_SIZE];
+
+	if (growing->settings->keep && !backend_keep_files(growing->backend, reason, sizeof reason))
+		return fail_with(why, why_size, "keep: some of the nodes' files could not be copied to %s: %s",
+				 growing->settings->keep->directory, reason);
+	return backend_undo_files(growing->backend, why, why_size);
+}
+
 bool session_backend_open(struct session_backend *opened, const struct scenario *first,
 			  const struct live_settings *settings, const char *namespace_error, char *why,
 			  size_t why_size)
 {
 	struct growing_backend *growing = allocate(1, sizeof *growing);
-	const struct backend_plan plan = live_backend_plan(first, &(struct run_options){.program_settings = settings},
-							   namespace_error, &growing->marks);
+	struct backend_plan plan = live_backend_plan(first, &(struct run_options){.program_settings = settings},
+						     namespace_error, &growing->marks);
 
+	plan.keep_directory = settings->keep ? settings->keep->directory : NULL;
+	host_lock_set_owner(settings->session_owner);
 	live_prepare_process();
 	growing->settings = settings;
 	growing->first = first;
@@ -169,6 +184,7 @@ bool session_backend_open(struct session_backend *opened, const struct scenario 
 			     .follow = follow},
 		.warning = backend_warning(growing->backend),
 		.read_counters = read_counters,
+		.release_files = release_files,
 	};
 	return true;
 }

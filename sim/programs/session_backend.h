@@ -10,6 +10,8 @@ struct session_backend {
 	const char *warning; /* see backend_warning() */
 	/* With live_settings.counters: sets them to what the programs have counted so far. Gets programs.outside.ctx. */
 	void (*read_counters)(void *ctx);
+	/* At the end: saves the files for live_settings.keep, and restores those of the host. Gets the same context. */
+	bool (*release_files)(void *ctx, char *why, size_t why_size);
 	bool namespaces_denied; /* it could not be opened, but a new process can try without them */
 };
 

@@ -467,13 +467,13 @@ mappings:
         value: "'lost' | 'some' | 'kept'"
         description: What every power loss, fencing included, does to changes that were not flushed to disk. `some` follows the seed.
         examples: [lost]
-        default: kept; `votesim swarm` tries all three
+        default: lost with programs, otherwise kept; `votesim swarm` tries all three
       writeback:
         value: "duration | 'never'"
         read: other
         description: At most 10 s after this time, data is on disk without a flush, as on ext4.
         examples: [30s]
-        default: never; 30s in `votesim swarm`
+        default: 30s with programs and in `votesim swarm`, otherwise never
       memory:
         value: size
         read: other
@@ -1240,7 +1240,7 @@ mappings:
       crash:
         group: Nodes
         value: crash
-        description: Cut the power. Data on disk is kept, unless `unsynced` or `wipe` discards it.
+        description: Cut the power. With programs, changes that were not flushed to disk are lost; see `unsynced` and `wipe`.
         examples: [3, {node: 2, unsynced: lost}, {node: 2, packet: 77}]
         manual: |
           Cut the power.

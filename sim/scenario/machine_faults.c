@@ -11,7 +11,9 @@ enum unsynced unsynced_of(const struct scenario *scenario, const struct step *st
 {
 	if (step && step->unsynced)
 		return step->unsynced;
-	return scenario->unsynced ? scenario->unsynced : UNSYNCED_KEPT;
+	if (scenario->unsynced)
+		return scenario->unsynced;
+	return scenario_has_user_programs(scenario) ? UNSYNCED_LOST : UNSYNCED_KEPT;
 }
 
 bool step_loses_ring_id(const struct scenario *scenario, const struct step *step)
@@ -38,12 +40,23 @@ bool scenario_has_disk_faults(const struct scenario *scenario)
 
 uint64_t scenario_writeback_ns(const struct scenario *scenario)
 {
+	if (!scenario->writeback_ns)
+		return scenario_has_user_programs(scenario) ? WRITEBACK_LINUX_NS : 0;
 	return scenario->writeback_ns == WRITEBACK_NEVER ? 0 : scenario->writeback_ns;
+}
+
+void scenario_pin_power_loss(struct scenario *scenario)
+{
+	if (!scenario_has_user_programs(scenario))
+		return;
+	scenario->unsynced = unsynced_of(scenario, NULL);
+	if (loses_unsynced(scenario) && !scenario->writeback_ns)
+		scenario->writeback_ns = WRITEBACK_LINUX_NS;
 }
 
 void scenario_assume_writeback(struct scenario *scenario)
 {
-	if (!scenario->writeback_ns && loses_unsynced(scenario))
+	if (!scenario->writeback_ns && !scenario_has_user_programs(scenario) && loses_unsynced(scenario))
 		scenario->writeback_ns = WRITEBACK_LINUX_NS;
 }
 

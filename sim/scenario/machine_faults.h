@@ -10,7 +10,7 @@
 #define DISCARDED_TEXT "votesim: the power loss discards "
 
 enum unsynced {
-	UNSYNCED_NOT_GIVEN, /* a step follows its cluster; a cluster keeps them, except in a search */
+	UNSYNCED_NOT_GIVEN, /* a step follows its cluster; a cluster loses them if it has programs */
 	UNSYNCED_KEPT,
 	UNSYNCED_SOME,
 	UNSYNCED_LOST,
@@ -82,11 +82,13 @@ extern const char *const disk_error_names[DISK_ERROR_COUNT];
 enum unsynced unsynced_of(const struct scenario *scenario, const struct step *step);
 /* Does a step wipe the disk, or can it lose the ring id, which corosync stores without a flush? */
 bool step_loses_ring_id(const struct scenario *scenario, const struct step *step);
-/* Can it lose unsynced changes, or has it a `disk` step? */
+/* Does it ask for the loss of unsynced changes by a key, or has it a `disk` step? */
 bool scenario_has_disk_faults(const struct scenario *scenario);
+/* For a recording: sets the keys that the scenario leaves to the defaults. */
+void scenario_pin_power_loss(struct scenario *scenario);
 /* After how long unflushed data expires; 0: never. */
 uint64_t scenario_writeback_ns(const struct scenario *scenario);
-/* For a search: gives a scenario that can lose unsynced changes the writeback of Linux, unless it has its own. */
+/* For a search without programs: gives a scenario that can lose unsynced changes the writeback of Linux. */
 void scenario_assume_writeback(struct scenario *scenario);
 uint64_t scenario_memory_bytes(const struct scenario *scenario);
 bool scenario_preempts(const struct scenario *scenario);

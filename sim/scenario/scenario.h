@@ -776,6 +776,8 @@ void scenario_await_added(struct scenario *scenario, uint64_t limit_ns);
 void scenario_free_added(struct scenario *scenario);
 /* Do real programs take part in it? */
 bool scenario_has_programs(const struct scenario *scenario);
+/* Does more run than corosync, and Pacemaker with stub agents? */
+bool scenario_has_user_programs(const struct scenario *scenario);
 /* Of these scopes. */
 static inline uint32_t scenario_property_count(const struct scenario *scenario, uint32_t scopes)
 {

@@ -45,13 +45,15 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 {
 	const struct run_options options = {.has_seed = has_seed, .seed = result->seed};
 	uint32_t shutdown = recorded_inputs_shutdown(result->scenario, &options, &result->inputs);
+	struct scenario pinned = *result->scenario;
 	const char *problem;
 	char *text = NULL;
 	size_t size = 0;
 	FILE *yaml = open_memstream(&text, &size);
 
 	ALWAYS_GETS(yaml != NULL);
-	problem = scenario_write(result->scenario, NULL, yaml);
+	scenario_pin_power_loss(&pinned);
+	problem = scenario_write(&pinned, NULL, yaml);
 	ALWAYS_GETS(fclose(yaml) == 0);
 	fputs(FIRST_LINE "rules " RULES_DIGEST "\n", to);
 	if (has_seed)
@@ -290,6 +292,17 @@ static int fit_inputs(const char *path, struct recorded_run *run, char *message,
 	return -1;
 }
 
+/* A recording names what its power losses did. One without these keys was made when a disk lost nothing by default. */
+static void add_missing_disk_keys(struct scenario *scenario)
+{
+	if (!scenario_has_user_programs(scenario))
+		return;
+	if (!scenario->unsynced)
+		scenario->unsynced = UNSYNCED_KEPT;
+	if (!scenario->writeback_ns)
+		scenario->writeback_ns = WRITEBACK_NEVER;
+}
+
 int recorded_run_read(const char *path, struct recorded_run *run, char *message, size_t message_size)
 {
 	FILE *file = fopen(path, "re");
@@ -307,6 +320,8 @@ int recorded_run_read(const char *path, struct recorded_run *run, char *message,
 	}
 	error = scenario_parse(yaml, size, path, &run->set, message, message_size);
 	free(yaml);
+	if (error == 0 && run->set.count == 1)
+		add_missing_disk_keys(run->set.scenarios);
 	while (error == 0 && run->set.count == 1 && read_input(file, run, &is_damaged))
 		;
 	fclose(file);

@@ -9,7 +9,7 @@ SOURCE = pathlib.Path(__file__).with_name("elector.c")
 
 
 def build(directory: pathlib.Path, *flags: str) -> dict[str, object]:
-    """Returns the program. `folder` makes the nodes share this directory with the test."""
+    """Returns the program. Each node gets its own view of `folder`."""
     subprocess.run(["cc", "-g", *flags, SOURCE, "-o", "elector", "-lvotequorum"], cwd=directory, check=True)
     return {"node": "all", "boot": True, "run": "./elector", "folder": directory}
 

@@ -194,7 +194,7 @@ warnings:
     steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
   early-exit: {needs: programs, with: {tags: [cannot-fail], programs: {p: {node: 1, run: corosync-quorumtool -l, client_rules: 1s}}}, steps: [run: p, wait: 3s]}
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
-  shared-data: {needs: programs, steps: [{run: {node: 1, command: echo x > data}, expect: {exit: 0}}, crash: {node: 1, unsynced: lost}]}
+  shared-data: {needs: programs, steps: [disk: {node: 1, full: true}, {run: {node: 1, command: echo x > /tmp/data}, expect: {exit: 0}}]}
   out-of-memory:
     needs: programs
     with: {cluster: {nodes: 3, memory: 64M}}

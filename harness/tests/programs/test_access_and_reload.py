@@ -137,7 +137,7 @@ def test_the_user_of_a_program_needs_uidgid(program, tmp_path, uidgid, result):
 
 
 def test_a_corosync_conf_admits_by_name_and_may_name_users_of_another_host(program, tmp_path):
-    run(program, tmp_path, [command(f"cp {CONF} c.conf; " + section("uidgid", "uid: daemon", "gid: elsewhere", path="c.conf"))])
+    run(program, tmp_path, [command(f"cp {CONF} c.conf; " + section("uidgid", "uid: daemon", "gid: elsewhere", path="c.conf"))], "--share", ".")
     steps = [command("./ask 1 9 1 9", output=OK), command("./ask 2 9 2 9", output=ACCESS)]
     run(program, tmp_path, steps, "--record", "r", cluster={"corosync_conf": "c.conf"})
     assert votesim(program, "run", "--strict", "r", cwd=tmp_path).returncode == 0

@@ -73,7 +73,7 @@ def test_requests_without_effect_check_nothing(program, graded, tmp_path):
 
 def test_words_of_an_earlier_run_are_refused(program, tmp_path):
     properties = keys("echo $VOTESIM_REQUEST >> shared", "sort -u shared", True)
-    first, second = (run(program, tmp_path, IDLE, properties, [CHECK]) for _ in range(2))
+    first, second = (run(program, tmp_path, IDLE, properties, [CHECK], "run", "--share", ".") for _ in range(2))
     assert (first.returncode, second.returncode) == (0, 2) and "before its request was sent" in second.stderr
 
 

@@ -48,7 +48,7 @@ def test_runs_take_turns_without_namespaces(user):
     steps = [{"wait": "1s", "expect": {"exit": {"app": "running"}}}, command("echo ${run} >> order")]
     programs = {"app": {"node": 1, "boot": True, "run": "flock -n lock sleep 9999 || { echo locked; exit 1; }"}}
     write_scenario(Path(directory), steps, programs=programs, matrix={"run": list(range(8))})
-    done = call("run", "--programs", "-j4", "s.yaml", before=container("docker"))
+    done = call("run", "--programs", "--share", ".", "-j4", "s.yaml", before=container("docker"))
     assert done.returncode == 0 and Path(directory, "order").read_text().split() == list("01234567"), done.stderr
     write_scenario(Path(directory), [{"wait": "1s"}], programs=programs, never={"output": {"app": ["locked"]}})
     done = call("swarm", "--programs", "-j4", "--runs", "8", "s.yaml", before=container("docker"))

@@ -44,7 +44,8 @@ def test_a_core_has_a_backtrace_to_main(program, tmp_path, body, steps, function
     if pathlib.Path("/proc/sys/kernel/core_pattern").read_text().strip() != "core":
         pytest.skip("kernel.core_pattern is not 'core'")
     compile_c(tmp_path, "app", SOURCE.replace("BODY", body), "-g")
-    run(program, tmp_path, steps, **({"programs": {"app": {"node": 1, "run": "ulimit -c unlimited; exec ./app"}}} if steps is SIGNAL else {}))
-    gdb = ["gdb", "-nx", "-batch", "-iex", "set solib-search-path .", "-ex", "thread apply all bt", "app", *tmp_path.glob("core*")]
+    run(program, tmp_path, steps, "--keep", "kept", **({"programs": {"app": {"node": 1, "run": "ulimit -c unlimited; exec ./app"}}} if steps is SIGNAL else {}))
+    kept = pathlib.Path(f"{tmp_path}/kept/node1{tmp_path}")
+    gdb = ["gdb", "-nx", "-batch", "-iex", f"set solib-search-path {kept}", "-ex", "thread apply all bt", "app", *kept.glob("core*")]
     text = subprocess.run(gdb, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
     assert all(f" {function} (" in text for function in [*functions, "main"]), text

@@ -64,7 +64,7 @@ CASES = {
 
 @pytest.mark.parametrize("code, left", CASES.values(), ids=CASES)
 def test_a_power_loss_keeps_only_what_was_flushed(program, tmp_path, code, left):
-    assert run(program, tmp_path, [SET_UP, python(PRELUDE + code), *power_loss("lost"), SHOW]) == [left + " "]
+    assert run(program, tmp_path, [SET_UP, python(PRELUDE + code), *power_loss("lost"), SHOW], cluster={"nodes": 1, "writeback": "never"}) == [left + " "]
 
 
 def test_a_store_through_a_grown_mapping_is_lost(program, tmp_path):
@@ -73,10 +73,10 @@ def test_a_store_through_a_grown_mapping_is_lost(program, tmp_path):
     assert run(program, tmp_path, [SET_UP, python(PRELUDE + store), show, *power_loss("lost"), show]) == ["new", "old"]
 
 
-def test_the_default_keeps_everything_and_a_step_overrides_the_cluster(program, tmp_path):
+def test_the_default_loses_changes_and_a_step_overrides_the_cluster(program, tmp_path):
     steps = [SET_UP, command("echo new > /var/lib/t/f"), {"crash": 1}, {"start": 1}, SHOW]
-    assert run(program, tmp_path, steps) == ["f=new g=other "]
-    assert run(program, tmp_path, steps, cluster={"nodes": 1, "unsynced": "lost"}) == ["f=old g=other "]
+    assert run(program, tmp_path, steps) == ["f=old g=other "]
+    assert run(program, tmp_path, steps, cluster={"nodes": 1, "unsynced": "kept"}) == ["f=new g=other "]
     steps[2:4] = power_loss("kept")
     assert run(program, tmp_path, steps, cluster={"nodes": 1, "unsynced": "lost"}) == ["f=new g=other "]
 
@@ -92,7 +92,7 @@ def test_files_of_the_host_come_back_and_shared_directories_stay(program, tmp_pa
     change = command("rm /etc/passwd; echo > /etc/group; mv /etc/shells /etc/profile; chmod 600 /etc/debian_version; echo > shared")
     if os.geteuid() != 0:
         missing("root, which can change the host's files on a node", "")
-    lines = run(program, tmp_path, [show, change, *power_loss("lost"), show])
+    lines = run(program, tmp_path, [show, change, *power_loss("lost"), show], "--share", ".")
     assert lines[:3] == lines[3:] and (tmp_path / "shared").read_text() == "\n"
 
 
@@ -167,9 +167,9 @@ def test_with_writeback_a_replaced_file_is_old_or_new(program, tmp_path):
     assert set(run(program, tmp_path, steps, "--seeds", "1..12", cluster=LINUX)) == {"old", "new"}
 
 
-@pytest.mark.parametrize("cluster, fault", [({"nodes": 1}, []), ({"nodes": 1, "writeback": "never"}, []), (LINUX, [{"freeze": 1}]),
+@pytest.mark.parametrize("cluster, fault", [({"nodes": 1, "writeback": "never"}, []), (LINUX, [{"freeze": 1}]),
                                             (LINUX, [{"disk": {"node": 1, "error": "EIO"}}])])
-def test_nothing_is_written_back_by_default_nor_by_a_frozen_node_or_a_failing_disk(program, tmp_path, cluster, fault):
+def test_nothing_is_written_back_with_never_nor_by_a_frozen_node_or_a_failing_disk(program, tmp_path, cluster, fault):
     steps = [SET_UP, command("printf new > /var/lib/t/f"), *fault, {"wait": "1h"}, *power_loss("lost"), SHOW]
     assert run(program, tmp_path, steps, cluster=cluster) == ["f=old g=other "]
 
@@ -264,7 +264,7 @@ def test_disk_faults_are_refused_where_they_cannot_work(program, tmp_path):
 ])
 def test_data_in_a_shared_directory_is_a_warning(program, tmp_path, writes, unsynced, tags, warns):
     write_scenario(tmp_path, [command(writes), *power_loss(unsynced)], tags=tags)
-    done = votesim(program, "run", "--programs", "--strict", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "run", "--programs", "--share", ".", "--strict", "s.yaml", cwd=tmp_path)
     assert (done.returncode, "[shared-data]" in done.stderr) == (int(warns), warns), done.stderr
 
 
@@ -281,12 +281,12 @@ def test_data_in_a_shared_directory_is_a_warning(program, tmp_path, writes, unsy
 @pytest.mark.parametrize("end", [[], [{"heal": "all"}, command("echo x > /var/lib/later")]], ids=["to the end", "healed"])
 def test_a_disk_fault_that_misses_the_data_is_a_warning(program, tmp_path, fault, uses, warns, end):
     write_scenario(tmp_path, [{"disk": {"node": 1, **fault}}, command(uses + "; true"), *end])
-    done = votesim(program, "run", "--programs", "--strict", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "run", "--programs", "--share", ".", "--strict", "s.yaml", cwd=tmp_path)
     assert (done.returncode, "[shared-data]" in done.stderr) == (int(warns), warns), done.stderr
 
 
 def test_a_file_that_was_open_before_the_fault_counts(program, tmp_path):
     steps = [{"run": "writer"}, {"wait": "2s"}, {"disk": {"node": 1, "full": True}}, {"wait": "2s", "expect": {"exit": {"writer": "running"}}}]
     write_scenario(tmp_path, steps, programs={"writer": {"node": 1, "run": ["perl", "-e", "open F, '>data'; while (1) { syswrite F, 'x'; sleep 1 }"]}})
-    done = votesim(program, "run", "--programs", "--strict", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "run", "--programs", "--share", ".", "--strict", "s.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "such as 'data'" in done.stderr

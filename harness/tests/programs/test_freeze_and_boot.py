@@ -86,7 +86,7 @@ steps:
 @on_nodes
 def test_a_boot_program_starts_once_at_each_boot(program, tmp_path, corosync):
     done, events = run(program, tmp_path, TICKER + """\
-  setup: {node: 3, run: "sleep 2; echo >> /var/lib/boots; exit $(wc -l < /var/lib/boots)", boot: true, ready_after: 1m}
+  setup: {node: 3, run: "sleep 2; echo >> /var/lib/boots; sync; exit $(wc -l < /var/lib/boots)", boot: true, ready_after: 1m}
 steps:
   - start: all
     expect: {exit: {setup: 1, ticker: running}}

@@ -77,7 +77,7 @@ def probe_cases(column, options, defect, words, scenario, gate_hosts):
 ])
 @pytest.mark.pages
 def test_probe_does_what_the_manual_promises(directory, host, column, options, defect, words):
-    arguments = ["probe", "-q", "--strict", *ROLE, *options, "s.yaml", "--", "../classic"]
+    arguments = ["probe", "-q", "--strict", *ROLE, *options, "--log", "classic.log", "s.yaml", "--", "../classic"]
     status, text = call(host, directory, *arguments)
     if is_promised(host, column):
         assert status == 0 and "it exited in 0 of" in text, text
@@ -109,7 +109,7 @@ def test_a_crash_ends_a_daemon_that_has_given_up_root(directory, host):
     steps = [command("../classic"), command("sleep 1; ! flock -n classic.pid true", 2), {"crash": 3}, command("! flock -n classic.pid true", 2),
              {"crash": 1}, command("flock -n classic.pid true", 2), command("env -i ../classic", 2)]
     write_scenario(directory, steps, CLUSTER)
-    status, text = call(host, directory, "run", "--programs", "s.yaml")
+    status, text = call(host, directory, "run", "--programs", "--share", ".", "s.yaml")
     assert status == 0, text
 
 

@@ -68,7 +68,7 @@ def events(path):
 def test_each_node_has_its_own_layer_of_the_whole_tree(user, markers):
     directory, call = user
     each = f"for d in {' '.join(map(str, markers))}; do %s; done"
-    steps = (run(1, "set -e; " + each % "echo one > $d/new; rm $d/marker" + "; echo one > /new"),
+    steps = (run(1, "set -e; " + each % "echo one > $d/new; rm $d/marker" + "; echo one > /new; sync"),
              run(2, each % "cat $d/*" + " | sort | uniq -c; ls /new || echo none", "6 host", "none"),
              "crash: [1]", "start: [1]",
              run(1, "(cat /new; " + each % "cat $d/*" + ") | uniq -c", "7 one"))
@@ -89,10 +89,10 @@ def fill(directory):
 def restart(user, before, on_host, after, *output, crash="crash: [1]"):
     """Runs `before` on a node, then on_host(), then `after` on the restarted node. Returns the files of --keep."""
     directory, call = user
-    pause = f"set -e; {before}; touch paused; while ! test -e resume; do :; done"  # the current directory is shared
+    pause = f"set -e; {before}; sync; touch paused; while ! test -e resume; do :; done"
     path = write_scenario(directory, 1, run(1, pause), crash, "start: [1]", run(1, f'echo "[$( ({after}) 2>&1 | xargs)]"', f"[{' '.join(output)}]"))
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        done = pool.submit(call, "run", "--programs", "--keep", "kept", path)
+        done = pool.submit(call, "run", "--programs", "--share", ".", "--keep", "kept", path)
         try:
             while not done.done() and not os.path.exists(f"{directory}/paused"):
                 time.sleep(0.01)

@@ -1,26 +1,22 @@
-"""In probe's scenarios, each run starts with the same files, each node has its own, and logs still reach the user."""
+"""Each run starts with the same files, and each node has its own. test_users_files.py tries every command."""
 
-import itertools
-import json
 import os
 import shutil
 import subprocess
 import tempfile
+from pathlib import Path
 
 import pytest
 
 from harness.support import votesim
 
 from .client_programs import build_client
-from .imitated_hosts import container
+from .imitated_hosts import container, on_host
 from .machine_runs import command, compile_c, python, write_scenario
 
 pytestmark = pytest.mark.needs("namespaces", "root")
 
-# A mount below the working directory rules an overlay out.
-VOLUME = ["unshare", "-m", "sh", "-ec", 'mount --make-rprivate /; mount -t tmpfs volume volume; exec "$@"', "sh"]
 LAYERED, UNDONE = ["plain", "plain+preload", "rootless-one-id"], ["docker", "docker+preload", "volume"]
-AS_PROBE = {"tags": ["probe"], "programs": {"idle": {"node": 1, "boot": True, "run": "sleep 9999", "client_rules": True}}}
 
 
 @pytest.fixture(name="directory")
@@ -29,16 +25,9 @@ def oddly_named_directory(tmp_path):
     return tmp_path / "a b,c:d"
 
 
-def run_thrice(program, directory, host, steps, *options):
-    write_scenario(directory, steps, {"nodes": 2}, **AS_PROBE)
-    wrapper = VOLUME if host == "volume" else container(host)
-    return votesim([*wrapper, program], "run", "-q", "--programs", "--seeds", "1..3", *options, "s.yaml", cwd=directory)
-
-
-def run_commands(program, directory, host, lines):
-    runs = [{"scenario": f"run-{index}", "cluster": {"nodes": 1}, **AS_PROBE, "steps": [{"start": "all"}, command(line)]} for index, line in enumerate(lines)]
-    (directory / "s.yaml").write_text("\n---\n".join(map(json.dumps, runs)))
-    return votesim([*(VOLUME if host == "volume" else container(host)), program], "run", "-q", "--programs", "s.yaml", cwd=directory)
+def run_thrice(program, directory, host, steps, *options, cluster=None, **keys):
+    write_scenario(directory, steps, {"nodes": 2, **(cluster or {})}, **keys)
+    return votesim([*on_host(host), program], "run", "-q", "--programs", "--seeds", "1..3", *options, "s.yaml", cwd=directory)
 
 
 def snapshot(directory):
@@ -62,68 +51,33 @@ def test_no_run_changes_the_files_of_the_user_or_of_the_next_run(program, direct
     done = run_thrice(program, directory, host, [command(script)], "-j3")
     assert done.returncode == 0, done.stderr
     assert snapshot(directory) == before
-    assert f"were discarded: {directory}/marker, {directory}/notes, {directory}/replaced and 2 more" in done.stderr
 
 
 @pytest.mark.parametrize("host", LAYERED + UNDONE)
-def test_logs_and_outputs_reach_the_user(program, directory, host):
-    (directory / "app.log").write_text("earlier\n")
-    script = "test -e app.log; echo {0} >> app.log; mkdir -p out; echo {0} >> out/events; echo done > out/result"
-    done = run_thrice(program, directory, host, [command(script.format(1)), command(script.format(2), 2), {"crash": 1}], "-j1")
-    assert done.returncode == 0 and "discarded" not in done.stderr, done.stderr
-    assert [(directory / name).read_text() for name in ("app.log", "out/events", "out/result")] == ["earlier\n" + "1\n2\n" * 3, "1\n2\n" * 3, "done\n"]
-
-
-MODES = {"a": "O_WRONLY | O_APPEND", "a+": "O_RDWR | O_APPEND", "w": "O_WRONLY | O_TRUNC", "w+": "O_RDWR | O_TRUNC", "r+": "O_RDWR"}
-OPERATIONS = {
-    "nothing": "pass",
-    "read": "lseek(fd, 0, 0); read(dup(fd), 1)",
-    "pread": "pread(fd, 1, 0)",
-    "map": "mmap.mmap(fd, 1, prot=mmap.PROT_READ)",
-    "reopen": "close(open(path, O_RDONLY))",
-    "symlink": "symlink(getcwd() + '/' + path, 'alias'); close(open('alias', O_RDONLY)); unlink('alias')",
-    "link": "link(path, path + '.1')",
-    "rename": "rename(path, path + '.1'); rename(path + '.1', path + '.2')",
-    "unlink": "unlink(path)",
-    "truncate": "truncate(path, 2)",
-    "ftruncate": "ftruncate(fd, 2)",
-    "trim": "ftruncate(fd, fstat(fd).st_size - 1)",
-}
-
-
-@pytest.mark.parametrize("host", LAYERED + UNDONE)
-def test_only_a_file_that_all_runs_only_append_to_is_merged(program, directory, host):
-    """Three runs write a line to each file, and the second also applies the operation."""
-    cases = {name.format(f"{mode}-{operation}-{len(old)}-{index}"): (mode, operation, old)
-             for (index, name), mode, operation, old in itertools.product(enumerate(["{}.log", "logs/{}", "{}"]), MODES, OPERATIONS, ["", "old\n"])
-             if "+" in mode or operation not in ("read", "pread", "map")}
-    (directory / "logs").mkdir()
-    script = "import mmap, sys\nfrom os import *\n"
-    for path, (mode, operation, old) in cases.items():
-        if old:
-            (directory / path).write_text(old)
-        script += f"path = {path!r}; fd = open(path, O_CREAT | {MODES[mode]}); write(fd, b'new\\n')\n"
-        script += f"if sys.argv[1] == '1': {OPERATIONS[operation]}\nclose(fd)\n"
-    (directory / "use.py").write_text(script)
-    done = run_commands(program, directory, host, [f"/usr/bin/python3 -IS use.py {run}" for run in range(3)])
+def test_only_the_files_of_probes_log_get_the_lines(program, directory, host):
+    for name in "app.log", "other.log":
+        (directory / name).write_text("earlier\n")
+    script = "mkdir -p logs; for name in app.log other.log logs/new unnamed; do echo started >> $name; done; exec " + build_client(directory, "exits")
+    done = votesim([*on_host(host), program], "probe", "--only", "flapping", "--log", "app.log", "--log", "logs/new", "--", "sh", "-c", script, cwd=directory)
     assert done.returncode == 0, done.stderr
-    for path, (mode, operation, old) in cases.items():
-        text = (directory / path).read_text() if (directory / path).exists() else ""
-        if operation == "nothing" and mode == "a":
-            assert text == old + "new\n" * 3, path
-        elif operation == "nothing" and mode == "a+" and "log" in path and "preload" not in host:
-            assert text == old + "new\n" * (3 if old else 1), path
-        else:
-            assert text == old or (not old and "w" in mode and text == "new\n"), path
-    assert not [path for path in directory.rglob("*.[12]") if "old" in path.read_text()]
+    lines = (directory / "logs/new").read_text()
+    assert set(lines.split()) == {"started"} and (directory / "app.log").read_text() == "earlier\n" + lines
+    assert (directory / "other.log").read_text() == "earlier\n" and not (directory / "unnamed").exists()
 
 
 @pytest.mark.parametrize("host", ["plain", "docker"])
-def test_a_run_that_only_reads_a_file_makes_it_state(program, directory, host):
-    (directory / "commit.log").write_text("old\n")
-    done = run_commands(program, directory, host, ["echo new >> commit.log; echo done > new; mv new result", "cat commit.log"])
-    assert f"were discarded: {directory}/commit.log\n" in done.stderr
-    assert [(directory / name).read_text() for name in ("commit.log", "result")] == ["old\n", "done\n"]
+def test_the_log_of_a_scenario_stays_on_its_node(program, directory, host):
+    """Nodes without an overlay may share a log, even if they test it."""
+    programs = {"app": {"node": "all", "boot": True, "log": "app.log", "run": "test -e app.log; echo started >> app.log; exec sleep 9999"}}
+    done = run_thrice(program, directory, host, [{"crash": 1}, {"start": 1, "expect": {"output": {"app@1": ["started"]}}}], programs=programs)
+    assert done.returncode == 0 and not (directory / "app.log").exists(), done.stderr
+
+
+@pytest.mark.parametrize("host", ["plain", "docker"])
+@pytest.mark.parametrize("name", [".coverage", ".coverage.node1.7.x", "covcounters.1.2", "jacoco.exec", "default.profraw"])
+def test_coverage_data_arrives(program, directory, host, name):
+    done = run_thrice(program, directory, host, [command(f"mkdir -p cov; echo x >> cov/{name}", node) for node in (1, 2)], "-j1")
+    assert done.returncode == 0 and (directory / "cov" / name).read_text() == "x\n" * 6, done.stderr
 
 
 @pytest.mark.parametrize("host, line, options, notices", [
@@ -167,34 +121,82 @@ def test_without_namespaces_what_cannot_be_undone_is_not_done(program, directory
 
 @pytest.mark.parametrize("host", ["plain", "docker"])
 def test_after_a_crash_run_is_empty_and_a_pid_file_is_stale(program, directory, host):
-    steps = [command("echo $$ > app.pid; : > /run/app.lock"), {"crash": 1}, {"start": 1},
+    steps = [command("echo $$ > app.pid; : > /run/app.lock"), {"crash": {"node": 1, "unsynced": "kept"}}, {"start": 1},
              command("[ ! -e /run/app.lock ] && read pid < app.pid && ! kill -0 $pid")]
     done = run_thrice(program, directory, host, steps)
     assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.parametrize("host", ["plain", "docker"])
-def test_share_and_other_scenarios_still_write_through(program, directory, host):
+def test_share_writes_through(program, directory, host):
     steps = [command("cat volume/state; echo x >> volume/state", node) for node in (1, 2)]
     assert run_thrice(program, directory, host, steps, "--share", "volume").returncode == 0
-    write_scenario(directory, steps, {"nodes": 2}, programs=AS_PROBE["programs"])
-    assert votesim([*container(host), program], "run", "--programs", "s.yaml", cwd=directory).returncode == 0
-    assert (directory / "volume/state").read_text() == "x\n" * 8
+    assert (directory / "volume/state").read_text() == "x\n" * 6
 
 
 def test_keep_saves_the_state_of_each_node(program, directory):
-    write_scenario(directory, [command(f"cat state; echo of {node} > state", node) for node in (1, 2)], {"nodes": 2}, **AS_PROBE)
+    write_scenario(directory, [command(f"cat state; echo of {node} > state", node) for node in (1, 2)], {"nodes": 2})
     assert votesim(program, "run", "--programs", "--keep", "kept", "s.yaml", cwd=directory).returncode == 0
     assert [path.read_text() for path in sorted(directory.rglob("state"))] == ["of 1\n", "of 2\n"]
 
 
-def test_without_namespaces_a_killed_run_is_undone_too(program, directory):
+@pytest.mark.parametrize("host", ["docker", "volume"])
+def test_a_killed_run_is_undone_too(program, directory, host):
+    """The pipe ends when the last process of the run has exited."""
     (directory / "state").write_text("mine")
-    write_scenario(directory, [command("echo other > state"), {"wait": "10m"}], **AS_PROBE)
-    script = """"$0" run --programs --speed 1 s.yaml & until grep -q other state; do sleep 0.02; done
-        kill -9 $!; while pgrep -r RSD votesim; do sleep 0.02; done"""
-    votesim([*container("docker"), "sh", "-c", script, program], cwd=directory, timeout=60)
+    write_scenario(directory, [command("echo other > state"), {"wait": "10m"}])
+    script = """{ "$0" run --programs --speed 1 s.yaml & until grep -q other state; do sleep 0.02; done; kill -9 $!; } 2>&1 | cat"""
+    votesim([*on_host(host), "sh", "-c", script, program], cwd=directory, timeout=60)
     assert (directory / "state").read_text() == "mine"
+
+
+@pytest.mark.parametrize("host", ["docker", "ubuntu", "volume"])
+def test_commands_side_by_side_do_not_undo_each_other(user, host):
+    """Each run also checks that it has got the user's file."""
+    folder = Path(user[0])
+    (folder / "volume").mkdir()
+    (folder / "state").write_text("mine\n")
+    subprocess.run(["chmod", "-R", "a+rwX", folder], check=True)
+    write_scenario(folder, [command("read line < state; echo other > state; [ $line = mine ]"), {"wait": "1s"}])
+    runs = [subprocess.Popen([*on_host(host), "./votesim", "run", "-q", "--programs", "--speed", "50", "--seeds", "1..4", "s.yaml"], cwd=folder)
+            for _ in range(3)]
+    assert [run.wait() for run in runs] == [0] * 3
+    assert (folder / "state").read_text() == "mine\n"
+
+
+@pytest.mark.parametrize("flush, cluster, content", [("true", {}, ""), ("sync state", {}, "new"), ("sleep 41", {}, "new"), ("true", {"unsynced": "kept"}, "new"),
+                                                     ("sleep 41", {"writeback": "never"}, "")])
+@pytest.mark.parametrize("place", [".", "/var/lib"])
+def test_a_power_loss_discards_what_is_neither_flushed_nor_old(program, directory, place, flush, cluster, content):
+    steps = [command(f"cd {place}; : > state; sync; echo new >> state; {flush}"), {"crash": 1}, {"start": 1},
+             command(f'[ "$(cat {place}/state)" = "{content}" ]')]
+    done = run_thrice(program, directory, "plain", steps, cluster=cluster)
+    assert done.returncode == 0, done.stderr
+
+
+def test_a_power_loss_brings_the_users_files_back_to_the_node(program, directory):
+    (directory / "data").mkdir()
+    for name in "changed", "renamed", "data/removed":
+        (directory / name).write_text("mine\n")
+    steps = [command("echo other 1<> changed; mv renamed moved; rm -r data"), {"crash": 1}, {"start": 1},
+             command('[ "$(echo $(cat changed renamed data/removed))" = "mine mine mine" ] && [ ! -e moved ]')]
+    done = run_thrice(program, directory, "plain", steps)
+    assert done.returncode == 0, done.stderr
+
+
+def test_a_wiped_disk_includes_the_working_directory(program, directory):
+    steps = [command("echo new > state; sync"), {"crash": {"node": 1, "wipe": True}}, {"start": 1}, command("[ ! -e state ]")]
+    done = run_thrice(program, directory, "plain", steps)
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("host", ["plain+preload", "docker", "volume"])
+@pytest.mark.parametrize("name, read, cluster, fails", [("state", "state", {}, True), ("state", "state", {"unsynced": "kept"}, False),
+                                                        ("state", "s.yaml", {}, False), ("app.pid", "app.pid", {}, False), ("/run/state", "/run/state", {}, False)])
+def test_a_run_that_depends_on_data_which_the_host_cannot_discard_does_not_pass(program, directory, host, name, read, cluster, fails):
+    steps = [command(f"echo new > {name}"), {"crash": 1}, {"start": 1}, command(f"cat {read}; true")]
+    done = run_thrice(program, directory, host, steps, "--strict", cluster=cluster)
+    assert (done.returncode, "has read 'state' after a power loss" in " ".join(done.stderr.split())) == (int(fails), fails), done.stderr
 
 
 def test_probe_starts_a_program_from_elsewhere_in_the_working_directory(user, tmp_path):
@@ -202,7 +204,7 @@ def test_probe_starts_a_program_from_elsewhere_in_the_working_directory(user, tm
     with tempfile.TemporaryDirectory(dir="/dev/shm") as elsewhere:
         os.chmod(elsewhere, 0o755)
         client = shutil.copy(tmp_path / build_client(tmp_path, "exits"), elsewhere)
-        done = call("probe", "--only", "flapping", "--", "sh", "-Cec", 'echo $$ > app.pid; pwd >> app.log; exec "$0"', client)
+        done = call("probe", "--only", "flapping", "--log", "app.log", "--", "sh", "-Cec", 'echo $$ > app.pid; pwd >> app.log; exec "$0"', client)
     assert done.returncode == 0, done.stderr
     assert sorted(os.listdir(directory)) == ["app.log", "votesim"]
     with open(f"{directory}/app.log") as log:

@@ -48,7 +48,7 @@ def ids(done):
     (keys("echo $VOTESIM_REQUEST >> shared", "tail -n 3 shared", True), ["lost-write"], "app@1 acknowledged vsq0000"),
 ])
 def test_each_rule_beside_its_control(program, tmp_path, properties, rules, text):
-    done = run(program, tmp_path, IDLE, properties, [CHECK], "run", *["--strict"] * (not rules))
+    done = run(program, tmp_path, IDLE, properties, [CHECK], "run", "--share", ".", *["--strict"] * (not rules))
     assert (done.returncode, violated_rules(done)) == (len(rules), rules) and text in done.stderr, done.stderr
 
 

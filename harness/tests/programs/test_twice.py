@@ -103,7 +103,7 @@ def test_each_node_has_its_own_clock_and_each_boot_its_own_id_and_uptime(program
         need("corosync", "corosync")
     facts = "echo $(date +%s%N) $(cat /proc/sys/kernel/random/boot_id /proc/uptime) $(perl -MTime::HiRes=clock_gettime -e 'print clock_gettime 1') >> facts"
     steps = (run(1, facts), run(2, facts), "stop: 1", "start: 1", run(1, facts), "crash: 1", "start: 1", "wait: 20s", run(1, facts))
-    done = votesim(program, "run", "--programs", *options, write_scenario(str(tmp_path), 2, *steps))
+    done = votesim(program, "run", "--programs", "--share", str(tmp_path), *options, write_scenario(str(tmp_path), 2, *steps))
     assert done.returncode == 0, done.stderr
     times, ids, uptimes, _, monotonic = zip(*(line.split() for line in (tmp_path / "facts").read_text().splitlines()))
     skew_ns = abs(int(times[0]) - int(times[1]))
@@ -115,14 +115,15 @@ def test_each_node_has_its_own_clock_and_each_boot_its_own_id_and_uptime(program
 
 @pytest.mark.parametrize("option", ["--junit", "--json", "--tap", "--markdown", "--github", "--gitlab"])
 def test_twice_shows_the_first_event_that_differs(program, tmp_path, option):
-    done = votesim(program, "run", "--programs", "--twice", option, "-", write_scenario(str(tmp_path), 1, run(1, COUNTS_ITS_RUNS)))
+    done = votesim(program, "run", "--programs", "--share", str(tmp_path), "--twice", option, "-", write_scenario(str(tmp_path), 1, run(1, COUNTS_ITS_RUNS)))
     assert done.returncode == 1
     assert re.search(r"in the first run.*run 1.*\n.*in the second run.*run 2(.*\n)*.*reproduce.* --twice", done.stderr)
     assert "run 1" in done.stdout and "run 2" in done.stdout
 
 
 def test_twice_finds_a_difference_at_the_end_of_a_long_line(program, tmp_path):
-    done = votesim(program, "run", "--programs", "--twice", write_scenario(str(tmp_path), 1, run(1, "echo x >> count; printf %2000s $(wc -l < count)")))
+    done = votesim(program, "run", "--programs", "--share", str(tmp_path), "--twice",
+                   write_scenario(str(tmp_path), 1, run(1, "echo x >> count; printf %2000s $(wc -l < count)")))
     assert done.returncode == 1 and "in the second run" in done.stderr
 
 
@@ -134,7 +135,7 @@ def test_twice_changes_nothing_in_the_report_of_a_reproducible_run(program):
 
 def test_twice_keeps_the_files_of_the_first_run(program, tmp_path):
     path = write_scenario(str(tmp_path), 1, run(1, "echo x >> count; cp count /var/count; ln -s count /var/link"))
-    done = votesim(program, "run", "--programs", "--twice", "--keep", f"{tmp_path}/kept", path)
+    done = votesim(program, "run", "--programs", "--share", str(tmp_path), "--twice", "--keep", f"{tmp_path}/kept", path)
     assert (done.returncode, (tmp_path / "kept/node1/var/link").read_text()) == (0, "x\n"), done.stderr
 
 

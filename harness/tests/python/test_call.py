@@ -114,14 +114,14 @@ class MakesDirectory:
 
 
 def test_only_a_run_with_programs_unpickles_a_saved_call(program):
-    with Cluster(nodes=1, programs={}, description="A call.") as cluster:
+    with Cluster(nodes=1, programs={}, description="A call.", share=".") as cluster:
         cluster.call(1, str, MakesDirectory())
     os.rmdir("unpickled")
     cluster.save("saved.yaml")
     for command, status in (("check", 0), ("lint", 0), ("fmt", 0), ("run", 2)):
         done = support.votesim(program, command, "saved.yaml", cwd=".")
         assert (done.returncode, os.path.exists("unpickled")) == (status, False), done.stderr
-    assert cluster._live.hash in support.votesim(program, "run", "--programs", "saved.yaml", cwd=".").stdout and os.path.exists("unpickled")
+    assert cluster._live.hash in support.votesim(program, "run", "--programs", "--share=.", "saved.yaml", cwd=".").stdout and os.path.exists("unpickled")
 
 
 def test_a_command_takes_input_and_check(program):

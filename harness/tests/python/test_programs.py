@@ -223,26 +223,21 @@ def test_a_sanitizer_report_fails_the_step_with_its_source_line():
             cluster.signal({"app": "USR2"})
 
 
-def test_a_step_that_needs_other_machines_restarts_the_programs_with_a_warning(tmp_path):
+def test_a_step_that_needs_other_machines_restarts_the_programs(tmp_path):
+    """Only a shared directory shows that, so only a cluster that has one gets the warning."""
     (tmp_path / "data").mkdir()
-    with started() as cluster:
+    with started(unsynced="kept", share=".") as cluster:
         before = cluster.output("ticker")
         with pytest.warns(VotesimWarning, match="disks that can fail.*repeated their writes"):
             cluster.disk(1, full=True)
-        assert cluster.run(node=1, command="echo x > /var/lib/x", expect={"exit": "any"}).returncode
-        with pytest.warns(VotesimWarning, match="another directory"):
-            cluster.run(node=2, command="touch written", folder=tmp_path / "data")
-        assert cluster.output("ticker") == before and (tmp_path / "data/written").exists()
-
-
-def test_a_reboot_warns_that_the_machine_stays_up():
-    with pytest.warns(VotesimWarning, match="restarts only corosync"), Cluster(nodes=3, programs=TICKER) as cluster:
-        cluster.start()
-        cluster.reboot(3, down="5s")
+        assert cluster.run(node=1, command="echo x > /var/lib/x", expect={"exit": "any"}).returncode and cluster.output("ticker") == before
+    with started() as cluster:
+        assert cluster.run(node=2, command="echo x > written; cat written", folder=tmp_path / "data").stdout == "x\n"
+        assert cluster.output("ticker") == before and not (tmp_path / "data/written").exists()
 
 
 def test_a_restart_with_another_result_is_rejected():
-    with Cluster(nodes=1, programs={}) as cluster:
+    with Cluster(nodes=1, programs={}, unsynced="kept", share=".") as cluster:
         cluster.start()
         cluster.run(node=1, command="echo x >> log; cat log; echo kept > /run/state")
         with pytest.raises(InputError, match="other results"):
@@ -311,7 +306,7 @@ ENDLESS = """
 import os, pathlib, time
 
 def test_endless(votesim_cluster):
-    cluster = votesim_cluster(nodes=1, programs={"app": {"node": 1, "boot": True, "run": "sleep 9; touch busy; while sleep 1; do :; done"}})
+    cluster = votesim_cluster(nodes=1, share=".", programs={"app": {"node": 1, "boot": True, "run": "sleep 9; touch busy; while sleep 1; do :; done"}})
     cluster.start()
     pathlib.Path("ready").touch()
     while not os.path.exists("go"):
@@ -383,7 +378,7 @@ import pytest
 def test_daemon(votesim_cluster, monkeypatch, greets):
     if greets:
         monkeypatch.setenv("GREETING", "hello")
-    cluster = votesim_cluster(nodes=2, programs={"app": {"node": "all", "boot": True, "run": "./forking"}})
+    cluster = votesim_cluster(nodes=2, share=".", programs={"app": {"node": "all", "boot": True, "run": "./forking"}})
     cluster.start()
     cluster.run(node=1, command="echo once >> runs")
 

@@ -48,7 +48,7 @@ int parse_pacemaker_option(const char *directory)
 	return usage_error("--pacemaker %s: %s", directory, why);
 }
 
-static int parse_share(const char *directory)
+int parse_share_option(const char *directory)
 {
 	const char *why = shared_directories_add(directory);
 
@@ -81,7 +81,7 @@ int parse_program_option(struct program_options *options, const struct option_gi
 	case OPTION_COVERAGE_EXCLUDE:
 		return code_coverage_add_exclusion(given->text);
 	case OPTION_SHARE:
-		return parse_share(given->text);
+		return parse_share_option(given->text);
 	case OPTION_PACEMAKER:
 		return parse_pacemaker_option(given->text);
 	case OPTION_TIME:

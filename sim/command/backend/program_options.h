@@ -31,6 +31,7 @@ struct program_options {      /* initialize with PROGRAM_OPTIONS_NONE */
 
 /* --pacemaker applies to the whole process. */
 int parse_pacemaker_option(const char *directory);
+int parse_share_option(const char *directory);
 /* --real, --programs, --pacemaker, --time, --speed, --record, --keep, --share, --coverage. */
 int parse_program_option(struct program_options *options, const struct option_given *given);
 /*

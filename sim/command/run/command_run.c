@@ -630,8 +630,7 @@ static int run_all(struct run_command *command, const struct collection *collect
 	struct batch batch = {
 		.scenarios = collection->runs,
 		.count = collection->run_count,
-		.jobs = command->source && command->source->runs_share_files(command->source->ctx) ? 1
-												   : command->jobs,
+		.jobs = command->jobs,
 		.options = command->options,
 		.done = scenario_run_done,
 		.ends_batch = ends_batch,

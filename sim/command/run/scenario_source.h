@@ -23,8 +23,6 @@ struct scenario_source {
 	bool (*ends_batch)(const struct run_result *result);
 	/* After collect(). The names of all its scenarios, selected or not; NULL after the last. */
 	const char *(*scenario_name)(const void *ctx, uint32_t index);
-	/* After collect(). True: the runs use the same files, so they must not overlap. */
-	bool (*runs_share_files)(void *ctx);
 	/* After each run, in their order. */
 	void (*announce)(void *ctx, const struct run_result *result, const struct verdicts *verdicts);
 	const struct probe_selection *selection; /* parse_option() fills it in */

@@ -17,6 +17,7 @@
 #include "sim/probe/portable_command.h"
 #include "sim/probe/client_probe.h"
 #include "sim/probe/probe_files.h"
+#include "sim/programs/live_run.h"
 #include "sim/scenario/program_clients.h"
 
 #define GRACE_MIN_NS (1000 * SCENARIO_MS)
@@ -97,6 +98,7 @@ static int add_log(struct probe_command *command, const struct option_given *giv
 		return usage_error("--log may be given at most %u times", PROGRAM_LOGS_MAX);
 	command->logs[command->log_count++] = given->text;
 	command->probe.client.program.logs = command->logs;
+	live_programs_deliver_log(given->text);
 	return 0;
 }
 
@@ -281,18 +283,12 @@ static void print_verdicts(void *ctx, const struct check_account *account, struc
 	client_probe_print(&((struct probe_command *)ctx)->probe, account, verdicts);
 }
 
-static bool runs_share_files(void *ctx)
-{
-	return ((const struct probe_command *)ctx)->probe.uses_shared_files;
-}
-
 int command_probe(int argc, char **argv)
 {
 	struct probe_command command = {.probe.client.program = {.grace_ns = CLIENT_GRACE_NS}};
 	const struct scenario_source source = {
-		COMMAND_PROBE,    &command,          parse_probe_option,      collect_runs,
-		merge_results,    print_verdicts,    run_has_runaway,         scenario_name,
-		runs_share_files, announce_findings, &command.probe.selection};
+		COMMAND_PROBE,  &command,        parse_probe_option, collect_runs,      merge_results,
+		print_verdicts, run_has_runaway, scenario_name,      announce_findings, &command.probe.selection};
 	int end = 1, status;
 
 	while (end < argc && strcmp(argv[end], "--") != 0)

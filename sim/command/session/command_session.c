@@ -15,6 +15,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
 #include "sim/command/backend/code_coverage.h"
+#include "sim/command/backend/program_options.h"
 #include "sim/command/backend/real_core_option.h"
 #include "sim/command/backend/real_corosync.h"
 #include "sim/command/commands.h"
@@ -118,7 +119,7 @@ static int report_counters(const char *directory)
 
 int command_session(int argc, char **argv)
 {
-	struct worker_plan plan = {0};
+	struct worker_plan plan = {.owner = getppid()};
 	int status = 0;
 
 	if (argc < 2 || strcmp(argv[1], SESSION_PROTOCOL) != 0)
@@ -138,6 +139,10 @@ int command_session(int argc, char **argv)
 			status = real_core_option_parse(value);
 		} else if (strcmp(name, "--strict") == 0) {
 			plan.strict = true;
+		} else if (strcmp(name, "--share") == 0 && value) {
+			status = parse_share_option(value);
+		} else if (strcmp(name, "--keep") == 0 && value) {
+			plan.keep_directory = value;
 		} else if (strcmp(name, "--coverage") == 0) {
 			plan.measures_coverage = true;
 		} else {

@@ -15,7 +15,7 @@
 
 struct session_worker {
 	const struct worker_plan *plan;
-	struct live_settings settings;
+	struct program_options programs;
 	struct code_counters counters;
 	struct scenario_set first; /* the backend points into it */
 	struct session_backend backend;
@@ -32,7 +32,7 @@ static bool admit(void *ctx, struct scenario *scenario, char error[OPEN_ERROR_MA
 	const struct session_worker *worker = ctx;
 
 	*error = '\0';
-	if (scenario->program_count && !worker->settings.programs_allowed)
+	if (scenario->program_count && !worker->programs.live.programs_allowed)
 		return fail_with(error, OPEN_ERROR_MAX, "run: create the cluster with programs={} to run commands");
 	if (worker->session) /* they were found, and the backend may have cleared $PATH since */
 		scenario->package_count = 0;
@@ -79,16 +79,21 @@ static void reply_state(struct session_worker *worker, const struct run_result *
 
 static bool open_backend(struct session_worker *worker, const char *text, char *error)
 {
+	struct live_settings *settings = &worker->programs.live;
+
 	worker->counters = CODE_COUNTERS_EMPTY;
-	worker->settings =
-		(struct live_settings){.foreground_program = BACKEND_NO_PROGRAM,
-				       .counters = worker->plan->measures_coverage ? &worker->counters : NULL};
+	worker->programs = (struct program_options){.keep.directory = worker->plan->keep_directory};
+	*settings = (struct live_settings){.foreground_program = BACKEND_NO_PROGRAM,
+					   .keep = worker->plan->keep_directory ? &worker->programs.keep : NULL,
+					   .counters = worker->plan->measures_coverage ? &worker->counters : NULL,
+					   .session_owner = worker->plan->owner};
 	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &worker->first, error, OPEN_ERROR_MAX) != 0 ||
 	    findings_check(&worker->first, error, OPEN_ERROR_MAX) != 0)
 		return false;
-	worker->settings.programs_allowed = scenario_has_programs(worker->first.scenarios);
+	settings->programs_allowed = scenario_has_programs(worker->first.scenarios);
 	return admit(worker, worker->first.scenarios, error) &&
-	       session_backend_open(&worker->backend, worker->first.scenarios, &worker->settings,
+	       open_keep_directory(&worker->programs, &(const struct scenario *){worker->first.scenarios}, 1) == 0 &&
+	       session_backend_open(&worker->backend, worker->first.scenarios, settings,
 				    worker->plan->namespace_error, error, OPEN_ERROR_MAX);
 }
 
@@ -189,6 +194,8 @@ static bool dispatch(struct session_worker *worker, char *text, char *error)
 		return answer_check(worker, strcmp(word, "end") == 0, error);
 	if (strcmp(word, "coverage") == 0 && worker->plan->measures_coverage)
 		return answer_coverage(worker, error);
+	if (strcmp(word, "close") == 0)
+		return worker->backend.release_files(worker->backend.programs.outside.ctx, error, OPEN_ERROR_MAX);
 	if (strcmp(word, "explain") != 0)
 		return fail_with(error, OPEN_ERROR_MAX, "unknown request '%s'", word);
 	reply_accounts(&worker->reply, live_session_result(worker->session), strtoull(text, NULL, 10));

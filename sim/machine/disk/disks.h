@@ -1,4 +1,4 @@
-/* The disks of all nodes, in a scenario with disk faults: see README.md. */
+/* The disks of all nodes, if they can fail or lose something: see README.md. */
 #ifndef SIM_MACHINE_DISK_DISKS_H
 #define SIM_MACHINE_DISK_DISKS_H
 

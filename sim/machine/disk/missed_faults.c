@@ -1,36 +1,18 @@
 #include "sim/machine/disk/missed_faults.h"
 
-#include <fnmatch.h>
 #include <limits.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/shared_directories.h"
+#include "sim/machine/syscalls/common/file_names.h"
 
 #define REQUEST_PATH_SIZE (PATH_MAX + DISK_NAME_SIZE + 1)
-#define PYTHON_CACHE "*/__pycache__*"
-
-static bool matches(const char *path, const char *pattern)
-{
-	return fnmatch(pattern, path, 0) == 0;
-}
-
-/* For a file on the disk. A write to a log or the like does not show that the data under test is there too. */
-static bool may_be_data(const char *path)
-{
-	static const char *const others[] = {
-		"/var/log/*", "/var/cache/*", "/var/lib/corosync/*", "/var/lib/pacemaker/*",
-		"*.pid",      "*.lock",       PYTHON_CACHE};
-
-	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-		if (matches(path, others[i]))
-			return false;
-	return !matches(path, "*.log") || matches(path, "/var/lib/*"); /* such as a write-ahead log */
-}
 
 static bool is_shared(const char *path)
 {
-	return shared_directories_contain(path) && !matches(path, PYTHON_CACHE);
+	return shared_directories_contain(path) && !strstr(path, "/__pycache__");
 }
 
 /* False: the request is about no file, or does not use it. */
@@ -54,7 +36,7 @@ static bool find_path(const struct disk_request *request, pid_t pid, char path[R
 
 static void note_use(struct fault_reach *reach, const char *path, bool is_on_disk, bool is_missed)
 {
-	reach->has_hit |= is_on_disk && may_be_data(path);
+	reach->has_hit |= is_on_disk && may_name_data(path);
 	if (!is_on_disk && is_missed && !reach->elsewhere)
 		reach->elsewhere = text_copy(strrchr(path, '/') ? strrchr(path, '/') + 1 : path);
 }
@@ -77,7 +59,7 @@ void missed_faults_note(struct missed_faults *missed, const struct disk_conditio
 	if (concerns_condition)
 		note_use(&missed->condition, path, is_on_disk,
 			 request->kind == DISK_FLUSH ||
-				 (fails_changes && (is_shared(path) || matches(path, "/tmp/*"))));
+				 (fails_changes && (is_shared(path) || path_is_within(path, "/tmp"))));
 }
 
 char *fault_reach_end(struct fault_reach *reach)

@@ -2,7 +2,6 @@
  * The stores are directories below NODES. A node's mounts are rebuilt from them at each boot, and vanish with its
  * namespace.
  */
-#include "sim/machine/node/output_files.h"
 #include "sim/machine/node/private_files.h"
 #include "sim/scenario/config_version.h"
 #include "sim/machine/node/node_files.h"
@@ -24,8 +23,6 @@
 #include "sim/machine/node/kernel_files.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
-#include "sim/machine/node/shared_directories.h"
-#include "sim/machine/runtime_options.h"
 #include "sim/machine/preload/log_address.h"
 #include "sim/machine/preload/shared_page.h"
 
@@ -65,11 +62,11 @@ void node_files_scan_host(void)
 bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_size)
 {
 	files.scenario = plan->scenario;
-	files.programs_allowed = plan->programs_allowed;
+	files.programs_allowed = plan->start_directories != START_DIRECTORIES_UNUSED;
 	files.intercepts_calls = plan->intercepts_calls;
 	files.nodes = allocate(plan->scenario->node_count, sizeof *files.nodes);
 	host_mounts_load();
-	shared_directories_collect(plan->scenario, plan->directory ? plan->directory : ".", plan->programs_allowed);
+	shared_directories_collect(plan->scenario, plan->directory ? plan->directory : ".", plan->start_directories);
 	if (plan->keep_directory)
 		files.keep_fd = open(plan->keep_directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
 	return !plan->keep_directory || files.keep_fd >= 0 ||
@@ -86,7 +83,7 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount a tmpfs on " SHM);
 	if (mkdir(RUN_DIRECTORY, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
 		return fail_with_errno(why, why_size, NODES);
-	if (scenario_has_private_files(files.scenario) && !private_files_open())
+	if (!private_files_open())
 		return fail_with_errno(why, why_size, RUN_DIRECTORY);
 	if (!shared_directories_stage(NODES "/shared"))
 		return fail_with_errno(why, why_size, "cannot mount the shared directories");
@@ -150,12 +147,13 @@ void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MA
 /* votesim follows the logs in private directories, so they must not shrink. */
 bool node_mount_is_disk(uint32_t node, const char *line)
 {
-	char store[NODE_PATH_MAX], root[NODE_PATH_MAX] = "", upper[NODE_PATH_MAX + 16];
+	char store[NODE_PATH_MAX], root[NODE_PATH_MAX] = "";
 
-	store_path(node, "disk", "", store);
-	(void)snprintf(upper, sizeof upper, ",upperdir=%s/", store);
+	if (strstr(line, " - overlay " LAYER_SOURCE " "))
+		return true;
+	store_path(node, "disk", "/", store);
 	if (strstr(line, " - overlay votesim "))
-		return strstr(line, upper) != NULL;
+		return strstr(line, store) != NULL;
 	if (!strstr(line, " - tmpfs votesim ") || sscanf(line, "%*s %*s %*s %4095s", root) != 1)
 		return false;
 	return path_is_within(root, "/disk") || path_is_within(root, "/apart/var/lib");
@@ -211,6 +209,8 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount a tmpfs for a node's files");
 	if (state->wipes_disk) {
 		store_path(node, "disk", "", path);
+		tree_remove(path);
+		store_path(node, "work", "", path);
 		tree_remove(path);
 		tree_layout_reset(&state->layout);
 	}
@@ -332,7 +332,7 @@ static bool mount_shared(uint32_t node)
 	char store[NODE_PATH_MAX], scratch[NODE_PATH_MAX];
 
 	store_path(node, "work", "", store);
-	if (file_journal &&
+	if (shared_directories_are_private() &&
 	    !(make_scratch(node, "work", scratch) && shared_directories_mount_private(store, ROOT, scratch)))
 		return false;
 	return shared_directories_mount(ROOT);
@@ -375,20 +375,6 @@ bool node_files_mount(uint32_t node, char *why, size_t why_size)
 	if (mount(RUN_DIRECTORY, ROOT RUN_DIRECTORY, NULL, MS_BIND | MS_REC, NULL) != 0)
 		return fail_with_errno(why, why_size, RUN_DIRECTORY);
 	return enter_root() || fail_with_errno(why, why_size, "cannot enter a node's root directory");
-}
-
-void node_files_end_run(void)
-{
-	char store[NODE_PATH_MAX];
-
-	output_files_begin_run(files.scenario->name);
-	private_files_undo();
-	for (uint32_t i = 0; i < files.scenario->node_count; i++) {
-		runtime_options_end_run(i);
-		store_path(i, "work", "", store);
-		if (files.nodes[i].boots)
-			shared_directories_collect_outputs(store);
-	}
 }
 
 /* ---- --keep ---- */

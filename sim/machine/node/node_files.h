@@ -1,7 +1,7 @@
 /*
  * Each node's file system: the host's files, overlaid with what the node wrote. Changes go to one of four stores in
  * the node's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, "apart" holds private
- * directories, and "work" the working directories of private_files.h. All are discarded when the run ends.
+ * directories, and "work" the part of the disk that has the user's directories. All are discarded when the run ends.
  */
 #ifndef SIM_MACHINE_NODE_NODE_FILES_H
 #define SIM_MACHINE_NODE_NODE_FILES_H
@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "sim/machine/node/node_tmpfs.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/scenario/scenario.h"
 
 #define NODE_PATH_MAX 4096u
@@ -19,7 +20,7 @@ struct node_files_plan {
 	const struct scenario *scenario;
 	const char *directory;      /* of the scenario file; NULL: none */
 	const char *keep_directory; /* --keep; NULL: not given */
-	bool programs_allowed;      /* see shared_directories_collect() */
+	enum start_directories start_directories;
 	bool intercepts_calls;
 	const char *namespace_error; /* why an earlier attempt to use namespaces failed; NULL: try them */
 };
@@ -50,8 +51,6 @@ uint32_t node_files_conf_version(uint32_t node);
 bool node_disk_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);
 /* The node has lost power. */
 void node_files_lose_memory(uint32_t node);
-/* After the last step: see private_files.h. */
-void node_files_end_run(void);
 /* After all programs have exited: saves what each node wrote, for --keep. */
 bool node_files_keep(char *why, size_t why_size);
 

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #define TREE_PATH_MAX 2048u
+#define LAYER_SOURCE "votesim-layer" /* marks the overlays of tree_mount_layer() in the table of mounts */
 
 /* The mounts that a node's first boot chose. They belong to its disk: later boots repeat them, and copy nothing. */
 struct tree_layout {

@@ -10,6 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
+#include "sim/machine/host_lock.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/private_files.h"
@@ -39,7 +40,7 @@ static struct {
 	uint32_t given_count;
 	struct shared_directory *all;
 	uint32_t count;
-	bool are_private;
+	enum start_directories use;
 	struct stat tmp; /* st_ino 0: no program starts there */
 	int tmp_fd;
 } directories = {.tmp_fd = -1};
@@ -80,30 +81,44 @@ static void add_shared(const char *path, enum sharing sharing)
 	for (uint32_t i = 0; i < directories.count; i++) {
 		const struct shared_directory *known = &directories.all[i];
 
-		if (known->sharing == SHARING_WRITABLE ? path_is_within(path, known->path)
-						       : strcmp(path, known->path) == 0)
+		if (known->sharing == SHARING_WRITABLE || known->sharing == SHARING_PRIVATE
+			    ? path_is_within(path, known->path)
+			    : strcmp(path, known->path) == 0)
 			return;
 	}
 	directories.all = doubled(directories.all, directories.count, sizeof *directories.all);
 	directories.all[directories.count++] = (struct shared_directory){.path = text_copy(path), .sharing = sharing};
 }
 
-bool shared_directories_contain(const char *path)
+static bool is_within_any(const char *path, enum sharing sharing)
 {
 	for (uint32_t i = 0; i < directories.count; i++)
-		if ((directories.all[i].sharing == SHARING_WRITABLE ||
-		     directories.all[i].sharing == SHARING_PRIVATE) &&
-		    path_is_within(path, directories.all[i].path))
+		if (directories.all[i].sharing == sharing && path_is_within(path, directories.all[i].path))
 			return true;
 	return false;
 }
 
-bool is_shared_directory(const char *path)
+bool shared_directories_write_through(const char *path)
+{
+	return is_within_any(path, SHARING_WRITABLE);
+}
+
+bool shared_directories_contain(const char *path)
+{
+	return is_within_any(path, SHARING_WRITABLE) || is_within_any(path, SHARING_PRIVATE);
+}
+
+bool shared_directories_are_private(void)
+{
+	return directories.use == START_DIRECTORIES_PRIVATE;
+}
+
+const char *shared_directories_private(uint32_t index)
 {
 	for (uint32_t i = 0; i < directories.count; i++)
-		if (strcmp(path, directories.all[i].path) == 0)
-			return true;
-	return false;
+		if (directories.all[i].sharing == SHARING_PRIVATE && !index--)
+			return directories.all[i].path;
+	return NULL;
 }
 
 /* A private directory inside another is part of that one's layer. */
@@ -125,20 +140,18 @@ bool shared_directories_lack(const char *directory)
 {
 	char path[PATH_MAX];
 
-	if (!resolve_start_directory(directory, path))
-		return false;
-	return strcmp(path, TMP) == 0 ? !directories.tmp.st_ino : !shared_directories_contain(path);
+	return resolve_start_directory(directory, path) && !shared_directories_contain(path);
 }
 
-static void add_start_directory(const char *directory, bool programs_allowed)
+static void add_start_directory(const char *directory)
 {
 	char path[PATH_MAX];
 
 	if (!resolve_start_directory(directory, path))
 		return;
-	if (programs_allowed && directories.are_private)
+	if (directories.use == START_DIRECTORIES_PRIVATE)
 		add_shared(path, SHARING_PRIVATE);
-	else if (programs_allowed)
+	else if (directories.use == START_DIRECTORIES_SHARED)
 		add_shared(path, strcmp(path, TMP) == 0 ? SHARING_TMP : SHARING_WRITABLE);
 	else if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
 		add_shared(path, SHARING_READ_ONLY);
@@ -156,7 +169,7 @@ static void add_agents(const char *scenario_directory, const char *agents)
 	free(given);
 }
 
-/* Likewise for a probed program, or its script. */
+/* Likewise for a program, or its script. */
 static void add_hidden_arguments(const struct scenario_program *program)
 {
 	char path[PATH_MAX];
@@ -167,34 +180,38 @@ static void add_hidden_arguments(const struct scenario_program *program)
 			continue;
 		*strrchr(path, '/') = '\0';
 		if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
-			add_start_directory(path, true);
+			add_start_directory(path);
 	}
 }
 
 void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
-				bool programs_allowed)
+				enum start_directories use)
 {
-	programs_allowed = programs_allowed &&
-			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stub_agents));
-	directories.are_private = programs_allowed && scenario_has_private_files(scenario);
+	directories.use = scenario_has_user_programs(scenario) ? use : START_DIRECTORIES_UNUSED;
 	for (uint32_t i = 0; i < directories.given_count; i++)
 		add_shared(directories.given[i], SHARING_WRITABLE);
-	add_start_directory(".", programs_allowed);
-	add_start_directory(scenario_directory, programs_allowed);
+	add_start_directory(".");
+	add_start_directory(scenario_directory);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		const char *own = scenario->programs[i].directory;
 		char *path;
 
-		if (directories.are_private)
+		if (shared_directories_are_private())
 			add_hidden_arguments(&scenario->programs[i]);
 		if (!own)
 			continue;
 		path = text_format("%s/%s", *own == '/' ? "" : scenario_directory, own);
-		add_start_directory(path, programs_allowed);
+		add_start_directory(path);
 		free(path);
 	}
 	if (scenario->pacemaker && scenario->pacemaker->agents)
 		add_agents(scenario_directory, scenario->pacemaker->agents);
+}
+
+void shared_directories_lock_all(void)
+{
+	for (uint32_t i = 0; i < directories.count; i++)
+		host_lock_add(directories.all[i].path);
 }
 
 void shared_directories_open(void)
@@ -292,6 +309,8 @@ static bool mount_private(struct shared_directory *shared, const char *store, co
 		shared->has_layers = true;
 		return private_files_set_root(shared->path, ROOT_LAYERED);
 	}
+	if (!shared->lacks_layers)
+		host_lock_add(shared->staged);
 	shared->lacks_layers = true;
 	return !shared->has_layers && bind_shared(shared, root, target) &&
 	       private_files_set_root(shared->path, ROOT_UNDONE);
@@ -309,17 +328,6 @@ bool shared_directories_mount_private(const char *store, const char *root, const
 			return false;
 	}
 	return true;
-}
-
-void shared_directories_collect_outputs(const char *store)
-{
-	for (uint32_t i = 0; i < directories.count; i++) {
-		char *layer = text_format("%s%s", store, directories.all[i].path);
-
-		if (directories.all[i].has_layers)
-			private_files_collect(layer, directories.all[i].path);
-		free(layer);
-	}
 }
 
 bool shared_directories_mount(const char *root)

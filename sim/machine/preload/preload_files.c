@@ -8,7 +8,9 @@
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <unistd.h>
+#include <utime.h>
 
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/syscalls/common/file_journal.h"
@@ -29,7 +31,7 @@ void attach_file_journal(void)
 	if (journal == MAP_FAILED)
 		return;
 	(void)madvise(journal, sizeof *file_journal, MADV_NOHUGEPAGE);
-	journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0, false);
+	journal_attach(journal, run_directory, node ? (uint32_t)strtoul(node, NULL, 10) : 0);
 }
 
 /* volatile: libc declares that no path is NULL, but Rust passes one to find out whether statx() exists. */
@@ -38,17 +40,10 @@ static const char *note_path(int dirfd, const char *volatile path, uint32_t uses
 	return path ? journal_note(dirfd, path, uses, buffer) : NULL;
 }
 
-static void note_rename(const char *from, const char *to)
-{
-	if (file_journal)
-		journal_note_rename(from, to);
-}
-
 #define NOTED_AT(dirfd, path, uses) \
 	(file_journal ? note_path(dirfd, path, uses, (char[JOURNAL_PATH_SIZE]){""}) : path)
 #define NOTED(path, uses) NOTED_AT(AT_FDCWD, path, uses)
-#define TRUNCATED(fd) (!file_journal || journal_note_descriptor(fd, USE_WRITE) ? (fd) : -1)
-#define RENAMED(dirfd, from, to) (note_rename(from, to), NOTED_AT(dirfd, from, USES_OF_OLD_NAME))
+#define NOTED_FD(fd, uses) (!file_journal || journal_note_descriptor(fd, uses) ? (fd) : -1)
 #define FORWARD(type, name, parameters, ...)    \
 	EXPORT type name parameters;            \
 	EXPORT type name parameters             \
@@ -115,6 +110,8 @@ static uint32_t uses_of_mode(const char *mode)
 /* clang-format off */
 FORWARD(int, __open_2, (const char *path, int flags), NOTED(path, journal_uses_of_open(flags)), flags)
 FORWARD(int, __open64_2, (const char *path, int flags), NOTED(path, journal_uses_of_open(flags)), flags)
+FORWARD(int, __openat_2, (int at, const char *path, int flags), at, NOTED_AT(at, path, journal_uses_of_open(flags)), flags)
+FORWARD(int, __openat64_2, (int at, const char *path, int flags), at, NOTED_AT(at, path, journal_uses_of_open(flags)), flags)
 FORWARD(int, creat, (const char *path, mode_t mode), NOTED(path, USE_WRITE), mode)
 FORWARD(int, creat64, (const char *path, mode_t mode), NOTED(path, USE_WRITE), mode)
 FORWARD(FILE *, fopen, (const char *path, const char *mode), NOTED(path, uses_of_mode(mode)), mode)
@@ -125,13 +122,33 @@ TEMPORARY(mkstemp, (char *path), path)
 TEMPORARY(mkstemp64, (char *path), path)
 TEMPORARY(mkostemp, (char *path, int flags), path, flags)
 TEMPORARY(mkostemp64, (char *path, int flags), path, flags)
+TEMPORARY(mkstemps, (char *path, int suffix), path, suffix)
+TEMPORARY(mkstemps64, (char *path, int suffix), path, suffix)
+TEMPORARY(mkostemps, (char *path, int suffix, int flags), path, suffix, flags)
+TEMPORARY(mkostemps64, (char *path, int suffix, int flags), path, suffix, flags)
 
 /* ---- truncating ---- */
 
 FORWARD(int, truncate, (const char *path, off_t size), NOTED(path, USE_WRITE), size)
 FORWARD(int, truncate64, (const char *path, off64_t size), NOTED(path, USE_WRITE), size)
-FORWARD(int, ftruncate, (int fd, off_t size), TRUNCATED(fd), size)
-FORWARD(int, ftruncate64, (int fd, off64_t size), TRUNCATED(fd), size)
+FORWARD(int, ftruncate, (int fd, off_t size), NOTED_FD(fd, USE_WRITE), size)
+FORWARD(int, ftruncate64, (int fd, off64_t size), NOTED_FD(fd, USE_WRITE), size)
+
+/* ---- setting attributes ---- */
+
+FORWARD(int, chmod, (const char *path, mode_t mode), NOTED(path, USE_ATTRIBUTES), mode)
+FORWARD(int, fchmod, (int fd, mode_t mode), NOTED_FD(fd, USE_ATTRIBUTES), mode)
+FORWARD(int, fchmodat, (int at, const char *path, mode_t mode, int flags), at, NOTED_AT(at, path, USE_ATTRIBUTES), mode, flags)
+FORWARD(int, chown, (const char *path, uid_t user, gid_t group), NOTED(path, USE_ATTRIBUTES), user, group)
+FORWARD(int, lchown, (const char *path, uid_t user, gid_t group), NOTED(path, USE_ATTRIBUTES), user, group)
+FORWARD(int, fchown, (int fd, uid_t user, gid_t group), NOTED_FD(fd, USE_ATTRIBUTES), user, group)
+FORWARD(int, fchownat, (int at, const char *path, uid_t user, gid_t group, int flags),
+	at, NOTED_AT(at, path, USE_ATTRIBUTES), user, group, flags)
+FORWARD(int, utime, (const char *path, const struct utimbuf *times), NOTED(path, USE_ATTRIBUTES), times)
+FORWARD(int, utimes, (const char *path, const struct timeval times[2]), NOTED(path, USE_ATTRIBUTES), times)
+FORWARD(int, futimens, (int fd, const struct timespec times[2]), NOTED_FD(fd, USE_ATTRIBUTES), times)
+FORWARD(int, utimensat, (int at, const char *path, const struct timespec times[2], int flags),
+	at, NOTED_AT(at, path, USE_ATTRIBUTES), times, flags)
 
 /* ---- testing ---- */
 
@@ -149,21 +166,31 @@ FORWARD(int, lstat64, (const char *path, struct stat64 *to), NOTED(path, USE_TES
 FORWARD(int, mkdir, (const char *path, mode_t mode), NOTED(path, USE_CLAIM), mode)
 FORWARD(int, mkdirat, (int at, const char *path, mode_t mode), at, NOTED_AT(at, path, USE_CLAIM), mode)
 FORWARD(int, mkfifo, (const char *path, mode_t mode), NOTED(path, USE_CLAIM), mode)
-FORWARD(int, link, (const char *from, const char *to), NOTED(from, USES_OF_LINKED), NOTED(to, USES_OF_LINK))
+FORWARD(int, mkfifoat, (int at, const char *path, mode_t mode), at, NOTED_AT(at, path, USE_CLAIM), mode)
+FORWARD(int, link, (const char *from, const char *to), NOTED(from, USE_WRITE), NOTED(to, USE_CLAIM))
 FORWARD(int, linkat, (int from_at, const char *from, int to_at, const char *to, int flags),
-	from_at, NOTED_AT(from_at, from, USES_OF_LINKED), to_at, NOTED_AT(to_at, to, USES_OF_LINK), flags)
+	from_at, NOTED_AT(from_at, from, USE_WRITE), to_at, NOTED_AT(to_at, to, USE_CLAIM), flags)
 FORWARD(int, symlink, (const char *from, const char *to), from, NOTED(to, USE_CLAIM))
 FORWARD(int, symlinkat, (const char *from, int at, const char *to), from, at, NOTED_AT(at, to, USE_CLAIM))
 FORWARD(int, unlink, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, unlinkat, (int at, const char *path, int flags), at, NOTED_AT(at, path, USE_UNLINK), flags)
 FORWARD(int, remove, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, rmdir, (const char *path), NOTED(path, USE_UNLINK))
-FORWARD(int, rename, (const char *from, const char *to), RENAMED(AT_FDCWD, from, to), NOTED(to, USES_OF_NEW_NAME))
+FORWARD(int, rename, (const char *from, const char *to), NOTED(from, USES_OF_OLD_NAME), NOTED(to, USES_OF_NEW_NAME))
 FORWARD(int, renameat, (int from_at, const char *from, int to_at, const char *to),
-	from_at, RENAMED(from_at, from, to), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME))
+	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME))
 FORWARD(int, renameat2, (int from_at, const char *from, int to_at, const char *to, unsigned flags),
-	from_at, RENAMED(from_at, from, to), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME), flags)
+	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME), flags)
 /* clang-format on */
+
+EXPORT char *mkdtemp(char *path)
+{
+	char *const created = REAL(mkdtemp)(path);
+
+	if (created && file_journal)
+		journal_note_created(created);
+	return created;
+}
 
 EXPORT int bind(int fd, __CONST_SOCKADDR_ARG address, socklen_t size)
 {

@@ -10,6 +10,7 @@
 #include "sim/machine/syscalls/user_memory.h"
 
 #define BY_FLAGS UINT8_MAX /* those of open(), in the next argument */
+#define SYSCALL_FCHMODAT2 452 /* older headers lack it */
 
 static const struct path_argument {
 	uint8_t uses; /* enum file_use; 0: there is no such argument */
@@ -36,8 +37,18 @@ static const struct path_argument {
 	[SYS_mknodat] = {{USE_CLAIM, 1, true}},
 	[SYS_symlink] = {{USE_CLAIM, 1, false}},
 	[SYS_symlinkat] = {{USE_CLAIM, 2, true}},
-	[SYS_link] = {{USES_OF_LINKED, 0, false}, {USES_OF_LINK, 1, false}},
-	[SYS_linkat] = {{USES_OF_LINKED, 1, true}, {USES_OF_LINK, 3, true}},
+	[SYS_link] = {{USE_WRITE, 0, false}, {USE_CLAIM, 1, false}}, /* it may be written under its new name */
+	[SYS_linkat] = {{USE_WRITE, 1, true}, {USE_CLAIM, 3, true}},
+	[SYS_chmod] = {{USE_ATTRIBUTES, 0, false}},
+	[SYS_fchmodat] = {{USE_ATTRIBUTES, 1, true}},
+	[SYSCALL_FCHMODAT2] = {{USE_ATTRIBUTES, 1, true}},
+	[SYS_chown] = {{USE_ATTRIBUTES, 0, false}},
+	[SYS_lchown] = {{USE_ATTRIBUTES, 0, false}},
+	[SYS_fchownat] = {{USE_ATTRIBUTES, 1, true}},
+	[SYS_utime] = {{USE_ATTRIBUTES, 0, false}},
+	[SYS_utimes] = {{USE_ATTRIBUTES, 0, false}},
+	[SYS_futimesat] = {{USE_ATTRIBUTES, 1, true}},
+	[SYS_utimensat] = {{USE_ATTRIBUTES, 1, true}},
 	[SYS_unlink] = {{USE_UNLINK, 0, false}},
 	[SYS_unlinkat] = {{USE_UNLINK, 1, true}},
 	[SYS_rmdir] = {{USE_UNLINK, 0, false}},
@@ -60,7 +71,7 @@ void path_calls_start(void)
 	if (address < 0)
 		die("cannot map the journal of files");
 	K(madvise, address, sizeof *file_journal, MADV_NOHUGEPAGE);
-	journal_attach((struct file_journal *)address, run_directory_path(path, path + sizeof path, ""), node, true);
+	journal_attach((struct file_journal *)address, run_directory_path(path, path + sizeof path, ""), node);
 }
 
 static bool can_read_path(const char *path)
@@ -127,6 +138,8 @@ static bool note_descriptor_call(long number, const long args[6])
 		journal_note_bind((const void *)args[1], (uint32_t)args[2]);
 	if (takes_exclusive_lock(number, args))
 		(void)journal_note_descriptor(args[0], USE_CLAIM);
+	if (number == SYS_fchmod || number == SYS_fchown || (number == SYS_utimensat && !args[1]))
+		return journal_note_descriptor((int)args[0], USE_ATTRIBUTES);
 	if (number == SYS_ftruncate || (number == SYS_fallocate && args[1] != FALLOC_FL_KEEP_SIZE))
 		return journal_note_descriptor(args[0], USE_WRITE);
 	return true;
@@ -145,8 +158,6 @@ static long call_with_paths(syscall_handler *next, ucontext_t *context, long num
 
 		if (!can_read_path(path))
 			break;
-		if (file_journal && argument->uses == USES_OF_NEW_NAME)
-			journal_note_rename((const char *)args[path_arguments[number]->index], path);
 		if (shared->has_masked_proc && text_has_prefix(path, "/proc/"))
 			path = masked_proc_path(path, buffers[i], buffers[i] + sizeof *buffers);
 		else if (file_journal)
@@ -158,11 +169,11 @@ static long call_with_paths(syscall_handler *next, ucontext_t *context, long num
 
 long path_call(syscall_handler *next, ucontext_t *context, long number, const long args[6])
 {
+	if (file_journal && !note_descriptor_call(number, args))
+		return -EPERM;
 	if ((unsigned long)number < sizeof path_arguments / sizeof *path_arguments && path_arguments[number]->uses)
 		return call_with_paths(next, context, number, args);
 	if (shared->has_masked_proc && number == SYS_getdents64)
 		masked_proc_check_listing(args[0]);
-	if (file_journal && !note_descriptor_call(number, args))
-		return -EPERM;
 	return next(context, number, args);
 }

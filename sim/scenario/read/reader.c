@@ -14,6 +14,7 @@
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/keys/read_properties.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/scenario/read/keys/read_repeat.h"
 #include "sim/scenario/seed.h"
 #include "sim/scenario/read/short_forms.h"
@@ -48,6 +49,13 @@ bool scenario_is_served(const struct scenario *scenario)
 bool scenario_has_programs(const struct scenario *scenario)
 {
 	return scenario->program_count > 0 || scenario->pacemaker != NULL || scenario->daemons != NULL;
+}
+
+bool scenario_has_user_programs(const struct scenario *scenario)
+{
+	/* A session gets its commands one by one, and must not change its defaults with the first. */
+	return scenario->program_count > 0 || (scenario->pacemaker && !scenario->pacemaker->stub_agents) ||
+	       scenario_is_stepwise(scenario);
 }
 
 bool scenario_has_server(const struct scenario *scenario)

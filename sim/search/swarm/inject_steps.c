@@ -276,6 +276,14 @@ static bool starts_with_wait(const struct inject_fault *fault)
 	return fault->start == START_SETTLED && fault->offset_ns;
 }
 
+/* A plan says which of its power losses discard something, so that a finding can name its cause. */
+static void keep_unsynced(const struct scenario *scenario, struct step *step)
+{
+	if (step->verb == VERB_CRASH && !step->process && !step->unsynced && !scenario->unsynced &&
+	    scenario_has_user_programs(scenario))
+		step->unsynced = UNSYNCED_KEPT;
+}
+
 static void add_injected_steps(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	const uint32_t first = builder->count, begin = first + starts_with_wait(fault);
@@ -283,8 +291,10 @@ static void add_injected_steps(struct inject_builder *builder, const struct inje
 	if (starts_with_wait(fault))
 		add_step(builder, VERB_WAIT)->wait_ns = fault->offset_ns;
 	add_fault(builder, fault);
-	for (uint32_t i = first; i < builder->count; i++)
+	for (uint32_t i = first; i < builder->count; i++) {
 		builder->steps[i].is_injected = true;
+		keep_unsynced(builder->scenario, &builder->steps[i]);
+	}
 	if (fault->offset_ns || fault->start != START_SETTLED) /* the moment matters, whatever the cluster is doing */
 		builder->steps[begin].settle = false;
 	if (fault->start != START_SETTLED) {

@@ -894,12 +894,13 @@ void ring_forget_node(struct world *world, uint32_t node)
 
 static void move_to(struct world *world, uint32_t node, uint32_t slot)
 {
+	const uint64_t writeback_ns = scenario_writeback_ns(world->scenario);
 	struct node_state *state = node_of(world, node);
 
 	leave_ring(world, node, slot);
 	state->ring_seq = ring_of(world, slot)->id.seq;
-	if (world->scenario->writeback_ns && world->scenario->writeback_ns != WRITEBACK_NEVER)
-		state->written_back_ns = state_of(world)->now_ns + world->scenario->writeback_ns;
+	if (writeback_ns)
+		state->written_back_ns = state_of(world)->now_ns + writeback_ns;
 	state->delivered = 0;
 	state->barriers_early = 0;
 	state->barriers = 0;

@@ -7,6 +7,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "sim/machine/syscalls/common/file_names.h"
 #include "sim/machine/syscalls/kernel.h"
 
 #define NAME_PROBES 256u
@@ -15,45 +16,29 @@
 struct file_journal *file_journal;
 static char journal_directory[300];
 static uint32_t journal_node;
-static bool are_reads_observed;
 
-void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node, bool observes_reads)
+void journal_attach(struct file_journal *journal, const char *run_directory, uint32_t node)
 {
 	char *const end = journal_directory + sizeof journal_directory;
 
 	text_append(text_append(journal_directory, end, run_directory), end, "/");
-	journal_node = node;
-	are_reads_observed = observes_reads;
+	journal_node = node % JOURNAL_NODES;
 	file_journal = journal;
 }
 
 /* ---- names ---- */
 
-/* With any slashes that follow it. */
-static const char *last_component(const char *path)
+static uint64_t name_key(const char *path, uint64_t salt)
 {
-	const char *name = path;
-
-	for (; *path; path++)
-		if (path[0] == '/' && path[1] && path[1] != '/')
-			name = path + 1;
-	return name;
-}
-
-uint64_t journal_key(const char *path)
-{
-	uint64_t hash = 0xcbf29ce484222325u; /* FNV-1a */
+	uint64_t hash = 0xcbf29ce484222325u ^ salt << 8; /* FNV-1a */
 
 	for (const char *at = last_component(path); *at && *at != '/'; at++)
 		hash = (hash ^ (unsigned char)*at) * 0x100000001b3u;
 	return hash * (USE_BITS + 1);
 }
 
-/* Adds to the uses of the path's last component, and returns them all. */
-static uint32_t add_uses(const char *path, uint32_t uses)
+static uint32_t add_uses_of_key(uint64_t key, uint32_t uses)
 {
-	const uint64_t key = journal_key(path);
-
 	for (uint32_t i = 0; i < NAME_PROBES; i++) {
 		_Atomic uint64_t *slot = &file_journal->names[(key / (USE_BITS + 1) + i) % JOURNAL_NAMES];
 
@@ -63,57 +48,26 @@ static uint32_t add_uses(const char *path, uint32_t uses)
 			*slot |= key | uses;
 		return *slot & USE_BITS;
 	}
-	return uses | USE_TEST | USE_WRITE | USE_OPAQUE;
+	return uses | USE_READ;
 }
 
-uint32_t journal_uses(const char *path)
+/* Adds to the uses of the path's last component, and returns them all. */
+static uint32_t add_uses(const char *path, uint32_t uses)
 {
-	return add_uses(path, 0);
+	return add_uses_of_key(name_key(path, 0), uses);
 }
 
-static bool contains(const char *text, const char *part)
+void journal_note_log(const char *path)
 {
-	while (*text && !text_has_prefix(text, part))
-		text++;
-	return *text;
+	add_uses(path, USE_AS_LOG);
 }
 
-/* All runs share these: the coverage data of gcc, clang, coverage.py, Go and JaCoCo, and Python's compiled modules. */
-static bool names_tool_data(const char *name)
+/* Can a program's behavior depend on the file? Libraries for logging test and lock their files without doing so. */
+static bool is_state(const char *path)
 {
-	return contains(name, ".gcda") || contains(name, ".profraw") || text_has_prefix(name, ".coverage") ||
-	       contains(name, "covmeta.") || contains(name, "covcounters.") || text_equals(name, "jacoco.exec") ||
-	       contains(name, ".pyc");
-}
+	const uint32_t uses = add_uses(path, 0);
 
-static const char *parent_component(const char *path)
-{
-	const char *at = last_component(path);
-
-	for (at -= at > path; at > path && at[-1] != '/';)
-		at--;
-	return at;
-}
-
-static bool has_log_name(const char *path)
-{
-	const char *name = last_component(path), *parent = parent_component(path);
-
-	if (contains(name, ".pid") || contains(name, ".lock") || contains(name, ".sock"))
-		return false;
-	return contains(name, ".log") || contains(name, "_log") || contains(name, "-log") || contains(name, ".out") ||
-	       contains(name, ".err") || text_has_prefix(name, "log") || text_has_prefix(parent, "log/") ||
-	       text_has_prefix(parent, "logs/") || text_has_prefix(path, "/var/log/");
-}
-
-/* The name excuses only tests and locks, which libraries for logging use too. */
-enum file_role journal_role(const char *path, uint32_t uses)
-{
-	if (uses & USE_READ || (uses & (USE_TEST | USE_CLAIM) && !has_log_name(path)))
-		return FILE_STATE;
-	if (uses & USE_OPAQUE || (uses & USE_APPEND && uses & (USE_WRITE | USE_UNLINK)))
-		return FILE_EDITED_LOG;
-	return uses & USE_APPEND ? FILE_LOG : FILE_OUTPUT;
+	return uses & USE_READ || (uses & (USE_TEST | USE_CLAIM) && !(uses & USE_AS_LOG));
 }
 
 uint32_t journal_uses_of_open(long flags)
@@ -133,7 +87,7 @@ uint32_t journal_uses_of_open(long flags)
 	if (!reads)
 		return USE_APPEND;
 	file_journal->has_readable_log = 1; /* libqb and many Go programs open their logs so */
-	return USE_APPEND | USE_TEST | (are_reads_observed ? 0 : USE_OPAQUE);
+	return USE_APPEND | USE_WRITE;
 }
 
 /* ---- paths ---- */
@@ -177,21 +131,23 @@ static bool resolve(long dirfd, const char *path, bool follows_link, char to[JOU
 	return true;
 }
 
-static enum root_kind root_kind_of(const char *path)
+static const struct journal_root *root_of(const char *path)
 {
-	enum root_kind kind = ROOT_SHARED;
+	static const struct journal_root unwatched;
+	const struct journal_root *found = &unwatched;
 	size_t longest = 0;
 
 	for (uint32_t i = 0; i < file_journal->root_count; i++) {
 		const struct journal_root *root = &file_journal->roots[i];
 		const size_t size = text_length(root->path);
 
-		if (size > longest && text_has_prefix(path, root->path) && (size == 1 || path[size] == '/')) {
-			kind = (enum root_kind)root->kind;
+		if (size > longest && text_has_prefix(path, root->path) &&
+		    (size == 1 || path[size] == '/' || !path[size])) {
+			found = root;
 			longest = size;
 		}
 	}
-	return text_has_prefix(path, LIBQB_RINGS) ? ROOT_SHARED : kind;
+	return text_has_prefix(path, LIBQB_RINGS) ? &unwatched : found;
 }
 
 /* The program may have created the file's directories in its node's layer only. */
@@ -245,8 +201,8 @@ static struct journal_change *add_change(const char *path, const struct statx *b
 					  .mode = before->stx_mode,
 					  .uid = before->stx_uid,
 					  .gid = before->stx_gid,
-					  .modified_ns = before->stx_mtime.tv_nsec,
-					  .modified_s = before->stx_mtime.tv_sec,
+					  .modified = {before->stx_mtime.tv_sec, before->stx_mtime.tv_nsec},
+					  .changed = {before->stx_ctime.tv_sec, before->stx_ctime.tv_nsec},
 					  .inode = before->stx_ino,
 					  .size = before->stx_size};
 	/* The first byte comes last: if the process is killed here, half a path would name another file. */
@@ -283,14 +239,16 @@ static bool make_backup(const struct journal_change *change)
 static bool is_for_one_node(const char *path, const struct statx *status)
 {
 	if (S_ISDIR(status->stx_mode))
-		return contains(last_component(path), "lock");
-	return status->stx_mode && journal_role(path, journal_uses(path)) == FILE_STATE;
+		return name_contains(last_component(path), "lock");
+	return status->stx_mode && is_state(path);
 }
 
 static bool may_change(const char *path, const struct statx *status, uint32_t uses)
 {
 	if (uses & USE_UNLINK)
 		return status->stx_mode || uses & USE_WRITE;
+	if (uses & USE_ATTRIBUTES)
+		return status->stx_mode;
 	if (!(uses & USES_THAT_CHANGE) || S_ISDIR(status->stx_mode))
 		return false;
 	return !status->stx_mode || K(faccessat, AT_FDCWD, path, W_OK) == 0;
@@ -299,7 +257,6 @@ static bool may_change(const char *path, const struct statx *status, uint32_t us
 /* False: the call must not be made. */
 static bool note_host_file(const char *path, uint32_t uses)
 {
-	const bool is_log = journal_role(path, journal_uses(path)) != FILE_STATE && journal_uses(path) & USE_APPEND;
 	struct journal_change *change = find_change(path);
 	struct statx status = {0};
 	const long result = K(statx, AT_FDCWD, path, AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, &status);
@@ -312,24 +269,51 @@ static bool note_host_file(const char *path, uint32_t uses)
 		return meet_obstacle(FILE_OF_TWO_NODES, path);
 	if (!may_change(path, &status, uses))
 		return true;
-	if (uses & USE_MOVE && S_ISDIR(status.stx_mode))
+	if (file_journal->is_locked_out)
+		return meet_obstacle(FILES_ARE_LOCKED, path);
+	/* A link that resolve() has not followed leads nowhere, and the call would create its target. */
+	if ((uses & USE_MOVE && S_ISDIR(status.stx_mode)) ||
+	    (S_ISLNK(status.stx_mode) && !(uses & (USE_UNLINK | USE_CLAIM | USE_ATTRIBUTES))))
 		return meet_obstacle(FILE_WITHOUT_BACKUP, path);
 	if (!change && !(change = add_change(path, &status)))
 		return false;
 	change->node = journal_node;
-	if (change->has_backup || (is_log && !(uses & (USE_WRITE | USE_UNLINK))))
+	if (change->has_backup || !(uses & (USE_WRITE | USE_UNLINK))) /* truncating undoes an append */
 		return true;
 	change->has_backup = make_backup(change);
 	return change->has_backup || meet_obstacle(FILE_WITHOUT_BACKUP, path);
 }
 
+/* ---- data that a power loss cannot discard ---- */
+
+/* The key of what this node has written to a file after so many power losses. */
+static uint64_t written_key(const char *path, uint32_t losses)
+{
+	return name_key(path, (uint64_t)losses * JOURNAL_NODES + journal_node + 1);
+}
+
+static void note_written_data(const char *path, const struct journal_root *root)
+{
+	if (root->is_disk && (root->kind == ROOT_UNDONE || file_journal->lacks_disks) &&
+	    !(add_uses(path, 0) & USE_AS_LOG) && may_name_data(path))
+		add_uses_of_key(written_key(path, file_journal->losses[journal_node]), USE_WRITE);
+}
+
+/* Such data can change a verdict only if a program reads it after the loss. */
+static void note_read_data(const char *name)
+{
+	char *const spared = file_journal->spared_files[journal_node];
+
+	for (uint32_t losses = file_journal->losses[journal_node]; !*spared && losses-- > 0;)
+		if (add_uses_of_key(written_key(name, losses), 0) & USE_WRITE)
+			text_append(spared, spared + JOURNAL_NAME_SIZE, name);
+}
+
 /* ---- calls ---- */
 
-static bool has_content(long dirfd, const char *path)
+static bool watches_changes(void)
 {
-	struct statx status = {0};
-
-	return K(statx, dirfd, path, 0, STATX_SIZE, &status) == 0 && status.stx_size;
+	return file_journal->has_undone_root || file_journal->lacks_disks;
 }
 
 static bool opens_link(long dirfd, const char *path, uint32_t uses)
@@ -342,22 +326,26 @@ static bool opens_link(long dirfd, const char *path, uint32_t uses)
 const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE])
 {
 	const char *name = last_component(path);
-	const bool is_tool_data = names_tool_data(name);
+	const bool is_removed = uses & USE_UNLINK && !(uses & USE_WRITE);
+	const struct journal_root *root;
 	char absolute[JOURNAL_PATH_SIZE];
-	enum root_kind kind;
 
-	if (uses & USE_APPEND && has_content(dirfd, path))
-		uses |= USE_CONTINUE;
-	if (!*path || (!is_tool_data && !(add_uses(name, uses) & USES_THAT_CHANGE && file_journal->has_undone_root) &&
-		       !opens_link(dirfd, path, uses)))
+	if (text_has_prefix(name, JOURNAL_HOST_VIEW)) /* `find / -delete` must not descend into it */
+		return "";
+	if (uses & (USE_READ | USE_TEST) && watches_changes())
+		note_read_data(name);
+	if (!names_coverage_data(name, is_removed) &&
+	    !(watches_changes() && (add_uses(name, uses) & USES_THAT_CHANGE || opens_link(dirfd, path, uses))))
 		return path;
-	if (!resolve(dirfd, path, !(uses & (USE_UNLINK | USE_CLAIM)), absolute))
+	if (!*path || !resolve(dirfd, path, !(uses & (USE_UNLINK | USE_CLAIM)), absolute))
 		return path;
-	kind = root_kind_of(absolute);
-	if (is_tool_data)
-		return kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : path;
+	root = root_of(absolute);
+	if (names_coverage_data(last_component(absolute), is_removed))
+		return root->kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : path;
 	add_uses(absolute, uses);
-	return kind != ROOT_UNDONE || note_host_file(absolute, uses) ? path : "";
+	if (uses & (USE_APPEND | USE_WRITE))
+		note_written_data(absolute, root);
+	return root->kind != ROOT_UNDONE || note_host_file(absolute, uses) ? path : "";
 }
 
 void journal_note_bind(const void *address, size_t size)
@@ -374,7 +362,7 @@ void journal_note_bind(const void *address, size_t size)
 		journal_note(AT_FDCWD, name, USE_CLAIM, buffer);
 		return;
 	}
-	if (root_kind_of("/") != ROOT_UNDONE) /* each node has a network namespace */
+	if (root_of("/")->kind != ROOT_UNDONE) /* each node has a network namespace */
 		return;
 	*name = '@';
 	change = find_change(name);
@@ -388,7 +376,7 @@ bool journal_note_descriptor(long fd, uint32_t uses)
 {
 	char path[JOURNAL_PATH_SIZE], buffer[JOURNAL_PATH_SIZE];
 
-	if (!descriptor_path(fd, path) || *path != '/' || contains(path, " (deleted)"))
+	if (!watches_changes() || !descriptor_path(fd, path) || *path != '/' || name_contains(path, " (deleted)"))
 		return true;
 	return *journal_note(AT_FDCWD, path, uses, buffer);
 }
@@ -396,26 +384,19 @@ bool journal_note_descriptor(long fd, uint32_t uses)
 /* For any other descriptor, open() has shown whether the old content is read. */
 void journal_note_read(long fd)
 {
-	const long flags = K(fcntl, fd, F_GETFL);
+	const long flags = file_journal->has_undone_root ? K(fcntl, fd, F_GETFL) : -1;
 
 	if (flags >= 0 && (flags & (O_ACCMODE | O_APPEND)) == (O_RDWR | O_APPEND))
 		(void)journal_note_descriptor(fd, USE_READ);
-}
-
-/* An output may be written under a temporary name. Any other file brings lines along that the user already has. */
-void journal_note_rename(const char *from, const char *to)
-{
-	const uint32_t uses = journal_uses(from);
-
-	if (uses & (USE_READ | USE_APPEND | USE_OPAQUE) || !(uses & (USE_WRITE | USE_CLAIM)))
-		add_uses(to, USE_OPAQUE);
 }
 
 void journal_note_created(const char *path)
 {
 	char absolute[JOURNAL_PATH_SIZE];
 
+	if (!watches_changes() || !resolve(AT_FDCWD, path, false, absolute))
+		return;
 	add_uses(path, USE_CLAIM);
-	if (resolve(AT_FDCWD, path, false, absolute) && root_kind_of(absolute) == ROOT_UNDONE)
+	if (root_of(absolute)->kind == ROOT_UNDONE)
 		add_change(absolute, &(struct statx){0});
 }

@@ -262,7 +262,7 @@ void write_cluster_machines(const struct scenario *scenario, FILE *to)
 
 	if (scenario->unsynced)
 		(void)fprintf(to, "  unsynced: %s\n", unsynced_names[scenario->unsynced]);
-	if (scenario_writeback_ns(scenario))
+	if (scenario->writeback_ns != WRITEBACK_NEVER)
 		duration_text(scenario->writeback_ns, writeback);
 	if (scenario->writeback_ns)
 		(void)fprintf(to, "  writeback: %s\n", writeback);
