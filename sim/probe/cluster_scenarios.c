@@ -298,11 +298,11 @@ struct client_scenarios cluster_scenarios_survey(const struct probed_client *cli
 	const uint32_t flags[] = {[CLUSTER_STARTS] = WITHOUT_COMMANDS,
 				  [CLUSTER_FAILS_OVER] = WITHOUT_COMMANDS,
 				  [CLUSTER_REBOOTS] = OUTAGE | SHOWS_SHARED_DATA};
+	static const char fails_over[] = UP "stop: $holder; wait: $grace; start: $holder; wait: $grace";
 	const char *const steps[] = {[CLUSTER_STARTS] = "start: all$revive; wait: $grace; wait: $grace",
 				     [CLUSTER_SERVES] = size == CLUSTER_AS_GIVEN ? LONG_USE : STARTED,
-				     [CLUSTER_VARIES_WORDS] = STARTED,
-				     [CLUSTER_FAILS_OVER] =
-					     UP "stop: $holder; wait: $grace; start: $holder; wait: $grace",
+				     [CLUSTER_VARIES_WORDS] = (STARTED),
+				     [CLUSTER_FAILS_OVER] = fails_over,
 				     [CLUSTER_REBOOTS] = client->is_durable ? wiped : CHECKED REBOOT("kept")};
 	struct probed_client surveyed = *client;
 	struct client_writer writer = {&surveyed, .survey = survey};

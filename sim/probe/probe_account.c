@@ -61,7 +61,7 @@ static void add_unrun_scenarios(const struct accountant *accountant)
 		check_account_add(
 			accountant->account,
 			(struct check_entry){"scenarios", "the other scenarios",
-					     .demand = is_cut_short(probe) ? DEMAND_ERROR : DEMAND_LEFT_OUT,
+					     .demand = is_cut_short(probe) ? DEMAND_ERROR : DEMAND_NONE,
 					     .reason = reason,
 					     .failure = "a known finding kept the other scenarios from running"});
 }

@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/program_clients.h"
 

@@ -2692,7 +2692,7 @@ mappings:
         default: one
       at_once:
         value: "1..100"
-        description: How many requests the first round sends to each instance at the same time.
+        description: How many requests one burst sends to each instance at the same time, once the service has acknowledged a request.
         examples: [4]
         default: "1"
       within:
@@ -2752,7 +2752,7 @@ mappings:
 
   progress:
     title: progress
-    description: What must keep happening while a settled, quorate partition has a majority of the instances, and no fault has touched them for `every`.
+    description: What must keep happening while a settled, quorate partition has enough of the instances, such as a majority or the survivor of two nodes, and no fault has touched them for `every`.
     keys:
       output:
         value: "{name: [text | regex] 1..} 1.."

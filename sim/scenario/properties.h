@@ -87,7 +87,7 @@ struct requests {
 	struct program_range programs;
 	const char *command, *setup; /* for /bin/sh; the second may be NULL */
 	bool is_served_by_all;
-	uint32_t at_once; /* requests to each instance in the first round */
+	uint32_t at_once; /* requests to each instance in the burst */
 	uint64_t within_ns;
 };
 

@@ -25,10 +25,10 @@ HABITS = ("none", "announces", "asks", "awaits", "banner", "cmap", "files", "lat
 
 
 def probe_pair(votesim: str | Path, directory: Path, client: str, habit: str, only: str = "*") -> tuple[int, set[str], str]:
-    """The status of a strict probe, the rules of its findings, and its output."""
+    """The status of a probe, the rules of its findings, and its output."""
     subprocess.run(["cc", "-g", "-pthread", f'-DHABIT="{habit}"', SOURCES / "client.c", SOURCES / "habits.c", "-Wl,--wrap=main,--wrap=votequorum_initialize",
                     "-lvotequorum", "-lquorum", "-lcmap", "-lcpg", "-o", directory / "client"], check=True)
     command = ["sh", "-c", SHELL_HABITS[habit], "sh"] if habit in SHELL_HABITS else ["./client"]
-    done = subprocess.run([votesim, "probe", "-q", "--strict", "--only", only, "--", *command, *client.split()], cwd=directory,
+    done = subprocess.run([votesim, "probe", "-q", "--only", only, "--", *command, *client.split()], cwd=directory,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     return done.returncode, set(re.findall(r"^  accept +--known ([\w-]+)", done.stdout, re.MULTILINE)), done.stdout

@@ -1,6 +1,5 @@
 """`keeps`, `copies` and `at_once`, and probe's scenarios that cut the power."""
 
-import json
 import re
 
 import pytest
@@ -102,13 +101,6 @@ def test_a_supervisor_does_not_hide_a_daemon_that_cannot_start(program, tmp_path
 def test_copies_bounds_each_word(program, tmp_path, copies, rules):
     done = run(program, tmp_path, IDLE, keys("echo $VOTESIM_REQUEST=$VOTESIM_REQUEST >> shared", "cat shared", **copies), [CHECK])
     assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
-
-
-def test_only_the_first_round_is_a_burst(program, tmp_path):
-    run(program, tmp_path, IDLE, {"requests": keys("true", at_once=4)["requests"]}, [{"pause": 3}, {"wait": "2s"}], "run", "--trace", "t", "--trace-all")
-    events = [json.loads(line) for line in (tmp_path / "t").read_text().splitlines()]
-    starts = [each["t"] for each in events if each.get("command") == "request" and "status" not in each and each["node"] == 1]
-    assert [starts.count(each) for each in sorted(set(starts))] == [4, 1, 1]
 
 
 @pytest.mark.parametrize("properties, text", [

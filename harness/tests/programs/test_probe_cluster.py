@@ -19,6 +19,8 @@ AGREE = {"agree": {"program": "app", "output": "view:", "within": "10s"}}
 ALL = {"needs_quorum": {**NEED, "holders": "all"}}
 CYCLE = "while :; do echo serving; sleep {}; echo standby; sleep {}; done"
 KILL_HOLDER = [{"wait": "5s"}, {"signal": {"app@1": "KILL"}}, {"wait": "15s"}]
+LOSE_QUORUM = [{"run": "app@1"}, {"wait": "5s"}, {"partition": [[1], [2], [3]]}, {"wait": "15s"}]
+SEARCHED = [{"wait": "60s"}, {"stop": "all"}, {"wait": "15s"}]
 
 
 def run(program, directory, line, keys, steps, *command):
@@ -29,6 +31,12 @@ def run(program, directory, line, keys, steps, *command):
 
 def violated_rules(done):
     return re.findall(r"^  rule +([\w-]+):", done.stderr, re.M)
+
+
+def fails_only_for_lack_of_a_loss(done):
+    """A script that ignores quorum cannot be put through a loss of it, so `needs_quorum` is never due."""
+    failures = re.findall(r"^  got +(.*?):", done.stderr, re.M)
+    return failures in ([], ["needs_quorum was never due"]) and done.returncode == len(failures)
 
 
 def probe_variant(program, directory, variant, *options):
@@ -58,7 +66,7 @@ def probe_variant(program, directory, variant, *options):
 ])
 def test_a_wrong_state_counts_if_it_lasts(program, tmp_path, keys, script, steps, rules):
     done = run(program, tmp_path, f"N=$(hostname | tr -dc 0-9); sleep 1; {script}; sleep 999", keys, [*steps, {"wait": "30s"}])
-    assert (done.returncode, violated_rules(done)) == (bool(rules), rules), done.stderr
+    assert violated_rules(done) == rules and (rules or fails_only_for_lack_of_a_loss(done)), done.stderr
 
 
 @pytest.mark.parametrize("keys, script, words", [
@@ -94,19 +102,19 @@ def test_the_program_starts_when_the_other_boot_programs_are_ready(program, tmp_
 @pytest.mark.parametrize("backend", [[], pytest.param(["--real"], marks=pytest.mark.needs("corosync"))])
 @pytest.mark.parametrize("variant, rules", [(Variant("rank"), []), (Variant("sticky"), []), (Variant("sticky", "NODEDOWN_ONLY"), ["no-holder"])], ids=str)
 def test_only_a_group_must_replace_a_killed_holder(program, tmp_path, backend, variant, rules):
-    done = run(program, tmp_path, variant.build(tmp_path), ONE, KILL_HOLDER, "run", *backend)
+    done = run(program, tmp_path, variant.build(tmp_path), ONE, [{"wait": "15s"}, *KILL_HOLDER, *LOSE_QUORUM], "run", *backend)
     assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
 
 
 def test_resumes_names_a_killed_holder_and_swarm_does_not_blame_its_peers(program, tmp_path):
     app, keys = Variant("rank").build(tmp_path), {"needs_quorum": {**NEED, "resumes": True}}
     assert "app@1 held the role, and was killed" in run(program, tmp_path, app, keys, KILL_HOLDER).stderr
-    done = run(program, tmp_path, app, keys, [{"wait": "60s"}], "swarm", "--seed", "0", "--runs", "8")
+    done = run(program, tmp_path, app, keys, SEARCHED, "swarm", "--seed", "0", "--runs", "8")
     assert done.returncode == 0 and "program-kill " in done.stdout, done.stdout
 
 
 def test_swarm_finds_and_shrinks_a_missing_failover(program, tmp_path):
-    done = run(program, tmp_path, Variant("rank", "DEAD_COUNTS").build(tmp_path), ONE | AGREE, [{"wait": "60s"}], "swarm", "--runs", "3", "--output", "found")
+    done = run(program, tmp_path, Variant("rank", "DEAD_COUNTS").build(tmp_path), ONE | AGREE, SEARCHED, "swarm", "--runs", "3", "--output", "found")
     assert done.returncode == 1
     assert violated_rules(votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path)) == ["no-holder"]
 

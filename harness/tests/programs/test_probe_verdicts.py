@@ -106,7 +106,7 @@ def test_a_loop_without_system_calls_is_the_last_run(program, directory):
 
 
 def test_run_accepts_a_service_that_lives_in_the_background(program, directory, tmp_path):
-    (tmp_path / "s.yaml").write_text(f"""{{scenario: s, cluster: {{nodes: 3}}, steps: [start: all, wait: 5s, run: app],
+    (tmp_path / "s.yaml").write_text(f"""{{scenario: s, cluster: {{nodes: 3}}, steps: [start: all, wait: 5s, run: app, stop: 3, wait: 70s],
         programs: {{app: {{node: 1, boot: true, client_rules: true, run: [{directory}/variants, forks]}}}}}}""")
     done = votesim(program, "run", "-v", "--programs", "s.yaml", cwd=tmp_path)
     assert (done.returncode, done.stdout.count("app on node 1 begins")) == (0, 1), done.stderr

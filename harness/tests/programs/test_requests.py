@@ -91,7 +91,8 @@ def test_rounds_surround_each_fault_and_follow_the_setup(program, tmp_path):
 
 
 def test_stop_reaches_all_processes_only_with_requests(program, tmp_path):
-    steps = [{"wait": "1s"}, {"signal": {"app@1": "STOP"}}, {"wait": "3s", "expect": {"output_exclude": {"app@1": ["tick"]}}}]
+    steps = [{"wait": "1s"}, {"signal": {"app@1": "STOP"}}, {"wait": "3s", "expect": {"output_exclude": {"app@1": ["tick"]}}},
+             {"signal": {"app@1": "CONT"}}, CHECK, CHECK]
     line = "setsid sh -c 'while sleep 1; do echo tick; done' & wait"
     assert [run(program, tmp_path, line, properties, steps).returncode for properties in (keys("true"), {})] == [0, 1]
 
@@ -107,7 +108,7 @@ def test_each_backend_gives_the_verdict(program, tmp_path, backend, variant, rul
 @pytest.mark.parametrize("line", ["setsid -f ./store", "while :; do ./store; sleep 1; done"])
 def test_a_daemon_that_restarts_everywhere_may_forget(program, tmp_path, line):
     build("SOUND", tmp_path)
-    done = run(program, tmp_path, line, STORE | {"tags": ["program-failed"]}, [{"kill": "all"}, {"wait": "9s"}, {"start": "all"}, CHECK])
+    done = run(program, tmp_path, line, STORE | {"tags": ["program-failed"]}, [{"kill": "all"}, {"start": "all", "after": "28s"}, CHECK])
     assert done.returncode == 0 and "cannot-fail" not in done.stdout, done.stderr + done.stdout
 
 

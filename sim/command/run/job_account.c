@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/run/baseline_changes.h"
