@@ -239,8 +239,8 @@ def test_what_is_written_shows_what_was_told(program, desk, pages, name):
     for file in files:
         rule, hazard = re.match(r"found-\d+-([\w-]+?)(?:-hazard-H(\d+))?\.yaml", file.name).groups()
         run = votesim(program, "run", str(file), timeout=60)
-        assert run.returncode == (0 if hazard else 1), run.stdout
-        assert f"hazard H{hazard}" in run.stdout if hazard else f"rule      {rule}:" in run.stderr
+        assert run.returncode == 1, run.stdout
+        assert (f"hazard H{hazard}" if hazard else f"rule      {rule}:") in run.stderr
 
 
 def test_files_of_an_earlier_search_are_told(program, desk, tmp_path):
@@ -390,7 +390,7 @@ def test_what_asks_for_it_is_told_wherever_a_breach_is(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {expected_votes: 1}}\nsteps:\n"
                                      "  - partition: [[1], [2]]\n  - start: all\n")
     run = votesim(program, "run", "s.yaml", cwd=tmp_path)
-    assert run.returncode == 0 and "hazard H13: expected_votes is less than the votes of the nodes" in words(run.stdout)
+    assert run.returncode == 1 and "hazard H13: expected_votes is less than the votes of the nodes" in words(run.stderr)
     page = explore(program, tmp_path, conf(3, two_node=1), "--format", "list", "--depth", "1")
     assert page.returncode == 0 and "1. hazard H14 (caused by a setting), violated rule: " in page.stdout
     assert "   cause: two_node: 1 (line 21) in a cluster" in page.stdout
@@ -568,7 +568,7 @@ def test_scenarios_of_a_device_show_what_was_told(program, tmp_path):
     assert written
     for path in written:
         assert "  qnetd: true\n" in (tmp_path / path).read_text() and "host-1" in (tmp_path / path).read_text()
-        assert "HAZARD H17" in votesim(program, "run", path, cwd=tmp_path).stdout
+        assert "FAILED H17" in votesim(program, "run", path, cwd=tmp_path).stderr
 
 
 # ---- what cannot be written ---------------------------------------------------------------------------------------

@@ -115,6 +115,7 @@ def test_saved_findings_fail_until_they_are_fixed(explored, program, tmp_path):
         "cib.xml", "corosync.conf", "found-nowhere-address-fails-and-does-not-stop.yaml", "found-twice-split.yaml", "services.html", "survived.yaml"]
     run = votesim(program, "run", "--programs", ".", cwd=directory, timeout=300)
     assert run.returncode == 1 and "2 failed" in run.stdout, run.stdout
+    assert not re.search(r"^FAILED (H\d|\[)", run.stderr, re.M), run.stderr  # their tags accept the hazard of two nodes
     assert run.stderr.count("files runs on one node at most") == 1  # once, even if it spans several steps
     assert len(re.findall(r"address is away for .* s at most", run.stderr)) == 1
     device = ('<primitive id="fence" class="stonith" type="fence_virsh"><instance_attributes id="fence-i"><nvpair id="fence-i-h" '

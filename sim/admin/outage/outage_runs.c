@@ -245,6 +245,11 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 	struct outcome_run run = *(const struct outcome_run *)run_left(result, &record_watcher);
 	const char *error = result->words ? result->words : result->stuck;
 
+	_Static_assert(WARNING_COUNT <= 32, "a bit for each");
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+		run.warnings |= (uint32_t)(each->kind == VERDICT_WARNING) << each->warning;
+		run.hazards |= (uint32_t)(each->kind == VERDICT_HAZARD) << each->hazard;
+	}
 	run.seed = result->seed;
 	run.not_executed = result->not_executed || (error && !run.end_ns);
 	run.error = error ? copy_to_outcome(outcome, error, strlen(error) + 1, 1) : NULL;

@@ -8,6 +8,7 @@
 #include "sim/admin/outage/outage_sequences.h"
 #include "sim/admin/services_report/services_report.h"
 #include "sim/base/yaml_text.h"
+#include "sim/judge/warnings.h"
 
 #define SECOND_NS 1000000000u
 /* Longer than any failover with one-second operations, and shorter than the waits in a sequence. */
@@ -143,6 +144,25 @@ static void write_expected(const struct expected *expected, FILE *file)
 /* The prefix of the only steps in which virtual time passes. */
 static const char wait[] = "  - wait: ";
 
+/* A saved test is about the resources. The warnings and hazards that its sequence has had must not fail it. */
+static void write_tags(const struct outcome_sequence *sequence, FILE *file)
+{
+	uint32_t warnings = 0, hazards = 0;
+
+	for (uint32_t i = 0; i < sequence->run_count; i++) {
+		warnings |= sequence->runs[i].warnings;
+		hazards |= sequence->runs[i].hazards;
+	}
+	fputs("tags: [programs", file);
+	for (uint32_t hazard = 0; hazard < 32; hazard++)
+		if (hazards >> hazard & 1)
+			fprintf(file, ", H%u", hazard);
+	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
+		if (warnings >> warning & 1)
+			fprintf(file, ", %s", warning_id(warning));
+	fputs("]\n", file);
+}
+
 /* The seed is included, so that a race has the same result again. */
 static void write_sequence(const struct expected *expected, uint64_t seed, FILE *file)
 {
@@ -151,7 +171,10 @@ static void write_sequence(const struct expected *expected, uint64_t seed, FILE 
 	for (bool is_first = true; *text != '\0'; is_first = false) {
 		size_t size = strcspn(text, "\n");
 
-		fprintf(file, "%.*s\n", (int)size, text);
+		if (strncmp(text, "tags: ", strlen("tags: ")) == 0)
+			write_tags(expected->sequence, file);
+		else
+			fprintf(file, "%.*s\n", (int)size, text);
 		if (is_first)
 			fprintf(file, "seed: %llu\n", (unsigned long long)seed);
 		if (strncmp(text, wait, strlen(wait)) == 0)
