@@ -9,6 +9,7 @@
 #include "sim/conf/conf_causes.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_paste.h"
+#include "sim/conf/conf_secret.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/text_file.h"
@@ -359,7 +360,7 @@ static void take_rest(struct conf_file *file, const char *text, size_t size)
 	conf->link_count = count_links(file);
 	conf->config_version = version == NULL ? 0 : strtoull(version->text, NULL, 10);
 	conf->cluster_name = conf_map_text(&file->map, "totem.cluster_name", NULL);
-	conf->text = take_text(file->reading, text, size);
+	conf->text = text;
 	conf->has_nul = strlen(conf->text) < size;
 	conf->has_rings = file->interface_count > 1 && conf_looks_like_corosync2(conf) &&
 			  strcmp(conf_map_text(&file->map, "totem.rrp_mode", "none"), "none") != 0;
@@ -595,17 +596,20 @@ static void ask_corosync2(struct reading *reading, const char *text, size_t size
 	old->totem = *defaults;
 	old->totem.token_ms = COROSYNC2_TOKEN_MS;
 	old->is_corosync2 = true;
+	old->key_digest = conf->key_digest;
 	ask_version(reading, text, size, old, COROSYNC_3_1_7, true);
 	conf->suits_corosync2 = old->refusal_count == 0 && old->objection_count > 0;
 	if (conf->suits_corosync2 && conf_looks_like_corosync2(conf))
 		conf->as_corosync2 = old;
 }
 
-void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf)
+void conf_ask_text(struct reading *reading, const char *original, size_t size, struct conf *conf)
 {
 	const struct totem defaults = conf->totem;
+	char *text = take_text(reading, original, size);
 	bool first = true;
 
+	conf->key_digest = conf_replace_keys(text, size);
 	if (conf->versions == 0)
 		conf->versions = COROSYNC_ALL_3_1;
 	for (uint32_t version = 0; version < COROSYNC_COUNT; version++) {
@@ -782,6 +786,7 @@ static bool accept_paste(struct reading *reading, struct conf *conf, const struc
 	/* Cleaning also drops what follows a NUL, which is no trace of a paste. */
 	if (!conf_is_usable(copy) || line == 0 || conf->has_nul)
 		return false;
+	copy->key_digest = conf->key_digest;
 	copy->paste_refusal = take_format(reading, "%s:%u: %s", conf->path, line, refusal_message(reading, conf));
 	*conf = *copy;
 	return true;

@@ -119,7 +119,8 @@ struct conf {
 	uint32_t link_count;      /* on which every node has an address */
 	uint64_t config_version;  /* of totem; 0: none is given */
 	const char *cluster_name; /* NULL: none is given */
-	const char *text;         /* the whole file; what follows a NUL is left out */
+	const char *text;         /* the whole file, with a made-up totem.key; what follows a NUL is left out */
+	uint64_t key_digest;      /* of the file's own totem.key; 0: it has none */
 	const char *path;         /* as it was opened; NULL: it was read from memory */
 	const char **obstacles;   /* by node: why it never joins, "it has ...", or NULL; NULL: all can join */
 	bool has_nul;             /* so `text` is not all */
@@ -162,7 +163,7 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
  * `versions` names some, a file of corosync 2 is read as such. */
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf);
 /* conf_ask() of text in memory. */
-void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf);
+void conf_ask_text(struct reading *reading, const char *original, size_t size, struct conf *conf);
 /* Those of the versions asked that start with the file. */
 uint32_t conf_starting_versions(const struct conf *conf);
 /* Some version starts with it, and so do the others unless their libknet is too new. */

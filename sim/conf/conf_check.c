@@ -17,7 +17,6 @@
 #include "sim/conf/conf_times.h"
 #include "sim/conf/knet_settings.h"
 
-#define KEY_MIN_BYTES 127u
 #define NETMTU_MIN 92u
 #define KNET_NODEID_MAX 65535u
 #define PING_TIMEOUT_MIN_MS 200u /* since knet 1.27 */
@@ -327,7 +326,7 @@ static bool check_crypto(struct conf_check *check)
 			    "add 'crypto_hash: sha256'",
 			    "crypto_cipher requires crypto_hash with value other than none");
 	if ((encrypts || signs) && key != NULL && checked_value(check, "totem.keyfile") == NULL &&
-	    strlen(key->text) < KEY_MIN_BYTES)
+	    strlen(key->text) < CONF_KEY_MIN_BYTES)
 		conf_refuse(check->file, CONF_MAIN, key->line, "without the line, corosync reads the key from a file",
 			    "key is too short");
 	return encrypts || signs;

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
+#include "sim/conf/conf_peers.h"
 
 struct edit_parse_job {
 	struct reading reading;
@@ -16,10 +17,8 @@ struct edit_parse_job {
 static void run_parse_job(void *context)
 {
 	struct edit_parse_job *job = context;
-	const size_t size = strlen(job->text);
 
-	job->conf->text = take_text(&job->reading, job->text, size);
-	conf_ask_text(&job->reading, job->conf->text, size, job->conf);
+	conf_ask_text(&job->reading, job->text, strlen(job->text), job->conf);
 }
 
 struct parsed_conf *conf_parse(const char *text, uint32_t capacity)
@@ -139,7 +138,8 @@ char *conf_unsimulated_edit(const struct conf *original, const struct conf *edit
 		return NULL;
 	if (edited->refusal_count && !is_refusal_simulated(edited))
 		return text_format("corosync would not start with it (%s)", edited->refusals[0].words);
-	key = fixed_key_that_differs(&edited->map, &original->map, has_device);
+	key = conf_keys_differ(original, edited) ? "totem.key"
+						 : fixed_key_that_differs(&edited->map, &original->map, has_device);
 	if (key)
 		return text_format("it changes %s", key);
 	key = fixed_key_that_differs(&original->map, &edited->map, has_device);

@@ -46,6 +46,8 @@ struct conf_keys {
 /* Those that simulated daemons go by (conf_values.h): votequorum's, and totem's. */
 extern const struct conf_keys conf_quorum, conf_totem;
 
+#define CONF_KEY_MIN_BYTES 127u /* of totem.key */
+
 struct conf_section {
 	const char *path;      /* "quorum.device" */
 	struct conf_keys read; /* those that simulated daemons go by; of a section inside of it, too */

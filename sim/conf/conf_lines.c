@@ -360,12 +360,11 @@ static void note_unknown(struct conf_lines *lines, const char *name)
 
 /* ---- keys ---- */
 
-/* Secrets are not looked at, nor shown. */
-static void note_behind_value(struct conf_lines *lines, const char *name, const char *text)
+static void note_behind_value(struct conf_lines *lines, const char *text)
 {
 	const char *says;
 
-	if (!conf_notes(lines->file) || strcmp(name, "key") == 0)
+	if (!conf_notes(lines->file))
 		return;
 	says = conf_value_hint(lines->file->reading, text);
 	if (says != NULL)
@@ -413,7 +412,7 @@ static void set_key(struct conf_lines *lines, const char *name, const char *text
 	if (is_prompt)
 		conf_note(lines->file, lines->line, "%s", CONF_PROMPT_HINT);
 	else
-		note_behind_value(lines, name, text);
+		note_behind_value(lines, text);
 	value.path = whole_path(lines, name);
 	value.text = take_text(reading, text, strlen(text));
 	if (is_logger(lines))

@@ -79,9 +79,17 @@ static const char *first_difference(const struct conf_map *map, const struct con
 	return first;
 }
 
+bool conf_keys_differ(const struct conf *a, const struct conf *b)
+{
+	return conf_map_get(&a->map, "totem.key") && conf_map_get(&b->map, "totem.key") &&
+	       a->key_digest != b->key_digest;
+}
+
 const char *conf_next_totem_difference(const struct conf *a, const struct conf *b, const char *after)
 {
-	return first_difference(&a->map, &b->map, after, first_difference(&b->map, &a->map, after, NULL));
+	const char *key = conf_keys_differ(a, b) && strcmp("totem.key", after) > 0 ? "totem.key" : NULL;
+
+	return first_difference(&a->map, &b->map, after, first_difference(&b->map, &a->map, after, key));
 }
 
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link)

@@ -19,6 +19,8 @@ bool conf_uses_key(const struct conf *conf, bool as_corosync2);
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link);
 /* The totem keys that the files write differently, in alphabetical order: the one after `after` (""), or NULL. */
 const char *conf_next_totem_difference(const struct conf *a, const struct conf *b, const char *after);
+/* Whether both files had a totem.key, and not the same. Their made-up keys do not show that. */
+bool conf_keys_differ(const struct conf *a, const struct conf *b);
 
 /* False also if one is a host name, which may resolve to the other. */
 bool conf_addresses_differ(const char *one, const char *other);

@@ -141,19 +141,14 @@ static struct parsed_conf *parse_original(const struct backend *backend, uint32_
 	return parsed;
 }
 
-/* totem.key is a secret, and must stay out of recordings. */
 static void emit_conf(struct backend *backend, uint32_t node, const struct conf *edited)
 {
 	const enum conf_state state = backend->confs[node].state;
-	const char *secret = edited ? conf_map_text(&edited->map, "totem.key", "") : "";
-	char *text = text_copy(edited && state == CONF_EDITED ? edited->text : "");
+	const char *text = edited && state == CONF_EDITED ? edited->text : "";
 
-	for (char *at = text; *secret && (at = strstr(at, secret)); at += strlen(secret))
-		memset(at, 'x', strlen(secret));
 	backend_emit(backend,
 		     &(struct incoming){
 			     .kind = IN_CONF, .node = node, .conf_state = state, .data = text, .size = strlen(text)});
-	free(text);
 }
 
 static void report_conf(struct backend *backend, uint32_t node)

@@ -146,13 +146,6 @@ static void collect_notes(struct line_notes *notes, const struct page *page)
 
 /* ---- lines ---- */
 
-/* The cluster's secret key, even if commented out. */
-static bool is_secret(const char *line)
-{
-	line += strspn(line, " \t#");
-	return strncmp(line, "key", 3) == 0 && line[3 + strspn(line + 3, " \t")] == ':';
-}
-
 static void write_line(FILE *to, const struct line_notes *notes, const char *line, uint32_t number)
 {
 	static const char *const classes[] = {[NOTE_INFO] = "info", [NOTE_WARNING] = "warn", [NOTE_ERROR] = "bad"};
@@ -162,15 +155,7 @@ static void write_line(FILE *to, const struct line_notes *notes, const char *lin
 		annotated = annotated || notes->list[i].line == number;
 	fprintf(to, "<li id=\"L%u\"%s><span class=\"number\">%u</span><code>", number,
 		annotated ? " class=\"annotated\"" : "", number);
-	if (is_secret(line)) {
-		char *key = text_format("%.*s", (int)(strchr(line, ':') + 1 - line), line);
-
-		doc_html_text(key, 0, to);
-		fputs(" (redacted)", to);
-		free(key);
-	} else {
-		doc_html_text(line, 0, to);
-	}
+	doc_html_text(line, 0, to);
 	fputs("</code>", to);
 	for (uint32_t i = 0; i < notes->count; i++) {
 		if (notes->list[i].line != number)

@@ -305,7 +305,7 @@ static void compare_other_totem_keys(struct pair *pair)
 
 		if (text_is_in(key, have_rows) || (text_is_in(key, of_peers) && knows_defaults(a, b)))
 			continue;
-		/* totem.key is a secret. */
+		/* Both keys are made up, so their texts would say nothing. */
 		if (strcmp(key, "key") == 0)
 			print_row(pair, path, one ? "a key" : "-", !other ? "-" : one ? "another key" : "a key");
 		else

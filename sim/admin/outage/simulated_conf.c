@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/base/text_file.h"
 #include "sim/cib/cib_values.h"
 #include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
@@ -66,16 +66,8 @@ static int node_at_line(const struct scenario *cluster, uint32_t line)
 static const char *rewrite_conf(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes,
 				bool waits)
 {
-	const char *why, *line, *text;
-	size_t size;
-	char *file;
+	const char *line = cluster->conf->text, *text = "";
 
-	file = file_read(cluster->path, 1u << 20, true, &size, &why);
-	if (!file)
-		mistake(reading, (struct position){0, 0}, "%s", why);
-	text = "";
-	line = take_text(reading, file, size);
-	free(file);
 	for (uint32_t number = 1; *line; number++) {
 		size_t length = strcspn(line, "\n");
 		int i = node_at_line(cluster, number);
@@ -192,7 +184,8 @@ const char *simulated_conf(struct reading *reading, const struct scenario *clust
 	if (strcmp(cluster->path, "-") == 0)
 		mistake(reading, (struct position){0, 0},
 			"--cib requires corosync.conf as a file, not on standard input");
-	if (!cluster->conf || !cluster->conf->is_corosync2)
+	ALWAYS(cluster->conf != NULL);
+	if (!cluster->conf->is_corosync2)
 		return rewrite_conf(reading, cluster, nodes, waits);
 	write_translation(&(struct conf_translation){cluster->conf, nodes, count, waits, text_open(&stream)},
 			  cluster);

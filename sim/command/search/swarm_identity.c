@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text_file.h"
 #include "sim/base/xxhash.h"
 #include "sim/command/findings/absolute_scenario.h"
 #include "sim/command/findings/search_messages.h"
@@ -67,6 +68,27 @@ static void write_cib_digest(const struct scenario *scenario, FILE *to)
 	absolute_scenario_free(&absolute);
 }
 
+/* A pipe cannot be read again. */
+static bool is_regular_file(const char *path)
+{
+	struct stat file;
+
+	return strcmp(path, "-") != 0 && stat(path, &file) == 0 && S_ISREG(file.st_mode);
+}
+
+/* Stored findings have the digest of the file as it is, while conf->text has a made-up key. */
+static void write_conf_text(const struct conf *conf, FILE *to)
+{
+	const char *why;
+	size_t size;
+	char *text = conf->path && is_regular_file(conf->path)
+			     ? file_read_bytes(conf->path, strlen(conf->text), true, &size, &why)
+			     : NULL;
+
+	fputs(text ? text : conf->text, to);
+	free(text);
+}
+
 static void write_without_paths(const struct scenario *scenario, FILE *to)
 {
 	struct scenario copy = *scenario;
@@ -85,7 +107,7 @@ static void write_without_paths(const struct scenario *scenario, FILE *to)
 		copy.writeback_ns = 0;
 	(void)scenario_write(&copy, NULL, to);
 	if (scenario->conf)
-		fputs(scenario->conf->text, to);
+		write_conf_text(scenario->conf, to);
 }
 
 static void write_source(const struct swarm_command *command, const struct scenario *scenario, FILE *to)
@@ -97,7 +119,7 @@ static void write_source(const struct swarm_command *command, const struct scena
 	if (scenario->pacemaker)
 		write_cib_digest(scenario, to);
 	if (scenario->conf)
-		fputs(scenario->conf->text, to);
+		write_conf_text(scenario->conf, to);
 }
 
 static void write_inputs(const void *ctx, FILE *to)
@@ -134,14 +156,6 @@ static void add_digest(struct search_identity *identity, const struct swarm_inpu
 	free(text);
 	if (!identity->count || digest != identity->digests[0])
 		identity->digests[identity->count++] = digest;
-}
-
-/* A pipe cannot be read again. */
-static bool is_regular_file(const char *path)
-{
-	struct stat file;
-
-	return strcmp(path, "-") != 0 && stat(path, &file) == 0 && S_ISREG(file.st_mode);
 }
 
 /* Release 692dd24e did not distinguish a `fault` for the default client from one that names no client. */

@@ -74,7 +74,7 @@ static bool is_timer(const char *path)
 	return key && key->path;
 }
 
-/* votequorum's keys come from its parsed configuration. totem.key is a secret, and must stay out of recordings. */
+/* votequorum's keys come from its parsed configuration. */
 static bool is_skipped(const struct user_conf *user, const struct conf_value *value)
 {
 	const char *path = value->path;
@@ -82,7 +82,7 @@ static bool is_skipped(const struct user_conf *user, const struct conf_value *va
 	if (has_prefix(path, "uidgid."))
 		return !user->has_uidgid || !value->is_number;
 	return (has_prefix(path, "nodelist.") && !user->has_nodelist) || (is_timer(path) && !user->has_totem) ||
-	       cmap_is_read_by_quorum(path) || strcmp(path, "totem.key") == 0;
+	       cmap_is_read_by_quorum(path);
 }
 
 static void add_user_conf(struct key_list *list, const struct user_conf *user)
