@@ -83,8 +83,10 @@ struct cib {
 
 #define CIB_RESOURCES_MAX 1000u /* every run starts one agent process per resource */
 
-/* Reads a file ("-": standard input), extracts its status section, redacts parameters and runs crm_verify. */
+/* Reads a file ("-": standard input), removes its passwords, extracts its status section and runs crm_verify. */
 void cib_read(struct reading *reading, const char *path, struct cib *cib);
+/* Only parses the file. The result is for real agents, or for cib_redact(). */
+struct cib_element *cib_parse_with_passwords(struct reading *reading, const char *path);
 /* Renames fencing-* properties to stonith-*, their names before Pacemaker 3.0.2. Returns whether there were any. */
 bool cib_use_old_fencing_names(struct reading *reading, struct cib_element *root);
 /* Respells a stonith-* property name in `text` as fencing-* if the user's file does. */

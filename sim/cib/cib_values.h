@@ -16,10 +16,10 @@ void cib_record_duration(struct reading *reading, struct cib_op_duration **durat
 /* The length of a resource id without the clone instance suffix ":N". */
 size_t cib_base_id_length(const char *resource);
 
-/* Records where resources are promoted. Call it before the status is dropped and parameters are redacted. */
+/* Records where resources are promoted. Call it before the status is dropped. */
 void cib_find_primaries(struct reading *reading, struct cib *cib);
 
-/* Gives legacy fencing plugins a pcmk_host_list of the targets they name. Call it before parameters are redacted. */
+/* Gives legacy fencing plugins a pcmk_host_list of the targets they name. */
 void cib_list_plugin_hosts(struct reading *reading, struct cib *cib);
 
 /* The name, quoted for a shell if necessary. */

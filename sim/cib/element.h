@@ -65,12 +65,9 @@ void cib_set_pair(struct reading *reading, struct cib_element *element, const ch
 /* Writes XML. Elements keep their lines where possible, so crm_verify's line numbers fit the user's file. */
 void cib_write(FILE *out, const struct cib_element *element);
 
-/* ---- xml.c, redact.c ---- */
+/* ---- xml.c ---- */
 
 /* Returns the root element. Malformed XML or a missing libxml2 is an input error. */
 struct cib_element *xml_read(struct reading *reading, const char *text, size_t size);
-
-/* Blanks descriptions, alert recipients, and all parameters except those that Pacemaker and the stub agent read. */
-void cib_redact(struct cib_element *root);
 
 #endif

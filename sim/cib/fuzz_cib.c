@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/cib/cib.h"
+#include "sim/cib/redact.h"
 #include "sim/cib/element.h"
 #include "sim/base/ensure.h"
 
@@ -118,7 +119,7 @@ static void process(void *context)
 	struct cib_services services;
 	struct cib_agents agents;
 
-	cib_redact(cib.root);
+	(void)cib_redact(&input->reading, cib.root);
 	cib_rewrite(&input->reading, &cib, nodes, 2);
 	for (const struct cib_element *at = cib.root; at != NULL; at = cib_walk(at, cib.root))
 		ALWAYS(!cib_is(at, "bundle") && !cib_is(at, "alert"));

@@ -5,13 +5,14 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/cib.h"
 #include "sim/cib/element.h"
+#include "sim/cib/redact.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (64u << 20)
 
 struct cib_source {
 	struct reading *reading;
-	struct cib *cib;
+	struct cib_element *root;
 	char *text;
 	size_t size;
 };
@@ -32,8 +33,8 @@ static void parse_cib(void *context)
 	struct cib_source *source = context;
 	char *end = source->text + source->size, *begin = find_cib_tag(source->text, end), *close = end;
 
-	source->cib->root = begin == NULL ? cib_from_crmsh(source->reading, source->text) : NULL;
-	if (source->cib->root != NULL)
+	source->root = begin == NULL ? cib_from_crmsh(source->reading, source->text) : NULL;
+	if (source->root != NULL)
 		return;
 	if (begin == NULL)
 		cib_reject_wrong_format(source->reading, source->text, source->size);
@@ -45,7 +46,7 @@ static void parse_cib(void *context)
 			end = close + 6;
 			break;
 		}
-	source->cib->root = xml_read(source->reading, source->text, (size_t)(end - source->text));
+	source->root = xml_read(source->reading, source->text, (size_t)(end - source->text));
 }
 
 static void add_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
@@ -96,13 +97,12 @@ static void check_resource_count(struct reading *reading, const struct cib *cib)
 			CIB_RESOURCES_MAX);
 }
 
-void cib_read(struct reading *reading, const char *path, struct cib *cib)
+struct cib_element *cib_parse_with_passwords(struct reading *reading, const char *path)
 {
-	struct cib_source source = {.reading = reading, .cib = cib};
+	struct cib_source source = {.reading = reading};
 	const char *error;
 	bool ok;
 
-	*cib = (struct cib){0};
 	source.text = file_read(path, BYTES_MAX, false, &source.size, &error);
 	if (source.text == NULL)
 		mistake(reading, (struct position){0, 0}, "%s", error);
@@ -110,13 +110,20 @@ void cib_read(struct reading *reading, const char *path, struct cib *cib)
 	free(source.text);
 	if (!ok)
 		mistake_follows(reading);
-	if (cib_child(cib->root, "configuration") == NULL)
-		mistake(reading, (struct position){cib->root->line, 0},
+	if (cib_child(source.root, "configuration") == NULL)
+		mistake(reading, (struct position){source.root->line, 0},
 			"this CIB has no <configuration>; save it again with cibadmin --query > cib.xml");
+	return source.root;
+}
+
+void cib_read(struct reading *reading, const char *path, struct cib *cib)
+{
+	*cib = (struct cib){0};
+	cib->root = cib_parse_with_passwords(reading, path);
+	(void)cib_redact(reading, cib->root);
 	check_resource_count(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
 	extract_status(reading, cib);
 	cib_list_plugin_hosts(reading, cib);
-	cib_redact(cib->root);
 	cib_verify(reading, cib);
 }

@@ -11,6 +11,7 @@
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
 #include "sim/world/program_event.h"
+#include "sim/world/services/cpg_requests.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
 #define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
@@ -41,11 +42,32 @@ static void write_triggers(const struct scenario *scenario, FILE *to)
 				(unsigned)scenario->programs[i].trigger, scenario->programs[i].step);
 }
 
+/*
+ * For real agents Pacemaker has the passwords of the CIB, and multicasts them. A replay needs only the size of such a
+ * message, so it is written as zeros. is_private: by connection.
+ */
+static void write_data(const struct scenario *scenario, const struct incoming *incoming, bool *is_private, FILE *to)
+{
+	size_t kept = incoming->size;
+
+	if (incoming->kind == IN_CONNECT || incoming->kind == IN_REQUEST)
+		ALWAYS(incoming->connection < CONNECTIONS_MAX);
+	if (incoming->kind == IN_CONNECT)
+		is_private[incoming->connection] = scenario->pacemaker && !scenario->pacemaker->stub_agents &&
+						   incoming->service == SERVICE_CPG && !incoming->is_of_program;
+	if (incoming->kind == IN_REQUEST && is_private[incoming->connection])
+		kept = cpg_message_offset(incoming->data, incoming->size);
+	fwrite(incoming->data, 1, kept, to);
+	for (; kept < incoming->size; kept++)
+		fputc('\0', to);
+}
+
 const char *recorded_run_write(const struct run_result *result, bool has_seed, FILE *to)
 {
 	const struct run_options options = {.has_seed = has_seed, .seed = result->seed};
 	uint32_t shutdown = recorded_inputs_shutdown(result->scenario, &options, &result->inputs);
 	struct scenario pinned = *result->scenario;
+	bool is_private[CONNECTIONS_MAX] = {0};
 	const char *problem;
 	char *text = NULL;
 	size_t size = 0;
@@ -78,7 +100,7 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 				? incoming->program
 				: index_after_parsing(result->scenario, incoming->program),
 			incoming->connection, (unsigned)incoming->service, incoming->number, incoming->size);
-		fwrite(incoming->data, 1, incoming->size, to);
+		write_data(result->scenario, incoming, is_private, to);
 		fputc('\n', to);
 	}
 	fprintf(to, "end %u\n", result->inputs.count);

@@ -16,6 +16,7 @@
 #include "sim/admin/logs/warning_lines.h"
 #include "sim/scenario/read/hints/file_kind.h"
 #include "sim/base/printable.h"
+#include "sim/cib/redact.h"
 
 #define YEAR_MS (366 * 86400000ll) /* between times without a year: the year they are put into is a leap year */
 #define MINUTE_MS 60000ll
@@ -383,9 +384,8 @@ static void count_unknown_line(struct log *log, const char *line, const struct l
 }
 
 /* Makes no mistake, so that the file is closed again. */
-static void keep_line(void *ctx, const char *line, uint32_t number)
+static void keep_line(struct log *log, const char *line, uint32_t number)
 {
-	struct log *log = ctx;
 	struct log_entry entry;
 	struct stamp stamp;
 	struct fact fact;
@@ -419,6 +419,15 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 		arena_free(log->scratch.reading.arena.blocks);
 		log->scratch.reading.arena = (struct arena){0};
 	}
+}
+
+/* Every line passes here once it is whole, so nothing that is kept or quoted has a password. */
+static void keep_redacted_line(void *ctx, const char *line, uint32_t number)
+{
+	char *redacted = cib_redact_log_line(line);
+
+	keep_line(ctx, redacted ? redacted : line, number);
+	free(redacted);
 }
 
 static void add_line(void *ctx, char *line)
@@ -495,7 +504,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
 	log_tail_open(&log->warnings, WARNINGS_PER_FILE);
 	log_tail_open(&log->routine, WARNINGS_PER_FILE);
-	pasted_lines_open(&log->lines, keep_line, log);
+	pasted_lines_open(&log->lines, keep_redacted_line, log);
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
 	pasted_lines_flush(&log->lines);
 	record->truncated_lines += log->lines.cut_paragraphs;

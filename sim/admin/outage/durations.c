@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/redact.h"
 #include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 
@@ -129,11 +130,15 @@ static void parse_lines(struct reading *reading, struct outcome *outcome, const 
 		line += length + (line[length] == '\n');
 		if (text[begin] == '\0')
 			continue;
-		if (!program_is_duration(text))
+		if (!program_is_duration(text)) {
+			char *redacted = cib_redact_log_line(text);
+
+			text = redacted ? take_owned(reading, redacted) : text;
 			mistake(reading, (struct position){number, 1},
 				"expected " PROGRAM_DURATION
 				", or a pacemaker.log that records resource starts, got %s",
 				quoted(reading, text, strlen(text)));
+		}
 		if (!matches_any(take_text(reading, text + begin, strcspn(text + begin, " \t")), &outcome->services))
 			mistake(reading, (struct position){number, 1 + begin},
 				"expected a resource of %s, or an agent such as heartbeat:IPaddr2, got %s",

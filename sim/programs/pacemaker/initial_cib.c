@@ -9,9 +9,6 @@
 #include "sim/cib/element.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/node_name.h"
-#include "sim/base/text_file.h"
-
-#define BYTES_MAX (64u << 20)
 
 struct cib_builder {
 	struct reading reading;
@@ -40,27 +37,6 @@ static void set_node_ids(struct cib_builder *builder, struct cib_element *nodes)
 					take_format(&builder->reading, "%u", scenario->nodes[i].nodeid));
 }
 
-/* Keeps the parameters that cib_read() redacts. cib_read() has already validated the file. */
-static struct cib_element *read_unredacted(struct cib_builder *builder)
-{
-	struct reading *reading = &builder->reading;
-	const char *error;
-	size_t size;
-	char *text = file_read(builder->path, BYTES_MAX, false, &size, &error), *copy, *begin;
-	struct cib_element *converted;
-
-	if (!text)
-		mistake(reading, (struct position){0, 0}, "%s", error);
-	copy = take_text(reading, text, size);
-	free(text);
-	begin = strstr(copy, "<cib ");
-	if (!begin && (converted = cib_from_crmsh(reading, copy)))
-		return converted;
-	if (!begin)
-		mistake(reading, (struct position){0, 0}, "no <cib> element found");
-	return xml_read(reading, begin, size - (size_t)(begin - copy));
-}
-
 /* Real agents need the file unchanged, with its parameters. */
 static struct cib_element *read_for_real_agents(struct cib_builder *builder)
 {
@@ -68,7 +44,7 @@ static struct cib_element *read_for_real_agents(struct cib_builder *builder)
 	struct cib_element *root;
 
 	cib_read(&builder->reading, builder->path, &checked); /* only to report errors */
-	root = read_unredacted(builder);
+	root = cib_parse_with_passwords(&builder->reading, builder->path);
 	(void)cib_use_old_fencing_names(&builder->reading, root);
 	set_node_ids(builder, cib_ensure_child(&builder->reading, cib_child(root, "configuration"), "nodes"));
 	return root;

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/cib/redact.h"
 #include "sim/programs/pacemaker/respawn_loop.h"
 #include "sim/programs/pacemaker/pacemaker_files.h"
 
@@ -118,12 +119,14 @@ static void report_monitor_timeout(const struct node_log *log, const char *messa
 
 static void process_line(struct node_log *log)
 {
-	char *message;
+	char *redacted, *message;
 
 	if (!log->size)
 		return;
 	log->line[log->size] = '\0';
-	message = strip_prefix(log->line);
+	/* Only for real agents does Pacemaker have the passwords of the CIB. */
+	redacted = log->has_real_agents ? cib_redact_log_line(log->line) : NULL;
+	message = strip_prefix(redacted ? redacted : log->line);
 	track_controller_state(log, message);
 	report_monitor_timeout(log, message);
 	respawn_parse_line(&log->exits, message);
@@ -134,6 +137,7 @@ static void process_line(struct node_log *log)
 					       .is_notable = is_important(message),
 					       .data = message,
 					       .size = strlen(message)});
+	free(redacted);
 	log->size = 0;
 }
 

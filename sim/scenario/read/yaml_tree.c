@@ -175,6 +175,12 @@ struct tree_stream *tree_open(struct reading *reading, const char *text, size_t 
 	if (looks_like_corosync_log(text, size))
 		mistake(reading, (struct position){0, 0},
 			"this is a corosync log, not a scenario: convert it with 'votesim record FILE'");
+	if (looks_like_pacemaker_log(text, size))
+		mistake(reading, (struct position){0, 0},
+			"this is a Pacemaker log, not a scenario: explain it with 'votesim diagnose FILE'");
+	if (looks_like_cib(text, size))
+		mistake(reading, (struct position){0, 0},
+			"this is a CIB, not a scenario: analyse it with 'votesim explore corosync.conf --cib FILE'");
 	stream->reading = reading;
 	stream->source = (struct source_text){text + mark, size - mark};
 	hidden = tree_hide_references(reading, text + mark, size - mark, &hidden_size);

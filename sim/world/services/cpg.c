@@ -264,6 +264,17 @@ static void respond_members(struct world *world, uint32_t connection, const unsi
 	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
+size_t cpg_message_offset(const void *request, size_t size)
+{
+	const uint32_t id = size >= MULTICAST_HEADER ? wire_u32(request, 0) : REQUEST_COUNT;
+	const size_t offset = id == MULTICAST            ? MULTICAST_HEADER
+			      : id == MEMORY_MULTICAST   ? CPG_MEMORY_HEADER + MULTICAST_HEADER
+			      : id == FRAGMENT_MULTICAST ? FRAGMENT_HEADER
+							 : size;
+
+	return offset < size ? offset : size;
+}
+
 static void cpg_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	switch ((enum cpg_request_id)wire_u32(bytes, 0)) {

@@ -2,6 +2,8 @@
 #ifndef SIM_WORLD_SERVICES_CPG_REQUESTS_H
 #define SIM_WORLD_SERVICES_CPG_REQUESTS_H
 
+#include <stddef.h>
+
 enum cpg_request_id {
 	JOIN,
 	LEAVE,
@@ -18,5 +20,8 @@ enum cpg_request_id {
 	FRAGMENT_MULTICAST,
 	REQUEST_COUNT
 };
+
+/* Where the message begins in a request that multicasts one; `size` for any other request. */
+size_t cpg_message_offset(const void *request, size_t size);
 
 #endif

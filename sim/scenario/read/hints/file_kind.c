@@ -113,6 +113,24 @@ bool looks_like_corosync_log(const char *text, size_t size)
 	return false;
 }
 
+bool looks_like_cib(const char *text, size_t size)
+{
+	size_t at = utf8_mark(text, size);
+
+	while (at < size && (is_blank(text[at]) || text[at] == '\n'))
+		at++;
+	return at < size && text[at] == '<' && holds((struct looked_line){text, size}, "<cib");
+}
+
+/* Its first line begins with a month or a year, and has a daemon's name. */
+bool looks_like_pacemaker_log(const char *text, size_t size)
+{
+	struct looked_line line;
+
+	return next_line(&text, &size, &line) && holds(line, " pacemaker-") &&
+	       ((*line.text >= '0' && *line.text <= '9') || (*line.text >= 'A' && *line.text <= 'Z'));
+}
+
 const char *what_votesim_saved(const char *text, size_t size)
 {
 	static const struct {

@@ -12,6 +12,10 @@ bool looks_like_corosync_conf(const char *text, size_t size);
 /* A log of corosync, in its own format, syslog's or journalctl's. */
 bool looks_like_corosync_log(const char *text, size_t size);
 
+/* Both may have passwords, which an error about a scenario would quote. */
+bool looks_like_cib(const char *text, size_t size);
+bool looks_like_pacemaker_log(const char *text, size_t size);
+
 /* How recordings of runs begin; the form's number follows. */
 #define RECORDING_BEGINS "votesim recording "
 #define RECORDING_FORM "1"
