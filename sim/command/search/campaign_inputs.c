@@ -113,6 +113,7 @@ static void print_path_keys(struct json *json, const struct scenario *scenario)
 	if (scenario->pacemaker) {
 		json_text(json, "cib", scenario->pacemaker->cib);
 		json_text(json, "agents", scenario->pacemaker->agents);
+		json_bool(json, "has_real_agents", !scenario->pacemaker->stub_agents);
 	}
 	json_open(json, "programs", '[');
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
@@ -142,6 +143,7 @@ int campaign_describe_inputs(int count, char *const *words)
 		print_library_path(&json, inputs.corosync);
 	if (inputs.path && is_scenario_path(inputs.path))
 		print_path_keys(&json, &set.scenarios[0]);
+	json_bool(&json, "is_conf", inputs.path && !is_scenario_path(inputs.path));
 	json_close(&json, '}');
 	putchar('\n');
 	if (inputs.path)

@@ -16,6 +16,7 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/command/search/campaign_inputs.h"
+#include "sim/command/search/campaign_secrets.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/stage/core_choice.h"
@@ -109,7 +110,7 @@ static int parse_campaign_option(void *ctx, const struct option_given *given)
 		add_number_option(&campaign->own, "jobs", given->number);
 		return 0;
 	case OPTION_SCHEDULER:
-		return parse_text_option(campaign, given, "an address, such as tcp://HOST:8786");
+		return parse_text_option(campaign, given, "an address, such as tls://HOST:8786");
 	case OPTION_CODE_COVERAGE:
 		return strcmp(given->text, "-") == 0 ? bad_value(given, "a directory")
 						     : parse_text_option(campaign, given, "a directory");
@@ -184,6 +185,8 @@ int command_campaign(int argc, char **argv)
 
 	if (argc > 1 && strcmp(argv[1], CAMPAIGN_DESCRIBE) == 0)
 		return campaign_describe_inputs(argc - 2, argv + 2);
+	if (argc > 1 && strcmp(argv[1], CAMPAIGN_REMOVE_SECRETS) == 0)
+		return campaign_remove_secrets(argc - 2, argv + 2);
 	status = check_and_start(&campaign, argc, argv);
 	free_words(&campaign.own);
 	free_words(&campaign.swarm);

@@ -20,15 +20,16 @@ from typing import Any
 import multi_file
 import report
 from generations import Generations
-from dispatcher import Expected, Limits, Dispatcher, search_identity
+from dispatcher import Expected, Limits, Dispatcher, search_identity, search_line
 from inputs import InputChanged, Inputs
 from interrupts import StopSignal
 from progress import Progress, State
 from pools import WorkerPool, DaskPool, LocalPool
 from ranges import UNLIMITED_RUNS, gaps
 from report import ERROR, FAILED, PASSED
+from sent_secrets import Redactor
 from terminal import CampaignError, StatusLine, count, print_line, warn, write
-from votesim_shard import Finished, Job, Scratch, one_line
+from votesim_shard import Finished, Job, Scratch, execute, one_line
 
 SHRINK_SECONDS = 2.0, 4.0  # after a signal: until shrinking is asked to end, and until it is killed
 TRIAL_COVERAGE = re.compile(r"^(The search was guided by code coverage|code coverage$).*", re.M | re.S)  # of one run: misleading
@@ -53,7 +54,13 @@ class Campaign:
         with Scratch() as scratch:
             self.version = self._votesim(scratch, "--version").stdout.strip()
             description = json.loads(self._votesim(scratch, "campaign", "--describe-inputs", *options.swarm_arguments, *self.file).stdout)
-        self.inputs = Inputs(options.input, options.cib, description, options.top)
+            self.inputs = Inputs(options.input, options.cib, description, options.top)
+            self.job, self.is_redacted = Job(tuple(options.swarm_arguments), options.input), False
+            if options.scheduler:
+                redactor = Redactor(lambda arguments: self._votesim(scratch, *arguments).stdout, options.scheduler, bool(description.get("has_real_agents")))
+                copy = self.inputs.copy(options.swarm)
+                self.job = self.inputs.without_secrets(copy, redactor)
+                self.is_redacted = self.job != copy
 
     def _votesim(self, scratch: Scratch, *arguments: str) -> Finished:
         """Runs a command that must succeed; its errors are reported as the campaign's."""
@@ -68,7 +75,6 @@ class Campaign:
     def prepare(self) -> None:
         """A trial run detects a bad file, option or build before anything is written."""
         options = self.options
-        self.job = self.inputs.copy(options.swarm) if options.scheduler else Job(tuple(options.swarm_arguments), options.input)
         with Scratch() as scratch:
             coverage = [f"--coverage={scratch.file('coverage')}"] if options.coverage else []
             done = self._votesim(scratch, "swarm", *options.swarm_arguments, *coverage, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
@@ -78,9 +84,19 @@ class Campaign:
         generations = Generations(findings)
         self.generations = generations if generations.all else None
         self.expected = Expected(self.version, search_identity(findings), {label: self.inputs.digests[label] for label in self.inputs.builds})
+        if self.is_redacted:
+            self._expect_copy(findings)
         portable_options = [word.partition("=")[0] if word.startswith(BUILD_OPTIONS) else word for word in options.swarm
                             if not word.startswith("--known=")]  # it changes only the report
         self.progress = Progress(options.output, options.program, State(self.version, portable_options, self.inputs.digests), self.inputs.difference)
+
+    def _expect_copy(self, own_findings: str) -> None:
+        """A second trial run, of the files that workers get, shows what they will report as their search."""
+        result = execute(replace(self.job, program=self.options.program), lambda: bool(self.stopped()))
+        if not result.findings:
+            raise CampaignError(f"{self.line.prefix}the trial run of the copy for workers failed: {result.error}")
+        self.expected = replace(self.expected, search=search_identity(result.findings), own_search_line=search_line(own_findings),
+                                workers_search_line=search_line(result.findings))
 
     def open(self) -> None:
         if self.options.coverage:

@@ -70,6 +70,14 @@ def search_identity(findings: str) -> str:
     return " ".join(re.findall(r"^(?:findings|search) (\S+)", findings, re.M))
 
 
+def search_line(findings: str) -> str:
+    return "".join(re.findall(r"^search .*$", findings, re.M)[:1])
+
+
+def with_search_line(findings: str, line: str) -> str:
+    return re.sub(r"^search .*$", line, findings, flags=re.M) if line else findings
+
+
 @dataclass
 class Expected:
     """What each worker must have."""
@@ -77,6 +85,9 @@ class Expected:
     version: str  # of votesim
     search: str  # of search_identity()
     builds: dict[str, str] = field(default_factory=dict)  # digests by label
+    # Copies without secrets give the same runs, but have other digests. Findings get the line of the side that reads them.
+    own_search_line: str = ""
+    workers_search_line: str = ""
 
     def rejection_reason(self, probe: Probe) -> str:
         if probe.version and probe.version != self.version:
@@ -237,7 +248,7 @@ class Dispatcher:
             return None
         generation = self.generations.of(run)
         if run >= generation.random_end and self.learned_at < generation.first:
-            self.job = replace(self.job, learned=self.progress.learned())
+            self.job = replace(self.job, learned=with_search_line(self.progress.learned(), self.expected.workers_search_line))
             self.learned_at = generation.first
         return self.job.learned
 
@@ -283,7 +294,7 @@ class Dispatcher:
         return findings.endswith("\nend\n") and findings.split(" ", 3)[2:3] == [str(runs)] and search_identity(findings) == self.expected.search
 
     def handle_findings(self, assignment: Assignment, result: Result, now: float) -> None:
-        self.progress.add(assignment.first, assignment.runs, result.findings)
+        self.progress.add(assignment.first, assignment.runs, with_search_line(result.findings, self.expected.own_search_line))
         self.executed += assignment.runs
         worker = assignment.worker
         worker.speed = assignment.runs / max(now - assignment.started, result.seconds, 0.001)  # the worker keeps running while this process is suspended

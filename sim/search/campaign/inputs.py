@@ -7,16 +7,18 @@ import json
 import os
 import re
 import shlex
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Iterator
 
 from progress import STATE
+from sent_secrets import CIB, CONF, OTHER, Redactor, may_have_secret
 from terminal import CampaignError
 from votesim_builds import has_magic, digest, find_builds, find_program, signature
 from votesim_shard import Job
 
 BYTES_MAX, FILES_MAX = 64 << 20, 10_000  # of the copy, which is sent with each range
 COPIES = "votesim-inputs"  # where workers keep the files that are named by absolute paths
+SENT_CIB = f"{COPIES}/cib.xml"  # that of --cib
 SKIPPED = ".git", "__pycache__"
 CODE_SUFFIXES = ".sh", ".py", ".pl", ".rb", ".js", ".jar"
 SHELLS = "sh", "bash", "dash"
@@ -76,6 +78,7 @@ class Inputs:
     def __init__(self, path: str, cib: str | None, description: dict[str, Any], output: str) -> None:
         self.path, self.cib, self.output = path, cib, os.path.realpath(output)
         self.base = os.path.dirname(path)
+        self.is_conf = bool(description.get("is_conf"))
         self.keys: dict[str, str] = {key: description[key] for key in ("corosync_conf", "cib", "agents") if description.get(key)}
         if "corosync_conf" in self.keys and "/" in path:  # votesim has joined it to the scenario's directory
             self.keys["corosync_conf"] = self._as_written(self.keys["corosync_conf"])
@@ -239,10 +242,21 @@ class Inputs:
         scenario = os.path.normpath(os.path.join(home, os.path.basename(self.path)))
         files[scenario] = text, 0o600
         if self.cib:
-            files[f"{COPIES}/cib.xml"] = read_file(self.cib)
+            files[SENT_CIB] = read_file(self.cib)
         originals = {os.path.normpath(os.path.join(home, self._name_on_workers(name, moved))): os.path.realpath(self._at(name)) for name in self.files}
-        return Job((*arguments, *([f"--cib={COPIES}/cib.xml"] if self.cib else [])), scenario, files, installed=tuple(sorted(self.installed)),
+        return Job((*arguments, *([f"--cib={SENT_CIB}"] if self.cib else [])), scenario, files, installed=tuple(sorted(self.installed)),
                    originals=originals)
+
+    def without_secrets(self, job: Job, redactor: Redactor) -> Job:
+        """Takes the result of copy(). A directory that the scenario names may have further copies of the corosync.conf and the CIB."""
+        files = job.files
+        if not files:
+            return job
+        kinds = {path: OTHER for name, path in job.originals.items() if may_have_secret(files[name][0] or b"")}
+        named = [(self.paths.get("cib"), CIB), (self.path if self.is_conf else self.paths.get("corosync_conf"), CONF)]
+        copies = redactor.copies(kinds | {os.path.realpath(path): kind for path, kind in named if path})
+        sources = {**job.originals, job.input: os.path.realpath(self.path), **({SENT_CIB: os.path.realpath(self.cib)} if self.cib else {})}
+        return replace(job, files=files | {name: (copies[path], files[name][1]) for name, path in sources.items() if path in copies})
 
     def _with_relative_keys(self) -> tuple[bytes, dict[str, str]]:
         """Returns the scenario's text for workers, and the new places of the files that it names by absolute paths."""

@@ -130,7 +130,7 @@ class DaskPool:
         try:
             self.dask.comm.get_address_host_port(address)  # with a malformed address, a client keeps retrying
         except ValueError as exception:
-            raise CampaignError(f"--scheduler expects an address, such as tcp://HOST:8786: {exception}") from exception
+            raise CampaignError(f"--scheduler expects an address, such as tls://HOST:8786: {exception}") from exception
         if address.startswith("tls:") and not self.dask.Security().get_connection_args("client").get("ssl_context"):
             raise CampaignError(f"{address} needs certificates: name them in Dask's configuration, distributed.comm.tls")
         try:
