@@ -29,7 +29,7 @@ char *output_digest_read(const char *path, const char *attribute, size_t *size, 
 	*size = fread(content, 1, (size_t)status.st_size, file);
 	(void)fclose(file);
 	output_digest(content, *size, digest);
-	if (getxattr(path, attribute, stored, sizeof stored - 1) > 0)
+	if (attribute && getxattr(path, attribute, stored, sizeof stored - 1) > 0)
 		*mark = strcmp(stored, digest) == 0 ? OUTPUT_UNCHANGED : OUTPUT_EDITED;
 	return content;
 }

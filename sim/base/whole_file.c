@@ -632,6 +632,12 @@ int whole_file_close_named(FILE *file)
 	return status;
 }
 
+void whole_file_set_attribute(FILE *file, const char *attribute, const char *value)
+{
+	if (!(*place_of(file))->direct)
+		MAYBE(fsetxattr((*place_of(file))->descriptor, attribute, value, strlen(value), 0) == 0);
+}
+
 FILE *whole_file_with(const char *path, const char *text, size_t size, const char *attribute)
 {
 	FILE *file = whole_file_open(path);
@@ -640,9 +646,9 @@ FILE *whole_file_with(const char *path, const char *text, size_t size, const cha
 	if (!file)
 		return NULL;
 	fwrite(text, 1, size, file);
-	if (attribute && !(*place_of(file))->direct) {
+	if (attribute) {
 		output_digest(text, size, digest);
-		MAYBE(fsetxattr((*place_of(file))->descriptor, attribute, digest, strlen(digest), 0) == 0);
+		whole_file_set_attribute(file, attribute, digest);
 	}
 	return file;
 }

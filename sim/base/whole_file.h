@@ -22,6 +22,8 @@ int standard_stream(const struct stat *file);
 FILE *whole_file_open(const char *path);
 /* The same, with its content. attribute: the extended attribute that gets its digest (output_digest.h); may be NULL. */
 FILE *whole_file_with(const char *path, const char *text, size_t size, const char *attribute);
+/* Sets an extended attribute of an open file, if its file system has them. */
+void whole_file_set_attribute(FILE *file, const char *attribute, const char *value);
 /* Writes a file and gives it its name now. 0, or -1 with errno: the earlier file is then unchanged. */
 int whole_file_write(const char *path, const char *text, size_t size, const char *attribute);
 /* It is a result, for which the earlier file must not be taken. */

@@ -16,6 +16,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/overwrite.h"
+#include "sim/command/result_origin.h"
 #include "sim/base/ensure.h"
 #include "sim/base/input_files.h"
 #include "sim/base/log_guard.h"
@@ -83,6 +84,8 @@ FILE *output_open(const char *path)
 
 	if (file && overwrite_is_report(path))
 		whole_file_outdate(file);
+	if (file && overwrite_is_result(path))
+		result_origin_mark(file);
 	interrupt_cleans(clean_up);
 	return file;
 }
@@ -91,6 +94,8 @@ int output_replace(const char *path, const char *text, size_t size, const char *
 {
 	FILE *file = output_parent(path) == 0 ? whole_file_with(path, text, size, attribute) : NULL;
 
+	if (file && attribute)
+		result_origin_mark(file);
 	return file && whole_file_close(file) == 0 ? 0 : cannot_write(path);
 }
 
@@ -117,7 +122,8 @@ int output_close(FILE *file, const char *path)
 {
 	if (file == stdout)
 		return flush_standard();
-	if (is_refused(path)) /* the command may have read it since it was opened */
+	/* The command may have read the file since it was opened. */
+	if (is_refused(path) || (overwrite_is_result(path) && result_origin_keep_other(path) != 0))
 		whole_file_fail(file, errno);
 	return whole_file_close(file) == 0 ? 0 : cannot_write(path);
 }

@@ -8,6 +8,7 @@
 #include "sim/base/input_files.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/command/result_origin.h"
 #include "sim/stage/file_guard.h"
 
 /* An option without a row is just as safe, but is refused only when its file is opened. */
@@ -82,6 +83,13 @@ bool overwrite_is_report(const char *path)
 	return content_written_to(path) == CONTENT_OTHER;
 }
 
+bool overwrite_is_result(const char *path)
+{
+	const enum file_content content = content_written_to(path);
+
+	return content == CONTENT_RECORDING || content == CONTENT_FINDINGS;
+}
+
 static const char *name_of(size_t output)
 {
 	return option_table[outputs[output].option].name;
@@ -110,6 +118,7 @@ int overwrite_check_options(char *const *operands, int count)
 	char path[PATH_MAX];
 	int status = 0;
 
+	result_origin_set(operands, count, values[OPTION_ONLY]);
 	for (int i = 0; i < count; i++) {
 		const char *equals = strchr(operands[i], '='); /* ID=LOG */
 

@@ -19,5 +19,7 @@ int overwrite_check_options(char *const *operands, int count);
 const char *overwrite_refusal(const char *path);
 /* False for a scenario, a recording, findings or a checkpoint, which a later command reads. */
 bool overwrite_is_report(const char *path);
+/* True for a recording or findings, which must not replace those of another scenario (result_origin.h). */
+bool overwrite_is_result(const char *path);
 
 #endif

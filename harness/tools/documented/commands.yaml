@@ -237,10 +237,16 @@ entries:
     why: the whole analysis takes minutes
     status: 1  # the CIB has no fencing
     prints: RESOURCES CAN RUN TWICE
-  - commands: ['^(cp \S+ tests/cib\.xml|\./votesim run --programs .*tests/)$']
+  - commands: ['^\./votesim explore corosync\.conf --cib new\.xml ']
+    setup: cp scenarios/pacemaker/database.xml new.xml
+    status: 1  # the CIB has no fencing
+    prints: RESOURCES CAN RUN TWICE
+    writes: [tests/cib.xml]
+    tier: full
+  - commands: ['^\./votesim run --programs .*tests/$']
     setup: |
-      mkdir -p tests
-      tee new.xml tests/cib.xml < scenarios/pacemaker/database.xml
+      rm -f tests/*.yaml && mkdir -p tests
+      test -e tests/cib.xml || cp scenarios/pacemaker/database.xml tests/cib.xml
       sed s/database.xml/cib.xml/ scenarios/pacemaker/two-nodes.yaml > tests/two-nodes.yaml
     tier: full
   - commands: ['^votesim swarm corosync\.conf$']

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/command/admin/saved_inputs.h"
 #include "sim/command/commands.h"
 #include "sim/command/cores.h"
 #include "sim/command/findings/finding_files.h"
@@ -214,31 +215,10 @@ static int save_scenario(const char *directory, const char *name, const struct s
 	return status;
 }
 
-/* The scenarios refer to these two files by name. Either both are written, or neither. */
-static int save_inputs(const char *directory, const struct outcome *outcome)
-{
-	char *cib = text_format("%s/cib.xml", directory), *conf = text_format("%s/corosync.conf", directory);
-	const char *conflict = finding_file_conflicts(cib, outcome->cib_text)     ? cib
-			       : finding_file_conflicts(conf, outcome->conf_text) ? conf
-										  : NULL;
-	int status = conflict ? EXIT_USAGE : finding_file_write(cib, outcome->cib_text);
-
-	if (status == 0)
-		status = finding_file_write(conf, outcome->conf_text);
-	if (conflict)
-		print_escaped_line(stderr,
-				   "votesim: --save: %s was modified or not written by votesim, so nothing was "
-				   "saved; remove it or choose another directory",
-				   conflict);
-	free(cib);
-	free(conf);
-	return status;
-}
-
 /* One scenario per finding, one file of survived failures, and the two input files that they share. */
 static int save_services(const char *directory, struct outage_analysis *analysis)
 {
-	int status = save_inputs(directory, analysis->outcome);
+	int status = saved_inputs_write(directory, analysis->outcome->conf_text, analysis->outcome->cib_text);
 
 	for (uint32_t i = 0; i < analysis->finding_count && status == 0; i++) {
 		const char *name = services_scenario_name(analysis, &analysis->findings[i]);
