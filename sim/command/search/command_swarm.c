@@ -236,8 +236,16 @@ static int read_earlier(const struct swarm_command *command, const struct search
 			   command->learns_from, earlier->runs, needed);
 }
 
+static bool fails_only_by_warnings(const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (verdict_fails(&result->verdicts[i]) && !verdict_was_warning(&result->verdicts[i]))
+			return false;
+	return result->failures && !result->stuck;
+}
+
 /* Runs the scenario without injected faults. Unless it starts and passes, runs with faults prove nothing. */
-static int run_baseline(const struct swarm_command *command, struct inject_target *target, char **warnings)
+static int run_baseline(struct swarm_command *command, struct inject_target *target, char **warnings)
 {
 	struct run_result result;
 	char *error;
@@ -252,6 +260,9 @@ static int run_baseline(const struct swarm_command *command, struct inject_targe
 			status = search_error(target->scenario, "interrupted before the findings were reported");
 	} else if (error) {
 		status = search_error(target->scenario, error);
+	} else if (command->load_count && fails_only_by_warnings(&result)) {
+		print_baseline_failure(&result); /* earlier releases searched such a scenario, and their findings must open */
+		command->has_failed_baseline = true;
 	} else if (result.failures) {
 		status = swarm_report_baseline(command, &result);
 	} else if (command->cib && !startup_has_resources(&result)) {
@@ -330,6 +341,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 		code_counters_merge(&command->programs.coverage.counters, &swarm.counters);
 		status = command->findings_out ? swarm_write_findings(command, &swarm)
 					       : swarm_report(command, &swarm, warnings ? warnings : "");
+		if (!status && command->has_failed_baseline && !command->findings_out)
+			status = EXIT_FAILED;
 		status = swarm_status(&swarm, status, options->stop);
 	}
 	status = edge_guidance_end(&command->programs, command->learns && swarm.runs, status,
