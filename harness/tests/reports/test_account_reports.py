@@ -1,4 +1,4 @@
-"""CI services show the account: JUnit has a test case for each entry."""
+"""CI services show the account: JUnit has a test case for each entry, and the Markdown summary lists the gaps."""
 
 import json
 
@@ -28,5 +28,12 @@ def test_each_entry_is_one_test_case(program, tmp_path, options, status, outcome
     assert sorted((case.get("name"), case[0].tag) for case in cases) == sorted(expected.items())
     assert {outcome, "skipped", "system-out"} == set(expected.values())
     for suite in junit.xpath("//testsuite"):
-        assert [int(suite.get(name)) for name in ("tests", "failures", "skipped")] == [len(suite.xpath(f".//{tag}")) for tag in ("testcase", "failure", "skipped")]
+        counts = [len(suite.xpath(f".//{tag}")) for tag in ("testcase", "failure", "skipped")]
+        assert [int(suite.get(name)) for name in ("tests", "failures", "skipped")] == counts
     assert [int(junit.getroot().get(name)) for name in ("tests", "failures")] == [len(junit.xpath(f"//{tag}")) for tag in ("testcase", "failure")]
+
+
+def test_the_summary_lists_what_was_not_checked(program, tmp_path):
+    assert probe(program, tmp_path, "--markdown=r.md", "--known=cannot-fail").returncode == 0
+    section = (tmp_path / "r.md").read_text().split("### Not checked")[1]
+    assert "always" in section and "was checked" not in section

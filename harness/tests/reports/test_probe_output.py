@@ -38,5 +38,6 @@ def test_one_finding_is_one_entry(program, tmp_path):
         assert text.count(f"#0 greet_peer at {place_of('crashes')}") == 1 and " more scenario" in text, text
     junit = etree.parse(tmp_path / "junit")
     etree.XMLSchema(file=f"{ROOT}/reports/junit.xsd").assertValid(junit)
-    assert (junit.getroot().get("failures"), len(junit.findall(".//failure")), len(junit.xpath("//testsuite[@name!='votesim']//skipped"))) == ("1", 1, len(failed) - 1)
+    skipped = junit.xpath("//testsuite[@name!='votesim']//skipped")
+    assert (junit.getroot().get("failures"), len(junit.findall(".//failure")), len(skipped)) == ("1", 1, len(failed) - 1)
     assert texts["github"].count("::error") == texts["tap"].count("\nnot ok") == len(json.loads(texts["gitlab"])) == 1

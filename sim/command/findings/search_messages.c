@@ -133,7 +133,8 @@ int refuse_sometimes(const struct scenario *scenario)
 {
 	const struct sometimes *sometimes = scenario_sometimes(scenario);
 
-	return sometimes ? refuse_claim(scenario, sometimes->conditions->at, "sometimes", "explore", "use votesim swarm")
+	return sometimes ? refuse_claim(scenario, sometimes->conditions->at, "sometimes", "explore",
+					"use votesim swarm")
 			 : 0;
 }
 

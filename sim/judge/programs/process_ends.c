@@ -217,7 +217,8 @@ static bool is_of_daemon(const struct instance_record *record, const struct proc
 		return end->is_of_oldest ||
 		       (record->tree.clients & record->tree.living ? end->client_ns > PIPELINE_LAG_NS : is_lasting);
 	if (end->is_of_oldest)
-		return !(is_lasting && is_terminated(end) && end->follows_exit && end->status != 128 + record->signal);
+		return !(is_lasting && is_terminated(end) && end->follows_exit &&
+			 end->status != 128 + record->signal);
 	if (!is_lasting)
 		return false;
 	if (end->feeds_pipe && !instance_lives(record))

@@ -21,8 +21,8 @@ struct process_end {
 	uint8_t is_of_client;
 	uint8_t is_orphan; /* the process that has forked it has ended */
 	uint8_t feeds_pipe;
-	uint8_t follows_exit;  /* of another process, at once */
-	uint8_t was_dismissed; /* by a signal from another process of the instance */
+	uint8_t follows_exit;    /* of another process, at once */
+	uint8_t was_dismissed;   /* by a signal from another process of the instance */
 	uint8_t is_line_command; /* the shell of the program's command line has started it */
 	uint8_t is_from_start;   /* it has begun with its instance */
 	uint8_t reserved[1];

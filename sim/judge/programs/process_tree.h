@@ -11,9 +11,9 @@ struct process_record { /* it stays after the process has ended, until the numbe
 	uint64_t learned_ns;      /* when it did so first after the latest change since then; 0: there was none */
 	uint32_t serial;          /* in the order of their starts */
 	uint16_t status;
-	uint8_t parent;      /* its nearest ancestor that lives, which inherits its role */
-	uint8_t heir;        /* the child in which it has continued after its exit, as by daemon(3) */
-	uint8_t is_notified; /* it has learned of that change from an event */
+	uint8_t parent;          /* its nearest ancestor that lives, which inherits its role */
+	uint8_t heir;            /* the child in which it has continued after its exit, as by daemon(3) */
+	uint8_t is_notified;     /* it has learned of that change from an event */
 	uint8_t is_line_shell;   /* it is the shell of the program's command line, or a subshell of that */
 	uint8_t is_line_command; /* such a shell has started it */
 	uint8_t reserved[5];

@@ -196,7 +196,8 @@ static void await_service(struct sender *sender)
 		return;
 	if (at_once > 1 && !sender->has_acknowledgement && waited_ns < sender->grace_ns) {
 		send_round(sender);
-		sender->retry_ns = sooner(sender->now_ns + PAUSE_NS + waited_ns / 2, sender->phase_ns + sender->grace_ns);
+		sender->retry_ns =
+			sooner(sender->now_ns + PAUSE_NS + waited_ns / 2, sender->phase_ns + sender->grace_ns);
 		sender->wake_ns = sooner(sender->wake_ns, sender->retry_ns);
 		return;
 	}
