@@ -149,7 +149,8 @@ def in_session(case: Case) -> list[str]:
     """What the client prints. Raises ValueError with its errors if it fails."""
     setup, fault = _steps(case)
     environment = {**os.environ, "LD_PRELOAD": f"{BUILD}/lib/libvotesim-services.so {BUILD}/lib/libvotesim-time.so"}
-    command = [sys.executable, "-m", "harness.tests.data.library.in_session", "mixed", json.dumps({**case.head, "steps": setup}), json.dumps(fault)]
+    session = {**case.head, "tags": ["setting"], "steps": setup}  # a drawn setting may have no effect
+    command = [sys.executable, "-m", "harness.tests.data.library.in_session", "mixed", json.dumps(session), json.dumps(fault)]
     done = subprocess.run(command, input="\n".join(case.calls) + "\n", capture_output=True, text=True, env=environment, cwd=ROOT, timeout=120, check=False)
     if done.returncode:
         raise ValueError(done.stderr)

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/verdict_policy.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/stage/findings/finding_ids.h"
 #include "sim/world/real_core/real_core.h"
 
 static char *reproduce_text(struct api_session *session)
@@ -71,6 +72,7 @@ char *format_final_failures(struct api_session *session, bool strict)
 		result.verdicts[i] = session_result(session)->verdicts[i];
 		(void)verdict_decide(&policy, &result.verdicts[i]);
 	}
+	failures_link_to_causes(&result);
 	text = format_result(session, &result, SELECT_FAILURES, 0);
 	free(result.verdicts);
 	return text;

@@ -47,6 +47,11 @@ def test_a_warning_about_one_line_of_a_matrix_is_shown_once(call):
     assert "3 failed" in done.stdout
 
 
+def test_a_hazard_at_several_nodes_is_one_failure(call):
+    done = call(HEAD.replace("nodes: 3", "nodes: 3, quorum: {expected_votes_tracking: 1}, stored_expected_votes: {1: 7}") + "  - stop: 1\n", "run")
+    assert done.returncode == 1 and re.findall(r"^FAILED (\S+)", done.stderr, re.M) == ["H10"]
+
+
 def test_a_split_brain_that_fails_an_expectation_is_one_failure(call):
     done = call(FAULTY["H3"].replace("quorate: {1: true}", "split_brain: false"), "run")
     assert done.returncode == 1 and done.stderr.count("FAILED") == 1

@@ -101,10 +101,9 @@ STORY = """\
 scenario: gives-up
 cluster: {nodes: 3}
 programs:
-  service: {node: 3, run: [sh, -c, "while sleep 1; do echo works; done"]}
+  service: {node: 3, boot: true, run: [sh, -c, "while sleep 1; do echo works; done"]}
 steps:
   - start: all
-  - run: service
   - wait: 3s
 """
 

@@ -78,8 +78,9 @@ def test_two_builds_that_fail_alike_fail(call):
 def test_a_comparison_reports_warnings_and_skipped_runs(program, tmp_path):
     (tmp_path / "warns.yaml").write_text(MANUAL + NONE_AFTER_CRASH)
     compare = ["run", "--real", "--against", COROSYNC, "."]
-    assert "1 run with a warning" in votesim(program, *compare, cwd=tmp_path).stdout
-    assert votesim(program, *compare, "--strict", cwd=tmp_path).returncode == 1
+    done = votesim(program, *compare, cwd=tmp_path)
+    assert done.returncode == 1 and "--known cannot-fail" in done.stdout
+    assert votesim(program, *compare, "--known=cannot-fail", cwd=tmp_path).returncode == 0
     (tmp_path / "warns.yaml").write_text(HEAD)
     (tmp_path / "skipped.yaml").write_text(HEAD + "simulated_only: for a reason\n")
     assert [votesim(program, *compare, *strict, cwd=tmp_path).returncode for strict in ([], ["--strict"])] == [0, 1]

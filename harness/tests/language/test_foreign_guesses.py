@@ -63,7 +63,8 @@ def follow(message, found, root):
 
 
 # These files are valid after one round, but only a run shows that they do not test what they mean to.
-RUN_FAILURES = {"jepsen-halves": ["[long-cut]"], "pytest-inject": ["[unused-fault]"]}
+RUN_FAILURES = {"jepsen-halves": {"[long-cut]"}, "jepsen-leader": {"[cannot-fail]"}, "pytest-inject": {"[unused-fault]"},
+                "compose-two-services": {"[program-running]"}}
 
 
 @pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.needs("virtual nodes")] if name in WITH_PROGRAMS else []) for name in GUESSES])
@@ -78,7 +79,7 @@ def test_one_round_of_messages_is_enough(program, tmp_path, name):
         follow(message, [place[2:] for place in places if place[:2] == (int(line), int(column))], root)
     (tmp_path / "s.yaml").write_text(yaml.serialize(root))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
-    assert re.findall(r"^FAILED (\S+)", done.stderr, re.M) == RUN_FAILURES.get(name, []), done.stderr + errors
+    assert set(re.findall(r"^FAILED (\S+)", done.stderr, re.M)) == RUN_FAILURES.get(name, set()), done.stderr + errors
     assert done.returncode == (name in RUN_FAILURES)
 
 

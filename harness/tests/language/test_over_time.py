@@ -119,7 +119,7 @@ def service(command):
 ])
 def test_the_outcome_of_a_program_is_checked_or_warned_of(call, text, warning):
     status, found = verdicts(call, text, "--programs")
-    assert (status, [one.get("warning") for one in found]) == (0, [warning] if warning else [])
+    assert (status, [one.get("warning") for one in found]) == ((1, [warning]) if warning else (0, []))
 
 
 @PROGRAMS
@@ -139,11 +139,10 @@ def test_a_timeout_is_one_failure_with_a_debug_line(call):
 
 
 @PROGRAMS
-def test_exec_warns_of_a_program_that_it_cuts_short_and_can_wait_for_it(call, program, tmp_path):
+def test_exec_fails_for_a_program_that_it_cuts_short_and_can_wait_for_it(call, program, tmp_path):
     command = ["--node", "1", "--", "sh", "-c", "sleep 60; exit 7"]
     done = call(THREE, "exec", *command)
-    assert done.returncode == 0 and "still running" in done.stderr and "--wait" in done.stderr
-    assert call(THREE, "exec", "--strict", *command).returncode == 1
+    assert done.returncode == 1 and "still running" in done.stderr and "--wait" in done.stderr
     done = call(THREE, "exec", "--wait", "--record", "recording", *command)
     assert (done.returncode, done.stderr) == (7, "")
     assert '"exit":7' in votesim(program, "run", "recording", "--trace", "-", cwd=tmp_path).stdout

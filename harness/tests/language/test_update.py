@@ -506,7 +506,7 @@ steps:
     expect: {output: ‹›["a: b"]»}
   - run: app@1
   - wait: 6s
-    expect: {output: {app@1: ‹›[up, "costs "]»}}
+    expect: {exit: {app@1: 3}, output: {app@1: ‹›[up, "costs "]»}}
   - {run: {node: 1, command: echo beat; echo beat; exit 2}, expect‹›: {quorate: true, output: [beat], exit: 2}»}
   - {run: app@2, expect‹›: {quorate: true, exit: {app@2: running}}»}
 """

@@ -113,6 +113,15 @@ def test_a_search_fails_for_a_crash_in_the_written_steps(call, daemon):
     assert done.returncode == 1 and "fails without any injected fault" in done.stderr and "#0 resign" in done.stderr
 
 
+@pytest.mark.parametrize("role, status", [("serving", 0), ("never printed", 1)])
+def test_a_search_accepts_a_property_that_only_its_faults_test(call, daemon, role, status):
+    written = scenario(str(daemon), steps=[{"start": "all"}, {"wait": "20s"}], programs={"app": {"node": "all", "boot": True, "run": str(daemon)}},
+                       needs_quorum={"program": "app", "from": role, "until": "suspended", "within": "2s"})
+    assert "FAILED [cannot-fail]" in call([written], "run").stderr
+    done = call([written], "swarm", "--runs=2")
+    assert (done.returncode, "[cannot-fail]" in done.stderr) == (status, status), done.stdout + done.stderr
+
+
 def test_shrink_keeps_a_crash(call, daemon, program, tmp_path):
     assert call([scenario(f"{daemon} a")], "shrink", "-o", "small.yaml").returncode == 0
     done = votesim(program, "run", "--programs", "small.yaml", cwd=tmp_path)

@@ -60,6 +60,7 @@ PLUGIN = """int plugin(int count)
 }
 """
 CRASH = """scenario: a service loses power
+tags: [program-killed]  # its child, too
 cluster: {nodes: 2}
 programs:
   lost: {node: 1, run: ./service}

@@ -187,9 +187,9 @@ with_other_protocol = pytest.mark.parametrize("faulty", [OTHER_PROTOCOL], ids=["
 @pytest.mark.parametrize("fault", ["version 4", "unknown prefix"])
 def test_packets_that_cannot_be_decoded_are_a_warning_that_names_the_rules(run, faulty, fault):
     done, result = run(ON_KNET, faulty(fault), "--record", "r")
-    assert done.returncode == 0 and done.stdout.count("warning [undecoded-packets]") == 1, done.stdout + done.stderr
-    assert all(rule in done.stdout for rule in ("ring-in-time", "leave-at-once", "ring-has-cause", "no-storm"))
-    assert run(None, "--strict", "r")[0].returncode == 1
+    assert done.returncode == 1 and done.stderr.count("FAILED [undecoded-packets]") == 1, done.stdout + done.stderr
+    assert all(rule in done.stderr for rule in ("ring-in-time", "leave-at-once", "ring-has-cause", "no-storm"))
+    assert run(None, "r")[0].returncode == 1
 
 
 @with_other_protocol

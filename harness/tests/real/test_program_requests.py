@@ -35,7 +35,7 @@ def test_a_request_of_a_program_passes_strict(program, tmp_path, node, command, 
 def test_expected_votes_that_a_program_lowers_are_the_hazard_of_an_administrator(program, tmp_path):
     text = TOGETHER + "  - partition: [[1, 2], [3]]\n  - run: {node: 3, command: corosync-quorumtool -e 1}\n"
     done = run(program, tmp_path, text, "--real", "--programs")
-    assert done.returncode == 0 and "H9" in done.stdout + done.stderr, done.stdout + done.stderr
+    assert done.returncode == 1 and "FAILED H9" in done.stderr, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("option", ["-H", "-k 3"])

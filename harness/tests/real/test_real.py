@@ -179,12 +179,13 @@ __attribute__((constructor)) static void begin(void)
 def test_the_whole_cluster_is_checked(run):
     """Two quorate partitions are a hazard, as with simulated nodes, and a failure if the scenario forbids them."""
     text = "scenario: two\ncluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n"
-    assert "node 1, with members 1, and node 2, with members 2, are both quorate (hazard H3" in " ".join(run(text).split())
+    assert "node 1, with members 1, and node 2, with members 2, are both quorate (hazard H3" in " ".join(run(text, status=1).split())
+    assert "HAZARD H3" in run(text + "tags: [H3]\n")
     assert "FAILED two" in run(text + "    expect: {split_brain: false}\n", status=1)
 
 
 def test_a_node_taken_off_the_nodelist_stays_on_its_ring(run):
-    text = "scenario: off\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - reload: {nodes: 2}\n" \
+    text = "scenario: off\ntags: [H9]\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - reload: {nodes: 2}\n" \
            "    expect: {members: {1: [1, 2], 3: [1, 2, 3]}}\n"
     assert "all passed" in run(text)
 

@@ -77,7 +77,7 @@ def test_a_scenario_for_3_1_7_does_not_see_the_new_notification(run, build):
   - trackstart: {node: 2, client: auto, context: 7, flags: [CHANGES_ONLY]}
   - trackstart: {node: 2, client: manual, context: 8, flags: [CHANGES_ONLY], dispatch: manual}
   - {qdevice_unregister: {client: disk, name: disk}, expect: {callbacks: {auto: []}}}
-  - trackstart: {client: manual, context: 8, flags: [CURRENT]}
+  - {trackstart: {client: manual, context: 8, flags: [CURRENT]}, expect: {reply: EXIST}}
   - {dispatch: {client: manual, type: ONE}, expect: {reply: {dispatched: 1}, callbacks: {manual: [nodelist]}}}
 """, f"--real={build}")
     assert done.returncode == 0, done.stderr

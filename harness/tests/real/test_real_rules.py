@@ -364,7 +364,7 @@ def test_expected_votes_that_a_joining_node_ignores_are_a_known_defect(program, 
 
 def test_a_node_may_need_several_rounds_to_leave_its_ring_on_uneven_paths(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1s, knet_ping_interval: 100ms, knet_ping_timeout: 500ms}\n"
-            "steps:\n  - start: {nodes: all, together: true}\n  - link: {from: 3, to: 2, up: false}\n  - wait: 30s\n")
+            "steps:\n  - start: {nodes: all, together: true}\n  - link: {from: 3, to: 2, up: false}\n  - wait: 30s\ntags: [outdated-ring]\n")
     done = run(program, tmp_path, text, "--real")
     assert done.returncode == 0, done.stderr
 
@@ -453,7 +453,7 @@ def test_a_reload_that_tracked_expected_votes_ignore_is_a_known_defect(program, 
     nodes = ", ".join(f"{{nodeid: {node}, quorum_votes: {votes}}}" for node, votes in ((1, 4), (2, 3), (3, 2), (4, 2)))
     text = (f"scenario: s\ncluster: {{nodes: [{nodes}], quorum: {{expected_votes_tracking: 1}}}}\nsteps:\n  - start: {{nodes: all, together: true}}\n"
             "  - reload: {quorum: {expected_votes_tracking: 1}, nodes: [1, 2, 3, 4]}\n  - restart: [3, 4]\n  - stop: [1, 2]\n  - start: 1\n")
-    assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", "votes-disagreement")] == [1, 0]
+    assert [run(program, tmp_path, text + "tags: [H10]\n", "--real", "--known", one).returncode for one in ("cpg-ghost", "votes-disagreement")] == [1, 0]
 
 
 def test_a_cipher_without_a_hash_gets_one(program, tmp_path):
@@ -481,6 +481,7 @@ def test_a_reload_that_moves_votes_is_not_blamed_on_the_tie_breaker(program, tmp
     text = ("scenario: s\ncluster:\n  nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]\n"
             "  quorum: {auto_tie_breaker: 1, expected_votes_tracking: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
             "  - reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 0}]}\n")
+    text += "tags: [H10, setting]\n"
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("atb-two-tie-breakers", "votes-disagreement")] == [1, 0]
 
 

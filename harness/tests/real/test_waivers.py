@@ -44,7 +44,8 @@ def run(program, tmp_path):
 
 
 def rules(result, kind):
-    return {verdict.get("rule") for verdict in result["verdicts"] if verdict["kind"] == kind}
+    """A waived violation has the kind "warning" here, although it fails the run."""
+    return {verdict.get("rule") for verdict in result["verdicts"] if ("warning" if "warning" in verdict else verdict["kind"]) == kind}
 
 
 def as_version(version):
@@ -53,11 +54,11 @@ def as_version(version):
             lambda line: f"Corosync Cluster Engine {version} starting up".rjust(len(line[0])))
 
 
-def test_a_waived_violation_is_a_warning_and_fails_strict(run):
+def test_a_waived_violation_is_a_warning_that_fails_the_run(run):
     done, result = run(HEARTBEATS)
-    assert done.returncode == 0 and rules(result, "warning") == {"ring-has-cause"} and result["waived"]["program-ran"] >= 1
-    assert "[waived-violation]" in done.stdout and "add the tag program-ran" in " ".join(done.stdout.split())
-    assert run(None, "--strict")[0].returncode == 1
+    assert done.returncode == 1 and rules(result, "warning") == {"ring-has-cause"} and result["waived"]["program-ran"] >= 1
+    assert "[waived-violation]" in done.stderr and "add the tag program-ran" in " ".join(done.stderr.split())
+    assert run(None, "--known=waived-violation")[0].returncode == 0
 
 
 def test_the_id_of_a_waiver_as_a_tag_accepts_it_and_it_is_still_counted(run):
@@ -71,10 +72,10 @@ def test_rules_are_still_checked_after_a_program(run):
     assert rules(run(edits=[(r"^setting 2000", "setting 1900")])[1], "warning") == {"settings-in-force"}
 
 
-def test_a_program_that_changes_votes_gets_a_warning_and_no_failure(run):
+def test_a_program_that_changes_votes_gets_a_warning_and_violates_no_rule(run):
     need("/usr/sbin/corosync-quorumtool", "corosync")
     done, result = run(HEAD + "  - {run: {node: 1, command: corosync-quorumtool -v 2 -n 1}, expect: {exit: 0}}\n")
-    assert done.returncode == 0 and rules(result, "warning") == {"votes", "expected-votes"}
+    assert done.returncode == 1 and rules(result, "warning") == {"votes", "expected-votes"} and not rules(result, "breach")
 
 
 @pytest.mark.parametrize("steps, waiver", [

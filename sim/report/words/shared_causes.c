@@ -55,7 +55,7 @@ struct shared_cause *shared_causes_find(struct shared_causes *causes, uint32_t r
 	uint64_t identity;
 
 	/* A verdict with an id is one of probe, which merges its findings by itself. */
-	if (!verdict_fails(verdict) || *verdict->id || !(verdict->warning || is_end_of_program(verdict)))
+	if (!verdict_fails(verdict) || *verdict->id || !(verdict_was_warning(verdict) || is_end_of_program(verdict)))
 		return NULL;
 	identity = cause_identity(result, verdict);
 	for (uint32_t i = 0; i < causes->count; i++)

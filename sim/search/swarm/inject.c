@@ -13,6 +13,7 @@
 #include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"
+#include "sim/search/swarm/untested_claims.h"
 #include "sim/stage/collect.h"
 
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
@@ -306,6 +307,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 	observer = run_left(result, &watcher);
 	target->baseline = observer ? observer->recorded : (struct inject_baseline){0};
 	target->has_machine_faults = !result->limits && !result->may_differ;
+	untested_claims_try(target, result);
 }
 
 void inject_baseline_free(struct inject_baseline *baseline)

@@ -241,18 +241,31 @@ static void blame_failed_program(struct run_result *result)
 	}
 }
 
-/* A split brain that fails an expectation is one failure, although it is also a hazard that nothing declares. */
-static void blame_split_brain(struct run_result *result)
+/* An undeclared hazard is one failure, even if it shows at several nodes, or if an expectation forbids it too. */
+static bool reports_hazard(const struct verdict *other, const struct verdict *hazard)
+{
+	if (hazard->rule == RULE_I1 && other->expectation == EXPECTED_SPLIT_BRAIN && other->step == hazard->step)
+		return true;
+	return other < hazard && hazard->hazard && other->hazard == hazard->hazard && verdict_fails(other);
+}
+
+static void blame_hazards(struct run_result *result)
 {
 	struct verdict *const end = result->verdicts + result->verdict_count;
 
 	for (struct verdict *hazard = result->verdicts; hazard < end; hazard++) {
-		if (hazard->reported_kind != VERDICT_HAZARD || hazard->rule != RULE_I1 || !verdict_fails(hazard))
+		if (hazard->reported_kind != VERDICT_HAZARD || !verdict_fails(hazard))
 			continue;
-		for (const struct verdict *each = result->verdicts; each < end && !hazard->cause_plus_one; each++)
-			if (each->expectation == EXPECTED_SPLIT_BRAIN && each->step == hazard->step)
-				hazard->cause_plus_one = (uint32_t)(each - result->verdicts) + 1;
+		for (const struct verdict *other = result->verdicts; other < end && !hazard->cause_plus_one; other++)
+			if (reports_hazard(other, hazard))
+				hazard->cause_plus_one = (uint32_t)(other - result->verdicts) + 1;
 	}
+}
+
+void failures_link_to_causes(struct run_result *result)
+{
+	blame_failed_program(result);
+	blame_hazards(result);
 }
 
 void finding_ids_assign(struct run_result *result)
@@ -260,8 +273,7 @@ void finding_ids_assign(struct run_result *result)
 	if (result->scenario->is_open)
 		return;
 	if (!scenario_is_from_probe(result->scenario)) {
-		blame_failed_program(result);
-		blame_split_brain(result);
+		failures_link_to_causes(result);
 		return;
 	}
 	for (uint32_t i = 0; i < result->verdict_count; i++) {

@@ -31,5 +31,7 @@ bool verdict_is_callback_deadlock(const struct run_result *result, const struct 
 uint32_t situation_number(const char *name);
 /* Is it the id of a warning, or needs_quorum? Like a rule's, it covers each finding of its kind. */
 bool finding_id_is_whole_kind(const char *id);
+/* Outside probe: marks the failed warnings and hazards that only repeat another failure, or follow from it. */
+void failures_link_to_causes(struct run_result *result);
 
 #endif

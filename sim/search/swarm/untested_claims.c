@@ -1,0 +1,61 @@
+#include "sim/search/swarm/untested_claims.h"
+
+#include "sim/stage/result_counts.h"
+
+/* The same plans for every seed and shard, so that all parts of a campaign agree. */
+#define TRIAL_SEED 0u
+#define TRIALS_MAX 24u
+
+/* A claim about the whole run belongs to no step. */
+static bool is_untested_claim(const struct verdict *verdict)
+{
+	return verdict->warning == WARNING_CANNOT_FAIL && verdict->step == UINT32_MAX;
+}
+
+static bool fails_only_by_untested_claims(const struct run_result *result)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		count += verdict_fails(&result->verdicts[i]) && is_untested_claim(&result->verdicts[i]);
+	return count && count == result->failures;
+}
+
+static bool has_tested(const struct run_result *trial, struct position claim)
+{
+	for (const struct verdict *each = trial->verdicts; each < trial->verdicts + trial->verdict_count; each++)
+		if (each->warning == WARNING_CANNOT_FAIL && each->at.line == claim.line &&
+		    each->at.column == claim.column)
+			return false;
+	return !trial->stuck;
+}
+
+static void try_plan(const struct inject_target *target, uint32_t number, struct run_result *baseline)
+{
+	const struct run_name name = run_name_random(number);
+	struct run_options options = target->options;
+	struct inject_scenario built;
+	struct inject_plan plan;
+	struct run_result trial;
+
+	options.is_search = true;
+	inject_draw(target, TRIAL_SEED, &name, &plan);
+	inject_scenario_build(target->scenario, &target->baseline, &plan, &built);
+	run_scenario(&built.scenario, &options, &trial);
+	for (struct verdict *each = baseline->verdicts; each < baseline->verdicts + baseline->verdict_count; each++)
+		if (verdict_fails(each) && has_tested(&trial, each->at))
+			run_result_accept(baseline, each, ACCEPTED_WITH_CAUSE);
+	run_result_free(&trial);
+	inject_scenario_free(&built);
+}
+
+void untested_claims_try(const struct inject_target *target, struct run_result *baseline)
+{
+	const atomic_int *stop = target->options.stop;
+
+	if (!inject_is_possible(target->scenario))
+		return;
+	for (uint32_t i = 0; i < TRIALS_MAX && fails_only_by_untested_claims(baseline) && !(stop && atomic_load(stop));
+	     i++)
+		try_plan(target, i, baseline);
+}
