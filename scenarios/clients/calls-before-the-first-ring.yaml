@@ -33,7 +33,7 @@ steps:
 ---
 scenario: clients-start-over-at-a-daemon-that-is-not-ready
 description: A client calls a restarted daemon before its first ring, and the daemon crashes again. The call returns CS_ERR_LIBRARY, not CS_ERR_BAD_HANDLE; the next call waits for a daemon again.
-tags: [clients]
+tags: [clients, refused-call]
 cluster:
   nodes: 2
 steps:

@@ -279,7 +279,7 @@ OPTION(CAMPAIGN_RUNS, "runs", 0, NUMBER("N", 1, 1000000000000), 3, CAMPAIGN, "st
 OPTION(CAMPAIGN_FOR, "for", 0, TEXT("TIME"), 3, CAMPAIGN,
 	"stop after this time, such as 8h or 30m; a resumed campaign runs for the remainder")
 OPTION(SCHEDULER, "scheduler", 0, TEXT("ADDRESS"), 3, CAMPAIGN,
-	"run on the workers of this Dask scheduler (tcp://HOST:8786) instead of this host")
+	"run on the workers of this Dask scheduler (tls://HOST:8786) instead of this host")
 OPTION(CAMPAIGN_FOLDER, "output", 'o', TEXT("DIR"), 3, CAMPAIGN,
 	"directory for the results and the report (default: campaign)")
 OPTION(CAMPAIGN_JOBS, "jobs", 'j', THREADS, 3, CAMPAIGN, "number of parallel runs on this host (default: all cores)")

@@ -29,7 +29,8 @@ def script(path, text: str) -> None:
 
 
 def with_program(command: str, steps: str = "  - run: service\n  - wait: 3s\n") -> str:
-    return f"scenario: s\ncluster: {{nodes: 2}}\nprograms:\n  service: {{node: 2, run: {json.dumps(command)}}}\nsteps:\n  - start: all\n{steps}"
+    return (f"scenario: s\ntags: [program-running]\ncluster: {{nodes: 2}}\nprograms:\n  service: {{node: 2, run: {json.dumps(command)}}}\n"
+            f"steps:\n  - start: all\n{steps}")
 
 
 def assert_one_line_error(done, words: str) -> None:

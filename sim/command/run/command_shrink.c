@@ -143,7 +143,7 @@ static void put_shrunk(const void *ctx, FILE *to)
 	story_write(&shrunk->set.scenarios[0], &shrunk->found, to);
 }
 
-/* It replaces what an earlier shrink wrote, but no other scenario: `shrink -o *.yaml` is a slip. */
+/* It replaces an earlier shrink of the same finding, but no other scenario: `shrink -o *.yaml` is a slip. */
 static int write_file(const struct shrink_command *command, const char *text)
 {
 	const char *path = command->output, *refusal;
@@ -154,8 +154,8 @@ static int write_file(const struct shrink_command *command, const char *text)
 	if (refusal)
 		return usage_error("--output %s", refusal);
 	if (!command->force && file_content_of(path) == CONTENT_SCENARIO && finding_file_would_lose(path, text))
-		return usage_error("--output would overwrite %s, a scenario that shrink did not write or that was "
-				   "edited: name another file, or add --force",
+		return usage_error("--output would overwrite %s, which has another finding, was edited, or was not "
+				   "written by shrink: name another file, or add --force",
 				   path);
 	return finding_file_write(path, text);
 }
