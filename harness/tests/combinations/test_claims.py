@@ -61,7 +61,7 @@ def arguments_of(command, claim, backend):
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
     if name == "probe":
-        options = chosen
+        options = []
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
         words = [word.replace(CHANGED, claim.needs) for word in words]
     if name == "explore":
@@ -109,7 +109,7 @@ def outcome_of(call, claim, backend, mode):
         for name, (suffix, read) in outputs.FORMATS.items():
             assert read((directory / f"out/{name}{suffix}").read_text()).fails, f"{claim.name}: --{name} passes"
     if done.returncode == 0:
-        return FAILS if mode == "replay" and re.search("(?m)^  expected ", done.stdout) else PASSES, done.stdout + done.stderr
+        return FAILS if mode == "replay" and re.search("(?m)^(  expected |the run ended early)", done.stdout) else PASSES, done.stdout + done.stderr
     return REFUSED if done.returncode == 2 else PASSES if done.args[1] == "shrink" else FAILS, done.stdout + done.stderr
 
 
@@ -124,8 +124,8 @@ def applies(claim, backend, mode):
     if claim.needs in SLOW:
         return backend == "built-in" and mode in SLOW_MODES
     return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
-                "real-core": mode in ("exec", "run-recording"),
-                "real": mode in ("session", "swarm-against") or mode.startswith("explore-")}[backend]
+                "real-core": mode in ("exec", "run-recording", "probe"),
+                "real": mode in ("session", "swarm-against", "probe") or mode.startswith("explore-")}[backend]
 
 
 def cases_of(claim, backend):
