@@ -26,8 +26,7 @@ static void run_for(unsigned int seconds)
 
 static void manages_resources_only_with_quorum(void **state)
 {
-	struct votesim *sim =
-		votesim_open("{cluster: {nodes: [alpha, beta, gamma]}, steps: [start: all]}");
+	struct votesim *sim = votesim_open("{cluster: {nodes: [alpha, beta, gamma]}, steps: [start: all]}");
 
 	(void)state;
 	assert_true(controller_start());

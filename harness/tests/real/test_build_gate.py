@@ -196,7 +196,8 @@ def test_a_hazard_that_is_much_rarer_or_more_frequent_has_both_counts(run, direc
     lowered = "  - setexpected: {node: 4, expected_votes: 2}\n"
     (directory / "tied.yaml").write_text(CLUSTER + EVEN_SPLIT + lowered)
     (directory / "alone.yaml").write_text(CLUSTER + "  - isolate: 4\n" + lowered.replace("2}", "1}"))
-    files = ["--known=reference-model", "--known=I3", "--known=H9", "alone.yaml", *(shutil.copy(directory / "tied.yaml", directory / f"tied{i}.yaml") for i in range(3))]
+    files = ["--known=reference-model", "--known=I3", "--known=H9", "alone.yaml",
+             *(shutil.copy(directory / "tied.yaml", directory / f"tied{i}.yaml") for i in range(3))]
     for builds, words in (((COROSYNC, fixed), r"rarer finding: hazard H9 .*\n.*: 4 with the base build, 1 with the changed one"),
                           ((fixed, COROSYNC), r"more frequent finding: hazard H9 .*\n.*: 1 with the base build, 4 with the changed one")):
         done = run("run", f"--real-core={builds[0]}", f"--against={builds[1]}", *files)

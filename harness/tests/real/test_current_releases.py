@@ -81,7 +81,7 @@ def violated(result):
     pytest.param([""], 750, marks=pytest.mark.full("time")),
 ])
 def test_the_library_passes_on_its_votequorum(run, tree, release, directories, runs):
-    done, result = run(f"--real-core={tree}", *(f"scenarios/{name}" for name in directories))
+    done, result = run(f"--real-core={tree}", *["--skip-tag=programs"] * (directories == [""]), *(f"scenarios/{name}" for name in directories))
     assert done.returncode == 0 and len(result["runs"]) > runs, done.stderr
     assert result["core"]["version"] == release.version, "a new release: run `make clean`, then update releases.py and platforms.md"
 

@@ -8,7 +8,7 @@ import tarfile
 
 import pytest
 
-from harness.support import ROOT, votesim
+from harness.support import ROOT, WITH_PROGRAMS, votesim
 
 
 def record(path, entries):
@@ -63,6 +63,7 @@ def figures(directory):
 @pytest.mark.needs("time")
 def test_four_shards_give_the_figures_of_one_run_in_any_order(program, add, tmp_path, pattern):
     files = [path for path in sorted(glob.glob(f"{ROOT}/scenarios/{pattern}")) if path.endswith(".yaml") or glob.glob(f"{path}*.yaml")]
+    files = [path for path in files if not path.endswith(WITH_PROGRAMS)]
     for name, part in {"whole": files, **{str(i): files[i::4] for i in range(4)}}.items():
         assert votesim(program, "run", "-q", f"--coverage={tmp_path / name}", *part).returncode == 0
     add(*"0123")

@@ -352,7 +352,8 @@ def test_the_page_in_a_browser(program, folder, page):
     if not os.path.exists("/usr/bin/chromium"):
         missing("chromium", "chromium")
     assert votesim(program, "run", "--only", "partition-384-nodes", "--report", "big", f"{ROOT}/scenarios/partitions/big-clusters.yaml", cwd=folder).returncode == 0
-    assert votesim(program, "run", "-j", "2", "--report", "library", "splits", "trial", f"{ROOT}/scenarios/", cwd=folder).returncode == 1
+    assert votesim(program, "run", "-j", "2", "--report", "library", "--skip-tag", "programs", "splits", "trial", f"{ROOT}/scenarios/",
+                   cwd=folder).returncode == 1
     assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage #1", "--skip-tag", "programs", "scenarios",
                    cwd=ROOT).returncode == 0
     for name in ("split-brain", "rolling-restart", "lost-server", "halves"):
@@ -362,7 +363,8 @@ def test_the_page_in_a_browser(program, folder, page):
     with open(folder / "splits" / "first.yaml", encoding="utf-8") as file:
         assert votesim(program, "run", "--report", "piped", "-", cwd=folder, stdin=file).returncode == 1
     assert votesim(program, "run", "--report", "two", "trial", "calm", cwd=folder).returncode == 1
-    assert votesim(program, "run", "--report", "programs", f"{ROOT}/harness/tests/data/recordings/runs-twice.recording", cwd=folder).returncode == 0
+    assert votesim(program, "run", "--report", "programs", "--known", "H3", f"{ROOT}/harness/tests/data/recordings/runs-twice.recording",
+                   cwd=folder).returncode == 0
     (folder / "joining.yaml").write_text(JOINING)
     assert votesim(program, "run", "--report", "joining", "joining.yaml", cwd=folder).returncode == 1
     (folder / "wide.yaml").write_text(WIDE)

@@ -104,7 +104,7 @@ test("a green report lists what was checked, what was left out, the coverage, an
   await open(page, "green");
   await expect(page.locator(".evidence section")).toHaveText([
     /^Checked\d+ runs[\d,]+ expectations/,
-    /^Left out\d+ runs not run: it starts real programs/,
+    /^Left out\d+ runs not run: it has a tag that --skip-tag leaves out/,
     /^Coverage.*flags100\.0 %43 of 43/,
   ]);
   await expect(page.locator(".run").nth(8).locator(".thumbnail")).toBeInViewport();

@@ -106,9 +106,9 @@ struct outcome_reason {   /* the last explanation that a node's scheduler logged
 /* One fault sequence with one seed. */
 struct outcome_run {
 	uint64_t seed;
-	const char *error;        /* why the run did not finish; NULL if it did */
-	bool not_executed;        /* the error lies with votesim or the host, not with the cluster */
-	const char *conf_warning; /* a complaint of corosync or corosync-qdevice about corosync.conf, or NULL */
+	const char *error;          /* why the run did not finish; NULL if it did */
+	bool not_executed;          /* the error lies with votesim or the host, not with the cluster */
+	const char *conf_warning;   /* a complaint of corosync or corosync-qdevice about corosync.conf, or NULL */
 	uint32_t warnings, hazards; /* a bit for each enum warning_kind, and for each number of a hazard */
 	uint64_t end_ns;
 	uint64_t *event_ns;        /* when each event of the sequence occurred */

@@ -253,7 +253,8 @@ int refuse_programs(const struct program_options *options, struct collection *co
 	}
 	collection->run_count = kept;
 	if (kept < total && !collection->skips_are_known)
-		fprintf(stderr, "votesim: skipped %u run%s with real programs: %s; or leave them out with --skip-tag\n",
+		fprintf(stderr,
+			"votesim: skipped %u run%s with real programs: %s; or leave them out with --skip-tag\n",
 			total - kept, total - kept == 1 ? "" : "s",
 			live_programs_left_out() ? live_programs_left_out() : "pass --programs to allow them");
 	return 0;

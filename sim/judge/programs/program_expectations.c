@@ -677,7 +677,8 @@ static void note_first_end(const struct judge *judge, uint32_t program)
 	const struct instance_record *record = instance_record(judge, program);
 
 	if (exec_failure_reason(record->first_status) && !is_exit_expected(judge, program)) {
-		if (program_of(judge, program)->held_end.status == record->first_status) /* the shell has passed it on */
+		if (program_of(judge, program)->held_end.status ==
+		    record->first_status) /* the shell has passed it on */
 			program_of(judge, program)->held_end.status = 0;
 		report_exec_failure(judge, program);
 	} else if (record->first_status && record->step_plus_one) {

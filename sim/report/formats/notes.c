@@ -116,7 +116,8 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 			verdict = end;
 		}
 		notes->all = grown_memory(notes->all, notes->count, &notes->capacity, sizeof *notes->all);
-		notes->all[notes->count] = (struct report_note){run, verdict, kind, rank[kind]++, notes->count, cause};
+		notes->all[notes->count] =
+			(struct report_note){run, verdict, kind, rank[kind]++, notes->count, cause};
 		notes->count++;
 	}
 }

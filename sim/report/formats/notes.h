@@ -25,8 +25,8 @@ struct report_note {
 	const struct run_result *run;
 	const struct verdict *verdict;
 	enum note_kind kind;
-	uint32_t rank;   /* number of earlier notes of the same run and kind */
-	uint32_t number; /* in the order of the runs */
+	uint32_t rank;                    /* number of earlier notes of the same run and kind */
+	uint32_t number;                  /* in the order of the runs */
 	const struct shared_cause *cause; /* NULL: it has none that other runs can share */
 };
 

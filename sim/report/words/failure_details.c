@@ -442,8 +442,9 @@ static char *consequences_text(const struct run_result *result, const struct ver
 const char *failure_fix(const struct run_result *result, const struct verdict *verdict)
 {
 	if (verdict_fails(verdict) && verdict->reported_kind == VERDICT_HAZARD)
-		return verdict->hazard ? "if the scenario is meant to show this hazard, add the hazard's id to its tags"
-				       : "if this is intended, expect it in this step";
+		return verdict->hazard
+			       ? "if the scenario is meant to show this hazard, add the hazard's id to its tags"
+			       : "if this is intended, expect it in this step";
 	if (!verdict_is_of_exact_list(result->scenario, verdict))
 		return "";
 	if (verdict->depends_on_seed)

@@ -42,7 +42,8 @@ static uint64_t cause_identity(const struct run_result *result, const struct ver
 	char *stack = verdict->programs[0] ? failure_stack(result, verdict) : NULL;
 
 	/* The last line before a crash varies, but its stack does not. */
-	identity = stack ? add_text(identity, stack) : add_message(add_message(identity, verdict->came), verdict->why);
+	identity =
+		stack ? add_text(identity, stack) : add_message(add_message(identity, verdict->came), verdict->why);
 	free(stack);
 	if (is_end_of_program(verdict))
 		return identity;

@@ -55,7 +55,7 @@ void untested_claims_try(const struct inject_target *target, struct run_result *
 
 	if (!inject_is_possible(target->scenario))
 		return;
-	for (uint32_t i = 0; i < TRIALS_MAX && fails_only_by_untested_claims(baseline) && !(stop && atomic_load(stop));
-	     i++)
+	for (uint32_t i = 0;
+	     i < TRIALS_MAX && fails_only_by_untested_claims(baseline) && !(stop && atomic_load(stop)); i++)
 		try_plan(target, i, baseline);
 }

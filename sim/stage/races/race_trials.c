@@ -200,7 +200,8 @@ struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race
 				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
 	uint64_t work[2] = {0}; /* by moves_window */
 
-	strict.policy.strictness = STRICTNESS_DEFAULT; /* hazards count, even if the run decides about its own later */
+	strict.policy.strictness =
+		STRICTNESS_DEFAULT; /* hazards count, even if the run decides about its own later */
 	trials->passing = trials->untried_step = trials->differing_step = UINT32_MAX;
 	trials->outcomes[trials->outcome_count++].marks = marks_without_races(setup->scenario);
 	for (; search.index < trials->outcome_count; search.index++) {

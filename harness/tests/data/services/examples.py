@@ -91,7 +91,8 @@ def on_virtual_nodes(program: str) -> Printed:
         starts = "".join(f"  - run: {name}\n" for name in names)
         steps = "".join(f"  - {step}\n  - wait: {SETTLE_S}s\n" for step, _ in STEPS)
         with open(f"{directory}/s.yaml", "w", encoding="utf-8") as file:
-            file.write(f"scenario: examples\ntags: [long-cut, program-running]\ncluster: {{nodes: 3}}\nprograms:\n{commands}steps:\n  - start: all\n{starts}{steps}")
+            file.write(f"scenario: examples\ntags: [long-cut, program-running]\ncluster: {{nodes: 3}}\n"
+                       f"programs:\n{commands}steps:\n  - start: all\n{starts}{steps}")
         done = votesim(program, "run", "--programs", "--trace", "-", f"{directory}/s.yaml")
     if done.returncode:
         raise ValueError(done.stdout + done.stderr)
