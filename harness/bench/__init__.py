@@ -189,13 +189,14 @@ def clients(nodes: int, count: int) -> str:
     """A scenario in which so many clients, ./poll, go through a split: 17 s of story with 3 nodes."""
     named = "".join(f"  c{i}: {{node: {i % nodes + 1}, run: [./poll]}}\n" for i in range(count))
     started = "".join(f"  - run: c{i}\n" for i in range(count))
-    return (f"scenario: clients-{count}\ntags: [program-running]\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
+    return (f"scenario: clients-{count}\ntags: [long-cut, program-running]\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
             f"  - partition: [{list(range(1, nodes // 2 + 2))}]\n  - wait: 3s\n  - heal: all\n  - wait: 3s\n")
 
 
 def pacemakers(nodes: int) -> str:
     """A scenario of more than two minutes: the node with the service is cut off, comes back, and the next one crashes."""
-    return (f"scenario: pacemaker-{nodes}\ncluster: {{nodes: {nodes}}}\npacemaker: {{cib: {ROOT}/scenarios/pacemaker/database.xml, fencing: votesim}}\n"
+    return (f"scenario: pacemaker-{nodes}\ntags: [long-cut]\ncluster: {{nodes: {nodes}}}\n"
+            f"pacemaker: {{cib: {ROOT}/scenarios/pacemaker/database.xml, fencing: votesim}}\n"
             f"steps:\n  - start: {{nodes: all, together: true}}\n    expect: {{resources: {{database: [1]}}}}\n"
             f"  - partition: [[1]]\n  - wait: 30s\n  - heal: all\n  - crash: 2\n  - wait: 30s\n")
 
