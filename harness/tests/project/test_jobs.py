@@ -156,7 +156,7 @@ def test_a_failure_on_both_cores_is_annotated_once(program, tmp_path, count):
 
 def test_annotations_of_one_core_name_only_that_core(tmp_path):
     """A warning is an error on the core that runs with --strict."""
-    (tmp_path / "a").write_text("::error file=s,line=1,title=s::warning w: expected no warning (--strict)%0Agot text%0Areproduce votesim\n")
+    (tmp_path / "a").write_text("::error file=s,line=1,title=s::w: expected the run is reproducible%0Agot text%0Areproduce votesim\n")
     (tmp_path / "b").write_text("::error file=s,line=2,title=s::other\n::warning file=s,line=1,title=s::warning w: text\n")
     done = subprocess.run(["awk", "-f", f"{ROOT}/reports/ci/action/annotations.awk", "core=A", "a", "core=B", "b"],
                           cwd=tmp_path, capture_output=True, text=True, check=True)
