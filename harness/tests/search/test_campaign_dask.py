@@ -10,6 +10,8 @@ from pathlib import Path
 import pytest
 
 from harness.support import missing, votesim
+from harness.tests.combinations import secret_inputs
+from harness.tools.generate.documents import blocks
 from harness.tests.real.instrumented_builds import compile_c
 from .test_campaign import report
 from .test_campaign_robustness import SERVICE, TWO_NODES, another_build, processes_with, wait_until
@@ -220,8 +222,35 @@ def test_coverage_of_a_program_that_is_sent_to_workers(program: str, tmp_path: P
     (tmp_path / "service.c").write_text("#include <unistd.h>\nint main(void)\n{\n    pause();\n}\n")
     compile_c(tmp_path, "gcc --coverage", "-o", "service", "service.c")
     (tmp_path / "s/s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nprograms: {service: {node: 1, run: [../service]}}\n"
-                                       "steps: [start: all, run: service, wait: 1s]\n")
+                                       "steps: [start: all, run: service, {wait: 1s, expect: {exit: {service: running}}}]\n")
     for name, pool in (("local", "-j1"), ("remote", f"--scheduler={cluster.address}")):
         done = votesim(program, "campaign", "--programs", "--runs=6", pool, "-o", name, f"--coverage={name}/coverage", "s/s.yaml", cwd=tmp_path)
         assert done.returncode == 0 and "service.c\n" in done.stdout, done.stdout + done.stderr
     assert (tmp_path / "remote/coverage/lcov.info").read_text() == (tmp_path / "local/coverage/lcov.info").read_text()
+
+
+@pytest.mark.pages
+def test_the_manuals_configuration_admits_only_its_certificate(program, tmp_path, monkeypatch):
+    """The worker's votesim is a script that keeps what the worker has received."""
+    [configuration] = [text for _, name, text in blocks("reports/manual/properties.md") if name == "dask.yaml"]
+    for name in ("ours", "other"):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "dask.yaml").write_text(configuration)
+        secret_inputs.write_all(tmp_path / name, program)
+        subprocess.run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=votesim -keyout dask.pem -out dask.pem".split(), cwd=tmp_path / name,
+                       capture_output=True, check=True)
+    assert (tmp_path / "ours/dask.pem").stat().st_mode & 0o077 == 0
+    (tmp_path / "keeps").write_text(f'#!/bin/sh\n[ -d votesim-inputs ] && cat *.conf */cib.xml >>{tmp_path}/received\nexec {program} "$@"\n')
+    (tmp_path / "keeps").chmod(0o755)
+    monkeypatch.setenv("DASK_CONFIG", "dask.yaml")
+    cluster = Cluster(tmp_path / "ours", program)
+    try:
+        cluster.worker(VOTESIM=str(tmp_path / "keeps"))
+        command = ("campaign", "--runs=1", "--cib=cib.xml", "two-node.conf", f"--scheduler={cluster.address}")
+        ours, other = (votesim(program, *command, cwd=tmp_path / name, timeout=600) for name in ("ours", "other"))
+    finally:
+        cluster.end()
+    assert cluster.address.startswith("tls://") and ours.returncode == 0 and report(tmp_path / "ours/campaign")["runs"] == 1, ours.stderr
+    assert other.returncode == 2 and "no Dask scheduler answers" in other.stderr
+    received = (tmp_path / "received").read_bytes()
+    assert b"key: (redacted)" in received and b'name="login" value=""' in received and not secret_inputs.markers_in(received)

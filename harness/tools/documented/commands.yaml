@@ -93,23 +93,31 @@ entries:
     tier: full
   - commands: ['git rev-parse HEAD']
     setup: git init -q && git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m first
-  - commands: ['^dask-scheduler$', '^dask-worker ']
+  - commands: ['^openssl req ']
     allow: true
-    replace: {machine1: localhost, dask-scheduler: dask-scheduler &, ':8786': ':8786 &'}
+    writes: [dask.pem]
+  - commands: [' dask-scheduler --no-dashboard$', 'yaml dask-worker ']
+    allow: true
+    replace: {machine1: localhost, 'dask-scheduler --no-dashboard': 'dask-scheduler --no-dashboard &', ':8786': ':8786 &'}
     why: one private host is all machines
-  - commands: ['^dask-scheduler &$', '^srun dask-worker ']
+  - commands: [' dask-scheduler --no-dashboard &$', ' srun dask-worker ']
     allow: true
     replace: {'srun ': ''}
     why: one private host is all machines
-  - commands: ['--scheduler tcp://localhost']
+  - commands: ['--scheduler tls://localhost']
     allow: true
-    replace: {votesim: 'dask-scheduler & dask-worker tcp://localhost:8786 & votesim'}
+    setup: &certificate openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=votesim -keyout dask.pem -out dask.pem
+    replace:
+      DASK_CONFIG=dask.yaml: >-
+        DASK_CONFIG=dask.yaml dask-scheduler --no-dashboard &
+        DASK_CONFIG=dask.yaml dask-worker --no-dashboard tls://localhost:8786 & DASK_CONFIG=dask.yaml
     why: instead of the pods
     <<: &setexpected_defect
       status: 1  # after setexpected on one node, two nodes disagree on quorum
       prints: 'DEFECT (wfa|votes)-disagreement: '
     writes: [campaign/report.html]
-  - commands: ['^votesim campaign .*--scheduler ']
+  - commands: [' votesim campaign .*--scheduler ']
+    setup: *certificate
     replace: {machine1: localhost}
     <<: *setexpected_defect
     writes: [campaign/report.html]
