@@ -26,6 +26,9 @@ COMMANDS = {
     "explore": "votesim explore --depth=8 --known=atb-two-tie-breakers tie-breaker.yaml",
     "report on 5 nodes": "votesim explore corosync.conf",
     "real daemons": "votesim run -q --real --seeds 1..3 split.yaml",
+    "programs": "votesim run -q --programs --seeds 1..40 lease.yaml",
+    "programs that log": "votesim run -q --programs logging.yaml",
+    "Pacemaker": f"votesim run -q --programs {shlex.quote(ROOT)}/scenarios/pacemaker/two-nodes.yaml",
     "probe": "votesim probe -q -- ./poll",
     "search of a program": "votesim swarm --programs --runs=65 --seed=1 --findings=findings lease.yaml",
 }
@@ -40,11 +43,19 @@ steps:
   - wait: 60s
   - {heal: all, expect: {quorate: true}}
 """
+LOGGING = """\
+scenario: logging
+cluster: {nodes: 3}
+programs:
+  app: {node: all, boot: true, run: [perl, -e, "open LOG, '>>/var/log/app.log'; select undef, undef, undef, 0.01 while syswrite LOG, qq(line\\n)"]}
+steps: [start: all, {wait: 60s, expect: {exit: {app: running}}}]
+"""
 LEASE = Path(ROOT, "harness/tests/data/properties/lease.c")
 
 
 def write_inputs(directory: Path) -> None:
-    for name, text in {"split.yaml": SPLIT, "tie-breaker.yaml": TIE_BREAKER, "corosync.conf": cluster_report.conf(5, "")}.items():
+    texts = {"split.yaml": SPLIT, "logging.yaml": LOGGING, "tie-breaker.yaml": TIE_BREAKER, "corosync.conf": cluster_report.conf(5, "")}
+    for name, text in texts.items():
         (directory / name).write_text(text, encoding="utf-8")
     shutil.copy(LEASE.with_suffix(".yaml"), directory)
     for source in (LEASE, Path(ROOT, "scenarios/programs/poll.c")):

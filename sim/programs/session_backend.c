@@ -13,7 +13,7 @@
 #include "sim/scenario/stepwise.h"
 
 /* What backend_open() prepares only if some step needs it. */
-enum machine_need { NEED_DISKS, NEED_SERVER, NEED_HEURISTICS, NEED_LINKS, NEED_INTERCEPTION };
+enum machine_need { NEED_DISKS, NEED_EACH_WRITE, NEED_SERVER, NEED_HEURISTICS, NEED_LINKS, NEED_INTERCEPTION };
 
 struct growing_backend {
 	struct backend *backend;
@@ -30,6 +30,7 @@ struct growing_backend {
 static uint32_t needs_of(const struct backend *backend, const struct scenario *scenario)
 {
 	uint32_t needs = (uint32_t)((backend->disks || scenario_has_disk_faults(scenario)) << NEED_DISKS |
+				    scenario_keeps_some_unsynced(scenario) << NEED_EACH_WRITE |
 				    scenario_has_server_programs(scenario) << NEED_SERVER);
 
 	for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++) {
@@ -48,6 +49,7 @@ static const char *find_lack(void *ctx, const struct scenario *scenario)
 {
 	static const char *const texts[] = {
 		[NEED_DISKS] = "disks that can fail",
+		[NEED_EACH_WRITE] = "disks that record each write",
 		[NEED_SERVER] = "a machine for the quorum server",
 		[NEED_HEURISTICS] = "heuristics that take time",
 		[NEED_LINKS] = "a network with single links",

@@ -30,6 +30,14 @@ static bool loses_unsynced(const struct scenario *scenario)
 	return scenario->unsynced > UNSYNCED_KEPT;
 }
 
+bool scenario_keeps_some_unsynced(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].unsynced == UNSYNCED_SOME)
+			return true;
+	return scenario->unsynced == UNSYNCED_SOME;
+}
+
 bool scenario_has_disk_faults(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)

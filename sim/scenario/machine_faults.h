@@ -84,6 +84,8 @@ enum unsynced unsynced_of(const struct scenario *scenario, const struct step *st
 bool step_loses_ring_id(const struct scenario *scenario, const struct step *step);
 /* Does it ask for the loss of unsynced changes by a key, or has it a `disk` step? */
 bool scenario_has_disk_faults(const struct scenario *scenario);
+/* Has it a power loss with `unsynced: some`? */
+bool scenario_keeps_some_unsynced(const struct scenario *scenario);
 /* For a recording: sets the keys that the scenario leaves to the defaults. */
 void scenario_pin_power_loss(struct scenario *scenario);
 /* After how long unflushed data expires; 0: never. */

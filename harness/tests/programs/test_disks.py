@@ -290,3 +290,12 @@ def test_a_file_that_was_open_before_the_fault_counts(program, tmp_path):
     write_scenario(tmp_path, steps, programs={"writer": {"node": 1, "run": ["perl", "-e", "open F, '>data'; while (1) { syswrite F, 'x'; sleep 1 }"]}})
     done = votesim(program, "run", "--programs", "--share", ".", "--strict", "s.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "such as 'data'" in done.stderr
+
+
+@pytest.mark.parametrize("opens", ["exec 3>> f", "exec 3> f; sync"])
+@pytest.mark.parametrize("between, left", [("sync f", "1 2 3"), ("sleep 41", "1 2 3"), ("sleep 41; echo 4 >&3; echo 5 >&3; sleep 41", "1 2 3 4 5"),
+                                           ("sync f; truncate -s 2 f; sync f", "1"), ("sleep 30", "")])
+def test_a_loss_ends_at_the_last_flush_among_many_appends(program, tmp_path, opens, between, left):
+    """Programs report only the first of several appends, so each flush and writeback must make them report again."""
+    script = f"cd /var/lib; : > f; sync; {opens}; for n in 1 2 3; do echo $n >&3; done; {between}; for n in 6 7 8; do echo $n >&3; done"
+    assert run(program, tmp_path, [command(script), *power_loss("lost"), command("echo left $(cat /var/lib/f)")]) == [f"left {left}".strip()]

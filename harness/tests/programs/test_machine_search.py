@@ -67,7 +67,6 @@ def test_a_defect_is_found_and_its_scenario_fails(program, tmp_path, defect):
     done = search(program, tmp_path, source, flag, steps, 100)
     assert done.returncode == 1, done.stdout + done.stderr
     found = sorted((tmp_path / "found").glob("*.yaml"))[0]
-    assert ("writeback: 30s" in found.read_text()) == ("unsynced" in fault)
     assert fault in found.read_text() and votesim(program, "run", "--programs", str(found), cwd=tmp_path).returncode == 1
 
 

@@ -41,7 +41,7 @@ def test_files_written_on_a_node_are_private_to_it(user):
 
 def test_the_disk_survives_a_crash_and_memory_does_not(user):
     directory, call = user
-    write = "for place in /etc /var/lib $HOME /tmp /run /dev/shm; do echo $place > $place/mine; done; rm /etc/issue; sed -i s/root/toor/ /etc/group"
+    write = "for place in /etc /var/lib $HOME /tmp /run /dev/shm; do echo $place > $place/mine; done; rm /etc/issue; sed -i s/root/toor/ /etc/group; sync"
     inspect = "cat /etc/mine /var/lib/mine $HOME/mine; ls /tmp/mine /run/mine /dev/shm/mine /etc/issue 2>/dev/null | wc -l; head -1 /etc/group"
     seen = ("/etc", "/var/lib", "/", "0", "toor")
     done = call("run", "--programs", write_scenario(directory, 2, run(1, write), "crash: [1]", "start: [1]", run(1, inspect, *seen),
@@ -50,12 +50,12 @@ def test_the_disk_survives_a_crash_and_memory_does_not(user):
 
 
 @pytest.mark.parametrize("place", ["/tmp", "/dev/shm", "/var/tmp"])
-def test_the_working_directory_is_shared_with_the_host(program, place):
+def test_a_shared_working_directory_is_that_of_the_host(program, place):
     directory = f"{place}/votesim machines-{uuid.uuid4().hex}"
     os.makedirs(f"{directory}/below")
     try:
         path = write_scenario(directory, 2, run(1, "echo one > below/one"), run(2, f"cat '{directory}/below/one'; echo two > '{directory}/two'", "one"))
-        done = votesim(program, "run", "--programs", path)
+        done = votesim(program, "run", "--programs", "--share", directory, path)
         assert done.returncode == 0, done.stderr
         with open(f"{directory}/below/one", encoding="utf-8") as one, open(f"{directory}/two", encoding="utf-8") as two:
             assert (one.read(), two.read()) == ("one\n", "two\n")
@@ -63,14 +63,15 @@ def test_the_working_directory_is_shared_with_the_host(program, place):
         shutil.rmtree(directory)
 
 
-def test_in_tmp_relative_paths_reach_the_host_and_absolute_ones_the_node(program):
+def test_with_exec_in_tmp_relative_paths_reach_the_host_and_absolute_ones_the_node(program):
     mark = f"votesim-{uuid.uuid4().hex}"
     path = write_scenario("/tmp", 2, run(1, f"echo one > {mark}; echo two > /tmp/{mark}.own; pwd", "/tmp"),
                           run(2, f"cat {mark}; ls /tmp/{mark}.own 2>/dev/null | wc -l", "one", "0"))
     own = f"/tmp/{mark}.yaml"
     os.rename(path, own)
     try:
-        done = votesim(program, "run", "--programs", own)
+        assert votesim(program, "run", "--programs", own).returncode == 1 and not os.path.exists(f"/tmp/{mark}")
+        done = votesim(program, "exec", own, "--node", "1", "--", "true")
         assert done.returncode == 0, done.stderr
         assert os.path.exists(f"/tmp/{mark}") and not os.path.exists(f"/tmp/{mark}.own")
     finally:
@@ -107,7 +108,7 @@ def test_files_stay_private_whatever_the_host_has_mounted(user, tmp_path, before
         pytest.skip("mounts are for root")
     directory, call = user
     write = ("for place in /etc /etc/corosync /var/lib /var/cache /var/log /var/mail /tmp; do echo mine > $place/mine; done; "
-             "cat /etc/issue /var/cache/* | wc -l; echo more >> /etc/hosts")
+             "cat /etc/issue /var/cache/* | wc -l; echo more >> /etc/hosts; sync")
     inspect = "ls /etc/mine /etc/corosync/mine /var/lib/mine /var/cache/mine /var/log/mine /var/mail/mine /tmp/mine | wc -l; tail -1 /etc/hosts"
     path = write_scenario(directory, 2, run(1, write), run(1, inspect, "7", "more"), "crash: [1]", "start: [1]", run(1, inspect, "6", "more"),
                           run(2, f"{inspect}; true", "0", "node2"))
@@ -286,7 +287,7 @@ def test_keep_saves_only_what_the_nodes_wrote(user):
     directory, call = user
     write = ("echo etc > /etc/mine; mkdir -p /var/lib/deep/empty; echo a > /var/lib/deep/a; echo x > /tmp/mine; echo shm > /dev/shm/s; echo run > /run/r; "
              "rm /etc/issue; echo > /etc/away; rm /etc/away; sed -i s/^root:/toor:/ /etc/group")
-    steps = (run(1, write), run(2, "echo lost > /tmp/y; echo two > /var/log/mine"), run(3, "cat /etc/passwd"), "crash: [2]")
+    steps = (run(1, write), run(2, "echo lost > /tmp/y; echo two > /var/log/mine; sync"), run(3, "cat /etc/passwd"), "crash: [2]")
     done = call("run", "--programs", "--keep", "new/kept", write_scenario(directory, 3, *steps))
     assert done.returncode == 0, done.stderr
     found = kept(f"{directory}/new/kept")
@@ -339,7 +340,7 @@ def test_an_unknown_user_is_reported_before_anything_starts(program, tmp_path):
                     f"  - run: {{node: 1, command: touch {tmp_path}/there}}\n")
     message = "this host has no user 'gamse': did you mean 'games'?\n"
     for command in (("run", "--programs"), ("swarm", "--programs")):
-        done = votesim(program, *command, str(path))
+        done = votesim(program, *command, f"--share={tmp_path}", str(path))
         assert (done.returncode, done.stdout, done.stderr) == (2, "", f"{path}:4:3: user: {message}")
     path.write_text(path.read_text().replace("gamse", "games"))
     done = votesim(program, "exec", str(path), "--node", "1", "--user", "gamse", "--", "id")

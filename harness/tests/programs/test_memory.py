@@ -65,7 +65,7 @@ def test_programs_and_files_share_one_limit_and_each_node_has_its_own(program, d
 
 def test_shared_directories_and_freed_memory_do_not_count(program, directory):
     steps = [command("dd if=/dev/zero of=big bs=1M count=80 status=none; rm big"), command("for i in 1 2 3; do ./hog large 40; done")]
-    assert run(program, directory, steps, cluster=SMALL["cluster"]) == ["40 all"] * 3
+    assert run(program, directory, steps, "--share", ".", cluster=SMALL["cluster"]) == ["40 all"] * 3
 
 
 def test_forked_processes_count_shared_pages_once(program, tmp_path):
@@ -227,7 +227,7 @@ def test_the_run_ends_before_its_container_is_out_of_memory(program, directory, 
 
 def test_df_shows_the_limit_and_what_files_have_left(program, tmp_path):
     df = command("echo $(df -m --output=size,avail /var/lib /tmp | tail -2)")
-    steps = [df, command("head -c 20M /dev/zero > /var/lib/f"), df, fill("/var/lib/g"), df, command("rm /var/lib/[fg]"), df]
+    steps = [df, command("head -c 20M /dev/zero > /var/lib/f"), df, fill("/var/lib/g"), df, command("rm /var/lib/[fg]; sleep 6"), df]
     empty, written, _, full, emptied = ([int(word) for word in line.split()] for line in run(program, tmp_path, steps, **SMALL))
     assert empty == emptied == [64, 56, 64, 56] and written == [64, 36, 64, 36] and full[1] <= 2
     assert run(program, tmp_path, [df]) == ["4096 3840 4096 3840"]

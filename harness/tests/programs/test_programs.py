@@ -59,11 +59,11 @@ def test_a_program_that_was_just_woken_does_not_count_as_blocked(program, tmp_pa
 def test_no_program_starts_without_the_programs_option(program, tmp_path):
     scenario = tmp_path / "writes.yaml"
     scenario.write_text(f"scenario: s\ncluster: {{nodes: 1}}\nsteps:\n  - start: all\n  - run: {{node: 1, command: touch {tmp_path}/there}}\n")
-    refused = votesim(program, "run", str(scenario))
+    refused = votesim(program, "run", f"--share={tmp_path}", str(scenario))
     assert (refused.returncode, refused.stdout) == (2, "")
     assert refused.stderr.startswith(f"{scenario}:5:10: this scenario starts programs on your machine")
     for command in ("check", "lint", "explore", "replay", "swarm"):
-        votesim(program, command, str(scenario))
+        votesim(program, command, *[f"--share={tmp_path}"] * (command not in ("check", "lint")), str(scenario))
     assert votesim(program, "fmt", "--check", str(scenario)).returncode in (0, 1)
     assert not (tmp_path / "there").exists()
     directory = votesim(program, "run", str(tmp_path))

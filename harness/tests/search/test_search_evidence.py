@@ -114,7 +114,7 @@ def test_swarm_with_real_daemons_does_not_ignore_the_number_of_nodes(program, tm
 @pytest.mark.parametrize("command", ["swarm", "explore", "shrink"])
 def test_real_daemons_do_not_allow_the_programs_of_a_scenario(program, tmp_path, command):
     (tmp_path / "s.yaml").write_text(with_program("touch marker"))
-    done = votesim(program, command, "--real", "s.yaml", cwd=tmp_path)
+    done = votesim(program, command, "--real", "--share=.", "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and "pass --programs to allow them" in done.stderr
     assert not (tmp_path / "marker").exists()
 

@@ -31,6 +31,7 @@ struct disks {
 	struct shared *shared;
 	struct disk_state *nodes;
 	int inotify_fd;
+	bool needs_each_write;
 };
 
 static bool can_write_back(const struct disks *disks, uint32_t node)
@@ -39,16 +40,30 @@ static bool can_write_back(const struct disks *disks, uint32_t node)
 	       !power_is_frozen(&disks->shared->power, node);
 }
 
+static void publish_shortcuts(struct disks *disks, uint32_t node)
+{
+	const struct node_disk *disk = &disks->nodes[node].disk;
+	struct disk_shortcuts *shortcuts = &disks->shared->disks.shortcuts[node];
+
+	node_disk_list_memory(disk, shortcuts->memory_mounts);
+	shortcuts->epoch = disks->needs_each_write ? 0 : 1 + disk->changes;
+	shortcuts->until_ns = disk->due_ns ? disk->due_ns : UINT64_MAX;
+}
+
 /* A slow disk finishes that much later. */
 static void write_back(struct disks *disks, uint32_t node)
 {
 	const struct disk_condition *condition = &disks->shared->disks.conditions[node];
 	struct node_disk *disk = &disks->nodes[node].disk;
+	const uint64_t committed = disk->journal.start;
 
 	disk->now_ns = atomic_load(&disks->shared->now_ns);
 	disk->is_failing = condition->error != 0;
 	if (can_write_back(disks, node) && disk->now_ns >= condition->flush_ns)
 		writeback_run(disk, disk->now_ns - condition->flush_ns);
+	if (disk->journal.start != committed && !disk->has_announced)
+		node_disk_sweep(disk);
+	publish_shortcuts(disks, node);
 }
 
 void disks_note_closes(struct disks *disks)
@@ -60,6 +75,7 @@ void disks_note_closes(struct disks *disks)
 		     i < disks->scenario->node_count && i < SHARED_NODES && event.mask & IN_CLOSE_WRITE; i++) {
 			write_back(disks, i);
 			writeback_note_close(&disks->nodes[i].disk, event.wd);
+			publish_shortcuts(disks, i);
 		}
 }
 
@@ -87,6 +103,7 @@ void disks_reclaim(struct disks *disks, uint32_t node)
 {
 	write_back(disks, node);
 	node_disk_reclaim(&disks->nodes[node].disk);
+	publish_shortcuts(disks, node);
 }
 
 static void serve(void *ctx)
@@ -108,6 +125,7 @@ static void serve(void *ctx)
 	disks_note_closes(disks);
 	write_back(disks, node);
 	shared->disks.answer = node_disk_serve(disk, &request, pid, disks->machines[node].init_pid);
+	publish_shortcuts(disks, node);
 	missed_faults_note(&disks->nodes[node].missed, &shared->disks.conditions[node], &request, pid,
 			   shared->disks.answer);
 	if (!disk->error)
@@ -127,7 +145,8 @@ struct disks *disks_open(const struct scenario *scenario, struct engine *engine,
 	rlim_t share;
 
 	*disks = (struct disks){scenario, machines, turns_shared_state(engine),
-				allocate(scenario->node_count, sizeof *disks->nodes), -1};
+				allocate(scenario->node_count, sizeof *disks->nodes), -1,
+				scenario_keeps_some_unsynced(scenario)};
 	(void)getrlimit(RLIMIT_NOFILE, &descriptors);
 	share = descriptors.rlim_cur / 2 / scenario->node_count;
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
@@ -230,6 +249,8 @@ bool disks_lose_power(struct disks *disks, uint32_t node, char **line)
 					   strerror(errno));
 	}
 	node_disk_forget(&state->disk);
+	if (node < SHARED_NODES) /* the next boot may give the ids of its mounts to others */
+		publish_shortcuts(disks, node);
 	if (!lost)
 		return !*line;
 	free(lost);

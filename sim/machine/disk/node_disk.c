@@ -19,7 +19,7 @@
 
 struct known_mount {
 	unsigned long id;
-	bool is_disk;
+	bool is_disk, is_memory;
 };
 
 struct sparse_file {
@@ -77,6 +77,7 @@ static bool classify_mount(pid_t pid, uint32_t node, struct known_mount *mount)
 	while (table && !is_found && getline(&line, &size, table) > 0)
 		is_found = strtoul(line, NULL, 10) == mount->id;
 	mount->is_disk = is_found && node_mount_is_disk(node, line);
+	mount->is_memory = is_found && !mount->is_disk && node_mount_is_own(line);
 	free(line);
 	if (table)
 		(void)fclose(table);
@@ -96,6 +97,17 @@ static bool is_on_disk(const struct caller *caller, int fd)
 	disk->mounts = doubled(disk->mounts, disk->mount_count, sizeof *disk->mounts);
 	disk->mounts[disk->mount_count++] = mount;
 	return mount.is_disk;
+}
+
+void node_disk_list_memory(const struct node_disk *disk, uint32_t ids[DISK_MEMORY_MOUNTS])
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < disk->mount_count && count < DISK_MEMORY_MOUNTS; i++)
+		if (disk->mounts[i].is_memory)
+			ids[count++] = (uint32_t)disk->mounts[i].id;
+	if (count < DISK_MEMORY_MOUNTS)
+		ids[count] = 0;
 }
 
 /* ---- the table of files ---- */
@@ -238,7 +250,13 @@ static void close_files(struct node_disk *disk, bool spares_needed)
 		store_blocks(disk, file);
 		disk_file_close(file);
 	}
+	disk->changes += kept != disk->file_count;
 	disk->file_count = kept;
+}
+
+void node_disk_sweep(struct node_disk *disk)
+{
+	close_files(disk, true);
 }
 
 /* Linux too writes back when too much is dirty. */

@@ -26,6 +26,7 @@ struct node_disk { /* starts as zero, but for its first four members */
 	struct sparse_file *sparse_files; /* those that are not in `files`; they outlast a power loss */
 	size_t sparse_count;
 	bool was_written_back; /* because it had more than files_max unflushed files */
+	uint32_t changes;      /* counts all that makes the next append to a file matter: see struct disk_shortcuts */
 	int error;             /* the errno with which tracking has failed; 0: none */
 };
 
@@ -36,6 +37,10 @@ bool node_disk_serve(struct node_disk *disk, const struct disk_request *request,
  * description of the loss, which the caller frees; NULL: errno.
  */
 char *node_disk_lose(struct node_disk *disk, uint64_t *random);
+/* Closes the files that no power loss can change or bring back, which frees the space of removed ones. */
+void node_disk_sweep(struct node_disk *disk);
+/* Lists the node's own mounts that are known to be no part of its disk. */
+void node_disk_list_memory(const struct node_disk *disk, uint32_t ids[DISK_MEMORY_MOUNTS]);
 /* Everything is durable as it is. Releases the node's mounts. */
 void node_disk_forget(struct node_disk *disk);
 void node_disk_free(struct node_disk *disk);

@@ -43,6 +43,7 @@ static uint64_t write_data(struct node_disk *disk, struct disk_file *file, uint6
 {
 	const uint64_t position = disk_file_flush(file, offset, size, is_data_only);
 
+	disk->changes++;
 	if (size != DISK_WHOLE_FILE)
 		return position;
 	file->dirty_since_ns = 0;
@@ -53,6 +54,7 @@ static uint64_t write_data(struct node_disk *disk, struct disk_file *file, uint6
 
 void disk_append(struct node_disk *disk, struct metadata_change entry)
 {
+	disk->changes++;
 	entry.time_ns = disk->now_ns;
 	journal_append(&disk->journal, &entry);
 	schedule(disk, commit_due_ns(disk));
@@ -60,6 +62,7 @@ void disk_append(struct node_disk *disk, struct metadata_change entry)
 
 void disk_flush_file(struct node_disk *disk, struct disk_file *file, uint64_t offset, uint64_t size, uint32_t flags)
 {
+	disk->changes++;
 	if (flags & DISK_FAILS)
 		disk_file_fail_flush(file);
 	else if (file->is_regular)

@@ -159,6 +159,11 @@ bool node_mount_is_disk(uint32_t node, const char *line)
 	return path_is_within(root, "/disk") || path_is_within(root, "/apart/var/lib");
 }
 
+bool node_mount_is_own(const char *line)
+{
+	return strstr(line, " - overlay votesim ") || strstr(line, " - tmpfs votesim ");
+}
+
 /* Programs look for these files before they log. See log_address.h for where their messages go. */
 static bool create_log_sockets(uint32_t node)
 {

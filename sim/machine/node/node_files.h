@@ -67,5 +67,7 @@ void node_files_add_private(const char *directory);
 void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);
 /* Is this line of /proc/PID/mountinfo a mount of the node's disk, as opposed to its memory or the host's files? */
 bool node_mount_is_disk(uint32_t node, const char *line);
+/* Is it a mount of any of the stores? */
+bool node_mount_is_own(const char *line);
 
 #endif

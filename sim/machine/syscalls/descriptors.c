@@ -19,7 +19,7 @@
 
 static struct descriptor_info {
 	uint64_t device, inode;
-	uint32_t mark;
+	uint32_t mark, append_epoch;
 	uint8_t kind, place;
 	bool is_open, is_socket, lacks_nowait;
 } cache[CACHED_FDS];
@@ -134,6 +134,17 @@ void descriptor_set_place(long fd, enum descriptor_place place)
 {
 	if (is_cached(fd))
 		cache[fd].place = (uint8_t)place;
+}
+
+uint32_t descriptor_append_epoch(long fd)
+{
+	return is_cached(fd) ? cache[fd].append_epoch : 0;
+}
+
+void descriptor_set_append_epoch(long fd, uint32_t epoch)
+{
+	if (is_cached(fd))
+		cache[fd].append_epoch = epoch;
 }
 
 void forget_descriptor_places(void)

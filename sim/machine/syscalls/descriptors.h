@@ -42,6 +42,9 @@ bool descriptor_lacks_nowait(long fd);
 void descriptor_set_lacks_nowait(long fd);
 enum descriptor_place descriptor_place(long fd);
 void descriptor_set_place(long fd, enum descriptor_place place);
+/* The epoch of disk_protocol.h in which votesim has last learned of an append through it; 0: none. */
+uint32_t descriptor_append_epoch(long fd);
+void descriptor_set_append_epoch(long fd, uint32_t epoch);
 void forget_descriptor_places(void);
 
 bool is_ready(long fd, short events);

@@ -20,6 +20,8 @@
 #define NUMBER_OF_FCHMODAT2 452
 #define NUMBER_OF_SETXATTRAT 463
 #define NUMBER_OF_REMOVEXATTRAT 466
+#define MASK_OF_MOUNT_ID 0x1000u
+#define OFFSET_OF_MOUNT_ID 0x90u
 
 struct file_call {
 	syscall_handler *handler;
@@ -42,11 +44,35 @@ static const struct disk_condition *condition(void)
 	return &shared->disks.conditions[node];
 }
 
+static bool is_healthy(void)
+{
+	return disk_is_healthy(condition());
+}
+
+static bool is_in_memory(long fd)
+{
+	const uint32_t *mounts = shared->disks.shortcuts[node].memory_mounts;
+	struct statx status = {0};
+	uint64_t id;
+
+	if (fd < 0 || !*mounts || K(statx, fd, "", AT_EMPTY_PATH, MASK_OF_MOUNT_ID, &status) != 0 ||
+	    !(status.stx_mask & MASK_OF_MOUNT_ID))
+		return false;
+	memcpy(&id, (const char *)&status + OFFSET_OF_MOUNT_ID, sizeof id);
+	for (uint32_t i = 0; i < DISK_MEMORY_MOUNTS && mounts[i]; i++)
+		if (mounts[i] == id)
+			return true;
+	return false;
+}
+
 /* Returns the answer, usually whether the request's file is on the node's disk. Its names are already in the shared state. */
 static bool report(enum disk_request_kind kind, long fd, uint64_t offset, uint64_t size, uint32_t flags)
 {
 	struct shared_disks *disks = &shared->disks;
 
+	disks->answer = false;
+	if (is_healthy() && is_in_memory(fd))
+		return false;
 	disks->request.kind = kind;
 	disks->request.flags = flags;
 	disks->request.fd = (int32_t)fd;
@@ -70,11 +96,6 @@ static bool is_on_disk(long fd)
 		return descriptor_place(fd) == PLACE_DISK;
 	report_descriptor(DISK_LOCATE, fd, 0, 0, 0);
 	return shared->disks.answer;
-}
-
-static bool is_healthy(void)
-{
-	return disk_is_healthy(condition());
 }
 
 /* Saves a request: on a healthy disk nothing depends on the answer, and votesim ignores other files. */
@@ -196,6 +217,24 @@ static long check_writable(long fd, uint64_t offset, uint64_t size)
 	return condition()->is_full && size && report(DISK_NEEDS_SPACE, fd, offset, size, 0) ? -ENOSPC : 0;
 }
 
+static bool is_append(const struct file_write *write, long flags)
+{
+	struct stat file = {0};
+
+	return flags & O_APPEND || (K(fstat, write->fd, &file) == 0 && file.st_size == write->offset);
+}
+
+static void report_write(const struct file_write *write, long flags)
+{
+	const struct disk_shortcuts *shortcuts = &shared->disks.shortcuts[node];
+	const bool may_skip = shortcuts->epoch && is_healthy() && is_append(write, flags);
+
+	if (may_skip && descriptor_append_epoch(write->fd) == shortcuts->epoch && now_ns() < shortcuts->until_ns)
+		return;
+	report_descriptor(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
+	descriptor_set_append_epoch(write->fd, may_skip ? shortcuts->epoch : 0);
+}
+
 /* Returns 0 or -errno. `flags` are those of resolve_write(). */
 static long before_write(const struct file_write *write, long flags)
 {
@@ -205,7 +244,7 @@ static long before_write(const struct file_write *write, long flags)
 		return 0;
 	error = check_writable(write->fd, (uint64_t)write->offset, write->size);
 	if (!error)
-		report_descriptor(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
+		report_write(write, flags);
 	return error;
 }
 

@@ -9,6 +9,7 @@
 
 #define DISK_NAME_SIZE 256u
 #define DISK_WHOLE_FILE UINT64_MAX
+#define DISK_MEMORY_MOUNTS 8u
 
 /* Each comment lists the members of struct disk_request that the kind uses. */
 enum disk_request_kind {
@@ -61,13 +62,25 @@ static inline bool disk_is_healthy(const struct disk_condition *condition)
 	return !condition->flush_ns && !condition->is_full && !condition->error;
 }
 
+/* What lets the programs of a node with a healthy disk leave out requests, each of which costs two context switches. */
+struct disk_shortcuts {
+	uint32_t memory_mounts[DISK_MEMORY_MOUNTS]; /* ids of mounts such as /dev/shm; 0: no further one is known */
+	/*
+	 * After one append to a file, further ones tell votesim nothing new, until anything else happens to the disk.
+	 * That changes the epoch, or is due at until_ns. Epoch 0: a power loss needs to know where each write ended.
+	 */
+	uint32_t epoch;
+	uint64_t until_ns;
+};
+
 struct shared_disks {
-	uint32_t is_used;            /* 0: the scenario has no disk faults, so nothing is reported */
+	uint32_t is_used;            /* 0: no disk can fail or lose anything, so nothing is reported */
 	_Atomic uint32_t is_pending; /* a futex */
 	uint32_t slot;               /* of the caller */
 	uint32_t answer;             /* unless the kind says otherwise: whether the file is on the node's disk */
 	struct disk_request request;
 	struct disk_condition conditions[POWER_NODES];
+	struct disk_shortcuts shortcuts[POWER_NODES];
 };
 
 #endif
