@@ -44,7 +44,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--votesim-real", action="store_true", help="run the installed corosync on every node, in virtual time")
     group.addoption("--votesim-corosync", metavar="PATH", help="like --votesim-real, with this build of corosync")
     group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
-    group.addoption("--votesim-strict", action="store_true", help="also fail a test on the warnings preempted, misaligned and client-rule, or if it needs another backend")
+    group.addoption("--votesim-strict", action="store_true",
+                    help="also fail a test on the warnings preempted, misaligned and client-rule, or if it needs another backend")
     group.addoption("--votesim-save", metavar="DIR", help="save the scenarios of failed tests in DIR (default: pytest's temporary directory)")
     group.addoption("--votesim-coverage", metavar="DIR", help="write the coverage of all clusters, programs and scenario files to DIR/coverage.html")
     group.addoption("--votesim-coverage-min", metavar="KIND=PERCENT|FILE", action="append", default=[],

@@ -23,9 +23,11 @@ struct logged_word {
 
 static struct logged_word word_of(const char *begin, const char *end)
 {
+	const size_t size = (size_t)(end - begin) < WORD_SIZE ? (size_t)(end - begin) : WORD_SIZE - 1;
 	struct logged_word word;
 
-	(void)snprintf(word.text, sizeof word.text, "%.*s", (int)(end - begin), begin);
+	memcpy(word.text, begin, size);
+	word.text[size] = '\0';
 	return word;
 }
 

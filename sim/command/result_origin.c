@@ -7,9 +7,9 @@
 #include <sys/xattr.h>
 
 #include "sim/base/output_digest.h"
-#include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/whole_file.h"
+#include "sim/command/commands.h"
 
 #define ORIGIN_ATTRIBUTE "user.votesim.origin"
 

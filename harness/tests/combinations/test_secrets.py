@@ -118,6 +118,17 @@ def test_nodes_get_a_made_up_key_of_the_same_length(workplace, backend):
 
 
 @WITH_NODES
+def test_a_changed_key_is_noticed_although_both_are_made_up(workplace):
+    (workplace.inputs / "other.conf").write_text(FILES["keyed.conf"].replace("_key", "_new"))
+    compared = [votesim(workplace.program, "explore", "--depth=1", "keyed.conf", "--compare", name, cwd=workplace.inputs).stdout
+                for name in ("other.conf", "keyed.conf")]
+    assert ["totem.key" in text for text in compared] == [True, False]
+    edit = "sed -i s/redacted/01234567/ /etc/corosync/corosync.conf; corosync-cfgtool -R"
+    done = votesim(workplace.program, "exec", "plain.yaml", "--node=1", "--step=1", "--", "sh", "-c", edit, cwd=workplace.inputs)
+    assert "it changes totem.key" in done.stderr
+
+
+@WITH_NODES
 def test_a_real_agent_gets_its_parameter_and_pacemakers_log_loses_it(workplace):
     done = votesim(workplace.program, "run", "--programs", "--trace=-", "--trace-all", "--keep=kept", "agents.yaml", cwd=workplace.inputs, timeout=300)
     assert "agents.yaml:8:" in done.stderr and "agents.yaml:6:" not in done.stderr, done.stderr  # the resource runs

@@ -111,7 +111,8 @@ def test_save_refreshes_the_cib_of_a_checkout_and_keeps_all_else(call, tmp_path)
     for name, content in before.items():  # as in a checkout, without extended attributes
         (tmp_path / "tests" / name).unlink()
         (tmp_path / "tests" / name).write_bytes(content)
-    (tmp_path / "new.xml").write_text(CIB.replace('interval="10s"', 'interval="200s"').replace("<nvpair", '<nvpair id="p" name="pw" value="hunter2"/><nvpair', 1))
+    slower = CIB.replace('interval="10s"', 'interval="200s"')
+    (tmp_path / "new.xml").write_text(slower.replace("<nvpair", '<nvpair id="p" name="pw" value="hunter2"/><nvpair', 1))
     assert call(f"{save} new.xml a.conf").returncode == 0
     after = contents(tmp_path / "tests")
     assert b'interval="200s"' in after["cib.xml"] and b"hunter2" not in after["cib.xml"] and after["survived.yaml"] == before["survived.yaml"]

@@ -6,7 +6,6 @@
 
 #include "sim/base/input_files.h"
 #include "sim/base/output_digest.h"
-#include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/findings/finding_files.h"
