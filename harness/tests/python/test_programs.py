@@ -236,6 +236,12 @@ def test_a_step_that_needs_other_machines_restarts_the_programs(tmp_path):
         assert cluster.output("ticker") == before and not (tmp_path / "data/written").exists()
 
 
+def test_a_reboot_fails_because_the_machine_stays_up():
+    with pytest.raises(CheckFailed, match="restarts only corosync"), Cluster(nodes=3, programs=TICKER) as cluster:
+        cluster.start()
+        cluster.reboot(3, down="5s")
+
+
 def test_a_restart_with_another_result_is_rejected():
     with Cluster(nodes=1, programs={}, unsynced="kept", share=".") as cluster:
         cluster.start()
