@@ -79,7 +79,7 @@ def test_a_glib_loop_on_a_dead_descriptor_is_stopped_after_few_iterations(progra
     line = f"{client} & sleep 5.1; read -r _ _ _ _ _ _ _ _ _ _ _ _ _ _ ticks _ < /proc/$!/stat; echo $ticks > ticks; wait"
     steps = [{"run": "app"}, {"wait": "5s"}, {"kill": 1}, {"wait": "5s"}]
     write_scenario(tmp_path, steps, programs={"app": {"node": 1, "run": line, "client_rules": True}})
-    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "run", "--programs", "--share=.", "s.yaml", cwd=tmp_path)
     assert violated_rules(done) == ["spin"] and int((tmp_path / "ticks").read_text()) < 10, done.stderr
 
 

@@ -9,6 +9,7 @@ from harness.mutation.request_store import DISK_VARIANTS, OPTIONS, build
 from harness.support import votesim
 
 from ..python.test_plugin import run_pytest
+from .imitated_hosts import on_host
 from .test_probe_cluster import run, violated_rules
 from .test_requests import CHECK, IDLE, REAL, ids
 
@@ -99,7 +100,7 @@ def test_a_supervisor_does_not_hide_a_daemon_that_cannot_start(program, tmp_path
 
 @pytest.mark.parametrize("copies, rules", [({"copies": 1}, ["applied-twice"]), ({"copies": 2}, []), ({}, [])])
 def test_copies_bounds_each_word(program, tmp_path, copies, rules):
-    done = run(program, tmp_path, IDLE, keys("echo $VOTESIM_REQUEST=$VOTESIM_REQUEST >> shared", "cat shared", **copies), [CHECK])
+    done = run(program, tmp_path, IDLE, keys("echo $VOTESIM_REQUEST=$VOTESIM_REQUEST >> shared", "cat shared", **copies), [CHECK], "run", "--share=.")
     assert (done.returncode, violated_rules(done)) == (len(rules), rules), done.stderr
 
 
@@ -230,10 +231,20 @@ def test_durable_refuses_what_it_cannot_check(program, tmp_path, options, text):
     assert (done.returncode, done.stdout) == (2, "") and text in done.stderr, done.stderr
 
 
+@pytest.mark.parametrize("defect, rules", [("NO_FSYNC", ["lost-write:power-loss", "lost-write:unflushed"]), ("SOUND", [])])
+def test_a_power_loss_reaches_data_in_the_working_directory(program, tmp_path, defect, rules):
+    store = build(defect, tmp_path, "ledger", '-DDIRECTORY="."')
+    done = votesim(program, "probe", "--durable", *OPTIONS, "--only", "cluster-power-loss", "--", store, cwd=tmp_path)
+    assert (done.returncode, ids(done)) == (bool(rules), rules), done.stdout + done.stderr
+
+
+@pytest.mark.needs("root")
 @pytest.mark.parametrize("line, text", [("", "'ledger.log'"), ("date > /var/lib/started; ", "were wiped")])
-def test_data_in_the_working_directory_never_passes_durable(program, tmp_path, line, text):
+def test_data_in_a_directory_without_an_overlay_never_passes_durable(program, tmp_path, line, text):
+    (tmp_path / "volume").mkdir()
     store = build("NO_FSYNC", tmp_path, "ledger", '-DDIRECTORY="."')
-    done = votesim(program, "probe", "--durable", *OPTIONS, "--only", "cluster-power-loss", "--", "sh", "-c", f"{line}exec {store}", cwd=tmp_path)
+    line += f"mkdir -p $(hostname); cd $(hostname); exec ../{store}"
+    done = votesim([*on_host("volume"), program], "probe", "--durable", *OPTIONS, "--only", "cluster-power-loss", "--", "sh", "-c", line, cwd=tmp_path)
     assert (done.returncode, done.stdout) == (2, "") and text in done.stderr and "below /var/lib" in done.stderr, done.stderr
 
 

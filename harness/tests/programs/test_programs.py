@@ -63,12 +63,12 @@ def test_no_program_starts_without_the_programs_option(program, tmp_path):
     assert (refused.returncode, refused.stdout) == (2, "")
     assert refused.stderr.startswith(f"{scenario}:5:10: this scenario starts programs on your machine")
     for command in ("check", "lint", "explore", "replay", "swarm"):
-        votesim(program, command, *[f"--share={tmp_path}"] * (command not in ("check", "lint")), str(scenario))
+        votesim(program, command, *[f"--share={tmp_path}"] * (command in ("replay", "swarm")), str(scenario))
     assert votesim(program, "fmt", "--check", str(scenario)).returncode in (0, 1)
     assert not (tmp_path / "there").exists()
     directory = votesim(program, "run", str(tmp_path))
     assert "skipped 1 run with real programs" in directory.stderr
-    assert votesim(program, "run", "--programs", str(scenario)).returncode == 0
+    assert votesim(program, "run", "--programs", f"--share={tmp_path}", str(scenario)).returncode == 0
     assert (tmp_path / "there").exists()
 
 
