@@ -189,7 +189,8 @@ def clients(nodes: int, count: int) -> str:
     """A scenario in which so many clients, ./poll, go through a split: 17 s of story with 3 nodes."""
     named = "".join(f"  c{i}: {{node: {i % nodes + 1}, run: [./poll]}}\n" for i in range(count))
     started = "".join(f"  - run: c{i}\n" for i in range(count))
-    return (f"scenario: clients-{count}\ntags: [long-cut, program-running]\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
+    return (f"scenario: clients-{count}\ntags: [long-cut, program-running]\n"
+            f"cluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
             f"  - partition: [{list(range(1, nodes // 2 + 2))}]\n  - wait: 3s\n  - heal: all\n  - wait: 3s\n")
 
 

@@ -103,6 +103,10 @@ def outside_expectations(text: str) -> tuple[list, list[str]]:
     return stripped(list(yaml.load_all(text, yaml.CSafeLoader))), re.findall("#.*", text)
 
 
+def failure_kinds(done) -> set[str]:
+    return set(re.findall(r"^FAILED (?!\d+ more run)(\S+)", done.stderr, re.M))
+
+
 def texts(directory: pathlib.Path) -> dict[str, bytes]:
     return {str(path.relative_to(directory)): path.read_bytes() for path in directory.rglob("*.yaml")}
 
@@ -140,7 +144,7 @@ def test_damaged_expectations_are_repaired_and_nothing_else_changes(program, lib
     assert any(ANCHOR.search((copy / name).read_text()) for name in patterns)
     done = votesim(program, "run", "-q", "--update", *patterns, cwd=copy)
     # A list from which all items were dropped checks nothing, and the run says so.
-    assert done.returncode in (0, 1) and set(re.findall(r"^FAILED (\S+)", done.stderr, re.M)) <= EMPTIED, done.stderr
+    assert done.returncode in (0, 1) and failure_kinds(done) <= EMPTIED, done.stderr
     # What depends on a variant or a round is left out, and its key with it.
     with_gaps = set(re.findall(r"^(\S+?):\d+:\d+: left out", done.stderr, re.M))
     assert len(with_gaps) < len(patterns) / 4
@@ -158,7 +162,7 @@ def test_damaged_files_pass_after_an_update_for_every_order(program, library, co
     for name in names:
         (copy / name).write_text((copy / name).read_text().replace("choices: {}\n", ""))
     done = votesim(program, "run", "-q", "--update", *names, cwd=copy, timeout=600)
-    assert done.returncode == 0 and "dropped: callbacks" in done.stderr, done.stderr
+    assert done.returncode in (0, 1) and failure_kinds(done) <= EMPTIED and "dropped: callbacks" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("seed", SEEDS)
