@@ -20,7 +20,6 @@ ALL = {"needs_quorum": {**NEED, "holders": "all"}}
 CYCLE = "while :; do echo serving; sleep {}; echo standby; sleep {}; done"
 KILL_HOLDER = [{"wait": "5s"}, {"signal": {"app@1": "KILL"}}, {"wait": "15s"}]
 LOSE_QUORUM = [{"run": "app@1"}, {"wait": "5s"}, {"partition": [[1], [2], [3]]}, {"wait": "15s"}]
-SEARCHED = [{"wait": "60s"}, {"stop": "all"}, {"wait": "15s"}]
 
 
 def run(program, directory, line, keys, steps, *command):
@@ -109,12 +108,12 @@ def test_only_a_group_must_replace_a_killed_holder(program, tmp_path, backend, v
 def test_resumes_names_a_killed_holder_and_swarm_does_not_blame_its_peers(program, tmp_path):
     app, keys = Variant("rank").build(tmp_path), {"needs_quorum": {**NEED, "resumes": True}}
     assert "app@1 held the role, and was killed" in run(program, tmp_path, app, keys, KILL_HOLDER).stderr
-    done = run(program, tmp_path, app, keys, SEARCHED, "swarm", "--seed", "0", "--runs", "8")
+    done = run(program, tmp_path, app, keys, [{"wait": "60s"}], "swarm", "--seed", "0", "--runs", "8")
     assert done.returncode == 0 and "program-kill " in done.stdout, done.stdout
 
 
 def test_swarm_finds_and_shrinks_a_missing_failover(program, tmp_path):
-    done = run(program, tmp_path, Variant("rank", "DEAD_COUNTS").build(tmp_path), ONE | AGREE, SEARCHED, "swarm", "--runs", "3", "--output", "found")
+    done = run(program, tmp_path, Variant("rank", "DEAD_COUNTS").build(tmp_path), ONE | AGREE, [{"wait": "60s"}], "swarm", "--runs", "3", "--output", "found")
     assert done.returncode == 1
     assert violated_rules(votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path)) == ["no-holder"]
 
