@@ -134,10 +134,9 @@ static char *explain_shared_data(const struct run_result *result)
 	     each++)
 		if (each->warning == WARNING_SHARED_DATA)
 			evidence = each->came;
-	return evidence ? text_format(
-				  "--durable would check nothing: %s [shared-data]. A power loss spares a "
-				  "directory that allows no overlay: let the daemon keep its data below /var/lib",
-				  evidence)
+	return evidence ? text_format("--durable would check nothing: %s [shared-data]. A power loss spares a "
+				      "directory that allows no overlay: let the daemon keep its data below /var/lib",
+				      evidence)
 			: NULL;
 }
 

@@ -67,7 +67,7 @@ def test_requests_without_effect_check_nothing(program, graded, tmp_path):
     assert done.returncode == 2 and "no acknowledged request has changed the state" in done.stderr
     for command, status in ("echo >> shared", 0), ("true", 1):
         (tmp_path / "shared").touch()
-        done = run(program, tmp_path, IDLE, keys(command, "wc -l < shared") | {"tags": ["shared-data"]}, [CHECK], "run")
+        done = run(program, tmp_path, IDLE, keys(command, "wc -l < shared"), [CHECK], "run")
         assert done.returncode == status and ("no acknowledged request has changed the state" in done.stderr) == bool(status), done.stderr
 
 

@@ -165,7 +165,8 @@ def test_the_summary_draws_no_conclusion_from_a_run_with_a_crash(program, tmp_pa
     helper = "while sleep 5; do [ -e /run/asked ] && rm /run/asked && sh -c 'kill -SEGV $$'; done"
     done = probe(program, tmp_path, ["sh", "-c", f"{helper} & exec {build('SOUND', tmp_path)}"], "--grace=5s", "--only=cluster-start",
                  "--request", "touch /run/asked; ./ask put $VOTESIM_REQUEST", "--state", "./ask list")
-    assert done.returncode == 1 and "lost-write was checked" not in done.stdout and "an instance crashes or loops" in done.stdout and "has_requests" not in done.stdout, done.stdout
+    assert done.returncode == 1 and "an instance crashes or loops" in done.stdout, done.stdout
+    assert "lost-write was checked" not in done.stdout and "has_requests" not in done.stdout, done.stdout
 
 
 def test_the_node_that_acknowledges_is_the_holder_and_commands_stay_text(program, tmp_path):
