@@ -2,13 +2,14 @@
 import base64
 import http.client
 import json
+import os
 import sys
 import time
 import uuid
 from contextlib import closing
 from typing import Any
 
-ACKNOWLEDGED = "/var/lib/acknowledged"  # on this node's disk, which survives a crash
+ACKNOWLEDGED = "/var/lib/acknowledged"  # flushed, so it survives a power loss
 ERRORS = (OSError, http.client.HTTPException)
 
 
@@ -42,6 +43,7 @@ def write() -> None:
             except ERRORS:
                 continue  # the write may or may not have happened, so it is not checked
             print(key, file=log)
+            os.fsync(log.fileno())
             count += 1
             if count % 10 == 0:
                 print(count, "writes acknowledged", flush=True)

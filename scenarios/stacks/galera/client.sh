@@ -1,5 +1,5 @@
 # `write` inserts rows through this node's server, and logs those that are acknowledged. `check` looks for the logged rows.
-acknowledged=/var/lib/acknowledged # on this node's disk, which survives a crash
+acknowledged=/var/lib/acknowledged # flushed after each row, so that it survives a crash
 
 case $1 in
 write)
@@ -7,7 +7,9 @@ write)
 	while sleep 1; do
 		yes 'SET @id = UUID(); INSERT INTO writes VALUES (@id); SELECT @id; DO SLEEP(0.2);' |
 			mariadb --skip-column-names --unbuffered example
-	done | tee -a $acknowledged | sed -u 's/^/acknowledged /'
+	done | while read -r key; do
+		echo "$key" >>$acknowledged && sync $acknowledged && echo "acknowledged $key"
+	done
 	;;
 check)
 	sort $acknowledged >/tmp/acknowledged

@@ -1,5 +1,5 @@
 # `write` inserts rows at host $2 or else the floating address, and logs those that are acknowledged. `check` looks for the logged rows.
-acknowledged=/var/lib/acknowledged # on this node's disk, which survives fencing
+acknowledged=/var/lib/acknowledged # flushed after each row, so that it survives fencing
 database="host=${2:-10.0.0.100} user=postgres connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1"
 
 case $1 in
@@ -7,7 +7,9 @@ write)
 	# \watch repeats the statement until it fails, and prints each key after its commit.
 	while sleep 2; do
 		printf '%s\n' 'INSERT INTO writes DEFAULT VALUES RETURNING id \watch 0.2' | psql -qAt "$database"
-	done | tee -a $acknowledged | sed -u 's/^/acknowledged /'
+	done | while read -r key; do
+		echo "$key" >>$acknowledged && sync $acknowledged && echo "acknowledged $key"
+	done
 	;;
 check)
 	grep . $acknowledged >/tmp/acknowledged || { echo 'no commit was acknowledged'; exit 2; }

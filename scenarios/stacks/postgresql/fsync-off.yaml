@@ -3,7 +3,8 @@ description: The server loses power, and with it all that it has not flushed. Wi
 tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
-cluster: {nodes: 2}
+# With the default writeback, the loss also leaves postmaster.pid empty, and the server refuses to start.
+cluster: {nodes: 2, writeback: never}
 programs:
   server: {node: 1, user: postgres, run: sh server.sh off, boot: true}
   client: {node: 2, run: sh client.sh write node1}

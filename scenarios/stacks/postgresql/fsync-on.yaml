@@ -3,7 +3,7 @@ description: The server loses power, and with it all that it has not flushed. Ev
 tags: [programs, stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb
-cluster: {nodes: 2}
+cluster: {nodes: 2, writeback: never}
 programs:
   server: {node: 1, user: postgres, run: sh server.sh on, boot: true}
   client: {node: 2, run: sh client.sh write node1}

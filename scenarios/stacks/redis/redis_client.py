@@ -1,11 +1,12 @@
 """`write` adds keys to a set on the master, and logs those that are acknowledged. `check` looks for the logged keys."""
+import os
 import socket
 import sys
 import time
 import uuid
 from typing import BinaryIO
 
-ACKNOWLEDGED = "/var/lib/acknowledged"  # on this node's disk, which survives a crash
+ACKNOWLEDGED = "/var/lib/acknowledged"  # flushed, so it survives a power loss
 ERRORS = (OSError,)
 
 
@@ -51,6 +52,7 @@ def write() -> None:
             except ERRORS:
                 continue  # the write may or may not have happened, so it is not checked
             print(key, file=log)
+            os.fsync(log.fileno())
             count += 1
             if count % 10 == 0:
                 print(count, "writes acknowledged", flush=True)
