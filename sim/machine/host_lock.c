@@ -77,7 +77,8 @@ static void open_directory(const char *path)
 static void set_locks(short type, off_t position)
 {
 	for (size_t i = 0; i < lock.fd_count; i++)
-		(void)fcntl(lock.fds[i], F_OFD_SETLK, &(struct flock){.l_type = type, .l_start = position, .l_len = 1});
+		(void)fcntl(lock.fds[i], F_OFD_SETLK,
+			    &(struct flock){.l_type = type, .l_start = position, .l_len = 1});
 }
 
 /* Returns the position of another run's lock, or -1. */
@@ -120,8 +121,9 @@ bool host_lock_acquire(void)
 		if (engine_is_interrupted() || (holder != known && is_owned_by_ancestor(holder)))
 			return false;
 		if (holder != position_of(0) && engine_real_ns() > notice_ns) {
-			(void)fputs("votesim: waiting for another test, because the nodes of both use the host's files\n",
-				    stderr);
+			(void)fputs(
+				"votesim: waiting for another test, because the nodes of both use the host's files\n",
+				stderr);
 			notice_ns = UINT64_MAX;
 		}
 		/* Two runs that have set their locks at once must not do so again. */

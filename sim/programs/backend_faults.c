@@ -60,7 +60,8 @@ bool backend_open_faults(struct backend *backend, char *why, size_t why_size)
 
 void backend_apply_faults(struct backend *backend, const struct step *step)
 {
-	backend->discards_data = step->wipe ? host_undo_is_needed() : unsynced_of(backend->scenario, step) != UNSYNCED_KEPT;
+	backend->discards_data =
+		step->wipe ? host_undo_is_needed() : unsynced_of(backend->scenario, step) != UNSYNCED_KEPT;
 	if (backend->disks)
 		disks_step_begins(backend->disks, step);
 	backend_warn_of_missed_faults(backend, false);

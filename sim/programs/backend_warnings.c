@@ -96,10 +96,11 @@ void backend_warn_of_missed_faults(struct backend *backend, bool has_run_ended)
 						 "that are not on its disk, such as '%s'",
 						 name));
 		if (spared)
-			emit_warning(backend, node, WARNING_SHARED_DATA,
-				     text_format("the node has read '%s' after a power loss that could not discard its "
-						 "unsynced data: that needs %s",
-						 spared, lack));
+			emit_warning(
+				backend, node, WARNING_SHARED_DATA,
+				text_format("the node has read '%s' after a power loss that could not discard its "
+					    "unsynced data: that needs %s",
+					    spared, lack));
 		free(name);
 		free(spared);
 	}

@@ -21,13 +21,15 @@ for directory in "$@"; do
     cd "$directory"
     [ ! -e new ] || continue
     echo more >> appended; echo other > overwritten; echo other > new; : > truncated; echo more >> app.log
+    touch -r disguised new; echo MINE 1<> disguised; touch -r new disguised
     mv renamed moved; mv new replaced; echo other > new; chmod 0 protected; touch -d 2001-01-01 touched
     rm deleted link old.gcda .coveragerc module.pyc; ln -s new link; rm -r data; mkdir made; mkfifo made/fifo
 done
 find /dev/shm -name deleted -delete 2> /dev/null || true
 echo vandalized
 """
-FILES = "appended overwritten truncated app.log renamed replaced protected touched deleted old.gcda .coveragerc module.pyc data/deleted".split()
+FILES = ("appended overwritten truncated disguised app.log renamed replaced protected touched "
+         "deleted old.gcda .coveragerc module.pyc data/deleted").split()
 DIRECTORIES = ["work", "scenarios", "own"]
 TEST = """
 import json

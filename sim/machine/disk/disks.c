@@ -144,8 +144,11 @@ struct disks *disks_open(const struct scenario *scenario, struct engine *engine,
 	struct rlimit descriptors = {0};
 	rlim_t share;
 
-	*disks = (struct disks){scenario, machines, turns_shared_state(engine),
-				allocate(scenario->node_count, sizeof *disks->nodes), -1,
+	*disks = (struct disks){scenario,
+				machines,
+				turns_shared_state(engine),
+				allocate(scenario->node_count, sizeof *disks->nodes),
+				-1,
 				scenario_keeps_some_unsynced(scenario)};
 	(void)getrlimit(RLIMIT_NOFILE, &descriptors);
 	share = descriptors.rlim_cur / 2 / scenario->node_count;

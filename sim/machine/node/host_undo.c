@@ -20,9 +20,11 @@
 
 /* ---- one file ---- */
 
-static struct timespec timespec_of(struct journal_time time)
+static const char *backup_path(const struct journal_change *change, char path[PATH_MAX])
 {
-	return (struct timespec){(time_t)time.seconds, (long)time.nanoseconds};
+	(void)snprintf(path, PATH_MAX, "%s/" JOURNAL_BACKUPS "/%td", nodes_run_directory(),
+		       change - file_journal->changes);
+	return path;
 }
 
 /* In place, because the file may have other names. One without a backup has only been appended to. */
@@ -41,7 +43,8 @@ static bool restore_content(const struct journal_change *change, const char *fil
 /* The user may be allowed to write to a file of another owner, but not to set these. */
 static void restore_attributes(const struct journal_change *change, const char *file)
 {
-	const struct timespec times[2] = {{.tv_nsec = UTIME_OMIT}, timespec_of(change->modified)};
+	const struct timespec times[2] = {{.tv_nsec = UTIME_OMIT},
+					  {(time_t)change->modified_s, (long)change->modified_ns}};
 
 	(void)!lchown(file, change->uid, change->gid);
 	if (!S_ISLNK(change->mode))
@@ -54,8 +57,7 @@ static bool restore_file(const struct journal_change *change, const char *file)
 	char backup[PATH_MAX];
 	bool exists;
 
-	(void)snprintf(backup, sizeof backup, "%s/" JOURNAL_BACKUPS "/%td", nodes_run_directory(),
-		       change - file_journal->changes);
+	(void)backup_path(change, backup);
 	if (S_ISREG(change->mode))
 		exists = restore_content(change, file, backup);
 	else if (S_ISLNK(change->mode))
@@ -67,23 +69,48 @@ static bool restore_file(const struct journal_change *change, const char *file)
 	return exists;
 }
 
-/* It goes by the time of the last change of any kind, which a program cannot set back. */
-static bool is_untouched(const struct journal_change *change, const struct stat *status)
+static bool has_content_of(const char *file, const char *backup)
 {
-	return (uint64_t)status->st_size == change->size && status->st_ctim.tv_sec == change->changed.seconds &&
-	       status->st_ctim.tv_nsec == (long)change->changed.nanoseconds;
+	FILE *one = fopen(file, "re"), *other = fopen(backup, "re");
+	bool is_same = one && other;
+
+	for (int byte = 0; is_same && byte != EOF;) {
+		byte = getc_unlocked(one);
+		is_same = byte == getc_unlocked(other);
+	}
+	if (one)
+		(void)fclose(one);
+	if (other)
+		(void)fclose(other);
+	return is_same;
+}
+
+/* Its times prove nothing: a program can set them back, and they advance only with the kernel's tick. */
+static bool has_old_content(const struct journal_change *change, const char *file, const struct stat *status)
+{
+	char backup[PATH_MAX];
+
+	return (uint64_t)status->st_size == change->size &&
+	       (!change->has_backup || has_content_of(file, backup_path(change, backup)));
+}
+
+static bool has_old_attributes(const struct journal_change *change, const struct stat *status)
+{
+	return status->st_mode == change->mode && status->st_uid == change->uid && status->st_gid == change->gid &&
+	       status->st_mtim.tv_sec == change->modified_s && status->st_mtim.tv_nsec == (long)change->modified_ns;
 }
 
 static bool restore_in_place(const struct journal_change *change, const char *file, const struct stat *status)
 {
-	if (is_untouched(change, status))
-		return true;
-	if (!S_ISREG(change->mode)) {
-		restore_attributes(change, file);
+	if (!S_ISREG(change->mode) || has_old_content(change, file, status)) {
+		if (!has_old_attributes(change, status))
+			restore_attributes(change, file);
 		return true;
 	}
+	if (!change->has_backup && (uint64_t)status->st_size < change->size)
+		return false;
 	(void)chmod(file, S_IRUSR | S_IWUSR);
-	return (change->has_backup || (uint64_t)status->st_size >= change->size) && restore_file(change, file);
+	return restore_file(change, file);
 }
 
 /* Nothing is removed recursively: a new directory stays if it holds another process's file. */
@@ -187,7 +214,8 @@ bool host_undo_all(char *why, size_t why_size)
 		struct journal_change *change = &file_journal->changes[i];
 
 		if (!change->is_undone && !undo_at_path(change, &remains))
-			is_ok = fail_with(why, why_size, "%.*s: a program has changed it, and it could not be restored",
+			is_ok = fail_with(why, why_size,
+					  "%.*s: a program has changed it, and it could not be restored",
 					  (int)sizeof change->path, change->path);
 		change->is_undone = true;
 	}

@@ -79,8 +79,8 @@ bool output_files_wants_log(const char *log)
 /* In one call, because parallel runs append too. */
 void output_files_add(const char *run, const char *path, const struct stat *like, const char *bytes, size_t size)
 {
-	struct output_header header = {like->st_mode & ACCESSPERMS, like->st_uid,    like->st_gid,
-				       strlen(path) + 1,            strlen(run) + 1, size};
+	struct output_header header = {
+		like->st_mode & ACCESSPERMS, like->st_uid, like->st_gid, strlen(path) + 1, strlen(run) + 1, size};
 	const struct iovec pieces[] = {{&header, sizeof header},
 				       {(void *)(uintptr_t)path, header.path_size},
 				       {(void *)(uintptr_t)run, header.run_size},
@@ -128,8 +128,7 @@ static struct output_part *parse_parts(const char *at, const char *end, size_t *
 		const struct output_header *header = memcpy(&part.header, at, sizeof part.header);
 		const size_t left = (size_t)(end - part.path);
 
-		if (header->path_size > left ||
-		    header->run_size > left - header->path_size ||
+		if (header->path_size > left || header->run_size > left - header->path_size ||
 		    header->size > left - header->path_size - header->run_size || !header->path_size)
 			break;
 		part.run = part.path + header->path_size;

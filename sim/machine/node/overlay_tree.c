@@ -604,7 +604,8 @@ bool tree_mount_layer(const char *lower, const char *upper, const char *work, co
 	const int lower_fd = open(lower, O_PATH | O_CLOEXEC), upper_fd = open(upper, O_PATH | O_CLOEXEC);
 	char *options = text_format("lowerdir=/proc/self/fd/%d,upperdir=/proc/self/fd/%d,workdir=%s,userxattr",
 				    lower_fd, upper_fd, work);
-	const bool is_mounted = mkdir(work, 0700) == 0 && mount(LAYER_SOURCE, target, "overlay", MS_NODEV, options) == 0;
+	const bool is_mounted =
+		mkdir(work, 0700) == 0 && mount(LAYER_SOURCE, target, "overlay", MS_NODEV, options) == 0;
 
 	free(options);
 	close(lower_fd);

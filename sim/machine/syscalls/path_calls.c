@@ -9,7 +9,7 @@
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/user_memory.h"
 
-#define BY_FLAGS UINT8_MAX /* those of open(), in the next argument */
+#define BY_FLAGS UINT8_MAX    /* those of open(), in the next argument */
 #define SYSCALL_FCHMODAT2 452 /* older headers lack it */
 
 static const struct path_argument {

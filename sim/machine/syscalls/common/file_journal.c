@@ -201,8 +201,8 @@ static struct journal_change *add_change(const char *path, const struct statx *b
 					  .mode = before->stx_mode,
 					  .uid = before->stx_uid,
 					  .gid = before->stx_gid,
-					  .modified = {before->stx_mtime.tv_sec, before->stx_mtime.tv_nsec},
-					  .changed = {before->stx_ctime.tv_sec, before->stx_ctime.tv_nsec},
+					  .modified_ns = before->stx_mtime.tv_nsec,
+					  .modified_s = before->stx_mtime.tv_sec,
 					  .inode = before->stx_ino,
 					  .size = before->stx_size};
 	/* The first byte comes last: if the process is killed here, half a path would name another file. */

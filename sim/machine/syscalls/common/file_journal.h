@@ -45,16 +45,12 @@ enum root_kind {
 	ROOT_UNDONE,    /* programs change the host's files, and votesim undoes that */
 };
 
-struct journal_time {
-	int64_t seconds;
-	uint32_t nanoseconds;
-};
-
 struct journal_change { /* what was at a path below a ROOT_UNDONE before the run */
 	uint32_t node;  /* that has changed it last */
 	uint32_t has_backup, is_undone;
 	uint32_t mode, uid, gid; /* mode 0: nothing */
-	struct journal_time modified, changed;
+	uint32_t modified_ns;
+	int64_t modified_s;
 	uint64_t inode, size;
 	char path[JOURNAL_PATH_SIZE]; /* or "@NAME", an abstract socket */
 };
