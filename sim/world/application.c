@@ -806,6 +806,7 @@ static void dispatch_all(struct world *world, uint32_t client)
 {
 	struct client_here here = {world, client, VERB_DISPATCH, library_of(world, client), false, false, false};
 	struct result result = {.error = VQ_OK};
+	bool is_unread;
 
 	if (would_wait_inside(world, client))
 		return; /* its daemon's return, or the answer, wakes it */
@@ -813,7 +814,9 @@ static void dispatch_all(struct world *world, uint32_t client)
 	result.error = dispatch_client(&here, VQ_DISPATCH_ALL, &result.dispatched);
 	notice_error(&here, result.error);
 	tell_reply(world, client, VERB_DISPATCH, &result, BY_ITSELF);
-	if (result.error != VQ_OK && client_of(world, client)->phase == CLIENT_OPEN)
+	/* The library takes CS_ERR_TRY_AGAIN for an empty queue and returns CS_OK, but the descriptor stays readable. */
+	is_unread = !result.dispatched && client_of(world, client)->note_count;
+	if ((result.error != VQ_OK || is_unread) && client_of(world, client)->phase == CLIENT_OPEN)
 		wake_client(world, client); /* it tries again */
 }
 
