@@ -30,6 +30,7 @@ simulated_only: the client attaches 1110 ms after the crash, a moment that only 
 cluster: {nodes: 3}
 totem: {token: 500ms, token_coefficient: 0ms}
 network: {latency: 20ms}
+choices: {} # the client must attach at one moment of the sync
 steps:
   - start: all
   - trackstart: {node: 1, client: old, flags: [CHANGES_ONLY], context: 1}
@@ -58,6 +59,7 @@ matrix:
 cluster: {nodes: 3}
 totem: {token: 500ms, token_coefficient: 0ms}
 network: {latency: 20ms}
+choices: {} # the clients must attach at one moment of the sync
 steps:
   - start: all
   - trackstart: {node: 1, client: old, flags: [CHANGES_ONLY], context: 1}

@@ -9,7 +9,7 @@ steps:
     expect: {reply: {error: OK, dispatched: 2}, callbacks: {dlm: [{nodelist: {context: 9, members: [1, 2, 3, 4]}}, {quorum: {quorate: true}}]}}
   - crash: 4
   - crash: 3
-  - start: 4
+  - crash: 2
   - name: dispatch resumes, one event at a time
     dispatch: {node: 1, client: dlm, type: ONE}
     expect: {reply: {error: OK, dispatched: 1}, callbacks: {dlm: [{nodelist: {members: [1, 2, 3]}}]}}
@@ -23,7 +23,7 @@ steps:
         dlm:
           - nodelist: {context: 9, members: [1, 2]}
           - quorum: {context: 9, quorate: false, nodes: {1: member, 2: member, 3: dead, 4: dead}}
-          - nodelist: {context: 9, members: [1, 2, 4]}
-          - quorum: {context: 9, quorate: true, nodes: {1: member, 2: member, 3: dead, 4: member}}
+          - nodelist: {context: 9, members: [1]}
+          - quorum: {context: 9, quorate: false, nodes: {1: member, 2: dead, 3: dead, 4: dead}}
   - dispatch: {node: 1, client: dlm, type: ALL}
     expect: {reply: {error: OK, dispatched: 0}, callbacks: {dlm: []}}

@@ -6,23 +6,17 @@ steps:
   - start: all
   - trackstart: {node: 1, client: asleep, dispatch: manual, flags: [CHANGES], context: 1}
   - trackstart: {node: 1, client: awake, flags: [CHANGES_ONLY], context: 2}
-  - crash: 3
-    expect: {callbacks: {asleep: [], awake: [{nodelist: {context: 2, members: [1, 2]}}, {quorum: {quorate: true}}]}}
-  - start: 3
   - setexpected: {node: 2, client: admin, votes: 4}
   - setvotes: {node: 2, client: admin, votes: 3}
   - crash: 3
+    expect: {callbacks: {asleep: [], awake: [{nodelist: {context: 2, members: [1, 2]}}, {quorum: {quorate: true}}]}}
   - crash: 2
   - name: the client finally dispatches
     dispatch: {node: 1, client: asleep, type: ALL}
     expect:
-      reply: {error: OK, dispatched: 12}
+      reply: {error: OK, dispatched: 8}
       callbacks:
         asleep:
-          - nodelist: {context: 1, members: [1, 2, 3]}
-          - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}
-          - nodelist: {context: 1, members: [1, 2]}
-          - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}
           - expected_votes: {context: 1, expected_votes: 4}

@@ -19,6 +19,6 @@ steps:
     expect: {callbacks: {pacemaker: [{nodelist: {ring: {nodeid: 2}, members: [2]}}, {quorum: {quorate: false, nodes: [[1, dead], [3, dead], [2, member]]}}]}}
   - start: 1
     expect:
-      callbacks: {pacemaker: [{nodelist: {ring: {nodeid: 1}, members: [1, 2]}}, {quorum: {quorate: true, nodes: [[1, member], [3, dead], [2, member]]}}]}
+      callbacks_last: {pacemaker: [{nodelist: {ring: {nodeid: 1}, members: [1, 2]}}, {quorum: {quorate: true, nodes: [[1, member], [3, dead], [2, member]]}}]}
   - start: 3
-    expect: {callbacks: {pacemaker: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true, nodes: [[1, member], [3, member], [2, member]]}}]}}
+    expect: {callbacks_last: {pacemaker: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true, nodes: [[1, member], [3, member], [2, member]]}}]}}

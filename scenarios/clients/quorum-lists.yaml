@@ -2,6 +2,7 @@ scenario: quorum-who-joined-and-left
 description: libquorum's nodelist callback (model 1) lists the nodes that joined and left since the last one. A node that restarts before its failure is detected is in both lists, which votequorum's nodelist cannot express.
 tags: [clients, libquorum, tracking, crash, pause]
 cluster: {nodes: 3}
+choices: {} # in other orders, the survivors form a ring before the restarted node joins
 steps:
   - start: 1
   - trackstart: {node: 1, client: a, library: quorum, model: 1}
@@ -64,6 +65,7 @@ scenario: quorum-lists-of-five-nodes
 description: Both models of libquorum list all members of a larger ring. Two nodes that restart unnoticed have both left and joined, and a node that is left alone has not left. After trackstop no callback comes.
 tags: [clients, libquorum, tracking, crash, partition]
 cluster: {nodes: 5}
+choices: {} # in other orders, the survivors form a ring before the restarted nodes join
 steps:
   - start: all
   - trackstart: {node: 1, client: old, library: quorum, model: 0}

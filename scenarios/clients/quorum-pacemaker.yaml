@@ -11,7 +11,7 @@ steps:
       reply: OK
       callbacks: {pacemaker: [{quorum: {quorate: true, members: [1, 2]}}]}
   - start: 3
-    expect: {callbacks: {pacemaker: [{quorum: {quorate: true, members: [1, 2, 3]}}]}}
+    expect: {callbacks_last: {pacemaker: [{quorum: {quorate: true, members: [1, 2, 3]}}]}}
   - crash: [2, 3]
     expect: {callbacks: {pacemaker: [{quorum: {quorate: false, members: [1]}}]}}
   - getquorate: {node: 1, client: pacemaker}

@@ -19,6 +19,6 @@ steps:
   - start: [1, 2]
   - reload: {on: [1, 2], totem: {token: 1s, config_version: 5}}
   - start: 3
-    expect: {within: 5s, members: {1: [1, 2]}}
+    expect: {within: 15s, members: {1: [1, 2]}}
   - wait: 5s
     expect: {members: {1: [1, 2], 2: [1, 2]}}

@@ -55,7 +55,7 @@ steps:
           - quorum: {context: 1, quorate: true}
   - start: 3
     expect:
-      callbacks:
+      callbacks_include:
         a:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true}

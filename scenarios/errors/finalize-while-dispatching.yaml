@@ -26,7 +26,7 @@ steps:
         a: [nodelist: {context: 2, members: [1, 2]}]
   - name: the connection and its tracker are now gone
     start: 3
-    expect: {callbacks: {stays: [nodelist, quorum], a: []}}
+    expect: {callbacks: {a: []}, callbacks_include: {stays: [nodelist: {members: [1, 2, 3]}, quorum]}}
   - name: a new handle
     trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 3}
     expect: {reply: BAD_HANDLE}

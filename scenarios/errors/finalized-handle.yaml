@@ -45,8 +45,8 @@ steps:
     start: 3
     expect:
       info: {1: {node_expected_votes: 3, total_votes: 3, quorum: 2, qdevice_name: ""}}
-      callbacks:
-        a: []
+      callbacks: {a: []}
+      callbacks_last:
         stays:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}

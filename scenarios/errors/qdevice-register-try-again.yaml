@@ -31,6 +31,7 @@ description: Two nodes register different device names at the same time. The fir
 tags: [errors, qdevice, refused-call]
 simulated_only: of two simultaneous messages, a real ring orders first that of the node which the token reaches first
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
+choices: {} # the message of node 1 must be the first
 steps:
   - start: all
   - trackstart: {node: 2, client: t, flags: [CHANGES], context: 1}

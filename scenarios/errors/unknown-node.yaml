@@ -15,7 +15,7 @@ steps:
     expect: {reply: NAME_NOT_FOUND}
   - start: 3
     expect:
-      callbacks:
+      callbacks_last:
         a:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}

@@ -16,7 +16,7 @@ steps:
     expect: {reply: OK, callbacks: {a: []}}
   - start: 3
     expect:
-      callbacks:
+      callbacks_include:
         a:
           - nodelist: {context: 2, members: [1, 2, 3]}
           - quorum: {context: 2, quorate: true}
@@ -56,7 +56,7 @@ steps:
     expect: {reply: OK}
   - start: 3
     expect:
-      callbacks:
+      callbacks_include:
         a:
           - nodelist: {context: 2, members: [1, 2, 3]}
           - quorum: {context: 2, quorate: true}

@@ -18,7 +18,8 @@ steps:
       callbacks: {a: []}
   - start: 3
     expect:
-      callbacks: {a: [], b: [nodelist, quorum]}
+      callbacks: {a: []}
+      callbacks_include: {b: [nodelist: {members: [1, 2, 3]}, quorum]}
   - stop: 3
     expect:
       callbacks: {a: [], b: [nodelist, quorum]}
@@ -32,7 +33,8 @@ steps:
       callbacks: {a: [], b: [nodelist, quorum: {quorate: false}]}
   - heal: all
     expect:
-      callbacks: {a: [], b: [nodelist, quorum: {quorate: true}]}
+      callbacks: {a: []}
+      callbacks_include: {b: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
   - name: it was never a tracker
     trackstop: {node: 1, client: a}
     expect: {reply: NOT_EXIST}

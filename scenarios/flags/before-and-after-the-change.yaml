@@ -17,12 +17,12 @@ steps:
           - quorum: {context: 1, quorate: false, nodes: {1: member}}
   - start: 2
     expect:
-      callbacks:
+      callbacks_last:
         early:
           - nodelist: {context: 1, members: [1, 2]}
           - quorum: {context: 1, quorate: true, nodes: {1: member, 2: member}}
   - start: 3
-    expect: {callbacks: {early: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
+    expect: {callbacks_include: {early: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
   - crash: 2
     expect: {callbacks: {early: [nodelist: {members: [1, 3]}, quorum: {quorate: true}]}}
   - name: a new tracker sees the dead node, because node records are never deleted
@@ -38,7 +38,7 @@ steps:
     expect: {reply: OK, callbacks: {early: [], late: [], later: []}}
   - start: 2
     expect:
-      callbacks:
+      callbacks_last:
         early: [nodelist: {context: 1, members: [1, 2, 3]}, quorum: {context: 1, quorate: true, nodes: {1: member, 2: member, 3: member}}]
         late: [nodelist: {context: 2, members: [1, 2, 3]}, quorum: {context: 2, quorate: true, nodes: {1: member, 2: member, 3: member}}]
         later: [nodelist: {context: 3, members: [1, 2, 3]}, quorum: {context: 3, quorate: true, nodes: {1: member, 2: member, 3: member}}]

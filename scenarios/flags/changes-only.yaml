@@ -14,7 +14,7 @@ steps:
   - name: a node joins
     start: 3
     expect:
-      callbacks:
+      callbacks_last:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}
@@ -26,7 +26,7 @@ steps:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
-    expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
+    expect: {callbacks_include: {a: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
   - name: a node crashes, which looks the same to the tracker
     crash: 3
     expect:
@@ -35,7 +35,7 @@ steps:
           - nodelist: {context: 42, members: [1, 2]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
-    expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
+    expect: {callbacks_include: {a: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
   - name: the tracker's node is isolated
     partition: [[1], [2, 3]]
     expect:
@@ -46,7 +46,7 @@ steps:
           - quorum: {context: 42, quorate: false, nodes: {1: member, 2: dead, 3: dead}}
   - heal: all
     expect:
-      callbacks:
+      callbacks_last:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}

@@ -8,6 +8,7 @@ matrix:
 cluster:
   nodes: 3
   quorum: {expected_votes: 2}
+choices: {} # in other orders, expected_votes precedes the nodelist or is repeated
 steps:
   - start: 1
   - trackstart: {node: 1, client: a, context: 1, flags: "${flags}"}

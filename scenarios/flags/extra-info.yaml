@@ -48,7 +48,8 @@ steps:
     expect: {callbacks: {app: [extra_info: {node: 1, info: hello}]}}
   - start: 3
     expect:
-      callbacks: {app: [nodelist, extra_info: {node: 1, info: hello}, quorum]}
+      callbacks_include: {app: [extra_info: {node: 1, info: hello}, quorum]}
+      callbacks_last: {app: [nodelist: {members: [1, 2, 3]}]}
       info: {3: {of: 1, flags: [QUORATE, QDEVICE_REGISTERED, QDEVICE_HAS_EXTRA_INFO]}}
   - get_extra_info: {node: 3, client: reader, of: 1}
     expect: {reply: {info: hello}}

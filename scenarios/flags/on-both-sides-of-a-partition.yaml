@@ -41,9 +41,9 @@ steps:
     expect:
       quorate: {1: true, 3: true, 4: true, 5: true}
       info: {1: {node_expected_votes: 5, quorum: 3}, 5: {node_expected_votes: 5, quorum: 3}}
+      callbacks_last: {major: [nodelist: {context: 1, ring: {nodeid: 1}, members: [1, 2, 3, 4, 5]}]}
       callbacks_include:
         major:
-          - nodelist: {context: 1, ring: {nodeid: 1}, members: [1, 2, 3, 4, 5]}
           - expected_votes: {context: 1, expected_votes: 5}
           - quorum: {context: 1, quorate: true}
         major_too:

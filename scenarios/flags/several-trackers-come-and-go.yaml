@@ -17,12 +17,12 @@ steps:
     expect: {reply: OK}
   - start: 3
     expect:
-      callbacks:
-        first: []
-        second: [nodelist: {context: 2}, quorum: {context: 2}]
-        third: [nodelist: {context: 3}, quorum: {context: 3}]
-        fourth: [nodelist: {context: 4}, quorum: {context: 4}]
-        fifth: [nodelist: {context: 5}, quorum: {context: 5}]
+      callbacks: {first: []}
+      callbacks_include:
+        second: [nodelist: {context: 2, members: [1, 2, 3]}, quorum: {context: 2}]
+        third: [nodelist: {context: 3, members: [1, 2, 3]}, quorum: {context: 3}]
+        fourth: [nodelist: {context: 4, members: [1, 2, 3]}, quorum: {context: 4}]
+        fifth: [nodelist: {context: 5, members: [1, 2, 3]}, quorum: {context: 5}]
   - name: one in the middle finalizes without trackstop
     finalize: {node: 1, client: third}
     expect: {reply: OK}

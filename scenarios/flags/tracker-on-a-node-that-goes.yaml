@@ -26,7 +26,7 @@ steps:
     expect: {reply: LIBRARY}
   - name: the daemon is back, the subscriptions are not
     start: 3
-    expect: {callbacks: {a: [], b: [], c: [nodelist, quorum]}}
+    expect: {callbacks: {a: [], b: []}, callbacks_include: {c: [nodelist: {members: [1, 2, 3]}, quorum]}}
   # A client that got CS_ERR_LIBRARY reconnects at its next call.
   - name: so this is the first trackstart of a new connection
     trackstart: {node: 3, client: b, context: 4, flags: [CHANGES]}
