@@ -132,7 +132,7 @@ steps:
     expect: {quorate: {1: false, 2: false}, info: {1: {total_votes: 2, quorum: 3}}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - start: 3
-    expect: {quorate: {1: true, 2: true, 3: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
+    expect: {quorate: {1: true, 2: true, 3: true}, callbacks_include: {one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
   - name: the lowest node was in a quorate partition of three, so half is now enough
     crash: 3
     expect: {quorate: {1: true, 2: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}

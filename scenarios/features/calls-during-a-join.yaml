@@ -3,6 +3,7 @@ description: A setexpected at the start of a sync overtakes the caller's nodeinf
 tags: [features, setexpected, undecided]
 simulated_only: the call must come within the first rotation of the new ring
 cluster: {nodes: 3}
+choices: {} # the call must come at the start of the sync
 steps:
   - start: [1, 3]
   - start: 2

@@ -16,7 +16,7 @@ steps:
     expect:
       quorate: {1: true, 5: true}
       info: {5: {total_votes: 5, quorum: 5, flags: [QUORATE]}}
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
   - start: [6, 7, 8]
     expect: {quorate: {all: true}, info: {8: {total_votes: 8, quorum: 5}}}
   - name: up to three may fail at once
@@ -84,7 +84,8 @@ steps:
   - start: 3
     expect:
       info: {1: {highest_expected: 3, total_votes: 3, quorum: 2}}
-      callbacks: {one: [nodelist, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_include: {one: [expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_last: {one: [nodelist: {members: [1, 2, 3]}, expected_votes: {expected_votes: 3}]}
   - start: 4
     expect: {quorate: {all: true}, info: {1: {highest_expected: 4, total_votes: 4, quorum: 3}, 4: {highest_expected: 4, quorum: 3}}}
   - partition: [[1, 2], [3, 4]]

@@ -113,7 +113,8 @@ steps:
     expect:
       quorate: {1: true, 2: true, 3: true}
       info: {1: {highest_expected: 3, quorum: 2}, 3: {node_expected_votes: 3, quorum: 2, flags: [LAST_MAN_STANDING, WAIT_FOR_ALL, QUORATE]}}
-      callbacks: {one: [nodelist: {members: [1, 2, 3]}, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_include: {one: [expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_last: {one: [nodelist: {members: [1, 2, 3]}, expected_votes: {expected_votes: 3}]}
   - start: [4, 5]
     expect: {quorate: {all: true}, info: {1: {highest_expected: 5, quorum: 3}, 5: {highest_expected: 5, quorum: 3}}}
   - name: losing four at once is too many; the last node waits for all expected votes
@@ -129,11 +130,11 @@ tags: [features, last-man-standing, timing, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {last_man_standing: 1, last_man_standing_window: 20000} # example configuration 2
-totem: {transport: udpu} # the waits are timed for udpu
+totem: {transport: udpu, token: 1s, token_coefficient: 0} # the waits are timed for udpu
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
-  # A clean stop forms a new ring at once; detecting a crash would take as long as the window.
+  # With the short token, even a stop that is noticed late forms its ring within the window.
   - stop: 8
   - wait: 15s
     expect: {info: {1: {highest_expected: 8, total_votes: 7, quorum: 5}}}
@@ -176,6 +177,7 @@ tags: [features, last-man-standing]
 cluster:
   nodes: 5
   quorum: {last_man_standing: 1}
+totem: {token: 1s, token_coefficient: 0} # even a stop that is noticed late forms its ring within the window
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

@@ -15,7 +15,8 @@ steps:
   - trackstart: {node: 2, client: two, context: 2, flags: [CURRENT]}
     expect: {reply: EXIST, callbacks: {two: [nodelist: {context: 2}, quorum: {context: 2, nodes: [[3, member], [2, member]]}]}}
   - start: 1
-    expect: {callbacks: {two: [nodelist: {context: 1}, quorum: {context: 1, quorate: true, nodes: [[1, member], [3, member], [2, member]]}]}}
+    expect:
+      callbacks_last: {two: [nodelist: {context: 1, members: [1, 2, 3]}, quorum: {context: 1, quorate: true, nodes: [[1, member], [3, member], [2, member]]}]}
 ---
 scenario: profile-documented
 description: The same cluster as the manual describes it, with expected_votes as configured, no repeated callbacks and a sorted node list.
@@ -24,6 +25,7 @@ cluster:
   nodes: 3
   quorum: {expected_votes: 2, expected_votes_tracking: 1}
   profile: documented
+choices: {} # only the exact callbacks of one join show that none is repeated
 steps:
   - start: [2, 3]
     expect: {quorate: {2: true, 3: true}, info: {3: {highest_expected: 2, total_votes: 2, quorum: 2}}}

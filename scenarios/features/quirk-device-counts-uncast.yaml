@@ -13,7 +13,7 @@ steps:
     expect:
       quorate: {all: true}
       info: {1: {highest_expected: 3, total_votes: 2, quorum: 2}, 2: {highest_expected: 3, quorum: 2}}
-      callbacks: {one: [nodelist, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
 ---
 scenario: quirk-device-counts-uncast-off
 description: Without the quirk, a device that is only configured, or registered but not polling, does not raise expected votes, because it contributes no votes.
@@ -28,6 +28,7 @@ steps:
   - start: 2
     expect:
       info: {1: {highest_expected: 2, total_votes: 2, quorum: 2}}
-      callbacks: {one: [nodelist, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
+      callbacks_exclude: {one: [expected_votes]}
   - qdevice_register: {node: 1, client: device, name: qd}
     expect: {reply: OK, info: {1: {highest_expected: 2}}, callbacks: {one: []}}

@@ -7,6 +7,7 @@ tags: [features, quirk, expected-votes, own-nodeinfo-undoes, setting]
 cluster:
   nodes: 3
   quorum: {expected_votes: 2}
+choices: {} # the node's own message must arrive after the one that raises expected votes
 steps:
   - start: [2, 3]
   - trackstart: {node: 3, client: three, flags: [CHANGES_ONLY]}
@@ -27,6 +28,7 @@ cluster:
   nodes: 3
   quorum: {expected_votes: 2}
   quirks: {own-nodeinfo-undoes: false}
+choices: {} # the order in which the quirk repeats the callback
 steps:
   - start: [2, 3]
   - trackstart: {node: 3, client: three, flags: [CHANGES_ONLY]}

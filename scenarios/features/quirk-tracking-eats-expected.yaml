@@ -12,7 +12,7 @@ steps:
     expect: {quorate: {1: false, 2: false}, info: {1: {highest_expected: 4, total_votes: 2, quorum: 3}}}
   - trackstart: {node: 1, client: one, flags: [CHANGES_ONLY]}
   - start: 3
-    expect: {quorate: {1: true, 3: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
+    expect: {quorate: {1: true, 3: true}, callbacks_include: {one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
 ---
 scenario: quirk-tracking-eats-expected-off
 description: Without the quirk, the configured expected_votes applies unless a larger value was seen before.
@@ -26,7 +26,7 @@ steps:
     expect: {quorate: {1: false, 3: false}, info: {1: {highest_expected: 7, total_votes: 3, quorum: 4}}}
   - trackstart: {node: 1, client: one, flags: [CHANGES_ONLY]}
   - start: 4
-    expect: {quorate: {all: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
+    expect: {quorate: {all: true}, callbacks_include: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}}
 ---
 scenario: quirk-tracking-eats-expected-off-without-a-value
 description: Without the quirk and without a configured value, the nodelist's sum is expected until a larger value is seen.

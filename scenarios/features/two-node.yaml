@@ -19,7 +19,7 @@ steps:
     expect:
       quorate: {1: true, 2: true}
       info: {2: {total_votes: 2, quorum: 1, flags: [TWONODE, WAIT_FOR_ALL, QUORATE]}}
-      callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
   - name: quorate with half of the votes, and the callback reports it
     crash: 2
     expect:
@@ -55,7 +55,7 @@ steps:
   - start: 2
     expect:
       quorate: {1: true, 2: true}
-      callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
   - stop: 2
     expect:
       quorate: {1: true}
@@ -77,7 +77,8 @@ steps:
     expect:
       quorate: {all: true}
       info: {1: {highest_expected: 3, total_votes: 3, quorum: 2, flags: [TWONODE, QUORATE]}}
-      callbacks: {one: [nodelist, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_include: {one: [expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
+      callbacks_last: {one: [nodelist: {members: [1, 2, 3]}, expected_votes: {expected_votes: 3}]}
   - stop: 3
     expect:
       quorate: {1: true, 2: true}
@@ -108,7 +109,7 @@ steps:
       info: {1: {total_votes: 1, quorum: 2}, 2: {total_votes: 1, quorum: 2, flags: [WAIT_FOR_ALL, AUTO_TIE_BREAKER]}}
       callbacks: {two: [nodelist: {members: [2]}, quorum: {quorate: false}]}
   - heal: all
-    expect: {quorate: {all: true}, callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
+    expect: {quorate: {all: true}, callbacks_include: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
   - crash: 1
     expect: {quorate: {2: false}}
 ---

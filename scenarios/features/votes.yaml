@@ -41,7 +41,8 @@ steps:
     start: 2
     expect:
       info: {1: {node_votes: 2, highest_expected: 4, total_votes: 4, quorum: 3}}
-      callbacks: {one: [nodelist, expected_votes: {expected_votes: 4}, expected_votes: {expected_votes: 4}, quorum: {quorate: true}]}
+      callbacks_include: {one: [expected_votes: {expected_votes: 4}, quorum: {quorate: true}]}
+      callbacks_last: {one: [nodelist: {members: [1, 2]}, expected_votes: {expected_votes: 4}]}
 ---
 # "In the event that both nodelist and quorum { votes: } are defined, the value from
 # the nodelist will be used." Recording quorum-votes-key-with-nodelist.

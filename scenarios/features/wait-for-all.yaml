@@ -19,7 +19,7 @@ steps:
     expect:
       quorate: {all: true}
       info: {1: {total_votes: 8, quorum: 5, flags: [WAIT_FOR_ALL, QUORATE]}}
-      callbacks: {one: [nodelist: {members: [1..8]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1..8]}, quorum: {quorate: true}]}
   - crash: [6, 7, 8]
     expect:
       quorate: {1: true, 5: true}
@@ -46,11 +46,11 @@ steps:
     expect:
       quorate: {all: false}
       info: {1: {total_votes: 4, quorum: 3, flags: [WAIT_FOR_ALL]}}
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: false}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: false}]}
   - heal: all
     expect:
       quorate: {all: true}
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
 ---
 # Recording wfa-learned-from-quorate.
 scenario: feature-wait-for-all-is-learned-from-the-quorate

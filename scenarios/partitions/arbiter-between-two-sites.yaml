@@ -3,6 +3,7 @@ description: The link between two sites fails, and both still reach the arbiter.
 tags: [undecided] # the arbiter can stay with either site
 simulated_only: real daemons keep failing to form a ring while the arbiter reaches two sites that do not reach each other
 cluster: {nodes: [db1, db2, db3, db4, arbiter]}
+choices: {} # the outcome in which the arbiter stays with the first site
 steps:
   - start: all
   - trackstart: {node: db1, client: app}

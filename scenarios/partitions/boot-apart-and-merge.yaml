@@ -28,7 +28,7 @@ steps:
     expect:
       quorate: {all: true}
       members: [1, 2, 3, 4, 5]
-      callbacks:
+      callbacks_last:
         one: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3, 4, 5]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: member, 5: member}}]
         three:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3, 4, 5]}
@@ -47,8 +47,8 @@ steps:
   - partition: [[1], [2, 3]]
     expect:
       quorate: {1: false, 2: true, 3: true}
-      callbacks: {two: [nodelist: {ring: {nodeid: 2}, members: [2, 3]}, quorum: {quorate: true, nodes: {2: member, 3: member}}]}
+      callbacks_last: {two: [nodelist: {ring: {nodeid: 2}, members: [2, 3]}, quorum: {quorate: true, nodes: {2: member, 3: member}}]}
   - heal: all
     expect:
       quorate: {all: true}
-      callbacks: {two: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}]}
+      callbacks_last: {two: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}]}

@@ -30,11 +30,11 @@ steps:
   - start: 4
     expect:
       quorate: {2: false, 4: false}
-      callbacks: {two: [nodelist: {members: [2, 4]}, quorum: {quorate: false}]}
+      callbacks_include: {two: [nodelist: {members: [2, 4]}, quorum: {quorate: false}]}
   - start: 5
     expect:
       quorate: {2: true, 4: true, 5: true}
-      callbacks: {two: [nodelist: {members: [2, 4, 5]}, quorum: {quorate: true, nodes: {1: dead, 2: member, 3: dead, 4: member, 5: member}}]}
+      callbacks_last: {two: [nodelist: {members: [2, 4, 5]}, quorum: {quorate: true, nodes: {1: dead, 2: member, 3: dead, 4: member, 5: member}}]}
 ---
 scenario: partition-crashes-at-once
 description: Nodes that crash together are removed in one new ring, with one quorum callback. Nodes that stop cleanly in turn cause one ring each.

@@ -7,6 +7,7 @@ simulated_only: it expects a ring within a fixed wait, and real daemons take ano
 cluster:
   nodes: 4
 totem: {token: 600ms}
+choices: {} # the order of the two rings is the subject
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

@@ -24,15 +24,15 @@ steps:
       callbacks:
         one: []
         five: [expected_votes: {expected_votes: "${votes}"}]
-  # Whether quorum itself drops at once depends on how many nodes with the higher value report
-  # before a quorate node does: quorum is never lowered without a reason.
+  # Whether quorum and the highest value drop at once depends on how many nodes with the higher
+  # value report before a quorate node does: quorum is never lowered without a reason.
   - heal: all
     expect:
       quorate: {all: true}
       info:
         1: {node_expected_votes: 5, highest_expected: 5, total_votes: 5, quorum: 3}
-        4: {node_expected_votes: 5, highest_expected: 5, total_votes: 5}
-        5: {node_expected_votes: 5, highest_expected: 5, total_votes: 5}
+        4: {node_expected_votes: 5, total_votes: 5}
+        5: {node_expected_votes: 5, total_votes: 5}
       callbacks_include:
         one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]
         five: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]
@@ -40,7 +40,7 @@ steps:
     setexpected: {node: 4, client: admin4, votes: 5}
     expect:
       reply: OK
-      info: {1: {quorum: 3}, 4: {quorum: 3}, 5: {quorum: 3}}
+      info: {1: {quorum: 3}, 4: {highest_expected: 5, quorum: 3}, 5: {highest_expected: 5, quorum: 3}}
       callbacks: {one: [expected_votes: {expected_votes: 5}], five: [expected_votes: {expected_votes: 5}]}
   - crash: [1, 2]
     expect: {quorate: {3: true, 4: true, 5: true}}

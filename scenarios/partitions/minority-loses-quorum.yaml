@@ -30,7 +30,7 @@ steps:
     expect:
       quorate: {all: true}
       members: [1, 2, 3]
-      callbacks:
+      callbacks_last:
         one:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {quorate: true, nodes: [[2, member], [3, member], [1, member]]}

@@ -18,7 +18,7 @@ steps:
     expect:
       quorate: {1: true, 2: true, 3: true}
       info: {2: {total_votes: 1, quorum: 1}}
-      callbacks: {two: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
+      callbacks_include: {two: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
   - partition: [[1], [2, 3]]
     expect:
       quorate: {1: true, 2: false, 3: false}

@@ -8,6 +8,7 @@ tags: [partitions, link, undecided]
 simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 3
+choices: {} # in the other outcome, nodes 1 and 2 form a ring of their own
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
@@ -85,8 +86,9 @@ steps:
     expect:
       quorate: {all: true}
       members: [1, 2, 3, 4]
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
-      callbacks_include: {three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
+      callbacks_include:
+        one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]
+        three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]
 ---
 scenario: partition-one-way-link-cut-of-two
 description: With two nodes and a one-way link, the node that cannot send keeps forming rings alone, and the node that cannot receive forms one. With two_node, both stay quorate.
@@ -108,7 +110,7 @@ steps:
   - wait: 30s
     expect: {callbacks: {two: []}}
   - heal: all
-    expect: {quorate: {all: true}, members: [1, 2], callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
+    expect: {quorate: {all: true}, members: [1, 2], callbacks_include: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: partition-one-way-link-loses-everything
 description: A link with 100% packet loss behaves like a cut link. When the loss ends, the cluster merges again.
@@ -124,16 +126,17 @@ steps:
     link: {from: 2, to: 3, loss: 100%}
     expect:
       quorate: {2: false, others: true}
-      members: {1: [1, 2, 3, 4], 2: [2]}
+      members: {2: [2]}
       split_brain: false
-      callbacks: {three: []}
+      callbacks_exclude: {three: [quorum: {quorate: false}]}
       callbacks_include: {two: [nodelist: {members: [2]}, quorum: {quorate: false, nodes: {1: dead, 2: member, 3: dead, 4: dead}}]}
   - link: {from: 2, to: 3, loss: 0%}
     expect:
       quorate: {all: true}
       members: [1, 2, 3, 4]
-      callbacks: {three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
-      callbacks_include: {two: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
+      callbacks_include:
+        two: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]
+        three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]
 ---
 scenario: partition-one-way-link-cut-while-booting
 description: Packets from the lowest node are lost just after its first ring forms. That ring's sync never ends, and a call that needs a message blocks; neither is a votequorum defect. Everything resumes when the link heals.

@@ -7,6 +7,7 @@ matrix:
   after: [500ms, 2s]
 cluster:
   nodes: 3
+choices: {} # in other orders, the survivors form a ring before the restarted node joins
 steps:
   - start: all
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}

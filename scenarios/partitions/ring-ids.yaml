@@ -6,6 +6,7 @@ description: The ring sequence number grows with every ring, even on a restarted
 tags: [partitions, ring-id, restart]
 cluster:
   nodes: 3
+choices: {} # an extra ring at a join would shift all later sequence numbers
 steps:
   - start: 1
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES]}
@@ -37,6 +38,7 @@ description: A node whose disk was wiped starts again with a low sequence number
 tags: [partitions, ring-id, restart, wipe]
 cluster:
   nodes: 3
+choices: {} # an extra ring at a join would shift all later sequence numbers
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

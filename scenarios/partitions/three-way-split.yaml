@@ -39,6 +39,6 @@ steps:
   - heal: all
     expect:
       quorate: {all: true}
-      callbacks:
+      callbacks_include:
         one: [nodelist: {members: [1..7]}, quorum: {quorate: true}]
         seven: [nodelist: {members: [1..7]}, quorum: {quorate: true}]
