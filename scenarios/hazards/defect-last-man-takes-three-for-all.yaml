@@ -3,6 +3,7 @@ description: Confirmed on real daemons (3.1.7). With last_man_standing and wait_
 tags: [defect, I1, I2, last_man_standing, wait_for_all, undecided]
 cluster: {nodes: 5, quorum: {last_man_standing: 1, last_man_standing_window: 2s, wait_for_all: 1}}
 totem: {token: 500ms, token_coefficient: 0ms}
+choices: {} # the order of the sync decides which nodes become quorate
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}

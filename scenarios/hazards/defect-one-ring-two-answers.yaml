@@ -2,6 +2,7 @@ scenario: defect-restarted-node-is-quorate-alone
 description: Confirmed on real daemons (3.1.7). An administrator raises expected votes to 5, two of three nodes crash, and one restarts with the configured 3. On the same ring, the old node stays inquorate (2 of 5) and the new one quorate (2 of 3). No known hazard covers this; it violates I2.
 tags: [defect, I2, setexpected, unchecked-callbacks, undecided]
 cluster: {nodes: 3}
+choices: {} # in other orders, the old node adopts the lower value
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
@@ -26,6 +27,7 @@ scenario: defect-votes-raised-and-one-returns
 description: The same defect through setvotes (also confirmed). Expected votes rise with a node's votes, and the node that restarts does not learn the new value.
 tags: [defect, I2, setvotes]
 cluster: {nodes: 3}
+choices: {} # in other orders, the old node adopts the lower value
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
@@ -41,6 +43,7 @@ scenario: defect-members-adopt-each-others-expectation
 description: Members with different expected votes lose quorum in one sync. The one that receives the other's message last adopts the lower value and is the only quorate node (like sync-order-stop-middle, but without tracking).
 tags: [defect, I2, setexpected]
 cluster: {nodes: 3}
+choices: {} # the order of the messages decides which node is quorate
 steps:
   - start: all
   - trackstart: {node: 2, client: a, flags: [CHANGES], context: 1}

@@ -4,6 +4,7 @@ description: Confirmed on real daemons (3.1.7). setvotes returns CS_OK while the
 tags: [defect, setvotes, qdevice, quirk, own-nodeinfo-undoes]
 simulated_only: the defect needs one order of two simultaneous messages, which real daemons choose only sometimes
 cluster: {nodes: 2}
+choices: {} # the node's own message must arrive after that of setvotes
 steps:
   - start: all
     expect: {quorate: {all: true}}

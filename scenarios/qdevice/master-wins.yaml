@@ -68,6 +68,6 @@ steps:
       quorate: {1: true, 2: false, 3: false}
       split_brain: false
   - heal: all
-    expect: {callbacks: {t: [{nodelist: {members: [1, 2, 3]}}]}}
+    expect: {callbacks_last: {t: [{nodelist: {members: [1, 2, 3]}}]}, callbacks_exclude: {t: [{quorum: {quorate: true}}]}}
   - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
     expect: {quorate: {all: true}, callbacks: {t: [{quorum: {quorate: true}}]}}

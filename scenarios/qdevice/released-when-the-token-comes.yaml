@@ -5,6 +5,7 @@ description: A poll releases a held sync, but the quorum callback is delivered o
 tags: [qdevice, sync, timing]
 cluster: {nodes: 4, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 20s}}}
 totem: {token: 600ms}
+choices: {} # the token must arrive after the crash
 steps:
   - start: all
   - trackstart: {node: 1, client: q, flags: [CHANGES_ONLY], context: 1}

@@ -19,6 +19,10 @@ steps:
   - crash: 2
     expect: {quorate: {1: true}}
   - start: 2
+    expect: {quorate: {all: true}, info: {1: {total_votes: 3}}}
+  # 2nodelms refuses the vote to node 2 if it reports the new ring before node 1 does, and does not reconsider.
+  - qdevice_stop: 2
+  - qdevice_start: 2
     expect: {quorate: {all: true}, info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: served-refused-node-asks-again

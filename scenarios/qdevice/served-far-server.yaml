@@ -42,6 +42,7 @@ tags: [qdevice, qnetd, undecided]
 simulated_only: it depends on the exact moment at which TCP retransmits one segment
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500}}}
 totem: {token: 1000, token_coefficient: 0}
+choices: {} # the cut must hit one heartbeat
 steps:
   - start: all
   - kill: 2

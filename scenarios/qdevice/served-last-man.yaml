@@ -62,6 +62,7 @@ scenario: served-last-man-votes-twice
 description: A node joins the half without the vote and makes it the larger one, so lms gives it the vote. The other half is not reconsidered and keeps its vote. Both are quorate (hazard H11), except for the new node, which is denied because another partition has the vote.
 tags: [qdevice, qnetd, lms, H11]
 cluster: {nodes: 5, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms}}}}
+choices: {} # the order of the reports to qnetd decides who gets the vote
 steps:
   - start: [1, 2, 3, 4]
   - partition: [[1, 2], [3, 4, 5]]

@@ -23,6 +23,7 @@ description: qnetd is 500 ms away. Two rings form within one round trip, and qne
 tags: [qdevice, qnetd]
 cluster: {nodes: 5, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 5000, sync_timeout: 10000}}}
 totem: {token: 1000, token_coefficient: 0}
+choices: {} # the two rings must form within one round trip
 steps:
   - start: all
   - partition: [[1, 2], [3], [4], [5]]

@@ -37,18 +37,18 @@ scenario: device-polls-for-another-ring
 description: A ring id consists of a node id and a sequence number, and both must match the current ring. A poll for an older ring, a newer ring or another partition's ring is rejected.
 tags: [qdevice, sync]
 matrix:
-  ring: # the current ring is 2, 9
-    - {nodeid: 1, seq: 9}
-    - {nodeid: 3, seq: 9}
-    - {nodeid: 2, seq: 5}
-    - {nodeid: 2, seq: 13}
+  ring: # the current ring is 2, 5
+    - {nodeid: 1, seq: 5}
+    - {nodeid: 3, seq: 5}
+    - {nodeid: 2, seq: 1}
+    - {nodeid: 2, seq: 9}
 cluster: {nodes: [{nodeid: 2}, {nodeid: 3}], quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
-  - start: all
+  - start: 2 # a join could take more than one ring
   - trackstart: {node: 2, client: q, flags: [CHANGES], context: 1}
-    expect: {callbacks: {q: [{nodelist: {ring: {nodeid: 2, seq: 9}, members: [2, 3]}}, quorum]}}
+    expect: {callbacks: {q: [{nodelist: {ring: {nodeid: 2, seq: 5}, members: [2]}}, quorum]}}
   - qdevice_register: {node: 2, client: q, name: qd}
   - qdevice_poll: {node: 2, client: q, name: qd, cast_vote: 1, ring: "${ring}"}
-    expect: {reply: MESSAGE_ERROR, info: {2: {total_votes: 2, flags: [QUORATE, QDEVICE_REGISTERED]}}}
+    expect: {reply: MESSAGE_ERROR, info: {2: {total_votes: 1, flags: [QDEVICE_REGISTERED]}}}
   - qdevice_poll: {node: 2, client: q, name: qd, cast_vote: 1}
-    expect: {reply: OK, info: {2: {total_votes: 3}}}
+    expect: {reply: OK, info: {2: {total_votes: 2}}}

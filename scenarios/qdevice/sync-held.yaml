@@ -102,6 +102,7 @@ description: A clean stop releases the sync that the node's device held up, so t
 tags: [qdevice, sync, stop]
 simulated_only: a real daemon may leave before the sync that it has released ends on the other node
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 60s}}}
+choices: {} # the stop must find both nodes in the held sync
 steps:
   - start: 1
   - qdevice_register: {node: 1, client: q, name: qd}

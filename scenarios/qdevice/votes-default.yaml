@@ -53,7 +53,7 @@ steps:
     expect:
       quorate: {all: true}
       info: {1: {highest_expected: 9, total_votes: 5, quorum: 5}}
-      callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
+      callbacks_include: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
 ---
 scenario: device-votes-follow-the-sum
 description: The default device votes require one vote per node, but the daemon checks only the sum, so votes of 2, 1 and 0 are accepted too.

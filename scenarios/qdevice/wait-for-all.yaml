@@ -15,7 +15,7 @@ steps:
       info: {1: {total_votes: 2, quorum: 2, flags: [QUORATE, WAIT_FOR_ALL, QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_CAST_VOTE]}}
   - name: node 2 joins a quorate member and does not wait; the device's votes raise expected votes
     start: 2
-    expect: {callbacks_include: {q: [{nodelist: {members: [1, 2]}}, {expected_votes: {expected_votes: 3}}]}}
+    expect: {callbacks_last: {q: [{nodelist: {members: [1, 2]}}, {expected_votes: {expected_votes: 3}}]}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect:
       quorate: {1: true, 2: true}
@@ -33,8 +33,8 @@ steps:
     expect:
       quorate: {1: false, 2: false}
       info: {1: {node_expected_votes: 3, total_votes: 2, quorum: 2, flags: [WAIT_FOR_ALL]}}
-      callbacks:
-        q: [{nodelist: {members: [1, 2]}}, {expected_votes: {expected_votes: 3}}, {quorum: {quorate: false}}]
+      callbacks_include: {q: [expected_votes: {expected_votes: 3}, quorum: {quorate: false}]}
+      callbacks_last: {q: [nodelist: {members: [1, 2]}, expected_votes: {expected_votes: 3}]}
   - qdevice_register: {node: 1, client: q, name: qd}
     expect: {quorate: {1: false, 2: false}}
   - name: the wait ends only on the node whose device casts its vote

@@ -16,6 +16,7 @@ scenario: history-01-own-and-highest-differ
 description: If a rejoined member expects more votes than this node, getinfo reports this node's value and the highest value separately (recording downscale-5, step 11).
 tags: [regression, getinfo, allow_downscale, H2]
 cluster: {nodes: 5, quorum: {allow_downscale: 1}}
+choices: {} # in other orders, one node adopts the value of the other
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES]}

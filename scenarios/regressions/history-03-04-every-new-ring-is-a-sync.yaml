@@ -13,8 +13,8 @@ steps:
   - name: ends the sync
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
   - start: 3
-    expect: {callbacks: {t: [{nodelist: {context: 2, members: [1, 2, 3]}}]}}
-  - qdevice_register: {node: 3, client: q3, name: qd}
+    expect: {callbacks_last: {t: [{nodelist: {context: 2, members: [1, 2, 3]}}]}, callbacks_exclude: {t: [quorum]}}
+  - qdevice_register: {node: 2, client: q2, name: qd}
     expect: {reply: OK, callbacks: {t: []}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {callbacks: {t: [{quorum: {context: 2, quorate: true}}]}}

@@ -2,6 +2,7 @@ scenario: history-05-expected-votes-rise
 description: When more votes join than are expected, expected votes rise to the total and trackers are notified (in 2009 they stayed too low).
 tags: [regression, setting, undecided]
 cluster: {nodes: [{nodeid: 1}, {nodeid: 2, quorum_votes: 3}, {nodeid: 3, quorum_votes: 2}], quorum: {expected_votes: 3}}
+choices: {} # in other orders, node 1 adopts the new value from a quorate node, without a callback
 steps:
   - start: 1
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}

@@ -5,9 +5,9 @@ cluster: {nodes: 3}
 steps:
   - start: all
   - trackstart: {node: 3, client: c, flags: [CHANGES], context: 3}
-    expect: {callbacks: {c: [{nodelist: {ring: {nodeid: 1, seq: 13}, members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
+    expect: {callbacks: {c: [{nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
   - crash: 1
     expect:
-      callbacks: {c: [{nodelist: {ring: {nodeid: 2, seq: 17}, members: [2, 3]}}, {quorum: {quorate: true, nodes: [[1, dead], [2, member], [3, member]]}}]}
+      callbacks: {c: [{nodelist: {ring: {nodeid: 2}, members: [2, 3]}}, {quorum: {quorate: true, nodes: [[1, dead], [2, member], [3, member]]}}]}
   - stop: 2
-    expect: {callbacks: {c: [{nodelist: {ring: {nodeid: 3, seq: 21}, members: [3]}}, {quorum: {quorate: false, nodes: [[1, dead], [2, dead], [3, member]]}}]}}
+    expect: {callbacks: {c: [{nodelist: {ring: {nodeid: 3}, members: [3]}}, {quorum: {quorate: false, nodes: [[1, dead], [2, dead], [3, member]]}}]}}

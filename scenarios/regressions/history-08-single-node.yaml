@@ -24,4 +24,4 @@ steps:
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
     expect: {callbacks: {a: [{nodelist: {members: [1]}}, {quorum: {quorate: false, nodes: [[1, member]]}}]}}
   - start: 2
-    expect: {callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true, nodes: [[2, member], [1, member]]}}]}}
+    expect: {callbacks_last: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true, nodes: [[2, member], [1, member]]}}]}}

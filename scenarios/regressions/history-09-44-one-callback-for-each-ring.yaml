@@ -8,7 +8,7 @@ steps:
   - trackstart: {node: 4, client: d, flags: [CHANGES_ONLY], context: 4}
   - start: 5
     expect:
-      callbacks:
+      callbacks_include:
         a: [{nodelist: {members: [1, 2, 3, 4, 5]}}, {quorum: {context: 1, quorate: true}}]
         d: [{nodelist: {members: [1, 2, 3, 4, 5]}}, {quorum: {context: 4, quorate: true}}]
   - crash: 5

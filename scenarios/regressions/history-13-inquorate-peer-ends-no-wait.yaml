@@ -25,6 +25,7 @@ tags: [regression, wait_for_all, H4]
 cluster:
   nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3, quorum: {wait_for_all: 0}}, {nodeid: 4}, {nodeid: 5}]
   quorum: {wait_for_all: 1}
+choices: {} # node 3 must send its state before it becomes quorate
 steps:
   - start: [1, 2]
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 1}

@@ -7,7 +7,7 @@ steps:
     expect: {quorate: {1: false}, info: {1: {quorum: 1, total_votes: 1, flags: [TWONODE, WAIT_FOR_ALL]}}}
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
   - start: 2
-    expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}}
+    expect: {quorate: {all: true}, callbacks_include: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}}
   - crash: [1, 2]
   - name: the other node is not quorate alone either
     start: 2

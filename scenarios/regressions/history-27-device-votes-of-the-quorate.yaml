@@ -2,6 +2,7 @@ scenario: history-27-device-votes-of-the-quorate
 description: An inquorate node adopts the device's votes from a quorate sender, even if they are fewer (in 2012 the check looked at the device's own record and was never true).
 tags: [regression, qdevice, partition, setvotes]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2, timeout: 60s, sync_timeout: 10s}}}
+choices: {} # node 1 must send its own value before it adopts the other
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}

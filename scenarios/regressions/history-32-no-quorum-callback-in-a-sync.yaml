@@ -5,6 +5,7 @@ simulated_only: the second crash comes 1110 ms after the first, a moment that on
 cluster: {nodes: 5}
 totem: {token: 500ms, token_coefficient: 0ms}
 network: {latency: 20ms}
+choices: {} # the second crash must come at the start of the first sync
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 1}

@@ -21,7 +21,7 @@ steps:
     expect: {reply: NOT_EXIST}
   - start: 3
     expect:
-      callbacks:
+      callbacks: {twice: []}
+      callbacks_include:
         before: [{nodelist: {context: 1, members: [1, 2, 3]}}, {quorum: {context: 1}}]
-        twice: []
         after: [{nodelist: {context: 3, members: [1, 2, 3]}}, {quorum: {context: 3}}]

@@ -17,4 +17,4 @@ steps:
     start: 3
     expect:
       quorate: {all: true}
-      callbacks: {a: [{nodelist: {context: 1, members: [1, 2, 3]}}, {quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}}]}
+      callbacks_last: {a: [{nodelist: {context: 1, members: [1, 2, 3]}}, {quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}}]}

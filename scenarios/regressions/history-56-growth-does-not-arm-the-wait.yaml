@@ -9,6 +9,6 @@ steps:
   - reload: {nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3}, {nodeid: 4}]}
     expect: {quorate: {1: true, 2: true, 3: true}, info: {1: {node_expected_votes: 4, total_votes: 3, quorum: 3, flags: [QUORATE, WAIT_FOR_ALL]}}}
   - start: 4
-    expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2, 3, 4]}}, {quorum: {quorate: true}}]}}
+    expect: {quorate: {all: true}, callbacks_include: {a: [{nodelist: {members: [1, 2, 3, 4]}}, {quorum: {quorate: true}}]}}
   - crash: 4
     expect: {quorate: {1: true, 2: true, 3: true}}

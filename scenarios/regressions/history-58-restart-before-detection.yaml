@@ -3,6 +3,7 @@ description: A node crashes and restarts before the token times out. The others 
 tags: [regression, restart]
 cluster: {nodes: 3}
 totem: {token: 5s}
+choices: {} # in other orders, the survivors form a ring before the restarted node joins
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}

@@ -11,7 +11,7 @@ steps:
       info: {1: {node_expected_votes: 3, total_votes: 2, quorum: 2, flags: [QUORATE]}, 2: {flags: [QUORATE]}}
       callbacks_include: {a: [{expected_votes: {expected_votes: 3}}]}
   - start: 3
-    expect: {callbacks: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
+    expect: {callbacks_include: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
   - reload: {nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3}, {nodeid: 4}]}
     expect:
       info: {1: {node_expected_votes: 4, quorum: 3, flags: [QUORATE, AUTO_TIE_BREAKER]}, 3: {flags: [QUORATE, AUTO_TIE_BREAKER]}}

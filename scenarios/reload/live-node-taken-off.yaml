@@ -16,7 +16,7 @@ steps:
     expect:
       quorate: {all: true}
       members: {1: [1, 2], 2: [1, 2], 3: [1, 2, 3]}
-      info: {1: {node_expected_votes: 2, quorum: 2}, 3: {node_expected_votes: 3, total_votes: 3}}
+      info: {1: {total_votes: 2, quorum: 2}, 3: {node_expected_votes: 3, total_votes: 3}}
       callbacks: {three: []}
       callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: dead}}]}
   - getinfo: {node: 3, client: three}

@@ -2,6 +2,7 @@ scenario: reload-staggered
 description: Nodes reload one after another (hazard H4). The first to read the new expected_votes announces it to all; the later reloads change nothing and trigger no callback.
 tags: [reload, H4]
 cluster: {nodes: 4}
+choices: {} # in other orders, some nodes keep the old value until a later reload
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}

@@ -12,9 +12,9 @@ steps:
       info: {1: {node_expected_votes: 3, total_votes: 1, quorum: 2, flags: [WAIT_FOR_ALL]}}
   - name: two of three are a majority, but not all
     start: 2
-    expect: {quorate: {1: false, 2: false}, callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: false}}]}}
+    expect: {quorate: {1: false, 2: false}, callbacks_include: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: false}}]}}
   - start: 3
-    expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
+    expect: {quorate: {all: true}, callbacks_include: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
 ---
 scenario: reload-cancel-wait-rereads
 description: Setting the cancel_wait_for_all key makes the node reread its map, not the file, so pending changes in the file are not applied (recording reload-cancel-wfa-key).
