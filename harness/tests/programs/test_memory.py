@@ -166,7 +166,7 @@ def test_runtimes_that_reserve_large_ranges_run_and_are_limited(program, tmp_pat
     take, cluster = build(tmp_path, runtime), {"nodes": 1, "memory": "256M"}
     assert run(program, tmp_path, [command(f"{take} 20")], cluster=cluster) == ["20 all"]
     write_scenario(tmp_path, [command(f"{take} {most} > out 2>&1; true")], cluster=cluster)
-    warnings(program, tmp_path)
+    warnings(program, tmp_path, "--share=.")
     assert f"{most} all" not in (tmp_path / "out").read_text()
 
 

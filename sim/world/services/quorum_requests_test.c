@@ -150,7 +150,7 @@ static void ring_changes_are_reported(void **state)
 static void a_quick_restart_is_seen(void **state)
 {
 	(void)state;
-	assert_tracked(STEP("start: all") STEP("crash: 3") STEP("{start: 3, after: 100ms}"),
+	assert_tracked(STEP("start: all") STEP("crash: {node: 3, unsynced: kept}") STEP("{start: 3, after: 100ms}"),
 		       "quorum 1 ring 22: 123, ", "nodelist ring 1.22: 123 +3 -3, quorum 1 ring 1.22: 123, ");
 }
 
