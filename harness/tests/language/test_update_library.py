@@ -177,7 +177,9 @@ def test_a_declared_violation_or_outcome_is_never_written(program, library, copy
     assert refused and with_gaps and repaired
     assert [name for name in refused if updated[name] != damaged[name]] == []
     assert [name for name in repaired if not re.fullmatch(patterns[name], updated[name].decode())] == []
-    assert set(re.findall(r"^failed +\w+  (\S+): ", done.stdout, re.M)) <= refused | with_gaps
+    # The damage may have emptied a list of `callbacks_include`. Nothing in it is wrong then, and the run says that it checks nothing.
+    emptied = set(re.findall(r"^FAILED \[empty-expectation\] .*\n(?:  .*\n)*?  where +([^:]+)", done.stderr, re.M))
+    assert set(re.findall(r"^failed +\w+  (\S+): ", done.stdout, re.M)) <= refused | with_gaps | emptied
     for name in with_gaps:
         assert outside_expectations(updated[name].decode()) == outside_expectations(pathlib.Path(ROOT, "scenarios", name).read_text())
     assert "(updated)" not in votesim(program, "run", "-q", "--update", *patterns, cwd=copy).stdout
