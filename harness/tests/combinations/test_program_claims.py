@@ -45,4 +45,4 @@ def test_a_claim_tells_a_faulty_program_from_a_sound_one(program, tmp_path_facto
     if claim.get("fails"):
         assert faulty.status == 1 and claim["fails"] in faulty.failures, faulty
     else:
-        assert (faulty.status, list(faulty.warnings)) == (0, [claim["warns"]]), faulty
+        assert (faulty.status, list(faulty.warnings)) == (1, [claim["warns"]]), faulty
