@@ -128,9 +128,10 @@ def test_twice_finds_a_difference_at_the_end_of_a_long_line(program, tmp_path):
 
 
 def test_twice_changes_nothing_in_the_report_of_a_reproducible_run(program):
-    once, twice = (votesim(program, "run", "--json", "-", "-j2", "--seeds", "1..2", *option, f"{ROOT}/scenarios/recipes") for option in ((), ("--twice",)))
+    once, twice = (votesim(program, "run", "--json", "-", "-j2", "--seeds", "1..2", *option, f"{ROOT}/scenarios/clients/attaching.yaml")
+                   for option in ((), ("--twice",)))
     assert (twice.returncode, twice.stdout.replace(" --twice", "")) == (once.returncode, once.stdout)
-    assert {run["failed"] for run in json.loads(once.stdout)["runs"]} == {False, True}, "one recipe is a race, which a seed decides"
+    assert {run["failed"] for run in json.loads(once.stdout)["runs"]} == {False, True}, "its scenarios expect one order, which a seed changes"
 
 
 def test_twice_keeps_the_files_of_the_first_run(program, tmp_path):

@@ -66,7 +66,8 @@ def users_tree():
                 (tree / directory / name).write_text("mine\n")
         (tree / "vandal.sh").write_text(VANDAL)
         run = f"sh {tree}/vandal.sh {' '.join(f'{tree}/{directory}' for directory in DIRECTORIES)} && exec sleep 9999"
-        scenario = {"scenario": "s", "cluster": {"nodes": 2, "unsynced": "kept"},
+        # find lists /proc, which gets a warning in Podman.
+        scenario = {"scenario": "s", "tags": ["refused-syscall"], "cluster": {"nodes": 2, "unsynced": "kept"},
                     "programs": {"app": {"node": 1, "boot": True, "folder": f"{tree}/own", "run": run}},
                     "steps": [{"start": "all", "expect": {"output": {"app": ["vandalized"]}}}, {"stop": 2}]}
         (tree / "scenarios/passes.yaml").write_text(json.dumps(scenario))
@@ -114,7 +115,8 @@ def test_a_command_leaves_the_tree_as_it_was(program, tree, name, host):
     arguments, proof = COMMANDS[name]
     if name == "probe":
         build_client(tree, "exits")
-    assert proof in run_on(host, program, tree, lambda own: [program if name == "campaign" else own, name, *arguments])
+    output = run_on(host, program, tree, lambda own: [program if name == "campaign" else own, name, *arguments])
+    assert proof in output, output
 
 
 @pytest.mark.needs("namespaces", "root")

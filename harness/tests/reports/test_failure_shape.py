@@ -196,7 +196,7 @@ def test_a_lost_word_is_followed_from_its_request(directory, probed_journal):
     block = next(block for block in blocks_of(probed_journal.stderr) if "acknowledged" in block["got"])
     word = re.search(r"vsq\d+", block["got"])[0]
     assert [re.sub(r"^[\d.]+ s  | \(\d+ readings, until .*", "", line) for line in block["events"].splitlines()] == [
-        "crash 1", f"journal@2 is sent the request {word}", f"journal@2 acknowledges {word}", f"the states are read: {word} is in journal@2, journal@3",
+        f"journal@1 is sent the request {word}", f"journal@1 acknowledges {word}", "crash 1", f"the states are read: {word} is in journal@2, journal@3",
         "start 1", f"the states are read: {word} is in journal@2, journal@3; missing from journal@1"], block
     accounts = {text.get("account") for text in read(directory / "journal-report/index.html")[1]["texts"]}
     assert "is sent a cpg confchg: members 1, 2 (2 processes), 3" in accounts and "is sent a cpg confchg: members 1, 2, 3" in accounts

@@ -58,7 +58,7 @@ def test_a_node_whose_daemon_never_starts_is_an_error(program, tmp_path, command
 
 
 @pytest.mark.parametrize("scenario, words", [
-    (with_program("/no/such/service"), "the program service of line 4 did not start: exit status 127"),
+    (with_program("/no/such/service"), "the program service of line 5 did not start: exit status 127"),
     (with_program("echo 'no licence' >&2; exit 3"), "did not start: exit status 3, last output: no licence"),
     (with_program("sleep 60", "  - wait: 1s\n"), "no program was started"),
     (with_program("sleep 60", "  - run: service\n    after: 10s\n"), "no fault can be injected"),

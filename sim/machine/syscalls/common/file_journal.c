@@ -330,7 +330,7 @@ const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffe
 	const struct journal_root *root;
 	char absolute[JOURNAL_PATH_SIZE];
 
-	if (text_has_prefix(name, JOURNAL_HOST_VIEW)) /* `find / -delete` must not descend into it */
+	if (name_contains(path, JOURNAL_HOST_VIEW)) /* `find / -delete` must not reach the files below it */
 		return "";
 	if (uses & (USE_READ | USE_TEST) && watches_changes())
 		note_read_data(name);
