@@ -11,7 +11,8 @@ static const struct {
 } warnings[] = {
 	{WARNING_REFUSED_SYSCALL, "if the program copes with that, add the tag refused-syscall"},
 	{WARNING_PREEMPTED, "give the program less to compute at a time, or add the tag preempted"},
-	{WARNING_SHARED_DATA, "keep the data on the node's own disk, write 'unsynced: kept', or add the tag shared-data"},
+	{WARNING_SHARED_DATA,
+	 "keep the data on the node's own disk, write 'unsynced: kept', or add the tag shared-data"},
 	{WARNING_OUT_OF_MEMORY, "raise 'memory' in 'cluster', or add the tag out-of-memory"},
 };
 

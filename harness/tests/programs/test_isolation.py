@@ -356,8 +356,8 @@ def test_a_run_in_which_no_real_daemon_started_is_an_error(program, tmp_path):
 def test_sigterm_interrupts_an_endless_step_and_writes_all_results(program, tmp_path, command, options):
     path = write_scenario(str(tmp_path), 1, "run: {node: 1, command: 'echo mine > /var/lib/mine; exit 1'}\n    expect: {exit: 0}",
                           f"run: {{node: 1, command: 'touch begun; {command}'}}")
-    with subprocess.Popen([program, "run", "--programs", "--share=.", path, "--junit", "junit", "--trace", "trace", "--keep", "kept", "--report", "report", *options],
-                          cwd=tmp_path, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
+    with subprocess.Popen([program, "run", "--programs", "--share=.", path, "--junit", "junit", "--trace", "trace", "--keep", "kept", "--report", "report",
+                           *options], cwd=tmp_path, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
         while not (tmp_path / "begun").exists():
             assert process.poll() is None
             time.sleep(0.01)

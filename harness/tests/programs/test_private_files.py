@@ -11,7 +11,7 @@ import pytest
 from harness.support import votesim
 
 from .client_programs import build_client
-from .imitated_hosts import container, on_host
+from .imitated_hosts import on_host
 from .machine_runs import command, compile_c, python, write_scenario
 
 pytestmark = pytest.mark.needs("namespaces", "root")
@@ -164,8 +164,8 @@ def test_commands_side_by_side_do_not_undo_each_other(user, host):
     assert (folder / "state").read_text() == "mine\n"
 
 
-@pytest.mark.parametrize("flush, cluster, content", [("true", {}, ""), ("sync state", {}, "new"), ("sleep 41", {}, "new"), ("true", {"unsynced": "kept"}, "new"),
-                                                     ("sleep 41", {"writeback": "never"}, "")])
+@pytest.mark.parametrize("flush, cluster, content", [("true", {}, ""), ("sync state", {}, "new"), ("sleep 41", {}, "new"),
+                                                     ("true", {"unsynced": "kept"}, "new"), ("sleep 41", {"writeback": "never"}, "")])
 @pytest.mark.parametrize("place", [".", "/var/lib"])
 def test_a_power_loss_discards_what_is_neither_flushed_nor_old(program, directory, place, flush, cluster, content):
     steps = [command(f"cd {place}; : > state; sync; echo new >> state; {flush}"), {"crash": 1}, {"start": 1},
@@ -192,7 +192,8 @@ def test_a_wiped_disk_includes_the_working_directory(program, directory):
 
 @pytest.mark.parametrize("host", ["plain+preload", "docker", "volume"])
 @pytest.mark.parametrize("name, read, cluster, fails", [("state", "state", {}, True), ("state", "state", {"unsynced": "kept"}, False),
-                                                        ("state", "s.yaml", {}, False), ("app.pid", "app.pid", {}, False), ("/run/state", "/run/state", {}, False)])
+                                                        ("state", "s.yaml", {}, False), ("app.pid", "app.pid", {}, False),
+                                                        ("/run/state", "/run/state", {}, False)])
 def test_a_run_that_depends_on_data_which_the_host_cannot_discard_does_not_pass(program, directory, host, name, read, cluster, fails):
     steps = [command(f"echo new > {name}"), {"crash": 1}, {"start": 1}, command(f"cat {read}; true")]
     done = run_thrice(program, directory, host, steps, "--strict", cluster=cluster)

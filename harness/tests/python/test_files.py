@@ -42,8 +42,8 @@ def test_share_writes_through_and_is_part_of_the_command_that_reproduces(tmp_pat
     assert f"--share={tmp_path}/shared" in cluster.save("saved.yaml")
 
 
-@pytest.mark.parametrize("keys, words", [({"share": ["shared", "missing"], "programs": {}}, "missing: No such file"), ({"share": "shared"}, "share requires programs"),
-                                         ({"keep": "kept"}, "keep requires programs")])
+@pytest.mark.parametrize("keys, words", [({"share": ["shared", "missing"], "programs": {}}, "missing: No such file"),
+                                         ({"share": "shared"}, "share requires programs"), ({"keep": "kept"}, "keep requires programs")])
 def test_a_wrong_directory_is_refused(keys, words):
     with pytest.raises(InputError, match=words):
         Cluster(nodes=1, **keys)

@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"

@@ -6,6 +6,7 @@
 #define SIM_MACHINE_NODE_OUTPUT_FILES_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <sys/stat.h>
 
 /* Before the first run: the user's file gets the lines of this `log`. The text must stay valid. */

@@ -376,6 +376,7 @@ bool journal_note_descriptor(long fd, uint32_t uses)
 {
 	char path[JOURNAL_PATH_SIZE], buffer[JOURNAL_PATH_SIZE];
 
+	*buffer = '\0';
 	if (!watches_changes() || !descriptor_path(fd, path) || *path != '/' || name_contains(path, " (deleted)"))
 		return true;
 	return *journal_note(AT_FDCWD, path, uses, buffer);
