@@ -251,14 +251,14 @@ static bool reports_hazard(const struct verdict *other, const struct verdict *ha
 
 static void blame_hazards(struct run_result *result)
 {
-	struct verdict *const end = result->verdicts + result->verdict_count;
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *const hazard = &result->verdicts[i];
 
-	for (struct verdict *hazard = result->verdicts; hazard < end; hazard++) {
 		if (hazard->reported_kind != VERDICT_HAZARD || !verdict_fails(hazard))
 			continue;
-		for (const struct verdict *other = result->verdicts; other < end && !hazard->cause_plus_one; other++)
-			if (reports_hazard(other, hazard))
-				hazard->cause_plus_one = (uint32_t)(other - result->verdicts) + 1;
+		for (uint32_t other = 0; other < result->verdict_count && !hazard->cause_plus_one; other++)
+			if (reports_hazard(&result->verdicts[other], hazard))
+				hazard->cause_plus_one = other + 1;
 	}
 }
 
