@@ -26,7 +26,7 @@ COMMANDS = {
     "explore": "votesim explore --depth=8 --known=atb-two-tie-breakers tie-breaker.yaml",
     "report on 5 nodes": "votesim explore corosync.conf",
     "real daemons": "votesim run -q --real --seeds 1..3 split.yaml",
-    "programs": "votesim run -q --programs --seeds 1..40 lease.yaml",
+    "programs": f"votesim run -q --programs --seeds 1..5 {shlex.quote(ROOT)}/scenarios/programs/clients.yaml",
     "programs that log": "votesim run -q --programs logging.yaml",
     "Pacemaker": f"votesim run -q --programs {shlex.quote(ROOT)}/scenarios/pacemaker/two-nodes.yaml",
     "probe": "votesim probe -q -- ./poll",
