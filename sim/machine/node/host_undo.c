@@ -165,14 +165,23 @@ static uint32_t count_changes(void)
 	return count < JOURNAL_CHANGES ? count : JOURNAL_CHANGES;
 }
 
-static bool undo_at_path(const struct journal_change *change, bool *remains)
+static bool undo_at_path(const struct journal_change *change)
 {
 	char *file = host_path_of(change->path);
 	const bool is_undone = *change->path != '/' || (!has_link_above(file) && undo_change(change, file));
 
-	*remains = !change->mode && *change->path == '/' && access(file, F_OK) == 0;
 	free(file);
 	return is_undone;
+}
+
+/* Another node may still have a file in a new directory. */
+static bool is_new_and_remains(const struct journal_change *change)
+{
+	char *file = host_path_of(change->path);
+	const bool remains = !change->mode && *change->path == '/' && access(file, F_OK) == 0;
+
+	free(file);
+	return remains;
 }
 
 /* A program may have taken the permissions from a directory that has changed files. Its own turn restores them. */
@@ -199,22 +208,21 @@ void host_undo_memory(uint32_t node)
 {
 	for (uint32_t i = count_changes(); i-- > 0;) {
 		struct journal_change *change = &file_journal->changes[i];
-		bool remains; /* another node may still have a file in a new directory */
 
 		if (!change->is_undone && change->node == node && is_lost_with_power(change->path))
-			change->is_undone = undo_at_path(change, &remains) && !remains;
+			change->is_undone = undo_at_path(change) && !is_new_and_remains(change);
 	}
 }
 
 bool host_undo_all(char *why, size_t why_size)
 {
-	bool is_ok = true, remains;
+	bool is_ok = true;
 
 	open_directories();
 	for (uint32_t i = count_changes(); i-- > 0;) {
 		struct journal_change *change = &file_journal->changes[i];
 
-		if (!change->is_undone && !undo_at_path(change, &remains))
+		if (!change->is_undone && !undo_at_path(change))
 			is_ok = fail_with(why, why_size,
 					  "%.*s: a program has changed it, and it could not be restored",
 					  (int)sizeof change->path, change->path);
