@@ -6,7 +6,7 @@
 #include "sim/world/time_windows.h"
 #include "sim/world/totem/knet_links.h"
 
-#define BIT(doubt) (1u << (doubt))
+#define BIT(cut_kind) (1u << (cut_kind))
 
 /*
  * Trials do not replace tangled-cut, vote-in-sync and lms-in-change: real daemons fail expectations that only these warn of.
@@ -280,7 +280,7 @@ void doubts_before_action(struct world *world, const struct step *action)
 	if (loses_in_resume(world, action) || resumes_in_loss(world, action))
 		doubt_passes(world, DOUBT_LOSS_IN_RESUME);
 	if (action->verb == VERB_RELOAD && cuts_in_effect(world))
-		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
+		races->lasting |= DOUBT_BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
 	if (devices(world) && step_changes_members(action) && !changes_one_ring(world, action) &&
@@ -341,41 +341,42 @@ static bool has_relisted_node(const struct world *world)
 }
 
 /* Those whose condition holds now. */
-static uint32_t standing_doubts(const struct world *world)
+static uint64_t standing_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t cuts = cuts_in_effect(world);
-	uint32_t doubts = 0;
+	uint64_t doubts = 0;
 
 	if (cuts & BIT(CUT_PARTIAL))
-		doubts |= BIT(DOUBT_PARTIAL_CUT);
+		doubts |= DOUBT_BIT(DOUBT_PARTIAL_CUT);
 	if (cuts & BIT(CUT_ONE_WAY))
-		doubts |= BIT(DOUBT_ONE_WAY_CUT);
+		doubts |= DOUBT_BIT(DOUBT_ONE_WAY_CUT);
 	if (cuts & BIT(CUT_TANGLED))
-		doubts |= BIT(DOUBT_TANGLED_CUT);
+		doubts |= DOUBT_BIT(DOUBT_TANGLED_CUT);
 	if (state_of(world)->now_ns < races->ignored_until_ns)
-		doubts |= BIT(DOUBT_QUICK_RESTART);
+		doubts |= DOUBT_BIT(DOUBT_QUICK_RESTART);
 	if (has_relisted_node(world))
-		doubts |= BIT(DOUBT_RELISTED_NODE);
+		doubts |= DOUBT_BIT(DOUBT_RELISTED_NODE);
 	if (cuts && !world->knet && devices(world))
-		doubts |= BIT(DOUBT_VOTE_IN_SYNC);
-	if (races->lasting & BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&
+		doubts |= DOUBT_BIT(DOUBT_VOTE_IN_SYNC);
+	if (races->lasting & DOUBT_BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&
 	    !(races->was_reloaded && is_one_ring_of_all(world)))
-		doubts |= BIT(DOUBT_RELOAD_IN_SYNC);
+		doubts |= DOUBT_BIT(DOUBT_RELOAD_IN_SYNC);
 	return doubts;
 }
 
 /* Until all nodes are together again, quorum depends on the order of devices, and with these options on earlier rings. */
-static uint32_t remembered_doubts(const struct world *world)
+static uint64_t remembered_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
-	const uint32_t doubts = (races->lasting | races->passing) &
-				~(BIT(DOUBT_SYNC_ORDER) | BIT(DOUBT_LOST_PING) | DOUBTS_OF_MOMENT);
+	const uint64_t doubts = (races->lasting | races->passing) &
+				~(DOUBT_BIT(DOUBT_SYNC_ORDER) | DOUBT_BIT(DOUBT_LOST_PING) | DOUBTS_OF_MOMENT);
 
 	if (!doubts || is_one_ring_of_all(world))
 		return 0;
-	return has_flag(world, flags) ? doubts : doubts & (BIT(DOUBT_SERVER_RETURNS) | BIT(DOUBT_VOTE_ORDER));
+	return has_flag(world, flags) ? doubts
+				      : doubts & (DOUBT_BIT(DOUBT_SERVER_RETURNS) | DOUBT_BIT(DOUBT_VOTE_ORDER));
 }
 
 /* The polls of a test go on until they succeed, so they do not depend on a window unless they expect more than an exit. */
@@ -414,14 +415,14 @@ void doubts_step_ends(struct world *world, uint32_t index)
 		doubts.at_end = races->passing;
 	}
 	if (ends_in_window) {
-		doubts.during |= BIT(DOUBT_STEP_IN_WINDOW);
-		doubts.at_end |= BIT(DOUBT_STEP_IN_WINDOW);
+		doubts.during |= DOUBT_BIT(DOUBT_STEP_IN_WINDOW);
+		doubts.at_end |= DOUBT_BIT(DOUBT_STEP_IN_WINDOW);
 	}
 	doubts.window = state_of(world)->windows.note;
 	state_of(world)->windows.note = (struct window_note){0};
 	if (is_cut_short_at_limit(world, index)) {
-		doubts.during |= BIT(DOUBT_OUTAGE_AT_LIMIT);
-		doubts.at_end |= BIT(DOUBT_OUTAGE_AT_LIMIT);
+		doubts.during |= DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
+		doubts.at_end |= DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
 	}
 	NEVER(doubts.at_end & ~doubts.during);
 	world->race_watcher.step_ended(world->race_watcher.ctx, index, doubts);

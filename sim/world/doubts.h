@@ -7,7 +7,7 @@
 /* It ends when the cluster has settled, unless votequorum remembers what happened meanwhile. */
 static inline void doubt_passes(struct world *world, enum doubt doubt)
 {
-	state_of(world)->races.passing |= 1u << doubt;
+	state_of(world)->races.passing |= DOUBT_BIT(doubt);
 }
 
 static inline bool step_restores(const struct step *step)

@@ -48,10 +48,14 @@ enum doubt {
 	DOUBT_START_IN_LOSS,
 	DOUBT_COUNT
 };
-#define DOUBTS_WITH_CHOICE ((1u << DOUBT_TANGLED_CUT) - 1)
+
+/* A set of doubts is a uint64_t. */
+#define DOUBT_BIT(doubt) (UINT64_C(1) << (doubt))
+_Static_assert(DOUBT_COUNT <= 64, "a set of doubts has a bit for each");
+#define DOUBTS_WITH_CHOICE (DOUBT_BIT(DOUBT_TANGLED_CUT) - 1)
 /* These concern only the moment at which something is observed, so they leave nothing behind. */
-#define DOUBTS_OF_MOMENT (1u << DOUBT_STEP_IN_WINDOW | 1u << DOUBT_DEADLINE_IN_WINDOW)
-#define DOUBTS_OF_WINDOW (DOUBTS_OF_MOMENT | 1u << DOUBT_CHANGE_IN_WINDOW)
+#define DOUBTS_OF_MOMENT (DOUBT_BIT(DOUBT_STEP_IN_WINDOW) | DOUBT_BIT(DOUBT_DEADLINE_IN_WINDOW))
+#define DOUBTS_OF_WINDOW (DOUBTS_OF_MOMENT | DOUBT_BIT(DOUBT_CHANGE_IN_WINDOW))
 
 struct doubt_text {
 	const char *id;
@@ -89,8 +93,8 @@ struct window_note {                /* the window that a step or a deadline has 
 };
 
 struct step_doubts {     /* a bit for each enum doubt */
-	uint32_t during; /* at some time in the step: its events and their times are uncertain */
-	uint32_t at_end; /* so is the state in which it ends */
+	uint64_t during; /* at some time in the step: its events and their times are uncertain */
+	uint64_t at_end; /* so is the state in which it ends */
 	uint64_t end_ns;
 	struct window_note window;
 };

@@ -314,7 +314,7 @@ struct races {
 	uint16_t late_doubt;       /* enum doubt */
 	uint8_t has_late_turn;     /* in this step: see race_for_turn() */
 	uint8_t forms_apart;       /* what is left of each ring forms a ring by itself before they merge */
-	uint32_t passing, lasting; /* a bit for each enum doubt */
+	uint64_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
 	uint8_t is_resuming;       /* a node continues right now, and has the token in its socket */

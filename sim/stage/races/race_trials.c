@@ -113,8 +113,8 @@ static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts
 
 	ALWAYS(step < search->setup->scenario->step_count);
 	if (trials->outcomes[search->index].moves_window) { /* the margin of this doubt is that window already */
-		doubts.during &= ~(1U << DOUBT_OUTAGE_AT_LIMIT);
-		doubts.at_end &= ~(1U << DOUBT_OUTAGE_AT_LIMIT);
+		doubts.during &= ~DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
+		doubts.at_end &= ~DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
 	}
 	if (doubts.during)
 		race_log_add(search->log, step, doubts);

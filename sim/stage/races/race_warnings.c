@@ -181,7 +181,7 @@ static void warn_of_pass(struct race_warner *warner, const struct race_trials *t
 
 static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t step)
 {
-	const uint32_t open = step >= warner->untried_step ? UINT32_MAX : ~DOUBTS_WITH_CHOICE;
+	const uint64_t open = step >= warner->untried_step ? UINT64_MAX : ~DOUBTS_WITH_CHOICE;
 	const struct step_doubts doubts =
 		step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
 
@@ -189,9 +189,9 @@ static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t
 		.during = doubts.during & open, .at_end = doubts.at_end & open, .end_ns = doubts.end_ns};
 }
 
-static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t step, struct position at)
+static void warn_of_doubt(struct race_warner *warner, uint64_t doubts, uint32_t step, struct position at)
 {
-	const uint32_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
+	const uint64_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
 	const struct window_note *window = !doubts || doubts & ~DOUBTS_OF_WINDOW ? NULL : window_by(warner, step);
 	const char *reason = unsimulated                 ? "votesim simulates only one outcome"
 			     : warner->setup->can_repeat ? "There are too many outcomes to try them all"
@@ -203,7 +203,7 @@ static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t 
 
 	if (!doubts || !begin_warning(warner, &warning, step, at))
 		return;
-	text = &doubt_texts[__builtin_ctz(unsimulated ? unsimulated : doubts)];
+	text = &doubt_texts[__builtin_ctzll(unsimulated ? unsimulated : doubts)];
 	if (window) {
 		window_describe(warner->setup->scenario, window, (enum doubt)(text - doubt_texts), warning.came,
 				sizeof warning.came);
@@ -226,11 +226,11 @@ static bool is_about_state(const struct race_warner *warner, const struct expect
 }
 
 /* A step's events include those of the steps that a bare `expect` looks back at; a repeat's, those of all its rounds. */
-static uint32_t doubts_during(const struct race_warner *warner, uint32_t step)
+static uint64_t doubts_during(const struct race_warner *warner, uint32_t step)
 {
 	const struct step *steps = warner->setup->scenario->steps;
 	const struct repeated *repeat = steps[step].closes;
-	uint32_t doubts = open_doubts(warner, step).during;
+	uint64_t doubts = open_doubts(warner, step).during;
 
 	for (; step > 0; step--) {
 		const struct round *round = steps[step - 1].round;
@@ -255,9 +255,9 @@ struct step_doubts race_open_doubts(const struct scenario *scenario, const struc
 }
 
 /* Those of the steps from `first` to `last` that can leave something behind. */
-static uint32_t doubts_since(const struct race_warner *warner, uint32_t first, uint32_t last)
+static uint64_t doubts_since(const struct race_warner *warner, uint32_t first, uint32_t last)
 {
-	uint32_t doubts = 0;
+	uint64_t doubts = 0;
 
 	for (uint32_t step = first; step <= last && step < warner->log->step_count; step++)
 		doubts |= open_doubts(warner, step).during;
@@ -277,11 +277,11 @@ static uint32_t step_that_runs(const struct scenario *scenario, uint32_t program
 }
 
 /* A program that a race has ended is still gone in later steps. A client that dispatches by hand still has its callbacks. */
-static uint32_t doubts_left_behind(const struct race_warner *warner, uint32_t step)
+static uint64_t doubts_left_behind(const struct race_warner *warner, uint32_t step)
 {
 	const struct scenario *scenario = warner->setup->scenario;
 	const struct expectation *expect = &scenario->steps[step].expect;
-	uint32_t doubts = 0;
+	uint64_t doubts = 0;
 
 	for (uint32_t i = 0; warner->programs_use_corosync && i < expect->exit_count; i++)
 		doubts |= doubts_since(warner, step_that_runs(scenario, expect->exits[i].program, step), step);
@@ -305,7 +305,7 @@ static void warn_in_step(struct race_warner *warner, uint32_t step)
 {
 	const struct step *steps = warner->setup->scenario->steps;
 	const struct expectation *expect = &steps[step].expect;
-	const uint32_t during = expect->at.line ? doubts_during(warner, step) : 0;
+	const uint64_t during = expect->at.line ? doubts_during(warner, step) : 0;
 
 	if (step > 0 && steps[0].always_after)
 		warn_of_doubt(warner, open_doubts(warner, step).during & ~DOUBTS_OF_MOMENT, step,
