@@ -546,6 +546,39 @@ static void flow_control_holds_a_fast_sender(void **state)
 	programs_close(&programs);
 }
 
+#define PAUSE_STEPS STEP("start: all") STEP("pause: 2") STEP("{resume: 2, after: 2s}")
+
+/* A new connection waits for the ring to deliver a join, and the ring waits for a paused node. */
+static void connections_wait_for_a_halted_ring_with_few_events(void **state)
+{
+	static const char *const steps[] = {
+		PAUSE_STEPS,
+		PAUSE_STEPS "network: {latency: 0s}\n",
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		unsigned char join[168] = {0};
+		struct programs programs;
+		uint32_t last = 0, events = 0;
+		uint64_t began_ns;
+
+		programs_open(&programs, 2, steps[i]);
+		play_until_step(&programs.play, 1);
+		began_ns = world_now_ns(programs.play.world);
+		wire_set_u32(join, 16, 1);
+		programs_request(&programs, programs_connect(&programs, 0, SERVICE_CPG), join, sizeof join);
+		for (uint32_t waiting = 0; waiting < 9; waiting++)
+			last = programs_begin_connect(&programs, 0, SERVICE_CPG);
+		while (!programs_read(&programs, last, OUT_ACCEPT)) {
+			assert_true(stage_advance(&programs.play.stage));
+			assert_true(++events < 10000);
+		}
+		assert_true(world_now_ns(programs.play.world) - began_ns > 1000 * SCENARIO_MS);
+		programs_close(&programs);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -558,6 +591,7 @@ int main(void)
 		cmocka_unit_test(malformed_requests_are_rejected),
 		cmocka_unit_test(iterating_all_groups_needs_no_name),
 		cmocka_unit_test(flow_control_holds_a_fast_sender),
+		cmocka_unit_test(connections_wait_for_a_halted_ring_with_few_events),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -87,14 +87,21 @@ static void deliver_input(struct programs *programs, struct incoming incoming)
 		assert_true(stage_advance(&programs->play.stage));
 }
 
-uint32_t programs_connect(struct programs *programs, uint32_t node, enum corosync_service service)
+uint32_t programs_begin_connect(struct programs *programs, uint32_t node, enum corosync_service service)
 {
 	uint32_t connection = programs->connections++;
-	const struct client_output *saved;
 
 	deliver_input(
 		programs,
 		(struct incoming){.kind = IN_CONNECT, .node = node, .service = service, .connection = connection});
+	return connection;
+}
+
+uint32_t programs_connect(struct programs *programs, uint32_t node, enum corosync_service service)
+{
+	uint32_t connection = programs_begin_connect(programs, node, service);
+	const struct client_output *saved;
+
 	while (!(saved = programs_read(programs, connection, OUT_ACCEPT)))
 		assert_true(stage_advance(&programs->play.stage));
 	assert_int_equal(saved->number, 0);

@@ -29,6 +29,8 @@ void programs_close(struct programs *programs);
 
 /* Returns the connection number. Fails the test if the connection is refused. */
 uint32_t programs_connect(struct programs *programs, uint32_t node, enum corosync_service service);
+/* The same, without waiting for the answer. */
+uint32_t programs_begin_connect(struct programs *programs, uint32_t node, enum corosync_service service);
 void programs_disconnect(struct programs *programs, uint32_t connection);
 void programs_request(struct programs *programs, uint32_t connection, const void *request, size_t size);
 /* The connection's oldest unread output of this kind, or NULL. Valid until programs_close(). */

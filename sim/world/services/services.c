@@ -33,6 +33,7 @@ struct services_layout { /* offsets in the world's block */
 #define DETAIL_SERVICE 1u    /* plus the service number: service_event() */
 
 #define HOT_RETRY_DELAY_NS (100 * SCENARIO_MS)
+#define ACCEPT_RETRY_MAX_NS (10 * SCENARIO_MS)
 #define CHANNEL_BYTES (1u << 20)
 
 struct queued_request { /* in the pool */
@@ -63,11 +64,13 @@ static uint32_t *client_slot(const struct world *world, uint32_t client)
 }
 
 struct ring_position {        /* of the last ring message that a local client caused */
+	uint64_t sent_ns;
 	uint32_t generation;  /* of the ring */
 	uint32_t number;      /* of the message in the ring's order */
 	uint32_t connections; /* how many the node has had */
 	uint32_t is_in_sync;
 	uint32_t pid; /* of that client; 0: unknown */
+	uint32_t reserved;
 };
 
 static struct ring_position *last_sent(const struct world *world, uint32_t node)
@@ -328,12 +331,14 @@ static uint32_t last_pending(const struct world *world, uint32_t node)
 static void record_sent(struct world *world, uint32_t node, uint32_t pid)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
-	struct ring_position sent = {ring->generation, ring->ordered, last_sent(world, node)->connections,
-				     last_sent(world, node)->is_in_sync, pid};
+	struct ring_position *sent = last_sent(world, node);
 
+	sent->sent_ns = state_of(world)->now_ns;
+	sent->generation = ring->generation;
+	sent->number = ring->ordered;
+	sent->pid = pid;
 	for (uint32_t i = ring->pending_first; i; i = message_at(world, i)->next)
-		sent.number++;
-	*last_sent(world, node) = sent;
+		sent->number++;
 }
 
 static int refuse_as_busy(struct world *world, uint32_t number, struct request_event request)
@@ -509,16 +514,24 @@ static bool has_undelivered_requests(const struct world *world, uint32_t number)
 	       node->delivered < sent->number;
 }
 
-static void accept_when_ready(struct world *world, uint32_t number)
+/* Returns false if the connection has to wait for the ring. The caller must then call retry_accepts(). */
+static bool accept_when_ready(struct world *world, uint32_t number)
 {
-	uint32_t node = connection_of(world, number)->node;
-
 	if (connection_of(world, number)->release_ns)
-		return;
+		return true;
 	if (has_undelivered_requests(world, number))
-		schedule_resume(world, node, world->scenario->network.latency_ns + 1);
-	else
-		accept_or_refuse(world, number);
+		return false;
+	accept_or_refuse(world, number);
+	return true;
+}
+
+/* One event retries all connections of the node. A ring can stand still for seconds, so the interval grows. */
+static void retry_accepts(struct world *world, uint32_t node)
+{
+	const uint64_t waited_ns = state_of(world)->now_ns - last_sent(world, node)->sent_ns;
+
+	schedule_resume(world, node,
+			later_of(world->scenario->network.latency_ns + 1, sooner(waited_ns / 16, ACCEPT_RETRY_MAX_NS)));
 }
 
 static void connect_program(struct world *world, const struct incoming *input)
@@ -538,8 +551,8 @@ static void connect_program(struct world *world, const struct incoming *input)
 	if (input->is_of_program && kinds[input->service] && node_of(world, input->node)->up)
 		begin_delay(world, number, request_of_call(connection_of(world, number), VERB_INITIALIZE));
 	world_reserve_call(world);
-	if (is_responsive(world, input->node) && !delay_hot_retry(world, number))
-		accept_when_ready(world, number);
+	if (is_responsive(world, input->node) && !delay_hot_retry(world, number) && !accept_when_ready(world, number))
+		retry_accepts(world, input->node);
 }
 
 static void observe_failed_dispatch(struct world *world, uint32_t number)
@@ -626,9 +639,9 @@ static size_t services_join(struct world *world, size_t at, void **own)
 	at += world->client_count * sizeof(uint32_t);
 	layout->used_at = at;
 	at += 2 * sizeof(uint32_t);
-	layout->sent_at = at;
+	layout->sent_at = at = (at + 7) & ~(size_t)7;
 	at += world->node_count * sizeof(struct ring_position);
-	layout->access_at = at = (at + 7) & ~(size_t)7;
+	layout->access_at = at;
 	at += world->node_count * sizeof(struct node_access);
 	layout->faults_at = at;
 	layout->faults_bytes = injected_errors_size(world->scenario);
@@ -658,14 +671,18 @@ static void services_hash(const struct world *world, XXH3_state_t *hash)
 
 static void resume(struct world *world, uint32_t node)
 {
+	bool must_retry = false;
+
 	for (uint32_t i = 0; i < *used(world); i++) {
 		if (!connection_waits(connection_of(world, i), node) || !is_responsive(world, node))
 			continue;
 		world_reserve_call(world);
-		if (connection_of(world, i)->phase == CONNECTION_PENDING)
-			accept_when_ready(world, i);
+		if (connection_of(world, i)->phase == CONNECTION_PENDING && !accept_when_ready(world, i))
+			must_retry = true;
 		serve_waiting(world, i);
 	}
+	if (must_retry)
+		retry_accepts(world, node);
 }
 
 static bool is_stale(const struct world *world, struct event event)
