@@ -51,7 +51,7 @@ FILES = {
     "skipping/skipped.yaml": SKIPPED,
     "program.yaml": WITH_PROGRAM,
     "invalid.yaml": PASSING.replace("stop:", "stopp:"),
-    "suspicious.yaml": PASSING.replace("description: The other node stops.\n", ""),
+    "suspicious.yaml": PASSING + "  - heal: all\n",
     "unformatted.yaml": PASSING.replace("{nodes: 2}", "{nodes:   2}"),
     "one-node.yaml": "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, trackstart: {node: 1, client: app}]\n",
     "pass.conf": conf(2),

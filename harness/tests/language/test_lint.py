@@ -31,6 +31,13 @@ def test_without_warnings_nothing_is_said(lint):
     assert (run.returncode, run.stdout, run.stderr) == (0, "", "")
 
 
+def test_a_missing_description_is_mentioned_only_beside_another_warning(lint):
+    files = {"sound.yaml": HEAD.replace("description: d\n", "") + BODY, "idle.yaml": HEAD.replace("description: d\n", "") + BODY + IDLE}
+    for run in lint(files, "sound.yaml"), lint(files, "--ignore", "idle-step", "idle.yaml"):
+        assert (run.returncode, run.stdout, run.stderr) == (0, "", "")
+    assert [line.rpartition(" ")[2] for line in lint(files, "idle.yaml").stdout.splitlines()] == ["[no-description]", "[idle-step]"]
+
+
 def test_a_warning_is_a_line_with_its_place_and_what_to_do(lint):
     run = lint({"a.yaml": HEAD + BODY + IDLE}, "a.yaml")
     assert (run.returncode, run.stderr) == (1, "")

@@ -72,9 +72,9 @@ def test_a_command_that_fails_leaves_no_new_directory(program, tmp_path):
 
 @pytest.mark.parametrize("words", ["--github s.yaml", "--github - s.yaml", "s.yaml --github", "--github=- s.yaml", "--github -j 2 s.yaml"])
 def test_lint_annotates_for_github(program, tmp_path, words):
-    (tmp_path / "s.yaml").write_text(FAILS)
+    (tmp_path / "s.yaml").write_text(FAILS + "  - heal: all\ndescription: d\n")
     done = votesim(program, "lint", *words.split(), cwd=tmp_path)
-    assert done.returncode == 1 and re.fullmatch(r"::warning file=s.yaml,line=1,col=1,title=votesim no-description::.+\n", done.stdout)
+    assert done.returncode == 1 and re.fullmatch(r"::warning file=s.yaml,line=6,col=5,title=votesim idle-step::.+\n", done.stdout)
     assert done.stderr == votesim(program, "lint", "s.yaml", cwd=tmp_path).stdout
 
 

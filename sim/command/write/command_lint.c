@@ -122,12 +122,31 @@ static bool is_meant(const struct scenario *scenario, enum lint_check check)
 	return false;
 }
 
+static bool is_accepted(const struct lint_command *command, const struct scenario *scenario, enum lint_check check)
+{
+	return command->ignored[check] || is_meant(scenario, check);
+}
+
+/* A missing description is no reason to open a file, so it is mentioned only beside another warning. */
+static bool needs_edit(const struct lint_command *command, const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < command->lint.count; i++) {
+		const enum lint_check check = command->lint.warnings[i].check;
+
+		if (check != LINT_NO_DESCRIPTION && !is_accepted(command, scenario, check))
+			return true;
+	}
+	return false;
+}
+
 static void print_lint(struct lint_command *command, const struct scenario *scenario)
 {
+	if (!needs_edit(command, scenario))
+		return;
 	for (uint32_t i = 0; i < command->lint.count; i++) {
 		const struct lint_warning *warning = &command->lint.warnings[i];
 
-		if (command->ignored[warning->check] || is_meant(scenario, warning->check))
+		if (is_accepted(command, scenario, warning->check))
 			continue;
 		command->warnings++;
 		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check), scenario->path,

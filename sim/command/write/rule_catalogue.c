@@ -63,7 +63,7 @@ static const struct id_description warnings[] = {
 	{"misaligned", "UBSan reports misaligned accesses in the real corosync."},
 	{"undecoded-packets", "The real corosync's packets cannot be decoded, so some rules are not checked."},
 	{"waived-violation", "A real daemon violated a rule, and a waiver gives a possible cause."},
-	{"no-description", "The scenario has no description."},
+	{"no-description", "The scenario has no description. It is reported only beside another warning."},
 	{"name-twice", "Two of the given scenarios have the same name."},
 	{"expects-nothing", "No step has an expectation, and the scenario lists no findings."},
 	{"empty-expectation", "An expectation compares nothing."},
