@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
-#include "sim/machine/node/output_files.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/counter_files.h"
@@ -48,24 +47,15 @@ static void set_go_cpu_count(void)
 /* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
 static void divert_counters(uint32_t node, bool overrides_user, bool is_intercepted)
 {
-	const char *name = overrides_user ? UNNEEDED_COUNTERS : DISCARDED_COUNTERS;
 	/* Any user can write to the second sink, and it is removed after the run. */
 	char *sink = is_intercepted
-			     ? text_format(GCOV_SINK "%s%u", name, node)
-			     : text_format("%s/" SANITIZER_DIRECTORY "%s%u", nodes_run_directory(), name, node);
+			     ? text_format(GCOV_SINK "/.discarded-%u", node)
+			     : text_format("%s/" SANITIZER_DIRECTORY "/.discarded-%u", nodes_run_directory(), node);
 	char *profile = text_format("%s/default.profraw", sink);
 
 	setenv("GCOV_PREFIX", sink, overrides_user);
 	setenv("LLVM_PROFILE_FILE", profile, overrides_user);
 	free(profile);
-	free(sink);
-}
-
-void runtime_options_end_run(uint32_t node)
-{
-	char *sink = text_format("%s/" SANITIZER_DIRECTORY DISCARDED_COUNTERS "%u", nodes_run_directory(), node);
-
-	output_files_note_counters(collects_counters(), access(sink, F_OK) == 0);
 	free(sink);
 }
 

@@ -18,7 +18,5 @@ enum process_origin {
 
 /* Called in a new process. */
 void runtime_options_set(uint32_t node, enum process_origin origin, bool is_intercepted);
-/* Reports to output_files.h whether a program of the node has written counters that nobody reads. */
-void runtime_options_end_run(uint32_t node);
 
 #endif

@@ -24,7 +24,6 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
-#include "sim/machine/runtime_options.h"
 #include "sim/programs/live_setup.h"
 #include "sim/scenario/node_name.h"
 
@@ -205,8 +204,6 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 		write_status(to, LIVE_KEEP_FAILED, why);
 	if (!backend_undo_files(child.backend, why, sizeof why))
 		output_files_note_error(why);
-	for (uint32_t node = 0; node < scenario->node_count; node++)
-		runtime_options_end_run(node);
 	if (backend_plan.counts_code)
 		write_counters(&child, backend_counters(child.backend));
 	write_status(to, LIVE_END, "");

@@ -77,7 +77,6 @@ def test_doctor_prints_the_remedy_once_and_fits_a_screen(program):
     assert done.stdout.count("sysctl user.max_user_namespaces=10000") == 1 and done.stdout.count("see above") == 2
 
 
-@pytest.mark.without_gcov("votesim-agent writes counters on a node, and stderr says that they were discarded")
 @pytest.mark.parametrize("host", ["plain", "docker-unconfined"])
 def test_doctor_passes_where_everything_works(program, host):
     need("corosync", "corosync")

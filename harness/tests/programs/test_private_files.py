@@ -80,14 +80,14 @@ def test_coverage_data_arrives(program, directory, host, name):
     assert done.returncode == 0 and (directory / "cov" / name).read_text() == "x\n" * 6, done.stderr
 
 
-@pytest.mark.parametrize("host, line, options, notices", [
-    ("plain", "./counted", [], 1), ("docker+preload", "./counted", [], 1), ("plain", "true", [], 0),
-    ("plain", "GCOV_PREFIX=/ ./counted", [], 0), ("plain", "./counted", ["--coverage", "report"], 0),
+@pytest.mark.parametrize("host, line, options", [
+    ("plain", "./counted", []), ("docker+preload", "./counted", []),
+    ("plain", "GCOV_PREFIX=/ ./counted", []), ("plain", "./counted", ["--coverage", "report"]),
 ])
-def test_discarded_counters_are_mentioned_once(program, directory, host, line, options, notices):
+def test_counters_are_discarded_silently_unless_the_user_wants_them(program, directory, host, line, options):
     compile_c(directory, "counted", "int main(void) { return 0; }", "--coverage")
     done = run_thrice(program, directory, host, [command(line)], *options)
-    assert done.returncode == 0 and done.stderr.count("use --coverage, or set GCOV_PREFIX=/") == notices, done.stderr
+    assert done.returncode == 0 and "counters" not in done.stderr, done.stderr
     assert any(directory.glob("*.gcda")) == ("GCOV_PREFIX" in line)
 
 

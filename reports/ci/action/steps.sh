@@ -146,9 +146,9 @@ extract_exclusions() {
 	words+=("$@")
 }
 
-# A job cannot follow these two pieces of advice. The runs on corosync's own votequorum discard their counters on purpose.
+# A job cannot follow this advice.
 drop_advice() {
-	sed -u -e '/^-v adds /d' -e "/^votesim: a program's coverage counters were discarded/d"
+	sed -u -e '/^-v adds /d'
 }
 
 # Runs votesim, and keeps its status and its two streams.

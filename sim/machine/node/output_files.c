@@ -30,7 +30,7 @@ static const char *wanted_logs[PROGRAM_LOGS_MAX + 1];
 static int spool = -1;
 static struct run_outcomes {     /* in memory that the runs share */
 	_Atomic int spool_error; /* an errno */
-	_Atomic bool has_collected_counters, has_discarded_counters, has_error;
+	_Atomic bool has_error;
 	char error[PATH_MAX];
 } * outcomes;
 
@@ -96,14 +96,6 @@ void output_files_note_error(const char *text)
 {
 	if (!atomic_exchange(&outcomes->has_error, true))
 		(void)snprintf(outcomes->error, sizeof outcomes->error, "%s", text);
-}
-
-void output_files_note_counters(bool are_collected, bool are_discarded)
-{
-	if (outcomes && are_collected)
-		outcomes->has_collected_counters = true;
-	if (outcomes && are_discarded)
-		outcomes->has_discarded_counters = true;
 }
 
 /* ---- after the last run ---- */
@@ -219,10 +211,6 @@ bool output_files_deliver(void)
 {
 	if (!outcomes)
 		return true;
-	if (outcomes->has_discarded_counters && !outcomes->has_collected_counters)
-		fputs("votesim: a program's coverage counters were discarded: use --coverage, or set GCOV_PREFIX=/ "
-		      "(gcc) or LLVM_PROFILE_FILE (clang) to get its own files\n",
-		      stderr);
 	if (outcomes->has_error) {
 		fputs("votesim: ", stderr);
 		put_printable(stderr, outcomes->error);

@@ -18,8 +18,6 @@ void output_files_open(void);
 bool output_files_wants_log(const char *log);
 /* Parts are ordered by the name of their run, not by its time. A new file gets the mode and owner of `like`. */
 void output_files_add(const char *run, const char *path, const struct stat *like, const char *bytes, size_t size);
-/* What has become of the coverage counters of a run's programs. */
-void output_files_note_counters(bool are_collected, bool are_discarded);
 /* The command will end with the first of these errors. */
 void output_files_note_error(const char *text);
 

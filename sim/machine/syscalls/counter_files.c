@@ -245,25 +245,12 @@ static void follow_libraries(long number, const long args[6])
 	}
 }
 
-/* It leaves the directory that the runtime itself creates without interception. */
-static long open_in_sink(const char *file)
-{
-	char path[400], *const end = path + sizeof path;
-
-	if (text_has_prefix(file, GCOV_SINK DISCARDED_COUNTERS)) {
-		run_directory_path(path, end, SANITIZER_DIRECTORY DISCARDED_COUNTERS);
-		text_append_number(path + text_length(path), end, node);
-		K(mkdirat, AT_FDCWD, path, 0777);
-	}
-	return K(memfd_create, "gcov", MFD_CLOEXEC);
-}
-
 long counter_files_after_call(long number, const long args[6], long result)
 {
 	if (is_enabled && !is_error(result))
 		follow_libraries(number, args);
 	if (number == SYS_openat && result == -ENOTDIR && text_has_prefix((const char *)args[1], GCOV_SINK "/"))
-		return open_in_sink((const char *)args[1]);
+		return K(memfd_create, "gcov", MFD_CLOEXEC);
 	return result;
 }
 

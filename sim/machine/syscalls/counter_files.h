@@ -12,10 +12,6 @@
 #define COUNTER_DIRECTORY "counters"
 /* As GCOV_PREFIX: each file below it is new and is discarded. gcov would complain on stderr if it could not open one. */
 #define GCOV_SINK "/dev/null/gcov"
-/* With the node's index: the directory below either sink for counters that the user could have kept. */
-#define DISCARDED_COUNTERS "/.discarded-"
-/* For any others. The names have one length, so that --coverage does not change the size of the environment. */
-#define UNNEEDED_COUNTERS "/.redundant-"
 #define COUNTER_PAGE_BYTES 4096u
 #define LLVM_COUNTER_SECTION "__llvm_prf_cnts"
 
