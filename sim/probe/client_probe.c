@@ -475,7 +475,9 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts)
 {
 	probe_findings_print(&probe->findings, verdicts, command_word(probe), probe->evidence.is_interrupted);
-	probe_evidence_print(verdicts->out, &probe->evidence, &probe->client, &probe->survey, account);
+	if (verdicts->verbose)
+		probe_evidence_print_statistics(verdicts->out, &probe->evidence, &probe->client, account);
+	probe_evidence_print_limits(verdicts->out, &probe->evidence, &probe->client, &probe->survey, account);
 }
 
 void client_probe_free(struct client_probe *probe)

@@ -46,8 +46,8 @@ static void print_longest(FILE *to, const char *what, const struct longest_time 
 		fprintf(to, "  longest %s: none occurred\n", what);
 }
 
-void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			    const struct cluster_survey *survey, const struct check_account *account)
+void cluster_evidence_print_statistics(FILE *to, const struct cluster_evidence *evidence,
+				       const struct probed_client *client, const struct check_account *account)
 {
 	if (!evidence->runs)
 		return;
@@ -56,12 +56,9 @@ void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, c
 		fprintf(to, "; --holders was checked in %u", evidence->runs_with_holders);
 	if (client->agree)
 		fprintf(to, "; --agree was checked in %u", evidence->runs_with_agree);
-	fputs(probed_client_needs_cluster(client)
-		      ? "\n"
-		      : ", because it joins a process group; --holders and --agree compare its instances\n",
-	      to);
+	fputc('\n', to);
 	if (probed_client_has_commands(client))
-		request_summary_print(to, &evidence->requests, client, survey, account);
+		request_summary_print_statistics(to, &evidence->requests, client, account);
 	if (client->holders == HOLDERS_ONE) {
 		if (evidence->runs_without_holder)
 			fprintf(to, "  longest failover: over the grace period, in %u run%s\n",

@@ -19,7 +19,7 @@ struct cluster_evidence {
 };
 
 void cluster_evidence_add(struct cluster_evidence *evidence, const struct run_result *result);
-void cluster_evidence_print(FILE *to, const struct cluster_evidence *evidence, const struct probed_client *client,
-			    const struct cluster_survey *survey, const struct check_account *account);
+void cluster_evidence_print_statistics(FILE *to, const struct cluster_evidence *evidence,
+				       const struct probed_client *client, const struct check_account *account);
 
 #endif

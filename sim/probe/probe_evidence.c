@@ -2,6 +2,7 @@
 
 #include "sim/judge/claims.h"
 #include "sim/judge/rules.h"
+#include "sim/probe/request_summary.h"
 #include "sim/probe/scenario_template.h"
 
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result, uint32_t flags)
@@ -49,16 +50,25 @@ static void print_exits(FILE *to, const char *how, uint32_t runs)
 			runs == 1 ? "" : "s");
 }
 
-void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct check_account *account)
+void probe_evidence_print_statistics(FILE *to, const struct probe_evidence *evidence,
+				     const struct probed_client *client, const struct check_account *account)
+{
+	if (!client->is_repeated)
+		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
+			evidence->runs == 1 ? "" : "s");
+	if (evidence->losses)
+		print_role(to, evidence);
+	cluster_evidence_print_statistics(to, &evidence->cluster, client, account);
+	check_account_print_counts(account, to);
+}
+
+void probe_evidence_print_limits(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
+				 const struct client_survey *survey, const struct check_account *account)
 {
 	if (evidence->is_interrupted)
 		fputs("  probe was interrupted: the scenarios that it cut short count as failed, and later ones were "
 		      "not run\n",
 		      to);
-	if (!client->is_repeated)
-		fprintf(to, "  it exited in %u of %u run%s\n", evidence->runs_with_exit, evidence->runs,
-			evidence->runs == 1 ? "" : "s");
 	if (survey->polls_with_tools && !client->is_repeated)
 		fputs("  it starts a tool again and again; later starts were treated as repetitions of the first\n",
 		      to);
@@ -66,12 +76,15 @@ void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const
 		print_exits(to, "after a single CS_ERR_TRY_AGAIN", evidence->runs_giving_up);
 		print_exits(to, "with status 0 after an error", evidence->runs_exiting_zero);
 	}
-	if (evidence->losses)
-		print_role(to, evidence);
 	if (client->leads_on_last)
 		fputs("  a lone instance ran on the last node, because it does not take the role on the first\n", to);
 	if (!survey->cluster.has_run && !probed_client_needs_cluster(client))
 		fputs("  it ran as one instance; --holders and --agree test an instance on every node\n", to);
-	cluster_evidence_print(to, &evidence->cluster, client, &survey->cluster, account);
-	check_account_print(account, to);
+	if (evidence->cluster.runs && !probed_client_needs_cluster(client))
+		fputs("  it ran on every node, because it joins a process group; --holders and --agree compare its "
+		      "instances\n",
+		      to);
+	if (evidence->cluster.runs && probed_client_has_commands(client))
+		request_summary_print_limits(to, &evidence->cluster.requests, client, &survey->cluster, account);
+	check_account_print_gaps(account, to);
 }

@@ -20,7 +20,11 @@ struct probe_evidence {
 
 /* `flags` are those of its situation. */
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result, uint32_t flags);
-void probe_evidence_print(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
-			  const struct client_survey *survey, const struct check_account *account);
+/* The lines of the summary that only -v prints. */
+void probe_evidence_print_statistics(FILE *to, const struct probe_evidence *evidence,
+				     const struct probed_client *client, const struct check_account *account);
+/* What was assumed, and what was not checked. */
+void probe_evidence_print_limits(FILE *to, const struct probe_evidence *evidence, const struct probed_client *client,
+				 const struct client_survey *survey, const struct check_account *account);
 
 #endif

@@ -230,10 +230,6 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);
 	for (uint32_t i = 0; i < findings->count; i++)
-		if (findings->list[i].is_warning && verdict_fails(&findings->list[i].verdict))
-			fprintf(verdicts->out, "  warning: %s is also a finding, and is shown once\n",
-				findings->list[i].verdict.id);
-	for (uint32_t i = 0; i < findings->count; i++)
 		if (findings->list[i].verdict.kind == VERDICT_FINDING)
 			fprintf(verdicts->out, "  known: %s, in %u scenario%s\n", findings->list[i].verdict.id,
 				findings->list[i].runs, findings->list[i].runs == 1 ? "" : "s");

@@ -26,31 +26,23 @@ static bool has_fact(const struct check_account *account, const char *name, cons
 	return check_account_fact(account, name) && strcmp(check_account_fact(account, name), value) == 0;
 }
 
-static void print_requests(FILE *to, const struct request_evidence *total, const struct check_account *account)
+void request_summary_print_statistics(FILE *to, const struct request_evidence *total,
+				      const struct probed_client *client, const struct check_account *account)
 {
-	const char *copies = check_account_fact(account, "copies");
-
-	fprintf(to, "  requests: %u sent, %u acknowledged", total->sent, total->acknowledged);
-	for (uint32_t i = 0, shown = 0; i < account->fact_count; i++)
-		if (strcmp(account->facts[i].name, "keeps") != 0)
-			fprintf(to, "%s %s: %s", shown++ ? "," : ";", account->facts[i].name,
-				account->facts[i].value);
-	if (has_fact(account, "served_by", "one"))
-		fputs(" (some nodes refuse even without a fault, which is taken for its design)", to);
-	if (copies && strcmp(copies, "1") != 0 && strcmp(copies, "any") != 0)
-		fputs(" (a state repeats words even without a fault, which is taken for its design)", to);
-	fputc('\n', to);
+	if (client->request) {
+		fprintf(to, "  requests: %u sent, %u acknowledged", total->sent, total->acknowledged);
+		for (uint32_t i = 0; i < account->fact_count; i++)
+			fprintf(to, "%s %s: %s", i ? "," : ";", account->facts[i].name, account->facts[i].value);
+		fputc('\n', to);
+	}
+	fprintf(to, "  checks: %u made, %u skipped\n", total->checks_made, total->checks_begun - total->checks_made);
 }
 
 static void print_keeps(FILE *to, const struct cluster_survey *survey)
 {
-	if (!survey->has_rebooted)
+	if (!survey->has_rebooted || survey->keeps == KEEPS_ACKNOWLEDGED)
 		return;
-	if (survey->keeps == KEEPS_ACKNOWLEDGED)
-		fputs("  keeps: acknowledged; every write that is acknowledged with quorum must survive a power "
-		      "loss\n",
-		      to);
-	else if (survey->snapshot_s)
+	if (survey->snapshot_s)
 		fprintf(to,
 			"  keeps: " FACT_SNAPSHOTS
 			"; a reboot erases its newer writes, which is taken for its design, so "
@@ -64,16 +56,22 @@ static void print_keeps(FILE *to, const struct cluster_survey *survey)
 		fputs("  keeps: nothing; the scenarios that cut the power of all nodes are left out\n", to);
 }
 
-void request_summary_print(FILE *to, const struct request_evidence *total, const struct probed_client *client,
-			   const struct cluster_survey *survey, const struct check_account *account)
+void request_summary_print_limits(FILE *to, const struct request_evidence *total, const struct probed_client *client,
+				  const struct cluster_survey *survey, const struct check_account *account)
 {
 	const uint32_t skipped = total->checks_begun - total->checks_made;
+	const char *copies = check_account_fact(account, "copies");
 
-	if (client->request)
-		print_requests(to, total, account);
+	if (has_fact(account, "served_by", "one"))
+		fputs("  served_by: one; some nodes refuse even without a fault, which is taken for its design\n",
+		      to);
+	if (copies && strcmp(copies, "1") != 0 && strcmp(copies, "any") != 0)
+		fprintf(to,
+			"  copies: %s; a state repeats words even without a fault, which is taken for its design\n",
+			copies);
 	print_keeps(to, survey);
-	fprintf(to, "  checks: %u made, %u skipped%s\n", total->checks_made, skipped,
-		!skipped        ? ""
-		: client->setup ? " for lack of an undisturbed quorate majority that has kept its setup"
-				: " for lack of an undisturbed quorate majority");
+	if (skipped)
+		fprintf(to,
+			"  %u of %u checks of the service skipped for lack of an undisturbed quorate majority%s\n",
+			skipped, total->checks_begun, client->setup ? " that has kept its setup" : "");
 }

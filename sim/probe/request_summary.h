@@ -6,7 +6,9 @@
 #include "sim/report/formats/check_account.h"
 
 void request_summary_add(struct request_evidence *total, const struct run_result *result);
-void request_summary_print(FILE *to, const struct request_evidence *total, const struct probed_client *client,
-			   const struct cluster_survey *survey, const struct check_account *account);
+void request_summary_print_statistics(FILE *to, const struct request_evidence *total,
+				      const struct probed_client *client, const struct check_account *account);
+void request_summary_print_limits(FILE *to, const struct request_evidence *total, const struct probed_client *client,
+				  const struct cluster_survey *survey, const struct check_account *account);
 
 #endif

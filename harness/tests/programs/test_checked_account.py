@@ -54,11 +54,11 @@ def test_only_a_bounded_state_or_a_digest_may_lack_words(graded, tmp_path, state
 
 
 @pytest.mark.parametrize("request_command, status, text", [
-    (f"{ON_FIRST} && ./graded put $VOTESIM_REQUEST", 0, "served_by: one, has_requests: true, copies: 1 (some nodes refuse"),
+    (f"{ON_FIRST} && ./graded put $VOTESIM_REQUEST", 0, "served_by: one; some nodes refuse"),
     (f"echo >> /run/count; {ON_FIRST} || [ $(wc -l < /run/count) -lt 9 ] && ./graded put $VOTESIM_REQUEST", 1, "served_by: all"),
 ])
 def test_only_a_node_that_never_serves_is_taken_for_a_backup(graded, request_command, status, text):
-    done = graded(*START, *commands(request=request_command))
+    done = graded("-v", *START, *commands(request=request_command))
     assert done.returncode == status and text in done.stdout, done.stdout + done.stderr
 
 
@@ -188,7 +188,7 @@ def test_an_update_resolves_a_merge_conflict(graded, tmp_path):
 
 def test_the_texts_of_a_role_may_be_repeated(program, tmp_path):
     command = ["sh", "-c", f"stdbuf -oL {build_client(tmp_path, 'variants')} | sed -u 's/serving/up  (1+)/; s/suspended/down/'"]
-    both = probe(program, tmp_path, command, "--active=leads", "--active=up (1+)", "--inactive=down", "--inactive=fenced", "--only=quorum-lost")
+    both = probe(program, tmp_path, command, "--active=leads", "--active=up (1+)", "--inactive=down", "--inactive=fenced", "--only=quorum-lost", "-v")
     assert both.returncode == 0 and "gave the role up" in both.stdout and not both.stderr, both.stderr
     typo = probe(program, tmp_path, command, "--active=up (1+)", "--inactive=dwon", "--only=quorum-lost")
     assert typo.returncode == 1 and 'no run printed "dwon"' in typo.stderr

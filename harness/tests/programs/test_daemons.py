@@ -32,7 +32,7 @@ def test_notifyd_is_followed_through_syslog(user):
     need("corosync-notifyd", "corosync-notifyd")
 
     def probe(active, inactive):
-        return user[1]("probe", *LOSS, "--strict", "--active", active, "--inactive", inactive, "--", "corosync-notifyd", "-l")
+        return user[1]("probe", "-v", *LOSS, "--strict", "--active", active, "--inactive", inactive, "--", "corosync-notifyd", "-l")
 
     done = probe("is now quorate", "has lost quorum")
     assert done.returncode == 0 and "gave the role up" in done.stdout, done.stderr
@@ -67,7 +67,7 @@ def test_dlm_controld_gives_its_reason(user):
 def test_a_sound_daemon_passes(user, name, only):
     directory, call = user
     install_client(directory, name)
-    done = call("probe", "--strict", *only, *ROLE, "--", "./client", timeout=600)
+    done = call("probe", "-v", "--strict", *only, *ROLE, "--", "./client", timeout=600)
     assert done.returncode == 0 and "gave the role up" in done.stdout, done.stdout + done.stderr
 
 

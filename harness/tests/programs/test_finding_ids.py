@@ -63,7 +63,8 @@ def test_what_follows_is_a_line_of_the_finding(program, tmp_path, client):
     done = probe(program, tmp_path, [client, "never-tracks"], *ROLE, "--only=quorum-lost")
     assert ids(done) == ["deaf:quorum-loss"] and "  then      needs-quorum: it keeps the role" in done.stderr
     assert "defects's node loses quorum" in done.stderr and len(done.stderr.splitlines()) <= 25
-    assert "kept the role after 1 of these losses" in done.stdout and "1 scenario: 1 failed" in done.stdout
+    assert "1 scenario: 1 failed" in done.stdout
+    assert "kept the role after 1 of these losses" in probe(program, tmp_path, [client, "never-tracks"], *ROLE, "-v", "--only=quorum-lost").stdout
     verbose = votesim(program, *shlex.split(re.search("reproduce (.*)", done.stderr)[1])[1:], cwd=tmp_path)
     assert all(f"\n  {label} " in verbose.stderr and f"\n  {label} " not in done.stderr for label in ("rule", "source", "scenario"))
     by_rule = probe(program, tmp_path, [client, "never-tracks"], *ROLE, "--only=quorum-lost", "--known=deaf")
@@ -144,7 +145,7 @@ def test_a_hang_shows_the_main_thread_first(program, tmp_path, source, defect, t
 
 @pytest.mark.parametrize("defects", [["IGNORES_HANGUP"], []])
 def test_a_program_that_is_killed_for_a_spin_has_neither_exited_nor_given_up_its_role(program, tmp_path, defects):
-    done = probe(program, tmp_path, [build_client(tmp_path, "backoff", *defects)], *ROLE, "--only=corosync-stopped")
+    done = probe(program, tmp_path, [build_client(tmp_path, "backoff", *defects)], *ROLE, "-v", "--only=corosync-stopped")
     assert "it exited in 0 of 1 run" in done.stdout and ("gave the role up" in done.stdout) == (not defects), done.stdout
 
 

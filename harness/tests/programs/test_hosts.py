@@ -77,7 +77,7 @@ def probe_cases(column, options, defect, words, scenario, gate_hosts):
 ])
 @pytest.mark.pages
 def test_probe_does_what_the_manual_promises(directory, host, column, options, defect, words):
-    arguments = ["probe", "-q", "--strict", *ROLE, *options, "--log", "classic.log", "s.yaml", "--", "../classic"]
+    arguments = ["probe", "-qv", "--strict", *ROLE, *options, "--log", "classic.log", "s.yaml", "--", "../classic"]
     status, text = call(host, directory, *arguments)
     if is_promised(host, column):
         assert status == 0 and "it exited in 0 of" in text, text

@@ -174,15 +174,15 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
 ])
 def test_sound_services_pass(program, tmp_path, service, variant, options, facts):
     (tmp_path / "two.yaml").write_text("{scenario: two, cluster: {nodes: 2, quorum: {two_node: 1}}, totem: {transport: knet}, steps: [start: all]}")
-    done = probe(program, tmp_path, service, variant, "--strict", "--only", "cluster-[bp]*", *options)
+    done = probe(program, tmp_path, service, variant, "-v", "--strict", "--only", "cluster-[bp]*", *options)
     assert done.returncode == 0 and all(each in done.stdout for each in facts), done.stdout + done.stderr
 
 
 @pytest.mark.full("time")
 def test_a_daemon_that_exits_without_quorum_is_started_only_where_there_is_power(program, tmp_path):
-    done = votesim(program, "probe", "-q", "--strict", "--durable", *OPTIONS, "--only", "cluster-power-s*", "--",
+    done = votesim(program, "probe", "-qv", "--strict", "--durable", *OPTIONS, "--only", "cluster-power-s*", "--",
                    build("OK_EXITS", tmp_path, "mirror"), cwd=tmp_path, timeout=600)
-    assert done.returncode == 0 and "it exited in 0 " not in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0 and re.search("it exited in [1-9]", done.stdout), done.stdout + done.stderr
 
 
 def test_a_daemon_that_stops_reading_its_disk_fails_its_baseline(program, tmp_path):

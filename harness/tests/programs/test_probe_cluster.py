@@ -129,7 +129,7 @@ def test_a_finding_shows_each_instance_and_is_reproduced(program, tmp_path):
 
 def test_the_summary_has_the_times_of_a_handover(program, tmp_path):
     """The daemon starts its service in 3 s, and stops it in 4 s."""
-    done = probe_variant(program, tmp_path, Variant("worker"), "--strict", "--only", "cluster-holder-killed")
+    done = probe_variant(program, tmp_path, Variant("worker"), "-v", "--strict", "--only", "cluster-holder-killed")
     assert done.returncode == 0, done.stderr
     assert "longest failover: 3.00" in done.stdout and "longest overlap: 1.00" in done.stdout
 
@@ -174,6 +174,6 @@ def test_a_sound_daemon_passes_with_real_corosync(program, tmp_path, daemon):
 
 @pytest.mark.parametrize("defect, scenario, status", [("STALE_CACHE", "holder-corosync-stopped", 0), ("DEAD_COUNTS", "holder-crashed", 1)])
 def test_an_id_of_one_instance_accepts_its_defect_in_the_cluster_but_no_missing_failover(program, tmp_path, defect, scenario, status):
-    done = probe_variant(program, tmp_path, Variant("rank", defect), f"--only=cluster-{scenario}", "--known=no-resume:lost-connection")
+    done = probe_variant(program, tmp_path, Variant("rank", defect), "-v", f"--only=cluster-{scenario}", "--known=no-resume:lost-connection")
     assert (done.returncode, "1 known" in done.stdout) == (status, not status), done.stderr
     assert "longest failover: over the grace period, in 1 run\n" in done.stdout

@@ -23,10 +23,10 @@ def client(tmp_path):
 
 
 def test_the_summary_says_what_was_shown(program, tmp_path, client):
-    plain = probe(program, tmp_path, [client, "exits"], "--only", "corosync-[kp]*").stdout
+    plain = probe(program, tmp_path, [client, "exits"], "-v", "--only", "corosync-[kp]*").stdout
     assert "it exited in 1 of 2 runs" in plain and "not checked: what it does with a callback" in plain
     late = f"{client} | while read line; do [ $line = serving ] || sleep 7; echo $line; done"
-    timed = probe(program, tmp_path, ["stdbuf", "-oL", "sh", "-c", late], *ROLE, "--only", "quorum-lost").stdout
+    timed = probe(program, tmp_path, ["stdbuf", "-oL", "sh", "-c", late], *ROLE, "-v", "--only", "quorum-lost").stdout
     assert "lost quorum or corosync 1 time while it had the role, and gave the role up within 7.0" in timed, timed
 
 

@@ -55,7 +55,7 @@ def test_a_scenario_tells_a_habit_from_the_sound_client(program, directory, habi
     ("only-cpg never-reads", ["--only", "leave-and-join"], 1, "confchg event of libcpg unread"),
     ("exits-with-0", ["--only", "corosync-stopped"], 0, "with status 0 after an error in 1 run; --check-exits"),
     ("needs-peer", [*ROLE, "--holders", "all", "--strict", "--only", "cluster-start"], 0, "a lone instance does not take the role"),
-    ("detaches needs-quorum", ["--agree", "group:", "--strict", "--only", "cluster-all-apart"], 0, "--agree was checked in 1"),
+    ("detaches needs-quorum", ["-v", "--agree", "group:", "--strict", "--only", "cluster-all-apart"], 0, "--agree was checked in 1"),
     ("wants-no-peer", ["--only", "leave-and-join", "-o", "files"], 0, 'status 3 before anything failed; its last line was "already running"'),
     ("wants-no-peer", ["--agree", "group:", "--only", "cluster-*"], 2, "cannot run as several instances"),
 ])

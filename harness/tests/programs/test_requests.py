@@ -157,14 +157,14 @@ def test_probe_finds_each_defect_and_its_file_repeats_it(program, tmp_path, vari
 @pytest.mark.parametrize("variant", [each if each == "OK_LAST_WORDS" else pytest.param(each, marks=pytest.mark.full("time")) for each in SOUND])
 def test_the_summary_says_what_was_checked(program, tmp_path, variant):
     done = probe(program, tmp_path, [build(variant, tmp_path)], *OPTIONS, "--strict", "--only", "cluster-all-apart")
-    assert done.returncode == 0 and "checks: 1 made, 1 skipped" in done.stdout, done.stderr + done.stdout
-    assert ("has_requests: newest" in done.stdout) == ("not applicable: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
+    assert done.returncode == 0 and "1 of 2 checks of the service skipped" in done.stdout, done.stderr + done.stdout
+    assert ("keep only the newest 12 items" in done.stdout) == ("not applicable: lost-write" in done.stdout) == (variant == "OK_LAST_WORDS")
 
 
 def test_the_summary_draws_no_conclusion_from_a_run_with_a_crash(program, tmp_path):
     helper = "while sleep 5; do [ -e /run/asked ] && rm /run/asked && sh -c 'kill -SEGV $$'; done"
     done = probe(program, tmp_path, ["sh", "-c", f"{helper} & exec {build('SOUND', tmp_path)}"], "--grace=5s", "--only=cluster-start",
-                 "--request", "touch /run/asked; ./ask put $VOTESIM_REQUEST", "--state", "./ask list")
+                 "-v", "--request", "touch /run/asked; ./ask put $VOTESIM_REQUEST", "--state", "./ask list")
     assert done.returncode == 1 and "an instance crashes or loops" in done.stdout, done.stdout
     assert "lost-write was checked" not in done.stdout and "has_requests" not in done.stdout, done.stdout
 
@@ -194,6 +194,6 @@ def test_probe_refuses_commands_that_fail_without_a_fault(program, tmp_path, opt
 
 @pytest.mark.full("Pacemaker")
 def test_pacemaker_loses_only_writes_without_quorum(program, tmp_path):
-    done = probe(program, tmp_path, ["pacemakerd"], "--only", "cluster-other-isolated", "--setup", "crm_attribute -n stonith-enabled -v false",
+    done = probe(program, tmp_path, ["pacemakerd"], "-v", "--only", "cluster-other-isolated", "--setup", "crm_attribute -n stonith-enabled -v false",
                  "--request", "crm_attribute -n $VOTESIM_REQUEST -v 1", "--state", "cibadmin -Q")
     assert ids(done) == ["lost-write:without-quorum"] and "served_by: all, has_requests: true" in done.stdout, done.stderr

@@ -21,7 +21,17 @@ def test_a_finding_that_is_a_warning_elsewhere_is_counted_as_both(program, tmp_p
     marks = "".join(re.findall(r"^([.Fw]+) \[ *\d+%\]$", done.stdout, re.M))
     count = json.loads((tmp_path / "json").read_text())["summary"]["with_warning"]
     assert marks.count("w") == count > 1 and f"; {count} runs have a warning" in done.stdout, done.stdout
-    assert "0 warnings" not in done.stdout and "is also a finding, and is shown once" in done.stdout, done.stdout
+    assert "0 warnings" not in done.stdout and "is also a finding" not in done.stdout, done.stdout
+
+
+def test_a_green_probe_prints_only_its_verdict_and_what_it_has_not_checked(program, tmp_path):
+    client = build_client(tmp_path, "variants")
+    arguments = "--active", "serving", "--inactive", "suspended", "--only", "quorum-lost", "--", client
+    quiet, verbose = (votesim(program, "probe", option, *arguments, cwd=tmp_path) for option in ("-q", "-v"))
+    verdict, limit, total = quiet.stdout.splitlines()
+    assert (quiet.returncode, quiet.stderr) == (0, "") and verdict.endswith(": 0 findings, 0 warnings") and "all passed" in total
+    assert limit.startswith("  it ran as one instance") and limit in verbose.stdout
+    assert "it exited in 0 of 1 run" in verbose.stdout and "gave the role up within" in verbose.stdout
 
 
 def test_one_finding_is_one_entry(program, tmp_path):

@@ -141,9 +141,13 @@ static void print_summary_part(const struct check_account *account, enum summary
 		fputc('\n', to);
 }
 
-void check_account_print(const struct check_account *account, FILE *to)
+void check_account_print_counts(const struct check_account *account, FILE *to)
 {
 	print_summary_part(account, PART_COUNTS, "  ", "; ", to);
+}
+
+void check_account_print_gaps(const struct check_account *account, FILE *to)
+{
 	print_summary_part(account, PART_GAPS, "  ", "\n  ", to);
 	print_summary_part(account, PART_LEFT_OUT, "  left to other scenarios: ", ", ", to);
 }

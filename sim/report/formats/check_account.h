@@ -58,7 +58,8 @@ void check_account_add_runs(struct check_account *account, const struct run_resu
 /* NULL: there is none. */
 const struct check_entry *check_account_find(const struct check_account *account, const char *id);
 const char *check_account_fact(const struct check_account *account, const char *name);
-void check_account_print(const struct check_account *account, FILE *to);
+void check_account_print_counts(const struct check_account *account, FILE *to);
+void check_account_print_gaps(const struct check_account *account, FILE *to);
 void check_account_free(struct check_account *account);
 
 /* "checked", "not-applicable" or "not-checked" */
