@@ -23,7 +23,7 @@
 static void print_commands(void)
 {
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
-		if (command_table[i].says)
+		if (command_table[i].summary)
 			puts(command_table[i].name);
 	puts("--version\n--help");
 }
@@ -31,7 +31,7 @@ static void print_commands(void)
 static void print_options(enum command command)
 {
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
-		if (!option_table[i].name || !command_has(command, i))
+		if (!option_table[i].name || !command_has(command, i) || !option_is_listed(i))
 			continue;
 		if (option_table[i].letter)
 			printf("-%c\n", option_table[i].letter);
@@ -187,6 +187,6 @@ void complete(char **words, int count)
 					      : row->letter && last[1] == row->letter && !last[2];
 
 		if (matches && command_has(command, i))
-			print_option_values(i + row->is_alias, words, count);
+			print_option_values(i, words, count);
 	}
 }

@@ -65,7 +65,7 @@ static void print_command_help(enum command command)
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
 		const struct option_row *row = &option_table[i];
 
-		if (!command_has(command, i))
+		if (!command_has(command, i) || !option_is_listed(i))
 			continue;
 		if (!row->name) {
 			printf("\n  %s\n", row->says);
@@ -105,7 +105,7 @@ void tell_help(const char *name)
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (headings[i])
 			puts(headings[i]);
-		if (command_table[i].says)
+		if (command_table[i].summary)
 			printf("  %-10s%s\n", command_table[i].name, command_table[i].summary);
 	}
 }

@@ -37,7 +37,7 @@ static int unknown_command(const char *word)
 	char *list;
 
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
-		if (command_table[i].says)
+		if (command_table[i].summary)
 			names[count++] = command_table[i].name;
 	near = nearest_word(word, names, count);
 	if (near)

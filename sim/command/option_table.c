@@ -10,7 +10,9 @@
 enum { /* RUN is 1 << COMMAND_RUN, and so on */
 #define COMMAND(id, ...) id = 1 << COMMAND_##id,
 #include "sim/command/option_table.h"
+       UNLISTED = 1 << COMMAND_COUNT
 };
+_Static_assert(COMMAND_COUNT < 31, "an int has a bit for each command, and one for UNLISTED");
 
 const struct command_row command_table[COMMAND_COUNT] = {
 #define COMMAND(id, name, operands, summary, help) [COMMAND_##id] = {#name, operands, summary, help},
@@ -28,16 +30,19 @@ const struct command_row command_table[COMMAND_COUNT] = {
 /* clang-format on */
 
 const struct option_row option_table[OPTION_COUNT] = {
-#define OPTION(id, name, letter, value, release, commands, help) \
-	[OPTION_##id] = {name, letter, value, release, commands, help, false},
-#define ALIAS(id, name, value, release, commands) [OPTION_##id] = {name, 0, value, release, commands, NULL, true},
-#define TITLE(id, commands, help) [TITLE_##id] = {NULL, 0, NOTHING, 0, commands, help, false},
+#define OPTION(id, name, letter, value, commands, help) [OPTION_##id] = {name, letter, value, commands, help},
+#define TITLE(id, commands, help) [TITLE_##id] = {NULL, 0, NOTHING, commands, help},
 #include "sim/command/option_table.h"
 };
 
 bool option_is_of(enum option_id option, enum command command)
 {
 	return (option_table[option].commands & 1u << command) != 0;
+}
+
+bool option_is_listed(enum option_id option)
+{
+	return !(option_table[option].commands & UNLISTED);
 }
 
 bool command_has(enum command command, enum option_id option)

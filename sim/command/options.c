@@ -25,6 +25,11 @@
 #define OPTIONS_MAX 64u /* of one command */
 #define BY_NAME 256     /* getopt has letters below */
 
+static const char *const aliases[OPTION_COUNT] = {
+#define ALIAS(id, name) [OPTION_##id] = name,
+#include "sim/command/option_table.h"
+};
+
 /* No title. */
 static bool has_option(enum command command, enum option_id option)
 {
@@ -42,23 +47,6 @@ static uint32_t names_of(enum command command, const char *names[OPTIONS_MAX])
 		names[count++] = option_table[i].name;
 	}
 	return count;
-}
-
-/* The only option that the word was short for when it was first short for any; OPTION_NONE: there is none. */
-static enum option_id first_meant(enum command command, const char *word, size_t length)
-{
-	enum option_id meant = OPTION_NONE;
-	uint32_t release = UINT32_MAX;
-
-	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
-		const struct option_row *row = &option_table[i];
-
-		if (!has_option(command, i) || strncmp(row->name, word, length) != 0 || row->release > release)
-			continue;
-		meant = row->release == release ? OPTION_NONE : i;
-		release = row->release;
-	}
-	return meant;
 }
 
 /* ---- what is wrong ---- */
@@ -195,6 +183,12 @@ static bool takes_path(const struct option_value *value)
 	return strstr(value->name, "FILE") || strcmp(value->name, "DIR") == 0;
 }
 
+/* The word is --NAME or --NAME=VALUE. */
+static bool abbreviates(const char *word, const char *name)
+{
+	return strncmp(name, word + 2, strcspn(word + 2, "=")) == 0;
+}
+
 static bool is_option_name(enum command command, const char *word)
 {
 	if (word[0] != '-' || !word[1])
@@ -203,7 +197,7 @@ static bool is_option_name(enum command command, const char *word)
 		const struct option_row *row = &option_table[i];
 
 		if (has_option(command, i) &&
-		    (word[1] == '-' ? strncmp(row->name, word + 2, strcspn(word + 2, "=")) == 0
+		    (word[1] == '-' ? abbreviates(word, row->name) || (aliases[i] && abbreviates(word, aliases[i]))
 				    : word[1] == row->letter && !word[2]))
 			return true;
 	}
@@ -237,49 +231,39 @@ static int take_value(struct option_given *given, take_option *use, void *ctx)
 		status = read_number(given);
 	else if (given->text && value->one_of)
 		status = read_word(given);
-	given->option += option_table[given->option].is_alias;
 	overwrite_note_option(given->option, given->text);
 	return status ? status : use(ctx, given);
 }
 
 /* ---- reading ---- */
 
+static struct option long_option(enum option_id option, const char *name)
+{
+	const struct option_value *value = &option_table[option].value;
+	const int argument = !value->name ? no_argument : value->may_lack ? optional_argument : required_argument;
+
+	return (struct option){name, argument, NULL, BY_NAME + (int)option};
+}
+
 static void list_for_getopt(enum command command, struct option list[OPTIONS_MAX + 1], char letters[3 * OPTIONS_MAX])
 {
+	const struct option *end = list + OPTIONS_MAX;
+
 	strcpy(letters, ":");
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
 		const struct option_row *row = &option_table[i];
-		int argument = !row->value.name      ? no_argument
-			       : row->value.may_lack ? optional_argument
-						     : required_argument;
 
 		if (!has_option(command, i))
 			continue;
-		*list++ = (struct option){row->name, argument, NULL, BY_NAME + (int)i};
+		ALWAYS(list < end);
+		*list++ = long_option(i, row->name);
+		if (aliases[i]) {
+			ALWAYS(list < end);
+			*list++ = long_option(i, aliases[i]);
+		}
 		if (row->letter)
 			(void)sprintf(letters + strlen(letters), "%c%s", row->letter, row->value.name ? ":" : "");
 	}
-}
-
-/* What getopt_long() takes for one that several may be: the first that it was short for. */
-static int take_short_form(enum command command, int argc, char **argv, struct option_given *given)
-{
-	const char *word = argv[optind - 1], *equals = strchr(word, '=');
-	const struct option_value *value;
-
-	given->option = first_meant(command, word + 2, strcspn(word + 2, "="));
-	if (given->option == OPTION_NONE)
-		return unknown_name(command, word);
-	value = &option_table[given->option].value;
-	if (equals && !value->name)
-		return usage_error("option '%.*s' takes no value", (int)(equals - word), word);
-	if (equals)
-		given->text = equals + 1;
-	else if (value->name && !value->may_lack && optind == argc)
-		return usage_error("option '%s' requires a value", word);
-	else if (value->name && !value->may_lack)
-		given->text = argv[optind++];
-	return 0;
 }
 
 static enum option_id option_of_letter(enum command command, int letter)
@@ -292,7 +276,7 @@ static enum option_id option_of_letter(enum command command, int letter)
 }
 
 /* found: by getopt_long(). */
-static int find_option(enum command command, int argc, char **argv, int found, struct option_given *given)
+static int find_option(enum command command, char **argv, int found, struct option_given *given)
 {
 	const char *word = argv[optind - 1];
 	bool is_long = strncmp(word, "--", 2) == 0;
@@ -300,7 +284,7 @@ static int find_option(enum command command, int argc, char **argv, int found, s
 	if (found == ':')
 		return usage_error("option '%s' requires a value", word);
 	if (found == '?' && is_long && optopt == 0)
-		return take_short_form(command, argc, argv, given);
+		return unknown_name(command, word);
 	if (found == '?' && is_long)
 		return usage_error("option '%.*s' takes no value", (int)strcspn(word, "="), word);
 	if (found == '?')
@@ -329,22 +313,11 @@ static int check_built(const char *dashes, const char *name)
 /* Each of these adds to what it was given before, or refuses a second value. */
 static bool is_repeatable(enum command command, enum option_id option)
 {
-	static const enum option_id options[] = {OPTION_SKIP_TAG,
-						 OPTION_TAG,
-						 OPTION_ACTIVE,
-						 OPTION_INACTIVE,
-						 OPTION_RUN_SEEDS,
-						 OPTION_COVERAGE_MIN,
-						 OPTION_SHARE,
-						 OPTION_KNOWN,
-						 OPTION_IGNORE,
-						 OPTION_FAULT,
-						 OPTION_CONF,
-						 OPTION_TRY,
-						 OPTION_TELL,
-						 OPTION_COMMANDS,
-						 OPTION_COVERAGE_EXCLUDE,
-						 OPTION_PROBE_LOG};
+	static const enum option_id options[] = {
+		OPTION_SKIP_TAG,     OPTION_TAG,   OPTION_ACTIVE, OPTION_INACTIVE, OPTION_RUN_SEEDS,
+		OPTION_COVERAGE_MIN, OPTION_SHARE, OPTION_KNOWN,  OPTION_IGNORE,   OPTION_FAULT,
+		OPTION_CONF,         OPTION_TRY,   OPTION_LOAD,   OPTION_COMMANDS, OPTION_COVERAGE_EXCLUDE,
+		OPTION_PROBE_LOG};
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
 		if (options[i] == option)
@@ -377,7 +350,7 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 	while (status == 0 && (found = getopt_long(argc, argv, letters, list, NULL)) != -1) {
 		struct option_given given = {0};
 
-		status = find_option(command, argc, argv, found, &given);
+		status = find_option(command, argv, found, &given);
 		if (status == 0)
 			status = check_built("--", option_table[given.option].name);
 		if (status == 0 && given.text)

@@ -25,7 +25,7 @@ enum option_id {
 struct command_row {
 	const char *name;
 	const char *takes;   /* behind its name */
-	const char *summary; /* one line */
+	const char *summary; /* one line; NULL: votesim --help does not list the command */
 	const char *says;    /* NULL: it is another way to use the command of this name */
 };
 
@@ -43,14 +43,13 @@ struct option_row {
 	const char *name; /* NULL: it is a title */
 	char letter;      /* 0: it has none */
 	struct option_value value;
-	uint32_t release;  /* that it came with */
 	uint32_t commands; /* bits, 1 << COMMAND_RUN */
 	const char *says;  /* NULL: the same as the next one */
-	bool is_alias;     /* for the option in the next row */
 };
 
 extern const struct command_row command_table[COMMAND_COUNT];
 extern const struct option_row option_table[OPTION_COUNT];
+bool option_is_listed(enum option_id option);
 bool option_is_of(enum option_id option, enum command command);
 /* The same for a command with all ways to use it. */
 bool command_has(enum command command, enum option_id option);

@@ -42,7 +42,7 @@ static const struct {
 #define OUTPUT_COUNT (sizeof outputs / sizeof *outputs)
 
 /* Read by commands that open their output only after the work. */
-static const enum option_id inputs[] = {OPTION_LEARN, OPTION_TELL, OPTION_AROUND_CIB, OPTION_CONF};
+static const enum option_id inputs[] = {OPTION_LEARN, OPTION_LOAD, OPTION_AROUND_CIB, OPTION_CONF};
 
 static const char *values[OPTION_COUNT]; /* the last one given */
 

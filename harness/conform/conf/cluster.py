@@ -133,7 +133,7 @@ class Cluster:
 
     def explore(self, *options: str) -> str:
         if options not in self.reports:
-            self.reports[options] = self.call(self.config, "explore", "corosync.conf", "--for", self.config.software, "--ways", "0", *options)
+            self.reports[options] = self.call(self.config, "explore", "corosync.conf", "--for", self.config.software, "--examples", "0", *options)
         return self.reports[options]
 
     def text(self) -> str:

@@ -117,7 +117,7 @@ def test_help_is_no_failure(program, arguments):
 
 def test_help_groups_the_commands_by_job(program):
     groups = [re.findall(r"^  (\w+)  ", group, re.M) for group in re.split(r"^\w.*:\n", votesim(program, "--help").stdout, flags=re.M)[1:]]
-    assert groups[0][0] == "run" and groups[1:] == [["probe", "explore", "swarm", "campaign"], ["diagnose", "record", "explain", "doctor", "bench"]]
+    assert groups[0][0] == "run" and groups[1:] == [["probe", "explore", "swarm", "campaign"], ["diagnose", "record", "doctor"]]
 
 
 def test_the_help_of_run_has_the_common_options_first(program):
@@ -178,46 +178,27 @@ def test_an_option_whose_value_may_be_left_out(program, folder):
     assert "--interleavings expects a number, 1 to 100000000, not 'x'" in votesim(program, "explore", "--interleavings=x", "pair.conf", cwd=folder).stderr
 
 
-@pytest.mark.parametrize("short, long", [
-    (["explore", "--c", "no.conf"], ["explore", "--compare", "no.conf"]),
-    (["explore", "--co", "no.conf"], ["explore", "--compare", "no.conf"]),
-    (["explore", "--d", "x"], ["explore", "--depth", "x"]),
-    (["explore", "--f", "x"], ["explore", "--format", "x"]),
-    (["explore", "--fo", "x"], ["explore", "--format", "x"]),
-    (["explore", "--for", "json", "no.conf"], ["explore", "--format", "json", "no.conf"]),
-    (["explore", "--re", "no/folder"], ["explore", "--resume", "no/folder"]),
-    (["new", "--d", "x"], ["new", "--dispatch", "x"]),
-    (["record", "--c", "no.conf"], ["record", "--conf", "no.conf"]),
-    (["record", "--co", "no.conf"], ["record", "--conf", "no.conf"]),
-    (["run", "--r", "no/folder", "--s", "7"], ["run", "--report", "no/folder", "--seed", "7"]),
-    (["run", "--re", "no/folder", "--s", "7"], ["run", "--report", "no/folder", "--seed", "7"]),
-    (["swarm", "--s", "7", "--runs", "200"], ["swarm", "--seed", "7", "--runs", "200"]),
-    (["replay", "--s", "7"], ["replay", "--seed", "7"]),
-    (["explore", "--exa", "--depth", "1"], ["explore", "--exact", "--depth", "1"]),
-    (["probe", "--agr", "x", "--r", "no/folder", "--s", "7"], ["probe", "--agree", "x", "--report", "no/folder", "--seed", "7"]),
-    (["swarm", "--l", "--runs", "200"], ["swarm", "--learn", "--runs", "200"]),
-])
-def test_short_forms_mean_what_they_always_did(program, folder, short, long):
-    """Options that came later begin alike, and take nothing away from them."""
-    (folder / "s.yaml").write_text(HOLDS)
-    (folder / "no").write_text("a file, where a folder is wanted")
-    runs = [votesim(program, *arguments, "s.yaml", cwd=folder) for arguments in (short, long)]
-    assert (runs[0].returncode, runs[0].stdout, runs[0].stderr) == (runs[1].returncode, runs[1].stdout, runs[1].stderr)
-    assert "is ambiguous" not in runs[0].stderr
-
-
-@pytest.mark.parametrize("command, alias, released, value", [
+@pytest.mark.parametrize("command, name, alias, value", [
     (["swarm"], "--load", "--tell", "found"),
     (["explore", "s.yaml", "--format", "page", "--depth", "2"], "--examples", "--ways", "1"),
     (["new"], "--notification", "--news", "snapshot"),
+    (["new"], "--behaviour", "--behavior", "changes-join"),
 ])
-def test_an_alias_means_the_same_as_the_released_spelling(program, folder, command, alias, released, value):
+def test_an_alias_works_and_is_not_shown(program, folder, command, name, alias, value):
     (folder / "s.yaml").write_text(HOLDS)
     votesim(program, "swarm", "--runs", "20", "--findings", "found", cwd=folder)
-    runs = [votesim(program, *command, option, value, cwd=folder) for option in (alias, released)]
+    runs = [votesim(program, *command, option, value, cwd=folder) for option in (name, alias)]
     assert runs[0].returncode in (0, 1) and runs[0].stdout
     assert (runs[0].returncode, runs[0].stdout) == (runs[1].returncode, runs[1].stdout)
-    assert re.search(rf"^ +{alias} \w+, {released} ", votesim(program, command[0], "--help").stdout, re.M)
+    for shown in votesim(program, command[0], "--help").stdout, votesim(program, "--complete", command[0]).stdout:
+        assert name in shown and alias not in shown
+    with open(program, "rb") as executable:  # it has every message, and the templates of the reports
+        assert not re.search(rf"{alias}\b".encode(), executable.read())
+
+
+def test_the_options_for_developers_are_not_listed(program):
+    for shown in votesim(program, "explore", "--help").stdout, votesim(program, "--complete", "explore").stdout:
+        assert "--symmetry" in shown and not re.findall("--exact|--run-all|--stats", shown)
 
 
 def test_version(program):

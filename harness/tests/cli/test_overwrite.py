@@ -122,7 +122,7 @@ def test_a_path_through_a_missing_directory(refused):
     ("run --programs --junit out pacemaker.yml", "agents/ours/functions"),
     ("lint --gitlab out empty", "empty/s.yaml"),
     ("swarm --learn=data --findings out", "data"),
-    ("swarm --tell data --findings out", "data"),
+    ("swarm --load data --findings out", "data"),
     ("record --force -o out 1=data", "data"),
 ])
 def test_an_input_is_protected_whatever_it_contains(refused, tmp_path, line, name, link):

@@ -22,8 +22,8 @@ BY_PLACEHOLDER = {
 # Where that value would be invalid, and paths that an option reads. Any other FILE or DIR is one that it writes.
 BY_OPTION: dict[str, list[str | None]] = {
     "share": ["shared"], "conf": ["logs/corosync.conf"], "recording": ["one-node.trace"], "durations": ["durations.txt"], "pacemaker": ["/"],
-    "tell": ["pass.findings"], "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
-    "behaviour": ["current-snapshot"], "behavior": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
+    "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
+    "behaviour": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
     "notification": ["snapshot"], "skip-tag": ["other"], "inactive": ["other"], "log": ["/var/log/app.log"],
     "baseline": ["probe.baseline"],
     "scheduler": ["no address"],  # test_campaign_dask.py has a scheduler
@@ -31,7 +31,7 @@ BY_OPTION: dict[str, list[str | None]] = {
 # Each of these starts an interpreter, or tries many scenarios.
 SLOW = ("campaign", "new")
 # These flags change only what is printed, or how fast.
-PRESENTATION = {"quiet", "verbose", "json", "format", "jobs", "trace-all", "ways", "examples"}
+PRESENTATION = {"quiet", "verbose", "json", "format", "jobs", "trace-all", "examples"}
 
 
 @dataclass(frozen=True)
@@ -88,7 +88,7 @@ class Case:
         return [self.command, *backend, *map(str, [*kept, *self.settings]), *self.given.operands, *(["--", *self.given.program] if self.given.program else [])]
 
     def runs_no_range(self) -> bool:
-        return any(map(self.has, ("run", "tell", "load")))
+        return any(map(self.has, ("run", "load")))
 
     def __str__(self) -> str:
         return " ".join(["votesim", *self.arguments()])

@@ -20,7 +20,7 @@ TIMEOUT_S = 600
 WAITING = b"(waiting for changes"
 # With these options a failing input may pass, or a passing one fail.
 MAY_PASS = {"update", "known", "list", "ignore", "findings", "run", "runs", "first", "seed", "events", "nodes", "no-administrator", "states", "compare",
-            "tell", "load", "recording", "rule", "try", "learn"}
+            "load", "recording", "rule", "try", "learn"}
 MAY_FAIL = {"coverage-min", "strict", "rule", "cib", "seed", "nodes", "runs", "first", "run", "events", "no-administrator",
             "admin", "interleavings", "depth", "learn"}
 

@@ -13,7 +13,7 @@ from harness.votesim.locate import library_path
 
 from . import claims, outputs, refusals
 from .builds import BUILDS, with_other_text
-from .cases import COROSYNC
+from .cases import COROSYNC, table
 from .claims import CLAIMS, text_of
 from .test_options import HAS_REAL_CORE, SEED
 
@@ -154,7 +154,7 @@ def case_of(claim, *values):
 
 def test_every_command_is_tried_or_reads_no_scenario(program, call):
     tried = {commands[0].split()[0] for commands in MODES.values() if commands}
-    assert sorted([*tried, *WITHOUT_VERDICT, *WITHOUT_SCENARIO]) == sorted(re.findall(r"(?m)^  ([a-z]+) ", votesim(program, "--help").stdout))
+    assert sorted([*tried, *WITHOUT_VERDICT, *WITHOUT_SCENARIO]) == sorted({form.split()[0] for form in table()})
     for command in WITHOUT_SCENARIO:
         assert call(text_of(claims.BASE), [command, "s.yaml"])[0].returncode == 2, command
 

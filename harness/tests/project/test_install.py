@@ -257,7 +257,7 @@ def complete(program, *words: str) -> list[str]:
 def test_bash_completes_what_help_tells_of(program):
     text = votesim(program, "--help").stdout
     commands = set(re.findall(r"^  ([a-z]+)  ", text, re.M))
-    assert commands >= {"run", "check", "explore", "explain"}
+    assert commands >= {"run", "check", "explore", "doctor"}
     assert commands <= set(complete(program, ""))
     assert complete(program, "ch") == ["check"]
     assert "--junit" in complete(program, "run", "--") and "--depth" not in complete(program, "run", "--")

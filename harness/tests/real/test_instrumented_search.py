@@ -86,8 +86,8 @@ def test_a_campaign_counts_each_run_once_across_workers_and_a_resume(program: st
     assert done.returncode == 0 and "probe.c\neach line: out/code/index.html" in done.stdout and "coverage" not in done.stderr, done.stdout + done.stderr
     assert (tmp_path / "out/cobertura.xml").is_file() and (tmp_path / "out/code/index.html").is_file()
     assert votesim(program, "swarm", *search, "--runs=4", "--findings=all", "--coverage=whole", cwd=tmp_path, timeout=300).returncode == 0
-    assert votesim(program, "swarm", "--tell=all", "--findings=copy", "--coverage=runs", cwd=tmp_path).returncode == 0
-    assert votesim(program, "swarm", *search, "--tell=all", "--coverage=told", cwd=tmp_path).returncode == 0
+    assert votesim(program, "swarm", "--load=all", "--findings=copy", "--coverage=runs", cwd=tmp_path).returncode == 0
+    assert votesim(program, "swarm", *search, "--load=all", "--coverage=told", cwd=tmp_path).returncode == 0
     assert 0 < hits(tmp_path / "out", line) == hits(tmp_path / "runs", line) < hits(tmp_path / "whole", line) == hits(tmp_path / "told", line)
 
 

@@ -414,9 +414,9 @@ def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(pro
     assert whole.count("\nsight ") >= 3
     (tmp_path / "parts").write_text(play("first", "--learn", "--runs", "22") + play("then", "--learn=first", "--first", "22", "--runs", "6"))
     for name in ("whole", "parts"):
-        votesim(program, "swarm", "--tell", name, "--findings", f"{name}-told", cwd=tmp_path)
+        votesim(program, "swarm", "--load", name, "--findings", f"{name}-told", cwd=tmp_path)
     assert (tmp_path / "whole-told").read_text() == (tmp_path / "parts-told").read_text()
-    alone = json.loads(votesim(program, *search, "--tell", "whole", "--format", "json", cwd=tmp_path, timeout=500).stdout)
+    alone = json.loads(votesim(program, *search, "--load", "whole", "--format", "json", cwd=tmp_path, timeout=500).stdout)
     votesim(program, "campaign", "--real", "--seed", "3", "--nodes", "2", "--events", "2", "--runs", "28", "--jobs", "2", cwd=tmp_path, timeout=500)
     assert json.loads((tmp_path / "campaign/report.json").read_text())["findings"] == alone["findings"]
     for found in alone["findings"]:

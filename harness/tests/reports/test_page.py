@@ -92,7 +92,7 @@ def desk(tmp_path_factory):
 
 def explored_whole(program: str, desk: pathlib.Path, name: str) -> subprocess.CompletedProcess:
     """Every way is told, and has a scenario in the folder NAME where that is one for a breach."""
-    return votesim(program, "explore", f"{name}.conf", "--ways", "0", "--output", name, *depth_of(name), cwd=desk, timeout=300)
+    return votesim(program, "explore", f"{name}.conf", "--examples", "0", "--output", name, *depth_of(name), cwd=desk, timeout=300)
 
 
 @pytest.fixture(scope="module")
@@ -338,11 +338,11 @@ def test_two_node_of_three_nodes_does_not_contradict_itself(pages):
 
 @pytest.mark.parametrize("most", [2, *(pytest.param(most, marks=pytest.mark.full("the search again")) for most in (1, 7))])
 def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
-    page = votesim(program, "explore", "four-ties.conf", "--ways", str(most), *depth_of("four-ties"), cwd=desk).stdout
+    page = votesim(program, "explore", "four-ties.conf", "--examples", str(most), *depth_of("four-ties"), cwd=desk).stdout
     for heading in ["Failure sequences that lose quorum", "Other rule violations"]:
         told, all_there_are = (re.findall(r"^ {1,2}\d+\. ", section(text, heading), re.M) for text in (page, pages("four-ties").stdout))
         assert len(all_there_are) > 7 and len(told) == most
-        assert f"... and {len(all_there_are) - most} more (--ways 0 shows all)" in section(page, heading)
+        assert f"... and {len(all_there_are) - most} more (--examples 0 shows all)" in section(page, heading)
 
 
 def test_a_way_names_the_nodes_on_which_it_depends(pages, told):
@@ -636,7 +636,7 @@ def test_a_cluster_that_is_never_quorate(program, tmp_path):
     (["--compare", "three.conf", "--format", "json"], "--compare prints a text report"),
     (["--compare", "three.conf", "--output", "x"], "--compare prints a text report"),
     (["--format", "xml"], "--format expects page, list or json, not 'xml'"),
-    (["--ways", "x"], "--ways expects a number, 0 to 4294967295, not 'x'"),
+    (["--examples", "x"], "--examples expects a number, 0 to 4294967295, not 'x'"),
     (["--compare", "none.conf"], "none.conf"),
 ])
 def test_bad_usage(program, desk, words, why):

@@ -181,7 +181,7 @@ def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
 
 @pytest.mark.parametrize("arguments, told", [
     (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature expects one of none, two_node"),
-    (["--event", "crash", "--rule", "I1"], "use only one of --behaviour, --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
+    (["--event", "crash", "--rule", "I1"], "use only one of --behaviour, --event, --call, --check, --rule, --row, --notification and --device"), (["--call", "getinfo"], "--error is missing"),
     (["--dispatch", "ONE"], "--dispatch is for --event"), (["--event", "crash", "--nodes", "3"], "--no-client do not work with --event"),
     (["--event", "crash", "--flags", "SOME"], "--flags expects a comma-separated list of CURRENT"), (["--row", "60"], "--row expects one of 1, 2"),
 ])

@@ -138,7 +138,7 @@ def test_no_password_is_written(explored):
 
 @pytest.mark.parametrize("arguments, words", [
     (["--try", "fencing"], "--try works only with --cib"),
-    (["--cib", "cib.xml", "--ways", "3"], "--cib does not work with --ways"),
+    (["--cib", "cib.xml", "--examples", "3"], "--cib does not work with --examples"),
     (["--cib", "cib.xml", "--depth", "3"], "--cib expects --depth 1 or 2, not 3"),
     (["--cib", "cib.xml", "--format", "list"], "--cib supports --format page and json, but not list"),
     (["--cib", "cib.xml", "--fencing-network", "none"], "--fencing-network expects own or same, not 'none'"),

@@ -43,11 +43,11 @@ def test_findings_files_are_merged(program, tmp_path):
     for first in (300, 0, 600):
         votesim(program, "swarm", "--first", str(first), "--runs", "300", "--findings", f"{first}", cwd=tmp_path)
     (tmp_path / "all").write_text("".join((tmp_path / name).read_text() for name in ("300", "0", "600")))
-    assert votesim(program, "swarm", "--tell", "all", cwd=tmp_path).stdout == whole
-    votesim(program, "swarm", "--tell", "all", "--findings", "one", cwd=tmp_path)
-    assert votesim(program, "swarm", "--tell", "one", cwd=tmp_path).stdout == whole
+    assert votesim(program, "swarm", "--load", "all", cwd=tmp_path).stdout == whole
+    votesim(program, "swarm", "--load", "all", "--findings", "one", cwd=tmp_path)
+    assert votesim(program, "swarm", "--load", "one", cwd=tmp_path).stdout == whole
     (tmp_path / "half").write_text((tmp_path / "one").read_text()[:-200])
-    refused = votesim(program, "swarm", "--tell", "half", cwd=tmp_path)
+    refused = votesim(program, "swarm", "--load", "half", cwd=tmp_path)
     assert refused.returncode == 2 and refused.stdout == "" and "half:" in refused.stderr
 
 

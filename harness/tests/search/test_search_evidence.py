@@ -124,9 +124,9 @@ def test_findings_of_another_build_are_refused(program, tmp_path):
     (tmp_path / "s.yaml").write_text(TWO)
     search = ("swarm", "--real=build", "s.yaml")
     assert votesim(program, *search, "--runs", "1", "--findings", "found", cwd=tmp_path).returncode == 0
-    assert votesim(program, *search, "--tell", "found", cwd=tmp_path).stdout.startswith("1 run ")
+    assert votesim(program, *search, "--load", "found", cwd=tmp_path).stdout.startswith("1 run ")
     script(tmp_path / "build", f'# rebuilt\nexec {COROSYNC} "$@"')
-    done = votesim(program, *search, "--tell", "found", cwd=tmp_path)
+    done = votesim(program, *search, "--load", "found", cwd=tmp_path)
     assert done.returncode == 2 and "findings of a different search" in done.stderr
 
 
@@ -222,9 +222,9 @@ def test_a_run_whose_process_is_lost_is_an_error_and_no_finding(program, tmp_pat
         os.kill(spinning(process)[0], signal.SIGKILL)
         _, err = process.communicate(timeout=60)
     assert process.returncode == 2 and err.startswith("votesim: 1 run could not be executed; run 3: the process that ran the programs"), err
-    text = votesim(program, *search, "--tell", "found", cwd=tmp_path)
+    text = votesim(program, *search, "--load", "found", cwd=tmp_path)
     assert text.returncode == 2 and "0 findings\nINCOMPLETE: 1 run was not executed, the first of them run 3.\n   run 3: the process" in text.stdout
-    result = json.loads(votesim(program, *search, "--tell", "found", "--format", "json", cwd=tmp_path).stdout)
+    result = json.loads(votesim(program, *search, "--load", "found", "--format", "json", cwd=tmp_path).stdout)
     assert (result["complete"], result["runs"], result["runs_not_executed"], [error["run"] for error in result["errors"]]) == (False, 0, 1, [3])
 
 

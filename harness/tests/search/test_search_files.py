@@ -15,7 +15,7 @@ SWARM = ("swarm", "--runs", "30")
 
 
 @pytest.mark.parametrize("other", [["--seed", "1", "c.conf"], ["--events", "3", "c.conf"], ["other.conf"], []], ids=" ".join)
-@pytest.mark.parametrize("option", ["--tell", "--learn"])
+@pytest.mark.parametrize("option", ["--load", "--learn"])
 def test_findings_of_another_search_are_refused(program, tmp_path, option, other):
     (tmp_path / "c.conf").write_text(conf(3))
     (tmp_path / "other.conf").write_text(conf(3, wait_for_all=1))
@@ -29,14 +29,14 @@ def test_findings_do_not_depend_on_the_path_of_the_input(program, tmp_path):
     for path in ("c.conf", "elsewhere/copy.conf"):
         (tmp_path / path).write_text(conf(3))
     votesim(program, *SWARM, "--findings", "found", "c.conf", cwd=tmp_path)
-    assert votesim(program, "swarm", "--tell", "found", "elsewhere/copy.conf", cwd=tmp_path).stdout.startswith("30 runs, ")
+    assert votesim(program, "swarm", "--load", "found", "elsewhere/copy.conf", cwd=tmp_path).stdout.startswith("30 runs, ")
 
 
 def test_findings_of_two_searches_are_not_joined(program, tmp_path):
     for seed in "12":
         votesim(program, *SWARM, "--seed", seed, "--findings", seed, cwd=tmp_path)
     (tmp_path / "both").write_text((tmp_path / "1").read_text() + (tmp_path / "2").read_text())
-    done = votesim(program, "swarm", "--tell", "both", "--findings", "joined", cwd=tmp_path)
+    done = votesim(program, "swarm", "--load", "both", "--findings", "joined", cwd=tmp_path)
     assert done.returncode == 2 and "to a different search than the earlier ones" in done.stderr and not (tmp_path / "joined").exists()
 
 
@@ -55,7 +55,7 @@ def test_findings_are_incomplete_until_the_missing_runs_are_added(program, tmp_p
     cut_short = (tmp_path / "first").read_text().replace("wanted 0 10\n", "wanted 0 15\n")  # as an interrupt leaves it
     (tmp_path / "first").write_text(cut_short)
     (tmp_path / "all").write_text(cut_short + (tmp_path / "rest").read_text())
-    part, whole = (votesim(program, *search, "--tell", name, "--format", "json", cwd=tmp_path) for name in ("first", "all"))
+    part, whole = (votesim(program, *search, "--load", name, "--format", "json", cwd=tmp_path) for name in ("first", "all"))
     assert (part.returncode, part.stderr) == (2, "votesim: the search is incomplete; to continue, use --first 10\n")
     assert (json.loads(part.stdout)["complete"], json.loads(part.stdout)["runs_not_executed"]) == (False, 5)
     assert (whole.returncode, json.loads(whole.stdout)["complete"]) == (0, True)

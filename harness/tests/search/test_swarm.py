@@ -114,7 +114,7 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
     votesim(program, *search, "--learn", "--runs", "500", "--findings", "first", cwd=tmp_path)
     votesim(program, *search, "--learn=first", "--first", "500", "--runs", "1000", "--findings", "then", cwd=tmp_path)
     (tmp_path / "both").write_text((tmp_path / "then").read_text() + (tmp_path / "first").read_text())
-    assert votesim(program, *search, "--tell", "both", cwd=tmp_path).stdout == whole
+    assert votesim(program, *search, "--load", "both", cwd=tmp_path).stdout == whole
     lines = re.findall(r"\n\d+\. .*: (.*)\n(?:   .*\n)*?.*votesim (swarm --seed 3 --run [0-9:.]+:[0-9:.]+ --no-administrator corosync.conf)\n", whole)
     assert lines, whole
     for came, line in lines:

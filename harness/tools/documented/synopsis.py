@@ -19,7 +19,7 @@ class Usage:
 @functools.cache
 def usages() -> dict[str, Usage]:
     page = read(MAN_PAGE)
-    long_names = dict(re.findall(r"^\.It Fl (\w)\b.* , Fl (-[\w-]+)", page, re.M))
+    long_names = dict(re.findall(r"^\.It Fl (\w)\b[^,\n]* , Fl (-[\w-]+)", page, re.M))
     found: dict[str, Usage] = {}
     for name, lines in re.findall(r"^\.Nm\n\.Cm (\w+)\n(.*?)(?=^\.Nm$)", page.partition(".Sh DESCRIPTION")[0], re.M | re.S):
         usage = found.setdefault(name, Usage())

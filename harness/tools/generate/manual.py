@@ -1,12 +1,13 @@
-"""Generates the parts of votesim.1 that come from the option table: the synopsis, and each option's heading and range.
+"""Generates the parts of votesim.1 that come from the option table: the synopsis, and each command's list of options.
 
 usage: python3 -m harness.tools.generate.manual [--check]
 
-The description under a heading is not generated; a new option starts with its --help text. --check writes nothing, and exits with
-status 1 if the page is out of date.
+An entry begins with the option's --help text. What follows the comment `details` in an entry is written by hand, and is kept.
+--check writes nothing, and exits with status 1 if the page is out of date.
 """
 
 import argparse
+import itertools
 import json
 import re
 import subprocess
@@ -18,6 +19,8 @@ from harness.support import ROOT, make
 PAGE = f"{ROOT}/sim/command/man/votesim.1"
 NO_LIMIT = 2**32 - 1  # limits from here up are not printed
 AS_FOR_RUN = "As for\n.Cm run .\n"
+DETAILS = '.\\" details\n'
+LIST_START = ".Bl -tag -width Ds\n"
 
 
 @dataclass(frozen=True)
@@ -26,6 +29,7 @@ class Command:
     operands: str
     bit: int
     help_text: str | None  # None: a second form of the previous command
+    is_listed: bool
 
 
 @dataclass(frozen=True)
@@ -37,6 +41,7 @@ class Option:
     limits: tuple[int, int] | None
     commands: int
     help_text: str
+    is_listed: bool
 
     def argument(self) -> str:
         """The value in mdoc markup: KIND=PERCENT|FILE is `Ar KIND Ns = Ns Ar PERCENT | FILE`."""
@@ -55,23 +60,14 @@ class Option:
 
     def text(self) -> str:
         """The help text, one sentence per line, and the range."""
-        words = self.help_text[0].upper() + self.help_text[1:].rstrip(".") + "."
-        limits = f"{self.value} is {self.limits[0]} to {self.limits[1]}.\n" if self.limits else ""
+        words = self.help_text[0].upper() + self.help_text[1:] + "." * (not self.help_text.endswith("."))
+        limits = f"{self.value.partition('|')[0]} is {self.limits[0]} to {self.limits[1]}.\n" if self.value and self.limits else ""
         return re.sub(r"([a-z)])\. (?=[A-Z])", r"\1.\n", words) + "\n" + limits
 
 
-@dataclass
-class Item:
-    """A list entry: the `.It` line and its body."""
-
-    head: str
-    body: str
-
-    def names(self) -> list[str]:
-        return re.findall(r"Fl -([a-z][a-z-]*)", self.head)
-
-    def is_as_for_run(self) -> bool:
-        return self.body.startswith(AS_FOR_RUN)
+def entries(options: list[Option]) -> list[list[Option]]:
+    """Groups the options that share their help text."""
+    return [list(group) for _, group in itertools.groupby(options, lambda option: option.help_text)]
 
 
 def table() -> tuple[list[Command], list[Option]]:
@@ -84,8 +80,8 @@ def table() -> tuple[list[Command], list[Option]]:
     for row in reversed([row for row in rows if "option" in row]):
         help_text = row["help"] or help_text  # an option without help text shares the next one's
         limits = (row["low"], row["high"]) if row["number"] and row["high"] < NO_LIMIT else None
-        options.insert(0, Option(row["option"], row["letter"], row["value"], row["optional"], limits, row["commands"], help_text))
-    return [Command(row["command"], row["operands"], 1 << i, row["help"]) for i, row in enumerate(commands)], options
+        options.insert(0, Option(row["option"], row["letter"], row["value"], row["optional"], limits, row["commands"], help_text, row["listed"]))
+    return [Command(row["command"], row["operands"], 1 << i, row["help"], row["listed"]) for i, row in enumerate(commands)], options
 
 
 # ---- the synopsis ----
@@ -117,63 +113,48 @@ def synopsis(commands: list[Command], options: list[Option]) -> str:
 
 # ---- the lists ----
 
-def split(lines: list[str]) -> list[str | Item]:
-    """Splits a section into option entries and the lines between them."""
-    parts: list[str | Item] = []
-    depth, item = 0, None
+def split(text: str) -> tuple[str, dict[str, str], str]:
+    """What precedes a section's list of options, the details by their entry's first option, and what follows the list."""
+    before, found, rest = text.partition(f"{LIST_START}.It Fl ")
+    if not found:
+        return text, {}, ""
+    items: list[str] = []
+    depth, lines = 1, iter(f".It Fl {rest}".splitlines(keepends=True))
     for line in lines:
         depth += line.startswith(".Bl") - line.startswith(".El")
-        if depth == 0 or (depth == 1 and line.startswith((".Bl", ".It"))):
-            item = None
-        if depth == 1 and line.startswith(".It Fl "):
-            item = Item(line[4:].rstrip("\n"), "")
-            parts.append(item)
-        elif item:
-            item.body += line
+        if depth == 0:
+            break
+        if depth == 1 and line.startswith(".It "):
+            items.append("")
+        items[-1] += line
+    return before, {re.findall(r"Fl -([a-z-]+)", item)[0]: item.partition(DETAILS)[2] for item in items if DETAILS in item}, "".join(lines)
+
+
+def heading(options: list[Option]) -> str:
+    return f".It {' , '.join(option.head() for option in options)}\n"
+
+
+def section(text: str, command: Command, run: Command, options: list[Option]) -> str:
+    """One command's section, with its list of options written anew. An option of run gets its own entry only if it has details."""
+    before, details, after = split(text)
+    items: list[str] = []
+    shared: list[Option] = []
+    for entry in entries([option for option in options if option.commands & command.bit]):
+        by_hand = "".join(details.pop(option.name, "") for option in entry)
+        if command != run and entry[0].commands & run.bit and not by_hand:
+            shared += entry
         else:
-            parts.append(line)
-    return parts
+            items.append(heading(entry) + entry[-1].text() + (by_hand and DETAILS + by_hand))
+    if details:
+        raise ValueError(f"votesim.1 has details of options that {command.name} lacks: remove the entries of {', '.join(details)}")
+    if shared:
+        items.append(heading(shared) + AS_FOR_RUN)
+    return f"{before}{LIST_START}{''.join(items)}.El\n{after}" if items else before + after
 
 
-def item_text(item: Item, options: list[Option]) -> str:
-    """The entry, with its heading and range updated."""
-    body = item.body
-    if len(options) == 1 and options[0].limits:
-        body = re.sub(r"\b\d+ to \d+\b", "{} to {}".format(*options[0].limits), body, count=1)
-    return f".It {' , '.join(option.head() for option in options)}\n{body}"
-
-
-def section(lines: list[str], command: Command, run: Command, options: list[Option]) -> str:
-    """One command's section, updated to list exactly the command's options."""
-    own = {option.name: option for option in options if option.commands & command.bit}
-    if not own:
-        return "".join(lines)
-    parts = split(lines)
-    items = [part for part in parts if isinstance(part, Item)]
-    described = {name for item in items if not item.is_as_for_run() for name in item.names()}
-    described |= set(re.findall(r"--([a-z-]+)", command.operands))
-    last = items[-1]
-    shared = [option.name for option in own.values() if command != run and option.commands & run.bit and option.name not in described]
-    place = parts.index(items[0])
-    if not last.is_as_for_run():
-        parts.insert(parts.index(last) + 1, last := Item("", AS_FOR_RUN))
-    parts = [part for part in parts if part is last or not (isinstance(part, Item) and part.is_as_for_run())]
-    for option in own.values():
-        if option.name not in described and option.name not in shared:
-            parts.insert(place, Item(option.head(), option.text()))
-        place = next((i + 1 for i, part in enumerate(parts) if isinstance(part, Item) and option.name in part.names()), place)
-    text = ""
-    for part in parts:
-        if isinstance(part, str):
-            text += part
-        elif names := shared if part.is_as_for_run() else [name for name in part.names() if name in own]:
-            text += item_text(part, [own[name] for name in names])
-    return text
-
-
-def command_of(heading: str, commands: list[Command]) -> Command | None:
+def command_of(title: str, commands: list[Command]) -> Command | None:
     """`.Ss votesim explore --cib`"""
-    words = heading.split()
+    words = title.split()
     if words[:2] != [".Ss", "votesim"]:
         return None
     return next(command for command in commands if command.name == words[2] and all(word in command.operands for word in words[3:]))
@@ -187,7 +168,7 @@ def written(page: str) -> str:
     for i, part in enumerate(parts):
         command = command_of(part.partition("\n")[0], commands)
         if command:
-            parts[i] = section(part.splitlines(keepends=True), command, commands[0], options)
+            parts[i] = section(part, command, commands[0], options)
     return "".join(parts)
 
 

@@ -5,7 +5,6 @@ usage: python3 -m harness.tools.generate.tables
 It replaces the text between `<!-- generated: NAME -->` and `<!-- end -->`. In checks.md, NAME is a heading of `votesim rules`.
 """
 
-import itertools
 import json
 import os
 import re
@@ -59,7 +58,7 @@ def option_row(options: list[manual.Option]) -> str:
 
 
 def command_section(command: manual.Command, run: manual.Command, options: list[manual.Option]) -> str:
-    accepted = [option for option in options if option.commands & command.bit]
+    accepted = [option for option in options if option.commands & command.bit and option.is_listed]
     shared = [option for option in accepted if command != run and option.commands & run.bit]
     own = [option for option in accepted if option not in shared]
     usage = f"`{f'{command.name} {command.operands}'.strip()}`"
@@ -68,7 +67,7 @@ def command_section(command: manual.Command, run: manual.Command, options: list[
     else:
         parts = [f"The form {usage} has its own options:"]
     if own:
-        parts.append(table("option | meaning", (option_row(list(group)) for _, group in itertools.groupby(own, lambda option: option.help_text))))
+        parts.append(table("option | meaning", map(option_row, manual.entries(own))))
     if shared:
         parts.append(f"As for [`run`](#votesim-run): {', '.join(f'`--{option.name}`' for option in shared)}.")
     return "\n\n".join(parts)
@@ -76,6 +75,7 @@ def command_section(command: manual.Command, run: manual.Command, options: list[
 
 def command_sections() -> str:
     commands, options = manual.table()
+    commands = [command for command in commands if command.is_listed]
     index = " · ".join(f"[{command.name}](#votesim-{command.name})" for command in commands if command.help_text)
     return "\n\n".join([index, *(command_section(command, commands[0], options) for command in commands)])
 

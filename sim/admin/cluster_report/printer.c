@@ -26,7 +26,7 @@ void printer_steps(const struct printer *printer, struct doc_node *item, const s
 void printer_untold(struct doc_node *parent, uint32_t count)
 {
 	if (count)
-		doc_paragraph(parent, DOC_PLAIN, "... and %u more (--ways 0 shows all)", count);
+		doc_paragraph(parent, DOC_PLAIN, "... and %u more (--examples 0 shows all)", count);
 }
 
 void printer_command(const struct page *page, struct doc_node *item, const char *path)

@@ -80,23 +80,6 @@ static bool keep_now(void *ctx)
 	return pace_keep_now(&command->pace);
 }
 
-static const char *const format_names[] = {[FORMAT_PAGE] = "page", [FORMAT_LIST] = "list", [FORMAT_JSON] = "json"};
-
-/* --for was short for --format once. */
-static int take_for(struct explore_command *command, const struct option_given *given)
-{
-	command->software = software_by_name(given->text);
-	if (command->software < SOFTWARE_COUNT)
-		return 0;
-	for (uint32_t i = FORMAT_PAGE; i <= FORMAT_JSON; i++) {
-		if (strcmp(given->text, format_names[i]) != 0)
-			continue;
-		command->format = (enum format)i;
-		return 0;
-	}
-	return bad_value(given, SOFTWARE_NAMES);
-}
-
 static bool works_with_real(const struct option_given *given)
 {
 	switch (given->option) {
@@ -140,7 +123,8 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		command->format = FORMAT_PAGE + (enum format)given->number;
 		return 0;
 	case OPTION_FOR:
-		return take_for(command, given);
+		command->software = software_by_name(given->text);
+		return command->software < SOFTWARE_COUNT ? 0 : bad_value(given, SOFTWARE_NAMES);
 	case OPTION_COROSYNC:
 		return take_corosync(given, &command->versions);
 	case OPTION_KNOWN:
@@ -148,7 +132,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 	case OPTION_EXPLORE_VERBOSE:
 		command->verbose = true;
 		return 0;
-	case OPTION_WAYS:
+	case OPTION_EXAMPLES:
 		command->verbose = true;
 		command->ways_max = (uint32_t)given->number;
 		return 0;

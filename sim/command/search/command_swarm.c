@@ -128,7 +128,7 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	case OPTION_FINDINGS:
 		command->findings_out = given->text;
 		return 0;
-	case OPTION_TELL:
+	case OPTION_LOAD:
 		command->loads = doubled(command->loads, command->load_count, sizeof *command->loads);
 		command->loads[command->load_count++] = given->text;
 		return 0;
@@ -146,7 +146,7 @@ static int check_against(struct swarm_command *command)
 				    ? "--real and a scenario"
 			    : command->cib                         ? "--cib"
 			    : command->findings_out                ? "--findings"
-			    : command->load_count                  ? "--tell (--load)"
+			    : command->load_count                  ? "--load"
 			    : command->learns                      ? "--learn"
 			    : command->programs.coverage.directory ? "--coverage"
 								   : NULL;
@@ -185,10 +185,10 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->cib && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --cib needs the corosync.conf of its cluster");
 	if (command->load_count && (command->options.only || has_range))
-		return usage_error("swarm --tell (--load) executes no runs: omit --runs, --first and --run");
+		return usage_error("swarm --load executes no runs: omit --runs, --first and --run");
 	if (command->learns && (command->options.only || command->load_count))
 		return usage_error("swarm --learn needs a range of runs: omit %s",
-				   command->options.only ? "--run" : "--tell");
+				   command->options.only ? "--run" : "--load");
 	if (command->directory && (command->json || command->findings_out))
 		return usage_error("swarm --output works only with the text report: JSON includes the scenarios, and "
 				   "--findings writes no report");

@@ -90,7 +90,7 @@ static int take_new_option(void *ctx, const struct option_given *given)
 	case OPTION_STAGE:
 	case OPTION_CELL_RULE:
 	case OPTION_ROW:
-	case OPTION_NEWS:
+	case OPTION_NOTIFICATION:
 	case OPTION_MODEL:
 	case OPTION_DEVICE:
 	case OPTION_ALGORITHM:

@@ -93,7 +93,7 @@ static const struct asked_table tables[] = {
 	{COVERAGE_BEHAVIOURS, OPTION_BEHAVIOUR, {{OPTION_BEHAVIOUR, NULL}}},
 	{COVERAGE_RULES, OPTION_CELL_RULE, {{OPTION_CELL_RULE, NULL}}},
 	{COVERAGE_HISTORY, OPTION_ROW, {{OPTION_ROW, NULL}}},
-	{COVERAGE_LIBQUORUM, OPTION_NEWS, {{OPTION_NEWS, NULL}, {OPTION_MODEL, "1"}}},
+	{COVERAGE_LIBQUORUM, OPTION_NOTIFICATION, {{OPTION_NOTIFICATION, NULL}, {OPTION_MODEL, "1"}}},
 	{COVERAGE_SERVED, OPTION_DEVICE, {{OPTION_DEVICE, NULL}, {OPTION_ALGORITHM, "ffsplit"}}},
 	{COVERAGE_ERRORS, OPTION_CALL, {{OPTION_CALL, NULL}, {OPTION_ERROR, NULL}}},
 	{COVERAGE_CONFIGURATION, OPTION_CELL_CHECK, {{OPTION_CELL_CHECK, NULL}, {OPTION_STAGE, "start"}}},
@@ -122,7 +122,7 @@ static const struct asked_table *asked_table(const char *const words[OPTION_COUN
 			continue;
 		if (asked) {
 			*status = usage_error("use only one of --behaviour, --event, --call, --check, --rule, --row, "
-					      "--news and --device");
+					      "--notification and --device");
 			return NULL;
 		}
 		asked = &tables[i];
@@ -131,7 +131,7 @@ static const struct asked_table *asked_table(const char *const words[OPTION_COUN
 		       words[OPTION_ALGORITHM]))
 		*status =
 			usage_error("--dispatch is for --event, --error for --call, --stage for --check, --model for "
-				    "--news, --algorithm for --device");
+				    "--notification, --algorithm for --device");
 	return asked;
 }
 
@@ -145,7 +145,7 @@ int new_cell(const char *const words[OPTION_COUNT], struct sketch *sketch)
 		return status;
 	if (sketch->nodes || sketch->fault_count || sketch->no_client)
 		return usage_error("--nodes, --fault and --no-client do not work with --event, --call, --check, "
-				   "--rule, --row, --news, --device and --behaviour");
+				   "--rule, --row, --notification, --device and --behaviour");
 	if (table->kind == COVERAGE_BEHAVIOURS && (words[OPTION_FLAGS] || words[OPTION_FEATURE]))
 		return usage_error("--behaviour chooses the flags and the cluster: leave out --flags and --feature");
 	if (table->kind == COVERAGE_HISTORY && sketch->name)

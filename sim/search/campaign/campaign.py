@@ -130,7 +130,7 @@ class Campaign:
         if not self.progress.runs():
             return {"runs": 0, "findings": []}
         self._check_inputs()
-        command = [self.options.called, "swarm", *self.options.swarm_arguments, f"--tell={self.progress.merge()}", "--format=json", *self.file]
+        command = [self.options.called, "swarm", *self.options.swarm_arguments, f"--load={self.progress.merge()}", "--format=json", *self.file]
         with Scratch() as scratch:
             done = scratch.run(command, self._shrink_signal, executable=self.options.program)
         self._check_inputs()
@@ -149,7 +149,7 @@ class Campaign:
         if not self.options.coverage or not self.progress.runs() or self.stopped():
             return ""
         with Scratch() as scratch:
-            command = [self.options.called, "swarm", f"--tell={self.progress.merge()}", f"--findings={scratch.file('unused')}",
+            command = [self.options.called, "swarm", f"--load={self.progress.merge()}", f"--findings={scratch.file('unused')}",
                        f"--coverage={self.options.coverage}", *(f"--coverage-exclude={pattern}" for pattern in self.options.coverage_exclude)]
             done = scratch.run(command, lambda: signal.SIGKILL if self.stopped() else 0, executable=self.options.program)
         if done.status != PASSED:

@@ -186,7 +186,7 @@ class Progress:
         paths = [*([self._joined(before)] if before else []), *self.unmerged]
         with Scratch() as scratch:
             together = scratch.write("together", "".join(map(self._text, paths)))
-            done = scratch.run([self.program, "swarm", f"--tell={together}", f"--findings={scratch.file('joined')}"])
+            done = scratch.run([self.program, "swarm", f"--load={together}", f"--findings={scratch.file('joined')}"])
             if done.status != 0:
                 raise CampaignError(f"the results in {self.parts} cannot be merged: {done.reason()}")
             write_atomically(self._joined(number), scratch.read("joined"))
