@@ -24,12 +24,12 @@ from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
 from .live_session import LiveSession
 from .records import Callback, Info, Lines, Reply
-from .session import TOO_LONG, Session, save
+from .session import TOO_LONG, Session, merged_keys, save
 from .verbs import STEP_KEYS, Duration, Handler, Nodes, Verbs
 from .yaml_text import duration, flow, nanoseconds
 
 __tracebackhide__ = is_ours
-SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
+SCENARIO_KEYS = ("scenario", "description", "extends", "vars", "tags", "findings", "choices", "totem", "network", "always")
 PROGRAM_KEYS = ("programs", "pacemaker", "requires", "inherit_env", "preempt", "exclusive", "needs_quorum", "requests", "agree",
                 "progress", "never", "sometimes")
 # For the first, see sim/scenario/stepwise.h. A test may start only some programs, and wait_until() does not mean the length of a fault.
@@ -90,6 +90,16 @@ def _apply_command_keys(keys: dict[str, Any]) -> None:
         raise InputError(f"input: expected a str, not {type(keys['input']).__name__}: use call() for binary data")
 
 
+def _inherited_groups(merged: Mapping[str, Any]) -> dict[str, Any]:
+    def node(text: Any) -> Any:
+        return int(text) if isinstance(text, str) and text.isdigit() else text
+
+    cluster = merged.get("cluster")
+    groups = cluster.get("groups") if isinstance(cluster, dict) else None
+    return {name: [node(member) for member in members] if isinstance(members, list) else members
+            for name, members in (groups.items() if isinstance(groups, dict) else ())}
+
+
 def _locked(method: Callable[Concatenate["Cluster", Parameters], Result]) -> Callable[Concatenate["Cluster", Parameters], Result]:
     @functools.wraps(method)
     def with_lock(self: "Cluster", /, *arguments: Parameters.args, **keys: Parameters.kwargs) -> Result:
@@ -104,6 +114,8 @@ class Cluster(Verbs):
     Keywords are the keys under `cluster:` in a scenario (nodes, quorum, corosync_conf, ...), and the top-level keys scenario,
     description, tags, findings, choices, totem, network and always.
 
+    extends: a base, such as "votesim.yaml"; None as the value of one of its top-level keys removes that key.
+    vars: values for ${name}, in the base, in these keywords and in later steps.
     programs: real programs by name, as in a scenario; {} allows commands alone. The keys pacemaker, requires, inherit_env and preempt,
         and properties such as exclusive and agree, go with it.
     share: a directory, or several, that all nodes write through to. Everywhere else, each node has its own view of the host's files.
@@ -120,7 +132,15 @@ class Cluster(Verbs):
         self.seed = defaults.seed if seed is None else seed
         if real and real_core:
             raise InputError("real runs whole daemons, and real_core only their votequorum: use one of them")
-        self._has_programs = any(keys.get(key) is not None for key in PROGRAM_KEYS)
+        has_base = keys.get("extends") is not None
+        head = {key: value for key in SCENARIO_KEYS + PROGRAM_KEYS if key in keys
+                if (value := keys.pop(key)) is not None or has_base and key not in ("scenario", "vars")}
+        if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
+            keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
+        head |= {} if self.seed is None else {"seed": self.seed}
+        head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
+        merged = merged_keys(flow(head)) if has_base else head
+        self._has_programs = any(key in merged for key in PROGRAM_KEYS)
         self.real = defaults.real if real is None and not real_core else real or False
         self.real_core = False if self.real else defaults.real_core if real_core is None else real_core
         self.strict = defaults.strict if strict is None else strict
@@ -129,24 +149,20 @@ class Cluster(Verbs):
         self._lock = threading.RLock()
         self._calls_interject = False  # library calls happen at once, as in C, instead of waiting for the cluster to settle
         self._poll_depth = 0  # in a condition, or a handler during advance(), so do commands
-        self._checks_begun_step = keys.get("always") is not None  # its end may be checked, so a poll must not end it
-        self._groups = keys.get("groups") or {}
+        self._checks_begun_step = "always" in merged  # its end may be checked, so a poll must not end it
+        self._groups = keys.get("groups") or _inherited_groups(merged)
         self._clients: dict[tuple[int, str], Client] = {}
         self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
         self._steps_until_tidy = TIDY_STEPS
         self._node_ids: dict[Node, int] = {}
         self._final_scenario: str | None = None  # "": too long
         self._is_checked = self._in_handler = False
-        head = {key: keys.pop(key) for key in SCENARIO_KEYS + PROGRAM_KEYS if key in keys} | {"seed": self.seed}
         if self._has_programs:
-            tags: Any = head.get("tags") or []
+            tags: Any = merged.get("tags") or []
             head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
-        if "programs" in head and head.get("inherit_env") in (None, True):
+        if head.get("programs") and merged.get("inherit_env") in (None, True, "true"):
             head["programs"] = environment.without_inherited(head["programs"])
-        if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
-            keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
-        head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
-        text = flow({key: value for key, value in head.items() if value is not None})
+        text = flow(head)
         self._options = [*program.real_options(self.real, self.real_core), *["--strict"] * self.strict]
         shared = [share] if isinstance(share, (str, os.PathLike)) else list(share)
         if (shared or keep is not None) and not (self.real or self._has_programs):
@@ -157,6 +173,8 @@ class Cluster(Verbs):
         self._session = self._live or Session(text, self.real_core)
         if defaults.on_open:
             defaults.on_open(self)
+        if self._live and self._live.first_steps:
+            self.step(self._live.first_steps)
         self._issue_warnings()
 
     def __repr__(self) -> str:

@@ -59,6 +59,7 @@ class LiveSession:
         except InputError:
             self._child.close()
             raise
+        self.first_steps: str | None = self._state.get("steps")  # of a base, for the caller to run
         self.warnings: list[str] = list(filter(None, [self._state["warning"]]))  # for the caller to issue and remove
         if self._environment.get("VOTESIM_GDB"):
             self.warnings.append("VOTESIM_GDB has no effect inside a test: set it for the saved scenario, as the debug line of a failed test does")

@@ -8,6 +8,7 @@ import functools
 import json
 import os
 import weakref
+from typing import Any
 
 from . import program
 from .exceptions import InputError, VotesimError, is_ours
@@ -30,7 +31,7 @@ def _library() -> ctypes.CDLL:
         "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer], "save_text": [status, text, text],
         "notes": [text, pointer], "private_read_trace": [pointer, pointer, ctypes.c_uint64, ctypes.POINTER(ctypes.c_size_t)],
         "private_can_save": [ctypes.c_bool, pointer], "private_accept_error": [None, pointer, ctypes.c_uint64, ctypes.c_int],
-        "private_raise_rejections": [None, pointer],
+        "private_raise_rejections": [None, pointer], "private_merged_keys": [pointer, text],
         "private_strict_failures": [text, pointer], "private_resume": [None, pointer], "private_save_in": [text, text, text],
     }
     try:
@@ -51,6 +52,14 @@ def encode(text: str) -> bytes:
 
 def _decode(text: bytes) -> str:
     return text.decode("utf-8", "replace")
+
+
+def merged_keys(keys: str) -> dict[str, Any]:
+    """The keys with those of their bases, and each scalar as a string. Empty after an error, which opening the session reports."""
+    address = _library().votesim_private_merged_keys(encode(keys))
+    merged: dict[str, Any] = json.loads(_decode(ctypes.string_at(address))) if address else {}
+    ctypes.CDLL(None).free(ctypes.c_void_p(address))
+    return merged
 
 
 def save(scenario: str, path: str | os.PathLike[str]) -> None:

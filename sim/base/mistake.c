@@ -30,21 +30,29 @@ void mistake_follows(struct reading *reading)
 
 static bool is_before(struct position a, struct position b)
 {
+	if (position_file(a) != position_file(b))
+		return position_file(a) < position_file(b);
 	return a.line != b.line ? a.line < b.line : a.column < b.column;
+}
+
+const char *reading_path_at(const struct reading *reading, struct position at)
+{
+	return position_file(at) ? reading->bases[position_file(at) - 1] : reading->path;
 }
 
 static void write_message(const struct reading *reading, char *to, size_t room, struct position at,
 			  const char *format, va_list arguments)
 {
+	const char *path = reading_path_at(reading, at);
 	size_t used = 0;
 	int n;
 
 	if (at.line == 0)
-		n = snprintf(to, room, "%s: ", reading->path);
-	else if (at.column == 0)
-		n = snprintf(to, room, "%s:%u: ", reading->path, at.line);
+		n = snprintf(to, room, "%s: ", path);
+	else if (position_column(at) == 0)
+		n = snprintf(to, room, "%s:%u: ", path, at.line);
 	else
-		n = snprintf(to, room, "%s:%u:%u: ", reading->path, at.line, at.column);
+		n = snprintf(to, room, "%s:%u:%u: ", path, at.line, position_column(at));
 	used = n < 0 ? 0 : (size_t)n < room ? (size_t)n : room - 1;
 	n = vsnprintf(to + used, room - used, format, arguments);
 	used += n < 0 ? 0 : (size_t)n < room - used ? (size_t)n : room - used - 1;
@@ -84,9 +92,13 @@ static void add_error(struct scenario_errors *all, const struct scenario_error *
 static void report_error(struct reading *reading, struct position at, bool is_repaired, const char *format,
 			 va_list arguments)
 {
-	struct scenario_error error = {.at = reading->within.line != 0 ? reading->within : at,
-				       .is_repaired = is_repaired};
+	struct scenario_error error = {.is_repaired = is_repaired};
 
+	if (reading->parsed_file)
+		at = position_in_file(at, reading->parsed_file);
+	error.at = reading->within.line != 0 && !position_file(reading->within) ? reading->within : at;
+	if (position_file(at) || position_file(reading->within))
+		error.path_size = (uint32_t)strnlen(reading_path_at(reading, at), sizeof error.message - 1);
 	write_message(reading, error.message, sizeof error.message, at, format, arguments);
 	if (reading->all != NULL)
 		add_error(reading->all, &error);

@@ -25,6 +25,8 @@ struct escape {
 struct reading {
 	struct arena arena;
 	const char *path;       /* of the file that positions are in */
+	const char *const *bases; /* the paths of the files that it extends, by position_file() - 1 */
+	uint32_t parsed_file;   /* not 0: that base is being parsed, and its positions do not tell their file yet */
 	struct position within; /* line not 0: that file is read for what stands there in another */
 	const char *variant;    /* of the matrix; "" outside */
 	const char *advice;     /* of the part being read: said behind every mistake in it; NULL: nothing */
@@ -35,6 +37,9 @@ struct reading {
 	char *message;
 	size_t message_size;
 };
+
+/* Of the file that the position is in. */
+const char *reading_path_at(const struct reading *reading, struct position at);
 
 /* `part`, and false when a mistake in it was told. */
 bool attempt(struct reading *reading, void (*part)(void *context), void *context);

@@ -191,8 +191,11 @@ static void report_if_untested(const struct judge *judge, const struct checker *
 
 	if (checker->was_tested(judge, number, &claim)) {
 		judge->check->evidence.tested_claims |= bit;
+		judge->check->evidence.tested_entries[checker->claim] |= (uint64_t)(bit != 0) << number % 64;
 		return;
 	}
+	if (claim_is_inherited(judge->scenario, checker->claim, number))
+		return;
 	judge->check->evidence.untested_claims |= bit;
 	ALWAYS(*claim.reason && claim.fix);
 	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, claim.at))

@@ -276,6 +276,7 @@ struct request_evidence {       /* of `requests`, and of `agree` with `command` 
 };
 struct client_evidence {             /* what a run has shown of its client programs */
 	struct request_evidence requests;
+	uint64_t tested_entries[9];  /* by enum claim_kind: a bit for each number of a claim, modulo 64 */
 	uint64_t slowest_release_ns; /* from a loss until the role of `needs_quorum` was given up */
 	uint64_t longest_failover_ns, longest_overlap_ns; /* with `holders: one` */
 	uint32_t losses;               /* of quorum or corosync, that met a holder and lasted for `within` */

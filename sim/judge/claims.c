@@ -1,6 +1,8 @@
 #include "sim/judge/claims.h"
 
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/request_keys.h"
+#include "sim/scenario/tags.h"
 
 const char *claim_name(enum claim_kind kind)
 {
@@ -37,6 +39,26 @@ bool claim_is_made(const struct scenario *scenario, enum claim_kind kind, uint32
 		return expects_of_resources(&scenario->steps[number].expect);
 	default:
 		return true;
+	}
+}
+
+_Static_assert(sizeof((struct client_evidence *)0)->tested_entries == CLAIM_KIND_COUNT * sizeof(uint64_t),
+	       "each kind of claim has its entries");
+
+bool claim_is_inherited(const struct scenario *scenario, enum claim_kind kind, uint32_t number)
+{
+	switch (kind) {
+	case CLAIM_CHECK_EXITS:
+		return scenario_inherits(scenario, claim_name(CLAIM_CLIENT_RULES));
+	case CLAIM_HOLDERS:
+		return scenario_inherits(scenario, claim_name(CLAIM_NEEDS_QUORUM));
+	case CLAIM_REQUESTS:
+		return scenario_inherits(
+			scenario, claim_name(number == 0 && scenario_state_command(scenario) ? CLAIM_AGREE : kind));
+	case CLAIM_RESOURCES:
+		return false;
+	default:
+		return scenario_inherits(scenario, claim_name(kind));
 	}
 }
 

@@ -21,6 +21,8 @@ enum claim_kind {
 const char *claim_name(enum claim_kind kind);
 /* A checker numbers all programs, entries or steps that could make its claim. Does this one make it? */
 bool claim_is_made(const struct scenario *scenario, enum claim_kind kind, uint32_t number);
+/* From a base. It then need not come due in this scenario. */
+bool claim_is_inherited(const struct scenario *scenario, enum claim_kind kind, uint32_t number);
 /* The first failure of a top-level `always`, or of a property that has no rule; or NULL. These hold under any fault. */
 const struct verdict *first_violated_property(const struct scenario *scenario, const struct verdict *verdicts,
 					      uint32_t count);

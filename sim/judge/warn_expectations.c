@@ -5,6 +5,7 @@
 
 #include "sim/judge/judge.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/tags.h"
 
 #define REFUSALS_CHECKED 32u /* of one step: the bits of check.refused_bits */
 
@@ -137,7 +138,7 @@ static void find_in_top_always(const struct finder *finder)
 	const struct expectation *always = finder->scenario->steps[0].always_after;
 
 	find_in_expectation(finder, always);
-	if (always && finder->scenario->step_count == 1)
+	if (always && finder->scenario->step_count == 1 && !scenario_inherits(finder->scenario, "always"))
 		found(finder, WARNING_CANNOT_FAIL, always->at, "add the steps during which it must hold",
 		      "always applies from the end of the first step, but there is no other step");
 }
@@ -148,7 +149,7 @@ static void find_role_without_rival(const struct finder *finder, const struct ex
 
 	for (uint32_t i = 0; i < finder->scenario->program_count; i++)
 		instances += role_has_program(role, i);
-	if (instances == 1)
+	if (instances == 1 && !scenario_inherits(finder->scenario, "exclusive"))
 		found(finder, WARNING_CANNOT_FAIL, role->at, "give the program 'node: all', or list several programs",
 		      "exclusive cannot fail: %s is the only instance",
 		      finder->scenario->programs[role->ranges->first].name);

@@ -84,6 +84,8 @@ enum companion_wait votesim_private_wait(const struct pollfd *fds, size_t count,
 
 /* ---- for the Python package ---- */
 
+/* These keys merged with their bases, as JSON in which each scalar is a string. NULL on error. The caller frees it. */
+char *votesim_private_merged_keys(const char *keys);
 struct votesim;
 
 /* False if votesim_scenario() would fail the session. */

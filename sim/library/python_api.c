@@ -1,10 +1,40 @@
 /* What the Python package needs beyond votesim.h. */
 #include <stdlib.h>
 
+#include "sim/base/json_text.h"
+#include "sim/base/text.h"
 #include "sim/library/companions.h"
 #include "sim/library/session_end.h"
 #include "sim/library/session_file.h"
 #include "sim/library/simulation.h"
+#include "sim/scenario/session/session_head.h"
+
+static void write_tree(struct json *json, const char *key, const struct tree *tree)
+{
+	const bool is_map = tree->kind == TREE_MAP;
+
+	if (tree->kind == TREE_SCALAR) {
+		json_text(json, key, tree->text);
+		return;
+	}
+	json_open(json, key, is_map ? '{' : '[');
+	for (size_t i = 0; i < tree->count; i++)
+		write_tree(json, is_map ? tree->items[2 * i]->text : NULL, tree->items[is_map ? 2 * i + 1 : i]);
+	json_close(json, is_map ? '}' : ']');
+}
+
+char *votesim_private_merged_keys(const char *keys)
+{
+	char error[OPEN_ERROR_MAX];
+	struct session_head head;
+	const struct tree *tree = session_head_read(&head, keys, error);
+	struct text_stream text;
+
+	if (tree)
+		write_tree(&(struct json){.to = text_open(&text)}, NULL, tree);
+	session_head_free(&head);
+	return tree ? text_close(&text) : NULL;
+}
 
 bool votesim_private_can_save(struct votesim *sim)
 {

@@ -277,6 +277,7 @@ static struct scenario cluster_alone(const struct scenario *from)
 #define REMOVE_PROPERTY(name, count, scope, field, ...) cluster.field = 0;
 	SCENARIO_CHECKS(SKIP_ROW, REMOVE_PROPERTY)
 	cluster.has_seed = cluster.has_choices = false;
+	cluster.inherited = (struct text_list){0};
 	cluster.simulated_only = NULL;
 	cluster.pacemaker = NULL;
 	cluster.workload = (struct scenario_workload){0};

@@ -150,8 +150,8 @@ static void put_verdict(const struct replay *replay, uint32_t index, FILE *to)
 	if (verdict->programs[0])
 		put_details(failure_details(&replay->result, verdict, NULL), to);
 	fprintf(to, "  %-10s", "where");
-	put_printable(to, replay->scenario->path);
-	fprintf(to, ":%u:%u\n", verdict->at.line, verdict->at.column);
+	put_printable(to, scenario_path_at(replay->scenario, verdict->at));
+	fprintf(to, ":%u:%u\n", verdict->at.line, position_column(verdict->at));
 }
 
 void show_why(const struct replay *replay, FILE *to)

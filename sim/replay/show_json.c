@@ -80,7 +80,7 @@ void show_why_json(const struct replay *replay, FILE *to)
 		json_text(&json, "expected", verdict->expected);
 		json_text(&json, "came", verdict->came);
 		json_number(&json, "line", verdict->at.line);
-		json_number(&json, "column", verdict->at.column);
+		json_number(&json, "column", position_column(verdict->at));
 		json_close(&json, '}');
 	}
 	end_answer(&json);

@@ -14,6 +14,9 @@
 VOCABULARY(words_scenario, "the scenario",
 	{"scenario", WORD_TEXT, REQUIRED},
 	{"description", WORD_TEXT, OPTIONAL},
+	{"extends", WORD_OTHER, OPTIONAL},
+	{"vars", WORD_OTHER, OPTIONAL},
+	{"test", WORD_OTHER, OPTIONAL},
 	{"tags", WORD_OTHER, OPTIONAL},
 	{"findings", WORD_OTHER, OPTIONAL},
 	{"simulated_only", WORD_TEXT, OPTIONAL},
@@ -39,6 +42,13 @@ VOCABULARY(words_scenario, "the scenario",
 	{"never", WORD_OTHER, OPTIONAL},
 	{"sometimes", WORD_OTHER, OPTIONAL},
 	{"steps", WORD_OTHER, REQUIRED});
+VOCABULARY(words_test, "test",
+	{"scenarios", WORD_OTHER, OPTIONAL},
+	{"probe", WORD_OTHER, OPTIONAL},
+	{"baseline", WORD_OTHER, OPTIONAL},
+	{"known", WORD_OTHER, OPTIONAL},
+	{"coverage_min", WORD_OTHER, OPTIONAL},
+	{"coverage_exclude", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_cluster, "cluster",
 	{"nodes", WORD_OTHER, OPTIONAL},
 	{"groups", WORD_OTHER, OPTIONAL},
@@ -727,6 +737,7 @@ static const struct alias aliases[] = {
 
 #define MAPPINGS \
 	{"scenario", &words_scenario}, \
+	{"test", &words_test}, \
 	{"cluster", &words_cluster}, \
 	{"overrides", &words_overrides}, \
 	{"uidgid", &words_uidgid}, \

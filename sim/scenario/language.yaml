@@ -203,10 +203,39 @@ mappings:
         description: What the scenario shows.
         examples: [Node 3 is cut off and loses quorum.]
         default: empty
+      extends:
+        value: title
+        read: other
+        label: path
+        description: A base, which has any of these keys. Mappings merge key by key, its steps come first, any other value here replaces its own, and `null` removes it.
+        examples: [../votesim.yaml]
+        manual: |
+          A file from which the scenario inherits keys, see
+          .Sx BASES AND VARIABLES .
+        default: none
+      vars:
+        value: "{variable: any}"
+        label: mapping
+        description: Named values. `${name}` stands for one, unless the matrix has that name. A scenario may change those of its base.
+        examples: [{leads: became leader}]
+        manual: |
+          Named values, see
+          .Sx BASES AND VARIABLES .
+        default: none
+      test:
+        value: test
+        description: What `votesim test` does. It has an effect only in `votesim.yaml`.
+        examples: [{scenarios: [tests]}]
+        manual: |
+          What
+          .Ic votesim test
+          does, see
+          .Sx THE PROJECT FILE .
+        default: none
       tags:
         value: "[text] | text"
         label: list of words
-        description: Words for --tag. The id of a warning suppresses that warning. `votesim-session` marks a saved Python test with programs, and makes it run as the test did. `probe` marks a file of `probe -o`; checks.md lists its effects.
+        description: Words for --tag. The id of a warning suppresses that warning. `votesim-session` marks a saved Python test with programs, and makes it run as the test did. `probe` marks a file of `probe -o`; checks.md lists its effects. `inherited-KEY` marks a property that came from a base.
         examples: [[partition]]
         default: none
       findings:
@@ -385,6 +414,48 @@ mappings:
         manual: |
           The steps, in order, see
           .Sx STEPS .
+
+  test:
+    title: test
+    description: What `votesim test` does.
+    keys:
+      scenarios:
+        value: "[text] | text"
+        label: list of paths
+        description: The files and directories to run.
+        examples: [[tests]]
+        default: none
+      probe:
+        value: "text | boolean"
+        label: name or false
+        description: The name of the program to probe, or `false`.
+        examples: [agent, false]
+        default: the program that the properties name, or the only one
+      baseline:
+        value: text
+        read: other
+        label: path
+        description: The file with the findings of probe that are accepted. `votesim test --update` writes it.
+        examples: [probe.baseline]
+        default: none
+      known:
+        value: "[text] | text"
+        label: list of ids
+        description: Rules, known defects, warnings and hazards that do not fail, as for `--known`.
+        examples: [[H1]]
+        default: none
+      coverage_min:
+        value: "{name: text}"
+        label: mapping of kinds to percentages
+        description: The least coverage that passes, for the sum of probe and the scenarios. The kinds are those of `--coverage-min`.
+        examples: [{lines: 90}]
+        default: none
+      coverage_exclude:
+        value: "[text] | text"
+        label: list of patterns
+        description: Sources to leave out of the coverage, as for `--coverage-exclude`.
+        examples: [["third_party/*"]]
+        default: none
 
   cluster:
     title: cluster

@@ -666,6 +666,10 @@ struct generated_scenario { /* by a command that runs it at once */
 struct scenario {
 	const char *path;                           /* as given on the command line */
 	const struct generated_scenario *generated; /* NULL: it was read from that file */
+	uint32_t base_count;
+	const char *const *bases;   /* the paths of the files that it extends, by position_file() - 1 */
+	struct position extends_at; /* line 0: it has no base */
+	struct text_list inherited; /* a tag for each property from a base: see scenario_inherits() */
 	const char *name;
 	const char *description;
 	const char *variant; /* "two_node=1 nodes=3": this run's matrix values; "" without a matrix */
@@ -742,6 +746,16 @@ struct scenario {
 	bool primary_only;                 /* reserved; false */
 };
 
+/* The file that a position is in: its own, or a base. */
+static inline const char *scenario_path_at(const struct scenario *scenario, struct position at)
+{
+	return position_file(at) - 1 < scenario->base_count ? scenario->bases[position_file(at) - 1] : scenario->path;
+}
+/* For output that shows only its own file: what is in a base stands at `extends`. */
+static inline struct position scenario_own_position(const struct scenario *scenario, struct position at)
+{
+	return position_file(at) ? scenario->extends_at : at;
+}
 /* The top-level key; NULL: it has none. */
 static inline const struct expectation *scenario_always(const struct scenario *scenario)
 {
@@ -859,6 +873,8 @@ struct scenario_set {
 	void *memory;                   /* of the reader */
 	const char *text;               /* of the file, if it was read with empty values allowed; else NULL */
 	const struct stale_name *stale; /* likewise: what its expectations name in vain (stale_names.h) */
+	const struct project_settings *project; /* of its first document (project.h) */
+	bool is_nameless;               /* that document has no `scenario` */
 	struct position mistake;        /* where the mistake stands that was told; line 0: in the whole file */
 };
 
@@ -869,13 +885,11 @@ int scenario_read(const char *path, struct scenario_set *set, char *message, siz
 int scenario_parse(const char *text, size_t size, const char *path, struct scenario_set *set, char *message,
 		   size_t message_size);
 
-/* As the two above, with all that is wrong in the file. */
-int scenario_read_all(const char *path, struct scenario_set *set, struct scenario_errors *mistakes);
+/* The same, with all that is wrong in the file. project.h has the general form. */
 int scenario_parse_all(const char *text, size_t size, const char *path, struct scenario_set *set,
 		       struct scenario_errors *mistakes);
 
-/* As scenario_read_all() and scenario_parse(), but keys of `expect` may have no value: see empty_values.h. */
-int scenario_read_with_empty(const char *path, struct scenario_set *set, struct scenario_errors *mistakes);
+/* As scenario_parse(), but keys of `expect` may have no value: see empty_values.h. */
 int scenario_parse_with_empty(const char *text, const char *path, struct scenario_set *set, char *message,
 			      size_t message_size);
 

@@ -54,7 +54,7 @@ extern const struct vocabulary words_scenario, words_cluster, words_node, words_
 	words_quorum_callback, words_expected_votes_callback, words_extra_info_callback, words_ring, words_outcome,
 	words_workload, words_disk, words_clock, words_overrides, words_uidgid;
 extern const struct vocabulary words_outage, words_isolate, words_partition, words_qdevice_stop, words_ipc,
-	words_needs_quorum, words_requests, words_agree, words_progress;
+	words_needs_quorum, words_requests, words_agree, words_progress, words_test;
 
 /* The keys of a step: verbs and what modifies them. */
 extern const struct vocabulary words_step;

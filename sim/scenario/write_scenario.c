@@ -533,11 +533,13 @@ static void write_head(struct scenario_writer *writing)
 		yaml_put_text(scenario->description, to);
 	}
 	fputc('\n', to);
-	for (uint32_t i = 0; i < scenario->tag_count; i++) {
+	for (uint32_t i = 0; i < scenario->tag_count + scenario->inherited.count; i++) {
 		fputs(i ? ", " : "tags: [", to);
-		yaml_put_text(scenario->tags[i], to);
+		yaml_put_text(i < scenario->tag_count ? scenario->tags[i]
+						      : scenario->inherited.texts[i - scenario->tag_count],
+			      to);
 	}
-	fputs(scenario->tag_count ? "]\n" : "", to);
+	fputs(scenario->tag_count + scenario->inherited.count ? "]\n" : "", to);
 	for (uint32_t i = 0; i < scenario->finding_count; i++) {
 		fputs(i ? ", " : "findings: [", to);
 		yaml_put_text(scenario->findings[i].rule, to);

@@ -12,8 +12,10 @@
 #include <sys/stat.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/input_files.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/base/text_set.h"
 #include "sim/stage/findings/findings.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/stage/selection.h"
@@ -43,6 +45,10 @@ static void mistake(struct collection *collection, const char *path, struct posi
 {
 	struct mistaken *mistaken;
 
+	for (uint32_t i = 0; i < collection->mistakes && position_file(at); i++) /* a base has many scenarios */
+		if (strcmp(collection->mistaken[i].path, path) == 0 && collection->mistaken[i].at.line == at.line &&
+		    strcmp(collection->mistaken[i].what, message_without_position(message, path)) == 0)
+			return;
 	put_printable_first(stderr, message);
 	fputc('\n', stderr);
 	collection->mistaken = doubled(collection->mistaken, collection->mistakes, sizeof *collection->mistaken);
@@ -132,23 +138,42 @@ static void add_path(struct collection *collection, const char *path)
 		collection_error(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
 }
 
-static void read_file(struct collection *collection, const char *path, bool allows_empty_values)
+char *scenario_error_path(const struct scenario_error *error, const char *path)
+{
+	return error->path_size ? text_format("%.*s", (int)error->path_size, error->message) : text_copy(path);
+}
+
+void collection_add_errors(struct collection *collection, const char *path, const struct scenario_errors *errors)
+{
+	for (uint32_t i = 0; i < errors->count; i++) {
+		char *file = scenario_error_path(&errors->list[i], path);
+
+		mistake(collection, file, errors->list[i].at, errors->list[i].message);
+		free(file);
+	}
+	if (errors->omitted)
+		collection_error(collection, path, "%s: and %u more errors", path, errors->omitted);
+}
+
+/* Returns false if the file was skipped, because it has no `scenario`. */
+static bool read_file(struct collection *collection, const struct read_request *request)
 {
 	struct scenario_set *set = &collection->sets[collection->set_count];
 	struct scenario_errors mistakes;
 	char message[MESSAGE_ROOM];
 
-	if ((allows_empty_values ? scenario_read_with_empty : scenario_read_all)(path, set, &mistakes) != 0) {
-		for (uint32_t i = 0; i < mistakes.count; i++)
-			mistake(collection, path, mistakes.list[i].at, mistakes.list[i].message);
-		if (mistakes.omitted)
-			collection_error(collection, path, "%s: and %u more errors", path, mistakes.omitted);
-		return;
+	if (scenario_read_request(request, set, &mistakes) != 0) {
+		collection_add_errors(collection, request->path, &mistakes);
+		return true;
+	}
+	if (set->is_nameless) { /* a base, which is valid */
+		scenario_free(set);
+		return request->nameless != NAMELESS_IS_SKIPPED;
 	}
 	if (findings_check(set, message, sizeof message) != 0) {
-		mistake(collection, path, set->mistake, message);
+		mistake(collection, scenario_path_at(set->scenarios, set->mistake), set->mistake, message);
 		scenario_free(set);
-		return;
+		return true;
 	}
 	collection->set_count++;
 	for (uint32_t i = 0; i < set->count; i++) {
@@ -156,6 +181,7 @@ static void read_file(struct collection *collection, const char *path, bool allo
 		collection->runs = doubled(collection->runs, collection->run_count, sizeof *collection->runs);
 		collection->runs[collection->run_count++] = &set->scenarios[i];
 	}
+	return true;
 }
 
 void collect_files(struct collection *collection, char *const *paths, int path_count)
@@ -165,12 +191,65 @@ void collect_files(struct collection *collection, char *const *paths, int path_c
 		add_path(collection, paths[i]);
 }
 
+enum nameless_file nameless_when_checked(const char *path)
+{
+	return is_project_path(path) ? NAMELESS_IS_PROJECT : NAMELESS_MAY_BE_BASE;
+}
+
+static bool is_extended(const struct texts *bases, const char *path)
+{
+	for (uint32_t i = 0; i < bases->count; i++)
+		if (is_same_file(texts_get(bases, i, &(size_t){0}), path))
+			return true;
+	return false;
+}
+
+/* Unlike a pipe. */
+static bool can_read_twice(const char *path)
+{
+	struct stat status;
+
+	return strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+/* Whether a file without `scenario` is a base is known only when all others have been read. */
+static void read_files(struct collection *collection, bool allows_empty_values, bool checks_bases)
+{
+	const uint32_t count = collection->file_count;
+	bool *is_nameless = allocate(count + 1, sizeof *is_nameless);
+	struct texts bases = {0};
+	struct read_request request = {.allows_empty_values = allows_empty_values, .extended = &bases};
+
+	collection->sets = allocate(count + 1, sizeof *collection->sets);
+	for (uint32_t i = 0; i < count; i++) {
+		request.path = collection->files[i];
+		request.nameless = can_read_twice(request.path) ? NAMELESS_IS_SKIPPED : NAMELESS_IS_ERROR;
+		is_nameless[i] = (!checks_bases && is_project_path(request.path) && count > 1) ||
+				 !read_file(collection, &request);
+	}
+	for (uint32_t i = 0; i < count; i++) {
+		request.path = collection->files[i];
+		request.nameless = checks_bases ? nameless_when_checked(request.path) : NAMELESS_IS_ERROR;
+		if (is_nameless[i] && (is_project_path(request.path) ? checks_bases : !is_extended(&bases, request.path)))
+			(void)read_file(collection, &request);
+	}
+	texts_free(&bases);
+	free(is_nameless);
+}
+
 void collect_all(struct collection *collection, char *const *paths, int path_count, bool allows_empty_values)
 {
 	collect_files(collection, paths, path_count);
-	collection->sets = allocate(collection->file_count + 1, sizeof *collection->sets);
-	for (uint32_t i = 0; i < collection->file_count; i++)
-		read_file(collection, collection->files[i], allows_empty_values);
+	read_files(collection, allows_empty_values, false);
+	if (collection->file_count && !collection->run_count && !collection->mistakes)
+		collection_error(collection, paths[0], "%s: a project file is no scenario: run 'votesim test' beside it",
+				 collection->files[0]);
+}
+
+void collect_with_bases(struct collection *collection, char *const *paths, int path_count)
+{
+	collect_files(collection, paths, path_count);
+	read_files(collection, false, true);
 }
 
 void collect(struct collection *collection, char *const *paths, int path_count, const char *only)

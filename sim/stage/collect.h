@@ -5,7 +5,7 @@
 #ifndef SIM_STAGE_COLLECT_H
 #define SIM_STAGE_COLLECT_H
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/project.h"
 
 /* What could not be read, or not be found. */
 struct mistaken {
@@ -51,8 +51,16 @@ struct collection {
 
 /* Reads all files, and keeps the runs that `only` selects (see selection.h); NULL: all. */
 void collect(struct collection *collection, char *const *paths, int path_count, const char *only);
-/* Reads all files, and keeps all runs. */
+/* Reads all files, and keeps all runs. It leaves out votesim.yaml, and the bases of these files. */
 void collect_all(struct collection *collection, char *const *paths, int path_count, bool allows_empty_values);
+/* For commands that validate files: votesim.yaml and other bases are checked too, and have no runs. */
+void collect_with_bases(struct collection *collection, char *const *paths, int path_count);
+/* How such a command treats this file. */
+enum nameless_file nameless_when_checked(const char *path);
+/* The file that has the error: `path`, or one of its bases. The caller frees it. */
+char *scenario_error_path(const struct scenario_error *error, const char *path);
+/* Prints and records the errors of a file. */
+void collection_add_errors(struct collection *collection, const char *path, const struct scenario_errors *errors);
 /* The text after "PATH:LINE:COLUMN: ", or all of it if it does not begin with this path. */
 const char *message_without_position(const char *message, const char *path);
 /* Prints an error and records it. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/printable.h"
+#include "sim/scenario/tags.h"
 #include "sim/stage/run.h"
 #include "sim/stage/result_counts.h"
 
@@ -17,7 +18,7 @@ void sometimes_fail_unreached(const struct sometimes_tally *tally, uint32_t runs
 		const char *description = sometimes->conditions[i].description;
 		struct verdict verdict = verdict_of_scenario(sometimes->conditions[i].at, last->virtual_ns);
 
-		if (tally->runs[i])
+		if (tally->runs[i] || scenario_inherits(last->scenario, "sometimes"))
 			continue;
 		verdict.expectation = EXPECTED_SOMETIMES;
 		(void)snprintf(verdict.why, sizeof verdict.why,

@@ -79,7 +79,7 @@ BESIDE = {
     "expect.within": {"quorate": {"1": True}}, "program.ready_after": {"node": 1, "run": ["./agent"], "boot": True}, "info.of": {"node_votes": 1},
 }
 # Where an example does not describe a scenario that can pass.
-VALUES = {"scenario.findings": [], "scenario.matrix": {"nodes": [3]}, "scenario.requires": {"dash": "sh"},
+VALUES = {"scenario.extends": "base", "scenario.findings": [], "scenario.matrix": {"nodes": [3]}, "scenario.requires": {"dash": "sh"},
           "program.user": "nobody", "run.user": "nobody", "run.command": "true", "link.loss": "1%",
           "step.link": {"between": [[1, 2], [3]], "up": False}, "step.getquorate": {"node": 1, "library": "quorum"}}
 # Abstract mappings are tried as part of one that extends them.
@@ -167,6 +167,7 @@ def directory(program, tmp_path_factory):
     directory = tmp_path_factory.mktemp("keys")
     shutil.copy(f"{ROOT}/scenarios/services/corosync.conf", directory)
     (directory / "cib.xml").write_text(CIB)
+    (directory / "base").write_text("totem: {token: 2s}\n")
     for name in ("agents", "agents/ours", "checks"):
         (directory / name).mkdir()
     for path in (directory / "agent", directory / "agents/agent", directory / "agents/ours/agent"):

@@ -61,7 +61,8 @@ def vocabulary() -> dict:
 def mapping_of(schema: dict, place: str) -> dict:
     """The part of the schema that describes a mapping of the reader."""
     if place == "scenario":
-        return schema
+        return schema | {key: schema["then"][key] for key in ("required", "allOf")} | {
+            "properties": {key: value | schema["then"]["properties"][key] for key, value in schema["properties"].items()}}
     definitions = schema["definitions"]
     name = PLACES.get(place, "call_" + place if "call_" + place in definitions else place)
     choices = [definitions[name]]
@@ -83,7 +84,7 @@ def every_key(schema: dict):
             if key == "properties":
                 for name, described in value.items():
                     yield f"{path}/{name}", described
-            if key != "examples":
+            if key != "examples" and (path, key) != ("", "then"):  # that repeats the top-level keys, for a file without a base
                 todo.append((f"{path}/{key}", value))
 
 
@@ -227,7 +228,7 @@ VALID = [
 ]
 
 INVALID = [
-    "- a\n", "hello\n", "scenario: s\ncluster: {nodes: 3}\n", "cluster: {nodes: 3}\nsteps: [{start: all}]\n",
+    "- a\n", "hello\n", "scenario: s\ncluster: {nodes: 3}\n",
     "scenario: s\nsteps: [{start: all}]\n", "scenario: s\ncluster: {nodes: 3}\nsteps: []\n", top("foo: 1"), top("seed: -1"),
     top("seed: [1]"), top("tags: {a: b}"), top("findings: I2"), top("findings: [[I2]]"), top("network: {latency: 5}"), top("network: {loss: 101}"), top("network: {loss: 5}"),
     top("network: {lost: 5%}"), top("totem: {token: 1}").replace("token", "tokn"), top("totem: {token: x}"),
@@ -272,6 +273,7 @@ INVALID = [
 
 # Right by the schema, refused by the reader: what a schema cannot know.
 BEYOND = {
+    "no name, as in a base": "cluster: {nodes: 3}\nsteps: [{start: all}]\n",
     "a new client without a node": step("trackstart: {client: a}"),
     "nodes that do not exist": step("start: 4"),
     "names that no node has": step("start: some"),
@@ -390,6 +392,9 @@ def test_the_examples_are_read(schema, program, tmp_path):
                 del base["scenario"]
             if name in ("exclusive", "needs_quorum", "progress", "never", "agree", "requests"):
                 base |= PROGRAMS
+            if name == "extends":
+                base[name] = "base.yaml"
+                (tmp_path / "base.yaml").write_text("seed: 1\n")
             if name == "matrix":
                 base["description"] = "".join(f"${{{key}}}" for key in example)
             taken += is_read(program, tmp_path, base)

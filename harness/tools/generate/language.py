@@ -258,7 +258,7 @@ class Schema:
         top = self.mapping("scenario")
         del top["patternProperties"]
         definitions: Json = {"placeholder": {
-            "description": "A matrix value. Inside braces or brackets, quote it so that any YAML parser can read it: \"${name}\".",
+            "description": "A variable, or a value of the matrix. Inside braces or brackets, quote it so that any YAML parser can read it: \"${name}\".",
             "type": "string", "pattern": PLACEHOLDER}}
         definitions |= {name: self.type(entry) for name, entry in spec["types"].items()}
         for name, mapping in (spec["mappings"] | spec["calls"] | spec["parts"]).items():
@@ -288,8 +288,42 @@ def names_of_the_core() -> Json:
     return names
 
 
-def schema() -> Json:
+def plain_schema() -> Json:
+    """Of a scenario without a base."""
     return Schema(language(), names_of_the_core()).build()
+
+
+def partial(part: Json, definitions: Json) -> Json:
+    """The same value where it merges with another: a mapping needs no key, and null removes one. Adds the definitions for that."""
+    def or_null(value: Json) -> Json:
+        notes = {key: value[key] for key in ("description", "examples", "$comment") if key in value}
+        rest = partial({key: value[key] for key in value if key not in notes}, definitions)
+        return notes | {"anyOf": [*rest.get("anyOf", rest.get("allOf", [rest])), {"type": "null"}]}
+
+    if "$ref" in part:
+        name = part["$ref"].rpartition("/")[2]
+        if (changed := partial(definitions[name], definitions)) == definitions[name]:
+            return part
+        definitions[f"partial_{name}"] = changed
+        return reference(f"partial_{name}")
+    if part.get("type") != "object":
+        return {key: [partial(item, definitions) for item in value] if key in ("anyOf", "allOf") else value for key, value in part.items()}
+    kept = {key: part[key] for key in ("type", "additionalProperties", "propertyNames", "patternProperties") if key in part}
+    if "properties" in part:
+        return kept | {"properties": {key: or_null(value) for key, value in part["properties"].items()}}
+    return kept | {"additionalProperties": or_null(part["additionalProperties"])}
+
+
+def schema() -> Json:
+    """A base has no name. It and the scenarios that extend it are partial, and any other file must be complete."""
+    plain = plain_schema()
+    definitions = plain["definitions"]
+    values = {key: {part: value[part] for part in ("allOf", "anyOf") if part in value} for key, value in plain["properties"].items()}
+    top = partial(plain, definitions)
+    top["properties"] |= {key: plain["properties"][key] for key in ("scenario", "name", "extends", "test")}
+    return {**{key: plain[key] for key in ("$schema", "title", "description")}, **top,
+            "if": {"not": {"required": ["extends"]}, "anyOf": [{"required": ["scenario"]}, {"required": ["name"]}]},
+            "then": {"required": plain["required"], "allOf": plain["allOf"], "properties": values}, "definitions": definitions}
 
 
 # ---- all files ----
@@ -311,7 +345,7 @@ def manual() -> str:
 GENERATED: dict[str, Callable[[], str]] = {
     "sim/scenario/language.h": lambda: parser_tables(language()),
     "scenarios/schema.json": lambda: json.dumps(schema(), indent=1, ensure_ascii=False) + "\n",
-    "reports/manual/reference.md": lambda: Reference(schema(), groups_of_steps()).text(),
+    "reports/manual/reference.md": lambda: Reference(plain_schema(), groups_of_steps()).text(),
     "sim/command/man/votesim-scenario.5": manual,
 }
 

@@ -15,12 +15,13 @@ The [tutorial](guide.md) shows how to use these keys, and votesim-scenario(5) ha
 [Top level](#top-level) · [cluster](#cluster) · [quorum](#quorum) · [totem](#totem) · [Steps](#steps) · [Library calls](#library-calls) · [expect](#expect) · [Callbacks](#callbacks) · [Values](#values)
 
 - **Bold** keys are required. An omitted key without a default has no effect.
-- A `${name}` or `${name.field}` from the `matrix` can replace any value. Inside braces or brackets, quote it: `"${name}"`.
+- A `${name}` or `${name.field}` from `vars` or the `matrix` can replace any value. Inside braces or brackets, quote it: `"${name}"`.
 """
 
 # Heading, definition ("": the top), what to say before its keys.
 SECTIONS = [
     ("Top level", "", ""),
+    ("test", "test", "In `votesim.yaml`: see [the project file](project.md)."),
     ("cluster", "cluster", ""),
     ("Node entry", "node", "In `cluster.nodes` and `reload.nodes`. A bare id is short for `{nodeid: ID}`, and a bare name for `{name: NAME}`."),
     ("uidgid", "uidgid", "In `cluster`: [who may connect](virtual-node.md#who-may-connect)."),

@@ -14,8 +14,8 @@ static bool is_named(const struct scenario *scenario, char *const *paths, int pa
 static void print_obstacle(const struct backend_limits *limits, const struct scenario *scenario, struct position at,
 			   const char *reason)
 {
-	print_escaped_line(stderr, "%s:%u:%u: not with %s: %s", scenario->path, at.line, at.column, limits->option,
-			   reason);
+	print_escaped_line(stderr, "%s:%u:%u: not with %s: %s", scenario_path_at(scenario, at), at.line,
+			   position_column(at), limits->option, reason);
 }
 
 /* All runs of a matrix have the same reason, which is printed once. */

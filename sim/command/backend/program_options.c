@@ -109,9 +109,9 @@ static bool is_on_command_line(const struct scenario *scenario, char *const *pat
 static void print_refusal(const struct scenario *scenario)
 {
 	const char *left_out = live_programs_left_out();
+	const struct position at = scenario_own_position(scenario, first_program_position(scenario));
 
-	print_escaped_line(stderr, "%s:%u:%u: this scenario starts programs%s%s", scenario->path,
-			   first_program_position(scenario).line, first_program_position(scenario).column,
+	print_escaped_line(stderr, "%s:%u:%u: this scenario starts programs%s%s", scenario->path, at.line, at.column,
 			   left_out ? ", but " : " on your machine: ",
 			   left_out ? left_out : "review it, then pass --programs to allow them");
 }
@@ -161,8 +161,9 @@ static bool has_packages(const struct scenario *scenario)
 		if (is_installed(package))
 			continue;
 		if (!missing++) {
-			put_printable(stderr, scenario->path);
-			fprintf(stderr, ":%u:%u: requires: this host has no '", package->at.line, package->at.column);
+			put_printable(stderr, scenario_path_at(scenario, package->at));
+			fprintf(stderr, ":%u:%u: requires: this host has no '", package->at.line,
+				position_column(package->at));
 			put_printable(stderr, package->file);
 			fputs("': install the missing packages: apt-get install", stderr);
 		}
@@ -184,8 +185,8 @@ int check_users(const struct scenario *const *runs, uint32_t count)
 
 			if (!program->user || node_user_exists(program->user))
 				continue;
-			put_printable(stderr, runs[i]->path);
-			fprintf(stderr, ":%u:%u: user: ", program->at.line, program->at.column);
+			put_printable(stderr, scenario_path_at(runs[i], program->at));
+			fprintf(stderr, ":%u:%u: user: ", program->at.line, position_column(program->at));
 			return print_unknown_user(program->user);
 		}
 	}

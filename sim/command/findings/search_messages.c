@@ -118,8 +118,8 @@ int require_votequorum(const struct scenario *scenario)
 static int refuse_claim(const struct scenario *scenario, struct position at, const char *key, const char *command,
 			const char *instead)
 {
-	return input_error("%s:%u:%u: %s: %s does not check this: remove the key, or %s", scenario->path, at.line,
-			   at.column, key, command, instead);
+	return input_error("%s:%u:%u: %s: %s does not check this: remove the key, or %s",
+			   scenario_path_at(scenario, at), at.line, position_column(at), key, command, instead);
 }
 
 int refuse_always(const struct scenario *scenario, const char *command, const char *instead)

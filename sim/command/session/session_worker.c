@@ -102,16 +102,18 @@ static bool answer_open(struct session_worker *worker, const char *text, char *e
 	struct live_session_plan plan = {.observer = {.ctx = worker, .observe = observe},
 					 .admit = admit,
 					 .final_options = {.strict = worker->plan->strict}};
-	char *steps;
+	char *steps, *whole;
+	bool is_open;
 
 	plan.source = worker->source = open_scenario_new(text, OPEN_LIVE, &steps, error);
 	if (!plan.source)
 		return false;
-	if (!steps)
-		text = open_scenario_text(plan.source);
+	whole = text_format("%s%s", open_scenario_text(plan.source), steps ? steps : "");
+	is_open = open_backend(worker, whole, error);
 	json_text(&worker->reply, "steps", steps);
+	free(whole);
 	free(steps);
-	if (!open_backend(worker, text, error))
+	if (!is_open)
 		return false;
 	if (worker->plan->measures_coverage)
 		run_watch(&plan.final_options, &coverage_watcher, NULL);

@@ -48,11 +48,11 @@ static void tell_remarks(struct check_command *command, const struct scenario *s
 	for (uint32_t i = 0; i < lint.count; i++) {
 		const struct lint_warning *warning = &lint.warnings[i];
 
-		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check), scenario->path,
-				warning->at, warning->what, warning->instead);
+		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check),
+				scenario_path_at(scenario, warning->at), warning->at, warning->what, warning->instead);
 		if (command->question.json)
 			continue;
-		put_printable_first(to, scenario->path);
+		put_printable_first(to, scenario_path_at(scenario, warning->at));
 		fprintf(to, ":%u: remark: ", warning->at.line);
 		put_printable(to, warning->what);
 		fprintf(to, "; %s\n", warning->instead);
@@ -73,7 +73,7 @@ static void check_folder(struct check_command *command, char *path)
 {
 	struct collection collection;
 
-	collect(&collection, &path, 1, NULL);
+	collect_with_bases(&collection, &path, 1);
 	take_scenarios(command, collection.runs, collection.run_count);
 	diagnostics_add_errors(&command->annotations.diagnostics, &collection);
 	command->files += collection.set_count;
@@ -87,9 +87,14 @@ static void check_scenario(struct check_command *command, const char *path, cons
 	struct scenario_set set;
 	char message[2048];
 
-	if (scenario_parse_all(text, size, path, &set, &mistakes) != 0) {
-		for (uint32_t i = 0; i < mistakes.count; i++)
-			tell_checked(command, path, mistakes.list[i].at, mistakes.list[i].message);
+	if (scenario_read_request(&(struct read_request){path, text, size, .nameless = nameless_when_checked(path)}, &set,
+				  &mistakes) != 0) {
+		for (uint32_t i = 0; i < mistakes.count; i++) {
+			char *file = scenario_error_path(&mistakes.list[i], path);
+
+			tell_checked(command, file, mistakes.list[i].at, mistakes.list[i].message);
+			free(file);
+		}
 		if (mistakes.omitted) {
 			(void)snprintf(message, sizeof message, "%s: and %u more errors", path, mistakes.omitted);
 			tell_checked(command, path, (struct position){0}, message);
@@ -100,7 +105,7 @@ static void check_scenario(struct check_command *command, const char *path, cons
 		tell_checked(command, path, set.mistake, message);
 	} else {
 		command->files++;
-		for (uint32_t i = 0; i < set.count; i++)
+		for (uint32_t i = 0; i < set.count && !set.is_nameless; i++)
 			take_scenarios(command, &(const struct scenario *){&set.scenarios[i]}, 1);
 	}
 	scenario_free(&set);

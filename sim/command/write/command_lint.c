@@ -82,9 +82,9 @@ static void print_json(const struct scenario *scenario, const struct lint_warnin
 	struct json json = {.to = stdout};
 
 	json_open(&json, NULL, '{');
-	json_text(&json, "file", scenario->path);
+	json_text(&json, "file", scenario_path_at(scenario, warning->at));
 	json_number(&json, "line", warning->at.line);
-	json_number(&json, "column", warning->at.column);
+	json_number(&json, "column", position_column(warning->at));
 	json_text(&json, "id", lint_id(warning->check));
 	json_text(&json, "scenario", scenario->name);
 	json_text(&json, "what", warning->what);
@@ -105,8 +105,8 @@ static void print_indented(FILE *to, const char *text)
 
 static void print_line(FILE *to, const struct scenario *scenario, const struct lint_warning *warning)
 {
-	put_printable_first(to, scenario->path);
-	fprintf(to, ":%u:%u: warning: ", warning->at.line, warning->at.column);
+	put_printable_first(to, scenario_path_at(scenario, warning->at));
+	fprintf(to, ":%u:%u: warning: ", warning->at.line, position_column(warning->at));
 	print_indented(to, warning->what);
 	fputs(strchr(warning->what, '\n') ? "\n    " : "; ", to);
 	print_indented(to, warning->instead);
@@ -149,8 +149,8 @@ static void print_lint(struct lint_command *command, const struct scenario *scen
 		if (is_accepted(command, scenario, warning->check))
 			continue;
 		command->warnings++;
-		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check), scenario->path,
-				warning->at, warning->what, warning->instead);
+		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check),
+				scenario_path_at(scenario, warning->at), warning->at, warning->what, warning->instead);
 		if (command->json)
 			print_json(scenario, warning);
 		else
@@ -217,7 +217,7 @@ int command_lint(int argc, char **argv)
 
 	if (status)
 		return status;
-	collect(&collection, argv + optind, argc - optind, NULL);
+	collect_with_bases(&collection, argv + optind, argc - optind);
 	if (collection.mistakes) {
 		diagnostics_add_errors(&command.annotations.diagnostics, &collection);
 		status = EXIT_USAGE; /* nothing is told when one file is wrong */

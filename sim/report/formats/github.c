@@ -67,8 +67,8 @@ static void write_command_head(FILE *file, const char *command, const char *give
 	free(path);
 	if (at.line)
 		fprintf(file, ",line=%u", at.line);
-	if (at.line && at.column)
-		fprintf(file, ",col=%u", at.column);
+	if (at.line && position_column(at))
+		fprintf(file, ",col=%u", position_column(at));
 	fputs(",title=", file);
 	write_escaped(file, shown, ":,");
 	free(shown);
@@ -102,7 +102,7 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	struct failure_details details = note_details(note);
 
 	run_title(note->run->scenario, title, sizeof title);
-	write_command_head(file, command, note->run->scenario->path, verdict->at, title);
+	write_command_head(file, command, scenario_path_at(note->run->scenario, verdict->at), verdict->at, title);
 	if (*note_label(verdict, label))
 		fprintf(file, "%s: ", label);
 	if (words.expected[0]) {

@@ -108,7 +108,7 @@ static void write_issue(struct json *json, struct fingerprints *known, const str
 {
 	const struct verdict *verdict = note->verdict;
 	char title[512], *round = wording_round(note->run->scenario, verdict->step);
-	char *path = repository_path(note->run->scenario->path);
+	char *path = repository_path(scenario_path_at(note->run->scenario, verdict->at));
 
 	run_title(note->run->scenario, title, sizeof title);
 	json_open(json, NULL, '{');

@@ -147,7 +147,7 @@ static void put_scenario(struct json *json, const struct scenario *scenario)
 		json_open(json, NULL, '{');
 		json_text(json, "verb", verb_name(step->verb));
 		json_shown_text(json, "name", step->name);
-		json_number(json, "line", step->at.line);
+		json_number(json, "line", scenario_own_position(scenario, step->at).line);
 		if (scenario->has_repeats)
 			json_text(json, "number", step_number(scenario, i, number));
 		json_close(json, '}');

@@ -42,9 +42,9 @@ static void put_lines(FILE *file, const char *text)
 
 static void put_where(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
-	put_text(file, result->scenario->path);
+	put_text(file, scenario_path_at(result->scenario, verdict->at));
 	if (verdict->at.line)
-		fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+		fprintf(file, ":%u:%u", verdict->at.line, position_column(verdict->at));
 	fputs(": ", file);
 }
 

@@ -157,9 +157,9 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	struct failure_details details = failure_details(result, verdict, NULL);
 
 	fputs("\n- ", file);
-	put_plain(file, scenario->path);
+	put_plain(file, scenario_path_at(scenario, verdict->at));
 	if (verdict->at.line)
-		fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+		fprintf(file, ":%u:%u", verdict->at.line, position_column(verdict->at));
 	put_place(file, scenario, verdict);
 	if (*note_label(verdict, label))
 		fprintf(file, ", %s", label);
@@ -220,8 +220,8 @@ static void put_remark_line(FILE *file, const struct run_result *result, const s
 	char label[NOTE_LABEL_MAX];
 
 	fputs("- ", file);
-	put_plain(file, result->scenario->path);
-	fprintf(file, ":%u:%u: ", verdict->at.line, verdict->at.column);
+	put_plain(file, scenario_path_at(result->scenario, verdict->at));
+	fprintf(file, ":%u:%u: ", verdict->at.line, position_column(verdict->at));
 	if (*note_label(verdict, label))
 		fprintf(file, "%s: ", label);
 	put_plain(file, words.came);

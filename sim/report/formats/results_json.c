@@ -79,8 +79,15 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 		json_number(json, "hazard", verdict->hazard);
 	if (verdict->warning)
 		json_text(json, "warning", warning_id((enum warning_kind)verdict->warning));
-	json_number(json, "line", verdict->at.line);
-	json_number(json, "column", verdict->at.column);
+	json_number(json, "line", scenario_own_position(scenario, verdict->at).line);
+	json_number(json, "column", scenario_own_position(scenario, verdict->at).column);
+	if (position_file(verdict->at)) {
+		json_open(json, "base", '{');
+		put(json, "path", scenario_path_at(scenario, verdict->at));
+		json_number(json, "line", verdict->at.line);
+		json_number(json, "column", position_column(verdict->at));
+		json_close(json, '}');
+	}
 	if (verdict->step < scenario->step_count)
 		json_number(json, "step", verdict->step);
 	if (verdict->step < scenario->step_count && scenario->has_repeats)

@@ -62,7 +62,8 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	struct failure_details details = failure_details(result, verdict, NULL);
 
 	fprintf(file, "    - rule: %s\n      line: %u\n      column: %u\n", verdict_id(result, verdict),
-		verdict->at.line, verdict->at.column);
+		scenario_own_position(result->scenario, verdict->at).line,
+		scenario_own_position(result->scenario, verdict->at).column);
 	if (verdict->step < result->scenario->step_count)
 		fprintf(file, "      step: %u\n", verdict->step);
 	if (verdict->hazard)

@@ -47,7 +47,8 @@ static uint64_t cause_identity(const struct run_result *result, const struct ver
 	free(stack);
 	if (is_end_of_program(verdict))
 		return identity;
-	return add_text(XXH3_64bits_withSeed(&verdict->at, sizeof verdict->at, identity), result->scenario->path);
+	return add_text(XXH3_64bits_withSeed(&verdict->at, sizeof verdict->at, identity),
+			scenario_path_at(result->scenario, verdict->at));
 }
 
 struct shared_cause *shared_causes_find(struct shared_causes *causes, uint32_t run, const struct run_result *result,

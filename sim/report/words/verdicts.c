@@ -130,8 +130,8 @@ static void put_where(FILE *file, const struct scenario *scenario, const struct 
 	char id[NODE_ROOM];
 
 	fprintf(file, "  %-10s", "where");
-	put_printable(file, scenario->path);
-	fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+	put_printable(file, scenario_path_at(scenario, verdict->at));
+	fprintf(file, ":%u:%u", verdict->at.line, position_column(verdict->at));
 	if (verdict->step < scenario->step_count) {
 		fputs(", ", file);
 		wording_place(scenario, verdict->step, file);
@@ -349,7 +349,7 @@ static void remember_unheard(struct verdicts *verdicts, const struct run_result 
 	to = text_open(&stream);
 	if (line) {
 		fputs(" To track changes, add this step after ", to);
-		put_printable(to, result->scenario->path);
+		put_printable(to, scenario_path_at(result->scenario, verdict->at));
 		fprintf(to, ":%u:\n          %s", verdict->at.line, line);
 	}
 	verdict_words_free(&words);

@@ -10,6 +10,7 @@ struct placeholders {
 	const struct step *step;
 	enum expect_key key; /* the current one */
 	bool has_any;
+	bool is_updated; /* empty values are allowed, and the step is not from a base */
 };
 
 static const struct tree *field_placeholder(struct reader *reader, const struct tree *name)
@@ -148,7 +149,7 @@ static const struct tree *updatable_value(struct placeholders *found, const stru
 	struct reader *reader = found->reader;
 	const struct tree *value = written;
 
-	if (reader->allows_empty_values) {
+	if (found->is_updated) {
 		value = without_stale_names(reader, found->step, found->key, written);
 		value = is_empty_mapping(value) ? new_scalar(reader, value->at, "") : value;
 		found->has_any |= value != written;
@@ -159,7 +160,8 @@ static const struct tree *updatable_value(struct placeholders *found, const stru
 const struct tree *expect_of_step(struct reader *reader, const struct flat_step *flat, struct step *step)
 {
 	const struct tree *written = tree_get(flat->tree, "expect"), *expect;
-	struct placeholders found = {reader, step, 0, false};
+	struct placeholders found = {reader, step, 0, false,
+				     reader->allows_empty_values && !position_file(flat->tree->at)};
 
 	if (!written)
 		return NULL;
@@ -174,7 +176,7 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 		if (value != expect->items[2 * i + 1])
 			expect = with_pair(reader, expect, name->text, value);
 	}
-	if (found.has_any && !reader->allows_empty_values && !reader->scenario->is_open) {
+	if (found.has_any && !found.is_updated && !reader->scenario->is_open) {
 		const struct scenario_errors *errors = reader->reading.all;
 		const uint32_t error_count = errors ? errors->count : 0;
 		struct step trial = *step;
@@ -182,8 +184,10 @@ const struct tree *expect_of_step(struct reader *reader, const struct flat_step 
 		read_expect(reader, expect, flat, &trial); /* an error that the option would not fix comes first */
 		if (errors && errors->count > error_count)
 			mistake_follows(&reader->reading);
-		reader->reading.advice = "'votesim run --update' fills in empty values";
+		reader->reading.advice = position_file(flat->tree->at)
+						 ? "--update does not change a base, so write the value"
+						 : "'votesim run --update' fills in empty values";
 	}
-	step->expect.has_empty_values = found.has_any && reader->allows_empty_values;
-	return reader->allows_empty_values ? expect : written;
+	step->expect.has_empty_values = found.has_any && found.is_updated;
+	return found.is_updated ? expect : written;
 }

@@ -6,6 +6,8 @@
 #include "sim/scenario/read/hints/advice.h"
 #include "sim/scenario/read/matrix_rows.h"
 
+#define VARS_DEPTH_MAX 8u
+
 /* ---- reading ------------------------------------------------------------------ */
 
 /* The longest name that the path "case.flags" begins with, because a name may have dots too; matrix->count: none. */
@@ -55,14 +57,14 @@ static bool has_use(const struct tree *tree, const struct name_use *use)
 	return false;
 }
 
-static void check_name(struct reading *reading, const struct tree *key)
+static void check_name(struct reading *reading, const char *section, const struct tree *key)
 {
 	const char *whole = take_format(reading, "${%s}", key->text);
 
 	if (tree_reference(whole, strlen(whole)) != key->size + 3)
 		mistake(reading, key->at,
-			"matrix: %s is not a valid name: use letters, digits, _, - and ., and start with a letter",
-			quoted(reading, key->text, key->size));
+			"%s: %s is not a valid name: use letters, digits, _, - and ., and start with a letter",
+			section, quoted(reading, key->text, key->size));
 }
 
 static void check_values(struct reading *reading, const struct tree *key, const struct tree *values)
@@ -75,12 +77,23 @@ static void check_values(struct reading *reading, const struct tree *key, const 
 		mistake(reading, values->at, "matrix: the values of %s cannot use ${…} themselves", name);
 }
 
-void matrix_read(struct reading *reading, const struct tree *matrix, const struct tree *document, struct matrix *to)
+static const struct tree *read_vars(struct reading *reading, const struct tree *vars)
 {
+	if (vars != NULL && vars->kind != TREE_MAP)
+		mistake(reading, vars->at, "vars: expected a mapping of names to values, such as {leads: leading}");
+	for (size_t i = 0; vars != NULL && i < vars->count; i++)
+		check_name(reading, "vars", vars->items[2 * i]);
+	return vars;
+}
+
+void matrix_read(struct reading *reading, const struct tree *document, struct matrix *to)
+{
+	const struct tree *matrix = tree_get(document, "matrix");
 	uint32_t weight = document->weight; /* of one run, which has one value of each list */
 
 	memset(to, 0, sizeof(*to));
 	to->runs = 1;
+	to->vars = read_vars(reading, tree_get(document, "vars"));
 	if (matrix == NULL)
 		return;
 	if (matrix->kind != TREE_MAP || matrix->count == 0)
@@ -94,7 +107,7 @@ void matrix_read(struct reading *reading, const struct tree *matrix, const struc
 	for (uint32_t i = 0; i < to->count; i++) {
 		const struct tree *key = matrix->items[2 * i];
 
-		check_name(reading, key);
+		check_name(reading, "matrix", key);
 		check_values(reading, key, matrix->items[2 * i + 1]);
 		to->names[i] = key->text;
 		to->values[i] = matrix->items[2 * i + 1];
@@ -163,34 +176,84 @@ struct substitution {
 	const struct matrix *matrix;
 	uint32_t run;
 	uint64_t weight; /* of values brought in */
+	uint32_t depth;  /* of variables whose values use others */
 };
 
-static const struct tree *find_value(const struct substitution *s, const struct tree *scalar, size_t at,
-				     size_t length)
+static const struct tree *replace_variables(struct substitution *s, const struct tree *tree);
+
+/* Like name_in_path(). NULL: there is none. */
+static const struct tree *variable_in_path(const struct tree *vars, const char *path, size_t size)
+{
+	const struct tree *found = NULL;
+
+	for (size_t i = 0; vars != NULL && i < vars->count; i++)
+		if (path_begins_with(path, size, vars->items[2 * i]->text) &&
+		    (found == NULL || vars->items[2 * i]->size > found->size))
+			found = vars->items[2 * i];
+	return found;
+}
+
+static const struct tree *variable_value(struct substitution *s, const struct tree *name)
+{
+	const struct tree *value = tree_get(s->matrix->vars, name->text);
+
+	if (++s->depth > VARS_DEPTH_MAX)
+		mistake(s->reading, value->at,
+			"vars: %s uses itself, or a chain of more than %u variables: write its value", name->text,
+			VARS_DEPTH_MAX);
+	value = replace_variables(s, value);
+	s->depth--;
+	return value;
+}
+
+static _Noreturn void refuse_unknown(const struct substitution *s, const struct tree *scalar, size_t at, size_t length)
+{
+	const struct matrix *matrix = s->matrix;
+	const uint32_t count = matrix->count + (matrix->vars != NULL ? matrix->vars->count : 0);
+	const char **names = take(s->reading, count, sizeof(*names));
+	char name[PRINTABLE_MAX] = "";
+
+	printable(scalar->text + at, length, name);
+	if (count == 0)
+		mistake(s->reading, scalar->at, "%s has no value: give it one under 'vars' or 'matrix'", name);
+	name[strlen(name) - 1] = '\0';
+	for (uint32_t i = 0; i < count; i++) {
+		const struct tree *const *variable =
+			i < matrix->count ? NULL : matrix->vars->items + 2 * (size_t)(i - matrix->count);
+
+		names[i] = variable ? variable[0]->text : matrix->names[i];
+		if ((variable ? variable[1] : matrix->values[i]->items[0])->kind == TREE_MAP)
+			name[strcspn(name, ".")] = '\0'; /* what follows a dot is then a field */
+	}
+	mistake_word(s->reading, scalar->at, count > matrix->count ? "variable" : "matrix name", name + 2, names, count);
+}
+
+static const struct tree *find_value(struct substitution *s, const struct tree *scalar, size_t at, size_t length)
 {
 	const char *path = scalar->text + at + 2;
 	const uint32_t found = name_in_path(s->matrix, path, length - 3);
-	char name[PRINTABLE_MAX] = "";
+	const struct tree *variable = variable_in_path(s->matrix->vars, path, length - 3);
+	struct tree *kept;
 
-	if (found < s->matrix->count)
+	if (found < s->matrix->count && (variable == NULL || variable->size <= strlen(s->matrix->names[found])))
 		return row_field(s->reading, value_in_run(s->matrix, s->run, found), path, length - 3,
 				 strlen(s->matrix->names[found]), scalar->at);
-	printable(scalar->text + at, length, name);
-	if (!s->matrix->given)
-		mistake(s->reading, scalar->at, "%s has no value: there is no matrix", name);
-	name[strlen(name) - 1] = '\0';
-	for (uint32_t i = 0; i < s->matrix->count; i++)
-		if (s->matrix->values[i]->items[0]->kind == TREE_MAP) /* what follows a dot is then a field */
-			name[strcspn(name, ".")] = '\0';
-	mistake_word(s->reading, scalar->at, "matrix name", name + 2, s->matrix->names, s->matrix->count);
+	if (variable != NULL)
+		return row_field(s->reading, variable_value(s, variable), path, length - 3, variable->size, scalar->at);
+	if (!s->matrix->keeps_unknown)
+		refuse_unknown(s, scalar, at, length);
+	kept = take_copy(s->reading, scalar, 1, 0, sizeof(*kept));
+	kept->text = take_text(s->reading, scalar->text + at, length);
+	kept->size = length;
+	return kept;
 }
 
 static void append_value(struct substitution *s, const struct tree *scalar, const struct tree *value, char *to,
 			 size_t *used)
 {
 	if (value->kind != TREE_SCALAR)
-		mistake(s->reading, scalar->at, "a matrix value that is a %s cannot be used inside a string",
-			value->kind == TREE_LIST ? "list" : "mapping");
+		mistake(s->reading, scalar->at, "a %s that is a %s cannot be used inside a string",
+			s->matrix->vars != NULL ? "value" : "matrix value", value->kind == TREE_LIST ? "list" : "mapping");
 	if (to != NULL)
 		memcpy(to + *used, value->text, value->size);
 	*used += value->size;
@@ -269,7 +332,7 @@ static const struct tree *replace_variables(struct substitution *s, const struct
 const struct tree *matrix_apply(struct reading *reading, const struct matrix *matrix, uint32_t run,
 				const struct tree *document)
 {
-	struct substitution s = {reading, matrix, run, 0};
+	struct substitution s = {reading, matrix, run, 0, 0};
 
 	return replace_variables(&s, document);
 }

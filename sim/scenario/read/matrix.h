@@ -16,10 +16,12 @@ struct matrix {
 	const char ***row_names; /* for each name: what stands for each row in a run's name; NULL: it has no rows */
 	uint32_t runs;           /* combinations; 1 without a matrix */
 	bool given;
+	const struct tree *vars; /* a mapping, for the names that the matrix lacks; NULL: there is none */
+	bool keeps_unknown;      /* a ${name} without a value stays as it is, instead of being an error */
 };
 
-/* Read `matrix` (NULL: none) of `document`. */
-void matrix_read(struct reading *reading, const struct tree *matrix, const struct tree *document, struct matrix *to);
+/* Reads the keys `matrix` and `vars`. */
+void matrix_read(struct reading *reading, const struct tree *document, struct matrix *to);
 /* A name, or a field of a row, that stands nowhere in the document is a mistake. */
 void matrix_refuse_unused(struct reading *reading, const struct matrix *matrix, const struct tree *document);
 /* The document with the values of one run in it; run: 0 .. runs-1, the last name changes fastest. */

@@ -6,10 +6,12 @@
 #include "sim/base/amount.h"
 #include "sim/conf/conf_values.h"
 #include "sim/base/text_file.h"
+#include "sim/scenario/read/bases.h"
 #include "sim/scenario/read/keys/machine_keys.h"
 #include "sim/scenario/node_overrides.h"
 #include "sim/scenario/read/client_steps.h"
 #include "sim/scenario/read/hints/key_repair.h"
+#include "sim/scenario/read/keys/read_project.h"
 #include "sim/scenario/read/matrix.h"
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/keys/read_properties.h"
@@ -132,6 +134,7 @@ bool scenario_has_timers(const struct scenario *scenario)
 struct scenario_document {
 	struct reader *reader;
 	const struct tree *tree;
+	struct bases bases;
 	struct matrix matrix;
 	uint32_t run;
 	const struct scenario *first; /* run */
@@ -179,8 +182,7 @@ static void check_keys(void *context)
 		mistake(&document->reader->reading, tree->at, "empty document: expected a scenario");
 	expect_map(document->reader, tree, "a scenario", "keys such as scenario, cluster and steps");
 	document->has_lost_key = true;
-	tree = repair_keys(document->reader, &words_scenario, tree, &(bool){false});
-	document->tree = resolve_aliases(document->reader, &words_scenario, tree);
+	document->tree = top_level_keys(document->reader, tree);
 	document->has_lost_key = false;
 }
 
@@ -395,6 +397,17 @@ static void check_keys_alone(struct reader *reader, const struct tree *programs)
 		(void)attempt_part(reader, check_step_keys, reader->flat[i].tree);
 }
 
+static void note_bases(void *context)
+{
+	const struct scenario_document *document = context;
+	struct scenario *scenario = document->reader->scenario;
+
+	scenario->base_count = document->bases.count;
+	scenario->bases = document->reader->reading.bases;
+	scenario->extends_at = tree_get(document->bases.documents[0], "extends")->at;
+	scenario->inherited = inherited_tags(document->reader, document->tree);
+}
+
 /* The parts of a document one after the other, so that of the mistakes in
  * several of them the one that stands first in the file is told. */
 static void read_run(struct scenario_document *document, struct scenario *scenario, bool with_steps)
@@ -402,6 +415,8 @@ static void read_run(struct scenario_document *document, struct scenario *scenar
 	struct reading *reading = &document->reader->reading;
 
 	begin_run(document->reader, scenario, document->tree->at);
+	if (document->bases.count)
+		(void)attempt(reading, note_bases, document);
 	(void)attempt(reading, read_name_of, document);
 	for (size_t i = 0; i < sizeof plain_keys / sizeof *plain_keys; i++) {
 		const struct tree *value = tree_get(document->tree, plain_keys[i].name);
@@ -441,8 +456,8 @@ static void apply_matrix(void *context)
 	struct reading *reading = &document->reader->reading;
 
 	reading->variant = matrix_variant(reading, &document->matrix, document->run);
-	if (document->matrix.given || !has_stepwise_tag(document->tree))
-		document->tree = matrix_apply(reading, &document->matrix, document->run, document->tree);
+	document->matrix.keeps_unknown = !document->matrix.given && has_stepwise_tag(document->tree);
+	document->tree = bases_flattened(document->reader, &document->bases, &document->matrix, document->run);
 }
 
 /* After the first run's values were put in: a name that is only misspelt is told as that. */
@@ -473,8 +488,78 @@ static void read_matrix(void *context)
 {
 	struct scenario_document *document = context;
 
-	matrix_read(&document->reader->reading, tree_get(document->tree, "matrix"), document->tree,
-		    &document->matrix);
+	bases_read(document->reader, document->tree, &document->bases);
+	document->tree = bases_merged(document->reader, &document->bases);
+	matrix_read(&document->reader->reading, document->tree, &document->matrix);
+}
+
+/* ---- bases and project files ---- */
+
+struct first_document {
+	struct scenario_document *document;
+	struct scenario_set *set;
+	enum nameless_file nameless;
+};
+
+static void read_project_settings(void *context)
+{
+	const struct first_document *first = context;
+	const struct scenario_document *document = first->document;
+	struct reader *reader = document->reader;
+	const struct tree *test = tree_get(document->tree, "test"), *programs = tree_get(document->tree, "programs");
+	struct project_settings *settings = take(&reader->reading, 1, sizeof(*settings));
+
+	if (first->set->project == NULL)
+		first->set->project = settings;
+	settings->has_programs = programs != NULL && (programs->kind != TREE_MAP || programs->count > 0);
+	settings->has_cluster = tree_get(document->tree, "cluster") != NULL;
+	if (test != NULL)
+		read_test_key(reader, matrix_apply(&reader->reading, &document->matrix, 0, test), settings);
+}
+
+static void check_as_base(void *context)
+{
+	const struct scenario_document *document = context;
+
+	base_check_keys(document->reader, document->tree);
+}
+
+/* What its bases lack too is added to the file's own document. */
+static void complete_document(void *context)
+{
+	struct scenario_document *document = context;
+	struct reader *reader = document->reader;
+	const struct tree *own = document->bases.documents[0], *cluster = tree_get(document->tree, "cluster");
+	const struct tree *none = new_collection(reader, TREE_MAP, own->at, 0), *own_cluster = tree_get(own, "cluster");
+	struct tree *steps = new_collection(reader, TREE_LIST, own->at, 1);
+
+	steps->items[steps->count++] = with_pair(reader, none, "start", new_scalar(reader, own->at, "all"));
+	own = with_pair(reader, own, "scenario", new_scalar(reader, own->at, "project"));
+	if (cluster == NULL ||
+	    (cluster->kind == TREE_MAP && !tree_get(cluster, "nodes") && !tree_get(cluster, "corosync_conf")))
+		own = with_pair(reader, own, "cluster",
+				with_pair(reader, cluster != NULL && own_cluster != NULL ? own_cluster : none, "nodes",
+					  new_scalar(reader, own->at, "3")));
+	if (tree_get(document->tree, "steps") == NULL)
+		own = with_pair(reader, own, "steps", steps);
+	document->bases.documents[0] = own;
+}
+
+/* Returns whether the document is to be read as a scenario. */
+static bool prepare_nameless(const struct first_document *first)
+{
+	struct scenario_document *document = first->document;
+	struct reading *reading = &document->reader->reading;
+	const struct project_settings *project = first->set->project;
+
+	if (first->nameless == NAMELESS_IS_ERROR ||
+	    (first->nameless == NAMELESS_MAY_BE_BASE && tree_get(document->tree, "steps") != NULL))
+		return true;
+	if (first->nameless == NAMELESS_IS_COMPLETED ||
+	    (first->nameless == NAMELESS_IS_PROJECT && project->has_programs && !project->is_probe_off))
+		return attempt(reading, complete_document, document);
+	(void)attempt(reading, check_as_base, document);
+	return false;
 }
 
 static struct scenario *make_room(struct reader *reader, struct scenario_set *set, uint32_t more)
@@ -487,15 +572,20 @@ static struct scenario *make_room(struct reader *reader, struct scenario_set *se
 	return set->scenarios + set->count;
 }
 
-static void read_document(struct reader *reader, const struct tree *tree, struct scenario_set *set)
+static void read_document(struct reader *reader, const struct tree *tree, struct scenario_set *set,
+			  enum nameless_file nameless)
 {
 	struct scenario_document whole = {.reader = reader, .tree = tree, .steps_before = reader->steps};
+	struct first_document first = {&whole, set, nameless};
 	struct scenario *to;
 
 	reader->scenario = NULL;
 	if (!attempt(&reader->reading, check_keys, &whole) && (tree->kind != TREE_MAP || tree->reference))
 		return;
 	if (!attempt(&reader->reading, read_matrix, &whole))
+		return;
+	(void)attempt(&reader->reading, read_project_settings, &first);
+	if (set->project != NULL && tree_get(whole.tree, "scenario") == NULL && !prepare_nameless(&first))
 		return;
 	to = make_room(reader, set, whole.matrix.runs);
 	memset(to, 0, whole.matrix.runs * sizeof *to); /* a document with errors may have used them */
@@ -506,7 +596,7 @@ static void read_document(struct reader *reader, const struct tree *tree, struct
 		document.run = run;
 		if (!attempt(&reader->reading, apply_matrix, &document))
 			return;
-		if (run == 0)
+		if (run == 0 && (nameless == NAMELESS_IS_ERROR || tree_get(whole.tree, "scenario") != NULL))
 			(void)attempt(&reader->reading, refuse_unused, &whole);
 		reader->reading.variant = matrix_variant(&reader->reading, &whole.matrix, run);
 		read_run(&document, &to[run], true);
@@ -530,6 +620,7 @@ struct scenario_file {
 	size_t size;
 	uint32_t versions; /* of corosync, for a corosync.conf */
 	bool allows_paste;
+	enum nameless_file nameless;
 };
 
 static void open_stream(void *context)
@@ -549,17 +640,23 @@ static void open_stream(void *context)
 static void read_documents(void *context)
 {
 	struct scenario_file *file = context;
-	const struct tree *tree;
+	const struct tree *tree = tree_next(file->stream);
+	enum nameless_file nameless = file->nameless;
 
-	while ((tree = tree_next(file->stream)) != NULL) {
-		read_document(file->reader, tree, file->set);
+	file->set->is_nameless =
+		tree != NULL && tree->kind == TREE_MAP && !tree_get(tree, "scenario") && !tree_get(tree, "name");
+	if (file->set->is_nameless && nameless == NAMELESS_IS_SKIPPED)
+		return;
+	if (tree == NULL)
+		mistake(&file->reader->reading, (struct position){1, 1}, "empty file: expected a scenario");
+	for (; tree != NULL; tree = tree_next(file->stream)) {
+		read_document(file->reader, tree, file->set, file->set->is_nameless ? nameless : NAMELESS_IS_ERROR);
+		nameless = NAMELESS_IS_ERROR; /* a base has one document */
 		file->reader->reading.variant = "";
 		if (file->reader->reading.failed &&
 		    (file->reader->reading.all == NULL || file->reader->reading.all->omitted))
 			return;
 	}
-	if (file->set->count == 0 && !file->reader->reading.failed)
-		mistake(&file->reader->reading, (struct position){1, 1}, "empty file: expected a scenario");
 }
 
 static void begin_reading(struct reader *reader, const char *path, struct scenario_set *set, char *message,
@@ -584,39 +681,82 @@ static int end_reading(const struct reader *reader, struct scenario_set *set)
 	return -1;
 }
 
-static int parse_scenarios(const char *text, size_t size, const char *path, struct scenario_set *set, char *message,
-			   size_t message_size, struct scenario_errors *all, bool allows_empty_values)
+/* Into `message` alone, or with all errors. */
+static int parse_scenarios(const struct read_request *request, struct scenario_set *set, char *message,
+			   size_t message_size, struct scenario_errors *all)
 {
 	struct reader reader;
-	struct scenario_file file = {.reader = &reader, .set = set, .text = text, .size = size};
+	struct scenario_file file = {.reader = &reader,
+				     .set = set,
+				     .text = request->text,
+				     .size = request->size,
+				     .nameless = request->nameless};
+	const char *why = "";
+	char *text = file.text ? NULL : file_read(request->path, TREE_BYTES_MAX, false, &file.size, &why);
 
-	begin_reading(&reader, path, set, message, message_size);
+	begin_reading(&reader, request->path, set, message, message_size);
+	if (file.text == NULL && (file.text = text) == NULL) {
+		(void)snprintf(message, message_size, "%s: %s", request->path, why);
+		return -1;
+	}
 	reader.reading.all = all;
-	reader.allows_empty_values = allows_empty_values;
+	reader.allows_empty_values = request->allows_empty_values;
+	reader.extended = request->extended;
 	if (attempt(&reader.reading, open_stream, &file)) {
 		(void)attempt(&reader.reading, read_documents, &file);
 		tree_close(file.stream);
 	}
+	free(text);
 	return end_reading(&reader, set);
+}
+
+int scenario_read_request(const struct read_request *request, struct scenario_set *set, struct scenario_errors *errors)
+{
+	struct scenario_error whole_file = {0};
+	int result;
+
+	errors->count = errors->omitted = 0;
+	result = parse_scenarios(request, set, whole_file.message, sizeof(whole_file.message), errors);
+	if (result != 0 && errors->count == 0) /* there was nothing to read */
+		errors->list[errors->count++] = whole_file;
+	return result;
+}
+
+int scenario_read_first_error(const struct read_request *request, struct scenario_set *set, char *message,
+			      size_t message_size)
+{
+	return parse_scenarios(request, set, message, message_size, NULL);
+}
+
+int scenario_read(const char *path, struct scenario_set *set, char *message, size_t message_size)
+{
+	return parse_scenarios(&(struct read_request){.path = path}, set, message, message_size, NULL);
 }
 
 int scenario_parse(const char *text, size_t size, const char *path, struct scenario_set *set, char *message,
 		   size_t message_size)
 {
-	return parse_scenarios(text, size, path, set, message, message_size, NULL, false);
+	return parse_scenarios(&(struct read_request){.path = path, .text = text ? text : "", .size = size}, set,
+			       message, message_size, NULL);
 }
 
 int scenario_parse_with_empty(const char *text, const char *path, struct scenario_set *set, char *message,
 			      size_t message_size)
 {
-	return parse_scenarios(text, strlen(text), path, set, message, message_size, NULL, true);
+	return parse_scenarios(&(struct read_request){path, text, strlen(text), .allows_empty_values = true}, set,
+			       message, message_size, NULL);
 }
 
 int scenario_parse_all(const char *text, size_t size, const char *path, struct scenario_set *set,
 		       struct scenario_errors *mistakes)
 {
-	mistakes->count = mistakes->omitted = 0;
-	return parse_scenarios(text, size, path, set, NULL, 0, mistakes, false);
+	return scenario_read_request(&(struct read_request){.path = path, .text = text ? text : "", .size = size}, set,
+				     mistakes);
+}
+
+bool is_project_path(const char *path)
+{
+	return strcmp(basename(path), PROJECT_FILE) == 0;
 }
 
 static void read_conf_file(void *context)
@@ -669,56 +809,6 @@ int scenario_parse_conf(const char *text, const char *path, struct scenario_set 
 {
 	return read_conf_path(path, (struct scenario_file){.set = set, .text = text, .allows_paste = true}, message,
 			      message_size);
-}
-
-/* Into message alone, or with all mistakes. */
-static int read_path(const char *path, struct scenario_set *set, char *message, size_t message_size,
-		     struct scenario_errors *all, bool allows_empty_values)
-{
-	const char *why = "";
-	size_t size = 0;
-	char *text = file_read(path, TREE_BYTES_MAX, false, &size, &why);
-	int result;
-
-	if (text == NULL) {
-		memset(set, 0, sizeof(*set));
-		(void)snprintf(message, message_size, "%s: %s", path, why);
-		return -1;
-	}
-	result = parse_scenarios(text, size, path, set, message, message_size, all, allows_empty_values);
-	free(text);
-	return result;
-}
-
-int scenario_read(const char *path, struct scenario_set *set, char *message, size_t message_size)
-{
-	return read_path(path, set, message, message_size, NULL, false);
-}
-
-static int read_path_all(const char *path, struct scenario_set *set, struct scenario_errors *mistakes,
-			 bool allows_empty_values)
-{
-	char message[sizeof(mistakes->list[0].message)];
-	int result;
-
-	mistakes->count = mistakes->omitted = 0;
-	result = read_path(path, set, message, sizeof(message), mistakes, allows_empty_values);
-	if (result == 0 || mistakes->count > 0)
-		return result;
-	mistakes->count = 1; /* there was nothing to read */
-	mistakes->list[0].at = (struct position){0, 0};
-	memcpy(mistakes->list[0].message, message, sizeof(message));
-	return result;
-}
-
-int scenario_read_all(const char *path, struct scenario_set *set, struct scenario_errors *mistakes)
-{
-	return read_path_all(path, set, mistakes, false);
-}
-
-int scenario_read_with_empty(const char *path, struct scenario_set *set, struct scenario_errors *mistakes)
-{
-	return read_path_all(path, set, mistakes, true);
 }
 
 void scenario_free(struct scenario_set *set)

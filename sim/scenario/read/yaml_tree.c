@@ -205,7 +205,7 @@ void tree_close(struct tree_stream *stream)
 {
 	struct reading *reading = stream->reading;
 
-	if (reading->failed && reading->first.line != 0) {
+	if (reading->failed && reading->first.line != 0 && position_file(reading->first) == reading->parsed_file) {
 		reading->failed = false;
 		reading->variant = "";
 		if (attempt(reading, look_again, stream))

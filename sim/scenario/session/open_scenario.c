@@ -7,6 +7,7 @@
 #include "sim/scenario/read/keys/read_programs.h"
 #include "sim/scenario/read/keys/read_properties.h"
 #include "sim/scenario/read/keys/read_repeat.h"
+#include "sim/scenario/session/session_head.h"
 #include "sim/scenario/tree_text.h"
 
 #define NO_OP_STEP "  - wait: 0s\n"
@@ -31,6 +32,7 @@ struct open_parser {
 
 struct open_scenario {
 	struct open_parser *parser;
+	struct session_head head;
 	char *text; /* NULL: dropped */
 	uint64_t size;
 	size_t capacity;
@@ -388,7 +390,7 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 			  char error[OPEN_ERROR_MAX])
 {
 	struct reading reading = step_text_reading("step", error);
-	const struct tree *tree = step_text_parse(&reading, steps);
+	const struct tree *tree = session_head_apply(&open->head, &reading, step_text_parse(&reading, steps));
 	char *text = tree ? step_text_format(tree, timing) : NULL;
 	const bool parses_all = open->parses_all || (tree && needs_whole_text(open->parser, tree));
 	bool is_valid;
@@ -418,9 +420,8 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, char **steps,
 					char error[OPEN_ERROR_MAX])
 {
-	struct reading reading = step_text_reading(OPEN_SCENARIO_PATH, error);
-	const struct tree *tree = step_text_parse(&reading, text);
 	struct open_scenario *open = allocate(1, sizeof *open);
+	const struct tree *tree = session_head_read(&open->head, text, error);
 
 	*steps = NULL;
 	if (tree && tree->kind != TREE_MAP) {
@@ -447,7 +448,6 @@ struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, c
 	}
 	if (open->parser && tree_get(tree, "steps") && !tree_is_null(tree_get(tree, "steps")))
 		*steps = step_text_format(tree_get(tree, "steps"), NULL);
-	arena_free(reading.arena.blocks);
 	if (open->parser)
 		return open;
 	open_scenario_free(open);
@@ -457,6 +457,7 @@ struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, c
 void open_scenario_free(struct open_scenario *open)
 {
 	parser_free(open->parser);
+	session_head_free(&open->head);
 	free(open->text);
 	free(open->accepted_errors);
 	free(open);

@@ -34,7 +34,7 @@ static inline void dump_client(struct dump *dump, uint32_t client)
 static inline void dump_at(struct dump *dump, struct position at)
 {
 	json_number(&dump->json, "line", at.line);
-	json_number(&dump->json, "column", at.column);
+	json_number(&dump->json, "column", position_column(at));
 }
 
 static inline void dump_extra_info(struct dump *dump, struct vq_extra_info info)

@@ -35,7 +35,7 @@ struct search_finding finding_of_verdict(const struct verdict *verdict)
 
 	if (finding.kind == FINDING_EXPECTATION)
 		(void)snprintf(finding.subject, sizeof finding.subject, "line %u, column %u", verdict->at.line,
-			       verdict->at.column);
+			       position_column(verdict->at));
 	else if (verdict->defect)
 		(void)snprintf(finding.subject, sizeof finding.subject, "%s", corosync_defects[verdict->defect].id);
 	else if (verdict->rule == RULE_NO_ABORT) /* each assertion is a defect of its own */

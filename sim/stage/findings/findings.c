@@ -16,7 +16,8 @@ static void tell_unknown(const struct scenario *scenario, const struct finding *
 
 	ALWAYS_GETS(to != NULL);
 	printable(finding->rule, strlen(finding->rule), shown);
-	fprintf(to, "%s:%u:%u: unknown rule '%s': ", scenario->path, finding->at.line, finding->at.column, shown);
+	fprintf(to, "%s:%u:%u: unknown rule '%s': ", scenario_path_at(scenario, finding->at), finding->at.line,
+		position_column(finding->at), shown);
 	if (near)
 		fprintf(to, "did you mean '%s'?", near);
 	else

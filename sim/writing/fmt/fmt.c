@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/project.h"
 #include "sim/writing/fmt/layout.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
@@ -88,13 +89,14 @@ static void read_again(void *context)
 	job->again = source_read(&job->reading, job->formatted.bytes, job->formatted.size);
 }
 
-/* Is it a scenario file? */
+/* Is it a scenario file, or a base? */
 static bool takes(const char *text, size_t size, const char *path, char *message, size_t message_size)
 {
+	const struct read_request request = {path, text, size, .nameless = NAMELESS_IS_BASE};
 	struct scenario_set set;
 	bool taken;
 
-	if (scenario_parse(text, size, path, &set, message, message_size) != 0)
+	if (scenario_read_first_error(&request, &set, message, message_size) != 0)
 		return false;
 	taken = findings_check(&set, message, message_size) == 0;
 	scenario_free(&set);

@@ -30,7 +30,8 @@ struct file_rewrite {
 	struct source_edits edits;
 	struct texts noted;
 	FILE *notes;
-	bool is_json;                     /* the current document */
+	bool has_matrix;                  /* the current document */
+	bool is_json;                     /* likewise */
 	struct node_words words;          /* of that document */
 	enum expect_key key;              /* the current one */
 	const struct subject_fact *place; /* likewise */
@@ -198,7 +199,10 @@ static bool change_items(struct file_rewrite *rewrite, struct value_slot slot, s
 {
 	for (uint32_t i = 0; i < slot.node->count * node_width(slot.node); i++)
 		if (items[i / node_width(slot.node)].is_removed && contains(slot.node->items[i], is_needed_elsewhere))
-			return leave_alone(rewrite, slot, "that would remove an anchor, or a value of the matrix");
+			return leave_alone(rewrite, slot,
+					   rewrite->has_matrix
+						   ? "that would remove an anchor, or a value of the matrix"
+						   : "that would remove an anchor, or a variable");
 	for (uint32_t i = 0; i <= slot.node->count; i++) {
 		note_left_out(rewrite, slot.key, slot.label, items[i].before);
 		if (items[i].is_removed && slot.node->kind == NODE_LIST && slot.seen->kind != VALUE_SET)
@@ -349,8 +353,11 @@ static bool correct_value(struct file_rewrite *rewrite, struct value_slot slot)
 
 	if (is_empty(slot.node))
 		return fill(rewrite, slot, seen);
-	if (has_reference(slot.node) || (value_matches(slot.written, seen) && !contains(slot.node, is_empty)))
+	if (value_matches(slot.written, seen) && !contains(slot.node, is_empty))
 		return true;
+	if (has_reference(slot.node)) /* A variable has the same value in all runs, so a single one can replace it. */
+		return rewrite->has_matrix || seen->unknown || seen->count || slot.written->count ||
+		       fill(rewrite, slot, seen);
 	if (seen->unknown)
 		return correct_unknown(rewrite, slot, seen->unknown);
 	if (slot.node->kind == (seen->kind == VALUE_SET ? NODE_MAP : NODE_LIST) &&
@@ -399,7 +406,9 @@ static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, 
 	    is_of_matrix)
 		return correct_to(rewrite, slot, place->written, common_value(place)) &&
 		       (rewrite->edits.proposed != proposed || !is_of_matrix ||
-			leave_alone(rewrite, slot, "it has a value of the matrix"));
+			leave_alone(rewrite, slot,
+				    rewrite->has_matrix ? "it has a value of the matrix"
+							: "it has a variable: correct that under 'vars'"));
 	kept = split_subjects(place, has_empty, exceptions);
 	for (uint32_t i = 0; !is_for_the_rest(slot.key, place) && i < exceptions->count; i++)
 		exceptions->items[i]->nodeid = 0; /* only a single node takes precedence over a group */
@@ -717,9 +726,11 @@ static bool correct_steps(struct file_rewrite *rewrite, struct value_slot slot)
 		return !has_verb(slot.parent) &&
 		       leave_alone(rewrite, slot, "it would check nothing: remove it by hand");
 	}
-	if (slot.node->kind == NODE_MAP && strcmp(name, "matrix") != 0)
+	if (strcmp(name, "matrix") == 0 || strcmp(name, "vars") == 0)
+		return true;
+	if (slot.node->kind == NODE_MAP)
 		return correct_pairs(rewrite, slot, correct_steps, 0);
-	for (uint32_t i = 0; slot.node->kind == NODE_LIST && strcmp(name, "matrix") != 0 && i < slot.node->count; i++)
+	for (uint32_t i = 0; slot.node->kind == NODE_LIST && i < slot.node->count; i++)
 		(void)correct_steps(rewrite, inner_slot(rewrite, slot, i));
 	return true;
 }
@@ -777,6 +788,7 @@ static void rewrite_documents(void *ctx)
 			continue;
 		rewrite->words =
 			words_of_cluster(&rewrite->reading.arena, rewrite->runs[first], value_named(root, "cluster"));
+		rewrite->has_matrix = strchr(rewrite->runs[first]->variant, '=') != NULL;
 		rewrite->is_json = root->flow && root->items[0]->style == SCALAR_DOUBLE;
 		(void)correct_steps(rewrite, (struct value_slot){.key = root, .node = root});
 	}

@@ -23,7 +23,7 @@ static const struct {
 	struct key_hint hint;
 } synonyms[] = {
 	{&words_scenario, "sites zones racks datacenters groups", ADVISE("write 'groups: $v' under cluster")},
-	{&words_scenario, "title test id", RENAME("scenario")},
+	{&words_scenario, "title id", RENAME("scenario")},
 	{&words_scenario,
 	 "tasks actions events timeline script operations faults nemesis generator ops phases schedule",
 	 RENAME("steps")},
@@ -95,7 +95,9 @@ static const struct {
 	{&words_nodelist_callback, "nodes", RENAME("members")},
 	{NULL, "name app as", RENAME("client")},
 	{NULL, "on nodeid host target", RENAME("node")},
-	{&words_scenario, "parametrize parameterize parameters params vars variables cases", RENAME("matrix")},
+	{&words_scenario, "parametrize parameterize parameters params cases", RENAME("matrix")},
+	{&words_scenario, "variables constants", RENAME("vars")},
+	{&words_scenario, "include import inherit inherits base parent template", RENAME("extends")},
 	{&words_scenario, "services containers processes apps applications daemons", RENAME("programs")},
 	{&words_scenario, "marks mark markers labels", RENAME("tags")},
 	{&words_scenario, "doc docs docstring summary comment", RENAME("description")},

@@ -128,7 +128,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\n" "cluster: {nodes: 3}\n" "stpes: []\n"),
 	 "3:1: unknown key in the scenario: 'stpes': did you mean 'steps'?"},
 	{MISTAKE("scenario: s\n" "foo: 1\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
-	 "2:1: unknown key in the scenario: 'foo': expected one of scenario, description, tags, findings, simulated_only, strict and 21 more: see man votesim-scenario; otherwise remove it"},
+	 "2:1: unknown key in the scenario: 'foo': expected one of scenario, description, extends, vars, test, tags and 24 more: see man votesim-scenario; otherwise remove it"},
 	{MISTAKE("cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "1:1: the scenario: missing key 'scenario': add 'scenario: my-test'"},
 	{MISTAKE("scenario: s\n" "steps: [{start: all}]\n"),
@@ -253,7 +253,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(CLUSTER("{nodes: [{nodeid: 1, quorum_votes: 2}], nodelist: false}")),
 	 "2:19: quorum_votes: requires a nodelist: use quorum: {votes: \342\200\246}"},
 	{MISTAKE(HEAD "  - start: ${n}\n"),
-	 "4:12: ${n} has no value: there is no matrix"},
+	 "4:12: ${n} has no value: give it one under 'vars' or 'matrix'"},
 	{MISTAKE("scenario: s\n"
 	         "matrix: {nodes: [3]}\n"
 	         "cluster: {nodes: ${node}}\n"
@@ -617,7 +617,7 @@ static const struct mistake_row rows[] = {
 	         "yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy"
 	         "yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy"
 	         "yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy: 1\n"),
-	 "2:1: unknown key in the scenario: 'yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy...': expected one of scenario, description, tags, findings, simulated_only, strict and 21 more: see man votesim-scenario; otherwise remove it"},
+	 "2:1: unknown key in the scenario: 'yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy...': expected one of scenario, description, extends, vars, test, tags and 24 more: see man votesim-scenario; otherwise remove it"},
 	{MISTAKE("scenario: s\n" "seed: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "2:7: seed: expected a number or a string, found the quoted string ''"},
 	{MISTAKE("scenario: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),

@@ -1,0 +1,59 @@
+/* The project file, and the files that are bases: they have the keys of a scenario, but need not be one. */
+#ifndef SIM_SCENARIO_PROJECT_H
+#define SIM_SCENARIO_PROJECT_H
+
+#include "sim/scenario/scenario.h"
+
+#define PROJECT_FILE "votesim.yaml"
+
+struct placed_text {
+	struct position at;
+	const char *text; /* NULL: not given */
+};
+
+struct placed_texts {
+	uint32_t count;
+	const struct placed_text *list;
+};
+
+/* What a project file has besides the keys of a scenario. Its paths are as written. */
+struct project_settings {
+	struct placed_texts scenarios, known, coverage_exclude;
+	struct placed_texts coverage_min; /* KIND=PERCENT */
+	struct placed_text baseline;
+	struct placed_text probe; /* the name of a program */
+	bool is_probe_off;
+	bool has_programs, has_cluster;
+};
+
+/* What becomes of a file whose first document has no `scenario`. */
+enum nameless_file {
+	NAMELESS_IS_ERROR,
+	NAMELESS_IS_SKIPPED,  /* nothing more is read, and the set is empty */
+	NAMELESS_IS_BASE,     /* it is checked as far as a base can be, and the set is empty */
+	NAMELESS_MAY_BE_BASE, /* the same, but a file with `steps` is a scenario that lacks its name */
+	/* It gets a name, a cluster of three nodes and a step, where it has none: probe can start from that. */
+	NAMELESS_IS_COMPLETED,
+	/* That, if it has programs and probe is not off. Otherwise it is a base. */
+	NAMELESS_IS_PROJECT,
+};
+
+struct texts;
+struct read_request {
+	const char *path;
+	const char *text; /* NULL: the file is read */
+	size_t size;
+	enum nameless_file nameless;
+	bool allows_empty_values;
+	struct texts *extended; /* gets the path of each base, with its NUL; may be NULL */
+};
+
+/* 0, or -1 with all that is wrong in the file. */
+int scenario_read_request(const struct read_request *request, struct scenario_set *set,
+			  struct scenario_errors *errors);
+/* The same with one message, as scenario_read(). */
+int scenario_read_first_error(const struct read_request *request, struct scenario_set *set, char *message,
+			      size_t message_size);
+bool is_project_path(const char *path);
+
+#endif
