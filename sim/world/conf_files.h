@@ -30,5 +30,7 @@ bool conf_file_require_simulated(struct world *world, uint32_t node, uint32_t fi
 /* IN_CONF */
 void conf_files_input(struct world *world, const struct incoming *input);
 void conf_files_free(struct world *world);
+/* A file without a nodelist admits every node. In daemon_file.c. */
+bool config_lists_node(const struct vq_config *config, uint32_t nodeid);
 
 #endif

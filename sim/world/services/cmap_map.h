@@ -128,6 +128,8 @@ bool totem_is_live_key(const char *key);
 /* Type 0 if the key does not exist. The value's bytes are in `storage`. */
 struct value stats_get(const struct world *world, uint32_t node, const char *key, struct cmap_key *storage);
 /* key: "stats.clear.ipc", ... */
+/* Notifies trackers of the links that a reload has added or removed. */
+void stats_reloaded(struct world *world, uint32_t node, const struct vq_config *before);
 void stats_clear(struct world *world, uint32_t node, const char *key);
 /* Finds the first key after `after` that starts with `prefix`. */
 bool stats_next(const struct world *world, uint32_t node, const char *after, const char *prefix,

@@ -212,6 +212,7 @@ int cmap_reloaded(struct world *world, uint32_t node)
 	struct cmap_node *map = cmap_node(world, node);
 	bool by_parser = is_refused_by_parser(world, node);
 	uint32_t token_ms = token_before(world, node);
+	const struct vq_config *before = conf_file_of(world, node, map->config).config;
 
 	map->config = node_of(world, node)->running_config;
 	map->map_flags = node_of(world, node)->map;
@@ -228,6 +229,7 @@ int cmap_reloaded(struct world *world, uint32_t node)
 		access_read_files(world, node);
 	else
 		access_drop_removed(world, node);
+	stats_reloaded(world, node, before);
 	if (cmap_node(world, node)->is_filled)
 		reload_map(world, node);
 	return cmap_node(world, node)->reload_status;

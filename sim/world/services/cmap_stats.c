@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/world/conf_files.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 
@@ -72,6 +73,18 @@ static void consider(struct stats_search *search, const char *stem, const struct
 	for (size_t i = 0; i < sizeof(list) / sizeof *(list); i++) \
 	consider(search, stem, &(list)[i])
 
+static void notify_all(struct world *world, uint32_t node, const char *stem, const struct statistic *list,
+		       uint32_t count, enum key_change change)
+{
+	for (uint32_t i = 0; i < count; i++) {
+		char name[KEY_SIZE];
+		uint64_t storage;
+
+		snprintf(name, sizeof name, "%.200s%s", stem, list[i].name);
+		trackers_notify_stats(world, node, name, change, value_of(&list[i], &storage));
+	}
+}
+
 /* ---- connections ---- */
 
 #define CONNECTION_STATISTICS 13u
@@ -123,7 +136,7 @@ static void consider_connections(struct stats_search *search, const struct world
 void stats_connection(struct world *world, uint32_t connection, bool opens)
 {
 	struct statistic list[CONNECTION_STATISTICS];
-	char stem[KEY_SIZE], name[KEY_SIZE];
+	char stem[KEY_SIZE];
 	uint32_t node = connection_of(world, connection)->node;
 
 	cmap_node(world, node)->closed += !opens;
@@ -131,31 +144,37 @@ void stats_connection(struct world *world, uint32_t connection, bool opens)
 	if (!cmap_node(world, node)->trackers)
 		return;
 	describe_connection(world, connection, stem, list);
-	for (uint32_t i = 0; i < CONNECTION_STATISTICS; i++) {
-		uint64_t storage;
-		struct value value = value_of(&list[i], &storage);
-
-		snprintf(name, sizeof name, "%.200s%s", stem, list[i].name);
-		trackers_notify_stats(world, node, name, opens ? CHANGE_ADD : CHANGE_DELETE, value);
-	}
+	notify_all(world, node, stem, list, CONNECTION_STATISTICS, opens ? CHANGE_ADD : CHANGE_DELETE);
 }
 
 /* ---- links ---- */
 
+#define LINK_STATISTICS 5u
+
+/* The order is that in which trackers are notified. */
+static void describe_link(const struct world *world, uint32_t node, uint32_t other, uint32_t link,
+			  char stem[KEY_SIZE], struct statistic list[LINK_STATISTICS])
+{
+	struct cmap_link state = cmap_link(world, node, other, link);
+	const struct statistic all[LINK_STATISTICS] = {
+		{"enabled", VALUE_U8, 1, NULL},
+		{"connected", VALUE_U8, state.is_up, NULL},
+		{"mtu", VALUE_U32, cmap_link_mtu(world, node, other), NULL},
+		{"down_count", VALUE_U32, state.downs, NULL},
+		{"up_count", VALUE_U32, state.ups, NULL},
+	};
+
+	snprintf(stem, KEY_SIZE, "stats.knet.node%u.link%u.", world->scenario->nodes[other].nodeid, link);
+	memcpy(list, all, sizeof all);
+}
+
 static void consider_link(struct stats_search *search, const struct world *world, uint32_t node, uint32_t other,
 			  uint32_t link)
 {
-	struct cmap_link state = cmap_link(world, node, other, link);
-	const struct statistic list[] = {
-		{"connected", VALUE_U8, state.is_up, NULL},
-		{"down_count", VALUE_U32, state.downs, NULL},
-		{"enabled", VALUE_U8, 1, NULL},
-		{"mtu", VALUE_U32, cmap_link_mtu(world, node, other), NULL},
-		{"up_count", VALUE_U32, state.ups, NULL},
-	};
-	char stem[64];
+	struct statistic list[LINK_STATISTICS];
+	char stem[KEY_SIZE];
 
-	snprintf(stem, sizeof stem, "stats.knet.node%u.link%u.", world->scenario->nodes[other].nodeid, link);
+	describe_link(world, node, other, link, stem, list);
 	if (may_match(search, stem))
 		CONSIDER_ALL(search, stem, list);
 }
@@ -172,6 +191,36 @@ static void consider_links(struct stats_search *search, const struct world *worl
 		for (uint32_t link = 0; other >= 0 && link < LINKS_MAX; link++)
 			if (nodes_have_link(world, node, (uint32_t)other, link))
 				consider_link(search, world, node, (uint32_t)other, link);
+	}
+}
+
+/* For the peers that `config` lists, and `without` does not. */
+static void notify_links(struct world *world, uint32_t node, uint32_t link, const struct vq_config *config,
+			 const struct vq_config *without, enum key_change change)
+{
+	struct statistic list[LINK_STATISTICS];
+	char stem[KEY_SIZE];
+
+	for (uint32_t i = 0; i < config->node_count; i++) {
+		const int other = scenario_node_index(world->scenario, config->nodes[i].nodeid);
+
+		if (other < 0 || config_lists_node(without, config->nodes[i].nodeid) ||
+		    !nodes_have_link(world, node, (uint32_t)other, link))
+			continue;
+		describe_link(world, node, (uint32_t)other, link, stem, list);
+		notify_all(world, node, stem, list, LINK_STATISTICS, change);
+	}
+}
+
+/* corosync 3.1.7 handles one link number after the other, and removes peers before it adds any. */
+void stats_reloaded(struct world *world, uint32_t node, const struct vq_config *before)
+{
+	const struct vq_config *after = daemon_config(world, node);
+
+	for (uint32_t link = 0; link < LINKS_MAX && cmap_has_knet(world) && cmap_node(world, node)->trackers;
+	     link++) {
+		notify_links(world, node, link, before, after, CHANGE_DELETE);
+		notify_links(world, node, link, after, before, CHANGE_ADD);
 	}
 }
 
