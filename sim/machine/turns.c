@@ -405,7 +405,9 @@ uint64_t thread_spin_ns(const struct shared *shared, const struct shared_thread 
 	const uint64_t node_ns =
 		node_time_ns(&shared->boots[thread->node % SHARED_NODES], atomic_load(&shared->now_ns));
 
-	return thread->spin && node_ns <= thread->spin_until_ns ? node_ns - thread->spin_since_ns : 0;
+	if (!thread->spin || node_ns > thread->spin_until_ns)
+		return 0;
+	return node_ns - thread->spin_since_ns - thread->spin_served_ns;
 }
 
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)

@@ -11,6 +11,7 @@
 #include <sys/uio.h>
 
 #include "sim/machine/syscalls/loaded_objects.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/turn.h"
 
 #define TAPPED_HANDLES 1024u
@@ -28,7 +29,8 @@ extern int *program_errno(void) __asm__("__errno_location") __attribute__((weak)
 /* As in <qb/qbipcs.h>, which need not be installed. */
 struct server_handlers {
 	int32_t (*accept)(void *handle, uint32_t uid, uint32_t gid);
-	void *created, *process;
+	void *created;
+	int32_t (*process)(void *handle, void *request, size_t size);
 	int32_t (*closed)(void *handle);
 	void *destroyed;
 };
@@ -75,15 +77,20 @@ static uintptr_t find_cached(struct cached_function *cached, const char *name)
 	return cached->address;
 }
 
-/* corosync's id of the service; TAPPED_SERVICES: it is none, or nothing is tapped. */
-static uint32_t tapped_service(const char *name)
+/* corosync's id of the service; TAPPED_SERVICES: it is none, or the program is not on a virtual node. */
+static uint32_t corosync_service(const char *name)
 {
 	static const char names[TAPPED_SERVICES][12] = {"cmap", "cfg", "cpg", "quorum", "", "votequorum"};
 
-	for (uint32_t i = 0; i < TAPPED_SERVICES && shared && shared->ipc_tap.is_used; i++)
+	for (uint32_t i = 0; i < TAPPED_SERVICES && shared; i++)
 		if (*name && text_equals(name, names[i]))
 			return i;
 	return TAPPED_SERVICES;
+}
+
+static uint32_t tapped_service(const char *name)
+{
+	return shared && shared->ipc_tap.is_used ? corosync_service(name) : TAPPED_SERVICES;
 }
 
 static struct tapped_handle *find_handle(const void *handle)
@@ -278,12 +285,21 @@ static int32_t on_client_closed(void *handle)
 	return daemon_handlers[WRAPPED(qb_ipcs_service_id_get)(handle)].closed(handle);
 }
 
+static int32_t on_client_request(void *handle, void *request, size_t size)
+{
+	spin_count_request();
+	return daemon_handlers[WRAPPED(qb_ipcs_service_id_get)(handle)].process(handle, request, size);
+}
+
 WRAPPER void *qb_ipcs_create(const char *name, uint32_t id, int type, struct server_handlers *handlers)
 {
 	struct server_handlers wrapped = *handlers;
 
-	if (id < TAPPED_SERVICES && id == tapped_service(name) && handlers->accept && handlers->closed) {
+	if (id < TAPPED_SERVICES && id == corosync_service(name) && handlers->process) {
 		daemon_handlers[id] = *handlers;
+		wrapped.process = on_client_request;
+	}
+	if (wrapped.process == on_client_request && shared->ipc_tap.is_used && handlers->accept && handlers->closed) {
 		wrapped.accept = on_client_accepted;
 		wrapped.closed = on_client_closed;
 	}

@@ -96,6 +96,7 @@ struct shared_thread {
 	uint32_t kind;                         /* enum wait_kind */
 	uint64_t until_ns;                     /* in virtual time; the other times here are node times */
 	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */
+	uint64_t spin_served_ns;               /* the part of that spin in which it was serving requests */
 	uint32_t spin;                         /* enum spin_kind */
 	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
 	uint32_t must_recheck;                 /* woken individually */

@@ -23,6 +23,8 @@ bool spin_count_poll(long result, bool may_block);
 void spin_count_hangups(const struct pollfd *fds, long count);
 /* What ends a wait of this kind also ends the delay. */
 void spin_delay_poll(long result, enum wait_kind kind);
+/* When corosync reads a request of a client. Serving those is no spin, however closely they follow each other. */
+void spin_count_request(void);
 /* sched_yield(2) */
 void spin_yield(void);
 /* After a slow flush. The other threads of the program may have looped for it, so their loops count from now on. */
