@@ -197,6 +197,12 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 	return obstacle;
 }
 
+/* All scenarios that --only names are left out for a daemon that keeps nothing. The reboot then stands for them. */
+static bool reboot_replaces_selection(const struct client_probe *probe)
+{
+	return !probe->survey.cluster.keeps && probe_selects_only_outages(probe->selection.only);
+}
+
 static struct probe_obstacle survey_rest(struct client_probe *probe, const struct run_options *options)
 {
 	/* A tool knows no other moment than its start. */
@@ -219,8 +225,7 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 	if (probe->client.is_durable && !probe->client.has_disks)
 		return (struct probe_obstacle){text_copy("--durable would check nothing: " NO_DISKS_TEXT), NULL};
 	survey_cluster(probe, CLUSTER_AS_GIVEN, options);
-	probe->survey.cluster.tries_only_reboot =
-		!survey->cluster.keeps && probe_selects_only_outages(probe->selection.only);
+	probe->survey.cluster.needs_reboot |= reboot_replaces_selection(probe);
 	if (probe->client.has_default_cluster)
 		survey_cluster(probe, CLUSTER_OF_FIVE, options);
 	if (survey->cluster.obstacle && probed_client_has_commands(&probe->client))
@@ -333,7 +338,7 @@ static bool is_selected(const struct client_probe *probe, const struct client_sc
 	if (!broken && probe->survey.cluster.casts->fails_without_fault &&
 	    probe_selects_cluster(&probe->client, probe->selection.only))
 		broken = PROBE_CLUSTER_START;
-	if (probe->survey.cluster.tries_only_reboot && scenario->flags & IS_REBOOT)
+	if (scenario->flags & IS_REBOOT && reboot_replaces_selection(probe))
 		return true;
 	return probe_selects(probe->selection.only, name) || (broken && strcmp(name, broken) == 0);
 }

@@ -322,7 +322,7 @@ static bool is_left_out(const struct client_writer *writer, const struct situati
 {
 	const struct cluster_survey *survey = &writer->survey->cluster;
 
-	if ((survey->tries_only_reboot || survey->fails_at_reboot) && situation->flags & IS_REBOOT)
+	if (survey->needs_reboot && situation->flags & IS_REBOOT)
 		return false;
 	return (situation->flags & FAILS_MULTICASTS && !survey->has_multicast) ||
 	       (situation->flags & TESTS_DISKS && !writer->client->has_disks) ||

@@ -37,8 +37,7 @@ struct cluster_survey {
 	uint64_t digest;    /* of the states in the first run of CLUSTER_VARIES_WORDS */
 	bool has_digest;
 	bool has_rebooted;
-	bool fails_at_reboot;   /* otherwise than by forgetting its words */
-	bool tries_only_reboot; /* that scenario stands for the selected ones, all of which are left out */
+	bool needs_reboot; /* the scenario with IS_REBOOT runs even if the daemon keeps nothing */
 	bool has_run;
 	bool has_holder;
 	bool has_multicast;

@@ -171,12 +171,21 @@ static bool awaits_snapshot(const struct request_evidence *evidence, struct clus
 	return false;
 }
 
+static bool fails_beyond_forgetting(const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *verdict = &result->verdicts[i];
+
+		if ((verdict_fails(verdict) || verdict->warning) && verdict->rule != RULE_LOST_WRITE)
+			return true;
+	}
+	return false;
+}
+
 bool request_survey_conclude_reboot(const struct run_result *result, struct cluster_survey *survey)
 {
 	survey->has_rebooted = true;
-	for (const struct verdict *each = result->verdicts; each && each < result->verdicts + result->verdict_count;
-	     each++)
-		survey->fails_at_reboot |= (verdict_fails(each) || each->warning) && each->rule != RULE_LOST_WRITE;
+	survey->needs_reboot |= fails_beyond_forgetting(result);
 	survey->shown_words = result->clients.requests.shown_words;
 	if (result->not_executed || result->interrupted)
 		survey->obstacle = text_copy(result->stuck);

@@ -11,6 +11,7 @@
 #include "sim/base/whole_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/probe/client_scenarios.h"
 
 #define BASELINE_BYTES_MAX (1u << 20)
 
@@ -27,6 +28,7 @@ int baseline_option_read(struct baseline_option *option)
 	if (!*path || strcmp(output_path(path), "-") == 0)
 		return usage_error("--baseline expects a file, not '%s'", path);
 	option->stored.accepts_all = option->updates;
+	option->stored.cuts_all_power = probe_selects_only_outages; /* a name is a pattern for itself */
 	if (access(path, F_OK) != 0 && errno == ENOENT)
 		return option->updates
 			       ? 0

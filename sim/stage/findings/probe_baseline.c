@@ -125,8 +125,7 @@ bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *
 	for (const struct baseline_entry *each = baseline->entries;
 	     each && each < baseline->entries + baseline->count; each++)
 		if (strcmp(each->scenario, BASELINE_FACT) == 0 && strcmp(each->key, "keeps") == 0 &&
-		    strcmp(each->id, keeps_name(KEEPS_NOTHING)) == 0 &&
-		    fnmatch("probe-cluster-power-*", scenario, 0) == 0)
+		    strcmp(each->id, keeps_name(KEEPS_NOTHING)) == 0 && baseline->cuts_all_power(scenario))
 			return false;
 	return !baseline_lists(baseline, scenario, NULL);
 }

@@ -30,6 +30,8 @@ struct probe_baseline { /* all zero: empty */
 	uint32_t count;
 	char *first_comments, *last_comments; /* around all entries; or NULL */
 	bool accepts_all;                     /* during --update, which also resolves merge conflicts */
+	/* From probe's table of situations. Must be set before any question about a scenario that is not listed. */
+	bool (*cuts_all_power)(const char *scenario);
 };
 
 /* Changes `text`, which ends with a NUL after `size`. Returns NULL, or what is wrong in line `*number`. */
