@@ -9,6 +9,7 @@
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/corosync/ipc_names.h"
 #include "sim/programs/corosync/daemon_packets.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/corosync/ipc.h"
@@ -63,6 +64,8 @@ static bool open_simulated(struct backend *backend, char *why, size_t why_size)
 {
 	(void)why, (void)why_size;
 	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
+	if (!nodes_isolation_warning()) /* in the host's /dev/shm, the names must differ between runs */
+		ipc_names_install(backend->plan.seed);
 	if (backend->ipc && backend->engine->intercepts_calls)
 		turns_attach_corosync(backend->engine, serve_within_turn, backend);
 	backend_open_confs(backend);

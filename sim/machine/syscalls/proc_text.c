@@ -277,6 +277,7 @@ static bool put_fixed_status(struct proc_text *text, const char *line)
 		"RssAnon:\t    " RESIDENT_KB " kB",
 		"RssFile:\t       0 kB",
 		"RssShmem:\t       0 kB",
+		"VmStk:\t     132 kB",
 		"VmPTE:\t      64 kB",
 		"VmSwap:\t       0 kB",
 		"SigQ:\t0/15000",

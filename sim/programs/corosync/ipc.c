@@ -20,6 +20,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/syscalls/common/lazy_zero.h"
+#include "sim/programs/corosync/ipc_names.h"
 #include "sim/programs/corosync/ipc_peer.h"
 #include "sim/programs/corosync/ipc_wakeups.h"
 #include "sim/world/services/cpg_memory.h"
@@ -83,6 +84,7 @@ struct ipc_connection { /* its index in ipc.connections is its number */
 	enum ipc_phase phase;
 	uint32_t node;
 	pid_t process; /* the client, in votesim's pid namespace */
+	uint32_t pid_on_node;
 	enum corosync_service service;
 	int refusal; /* errno from OUT_ACCEPT; 0: accepted */
 	bool held;   /* its requests are not being read */
@@ -516,6 +518,7 @@ static void finish_handshake(struct ipc *ipc, struct ipc_connection *connection,
 {
 	const int fd = handshake_watch(ipc, connection)->fd;
 
+	ipc_names_set_client(connection->pid_on_node, number_of(connection));
 	dispatch(ipc, watch_of(ipc, fd), events);
 	if (connection->phase == PHASE_OPEN)
 		ALWAYS_GETS(dup3(ipc->stub.libqb_end, fd, O_CLOEXEC) == fd);
@@ -539,6 +542,7 @@ static void begin_handshake(struct ipc *ipc, struct watch *watch)
 	}
 	update_epoll(ipc, watch, EPOLL_CTL_MOD);
 	peer = ipc_identify_peer(watch->fd, &connection->process);
+	connection->pid_on_node = peer.pid;
 	queue_input(ipc, IN_CONNECT, connection, &peer, sizeof peer);
 }
 

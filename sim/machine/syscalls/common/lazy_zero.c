@@ -106,31 +106,18 @@ static int lazy_fallocate(void)
 	return 0;
 }
 
-static uintptr_t replacement_for(const char *name, bool is_knet)
+static uintptr_t replacement_for(const char *name)
 {
 	if (text_has_prefix(name, "posix_fallocate"))
 		return (uintptr_t)lazy_fallocate;
 	if (text_equals(name, "memset"))
-		return (uintptr_t)(is_knet ? knet_memset : lazy_memset);
+		return (uintptr_t)lazy_memset;
 	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
 }
 
-/* The slot may be read-only by now, and its page may hold writable data otherwise, so it stays writable. */
-static void redirect_calls(const struct link_map *object, bool is_knet)
+static uintptr_t replacement_in_knet(const char *name)
 {
-	const Elf64_Rela *relocations = dynamic_address(object, DT_JMPREL);
-	const Elf64_Sym *symbols = dynamic_address(object, DT_SYMTAB);
-	const char *names = dynamic_address(object, DT_STRTAB);
-
-	for (size_t i = 0; i < dynamic_value(object, DT_PLTRELSZ) / sizeof *relocations; i++) {
-		uintptr_t slot = object->l_addr + (uintptr_t)relocations[i].r_offset;
-		uintptr_t function =
-			replacement_for(names + symbols[ELF64_R_SYM(relocations[i].r_info)].st_name, is_knet);
-
-		if (function && ELF64_R_TYPE(relocations[i].r_info) == R_X86_64_JUMP_SLOT &&
-		    K(mprotect, slot & -PAGE_BYTES, PAGE_BYTES, PROT_READ | PROT_WRITE) == 0)
-			*(uintptr_t *)slot = function;
-	}
+	return text_equals(name, "memset") ? (uintptr_t)knet_memset : replacement_for(name);
 }
 
 void lazy_zero_install(void)
@@ -141,8 +128,8 @@ void lazy_zero_install(void)
 		bool is_knet = object_has_name(object, "libknet.so");
 
 		if (is_knet || object_has_name(object, "libqb.so"))
-			redirect_calls(object, is_knet);
+			redirect_imports(object, is_knet ? replacement_in_knet : replacement_for, PAGE_BYTES);
 		if (is_knet) /* then the executable is corosync */
-			redirect_calls(first_object(), false);
+			redirect_imports(first_object(), replacement_for, PAGE_BYTES);
 	}
 }
