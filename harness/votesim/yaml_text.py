@@ -47,6 +47,8 @@ def flow(value: object) -> str:
         return "{" + ", ".join(f"{flow(key)}: {flow(item)}" for key, item in value.items()) + "}"
     if isinstance(value, datetime.timedelta):
         return flow(value.total_seconds()) + "s"
+    if isinstance(value, datetime.date):
+        return _string(value.isoformat())
     if isinstance(value, os.PathLike):
         return _string(os.fsdecode(value))
     if isinstance(value, Set):  # the order of a set of strings differs from process to process

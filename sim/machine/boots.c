@@ -36,7 +36,7 @@ void boots_init(struct shared *shared)
 		const uint64_t offset_ns = (first + node * stride) % CLOCK_SPREAD_MICROSECONDS * 1000 +
 					   draw(shared, node, DRAW_CLOCK) % 1000;
 
-		shared->boots[node].realtime_ns = (int64_t)(VIRTUAL_EPOCH_NS + offset_ns);
+		shared->boots[node].realtime_ns = (int64_t)(shared->epoch_ns + offset_ns);
 		begin_boot(shared, node, VIRTUAL_UPTIME_NS);
 	}
 }

@@ -24,6 +24,7 @@ struct engine_plan {
 	enum time_mode time;
 	uint32_t speed;              /* for TIME_MODE_PACED */
 	uint64_t seed;               /* of the programs' random numbers */
+	uint64_t epoch_ns;           /* the time of day at virtual time 0 */
 	bool has_foreground_program; /* in votesim's process group, so it gets the terminal's signals */
 	/* Which of n > 1 runnable threads gets the turn; 0 is the next in round-robin order. */
 	uint32_t (*choose_thread)(void *ctx, uint32_t n);

@@ -469,6 +469,7 @@ struct engine *preload_engine_open(const struct engine_plan *plan)
 	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, preload_library_end, 0755))
 		return NULL;
 	page->seed = plan->seed;
+	page->epoch_ns = plan->epoch_ns;
 	if (clock_runs) /* never faster than real time, or programs would seem slow; pace() adds the rest */
 		page->speed = plan->time == TIME_MODE_PACED && plan->speed < ENGINE_SPEED_ONE ? plan->speed
 											      : ENGINE_SPEED_ONE;

@@ -926,6 +926,7 @@ struct engine *turns_open(const struct engine_plan *plan)
 	clock_gettime(CLOCK_REALTIME, &now);
 	shared->real_start_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* file timestamps use a coarse clock */
 	shared->seed = plan->seed;
+	shared->epoch_ns = plan->epoch_ns;
 	boots_init(shared);
 	shared->is_unisolated = *nodes_socket_prefix() != '\0';
 	shared->has_masked_proc = nodes_proc_warning() != NULL;

@@ -4,6 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/probe/client_survey.h"
+#include "sim/report/words/date_hint.h"
 
 #define QUOTED_LINES 5u /* at each end: a stack trace has its cause at one of them */
 #define QUOTED_BYTES 300u
@@ -122,6 +123,8 @@ static char *list_details(const struct survey_symptoms *symptoms, const struct r
 	const uint32_t count = symptoms->line_count;
 	struct text_stream text;
 	FILE *to = text_open(&text);
+	char hint[DATE_HINT_SIZE];
+	bool may_be_date = false;
 
 	for (uint32_t i = 0; i < count; i++) {
 		if (i == QUOTED_LINES && count > 2 * QUOTED_LINES + 1 && !is_verbose) {
@@ -130,7 +133,10 @@ static char *list_details(const struct survey_symptoms *symptoms, const struct r
 		}
 		print_detail(to, i ? "        |" : "output  |", symptoms->lines[i],
 			     is_verbose ? SIZE_MAX : QUOTED_BYTES);
+		may_be_date |= mentions_validity(symptoms->lines[i]);
 	}
+	if (may_be_date)
+		print_detail(to, "fix", date_hint(result->scenario, hint), SIZE_MAX);
 	if (!count)
 		print_detail(to, "output", "it printed nothing", SIZE_MAX);
 	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)

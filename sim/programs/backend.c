@@ -379,6 +379,7 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 	const struct engine_plan plan = {.time = backend->plan.time,
 					 .speed = backend->plan.speed,
 					 .seed = backend->plan.seed,
+					 .epoch_ns = scenario_epoch_ns(backend->scenario),
 					 .has_foreground_program =
 						 backend->plan.foreground_program != BACKEND_NO_PROGRAM,
 					 .choose_thread = choose_thread,

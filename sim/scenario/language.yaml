@@ -62,6 +62,9 @@ types:
   size:
     description: A whole number of mebibytes or gibibytes, such as 512M or 2G.
     json: {type: string, pattern: '^[0-9]+[MG]$|${}'}
+  date:
+    description: A year, month and day, such as 2027-06-01.
+    json: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$|${}'}
   drift:
     label: signed percentage
     description: A percentage from -90% to 100%.
@@ -551,6 +554,12 @@ mappings:
         description: The limit on each virtual node's programs and files together, from 16M to 1024G.
         examples: [512M]
         default: 4G
+      date:
+        value: date
+        read: other
+        description: The date on which the clocks of the virtual nodes start, at midnight UTC. The years are 1980 to 2199.
+        examples: ["2027-06-01"]
+        default: "2030-01-01"
       stored_expected_votes:
         value: "{node: 1..4294967295}"
         description: "By node: the value that `expected_votes_tracking` finds on disk at the first start, as if the cluster had run before."

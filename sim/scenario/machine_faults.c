@@ -1,6 +1,10 @@
 #include "sim/scenario/machine_faults.h"
 
+#include <stdio.h>
+
 #include "sim/scenario/scenario.h"
+
+#define DEFAULT_DATE 20300101u
 
 const char *const unsynced_names[UNSYNCED_COUNT] = {
 	[UNSYNCED_KEPT] = "kept", [UNSYNCED_SOME] = "some", [UNSYNCED_LOST] = "lost"};
@@ -71,6 +75,38 @@ void scenario_assume_writeback(struct scenario *scenario)
 uint64_t scenario_memory_bytes(const struct scenario *scenario)
 {
 	return scenario->memory_bytes ? scenario->memory_bytes : MEMORY_DEFAULT_BYTES;
+}
+
+static uint32_t start_date(const struct scenario *scenario)
+{
+	return scenario->date ? scenario->date : DEFAULT_DATE;
+}
+
+const char *scenario_date_text(const struct scenario *scenario, char text[DATE_TEXT_SIZE])
+{
+	const uint32_t date = start_date(scenario);
+
+	(void)snprintf(text, DATE_TEXT_SIZE, "%04u-%02u-%02u", date / 10000, date / 100 % 100, date % 100);
+	return text;
+}
+
+uint32_t days_in_month(uint32_t year, uint32_t month)
+{
+	static const uint8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+	const bool is_leap_year = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+
+	return month < 1 || month > 12 ? 0 : days[month - 1] + (uint32_t)(month == 2 && is_leap_year);
+}
+
+/* timegm() would end in 2038 where time_t has 32 bits. */
+uint64_t scenario_epoch_ns(const struct scenario *scenario)
+{
+	const uint32_t date = start_date(scenario), months = date / 10000 * 12 + date / 100 % 100 - 1;
+	uint64_t days = date % 100 - 1;
+
+	for (uint32_t month = 1970 * 12; month < months; month++)
+		days += days_in_month(month / 12, month % 12 + 1);
+	return days * 86400 * 1000 * SCENARIO_MS;
 }
 
 bool scenario_preempts(const struct scenario *scenario)

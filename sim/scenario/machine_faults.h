@@ -72,6 +72,9 @@ enum preemption {
 	PREEMPT_BY_OPTION, /* --preempt */
 };
 
+#define DATE_TEXT_SIZE 16
+#define EQUAL_PIDS_TAG "equal-pids" /* all nodes count their pids from 1, as containers do */
+
 struct scenario;
 struct step;
 
@@ -93,6 +96,11 @@ uint64_t scenario_writeback_ns(const struct scenario *scenario);
 /* For a search without programs: gives a scenario that can lose unsynced changes the writeback of Linux. */
 void scenario_assume_writeback(struct scenario *scenario);
 uint64_t scenario_memory_bytes(const struct scenario *scenario);
+/* The date on which the nodes start, as YYYY-MM-DD. Returns `text`. */
+const char *scenario_date_text(const struct scenario *scenario, char text[DATE_TEXT_SIZE]);
+/* Midnight UTC of that date, since 1970. */
+uint64_t scenario_epoch_ns(const struct scenario *scenario);
+uint32_t days_in_month(uint32_t year, uint32_t month);
 bool scenario_preempts(const struct scenario *scenario);
 /* The bounds of the virtual time in which a node counts this duration, with any drift of the scenario or none. */
 uint64_t shortest_with_drift(const struct scenario *scenario, uint64_t duration);

@@ -733,6 +733,7 @@ struct scenario {
 	enum unsynced unsynced;   /* of each power loss */
 	uint64_t writeback_ns;    /* 0: not given; or WRITEBACK_NEVER */
 	uint64_t memory_bytes;    /* of each virtual node; 0: not given */
+	uint32_t date;            /* on which the virtual nodes start, as in 20270601; 0: not given */
 	enum preemption preemption;
 	const struct uidgid *uidgid; /* uidgid_key.h; NULL: not given */
 	bool has_clean_environment;  /* programs do not inherit votesim's */

@@ -73,7 +73,7 @@ TYPE_NAMES = {"number64": "64-bit number", "id": "node", "nodeid": "node or id",
 TOLD = {**{name: "[property](#properties)" for name in PROPERTIES.values()},
         "nodelist": "number, or list of [nodes](#node-entry)", "groups": "list of lists of machines", "callback": "[callbacks](#callbacks)",
         "step": "[steps](#steps)", "title": "text", "seed": "number, or text", "command": "text, or list", "faultError": "[error](#values)",
-        "size": "size", "exitStatus": "status", "ring": "`{nodeid: ID, seq: N}`, or `[ID, N]`"}
+        "size": "size", "date": "date", "exitStatus": "status", "ring": "`{nodeid: ID, seq: N}`, or `[ID, N]`"}
 
 
 class Reference:

@@ -163,7 +163,7 @@ static bool populate_dev(const char *root)
 
 /* ---- set-up ---- */
 
-bool kernel_files_prepare(const char *directory, bool has_terminal, uint64_t memory_bytes)
+bool kernel_files_prepare(const char *directory, bool has_terminal, const struct scenario *scenario)
 {
 	char path[KERNEL_PATH_MAX];
 
@@ -177,7 +177,7 @@ bool kernel_files_prepare(const char *directory, bool has_terminal, uint64_t mem
 		kernel.terminals[0] = '\0';
 	(void)snprintf(path, sizeof path, "%s/proc", directory);
 	return find_settings("/proc") && (find_settings("/proc/sys") || errno == ENOENT) &&
-	       proc_files_prepare(path, memory_bytes) && host_mount_bind(path, path, path);
+	       proc_files_prepare(path, scenario) && host_mount_bind(path, path, path);
 }
 
 bool kernel_files_mount(const char *root)

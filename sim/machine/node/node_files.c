@@ -89,7 +89,7 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	if (!tree_prepare(has_all_ids, SHADOW))
 		return fail_with_errno(why, why_size, SHADOW);
-	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed, scenario_memory_bytes(files.scenario)))
+	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed, files.scenario))
 		return fail_with_errno(why, why_size, "/proc");
 	files.root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	files.cwd = open(".", O_PATH | O_DIRECTORY | O_CLOEXEC);

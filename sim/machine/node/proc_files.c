@@ -18,7 +18,7 @@
 #define UPTIME "uptime"
 
 static char directory[TREE_PATH_MAX];
-static uint64_t total_bytes;
+static uint64_t total_bytes, epoch_ns;
 static int uptime_fd = -1;
 static uint64_t shown; /* hundredths of a second */
 
@@ -42,7 +42,7 @@ static void print_stat(FILE *to)
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
 		fprintf(to, "%-4s 0 0 0 %llu 0 0 0 0 0 0\n", names[i], VIRTUAL_UPTIME_NS / HUNDREDTH_NS);
 	fprintf(to, "intr 0\nctxt 0\nbtime %llu\nprocesses 1\nprocs_running 1\nprocs_blocked 0\nsoftirq 0\n",
-		(VIRTUAL_EPOCH_NS - VIRTUAL_UPTIME_NS) / 1000000000u);
+		(epoch_ns - VIRTUAL_UPTIME_NS) / 1000000000u);
 }
 
 /* Copies the host's first CPU, whose features programs can detect anyway, without its current frequency. */
@@ -108,11 +108,12 @@ static const struct {
 };
 #define FILE_COUNT (sizeof files / sizeof *files)
 
-bool proc_files_prepare(const char *new_directory, uint64_t memory_bytes)
+bool proc_files_prepare(const char *new_directory, const struct scenario *scenario)
 {
 	char path[TREE_PATH_MAX + 16];
 
-	total_bytes = memory_bytes;
+	total_bytes = scenario_memory_bytes(scenario);
+	epoch_ns = scenario_epoch_ns(scenario);
 	snprintf(directory, sizeof directory, "%s", new_directory);
 	snprintf(path, sizeof path, "%s/" UPTIME, directory);
 	if (mkdir(directory, 0755) != 0)

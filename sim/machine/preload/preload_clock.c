@@ -11,7 +11,7 @@
 
 #include "sim/machine/preload/preload_spin.h"
 
-static uint64_t epoch_ns = VIRTUAL_EPOCH_NS;
+static uint64_t epoch_ns;
 static bool has_faketime; /* then REAL(clock_gettime) is its function */
 
 void read_host_clock(clockid_t clock, struct timespec *time)
@@ -23,7 +23,7 @@ void read_host_clock(clockid_t clock, struct timespec *time)
 }
 
 /* This library hides libfaketime's functions, which read the host's clock. Whole seconds are the same in every run. */
-void adopt_faked_time(void)
+static void adopt_faked_time(void)
 {
 	const char *preloaded = getenv("LD_PRELOAD"), *setting = getenv("FAKETIME");
 	struct timespec faked, host;
@@ -37,6 +37,12 @@ void adopt_faked_time(void)
 			   SECOND_NS;
 	else
 		epoch_ns = (uint64_t)faked.tv_sec * SECOND_NS - virtual_now_ns();
+}
+
+void clock_adopt_epoch(void)
+{
+	epoch_ns = page->epoch_ns;
+	adopt_faked_time();
 }
 
 static uint64_t read_clock(void)

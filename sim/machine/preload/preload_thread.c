@@ -407,7 +407,7 @@ __attribute__((constructor)) static void init_process(void)
 
 		if (program)
 			my_program = (uint32_t)strtoul(program, NULL, 10);
-		adopt_faked_time();
+		clock_adopt_epoch();
 		drop_timers();
 		install_timeout_handler();
 		line_buffer_stdout();

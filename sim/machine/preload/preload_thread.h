@@ -42,8 +42,8 @@ struct shared_client *my_client(void);
 /* Waits until votesim has read the stack of this thread, which is about to be killed by that signal. */
 void offer_stack(int number);
 
-/* preload_clock.c. At program start: moves the time of day to that of libfaketime, if that is loaded. */
-void adopt_faked_time(void);
+/* preload_clock.c. At program start: sets the time of day to the nodes' date, or to that of libfaketime. */
+void clock_adopt_epoch(void);
 void read_host_clock(clockid_t clock, struct timespec *time);
 
 uint64_t virtual_now_ns(void);

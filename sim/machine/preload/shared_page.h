@@ -33,8 +33,7 @@
 #define PRELOAD_NEVER UINT64_MAX
 #define PRELOAD_SPEED_ONE 1000u
 
-/* Virtual time starts on 2030-01-01, an hour after the nodes booted. */
-#define VIRTUAL_EPOCH_NS (1893456000ull * 1000000000ull)
+/* Virtual time starts an hour after the nodes booted. */
 #define VIRTUAL_UPTIME_NS (3600ull * 1000000000ull)
 /* The same on every node, whatever the host has. */
 #define NODE_CPU_COUNT 2u
@@ -88,6 +87,7 @@ struct preload_page {
 	uint64_t now_ns;          /* virtual time at the real time since_ns */
 	uint64_t since_ns;
 	uint64_t seed;
+	uint64_t epoch_ns;                 /* the time of day at virtual time 0 */
 	uint32_t has_turns;                /* only one thread runs at a time */
 	uint32_t has_pipes;                /* votesim cannot write to programs' eventfds */
 	_Atomic uint32_t turn;             /* the slot that has the turn */

@@ -9,11 +9,11 @@
 #include <linux/stat.h>
 #include <sys/sysmacros.h>
 
-#include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/turn.h"
 
 #define MAX_PROBES 16
+#define HOST_SKEW_NS (60 * SECOND_NS) /* a file server has its own clock, and that of the host may be set back */
 
 struct kernel_stat { /* x86-64's */
 	uint64_t device, inode, links;
@@ -52,7 +52,7 @@ uint64_t file_change_ns(uint64_t device, uint64_t inode)
 {
 	const struct shared_file *file = find_file(device, inode, false);
 
-	return file ? file->changed_ns : VIRTUAL_EPOCH_NS;
+	return file ? file->changed_ns : shared->epoch_ns;
 }
 
 static void record_change(long dirfd, const char *path)
@@ -78,17 +78,27 @@ void path_changed(long dirfd, const char *path)
 	record_change(dirfd, parent);
 }
 
+/* A program can also store a virtual time explicitly, and the nodes' date can lie before or after the host's. */
+static bool is_host_time_of_run(uint64_t ns)
+{
+	struct __kernel_timespec host = {0};
+
+	if (ns < shared->real_start_ns)
+		return false;
+	K(clock_gettime, CLOCK_REALTIME, &host);
+	return ns <= timespec_to_ns(&host) + HOST_SKEW_NS;
+}
+
 /* Replaces timestamps that the host's clock set during the run. */
 static void virtualize_times(uint64_t device, uint64_t inode, struct __kernel_timespec *const times[3])
 {
-	struct __kernel_timespec virtual_time = timespec_from_ns(VIRTUAL_EPOCH_NS);
+	struct __kernel_timespec virtual_time = timespec_from_ns(shared->epoch_ns);
 	bool is_known = false;
 
 	for (int i = 0; i < 3; i++) {
-		uint64_t ns = timespec_to_ns(times[i]);
 		const struct shared_file *file;
 
-		if (ns < shared->real_start_ns || ns >= VIRTUAL_EPOCH_NS)
+		if (!is_host_time_of_run(timespec_to_ns(times[i])))
 			continue;
 		if (!is_known && (file = find_file(device, inode, false)))
 			virtual_time = timespec_from_ns(file->changed_ns);

@@ -220,6 +220,7 @@ struct shared {
 	struct shared_handoff handoff;
 	struct shared_preemption preemption;
 	uint64_t seed;
+	uint64_t epoch_ns;        /* the time of day at virtual time 0 */
 	uint64_t real_start_ns;   /* files with later timestamps were changed during the run */
 	uint32_t slots_used;      /* slots from this index on were never used */
 	uint32_t uses_seccomp;    /* instead of syscall user dispatch */

@@ -22,6 +22,7 @@
 #include "sim/report/words/instance_table.h"
 #include "sim/report/words/program_events.h"
 #include "sim/report/words/repeated_failures.h"
+#include "sim/report/words/date_hint.h"
 #include "sim/report/words/sender_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/word_history.h"
@@ -454,30 +455,48 @@ const char *failure_fix(const struct run_result *result, const struct verdict *v
 		       : "";
 }
 
+/* `events` are those that the failure quotes. The caller frees the text. */
+static char *fix_with_date(const struct run_result *result, const struct verdict *verdict, const char *events)
+{
+	const char *fix = failure_fix(result, verdict);
+	char hint[DATE_HINT_SIZE];
+
+	if (!scenario_has_user_programs(result->scenario) ||
+	    !(mentions_validity(verdict->came) || mentions_validity(events)))
+		return text_copy(fix);
+	return text_format("%s%s%s", fix, *fix ? "\n" : "", date_hint(result->scenario, hint));
+}
+
+static struct failure_detail quoted_detail(const struct quotation *quotation, const struct verdict *verdict)
+{
+	if (verdict->programs[0] && verdict_follows_word(quotation->result, verdict))
+		return (struct failure_detail){"events", word_history(quotation->result, verdict, quotation->end)};
+	if (verdict->programs[0] && rule_compares_instances(verdict->rule))
+		return (struct failure_detail){"instances",
+					       instance_table(quotation->result, verdict, quotation->end)};
+	return (struct failure_detail){"events", events_text(quotation)};
+}
+
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce)
 {
+	const struct quotation quotation =
+		verdict->programs[0] ? quotation_of(result, verdict) : (struct quotation){.result = result};
+	const struct failure_detail quoted = quoted_detail(&quotation, verdict);
 	struct failure_details details = {0};
 
 	add_detail(&details, "power", text_copy(verdict->power));
 	if (verdict->faults_from_plus_one && !*verdict->power) /* that has the faults that matter */
 		add_detail(&details, "faults", faults_before_verdict(result->scenario, verdict));
-	add_detail(&details, "fix", text_copy(failure_fix(result, verdict)));
+	add_detail(&details, "fix", fix_with_date(result, verdict, quoted.text));
 	if (*verdict->id || verdict->warning)
 		add_detail(&details, "then", consequences_text(result, verdict));
 	add_detail(&details, "also",
 		   verdict->other_runs ? text_format("in %u more scenario%s", verdict->other_runs,
 						     verdict->other_runs == 1 ? "" : "s")
 				       : failure_repeats_text(result, verdict));
+	add_detail(&details, quoted.label, quoted.text);
 	if (verdict->programs[0]) {
-		const struct quotation quotation = quotation_of(result, verdict);
-
-		if (verdict_follows_word(result, verdict))
-			add_detail(&details, "events", word_history(result, verdict, quotation.end));
-		else if (rule_compares_instances(verdict->rule))
-			add_detail(&details, "instances", instance_table(result, verdict, quotation.end));
-		else
-			add_detail(&details, "events", events_text(&quotation));
 		add_stack(&details, &quotation, verdict);
 		if (result->inputs.count) /* a recording starts no program */
 			add_detail(&details, "debug", debug_command(&quotation, verdict, reproduce));

@@ -1,5 +1,6 @@
 #include "sim/scenario/read/keys/machine_keys.h"
 
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -13,6 +14,9 @@
 #define GIBIBYTE (1ull << 30)
 #define MEMORY_MIN_BYTES (16 * MEBIBYTE)
 #define MEMORY_MAX_BYTES (1024 * GIBIBYTE)
+/* These leave room for jumps of a clock, which counts nanoseconds since 1970 in 63 bits. */
+#define YEAR_MIN 1980u
+#define YEAR_MAX 2199u
 
 /* ---- parsing ---- */
 
@@ -64,13 +68,30 @@ static uint64_t read_memory(struct reader *reader, const struct tree *tree)
 	return count * unit_bytes;
 }
 
+static uint32_t read_date(struct reader *reader, const struct tree *tree)
+{
+	const char *text = tree->kind == TREE_SCALAR ? tree->text : "";
+	uint32_t year = 0, month = 0, day = 0;
+
+	if (fnmatch("[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]", text, 0) == 0) {
+		year = (uint32_t)strtoul(text, NULL, 10);
+		month = (uint32_t)strtoul(text + strlen("YYYY-"), NULL, 10);
+		day = (uint32_t)strtoul(text + strlen("YYYY-MM-"), NULL, 10);
+	}
+	if (year < YEAR_MIN || year > YEAR_MAX || day < 1 || day > days_in_month(year, month))
+		expected(reader, tree, "date", "a date such as 2027-06-01, in the years 1980 to 2199");
+	return year * 10000 + month * 100 + day;
+}
+
 void read_cluster_machines(struct reader *reader, const struct fields *fields)
 {
 	const struct field *writeback = field(fields, "writeback"), *memory = field(fields, "memory");
+	const struct field *date = field(fields, "date");
 
 	reader->scenario->unsynced = read_unsynced(reader, fields);
 	reader->scenario->writeback_ns = writeback ? read_writeback(reader, writeback->tree) : 0;
 	reader->scenario->memory_bytes = memory ? read_memory(reader, memory->tree) : 0;
+	reader->scenario->date = date ? read_date(reader, date->tree) : 0;
 }
 
 void read_disk(struct reader *reader, const struct tree *value, struct step *step)
@@ -258,7 +279,7 @@ const char *memory_text(uint64_t bytes, char text[MEMORY_TEXT_SIZE])
 
 void write_cluster_machines(const struct scenario *scenario, FILE *to)
 {
-	char writeback[DURATION_TEXT] = "never", memory[MEMORY_TEXT_SIZE];
+	char writeback[DURATION_TEXT] = "never", memory[MEMORY_TEXT_SIZE], date[DATE_TEXT_SIZE];
 
 	if (scenario->unsynced)
 		(void)fprintf(to, "  unsynced: %s\n", unsynced_names[scenario->unsynced]);
@@ -268,6 +289,8 @@ void write_cluster_machines(const struct scenario *scenario, FILE *to)
 		(void)fprintf(to, "  writeback: %s\n", writeback);
 	if (scenario->memory_bytes)
 		(void)fprintf(to, "  memory: %s\n", memory_text(scenario->memory_bytes, memory));
+	if (scenario->date)
+		(void)fprintf(to, "  date: %s\n", scenario_date_text(scenario, date));
 }
 
 void write_machine_settings(const struct scenario *scenario, FILE *to)
@@ -280,12 +303,16 @@ void write_machine_settings(const struct scenario *scenario, FILE *to)
 
 void dump_machine_settings(struct json *json, const struct scenario *scenario)
 {
+	char date[DATE_TEXT_SIZE];
+
 	if (scenario->unsynced)
 		json_text(json, "unsynced", unsynced_names[scenario->unsynced]);
 	if (scenario->writeback_ns)
 		json_number(json, "writeback_ns", scenario_writeback_ns(scenario));
 	if (scenario->memory_bytes)
 		json_number(json, "memory_bytes", scenario->memory_bytes);
+	if (scenario->date)
+		json_text(json, "date", scenario_date_text(scenario, date));
 	if (scenario->preemption)
 		json_bool(json, "preempt", scenario_preempts(scenario));
 	if (scenario->has_clean_environment)

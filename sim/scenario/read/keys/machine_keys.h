@@ -1,4 +1,4 @@
-/* Parses and writes the keys of machine_faults.h: `unsynced`, `writeback`, `memory`, and the steps `disk` and `clock`. */
+/* Parses and writes the keys of machine_faults.h: `unsynced`, `writeback`, `memory`, `date`, `disk` and `clock`. */
 #ifndef SIM_SCENARIO_MACHINE_KEYS_H
 #define SIM_SCENARIO_MACHINE_KEYS_H
 
@@ -14,7 +14,7 @@ struct tree;
 
 /* The key `unsynced` of a mapping that may have it. */
 enum unsynced read_unsynced(struct reader *reader, const struct fields *fields);
-/* `unsynced`, `writeback` and `memory` of `cluster`. */
+/* `unsynced`, `writeback`, `memory` and `date` of `cluster`. */
 void read_cluster_machines(struct reader *reader, const struct fields *fields);
 void read_disk(struct reader *reader, const struct tree *value, struct step *step);
 void read_clock(struct reader *reader, const struct tree *value, struct step *step);
