@@ -44,6 +44,11 @@
 
 #define PID_RANGES 8u
 #define PID_RANGE_SIZE 16u
+/* Primes. Each node gets its own first pid, far from its neighbours' and below the smallest usual pid_max. */
+#define NODE_PID_STRIDE 18541u
+#define NODE_PID_LIMIT 29989u
+#define NODE_PID_SMALL_STRIDE 7u
+#define LAST_PID_FILE "/proc/sys/kernel/ns_last_pid"
 #define UMASK 022
 #define NODE_NAMESPACES \
 	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* administered by root on a node */
@@ -314,24 +319,37 @@ static int exit_at_once(void *ctx)
 	return 0;
 }
 
-/* On a real machine, a daemon seldom gets the pid that its pid file has kept from before the crash. */
-static void skip_pids(uint32_t earlier_boots)
+static void skip_pids(uint32_t count)
 {
 	static _Alignas(16) char stack[16384];
 
-	for (uint32_t i = 0; i < earlier_boots % PID_RANGES * PID_RANGE_SIZE; i++)
+	for (uint32_t i = 0; i < count; i++)
 		waitpid(clone(exit_at_once, stack + sizeof stack, CLONE_VM | CLONE_VFORK | SIGCHLD, NULL), NULL, 0);
+}
+
+/*
+ * On real machines, a program seldom has the same pid on two nodes, or the one that its pid file has kept from before a
+ * crash. Containers mount /proc/sys read-only; each skipped pid then costs a process, so the nodes lie closer together.
+ */
+static void choose_first_pid(uint32_t node)
+{
+	const uint32_t place = scenario_has_tag(scenario, EQUAL_PIDS_TAG) ? 0 : node;
+	const uint32_t of_boot = file_journal ? (node_files_boots(node) - 1) % PID_RANGES * PID_RANGE_SIZE : 0;
+	char last_pid[16];
+
+	snprintf(last_pid, sizeof last_pid, "%u", 1 + place * NODE_PID_STRIDE % NODE_PID_LIMIT + of_boot);
+	if (!write_text(LAST_PID_FILE, last_pid))
+		skip_pids(place * NODE_PID_SMALL_STRIDE + of_boot);
 }
 
 static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 {
+	choose_first_pid(boot->node);
 	if (!node_files_mount(boot->node, why, why_size))
 		return false;
 	etc_files_create_daemon_paths(scenario);
 	if (boot->prepare && !boot->prepare(boot->ctx, boot->node, why, why_size))
 		return false;
-	if (file_journal)
-		skip_pids(node_files_boots(boot->node) - 1);
 	shared_tmp_hold();
 	if (setns(nodes_userns, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
 		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", boot->name);

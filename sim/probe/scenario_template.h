@@ -37,6 +37,7 @@ enum situation_flag {
 	SHOWS_ABSENT_NODE = 1 << 24,
 	HAS_NO_FAULT = 1 << 25, /* of the cluster scenarios */
 	IS_REBOOT = 1 << 26,    /* it stands for the others that cut all power, if those are left out */
+	HAS_EQUAL_PIDS = 1 << 27,
 };
 
 struct situation {

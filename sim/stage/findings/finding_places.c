@@ -34,6 +34,7 @@ static const struct {
 	{"quorum-device", "*-quorum-device"},
 	{"concurrent-requests", "probe-cluster-burst"},
 	{"power-cut", "probe-cluster-power-*"},
+	{"equal-pids", "*-equal-pids"},
 };
 #define SITUATION_COUNT ((uint32_t)(sizeof place_situations / sizeof *place_situations))
 
