@@ -302,14 +302,21 @@ int code_coverage_write_sources(const struct code_coverage *coverage)
 	return status;
 }
 
+int code_coverage_read(struct code_coverage *coverage)
+{
+	const int status = coverage->is_open && coverage->counters.module_count ? read_modules(coverage) : 0;
+
+	source_coverage_demangle(&coverage->sources);
+	return status;
+}
+
 int code_coverage_write(struct code_coverage *coverage)
 {
 	int status;
 
 	if (!coverage->is_open || !coverage->counters.module_count)
 		return code_coverage_require(coverage);
-	status = read_modules(coverage);
-	source_coverage_demangle(&coverage->sources);
+	status = code_coverage_read(coverage);
 	code_coverage_exclude(coverage);
 	source_coverage_warn_of_mixed_builds(stderr, &coverage->sources);
 	return code_coverage_write_sources(coverage) != 0 ? EXIT_USAGE : status;

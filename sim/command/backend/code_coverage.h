@@ -39,6 +39,8 @@ int code_coverage_refuse(const struct code_coverage *coverage);
 int code_coverage_require(const struct code_coverage *coverage);
 /* After the runs: writes the reports. */
 int code_coverage_write(struct code_coverage *coverage);
+/* Its first step: fills in `sources`. */
+int code_coverage_read(struct code_coverage *coverage);
 /* Its last two steps, for sources that were read from earlier reports. */
 void code_coverage_exclude(struct code_coverage *coverage);
 int code_coverage_write_sources(const struct code_coverage *coverage);

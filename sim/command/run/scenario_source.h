@@ -2,13 +2,11 @@
 #ifndef SIM_COMMAND_RUN_SCENARIO_SOURCE_H
 #define SIM_COMMAND_RUN_SCENARIO_SOURCE_H
 
-#include "sim/command/options.h"
+#include "sim/command/run/job_outputs.h"
 #include "sim/probe/probe_selection.h"
 #include "sim/report/formats/results.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/stage/collect.h"
-
-#define OPTION_IS_OF_RUN (-1)
 
 struct scenario_source {
 	enum command command;
