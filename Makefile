@@ -506,8 +506,6 @@ install: build-to-install  ## install the program, library, documentation and sc
 	$(quiet)$(INSTALL) -D -m 644 $(TO_INSTALL)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)
 	$(quiet)$(OBJCOPY) -pD -R '.gnu.lto_*' -R '.gnu.debuglto_*' $(call to, $(libdir)/libvotequorum_core.a)
 	$(quiet)$(INSTALL) -D -m 644 core/votequorum.h $(call to, $(includedir)/votequorum-core/votequorum.h)
-	$(quiet)$(INSTALL) -d $(call to, $(includedir)/votequorum-core/core)
-	$(quiet)ln -sfn ../votequorum.h $(call to, $(includedir)/votequorum-core/core/votequorum.h)
 	$(quiet)$(INSTALL) -D -m 644 sim/command/man/votesim.1 $(call to, $(mandir)/man1/votesim.1)
 	$(quiet)$(INSTALL) -D -m 644 sim/command/man/votesim-scenario.5 $(call to, $(mandir)/man5/votesim-scenario.5)
 	$(quiet)$(INSTALL) -D -m 644 sim/command/completion/votesim.bash $(call to, $(bashdir)/votesim)

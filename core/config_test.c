@@ -740,6 +740,21 @@ static void reload_bars_the_device_where_start_would_refuse(void **state)
 	}
 }
 
+/* A newer notice would overrun an array whose size comes from the host's header. */
+static void a_host_gets_only_the_notices_that_it_knows(void **state)
+{
+	struct fake *fake = *state;
+	const struct vq_config config = fake_config(3), nothing = fake_config(0);
+
+	for (uint32_t is_known = 0; is_known <= 1; is_known++) {
+		assert_int_equal(vq_start_knowing(VQ_NOTICE_RELOAD_KEPT + is_known, fake->vq, &fake->limits, 1,
+						  &config, 0, &fake->host, fake),
+				 VQ_ACCEPTED);
+		reload(fake, &nothing);
+		assert_int_equal(fake->notices[VQ_NOTICE_RELOAD_KEPT], is_known);
+	}
+}
+
 static void reload_bars_the_device_for_its_votes(void **state)
 {
 	struct fake *fake = *state;
@@ -842,6 +857,7 @@ int main(void)
 		WITH_FAKE(reload_to_odd_with_last_man_keeps_what_is),
 		WITH_FAKE(reload_with_two_node_and_a_registered_device),
 		WITH_FAKE(reload_bars_the_device_where_start_would_refuse),
+		WITH_FAKE(a_host_gets_only_the_notices_that_it_knows),
 		WITH_FAKE(reload_bars_the_device_for_its_votes),
 		WITH_FAKE(device_timeouts_are_read),
 		WITH_FAKE(reload_without_device_timeouts_takes_the_defaults),

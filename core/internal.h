@@ -189,12 +189,12 @@ static inline void set_flags(struct record *record, unsigned flags, bool on)
 	record->flags = (uint16_t)(on ? record->flags | flags : record->flags & ~flags);
 }
 
-/* ---- notice.c -------------------------------------------------------------- */
-
-#define NOTICES_AT_FIRST (VQ_NOTICE_DEVICE_BARRED + 1u) /* the first release's */
-
-/* Tell the host, if it knows such a notice. */
-void vqi_notice(const struct call *c, enum vq_notice what);
+/* The host may have been compiled with a header that has fewer notices. */
+static inline void vqi_notice(const struct call *c, enum vq_notice what)
+{
+	if ((uint32_t)what < c->vq->notices)
+		c->host->notice(c->ctx, what);
+}
 
 /* ---- record.c -------------------------------------------------------------- */
 

@@ -54,14 +54,6 @@ enum vq_refusal vq_start_knowing(uint32_t notices, struct vq *vq, const struct v
 	return VQ_ACCEPTED;
 }
 
-#undef vq_start
-enum vq_refusal vq_start(struct vq *vq, const struct vq_limits *limits, uint32_t nodeid,
-			 const struct vq_config *config, uint32_t stored_barrier, const struct vq_host *host,
-			 void *ctx)
-{
-	return vq_start_knowing(NOTICES_AT_FIRST, vq, limits, nodeid, config, stored_barrier, host, ctx);
-}
-
 void vq_reload(struct vq *vq, const struct vq_host *host, void *ctx, const struct vq_config *config)
 {
 	struct call call = {vq, host, ctx};

@@ -340,12 +340,8 @@ size_t vq_size(const struct vq_limits *limits);
 /* Place an instance in zeroed or dirty memory of vq_size() bytes, aligned to 8,
  * read the configuration and, when it holds, multicast the first nodeinfo.
  * nodeid: not 0. stored_barrier: what store_barrier kept, 0 when nothing.
- * Anything but VQ_ACCEPTED: the daemon refuses to start. votequorum(5). */
-enum vq_refusal vq_start(struct vq *vq, const struct vq_limits *limits, uint32_t nodeid,
-			 const struct vq_config *config, uint32_t stored_barrier, const struct vq_host *host,
-			 void *ctx);
-/* The same for a program that knows the notices below `notices`. vq_start() is this one with VQ_NOTICE_COUNT; the
- * function of that name is for programs that were compiled before this one was there. */
+ * Anything but VQ_ACCEPTED: the daemon refuses to start. votequorum(5).
+ * Call it as vq_start(), without `notices`: the host then gets only the notices that its own header defines. */
 enum vq_refusal vq_start_knowing(uint32_t notices, struct vq *vq, const struct vq_limits *limits, uint32_t nodeid,
 				 const struct vq_config *config, uint32_t stored_barrier, const struct vq_host *host,
 				 void *ctx);

@@ -7,7 +7,6 @@
 #include "sim/stage/trace.h"
 
 #define PENDING_WORDS 1024u
-#define RELEASED_SENT_KIND 36u
 
 struct event_hash {
 	XXH3_state_t *state;
@@ -63,26 +62,12 @@ static void hash_notification(struct event_hash *hash, const struct vq_notificat
 		hash_pair(hash, notification->entries[i].nodeid, notification->entries[i].state);
 }
 
-/* New kinds of observations precede OBSERVE_SENT, and must not change the hashes of runs that have none of them. */
-static uint32_t hashed_kind(enum observation_kind kind)
-{
-	return kind < OBSERVE_SENT ? kind : kind - OBSERVE_SENT + RELEASED_SENT_KIND;
-}
-
-/* Likewise, the verbs of extra information stand in the middle of the released ones. */
-static uint32_t hashed_verb(enum verb verb)
-{
-	if (verb < VERB_SET_EXTRA_INFO)
-		return verb;
-	return verb > VERB_GET_EXTRA_INFO ? verb - 2u : verb + 0x100u;
-}
-
 void event_hash_add(struct event_hash *hash, const struct observation *observation)
 {
 	if (trace_omits(observation))
 		return;
 	hash_word(hash, observation->time_ns);
-	hash_pair(hash, hashed_kind(observation->kind) << 16 | hashed_verb(observation->verb), observation->step);
+	hash_pair(hash, (uint32_t)observation->kind << 16 | (uint32_t)observation->verb, observation->step);
 	hash_pair(hash, observation->node, observation->client);
 	hash_word(hash, observation->number);
 	hash_pair(hash, observation->ring.nodeid, (uint32_t)observation->size);

@@ -47,7 +47,7 @@ def test_no_link_is_dead():
 
 def test_every_page_that_a_file_names_exists():
     found = subprocess.run(["grep", "-rIoE", r"\b(reports|harness|scenarios|sim|core)/[A-Za-z_/-]+\.md\b", "Makefile", "core", "sim", "scenarios", "harness",
-                            "reports", "--exclude-dir=node_modules", "--exclude=moved-pages.txt", "--exclude=test_install.py"],
+                            "reports", "--exclude-dir=node_modules", "--exclude=test_install.py"],
                            cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines()
     assert [line for line in found if not os.path.exists(f"{ROOT}/{line.partition(':')[2]}")] == []
 
@@ -60,11 +60,6 @@ def test_every_bare_name_of_a_page_and_its_anchor_exist():
     known = {os.path.basename(page) + suffix for page in PAGES for suffix in ["", *(f"#{anchor}" for anchor in anchors(page))]}
     known.add("summary.md")  # the action writes it
     assert len(found) > 200 and [line for line in found if line.partition(":")[2] not in known] == []
-
-
-def test_a_moved_page_is_gone_and_its_successor_exists():
-    moves = [line.split() for line in read("harness/packaging/moved-pages.txt").splitlines()]
-    assert moves and [(old, new) for old, new in moves if old in PAGES or new not in PAGES] == []
 
 
 @pytest.mark.parametrize("directory", ["reports/manual", "reports/results"])

@@ -13,9 +13,8 @@ import time
 import pytest
 import yaml
 
-from harness.bench.compare import revisions
 from harness.support import BUILD, ROOT, votesim
-from harness.tests.simulator.test_c_companions import EXAMPLES, OWN_FAKES, need_header
+from harness.tests.simulator.test_c_companions import EXAMPLES, need_header
 from harness.tests.simulator.test_c_library import exported, public_names
 
 pytestmark = pytest.mark.full("an installation")
@@ -116,7 +115,6 @@ def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
     wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.startswith("reports/")}
     assert wanted and [link for link in wanted if not (folder / link).is_file()] == []
-    assert links(folder / "scenarios" / "GUIDE.md") == ["../reports/manual/guide.md"]  # a path of earlier releases
     assert dead_links(folder) == []
     assert [name for name in (".github", "harness/README.md", "harness/conform", "sim/README.md", "sim/machine") if (folder / name).exists()] == []
     assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
@@ -135,11 +133,9 @@ def test_a_tree_behind_a_symbolic_link_installs_the_same_pages(tmp_path):
     assert installed(tmp_path / "link", tmp_path / "linked") == pages
 
 
-@pytest.mark.parametrize("header", ["<votequorum-core/votequorum.h>", '"core/votequorum.h"', '"votequorum.h"'])
-def test_a_program_finds_the_core_by_pkg_config(stage, tmp_path, header):
-    """By each name that released pages have used."""
+def test_a_program_finds_the_core_by_pkg_config(stage, tmp_path):
     need("pkg-config")
-    (tmp_path / "host.c").write_text(HOST.replace("<votequorum-core/votequorum.h>", header))
+    (tmp_path / "host.c").write_text(HOST)
     environment = os.environ | {"PKG_CONFIG_PATH": f"{stage}/opt/votesim/lib/pkgconfig", "PKG_CONFIG_SYSROOT_DIR": str(stage)}
     flags = subprocess.run(["pkg-config", "--cflags", "--libs", "votequorum-core >= 0.1"], env=environment,
                            capture_output=True, text=True, check=True).stdout.split()
@@ -215,25 +211,13 @@ def test_an_installed_example_passes_as_an_ordinary_user_and_fails_if_it_ignores
     assert "1 FAILED TEST(S)" in check().stderr
 
 
-def test_a_program_with_a_fake_cmap_for_the_last_release_works_with_the_installed_library(stage: pathlib.Path, tmp_path: pathlib.Path) -> None:
-    old, lib = str(tmp_path / "old"), stage / "opt/votesim/lib"
-    revisions.unpack("692dd24e", old)
-    make("-C", old, "OPT=-O0", "CFLAGS=-w", "build/lib/libvotesim.so")  # it is only linked against
-    (tmp_path / "test.c").write_text(OWN_FAKES)
-    for command in (["cc", "-c", "test.c", f"-I{old}/sim/library"],
-                    ["cc", "test.o", f"-L{old}/build/lib", "-lvotesim", "-o", "shared"],
-                    ["cc", "test.o", lib / "libvotesim.a", "-lyaml", "-o", "static"],
-                    ["./shared"], ["./static"]):
-        subprocess.run(command, cwd=tmp_path, env={**os.environ, "LD_LIBRARY_PATH": str(lib)}, check=True)
-
-
 @pytest.mark.parametrize("name", ["libvotesim.so", "libvotesim.a"])
 def test_the_installed_library_exports_only_public_names(stage, name):
     assert exported(stage / "opt/votesim/lib" / name) == public_names()
 
 
 @pytest.mark.pages
-def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
+def test_one_version_is_everywhere(stage, program):
     full_version = votesim(program, "--version").stdout.split()[1]
     version = full_version.partition("+")[0]
     lib = stage / "opt/votesim/lib"
@@ -241,7 +225,6 @@ def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
     assert f'set(PACKAGE_VERSION "{version}")' in (lib / "cmake/votequorum-core/votequorum-core-config-version.cmake").read_text()
     assert [path.name for path in lib.rglob("votesim-*.dist-info")] == [f"votesim-{full_version}.dist-info"]
     assert subprocess.run(["pkg-config", "--atleast-version=0.2.0", lib / "pkgconfig/votesim.pc"]).returncode == 0
-    assert version not in os.listdir(f"{ROOT}/harness/tests/data/headers")
 
 
 def complete(program, *words: str) -> list[str]:

@@ -127,7 +127,6 @@ static bool matches_from_parent(const char *pattern, const struct covered_file *
 	return is_match;
 }
 
-/* Up to 1.4.0, names began at the common directory of the files. Patterns for those names still match. */
 static void omit_matching(struct source_coverage *coverage, const char *pattern, FILE *warnings)
 {
 	char *common = source_coverage_common_directory(coverage, "");
