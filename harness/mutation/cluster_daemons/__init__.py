@@ -1,18 +1,19 @@
 """Small cluster daemons with planted defects, and how `votesim probe` is run on them. See README.md."""
 
 import subprocess
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from harness.mutation.probe_case import Case
+
 SOURCES = Path(__file__).parent
-FOUND_MIN = 28
 
 
 @dataclass(frozen=True)
 class Variant:
     daemon: str
     macro: str = "SOUND"
-    is_harmful: bool = False
 
     def __str__(self) -> str:
         return f"{self.daemon}-{self.macro}"
@@ -27,7 +28,13 @@ class Variant:
         subprocess.run(["cc", f"-D{self.macro}", SOURCES / f"{self.daemon}.c", *libraries, "-o", directory / "app"], check=True)
         return "./app"
 
+    def case(self, rule: str) -> Case:
+        """The rule is empty for a harmless variant."""
+        return Case(str(self), lambda directory: [self.build(directory)], self.options, int(bool(rule)), rule, shortcut=["-x"] * bool(rule))
 
-def variants() -> list[Variant]:
-    rows = [line.split("\t") for line in (SOURCES / "variants.tsv").read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
-    return [Variant(daemon, macro, label == "harmful") for daemon, macro, label, _ in rows]
+
+def cases() -> Iterator[Case]:
+    for line in (SOURCES / "variants.tsv").read_text(encoding="utf-8").splitlines():
+        if not line.startswith("#"):
+            daemon, macro, rule, _ = line.split("\t")
+            yield Variant(daemon, macro).case(rule.removeprefix("harmless"))

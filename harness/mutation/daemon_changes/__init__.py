@@ -1,15 +1,17 @@
 """Changes that a maintainer might make to four daemons, probed against a baseline of the unchanged one. See README.md."""
 
 import subprocess
+from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 import yaml
 
+from harness.mutation.probe_case import Case
 from harness.support import ROOT
 
 Replacements = dict[str, str]
-BASELINE = "unchanged.baseline"
 LIBRARIES = ("-lquorum", "-lvotequorum", "-lcmap", "-lcpg")
 
 
@@ -19,14 +21,15 @@ class Daemon:
     options: list[str]
     harmless: dict[str, Replacements]
     defects: dict[str, Replacements]
+    results: dict[str, str]  # of each defect: the status and the id
     client: str = ""
 
     @property
     def changes(self) -> dict[str, Replacements]:
         return {**self.harmless, **self.defects}
 
-    def build(self, directory: Path, replacements: Replacements) -> None:
-        """Raises ValueError if a text does not occur exactly once."""
+    def build(self, directory: Path, replacements: Replacements) -> list[str]:
+        """Returns its command. Raises ValueError if a text does not occur exactly once."""
         source, program = Path(ROOT, self.source), directory / "daemon"
         text = source.read_text(encoding="utf-8")
         for old, new in replacements.items():
@@ -40,23 +43,18 @@ class Daemon:
         program.chmod(0o755)
         if self.client:
             subprocess.run(["cc", Path(ROOT, self.client), "-o", directory / "client"], check=True)
+        return ["./daemon"]
 
-    def probe(self, votesim: Path, directory: Path, *options: str) -> subprocess.CompletedProcess[str]:
-        command = [str(votesim), "probe", "-q", *self.options, "--baseline", BASELINE, *options, "--", "./daemon"]
-        return subprocess.run(command, cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-
-    def write_baseline(self, votesim: Path, directory: Path, *options: str) -> None:
-        """Raises ValueError if probe fails."""
-        self.build(directory, {})
-        done = self.probe(votesim, directory, "--update", *options)
-        if done.returncode:
-            raise ValueError(f"{self.source} has no baseline: {done.stdout}")
-
-    def wrong_verdict(self, votesim: Path, directory: Path, change: str, *options: str) -> str:
-        """What probe prints if it fails a harmless change, or passes a defect. The directory has the baseline."""
-        self.build(directory, self.changes[change])
-        done = self.probe(votesim, directory, "-x", *options)
-        return "" if (done.returncode != 0) == (change in self.defects) else f"status {done.returncode}\n{done.stdout}"
+    def cases(self, name: str, only: str = "*") -> Iterator[Case]:
+        unchanged = Case(name, partial(self.build, replacements={}), self.options, only=only)
+        for change, replacements in self.changes.items():
+            status, _, expected = self.results[change].partition(" ") if change in self.defects else ("0", "", "")
+            yield Case(f"{name}-{change}", partial(self.build, replacements=replacements), self.options, int(status), expected, only,
+                       shortcut=["-x"] if expected else [], baseline=unchanged)
 
 
 DAEMONS = {name: Daemon(**keys) for name, keys in yaml.safe_load(Path(__file__).with_name("changes.yaml").read_text(encoding="utf-8")).items()}
+
+
+def cases() -> Iterator[Case]:
+    return (case for name, daemon in DAEMONS.items() for case in daemon.cases(name))

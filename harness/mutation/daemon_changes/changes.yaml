@@ -1,8 +1,16 @@
 # Each change maps texts of the daemon's source to their replacements. Each text occurs there once.
+# `results` has the status and the id that probe must give for each defect.
 
 python-client:
   source: harness/tests/data/daemons/client.py
   options: [--active, serving, --inactive, suspended]
+  results:
+    blocks-in-dispatch: 1 stuck
+    typo-in-callback: 2 NameError
+    serves-without-corosync: 1 needs-quorum
+    no-finalize: 1 leak
+    no-pause: 1 hot-retry
+    tracks-changes-only: 1 deaf
   harmless:
     logs-time-and-level:
       'format="%(message)s"': 'format="%(asctime)s %(levelname)s [%(process)d] %(message)s"'
@@ -49,6 +57,12 @@ python-client:
 elect:
   source: scenarios/programs/elect.c
   options: [--active, became leader, --inactive, stepped down, --holders, one]
+  results:
+    all-lead: 1 two-holders
+    none-leads: 2 never printed a line
+    ignores-quorum: 1 needs-quorum
+    leads-once: 1 no-resume
+    at-most-16-members: 1 crash
   harmless:
     watchdog:
       "#define DELAY_S": "#define WATCHDOG\n#define DELAY_S"
@@ -79,6 +93,12 @@ elect:
 journal:
   source: scenarios/programs/journal.c
   options: [--request, ./daemon $VOTESIM_REQUEST, --state, cat /var/lib/journal.txt]
+  results:
+    no-flush: 2 the state is always empty
+    records-only-its-own: 1 lost-write
+    records-twice: 1 copies:2
+    truncates-at-start: 1 lost-write
+    aborts-when-a-node-fails: 1 crash
   harmless:
     syncs:
       "#include <string.h>": "#include <string.h>\n#include <unistd.h>"
@@ -141,6 +161,12 @@ store:
   source: harness/mutation/request_store/store.c
   client: harness/mutation/request_store/ask.c
   options: [--request, ./client put $VOTESIM_REQUEST, --state, ./client list]
+  results:
+    applies-only-its-own: 1 lost-write
+    acknowledges-at-once: 1 lost-write
+    ignores-the-stamp: 1 lost-write
+    does-not-send-again: 1 request-hangs
+    always-writable: 1 lost-write:without-quorum
   harmless:
     list-has-a-header:
       "return answer(client, 1, shown);": "static char text[MAX_TEXT + 32];\n\n\t\tsprintf(text, \"# %lu words\\n%s\", count_words(words), shown);\n\t\treturn answer(client, 1, text);"

@@ -1,8 +1,10 @@
 """Narrow defects of a client, crossed with harmless habits. See README.md."""
 
-import re
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
+
+from harness.mutation.probe_case import Case
 
 SOURCES = Path(__file__).parent
 SOUND = ("tracks", "polls", "falls-back")
@@ -24,11 +26,18 @@ SHELL_HABITS = {
 HABITS = ("none", "announces", "asks", "awaits", "banner", "cmap", "files", "late", "metrics", "sample", "scrapes", "watcher", "workers", *SHELL_HABITS)
 
 
-def probe_pair(votesim: str | Path, directory: Path, client: str, habit: str, only: str = "*") -> tuple[int, set[str], str]:
-    """The status of a probe, the rules of its findings, and its output."""
+def build(directory: Path, client: str, habit: str) -> list[str]:
     subprocess.run(["cc", "-g", "-pthread", f'-DHABIT="{habit}"', SOURCES / "client.c", SOURCES / "habits.c", "-Wl,--wrap=main,--wrap=votequorum_initialize",
                     "-lvotequorum", "-lquorum", "-lcmap", "-lcpg", "-o", directory / "client"], check=True)
     command = ["sh", "-c", SHELL_HABITS[habit], "sh"] if habit in SHELL_HABITS else ["./client"]
-    done = subprocess.run([votesim, "probe", "-q", "--only", only, "--", *command, *client.split()], cwd=directory,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    return done.returncode, set(re.findall(r"^  accept +--known ([\w-]+)", done.stdout, re.MULTILINE)), done.stdout
+    return [*command, *client.split()]
+
+
+def case(client: str, habit: str) -> Case:
+    rule, only = DEFECTS.get(client, ("", ""))
+    return Case(f"{client}+{habit}", lambda directory: build(directory, client, habit), (), int(bool(rule)), rule,
+                shortcut=["--only", only] if only else [], is_exact=True)
+
+
+def cases() -> Iterator[Case]:
+    return (case(client, habit) for client in (*DEFECTS, *SOUND) for habit in HABITS)

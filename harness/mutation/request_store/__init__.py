@@ -1,8 +1,11 @@
 """Replicated stores with planted defects that only requests show. See README.md."""
 
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
+
+from harness.mutation.probe_case import Case
 
 SOURCES = Path(__file__).parent
 OPTIONS = ["--request", "./ask put $VOTESIM_REQUEST", "--state", "./ask list"]
@@ -25,9 +28,9 @@ class Variant(NamedTuple):
     finding: str = ""  # the start of its id; "": the variant is sound
     scenario: str = ""  # one that shows it; "": all are run
 
-    @property
-    def options(self) -> list[str]:
-        return [*OPTIONS, *["--durable"] * self.is_durable]
+    def case(self) -> Case:
+        return Case(f"{self.service}-{self.name}", lambda directory: [build(self.name, directory, self.service)],
+                    [*OPTIONS, *["--durable"] * self.is_durable], int(bool(self.finding)), self.finding, f"cluster-{self.scenario or '*'}")
 
 
 DISK_VARIANTS = (
@@ -59,3 +62,13 @@ def build(variant: str, directory: Path, service: str = "store", *flags: str) ->
     subprocess.run(["cc", SOURCES / "ask.c", "-o", directory / "ask"], check=True)
     subprocess.run(["cc", "-g", f"-DVARIANT={variant}", *flags, SOURCES / f"{service}.c", "-lcpg", "-lquorum", "-o", directory / "store"], check=True)
     return "./store"
+
+
+def cases() -> Iterator[Case]:
+    in_memory = [*(Variant("store", name) for name in SOUND), *(Variant("store", name, False, *row) for name, row in DEFECTS.items())]
+    return (variant.case() for variant in (*in_memory, *DISK_VARIANTS))
+
+
+def real_cases() -> Iterator[Case]:
+    """Real daemons cannot be made to return an error."""
+    return (case for case in cases() if case.only != "cluster-sends-fail")

@@ -96,7 +96,7 @@ class Search:
         done = self._votesim("swarm", "--real=./wrapper", "--run", str(run), "--format", "json", *self.accept_all)
         if done.returncode not in (0, 1):
             return None
-        report = json.loads(done.stdout) if done.stdout else {"baseline_failure": True}  # 692dd24e prints no JSON then
+        report = json.loads(done.stdout)
         if "baseline_failure" in report:
             return {"a failure without faults"}
         return {finding.get("id") or "unfinished" for finding in report["findings"]} - self.known_defects

@@ -1,15 +1,17 @@
 """A worse defect never passes where a milder one fails. See README.md."""
 
 import subprocess
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
 from pathlib import Path
+
+from harness.mutation.probe_case import Case
 
 SOURCE = Path(__file__).parent / "graded.c"
 ROLE = ("--active", "serving", "--inactive", "standby")
 HOLDERS = (*ROLE, "--holders", "one")
 REQUESTS = ("--request", "./graded put $VOTESIM_REQUEST", "--state", "./graded list")
-CLUSTERS = {2: "{nodes: 2, quorum: {two_node: true}}", 3: None, 5: "{nodes: 5}"}  # None is probe's default
-ASSUMPTIONS = ("which is taken for", "as a tool")
+CLUSTERS = {2: "{nodes: 2, quorum: {two_node: true}}", 3: "", 5: "{nodes: 5}"}
 
 
 @dataclass(frozen=True)
@@ -30,46 +32,49 @@ RULES = {rule.name: rule for rule in (
     Rule("request-hangs", REQUESTS, 2), Rule("request-fails", REQUESTS, 2), Rule("lost-write", REQUESTS, 2),
     Rule("applied-twice", REQUESTS, 2), Rule("no-restart", REQUESTS, 2),
 )}
-
-
-@dataclass(frozen=True)
-class Trial:
-    votesim: Path
-    directory: Path
-    rule: Rule
-    nodes: int
-    only: str | None = None  # None: all scenarios for a lone daemon, or all of the cluster
-
-    def probe(self, grade: str, *options: str) -> subprocess.CompletedProcess[str]:
-        only = self.only or ("cluster-*" if self.rule.node else None)
-        cluster = CLUSTERS[self.nodes]
-        if cluster:
-            (self.directory / "cluster.yaml").write_text(f"{{scenario: s, cluster: {cluster}, steps: [start: all]}}", encoding="utf-8")
-        command = [str(self.votesim), "probe", "-q", *self.rule.options, *options, *(["--only", only] if only else []),
-                   *(["cluster.yaml"] if cluster else []), "--", "./graded", "cluster" if self.rule.node else "alone", self.rule.name, grade]
-        return subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=False)
-
-    def errors(self) -> list[str]:
-        """What probe gets wrong about this rule's grades."""
-        baseline = self.directory / "mild.baseline"
-        baseline.unlink(missing_ok=True)
-        mild = self.probe("rare", "--baseline", baseline.name, "--update")
-        if mild.returncode or f" {self.rule.name}:" not in baseline.read_text(encoding="utf-8"):
-            return [f"the rare defect is not found: {mild.stdout}{mild.stderr}"]
-        errors = []
-        for grade in self.rule.worse_grades:
-            alone = self.probe(grade, "-x")
-            if not alone.returncode and not any(text in alone.stdout for text in ASSUMPTIONS):
-                errors.append(f"the grade {grade} passes, and the summary names no assumption")
-            if not self.probe(grade, "-x", "--baseline", baseline.name).returncode:
-                errors.append(f"the grade {grade} passes the baseline of the rare defect")
-        return errors
-
-    def false_alarm(self) -> str:
-        """What probe prints if the daemon fails without the defect, which no node with the id 99 can have."""
-        done = self.probe("99")
-        return done.stdout + done.stderr if done.returncode else ""
+# These defects, by rule and grade, show without any fault. probe refuses the daemon with these words.
+REFUSALS = {
+    ("no-resume", "always"): "never printed a line", ("no-holder", "always"): "never printed a line",
+    ("request-hangs", "2"): "has not returned", ("request-hangs", "always"): "has not returned",
+    ("request-fails", "always"): "the request command failed", ("lost-write", "always"): "the state is always empty",
+    ("applied-twice", "2"): "the states of graded@1 and graded@2 differ",
+}
+# These look like a design. They pass with this entry in the account, and fail only against the baseline of the rare defect.
+DESIGNS = {("early-exit", "always"): "not-applicable:early-exit", ("request-fails", "2"): "served_by:one", ("applied-twice", "always"): "copies:2"}
 
 
 def build(directory: Path) -> None:
     subprocess.run(["cc", "-g", SOURCE, "-lvotequorum", "-lcpg", "-o", directory / "graded"], check=True)
+
+
+def graded(rule: Rule, nodes: int, grade: str, only: str | None) -> Case:
+    """The daemon with this grade of the defect. As it stands, the case expects a pass."""
+    def build_command(directory: Path) -> list[str]:
+        build(directory)
+        return ["./graded", "cluster" if rule.node else "alone", rule.name, grade]
+
+    return Case(f"{rule.name}-{grade}-on-{nodes}-nodes", build_command, rule.options, only=only or ("cluster-*" if rule.node else "*"), cluster=CLUSTERS[nodes])
+
+
+def control(rule: Rule, nodes: int, only: str | None = None) -> Case:
+    """The defect is on the node with the id 99, which no cluster has."""
+    return graded(rule, nodes, "99", only)
+
+
+def worse_cases(rule: Rule, nodes: int, only: str | None = None) -> Iterator[Case]:
+    mild = replace(graded(rule, nodes, "rare", only), id=rule.name)
+    for grade in rule.worse_grades:
+        refusal, design = REFUSALS.get((rule.name, grade)), DESIGNS.get((rule.name, grade))
+        worse = replace(graded(rule, nodes, grade, only), status=2 if refusal else 1, id=refusal or design or rule.name, shortcut=["-x"])
+        if design == "served_by:one" and nodes == 2:  # a crash leaves the refusing node alone, and then it must serve
+            yield replace(worse, id=rule.name)
+        else:
+            yield replace(worse, status=0) if design else worse
+        yield replace(worse, name=f"{worse.name}-with-baseline", baseline=mild)
+
+
+def cases() -> Iterator[Case]:
+    for nodes in CLUSTERS:
+        yield from {rule.options: control(rule, nodes) for rule in reversed(RULES.values())}.values()
+        for rule in RULES.values():
+            yield from worse_cases(rule, nodes)

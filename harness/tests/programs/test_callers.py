@@ -3,10 +3,13 @@
 import json
 import re
 import subprocess
+from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
-from harness.mutation.habits import DEFECTS, probe_pair
+from harness.mutation import habits
+from harness.mutation.probe_case import Driver
 from harness.support import votesim
 
 from .client_programs import build_client
@@ -65,10 +68,9 @@ def verdicts(program, directory):
     ("gives-up", "watcher"), ("quits", "supervisor"), ("quits", "workers"),
     *(pytest.param(client, "workers", marks=pytest.mark.full("time")) for client in ("leaks-file", "gives-up")),
 ])
-def test_a_habit_hides_no_defect(program, tmp_path, client, habit):
-    rule, only = DEFECTS[client]
-    status, rules, output = probe_pair(program, tmp_path, client, habit, only)
-    assert (status, rules) == (1, {rule}), output
+def test_a_habit_hides_no_defect(program, client, habit):
+    is_right, outcome = Driver(Path(program)).check(replace(habits.case(client, habit), only=habits.DEFECTS[client][1], shortcut=()))
+    assert is_right, outcome.output
 
 
 @pytest.mark.parametrize("client, habit, only", [
@@ -76,9 +78,9 @@ def test_a_habit_hides_no_defect(program, tmp_path, client, habit):
     ("tracks", "announces", "cpg-join-library-at-start"), ("tracks", "metrics", "corosync-away"), ("falls-back", "none", "corosync-away"),
     ("falls-back", "banner", "corosync-away"), pytest.param("tracks", "workers", "repeated-changes", marks=pytest.mark.full("time")),
 ])
-def test_a_habit_is_no_defect(program, tmp_path, client, habit, only):
-    status, _, output = probe_pair(program, tmp_path, client, habit, only)
-    assert status == 0, output
+def test_a_habit_is_no_defect(program, client, habit, only):
+    is_right, outcome = Driver(Path(program)).check(replace(habits.case(client, habit), only=only))
+    assert is_right, outcome.output
 
 
 def test_a_habit_takes_no_scenario_away(program, tmp_path):

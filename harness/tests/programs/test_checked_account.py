@@ -8,6 +8,7 @@ import pytest
 from lxml import etree
 
 from harness.mutation import severity
+from harness.mutation.probe_case import Driver
 from harness.support import ROOT, votesim
 
 from .client_programs import build_client
@@ -202,7 +203,8 @@ def test_the_texts_of_a_role_may_be_repeated(program, tmp_path):
     ("request-fails", 2, "cluster-holder-crashed"), ("lost-write", 3, "cluster-holder-crashed"),
     ("no-restart", 2, "cluster-power-[hl]*[es]"), ("no-restart", 3, "cluster-power-[hr]*[et]"), ("no-holder", 5, "cluster-holder-[cs][rt]*[dt]"),
 ])
-def test_a_worse_defect_never_passes_where_a_milder_one_fails(program, tmp_path, rule, nodes, only):
-    severity.build(tmp_path)
-    trial = severity.Trial(Path(program), tmp_path, severity.RULES[rule], nodes, only)
-    assert trial.errors() == [] and trial.false_alarm() == ""
+def test_a_worse_defect_never_passes_where_a_milder_one_fails(program, rule, nodes, only):
+    driver = Driver(Path(program))
+    for case in severity.control(severity.RULES[rule], nodes, only), *severity.worse_cases(severity.RULES[rule], nodes, only):
+        is_right, outcome = driver.check(case)
+        assert is_right, f"{case.name}: {outcome.output}"

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from harness.mutation.daemon_changes import DAEMONS
+from harness.mutation.probe_case import Driver
 
 pytestmark = pytest.mark.needs("virtual nodes", "corosync's client libraries")
 
@@ -24,7 +25,8 @@ def test_each_change_still_applies_to_its_daemon(tmp_path, name):
     ("journal", "cluster-holder-crashed", "records-the-sender", "records-twice"),
     ("store", "cluster-holder-crashed", "list-has-a-header", "applies-only-its-own"),
 ])
-def test_a_baseline_tells_a_harmless_change_from_a_defect(program, tmp_path, name, scenario, harmless, defect):
-    daemon, votesim = DAEMONS[name], Path(program)
-    daemon.write_baseline(votesim, tmp_path, f"--only={scenario}")
-    assert [daemon.wrong_verdict(votesim, tmp_path, change, f"--only={scenario}") for change in (harmless, defect)] == ["", ""]
+def test_a_baseline_tells_a_harmless_change_from_a_defect(program, name, scenario, harmless, defect):
+    driver, cases = Driver(Path(program)), {case.name: case for case in DAEMONS[name].cases(name, scenario)}
+    for change in harmless, defect:
+        is_right, outcome = driver.check(cases[f"{name}-{change}"])
+        assert is_right, outcome.output
