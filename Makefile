@@ -410,7 +410,7 @@ fuzz-corpus:  ## run the fuzzers, then regenerate harness/tests/data/corpus
 	@harness/setup.sh run test clang
 	$(PYTHON) -m harness.tools.fuzz --seconds $(FUZZ_SECONDS) --corpus
 
-bench:  ## run the benchmarks, and compare explore with SPIN; BENCH=parts
+bench:  ## run the benchmarks; BENCH=parts
 	@harness/setup.sh run bench report $(if $(filter stacks disks,$(or $(BENCH),stacks)),stacks)
 	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) build-bench
@@ -434,11 +434,7 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 	@harness/setup.sh run test corosync
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.sensitivity --check
-	$(PYTHON) -m harness.mutation.cluster_daemons
-	$(PYTHON) -m harness.mutation.request_store
-	$(PYTHON) -m harness.mutation.severity
-	$(PYTHON) -m harness.mutation.habits
-	$(PYTHON) -m harness.mutation.daemon_changes
+	$(PYTHON) -m harness.mutation.faulty_daemons
 
 release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
@@ -466,8 +462,8 @@ conf-verdicts:  ## record how corosync responds to the corosync.conf samples, in
 
 wild:  ## compare real daemons and the simulator on random scenarios; WILD=options, QNETD=options (root, slow)
 	@harness/setup.sh run live
-	$(PYTHON) -m harness.conform.wild.servers --output $(BUILD)/wild $(QNETD)
-	$(PYTHON) -m harness.conform.wild --output $(BUILD)/wild $(WILD)
+	$(PYTHON) -m harness.conform.qnetd.servers --output $(BUILD)/wild $(QNETD)
+	$(PYTHON) -m harness.conform.real_time --count 20 $(WILD)
 
 # ---- installing -----------------------------------------------------------------
 # GNU directory variables: make install prefix=/usr DESTDIR=/tmp/stage

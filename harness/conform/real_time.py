@@ -1,9 +1,10 @@
 """Runs scenarios on real corosync daemons in real time, and compares what each client sees, and when, with the simulator.
 
 usage: python3 -m harness.conform.real_time [SCENARIO…] [-k NAME] [-j CLUSTERS] [-v] [--corosync PATH] [--speed N] [--token MS]
-                                  [--variants N] [--seconds N] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
+                                  [--variants N] [--seconds N] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH] [--count N [--seed N]]
 
-SCENARIO defaults to scenarios/. Each run gets one of these verdicts:
+SCENARIO defaults to scenarios/. --count N draws so many from generator/client_calls.py instead, and saves them in build/conform/drawn/.
+Each run gets one of these verdicts:
 
 same       the simulator's default run reproduces every callback, reply and refusal of the daemons
 explained  another interleaving reproduces them: one that `votesim explain` finds from the recorded step times, or one in which
@@ -39,6 +40,7 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import NamedTuple
 
 from . import causes, expanded, known_differences, results as telling, timing, watchers
+from harness.conform.generator import client_calls
 from harness.conform.truth import to_scenario as truth
 from harness.conform.live import cleanup, player, processes
 from harness.conform.live.cluster import Build
@@ -77,7 +79,26 @@ def options_of(arguments: list[str]) -> argparse.Namespace:
     parser = common_options(__doc__, 2 * (os.cpu_count() or 1))
     parser.add_argument("--speed", type=float, default=5 if os.path.exists(player.FAKETIME) else 1)
     parser.add_argument("--token", type=int, default=600)
-    return parser.parse_args(arguments)
+    parser.add_argument("--count", type=int, default=0, help="draw so many random scenarios")
+    parser.add_argument("--seed", type=int, help="of those (default: 1)")
+    options = parser.parse_args(arguments)
+    if options.count < 0 or (options.seed is not None and not options.count):
+        parser.error("random scenarios need a --count of at least 1")
+    if options.count and options.scenarios != parser.get_default("scenarios"):
+        parser.error("--count draws the scenarios, so name none")
+    return options
+
+
+def write_drawn(seed: int, count: int, directory: str | os.PathLike[str]) -> list[str]:
+    """Writes random scenarios, and returns their paths."""
+    os.makedirs(directory, exist_ok=True)
+    paths = []
+    for number in range(count):
+        scenario = client_calls.draw_scenario(seed, number)
+        paths.append(os.path.join(directory, f"{scenario['scenario']}.yaml"))
+        with open(paths[-1], "w", encoding="utf-8") as file:
+            json.dump(scenario, file, indent=1)
+    return paths
 
 
 def chosen(runs: list[dict], options) -> list[dict]:
@@ -412,6 +433,8 @@ def main(arguments: list[str] | None = None) -> int:
         print(f"conform: {options.corosync}: no such program", file=sys.stderr)
         return 2
     program = prepare(options)
+    if options.count:
+        options.scenarios = write_drawn(1 if options.seed is None else options.seed, options.count, os.path.join(FOLDER, "drawn"))
     try:
         runs = chosen(expanded.read(program, options.scenarios), options)
     except ValueError as error:

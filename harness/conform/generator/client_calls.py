@@ -1,4 +1,4 @@
-"""The profile of harness.conform.wild: 1 to 6 nodes with any votequorum feature, node failures, partitions, reloads and library calls.
+"""The profile of `real_time.py --count`: 1 to 6 nodes with any votequorum feature, node failures, partitions, reloads and library calls.
 
 Nothing is asked of a daemon that is down, a quorum device polls from a connection that tracks, and waits outlast the configured timers.
 """
@@ -10,6 +10,8 @@ from typing import Any
 
 from harness.conform.generator import Draw, Profile, Step, draw_steps
 
+TOKEN_MS = 600  # the pauses and waits are chosen for it
+TRACKER = "tracker"  # each running node has this client, so that every change is compared
 DEVICE_NAME = "qd"
 DEVICE_TIMEOUTS_MS = [(3000, 4000), (30000, 30000), (60000, 60000)]
 WINDOWS_MS = [1500, 2000, 2500]
@@ -72,7 +74,8 @@ def boot(draw: ClientDraw, nodes: list[int], together: bool) -> list[Step]:
     """Always settles, since what a tracker sees of its own node's start is a race."""
     draw.down -= set(nodes)
     draw.boots.update(nodes)
-    return settled(draw, {"start": {"nodes": nodes, "together": together}})
+    trackers = [call("trackstart", node, TRACKER, context=0, flags=["CURRENT", "CHANGES"]) for node in nodes]
+    return settled(draw, {"start": {"nodes": nodes, "together": together}}, *trackers)
 
 
 def take_down(draw: ClientDraw, verb: str, nodes: list[int]) -> Step:
@@ -108,7 +111,7 @@ def crash(draw: ClientDraw) -> list[Step]:
 
 
 def stop(draw: ClientDraw) -> list[Step]:
-    """Of one node, since the recorder stops daemons one after the other."""
+    """Of one node, since real daemons are stopped one after the other."""
     return change(draw, take_down(draw, "stop", [draw.any_running()])) if draw.running() else []
 
 
@@ -131,7 +134,9 @@ def restart(draw: ClientDraw) -> list[Step]:
     if not draw.running():
         return []
     node = draw.any_running()
-    return [take_down(draw, draw.chance.choice(["crash", "crash", "stop"]), [node]), {**boot(draw, [node], False)[0], "settle": False}]
+    down = take_down(draw, draw.chance.choice(["crash", "crash", "stop"]), [node])
+    up, tracker = boot(draw, [node], False)
+    return [down, {**up, "settle": False}, tracker]
 
 
 def partition(draw: ClientDraw) -> list[Step]:
@@ -356,12 +361,12 @@ def draw_quorum(draw: ClientDraw, device_votes: int | None, window_ms: int) -> d
     return quorum
 
 
-def draw_cluster(chance: random.Random, nodes_min: int, nodes_max: int) -> ClientDraw:
+def draw_cluster(chance: random.Random) -> ClientDraw:
     """A cluster that has not started yet."""
     theme = chance.choice(["plain", *FEATURES, "device", "mix", "mix", "mix"])
     features = set(chance.sample(FEATURES, chance.randint(2, 3))) if theme == "mix" else {theme} - {"plain"}
-    count = chance.choice([count for count in (1, 2, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6) if nodes_min <= count <= nodes_max])
-    if "two_node" in features and nodes_min <= 2 <= nodes_max and chance.random() < 0.9:
+    count = chance.choice([1, 2, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6])
+    if "two_node" in features and chance.random() < 0.9:
         count = 2
     if chance.random() < 0.95:  # daemons refuse to start with these combinations
         features -= {"two_node", "auto_tie_breaker", "last_man_standing", "allow_downscale"} if "device" in features else set()
@@ -381,12 +386,12 @@ def draw_cluster(chance: random.Random, nodes_min: int, nodes_max: int) -> Clien
     return draw
 
 
-def draw_scenario(seed: int, number: int, nodes_min: int, nodes_max: int) -> dict[str, Any]:
+def draw_scenario(seed: int, number: int) -> dict[str, Any]:
     """Scenario `number` of `seed`."""
-    chance = random.Random(f"{seed} {number} {nodes_min} {nodes_max}")
-    draw = draw_cluster(chance, nodes_min, nodes_max)
+    chance = random.Random(f"{seed} {number}")
+    draw = draw_cluster(chance)
     cluster: dict[str, Any] = {"nodes": draw.nodelist(), "quorum": draw.quorum}
     if "expected_votes_tracking" in draw.features and chance.random() < 0.3:
-        cluster["stored_expected_votes"] = {chance.choice(draw.nodes): chance.randint(0, len(draw.nodes) + 3)}
+        cluster["stored_expected_votes"] = {chance.choice(draw.nodes): chance.randint(1, len(draw.nodes) + 3)}
     draw_steps(draw, PROFILE)
-    return {"scenario": f"wild-{seed}-{number}", "cluster": cluster, "steps": draw.steps}
+    return {"scenario": f"wild-{seed}-{number}", "cluster": cluster, "totem": {"token": f"{TOKEN_MS}ms"}, "steps": draw.steps}

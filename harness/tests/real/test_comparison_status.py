@@ -48,7 +48,7 @@ def test_comparing_nothing_is_no_pass():
     assert [status(None), status(None, {"verdict": "skipped"}), status(None, {"verdict": "skipped"}, {"verdict": "same"})] == [2, 2, 0]
 
 
-@pytest.mark.parametrize("name", ["real_time", "virtual_time", "__main__", "live.statements", "wild.servers"])
+@pytest.mark.parametrize("name", ["real_time", "virtual_time", "__main__", "live.statements", "qnetd.servers"])
 def test_a_comparison_without_daemons_is_no_pass(monkeypatch, capsys, name):
     main = importlib.import_module(f"harness.conform.{name}").main
     monkeypatch.setattr(shutil, "which", lambda *arguments, **keywords: None)

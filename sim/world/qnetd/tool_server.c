@@ -1,6 +1,6 @@
 /*
  * Reads cases from standard input and prints each line with the simulated server's replies, in the format of
- * harness/conform/truth/qnetd/server.txt. `python3 -m harness.conform.wild.servers` compares that with the real server.
+ * harness/conform/truth/qnetd/server.txt. `python3 -m harness.conform.qnetd.servers` compares that with the real server.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,10 +1,11 @@
 """Compares the simulated quorum server with the real corosync-qnetd on random message sequences.
 
-python3 -m harness.conform.wild.servers [--seed N] [--from N] [--count N] [-j SERVERS] [--output DIRECTORY] [--draw]
-python3 -m harness.conform.wild.servers --cases CASES.jsonl [-k NAME]     compare these cases
+python3 -m harness.conform.qnetd.servers [--seed N] [--from N] [--count N] [-j SERVERS] [--output DIRECTORY] [--draw]
+python3 -m harness.conform.qnetd.servers --cases CASES.jsonl [-k NAME]     compare these cases
 
 The devices of up to six nodes connect, form rings, report them in any order, acknowledge votes late or never, change their nodelists and
 heuristics, and disconnect. Each sequence is sent to a real server and to the simulated one.
+The lms algorithm reconsiders after 250 ms. If the host stalls for longer, a case is repeated up to 20 times, and then counts as not run.
 A case that differs is printed up to the differing step, and appended to DIRECTORY/servers.jsonl.
 Exit status: 0; 1 if a case differs; 2 for bad usage, or without corosync-qnetd.
 """
@@ -157,7 +158,7 @@ def difference(case: Case) -> str | None:
 
 def parse_options(arguments: list[str]) -> argparse.Namespace:
     """Parses the command line."""
-    parser = argparse.ArgumentParser(prog="harness.conform.wild.servers", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(prog="harness.conform.qnetd.servers", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--from", type=int, default=0, dest="first")
     parser.add_argument("--count", type=int, default=1000)

@@ -1,1 +1,0 @@
-"""Scenarios that nobody wrote, on real daemons and in the simulator."""
