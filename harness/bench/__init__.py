@@ -6,11 +6,6 @@ Exit status: 1 if a ratio of the part `previous_release` is above its limit; 2 i
 The other entries of the column `target` are aims, most of which depend on the host. The reference rates of 94 and 45
 membership changes per second are those of corosync-vqsim 3.1.7 with 3 and 32 nodes, on the host where they were measured.
 
-votesim explore runs the complete votequorum of every node, with rings, messages and the checker. It is compared with SPIN on a
-separate model (harness/bench/spin/cluster.pml) that searches the same events, in two variants. "question" only checks that at most one
-partition is quorate. "memory" also models the daemons' state, which gives about as many states as explore has.
-Bytes per state are the process's peak memory, less its peak for a search of one event, divided by the number of states.
-
 An event is either run through the cores of all nodes, or its result is taken from a cache (sim/search/explore/walker.h). The
 engine's rates are events per CPU second, once with the cache and once without (--run-all).
 """
@@ -26,11 +21,10 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable
 
 from harness.bench import spin
 from harness.bench import cluster_report, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
-from harness.bench import real_core, real_search, release_ratio, slowdown
+from harness.bench import real_core, release_ratio, slowdown
 from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
 RELEASE = "build/release"
@@ -44,11 +38,9 @@ steps:
     expect: {quorate: {1: true, 3: false}}
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
-         "probe_loop", "probe_pacemaker", "previous_release", "live_sessions", "multicasts", "stacks", "disks", "cluster_reports", "pages", "diagnose"]
-LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
-REAL_RUNS_MOST = 400
-STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
+PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_pacemaker",
+         "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
+LONG = ["builds"]  # it takes five minutes, so it runs only when it is named
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
 
 
@@ -102,12 +94,6 @@ def changes(times: int) -> list[dict]:
     growth = slope([point for point in cost if point[0] >= 32])
     rows.append(row("growth of a change's cost", f"nodes^{growth:.2f} from 32 to 384 nodes", "<= nodes^2", [PROGRAM, "bench", "changes", "..."], growth))
     return rows
-
-
-def queue(times: int) -> list[dict]:
-    """Events through the queue with 4096 pending."""
-    rate = median_of([f"{RELEASE}/bench_queue"], "events_per_second", times)
-    return [row("event queue, 4096 pending", f"{rate / 1e6:.1f} M events/s", ">= 10 M /s", [f"{RELEASE}/bench_queue"], rate)]
 
 
 def sessions(times: int) -> list[dict]:
@@ -171,11 +157,6 @@ def cluster_reports(times: int) -> list[dict]:
 def previous_release(times: int) -> list[dict]:
     """Commands that take seconds, beside the previous release."""
     return [row(*figure) | {"limit": slowdown.LIMIT} for figure in slowdown.figures(os.path.join(ROOT, PROGRAM), times)]
-
-
-def real_runs(times: int) -> list[dict]:
-    """Searches of real daemons beside those of the previous release."""
-    return [row(*figure) for figure in real_search.figures(os.path.join(ROOT, PROGRAM), 2 * times)]
 
 
 def split(nodes: int) -> str:
@@ -276,22 +257,6 @@ def stacks(times: int) -> list[dict]:
     return rows
 
 
-def disks(times: int) -> list[dict]:
-    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything."""
-    with tempfile.TemporaryDirectory() as folder:
-        shutil.copytree(os.path.join(ROOT, "scenarios/stacks/postgresql"), folder, dirs_exist_ok=True)
-        with open(f"{folder}/fsync-on.yaml", encoding="utf-8") as tracked, open(f"{folder}/kept.yaml", "w", encoding="utf-8") as kept:
-            kept.write(tracked.read().replace("{node: 1, unsynced: lost}", "1"))
-        command = [os.path.join(ROOT, PROGRAM), "run", "--programs"]
-
-        def seconds(name: str) -> Callable[[], float]:
-            return lambda: release_ratio.wall_seconds([*command, name], folder)
-
-        shown = [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"]
-        _, ratio = release_ratio.side_by_side(seconds("fsync-on.yaml"), seconds("kept.yaml"), times)
-    return [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times", shown, ratio)]
-
-
 def pages(times: int) -> list[dict]:
     """How long the HTML report takes to load and to answer, in Debian's Chromium, on as many cores as there are."""
     modules = f"{ROOT}/reports/html/node_modules"
@@ -321,72 +286,12 @@ def events_in(file: str) -> int:
         return int(re.search(r'"histories":\s*\[.*?"count":\s*(\d+)', page.read(), re.S).group(1))
 
 
-def searched(what: str, command: list[str], small: list[str], times: int, search) -> dict:
-    """A row for one searching program: the median run of `command`, `small` being the same of one event."""
-    runs = sorted((search(pinned(command)) for _ in range(times)), key=lambda run: run.seconds)
-    run = runs[len(runs) // 2]
-    taken = run.peak_bytes - search(pinned(small)).peak_bytes
-    each = f"{taken / run.states:,.0f} B/state, " if run.states >= STATES_THAT_TELL_BYTES else ""
-    found = f"two quorate after {run.shortest} events" if run.breaches else "never two quorate"
-    return row(what, f"{run.states / run.seconds:,.0f} states/s, {run.transitions / run.seconds:,.0f} events/s, {each}"
-               f"{run.seconds:.2f} s for {run.states:,} states{'' if run.exhausted else ' (to the bound)'}; {found}", "", command, run.seconds)
-
-
-def random_runs(times: int) -> list[dict]:
-    """Whole random scenarios, made, run and judged, on one core and on all."""
-    cores, rows = os.cpu_count() or 1, []
-    for threads in sorted({1, cores}):
-        command, rates = [PROGRAM, "swarm", "--runs", str(20000 * threads), "--seed", "1", "-j", str(threads)], []
-        for _ in range(times):
-            output, status, seconds, _ = spin.measure(pinned(command) if threads == 1 else command)
-            done = re.search(r"^(\d+) runs?,", output, re.M)
-            if status not in (0, 1) or not done:
-                raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
-            rates.append(int(done.group(1)) / seconds)
-        rate = statistics.median(rates)
-        rows.append(row(f"random scenarios, {threads} thread{'s' * (threads > 1)}", f"{rate:,.0f} /s, including shrinking",
-                        ">= 20000 /s", command, rate))
-    return rows
-
-
 def learning(times: int) -> list[dict]:
     """Runs until a known defect is found, drawn blindly and by a search that learns."""
     command, rows = [f"{RELEASE}/bench_learning", str(4 * times)], []
     for line in subprocess.run(pinned(command), cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines():
         found = json.loads(line)
         rows.append(row(found["defect"], f"{found['learns']:,} runs, unguided {found['blind']:,}", "fewer", command, found["learns"]))
-    return rows
-
-
-def runs_until_ghost(seed: int, learns: bool, folder: str) -> int:
-    """Runs of the real corosync until a dead node's process stays in its group; REAL_RUNS_MOST: it was not found in as many."""
-    known, run, part = f"{folder}/known", 0, 16
-    with open(known, "w", encoding="ascii") as before:
-        while run < REAL_RUNS_MOST:
-            options = ["--seed", str(seed), "--first", str(run), "--runs", str(part), "--findings", f"{folder}/found"]
-            if learns:
-                options.append(f"--learn={known}" if run else "--learn")
-            subprocess.run([PROGRAM, "swarm", "--real", "-j", "2", *options], cwd=ROOT, check=True)
-            with open(f"{folder}/found", encoding="ascii") as file:
-                found = file.read()
-            ghosts = [line.split(" ")[1] for line in found.splitlines() if line.startswith("finding ") and b"cpg-ghost".hex() in line]
-            if ghosts:
-                return 1 + min(int(name.split(".")[-1]) for name in ghosts)
-            before.write(found)
-            before.flush()
-            run += part
-    return REAL_RUNS_MOST
-
-
-def learning_real(times: int) -> list[dict]:
-    """The same for a known defect of corosync 3.1.7, with the real corosync on every node."""
-    command, rows = [PROGRAM, "swarm", "--real"], []
-    with tempfile.TemporaryDirectory() as folder:
-        for learns in (True, False):
-            runs = [runs_until_ghost(seed, learns, folder) for seed in range(1, 2 * times + 1)]
-            rows.append(row(f"a process that stays in its group: {'learns' if learns else 'drawn blindly'}",
-                            f"{statistics.median(runs):g} runs: {' '.join(str(count) for count in runs)}", "fewer",
-                            [*command, "--learn"] if learns else command, statistics.median(runs)))
     return rows
 
 
@@ -407,24 +312,6 @@ def engine(times: int) -> list[dict]:
                 run = sorted(runs, key=lambda each: each["transitions_a_cpu_second"])[len(runs) // 2]
                 rows.append(row(f"{nodes} nodes: {what}", f"{run['transitions_a_cpu_second']:,} /s, {run['seconds']:.2f} s in total", asked,
                                 command, run["transitions_a_cpu_second"]))
-    return rows
-
-
-def exploration(times: int) -> list[dict]:
-    """votesim explore beside SPIN: the same cluster, the same events from the same start, to the same number of events."""
-    rows, events = [], 4
-    if not shutil.which("spin"):
-        raise ValueError("spin is not installed (apt-get install spin)")
-    for tie_breaker in (False, True):
-        name = f"{'tie breaker' if tie_breaker else 'majority'} of 4, {events} events"
-        cluster = spin.Cluster(4, tie_breaker)
-        rows.append(searched(f"{name}: explore", spin.explore_command(cluster, events, PROGRAM), spin.explore_command(cluster, 1, PROGRAM),
-                             times, spin.search_world))
-        for memory, bound, told in ((True, events, "SPIN, memory"), (False, events, "SPIN, question"), (False, 100, "SPIN, no bound")):
-            model = spin.Cluster(4, tie_breaker, memory)
-            states = spin.search_model(spin.pan_command(model, bound)).states
-            rows.append(searched(f"{name if bound == events else name.split(',')[0]}: {told}", spin.pan_command(model, bound, states),
-                                 spin.pan_command(model, 1, states), times, spin.search_model))
     return rows
 
 

@@ -104,10 +104,9 @@ def fail_fast_figure(program: str) -> Figure:
 
 
 def power_figures(program: str, times: int) -> Iterator[Figure]:
-    """Release 1.5.0 has neither the power losses nor the burst. They may add 0.6 of its time."""
     with tempfile.TemporaryDirectory() as directory:
         command = [program, *PROBE, *request_store.OPTIONS, "--only", "cluster-*", "--", request_store.build("SOUND", Path(directory), "ledger")]
-        yield release_figure("ledger.c with power losses", command, directory, times, aim=1.6)
+        yield release_figure("ledger.c with power losses", command, directory, times, aim=1.3)
         megabytes = peak_megabytes(command, directory)
     yield "probe of ledger.c with power losses, memory", f"{megabytes:.0f} MB", "<= 200 MB", command, megabytes
 

@@ -42,7 +42,7 @@ from harness.support import BUILD, ROOT
 SEEDS = ["1", "2"]
 SWARM_SEEDS = ["1", "2", "3"]
 SWARM_RUNS = "20000"
-BENCH_PARTS = ["changes", "queue", "start_up", "library", "random_runs", "engine"]
+BENCH_PARTS = ["changes", "start_up", "library", "engine"]
 NAMES_SHOWN = 3  # documents named per shared difference
 TIME = re.compile(r"\t\d+\.\d+(?=\t)")
 

@@ -1,4 +1,4 @@
-"""Builds and runs the Promela model of a cluster (spin/cluster.pml), for `make bench` and test_spin.py.
+"""Builds and runs the Promela model of a cluster (spin/cluster.pml), for test_spin.py.
 
 Both sides search breadth first on one core, to the same number of events, past every breach. Folder: build/spin.
 """
@@ -7,9 +7,6 @@ import dataclasses
 import os
 import re
 import subprocess
-import tempfile
-import threading
-import time
 
 from harness.support import BUILD, ROOT, lock
 
@@ -39,39 +36,12 @@ class Search:
     breaches: int
     shortest: int
     exhausted: bool
-    seconds: float
-    peak_bytes: int
 
 
-def peak_bytes(pid: int) -> int:
-    """Largest resident bytes of a live process so far, since its exec; 0: it is gone."""
-    try:
-        with open(f"/proc/{pid}/status", encoding="utf-8") as file:
-            return next((1024 * int(line.split()[1]) for line in file if line.startswith("VmHWM")), 0)
-    except OSError:
-        return 0
-
-
-def measure(command: list[str]) -> tuple[str, int, float, int]:
-    """Standard output, exit status, wall seconds and largest resident bytes of a command, run from the root."""
-    peak, ended = 0, threading.Event()
-
-    def watch(pid: int) -> None:  # rusage will not do: it counts what this process was when it forked
-        nonlocal peak
-        while not ended.wait(0.005):
-            peak = max(peak, peak_bytes(pid))
-
-    with tempfile.TemporaryFile("w+") as output:
-        begin = time.perf_counter()
-        with subprocess.Popen(command, cwd=ROOT, stdout=output, stderr=subprocess.DEVNULL) as child:
-            watcher = threading.Thread(target=watch, args=(child.pid,))
-            watcher.start()
-            child.wait()
-        seconds = time.perf_counter() - begin
-        ended.set()
-        watcher.join()
-        output.seek(0)
-        return output.read(), child.returncode, seconds, peak
+def run(command: list[str]) -> tuple[str, int]:
+    """Standard output and exit status of a command, run from the root."""
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    return done.stdout, done.returncode
 
 
 def build(cluster: Cluster) -> str:
@@ -87,20 +57,20 @@ def build(cluster: Cluster) -> str:
     return os.path.relpath(program, ROOT)
 
 
-def pan_command(cluster: Cluster, events: int, states: int = 1 << 20) -> list[str]:
-    """All sequences of up to `events` events (the model's first step makes the start), with a hash table for `states`."""
-    return [build(cluster), "-c0", f"-m{events + 1}", f"-w{max(10, states.bit_length())}"]
+def pan_command(cluster: Cluster, events: int) -> list[str]:
+    """All sequences of up to `events` events (the model's first step makes the start)."""
+    return [build(cluster), "-c0", f"-m{events + 1}", "-w21"]
 
 
 def search_model(command: list[str]) -> Search:
     """Run the verifier. Raises ValueError when it did not end as it should."""
-    output, status, seconds, peak = measure(command)
+    output, status = run(command)
     found = re.search(r"errors: (\d+)\n\s+(\d+) states, stored(?:.|\n)*?(\d+) transitions", output)
     if status or not found:
         raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
     breaches, states, transitions = map(int, found.groups())
     depths = [int(depth) for depth in re.findall(r"assertion violated .*\(at depth (\d+)\)", output)]
-    return Search(states, transitions, breaches, min(depths, default=0), "max search depth too small" not in output, seconds, peak)
+    return Search(states, transitions, breaches, min(depths, default=0), "max search depth too small" not in output)
 
 
 def explore_command(cluster: Cluster, events: int, program: str = "./votesim") -> list[str]:
@@ -115,10 +85,10 @@ def explore_command(cluster: Cluster, events: int, program: str = "./votesim") -
 
 def search_world(command: list[str]) -> Search:
     """Run votesim explore. Raises ValueError when it did not end as it should."""
-    output, status, seconds, peak = measure(command)
+    output, status = run(command)
     covered = re.search(r"\((\d+) states, (\d+) events tried", output)
     if status not in (0, 1) or not covered:
         raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
     breach = re.search(r"At most one component is quorate.*\n.*in (\d+) events?:\n(?:    .*\n)*   then: .*\n(?:   \((\d+) more sequence)?", output)
     return Search(int(covered.group(1)), int(covered.group(2)), 1 + int(breach.group(2) or 0) if breach else 0,
-                  int(breach.group(1)) if breach else 0, output.startswith("All sequences of events of any length"), seconds, peak)
+                  int(breach.group(1)) if breach else 0, output.startswith("All sequences of events of any length"))

@@ -37,13 +37,13 @@ def test_only_ratios_on_both_sides_of_a_limit_add_pairs(ratios, limit, pairs):
     assert other.call_count == pairs
 
 
-@pytest.mark.parametrize("error", [subprocess.CalledProcessError(-11, "bench_queue"), IndexError("no output")])
+@pytest.mark.parametrize("error", [subprocess.CalledProcessError(-11, "votesim"), IndexError("no output")])
 def test_a_part_that_crashes_fails_and_the_others_still_run(monkeypatch, capsys, error):
     def crash(_):
         raise error
     monkeypatch.setattr(bench, "output_of", crash)
     monkeypatch.setattr(bench, "wall_s", lambda *_: 1)
-    monkeypatch.setattr("sys.argv", ["bench", "queue", "library"])
+    monkeypatch.setattr("sys.argv", ["bench", "changes", "library"])
     assert bench.main() == 2
     printed = capsys.readouterr()
-    assert "the scenario library" in printed.out and printed.err.startswith("FAILED queue: not measured: ")
+    assert "the scenario library" in printed.out and printed.err.startswith("FAILED changes: not measured: ")

@@ -3,7 +3,6 @@
 
 import pytest
 
-from harness import bench
 from harness.bench import spin
 from harness.bench.spin import Cluster
 from harness.support import need
@@ -53,13 +52,3 @@ def test_the_same_events_are_tried(cluster):
         model, world = both(cluster, events)
         at_bound = states[events] - states[events - 1]
         assert model.transitions - 2 - at_bound == world.transitions
-
-
-def test_bench_puts_both_in_its_table():
-    rows = []
-    for name, search, command in (("world", spin.search_world, spin.explore_command), ("model", spin.search_model, spin.pan_command)):
-        cluster = Cluster(4, tie_breaker=True)
-        rows.append(bench.searched(name, command(cluster, 2), command(cluster, 1), 1, search))
-    told = bench.table(rows)
-    assert told.count("states/s") == told.count("two quorate after 2 events") == 2
-    assert "by build/spin/4-nodes-tie-breaker/pan -c0 -m3" in told and "by ./votesim explore" in told
