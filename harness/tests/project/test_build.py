@@ -17,6 +17,7 @@ import pytest
 from harness.lint.older import older
 from harness.support import ROOT, units
 
+pytestmark = pytest.mark.needs("the developers' tools")
 WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": ""}
 CACHE_DIRECTORIES = ["__pycache__", ".*cache", "node_modules", "*.egg-info", "test-results"]
 PRODUCTS = ["build/*", "votesim", "*.[oad]", "*.so", "*.pyc", "*.gcda", "*.gcno", "*.class", "*.deb", "*.orig", "*.rej", "*.swp", "*~",

@@ -6,6 +6,8 @@ from harness.bench.compare.revisions import diff_documents
 from harness.support import ROOT
 from harness.bench.compare.outputs import documents
 
+pytestmark = pytest.mark.needs("the developers' tools")
+
 
 def test_key_order_is_a_difference():
     before, after = {"a": ['{"token": 1, "join": 2}']}, {"a": ['{"join": 2, "token": 1}']}

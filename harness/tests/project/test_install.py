@@ -11,7 +11,6 @@ import subprocess
 import time
 
 import pytest
-import yaml
 
 from harness.support import BUILD, ROOT, votesim
 from harness.tests.simulator.test_c_companions import EXAMPLES, need_header

@@ -7,6 +7,8 @@ import pytest
 
 from harness.bench.compare import release
 
+pytestmark = pytest.mark.needs("the developers' tools")
+
 
 def wrapper(tmp_path, script):
     path = tmp_path / "faulty"

@@ -14,6 +14,8 @@ from harness.tools import check_records, release_check, systems
 from harness.tools.coverage.__main__ import table
 from harness.tools.release_check import CHECKS, git
 
+pytestmark = pytest.mark.needs("the developers' tools")
+
 
 @pytest.fixture
 def tree(tmp_path):

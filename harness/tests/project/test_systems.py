@@ -10,6 +10,8 @@ import pytest
 from harness.support import ROOT
 from harness.tools.systems import NO_SYSTEM
 
+pytestmark = pytest.mark.needs("the developers' tools")
+
 
 @pytest.mark.parametrize("version, werror", [("12", True), ("14", True), ("15.2.1", False)])
 def test_warnings_of_newer_compilers_are_not_errors(tmp_path, version, werror):

@@ -11,6 +11,7 @@ import pytest
 from harness.tests import skips
 from harness.support import ROOT
 
+pytestmark = pytest.mark.needs("the developers' tools")
 NEEDS = '@pytest.mark.needs("a tool")\n'
 
 
