@@ -35,7 +35,7 @@ static void index_rows(void)
 		rows.with_init |= checkers[i].init ? bit : 0;
 		rows.model |= checkers[i].observe == twins_observe ? bit : 0;
 		for (uint32_t event = 0; event < EVENT_COUNT; event++)
-			rows.by_event[event] |= checkers[i].events >> event & 1 ? bit : 0;
+			rows.by_event[event] |= checkers[i].events >> event_bit(event) & 1 ? bit : 0;
 	}
 }
 

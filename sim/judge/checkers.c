@@ -28,11 +28,13 @@
 #include "sim/judge/requests/request_checker.h"
 #include "sim/judge/sanitizer_rules.h"
 
-#define ON(kind) (UINT64_C(1) << OBSERVE_##kind)
+/* This does not compile for an event that has no bit of its own. */
+#define ON(kind) (sizeof(char[OBSERVE_##kind < OBSERVE_SENT ? 1 : -1]) * (UINT64_C(1) << OBSERVE_##kind))
+#define ON_CORE_ANSWER (UINT64_C(1) << EVENT_BIT_CORE_ANSWER)
 #define ON_RANGE(first, last) (2 * ON(last) - ON(first))
 #define ON_INSTANCE_LOG (UINT64_C(1) << EVENT_INSTANCE_LOG)
 #define ON_DAEMONS (~ON_INSTANCE_LOG)                 /* everything else */
-#define ON_VISIBLE ((ON(SENT) - 1) | ON_INSTANCE_LOG) /* from outside a daemon */
+#define ON_VISIBLE ((UINT64_C(1) << EVENT_BIT_INTERNAL) - 1) /* from outside a daemon */
 #define ON_PROGRAMS (ON_RANGE(PROGRAM_STARTED, LOG) | ON_INSTANCE_LOG)
 #define ON_INSTANCE (ON_RANGE(PROGRAM_STARTED, PROGRAM_ENDED) | ON_INSTANCE_LOG)
 #define STATE(name) .state = offsetof(struct check, name##_at)
@@ -64,7 +66,7 @@ const struct checker checkers[] = {
 	{ON(REQUEST) | ON_INSTANCE_LOG, injected_faults_use, STATE(instances)},
 	{ON_DAEMONS, flag_rules_observe, .traits = WITH_REAL_CORE},
 	{ON_DAEMONS, twins_observe, STATE(twins), .size = twins_size, .init = twins_init},
-	{ON(CORE_ANSWER), .observe = replies_answer},
+	{ON_CORE_ANSWER, .observe = replies_answer},
 	{ON(REMARK), .observe = judge_remark},
 	{ON(DEVICE), .observe = inert_server},
 	{ON(DEVICE), .observe = qnetd_rules_observe},
@@ -117,4 +119,4 @@ const struct checker checkers[] = {
 };
 const uint32_t checker_count = sizeof checkers / sizeof *checkers;
 
-_Static_assert(sizeof checkers / sizeof *checkers <= 64 && EVENT_COUNT <= 64, "both are bits of a mask");
+_Static_assert(sizeof checkers / sizeof *checkers <= 64, "a set of rows is a uint64_t");

@@ -9,6 +9,17 @@
 #define EVENT_INSTANCE_LOG 0
 #define EVENT_COUNT OBSERVE_KIND_COUNT
 
+/* In a row's mask, each event has the bit of its number. Those inside a daemon, from OBSERVE_SENT on, share two. */
+enum { EVENT_BIT_INTERNAL = OBSERVE_SENT, EVENT_BIT_CORE_ANSWER, EVENT_BIT_COUNT };
+_Static_assert(EVENT_BIT_COUNT <= 64, "a row's events are a uint64_t");
+
+static inline uint32_t event_bit(uint32_t event)
+{
+	if (event < OBSERVE_SENT)
+		return event;
+	return event == OBSERVE_CORE_ANSWER ? EVENT_BIT_CORE_ANSWER : EVENT_BIT_INTERNAL;
+}
+
 enum run_trait {
 	WITH_REAL_DAEMONS = 1,
 	WITH_REAL_CORE = 2,
@@ -27,7 +38,7 @@ struct untested_claim {
 
 /* A checker that acts at several points of the order has several rows, with the same `state`. The first has the size. */
 struct checker {
-	uint64_t events; /* a bit for each */
+	uint64_t events; /* see event_bit() */
 	void (*observe)(const struct judge *judge);
 	uint32_t state;  /* where struct check has the offset of its state; 0: it has none of its own */
 	uint32_t traits; /* enum run_trait: it takes part only in runs that have these */
