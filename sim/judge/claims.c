@@ -77,11 +77,14 @@ static bool has_condition_at(const struct expectation *always, struct position a
 const struct verdict *first_violated_property(const struct scenario *scenario, const struct verdict *verdicts,
 					      uint32_t count)
 {
-	for (const struct verdict *each = verdicts; each < verdicts + count; each++)
+	for (uint32_t i = 0; i < count; i++) {
+		const struct verdict *each = &verdicts[i];
+
 		if (each->kind == VERDICT_EXPECTATION && !each->warning &&
 		    (each->expectation == EXPECTED_EXCLUSIVE || each->expectation == EXPECTED_NEVER ||
 		     each->expectation == EXPECTED_NEEDS_QUORUM || each->expectation == EXPECTED_PROGRESS ||
 		     has_condition_at(scenario_always(scenario), each->at)))
 			return each;
+	}
 	return NULL;
 }

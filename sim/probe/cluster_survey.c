@@ -156,9 +156,10 @@ static char *explain_missing_instance(const struct cluster_surveyor *surveyor)
 
 static bool has_broken_instance(const struct cluster_surveyor *surveyor, const struct run_result *result)
 {
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
-		if (each->rule >= RULE_CLIENT_CRASH && each->rule <= RULE_CLIENT_HOT_RETRY &&
-		    each->time_ns <= surveyor->now_ns)
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (result->verdicts[i].rule >= RULE_CLIENT_CRASH &&
+		    result->verdicts[i].rule <= RULE_CLIENT_HOT_RETRY &&
+		    result->verdicts[i].time_ns <= surveyor->now_ns)
 			return true;
 	return false;
 }
@@ -173,7 +174,9 @@ static void conclude_start(const struct cluster_surveyor *surveyor, const struct
 	surveyor->cast->successor = surveyor->cast->holder == 0;
 	for (uint32_t i = 0; i < surveyor->count; i++)
 		all_have_state &= surveyor->instances[i].state != NULL;
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
 		survey->disagrees |= each->rule == RULE_DISAGREE && surveyor->state_changed_ns < each->time_ns;
 		survey->never_agrees |=
 			each->rule == RULE_DISAGREE && all_have_state && surveyor->state_changed_ns >= each->time_ns;

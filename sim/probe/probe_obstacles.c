@@ -139,10 +139,13 @@ static char *list_details(const struct survey_symptoms *symptoms, const struct r
 		print_detail(to, "fix", date_hint(result->scenario, hint), SIZE_MAX);
 	if (!count)
 		print_detail(to, "output", "it printed nothing", SIZE_MAX);
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
 		if (each->kind == VERDICT_WARNING && each->warning != WARNING_CANNOT_FAIL &&
 		    each->warning != WARNING_EARLY_EXIT)
 			print_detail(to, "warning", each->came, SIZE_MAX);
+	}
 	if (result->limits)
 		print_detail(to, "warning", result->limits, SIZE_MAX);
 	return text_close(&text);

@@ -246,7 +246,9 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 	const char *error = result->words ? result->words : result->stuck;
 
 	_Static_assert(WARNING_COUNT <= 32, "a bit for each");
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
 		run.warnings |= (uint32_t)(each->kind == VERDICT_WARNING) << each->warning;
 		run.hazards |= (uint32_t)(each->kind == VERDICT_HAZARD) << each->hazard;
 	}

@@ -117,11 +117,13 @@ static void add_behaviour(struct compared_run *run, const char *subject, char *t
 /* A hazard of one build does not excuse the same violation where it is a defect. */
 static bool other_has(const struct compared_run *run, const struct verdict *verdict)
 {
-	for (const struct verdict *each = run->other->verdicts;
-	     each < run->other->verdicts + run->other->verdict_count; each++)
+	for (uint32_t i = 0; i < run->other->verdict_count; i++) {
+		const struct verdict *each = &run->other->verdicts[i];
+
 		if (each->step == verdict->step && verdicts_match(each, verdict, BY_PLACE) &&
 		    (verdict_fails(each) || !verdict_fails(verdict)))
 			return true;
+	}
 	return false;
 }
 

@@ -23,9 +23,9 @@ static bool fails_only_by_untested_claims(const struct run_result *result)
 
 static bool has_tested(const struct run_result *trial, struct position claim)
 {
-	for (const struct verdict *each = trial->verdicts; each < trial->verdicts + trial->verdict_count; each++)
-		if (each->warning == WARNING_CANNOT_FAIL && each->at.line == claim.line &&
-		    each->at.column == claim.column)
+	for (uint32_t i = 0; i < trial->verdict_count; i++)
+		if (trial->verdicts[i].warning == WARNING_CANNOT_FAIL && trial->verdicts[i].at.line == claim.line &&
+		    trial->verdicts[i].at.column == claim.column)
 			return false;
 	return !trial->stuck;
 }
@@ -42,9 +42,9 @@ static void try_plan(const struct inject_target *target, uint32_t number, struct
 	inject_draw(target, TRIAL_SEED, &name, &plan);
 	inject_scenario_build(target->scenario, &target->baseline, &plan, &built);
 	run_scenario(&built.scenario, &options, &trial);
-	for (struct verdict *each = baseline->verdicts; each < baseline->verdicts + baseline->verdict_count; each++)
-		if (verdict_fails(each) && has_tested(&trial, each->at))
-			run_result_accept(baseline, each, ACCEPTED_WITH_CAUSE);
+	for (uint32_t i = 0; i < baseline->verdict_count; i++)
+		if (verdict_fails(&baseline->verdicts[i]) && has_tested(&trial, baseline->verdicts[i].at))
+			run_result_accept(baseline, &baseline->verdicts[i], ACCEPTED_WITH_CAUSE);
 	run_result_free(&trial);
 	inject_scenario_free(&built);
 }
