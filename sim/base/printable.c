@@ -5,8 +5,10 @@
  */
 #include "sim/base/printable.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/text.h"
 
 size_t utf8_decode(const char *text, size_t size, uint32_t *character)
@@ -231,4 +233,24 @@ char *printable_copy(const char *text)
 char *printable_lines_copy(const char *text)
 {
 	return copy_of(text, true);
+}
+
+void print_line_with(void (*escape)(FILE *to, const char *text), FILE *to, const char *format, va_list arguments)
+{
+	char *text;
+
+	if (vasprintf(&text, format, arguments) < 0)
+		memory_out();
+	escape(to, text);
+	fputc('\n', to);
+	free(text);
+}
+
+void print_escaped_line(FILE *to, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	print_line_with(put_printable, to, format, arguments);
+	va_end(arguments);
 }

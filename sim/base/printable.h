@@ -8,6 +8,7 @@
 #ifndef SIM_BASE_PRINTABLE_H
 #define SIM_BASE_PRINTABLE_H
 
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -22,6 +23,10 @@ void printable(const char *text, size_t size, char to[PRINTABLE_MAX]);
 void put_printable(FILE *to, const char *text);
 /* Likewise, where a line begins: no CI server must take it for a command, as "::error::" or "##[group]" are. */
 void put_printable_first(FILE *to, const char *text);
+/* A line with users' text in it, all of it escaped as put_printable() does. The format has no newline. */
+void print_escaped_line(FILE *to, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void print_line_with(void (*escape)(FILE *to, const char *text), FILE *to, const char *format, va_list arguments)
+	__attribute__((format(printf, 3, 0)));
 /* What put_printable() writes, to be freed by the caller. */
 char *printable_copy(const char *text);
 /* Likewise, but each '\n' ends a line, as in a text that votesim has put together. */

@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/printable.h"
+
 struct run_options;
 
 enum { EXIT_HELD = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
@@ -36,9 +38,7 @@ int command_bench(int argc, char **argv);
 extern const char *current_command; /* NULL until main() has found it */
 /* "votesim: WHAT" and how to get help, on standard error; EXIT_USAGE. */
 int usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* A line with users' text in it, all of it escaped as put_printable() does. The format has no newline. */
-void print_escaped_line(FILE *to, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Such a line on standard error, as put_printable_first() escapes it; EXIT_USAGE. */
+/* A line on standard error, as put_printable_first() escapes it; EXIT_USAGE. */
 int input_error(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* "cannot write PATH", with errno's words or why output_open() has refused it; EXIT_USAGE. */
 int cannot_write(const char *path);

@@ -11,27 +11,6 @@
 
 const char *current_command;
 
-static void print_line_with(void (*escape)(FILE *to, const char *text), FILE *to, const char *format,
-			    va_list arguments)
-{
-	char *text;
-
-	if (vasprintf(&text, format, arguments) < 0)
-		memory_out();
-	escape(to, text);
-	fputc('\n', to);
-	free(text);
-}
-
-void print_escaped_line(FILE *to, const char *format, ...)
-{
-	va_list arguments;
-
-	va_start(arguments, format);
-	print_line_with(put_printable, to, format, arguments);
-	va_end(arguments);
-}
-
 int input_error(const char *format, ...)
 {
 	va_list arguments;

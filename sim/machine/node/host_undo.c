@@ -252,9 +252,6 @@ void host_undo_after_kill(void)
 	if (!host_undo_is_needed())
 		return;
 	await_nodes();
-	if (host_undo_all(why, sizeof why))
-		return;
-	(void)fputs("votesim: ", stderr);
-	put_printable(stderr, why);
-	(void)fputc('\n', stderr);
+	if (!host_undo_all(why, sizeof why))
+		print_escaped_line(stderr, "votesim: %s", why);
 }

@@ -165,9 +165,7 @@ static bool append_parts(const struct output_part *parts, size_t count)
 
 static bool print_output_error(const char *path, const char *problem)
 {
-	fputs("votesim: ", stderr);
-	put_printable(stderr, path);
-	fprintf(stderr, ": %s\n", problem);
+	print_escaped_line(stderr, "votesim: %s: %s", path, problem);
 	return false;
 }
 
@@ -211,10 +209,7 @@ bool output_files_deliver(void)
 {
 	if (!outcomes)
 		return true;
-	if (outcomes->has_error) {
-		fputs("votesim: ", stderr);
-		put_printable(stderr, outcomes->error);
-		fputc('\n', stderr);
-	}
+	if (outcomes->has_error)
+		print_escaped_line(stderr, "votesim: %s", outcomes->error);
 	return deliver_logs() && !outcomes->has_error;
 }
