@@ -44,14 +44,20 @@ bool result_origin_is_this(const char *path)
 }
 
 /* The number precedes the suffix, by which files are often selected. */
-static char *unused_name(const char *path)
+char *path_with_number(const char *path, uint32_t number)
 {
 	const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path, *dot = strrchr(name, '.');
 	const char *suffix = dot && dot > name ? dot : name + strlen(name);
+
+	return text_format("%.*s-%u%s", (int)(suffix - path), path, number, suffix);
+}
+
+static char *unused_name(const char *path)
+{
 	struct stat status;
 
-	for (unsigned number = 2;; number++) {
-		char *candidate = text_format("%.*s-%u%s", (int)(suffix - path), path, number, suffix);
+	for (uint32_t number = 2;; number++) {
+		char *candidate = path_with_number(path, number);
 
 		if (lstat(candidate, &status) != 0)
 			return candidate;

@@ -48,13 +48,9 @@ const char *known_ids_nearest(const char *id, bool only_rules)
 /* 0: no hazard has this id. */
 static uint32_t hazard_find(const char *id)
 {
-	for (uint32_t hazard = 1; hazard < HAZARD_COUNT; hazard++) {
-		char own[16];
-
-		(void)snprintf(own, sizeof own, "H%u", hazard);
-		if (strcmp(id, own) == 0)
+	for (uint32_t hazard = 1; hazard < HAZARD_COUNT; hazard++)
+		if (strcmp(id, hazard_id(hazard)) == 0)
 			return hazard;
-	}
 	return 0;
 }
 
@@ -76,12 +72,17 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 	return rule < check_rule_count || defect || hazard;
 }
 
-static bool is_named(const struct known_ids *known, const char *id)
+uint32_t known_ids_find(const struct known_ids *known, const char *id)
 {
 	for (uint32_t i = 0; i < known->finding_count; i++)
 		if (strcmp(known->findings[i], id) == 0)
-			return true;
-	return false;
+			return i;
+	return UINT32_MAX;
+}
+
+static bool is_named(const struct known_ids *known, const char *id)
+{
+	return known_ids_find(known, id) != UINT32_MAX;
 }
 
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict)
@@ -121,7 +122,7 @@ void known_ids_print(const struct known_ids *known, FILE *to)
 			fprintf(to, " --known %s", corosync_defects[i].id);
 	for (uint32_t i = 1; i < HAZARD_COUNT; i++)
 		if (known->hazards >> i & 1)
-			fprintf(to, " --known H%u", i);
+			fprintf(to, " --known %s", hazard_id(i));
 }
 
 const char *known_id_of(const struct verdict *verdict)

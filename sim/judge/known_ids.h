@@ -25,6 +25,8 @@ struct known_ids {
 const char *known_ids_nearest(const char *id, bool only_rules);
 /* False: no rule, defect or hazard has this id. *nearest is then a similar one, or NULL. */
 bool known_ids_add(struct known_ids *known, const char *id, const char **nearest);
+/* Its index in `findings`; UINT32_MAX: it is not there. */
+uint32_t known_ids_find(const struct known_ids *known, const char *id);
 /* `known` may be NULL. */
 bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict);
 /* The id by which `known` accepts the verdict. NULL: it does not. */

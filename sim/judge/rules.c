@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/judge/rules.h"
 
 #define MAN_5 "votequorum(5): "
@@ -444,4 +445,14 @@ uint32_t check_rule_find(const char *id)
 	while (rule < check_rule_count && strcmp(check_rules[rule].id, id) != 0)
 		rule++;
 	return rule;
+}
+
+const char *hazard_id(uint32_t hazard)
+{
+	static const char ids[][4] = {"H0", "H1",  "H2",  "H3",  "H4",  "H5",  "H6",  "H7",  "H8",
+				      "H9", "H10", "H11", "H12", "H13", "H14", "H15", "H16", "H17"};
+
+	_Static_assert(sizeof ids / sizeof *ids == HAZARD_COUNT, "each hazard has an id");
+	ALWAYS(hazard < HAZARD_COUNT);
+	return ids[hazard];
 }

@@ -173,5 +173,7 @@ struct hazard {
 	const char *source; /* manual page, and what it says */
 };
 extern const struct hazard check_hazards[HAZARD_COUNT]; /* by number */
+/* Such as "H3", in a tag and after --known. */
+const char *hazard_id(uint32_t hazard);
 
 #endif

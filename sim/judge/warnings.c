@@ -138,10 +138,7 @@ static bool expects_quorate_of(const struct expectation *expect, uint32_t node)
 
 bool hazard_is_expected(const struct scenario *scenario, const struct verdict *verdict)
 {
-	char tag[16];
-
-	(void)snprintf(tag, sizeof tag, "H%u", verdict->hazard);
-	if (scenario_has_tag(scenario, tag))
+	if (scenario_has_tag(scenario, hazard_id(verdict->hazard)))
 		return true;
 	/* A split brain is reported only once in a run, so any later step may be the one that expects it. */
 	for (uint32_t i = verdict->step; i < scenario->step_count; i++) {

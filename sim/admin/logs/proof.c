@@ -58,7 +58,7 @@ static void name_finding(struct skeleton *skeleton, struct reading *reading, uin
 /* The logs show what has happened, so a race or a hazard in them is no error of the scenario. False: it has that tag. */
 static bool add_tag(struct skeleton *skeleton, struct reading *reading, const struct verdict *verdict)
 {
-	const char *tag = verdict->warning ? warning_id(verdict->warning) : take_format(reading, "H%u", verdict->hazard);
+	const char *tag = verdict->warning ? warning_id(verdict->warning) : hazard_id(verdict->hazard);
 
 	for (uint32_t i = 0; i < skeleton->tag_count; i++)
 		if (strcmp(skeleton->tags[i], tag) == 0)

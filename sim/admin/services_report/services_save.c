@@ -8,6 +8,7 @@
 #include "sim/admin/outage/outage_sequences.h"
 #include "sim/admin/services_report/services_report.h"
 #include "sim/base/yaml_text.h"
+#include "sim/judge/rules.h"
 #include "sim/judge/warnings.h"
 
 #define SECOND_NS 1000000000u
@@ -154,9 +155,9 @@ static void write_tags(const struct outcome_sequence *sequence, FILE *file)
 		hazards |= sequence->runs[i].hazards;
 	}
 	fputs("tags: [programs", file);
-	for (uint32_t hazard = 0; hazard < 32; hazard++)
+	for (uint32_t hazard = 0; hazard < HAZARD_COUNT; hazard++)
 		if (hazards >> hazard & 1)
-			fprintf(file, ", H%u", hazard);
+			fprintf(file, ", %s", hazard_id(hazard));
 	for (enum warning_kind warning = WARNING_NONE + 1; warning < WARNING_COUNT; warning++)
 		if (warnings >> warning & 1)
 			fprintf(file, ", %s", warning_id(warning));

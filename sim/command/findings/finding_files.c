@@ -8,6 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/input_files.h"
 #include "sim/base/output_digest.h"
+#include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
 #include "sim/command/result_origin.h"
@@ -93,14 +94,10 @@ bool finding_file_conflicts(const char *path, const char *text)
 	return is_link(path) || compare_existing(path, text) == EXISTING_OTHER;
 }
 
-static char *numbered_path(const char *directory, const char *name, uint32_t number)
+static char *preferred_path(const char *directory, const char *name)
 {
-	char suffix[16] = "", *path;
+	char *path = text_format("%s/%s.yaml", directory, name);
 
-	if (number > 1)
-		(void)snprintf(suffix, sizeof suffix, "-%u", number);
-	if (asprintf(&path, "%s/%s%s.yaml", directory, name, suffix) < 0)
-		memory_out();
 	for (char *slash = path + strlen(directory) + 1; (slash = strchr(slash, '/'));)
 		*slash = '_';
 	return path;
@@ -109,7 +106,7 @@ static char *numbered_path(const char *directory, const char *name, uint32_t num
 char *finding_file_path(const char *directory, const char *name, const char *text)
 {
 	uint32_t number = 1;
-	char *path = numbered_path(directory, name, number);
+	char *preferred = preferred_path(directory, name), *path = text_copy(preferred);
 
 	while (is_link(path) || finding_file_would_lose(path, text)) {
 		if (number == 1)
@@ -120,8 +117,9 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 				: finding_file_conflicts(path, text) ? " was changed or was not written by votesim"
 								     : " has another finding");
 		free(path);
-		path = numbered_path(directory, name, ++number);
+		path = path_with_number(preferred, ++number);
 	}
+	free(preferred);
 	return path;
 }
 

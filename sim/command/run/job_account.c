@@ -1,7 +1,6 @@
 #include "sim/command/run/job_account.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
@@ -20,10 +19,11 @@ static void add_job_failure(const struct accounted_job *job, struct job_failure 
 /* What `run` reports as the warning cannot-fail, probe reports in its account. The same id accepts both. */
 static bool accepts_unchecked(const struct accounted_job *job)
 {
-	for (uint32_t i = 0; i < job->known->finding_count; i++)
-		if (strcmp(job->known->findings[i], warning_id(WARNING_CANNOT_FAIL)) == 0)
-			return job->verdicts->has_matched[i] = true;
-	return false;
+	const uint32_t index = known_ids_find(job->known, warning_id(WARNING_CANNOT_FAIL));
+
+	if (index != UINT32_MAX)
+		job->verdicts->has_matched[index] = true;
+	return index != UINT32_MAX;
 }
 
 /* A failed run has priority, because it is often why something was not checked. Returns whether the job fails. */
@@ -33,12 +33,13 @@ static bool fail_unchecked(const struct accounted_job *job, enum check_demand de
 	const uint32_t before = job->results->failure_count;
 
 	for (uint32_t i = 0; i < account->count && !job->verdicts->failed; i++) {
-		const struct check_entry *entry = &account->entries[i];
+		struct check_entry *entry = &account->entries[i];
 		struct job_failure failure = {.kind = demand == DEMAND_ERROR ? JOB_NOTHING_RUN : JOB_NOT_CHECKED};
 
 		if (entry->state != STATE_NOT_CHECKED || entry->demand != demand ||
 		    (demand == DEMAND_FAILURE && accepts_unchecked(job)))
 			continue;
+		entry->has_job_failure = true;
 		(void)snprintf(failure.name, sizeof failure.name, "check %.*s", (int)sizeof failure.name - 8,
 			       entry->id);
 		failure.message = demand == DEMAND_ERROR ? text_copy(entry->failure) : check_entry_text(entry);

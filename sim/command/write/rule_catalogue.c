@@ -133,12 +133,9 @@ static void add_rules(struct rule_catalogue *catalogue)
 static void add_hazards(struct rule_catalogue *catalogue)
 {
 	for (uint32_t i = 0; i < HAZARD_COUNT; i++) {
-		char id[16];
-
 		if (!check_hazards[i].says)
 			continue;
-		(void)snprintf(id, sizeof id, "H%u", i);
-		add_entry(catalogue, id,
+		add_entry(catalogue, hazard_id(i),
 			  (struct catalogue_entry){
 				  .kind = "hazard",
 				  .group = "Hazards: documented causes of a violation",

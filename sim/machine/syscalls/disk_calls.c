@@ -16,10 +16,6 @@
 #include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/user_memory.h"
 
-/* Older headers lack these. */
-#define NUMBER_OF_FCHMODAT2 452
-#define NUMBER_OF_SETXATTRAT 463
-#define NUMBER_OF_REMOVEXATTRAT 466
 #define MASK_OF_MOUNT_ID 0x1000u
 #define OFFSET_OF_MOUNT_ID 0x90u
 

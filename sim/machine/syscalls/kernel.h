@@ -14,6 +14,11 @@
 #include <unistd.h>
 #endif
 
+/* Older headers lack these. */
+#define NUMBER_OF_FCHMODAT2 452
+#define NUMBER_OF_SETXATTRAT 463
+#define NUMBER_OF_REMOVEXATTRAT 466
+
 static inline long kernel_call(long number, long a, long b, long c, long d, long e, long f)
 {
 #ifdef __x86_64__

@@ -9,8 +9,7 @@
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/user_memory.h"
 
-#define BY_FLAGS UINT8_MAX    /* those of open(), in the next argument */
-#define SYSCALL_FCHMODAT2 452 /* older headers lack it */
+#define BY_FLAGS UINT8_MAX /* those of open(), in the next argument */
 
 static const struct path_argument {
 	uint8_t uses; /* enum file_use; 0: there is no such argument */
@@ -41,7 +40,7 @@ static const struct path_argument {
 	[SYS_linkat] = {{USE_WRITE, 1, true}, {USE_CLAIM, 3, true}},
 	[SYS_chmod] = {{USE_ATTRIBUTES, 0, false}},
 	[SYS_fchmodat] = {{USE_ATTRIBUTES, 1, true}},
-	[SYSCALL_FCHMODAT2] = {{USE_ATTRIBUTES, 1, true}},
+	[NUMBER_OF_FCHMODAT2] = {{USE_ATTRIBUTES, 1, true}},
 	[SYS_chown] = {{USE_ATTRIBUTES, 0, false}},
 	[SYS_lchown] = {{USE_ATTRIBUTES, 0, false}},
 	[SYS_fchownat] = {{USE_ATTRIBUTES, 1, true}},

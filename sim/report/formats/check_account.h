@@ -28,13 +28,14 @@ struct check_entry {
 	const char *subject; /* its name in the summary; NULL: the id */
 	enum check_state state;
 	enum check_demand demand;
-	uint32_t count;      /* how often it was checked, in */
-	const char *unit;    /* these, in the singular */
-	const char *reason;  /* why it is not checked, or the evidence that it is not applicable */
-	const char *failure; /* with DEMAND_ERROR: completes "3 passed, but" */
-	uint32_t checked_by; /* of probe: a scenario with one of these flags can check it; 0: no run matters */
-	bool shows_count;    /* the summary says how often it was checked */
-	bool is_summarized;  /* another line of the summary says why it is not checked */
+	uint32_t count;       /* how often it was checked, in */
+	const char *unit;     /* these, in the singular */
+	const char *reason;   /* why it is not checked, or the evidence that it is not applicable */
+	const char *failure;  /* with DEMAND_ERROR: completes "3 passed, but" */
+	uint32_t checked_by;  /* of probe: a scenario with one of these flags can check it; 0: no run matters */
+	bool shows_count;     /* the summary says how often it was checked */
+	bool is_summarized;   /* another line of the summary says why it is not checked */
+	bool has_job_failure; /* which reports it, so that it needs no test case of its own */
 };
 
 /* A value that probe has derived from the program, and on which its checks depend. */

@@ -318,18 +318,6 @@ static void put_account(FILE *file, const struct check_account *account)
 	fputs("    </properties>\n", file);
 }
 
-/* An entry of the account that fails the job has the test case of that failure. */
-static bool fails_job(const struct results *results, const struct check_entry *entry)
-{
-	char name[sizeof results->failures->name];
-
-	(void)snprintf(name, sizeof name, "check %.*s", (int)sizeof name - 8, entry->id);
-	for (uint32_t i = 0; entry->state == STATE_NOT_CHECKED && i < results->failure_count; i++)
-		if (strcmp(results->failures[i].name, name) == 0)
-			return true;
-	return false;
-}
-
 struct job_cases {
 	uint32_t count, skipped;
 };
@@ -339,7 +327,7 @@ static struct job_cases count_job_cases(const struct results *results)
 	struct job_cases cases = {.count = results->failure_count};
 
 	for (uint32_t i = 0; i < results->account.count; i++)
-		if (!fails_job(results, &results->account.entries[i])) {
+		if (!results->account.entries[i].has_job_failure) {
 			cases.count++;
 			cases.skipped += results->account.entries[i].state != STATE_CHECKED;
 		}
@@ -380,7 +368,7 @@ static void put_job_suite(FILE *file, const struct results *results)
 		fputs("</failure>\n    </testcase>\n", file);
 	}
 	for (uint32_t i = 0; i < results->account.count; i++)
-		if (!fails_job(results, &results->account.entries[i]))
+		if (!results->account.entries[i].has_job_failure)
 			put_check_case(file, &results->account.entries[i]);
 	fputs("  </testsuite>\n", file);
 }
