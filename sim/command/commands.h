@@ -12,6 +12,7 @@
 #include "sim/base/printable.h"
 
 struct run_options;
+struct run_result;
 
 enum { EXIT_HELD = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
 
@@ -45,6 +46,8 @@ int cannot_write(const char *path);
 /* Write a scenario that was made to a file ("-", NULL: to standard output), over one that is there only with force.
  * EXIT_HELD or EXIT_USAGE. */
 int put_made(const char *path, bool force, const char *text);
+/* For a command with one run: the status that `run` would give. */
+int status_of_run(const struct run_result *result);
 /* The value of --seed. 0, or what usage_error() gives. */
 int take_seed(const char *text, struct run_options *options);
 

@@ -43,3 +43,8 @@ int take_seed(const char *text, struct run_options *options)
 	options->has_seed = true;
 	return 0;
 }
+
+int status_of_run(const struct run_result *result)
+{
+	return result->not_executed ? EXIT_USAGE : result->failures ? EXIT_FAILED : EXIT_HELD;
+}

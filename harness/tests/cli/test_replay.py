@@ -26,6 +26,7 @@ steps:
     expect: {quorate: {1: true, 3: true}}
   - heal: all
 """
+RUN_FAILED = (1, "votesim: the run failed; the command 'why' shows how\n")
 
 
 @pytest.fixture
@@ -35,9 +36,9 @@ def file(tmp_path):
 
 
 def replay(program, file: str, *commands: str, options: tuple = ()) -> str:
-    """What the commands print; they must all work."""
+    """What the commands print; they must all work. Most of these runs fail."""
     done = votesim(program, "replay", file, *options, *(word for text in commands for word in ("--command", text)))
-    assert (done.returncode, done.stderr) == (0, ""), commands
+    assert (done.returncode, done.stderr) in ((0, ""), RUN_FAILED), commands
     return done.stdout
 
 
@@ -255,6 +256,13 @@ def test_bad_usage(program, arguments, words):
     assert done.returncode == 2 and words in done.stderr and done.stdout == ""
 
 
+@pytest.mark.parametrize("expected, outcome", [("3: false", (0, "")), ("3: true", RUN_FAILED)])
+def test_the_status_is_that_of_the_run_whatever_the_commands_show(program, tmp_path, expected, outcome):
+    (tmp_path / "s.yaml").write_text(RUN.replace("3: true", expected).replace(", dispatch: manual", ""))
+    done = votesim(program, "replay", "s.yaml", "--command", "where", cwd=tmp_path)
+    assert (done.returncode, done.stderr) == outcome
+
+
 def test_of_several_runs_one_is_chosen(program, tmp_path):
     (tmp_path / "two.yaml").write_text(RUN.replace("nodes: 3", "nodes: ${n}") + "matrix: {n: [3, 4]}\n")
     done = votesim(program, "replay", str(tmp_path / "two.yaml"), "--command", "where")
@@ -267,7 +275,7 @@ def test_of_several_runs_one_is_chosen(program, tmp_path):
 
 def test_commands_from_a_pipe(program, file):
     done = votesim(program, "replay", file, stdin=None, input="step 2; who\n\n  # nothing\nback 3 # three\nquit\nnonsense\n")
-    assert (done.returncode, done.stderr) == (0, "")
+    assert (done.returncode, done.stderr) == RUN_FAILED
     assert done.stdout == replay(program, file, "step 2", "who", "back 3")
 
 
@@ -280,7 +288,7 @@ def test_answers_come_before_the_next_question(program, file):
         assert select.select([process.stdout], [], [], 30)[0], "no answer"
         assert json.loads(process.stdout.readline())["event"] == number
     process.stdin.close()
-    assert process.wait(30) == 0
+    assert process.wait(30) == 1
 
 
 def is_edited(terminal: int) -> bool:
@@ -316,7 +324,7 @@ def converse(command: list[str], lines: list[str]) -> tuple[int, str]:
 
 def test_a_terminal_has_a_prompt_and_goes_on_after_mistakes(program, file):
     status, shown = converse([program, "replay", file], ["step 2\n", "nonsense\n", "node 3\n", "quit\n"])
-    assert status == 0
+    assert status == 1
     assert "minority: 4 steps" in shown and "the run failed: see 'why' and 'critical'" in shown
     assert "step 2 (partition 1 2 | 3), settled" in shown
     assert "nonsense: unknown command 'nonsense'" in shown
@@ -325,7 +333,7 @@ def test_a_terminal_has_a_prompt_and_goes_on_after_mistakes(program, file):
 
 def test_a_terminal_ends_at_control_d(program, file):
     status, shown = converse([program, "replay", file], ["next\n", "\x04"])
-    assert status == 0 and "step 0 begins: start 1 2 3" in shown
+    assert status == 1 and "step 0 begins: start 1 2 3" in shown
 
 
 def test_help_names_every_command(program, file):

@@ -93,7 +93,7 @@ INPUTS = {
     "fmt": [given("passing", "pass.yaml", 0), given("failing", "unformatted.yaml", 1, check=None)],
     "new": [given("passing", "", 0, feature="none"), given("named", "", 0, name="n"), given("conf", "pass.conf", 0), given("invalid", "empty.log", 2)],
     "rules": [given("passing", "I1", 0), given("invalid", "no-such-rule", 2)],
-    "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 0, command="end")],
+    "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 1, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],
     "exec": [given("passing", "pass.yaml", 0, ("true",), node="1"), given("failing", "fail.yaml", 1, ("true",), node="1")],
     "coverage": [given("passing", "covered", 0), given("invalid", "empty.log", 2)],

@@ -43,7 +43,7 @@ MODES = {
     "explore-interleavings": ["explore --interleavings=2"],
     "campaign": ["campaign --runs=1 -j1 -o campaign"],
     "probe": ["probe --only=leave-and-join FILE -- /usr/sbin/corosync-quorumtool -m"],
-    "replay": ["replay --command=why"],  # a debugger: it must show the failure, and its status is that of its commands
+    "replay": ["replay --command=why"],
     "session": [],
 }
 # The other commands. These read a scenario, but their result is not about its claims: `explain` compares its steps with a recording.
@@ -108,8 +108,10 @@ def outcome_of(call, claim, backend, mode):
     if done.returncode == 1 and mode == "run-reports":
         for name, (suffix, read) in outputs.FORMATS.items():
             assert read((directory / f"out/{name}{suffix}").read_text()).fails, f"{claim.name}: --{name} passes"
+    if done.returncode == 1 and mode == "replay":
+        assert re.search("(?m)^(  expected |the run ended early)", done.stdout), f"{claim.name}: `why` does not show the failure"
     if done.returncode == 0:
-        return FAILS if mode == "replay" and re.search("(?m)^(  expected |the run ended early)", done.stdout) else PASSES, done.stdout + done.stderr
+        return PASSES, done.stdout + done.stderr
     return REFUSED if done.returncode == 2 else PASSES if done.args[1] == "shrink" else FAILS, done.stdout + done.stderr
 
 

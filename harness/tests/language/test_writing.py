@@ -179,7 +179,7 @@ def test_searches_print_names(workspace):
 
 
 def test_replay_accepts_and_prints_names(workspace):
-    run = workspace.run(FAILING, "-c", "end; node db2; who; before 2; watch node db1 votequorum quorate; next 12; diff", command="replay")
+    run = workspace.run(FAILING, "-c", "end; node db2; who; before 2; watch node db1 votequorum quorate; next 12; diff", command="replay", status=1)
     for expected in ("node db2 is up, booted 1 time\n", "members             db1 db2 ", "partition: db3 db4 db5; quorate\n",
                      "client app of node db1: open; last notified: members db1 db2", "  node db1 reaches: db1 db2 db3 db4 db5 -> db1 db2\n"):
         assert expected in run.stdout, expected

@@ -13,7 +13,6 @@
 #include "sim/base/ensure.h"
 #include "sim/replay/prompt.h"
 #include "sim/replay/session.h"
-#include "sim/replay/show.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/core_choice.h"
@@ -96,15 +95,12 @@ static int run_pipe(struct session *session, struct prompt *prompt)
 static void welcome_to_session(const struct session *session)
 {
 	const struct run_result *result = &session->replay->result;
-	uint32_t bad = 0;
 	char title[512];
 
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		bad += show_is_bad(&result->verdicts[i]);
 	run_title(result->scenario, title, sizeof title);
 	printf("%s: %u steps, %llu events; %s. 'help' lists the commands.\n", title,
 	       session->replay->scenario->step_count, (unsigned long long)session->replay->events,
-	       bad || result->stuck ? "the run failed: see 'why' and 'critical'" : "the run passed");
+	       status_of_run(result) ? "the run failed: see 'why' and 'critical'" : "the run passed");
 }
 
 static int run_terminal(struct session *session, struct prompt *prompt)
@@ -123,6 +119,17 @@ static int run_terminal(struct session *session, struct prompt *prompt)
 		fflush(stdout);
 	} while (line && !session->over);
 	return EXIT_HELD;
+}
+
+/* The commands need not have shown the failure, so the status gets its reason. */
+static int report_result(const struct run_result *result)
+{
+	const int status = status_of_run(result);
+
+	fflush(stdout);
+	if (status != EXIT_HELD)
+		fputs("votesim: the run failed; the command 'why' shows how\n", stderr);
+	return status;
 }
 
 static int run_session(const struct replay_command *command, const struct scenario *scenario)
@@ -146,6 +153,8 @@ static int run_session(const struct replay_command *command, const struct scenar
 		status = prompt.terminal ? run_terminal(&session, &prompt) : run_pipe(&session, &prompt);
 		prompt_close(&prompt);
 	}
+	if (status == EXIT_HELD)
+		status = report_result(&replay.result);
 	session_free(&session);
 	replay_close(&replay);
 	return status;
