@@ -141,7 +141,7 @@ keys:
 # The other keys of those mappings. They describe the run, or hold a mapping that has entries above.
 not_claims:
   scenario: [scenario, description, tags, simulated_only, matrix, seed, choices, preempt, inherit_env, cluster, totem, network, requires, workload,
-             programs, pacemaker, steps, always, never, sometimes]
+             programs, pacemaker, steps, always, never, sometimes, extends, vars, test]
   program: [node, run, env, folder, user, log, boot, ready_after]
   expect: [info, reply, always]
 
