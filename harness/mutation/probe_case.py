@@ -44,7 +44,7 @@ class Outcome:
     def findings(self) -> set[str]:
         """The ids that fail their runs; or, if nothing fails, those that are accepted."""
         verdicts = self.verdicts("breach", "expectation") if self.status else self.verdicts("finding")
-        return {verdict.get("id") or verdict.get("rule") or verdict.get("warning", "expectation") for verdict in verdicts}
+        return {verdict.get("id") or verdict.get("rule") or verdict.get("warning") or "expectation" for verdict in verdicts}
 
     def account(self) -> set[str]:
         checks = {f"{check['state']}:{check['id']}" for check in self.results.get("checks", ())}

@@ -6,7 +6,7 @@ python-client:
   options: [--active, serving, --inactive, suspended]
   results:
     blocks-in-dispatch: 1 stuck
-    typo-in-callback: 2 NameError
+    typo-in-callback: 2 never printed a line
     serves-without-corosync: 1 needs-quorum
     no-finalize: 1 leak
     no-pause: 1 hot-retry
