@@ -118,22 +118,16 @@ def explored(tree: str, base: str) -> list[str]:
     return [TIME.sub("", line) for line in run([sys.executable, "-m", "harness.bench.compare.explored", f"{tree}/votesim"], ROOT).stdout.splitlines()]
 
 
-def module_of(tree: str, *names: str) -> str:
-    """The first of a tool's names that the tree has: revisions differ in their layout."""
-    return next(name for name in names if any(os.path.exists(os.path.join(tree, *name.split(".")) + end) for end in (".py", "/__init__.py")))
-
-
 def recordings(tree: str, _: str) -> list[str]:
     """The output of harness/conform/truth/status.py with an empty status list, so that it prints every recording."""
-    module = module_of(tree, "harness.conform.truth.status", "harness.truth.status", "harness.truth_status")
-    program = f"import {module} as s, sys; s.listed = dict; sys.argv = ['', '--seconds', '60']; sys.exit(s.main())"
+    program = "import harness.conform.truth.status as s, sys; s.listed = dict; sys.argv = ['', '--seconds', '60']; sys.exit(s.main())"
     return sorted(run([sys.executable, "-c", program], tree).stdout.splitlines())
 
 
 def mutants(tree: str, _: str) -> list[str]:
     """The table of harness/mutation/mutants/__init__.py, sorted by name."""
     with tempfile.TemporaryDirectory() as directory:
-        done = run([sys.executable, "-m", module_of(tree, "harness.mutation.mutants", "harness.mutants"), "--markdown", f"{directory}/table"], tree)
+        done = run([sys.executable, "-m", "harness.mutation.mutants", "--markdown", f"{directory}/table"], tree)
         if not os.path.exists(f"{directory}/table"):
             return [f"exit status {done.returncode}: {done.stdout[-2000:]}{done.stderr[-2000:]}"]
         with open(f"{directory}/table", encoding="utf-8") as file:
