@@ -33,7 +33,7 @@
 #define ON_CORE_ANSWER (UINT64_C(1) << EVENT_BIT_CORE_ANSWER)
 #define ON_RANGE(first, last) (2 * ON(last) - ON(first))
 #define ON_INSTANCE_LOG (UINT64_C(1) << EVENT_INSTANCE_LOG)
-#define ON_DAEMONS (~ON_INSTANCE_LOG)                 /* everything else */
+#define ON_DAEMONS (~ON_INSTANCE_LOG)                        /* everything else */
 #define ON_VISIBLE ((UINT64_C(1) << EVENT_BIT_INTERNAL) - 1) /* from outside a daemon */
 #define ON_PROGRAMS (ON_RANGE(PROGRAM_STARTED, LOG) | ON_INSTANCE_LOG)
 #define ON_INSTANCE (ON_RANGE(PROGRAM_STARTED, PROGRAM_ENDED) | ON_INSTANCE_LOG)
