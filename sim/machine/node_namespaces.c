@@ -39,6 +39,7 @@
 #include "sim/machine/process_marks.h"
 #include "sim/machine/tsc_matching.h"
 #include "sim/machine/unisolated_nodes.h"
+#include "sim/scenario/tags.h"
 
 #define STACK_BYTES (256u << 10)
 

@@ -63,7 +63,7 @@ static uint32_t *client_slot(const struct world *world, uint32_t client)
 	return (uint32_t *)(void *)(world->block + layout_of(world)->clients_at) + client;
 }
 
-struct ring_position {        /* of the last ring message that a local client caused */
+struct ring_position { /* of the last ring message that a local client caused */
 	uint64_t sent_ns;
 	uint32_t generation;  /* of the ring */
 	uint32_t number;      /* of the message in the ring's order */
@@ -530,8 +530,9 @@ static void retry_accepts(struct world *world, uint32_t node)
 {
 	const uint64_t waited_ns = state_of(world)->now_ns - last_sent(world, node)->sent_ns;
 
-	schedule_resume(world, node,
-			later_of(world->scenario->network.latency_ns + 1, sooner(waited_ns / 16, ACCEPT_RETRY_MAX_NS)));
+	schedule_resume(
+		world, node,
+		later_of(world->scenario->network.latency_ns + 1, sooner(waited_ns / 16, ACCEPT_RETRY_MAX_NS)));
 }
 
 static void connect_program(struct world *world, const struct incoming *input)
