@@ -202,7 +202,8 @@ static void try_choices(struct run *run)
 	if (result->stuck || result->interrupted)
 		return;
 	run->reruns.can_repeat = !run->inputs && !run->has_gaps;
-	if (result->failures && !result->plain && run->reruns.can_repeat && !run->scenario->is_open)
+	if (result->failures && !result->plain && !run->scenario->has_choices && run->reruns.can_repeat &&
+	    !run->scenario->is_open)
 		seed_blame(&run->reruns, run->choice, result);
 	if (run->races.step_count)
 		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);
@@ -248,13 +249,15 @@ void run_complete(struct run *run)
 		result->waived[i] = check_waived(run->stage.check, i);
 }
 
-/* A seed on the command line goes before the choices that the scenario makes itself. */
+/* A seed on the command line replaces only the scenario's own. Its choices stay, because it needs that order. */
 struct choice run_choice(const struct scenario *scenario, const struct run_options *options,
 			 struct choice_marks *marks)
 {
 	*marks = (struct choice_marks){
-		.seed = scenario->seed, .count = scenario->choice_count, .marks = scenario->choices};
-	if (scenario->has_choices && !options->has_seed)
+		.seed = options->has_seed ? options->seed : scenario->seed,
+		.count = scenario->choice_count,
+		.marks = scenario->choices};
+	if (scenario->has_choices)
 		return choice_from_marks(marks);
 	if (run_is_plain(scenario, options))
 		return choice_plain;

@@ -220,8 +220,7 @@ static int shrink_by_whole_runs(struct shrink_command *command, const struct sce
 
 	if (command->options.has_seed) { /* the result has to fail without --seed */
 		seeded.has_seed = true;
-		seeded.has_choices = command->options.has_seed = false;
-		seeded.choice_count = 0;
+		command->options.has_seed = false;
 		seeded.seed = command->options.seed;
 		scenario = &seeded;
 	}

@@ -61,7 +61,6 @@ static const struct scenario *seeded_copy(struct collection *collection, const s
 
 	*copy = *run;
 	copy->has_seed = true;
-	copy->has_choices = false;
 	copy->seed = seed;
 	if (asprintf(&variant, "%s%s" SEED_VARIANT "%" PRIu64, run->variant, *run->variant ? ", " : "", seed) < 0)
 		memory_out();

@@ -221,7 +221,7 @@ bool seed_blame_needs_programs(const struct scenario *scenario, const struct run
 {
 	return options->tries_choices && options->programs && !options->inputs && !scenario->daemons &&
 	       scenario_has_programs(scenario) && !scenario_is_from_probe(scenario) &&
-	       (options->has_seed || (scenario->has_seed && !scenario->has_choices));
+	       !scenario->has_choices && (options->has_seed || scenario->has_seed);
 }
 
 void seed_blame_programs(const struct run_options *options, struct choice_recorder *recorder,
