@@ -12,6 +12,7 @@ steps:
       callbacks: {a: [{nodelist: {ring: {nodeid: 1}, members: [1, 2], joined: [2], left: []}}, {quorum: {quorate: true, ring: {nodeid: 1}, members: [1, 2]}}]}
   - start: 3
     expect: {callbacks: {a: [{nodelist: {joined: [3], left: []}}, quorum]}}
+  - wait: 2s # peers ignore a daemon that restarts just after it has joined
   - crash: 3
   - start: 3
     after: 100ms
@@ -73,6 +74,7 @@ steps:
   - trackstart: {node: 1, client: new, library: quorum, model: 1}
     expect: {callbacks: {new: [nodelist, quorum: {quorate: true, members: [1, 2, 3, 4, 5]}]}}
   - trackstop: old
+  - wait: 2s # peers ignore a daemon that restarts just after it has joined
   - crash: [4, 5]
   - start: {nodes: [4, 5], together: true}
     after: 100ms

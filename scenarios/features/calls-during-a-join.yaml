@@ -10,7 +10,7 @@ steps:
   - trackstart: {node: 2, client: app, flags: [CHANGES_ONLY]}
     after: 150ms
   - setexpected: {node: 1, votes: 3}
-    after: 100050us
+    after: 2900050us
     expect: {reply: OK, callbacks_include: {app: [expected_votes: {expected_votes: 3}]}}
 ---
 scenario: setvotes-during-a-join
@@ -25,5 +25,5 @@ steps:
   - trackstart: {node: 2, client: app, flags: [CHANGES_ONLY]}
     after: 150ms
   - setvotes: {node: 1, of: 2, votes: 3}
-    after: 100050us
+    after: 2900050us
     expect: {reply: OK, quorate: {all: true}}

@@ -6,7 +6,7 @@ tags: [partitions, direct-move]
 simulated_only: it expects a ring within a fixed wait, and real daemons take another round of timeouts here
 cluster:
   nodes: 4
-totem: {token: 600ms}
+totem: {transport: udpu, token: 600ms} # with knet, node 3 first waits for its new link
 choices: {} # the order of the two rings is the subject
 steps:
   - start: all

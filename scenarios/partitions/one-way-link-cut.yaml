@@ -8,6 +8,7 @@ tags: [partitions, link, undecided]
 simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 3
+totem: {transport: udpu} # knet takes such a link down in both directions
 choices: {} # in the other outcome, nodes 1 and 2 form a ring of their own
 steps:
   - start: all
@@ -39,6 +40,7 @@ tags: [partitions, link]
 simulated_only: with real daemons, node 3 does not get the message of node 1 until the links heal
 cluster:
   nodes: 4 # node 4 never starts
+totem: {transport: udpu} # knet takes such a link down in both directions
 steps:
   - start: [1, 2, 3]
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
@@ -97,6 +99,7 @@ cluster:
   nodes: 2
   quorum: {two_node: "${two_node}"}
 matrix: {two_node: [0, 1]}
+totem: {transport: udpu} # knet takes such a link down in both directions
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
@@ -118,6 +121,7 @@ tags: [partitions, link, loss, undecided]
 simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 4
+totem: {transport: udpu} # knet takes such a link down in both directions
 steps:
   - start: all
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
@@ -144,6 +148,7 @@ tags: [partitions, link, undecided]
 simulated_only: the link fails 50 ms after the start, and real daemons need 100 ms to form their first ring
 cluster:
   nodes: 3
+totem: {transport: udpu} # knet takes such a link down in both directions
 steps:
   - start: {nodes: all, together: true}
   - link: {from: 1, to: 2, up: false}

@@ -1,11 +1,12 @@
 # Three nodes: the effective token timeout is 3000 + 650 ms (corosync.conf(5), token_coefficient).
 scenario: partition-pause-shorter-than-token
-description: A daemon that is paused for less than the token timeout is not declared dead, so there is no new ring and no callback.
+description: With udpu, a daemon that is paused for less than the token timeout is not declared dead, so there is no new ring and no callback.
 tags: [partitions, pause, timing]
 matrix:
   for: [100ms, 1s, 3s]
 cluster:
   nodes: 3
+totem: {transport: udpu} # knet takes the links down, and the same members form a new ring
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES]}

@@ -11,6 +11,7 @@ choices: {} # in other orders, the survivors form a ring before the restarted no
 steps:
   - start: all
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
+  - wait: 2s # peers ignore a daemon that restarts just after it has joined
   - crash: "${node}"
   - start: "${node}"
     after: "${after}"

@@ -36,7 +36,7 @@ steps:
     start: 1
     after: 3s
     expect: {members: {1: [1, 2], 2: [1, 2]}, info: {1: {total_votes: 2}}}
-  - after: 3s
+  - after: 4s
     expect: {quorate: {all: true}, info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: served-isolated-node

@@ -22,7 +22,7 @@ scenario: served-receipt-that-takes-the-vote
 description: qnetd is 500 ms away. Two rings form within one round trip, and qnetd mistakes acknowledgements of the first vote for those of the second. These nodes miss the second vote, so their sync is held up for the full sync_timeout, and they run without the device's vote until the next ring.
 tags: [qdevice, qnetd]
 cluster: {nodes: 5, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 5000, sync_timeout: 10000}}}
-totem: {token: 1000, token_coefficient: 0}
+totem: {transport: udpu, token: 1000, token_coefficient: 0} # knet takes longer to bring a link up
 choices: {} # the two rings must form within one round trip
 steps:
   - start: all

@@ -8,6 +8,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
     expect: {callbacks: {a: [{nodelist: {ring: {nodeid: 1, seq: 13}, members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
+  - wait: 2s # peers ignore a daemon that restarts just after it has joined
   - crash: 3
   - start: 3
     after: 500ms

@@ -99,14 +99,13 @@ static const struct {
 	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 500ms\n", VERDICT_REMARK, "",
 	 "no node noticed steps 2 to 3: the cut lasted 0.5 s, and a ring waits 3.65 s for its token"},
 	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 1s\n  - partition: [[1, 2], [3]]\n"
-	      "  - heal: all\n    after: 1250ms\n",
+	      "  - heal: all\n    after: 1250ms\n" UDPU,
 	 VERDICT_REMARK, "", "steps 2 to 5: the longest cut lasted 1.25 s"},
-	{TOLD "  - reload: {totem: {token: 9s}}\n  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 8s\n",
+	{TOLD "  - reload: {totem: {token: 9s}}\n  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 8s\n" UDPU,
 	 VERDICT_REMARK, "", "the cut lasted 8 s, and a ring waits 9.65 s"},
 	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\ntotem: {transport: udpu}\n", QUIET, "",
 	 ""},
-	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\n", VERDICT_REMARK, "",
-	 "this run simulates udpu"},
+	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\n", QUIET, "", ""},
 	{TOLD "  - link: {from: 1, to: 2, latency: 2ms}\n  - heal: all\n", QUIET, "", ""},
 };
 

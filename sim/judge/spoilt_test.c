@@ -292,7 +292,7 @@ static void rings(void **state)
 
 #define HALVES(net, more)                                                                  \
 	"scenario: t\ncluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, " net \
-	", heuristics: {mode: on, interval: 5s, exec_a: b}}}}\n" STEPS STEP("start: all")  \
+	", heuristics: {mode: on, interval: 5s, exec_a: b}}}}\n" UDPU STEPS STEP("start: all") \
 		STEP("partition: [[1], [2]]") more
 /* Node 2 has the vote when the heuristics of node 1 fail, without a new ring. */
 #define VOTE_MOVES HALVES("votes: 1", STEP("heuristics: {1: fail}"))

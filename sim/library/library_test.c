@@ -247,7 +247,7 @@ static void a_failed_expectation_fails_its_step_and_the_close(void **state)
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	assert_int_equal(votesim_step(sim, "crash: [2, 3]\nexpect: {quorate: {1: true}}"), VOTESIM_FAILED);
 	assert_error("expected  node 1 is quorate");
-	assert_error("session.yaml:8:");
+	assert_error("session.yaml:9:");
 	STEP("start: all");
 	close_with(VOTESIM_FAILED);
 	assert_non_null(strstr(votesim_error(NULL), "expected  node 1 is quorate"));

@@ -511,10 +511,16 @@ static void print_options(FILE *to, const struct scenario *scenario, const void 
 		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
 }
 
+static bool share_files(void)
+{
+	return shared_directories_given(0) != NULL;
+}
+
 const struct run_programs live_programs = {.open = open_live,
 					   .close = close_live,
 					   .repeats = is_deterministic,
 					   .are_isolated = host_allows_namespaces,
+					   .share_files = share_files,
 					   .why_runs_differ = host_makes_runs_differ,
 					   .print_options = print_options};
 

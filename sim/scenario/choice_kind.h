@@ -31,6 +31,7 @@ enum choice_kind {
 	CHOOSE_PING,    /* the phase of knet's pings: enum window_answer; 1 a ping is lost, or joining rings disagree */
 	CHOOSE_MULTICAST, /* around a fault: 0 as real daemons usually deliver it, 1 the other outcome; see cpg_token.c */
 	CHOOSE_WINDOW,    /* when an event falls in its time window: enum window_answer */
+	CHOOSE_BOOT,      /* the boot programs of a node start: 0 while it is alone, 1 when it has joined the others */
 	CHOOSE_KIND_COUNT
 };
 

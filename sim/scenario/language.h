@@ -183,7 +183,8 @@ VOCABULARY(words_choices, "choices",
 	{"outage", WORD_OTHER, OPTIONAL},
 	{"ping", WORD_OTHER, OPTIONAL},
 	{"multicast", WORD_OTHER, OPTIONAL},
-	{"window", WORD_OTHER, OPTIONAL});
+	{"window", WORD_OTHER, OPTIONAL},
+	{"boot", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_step, "a step",
 	{"name", WORD_TEXT, OPTIONAL},
 	{"at", WORD_DURATION, OPTIONAL},

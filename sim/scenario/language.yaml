@@ -931,7 +931,7 @@ mappings:
         read: text
         description: The transport. A reload cannot change it. On a build of corosync that enforces encryption, knet gets aes256 and sha256.
         examples: [knet]
-        default: that of the corosync_conf; else udpu, unless several links, another key or the build of corosync need knet; in searches of real daemons knet
+        default: that of the corosync_conf; else knet, or udpu with a node id above 65535 or a delay from a node to itself
       config_version:
         value: number
         description: The version of the file. Each reload that changes the file raises it by one, unless it sets another. A node that starts with an older file exits when it meets the others.
@@ -1228,8 +1228,12 @@ mappings:
         examples: [{0: 1}]
       window:
         value: picks
-        description: "When a ring forms, or when qnetd and a device give each other up: at the usual time (0), the earliest (1), the latest (2), or after one to three quarters of the time window (3 to 5)."
+        description: "When a ring forms, or when qnetd and a device give each other up: at the usual time (0), the earliest (1), the latest (2), or after one to three quarters of the time window (3 to 5). 1001 to 1999 are its thousandths, here and in `ping`."
         examples: [{0: 2}]
+      boot:
+        value: picks
+        description: "When a node's `boot` programs start: while it is still alone (0), or after it has joined the others (1)."
+        examples: [{all: 1}]
 
   step:
     title: a step

@@ -663,6 +663,12 @@ struct generated_scenario { /* by a command that runs it at once */
 	const char *command; /* that writes its file; NULL: this one does */
 };
 
+enum boot_order { /* of boot programs and their node's join */
+		  BOOT_ORDER_CHOSEN,
+		  BOOT_ORDER_EARLY,
+		  BOOT_ORDER_LATE
+};
+
 struct scenario {
 	const char *path;                           /* as given on the command line */
 	const struct generated_scenario *generated; /* NULL: it was read from that file */
@@ -735,6 +741,7 @@ struct scenario {
 	uint64_t memory_bytes;    /* of each virtual node; 0: not given */
 	uint32_t date;            /* on which the virtual nodes start, as in 20270601; 0: not given */
 	enum preemption preemption;
+	enum boot_order boot_order; /* no file says so */
 	const struct uidgid *uidgid; /* uidgid_key.h; NULL: not given */
 	bool has_clean_environment;  /* programs do not inherit votesim's */
 	struct network network;
@@ -774,11 +781,15 @@ static inline uint32_t scenario_callbacks(const struct scenario *scenario)
 }
 /* Do devices vote by themselves in it? */
 bool scenario_is_served(const struct scenario *scenario);
-/*
- * The transport of its daemons, simulated or real; never TRANSPORT_UNNAMED. A corosync.conf's udp counts as udpu. If
- * nothing asks for knet and the build has udpu, it is udpu.
- */
-enum totem_transport scenario_transport(const struct scenario *scenario);
+/* The transport of its daemons, simulated or real; never TRANSPORT_UNNAMED. A corosync.conf's udp counts as udpu. */
+static inline enum totem_transport scenario_transport(const struct scenario *scenario)
+{
+	return scenario->totem.no_heartbeats ? TRANSPORT_UDPU : TRANSPORT_KNET;
+}
+/* Has it several links, or a setting that only knet has? */
+bool scenario_needs_knet(const struct scenario *scenario);
+/* Its totem section for a scenario without its corosync.conf: with the transport, and that file's timing of knet. */
+struct totem scenario_standalone_totem(const struct scenario *scenario);
 static inline bool scenario_has_knet(const struct scenario *scenario)
 {
 	return scenario_transport(scenario) == TRANSPORT_KNET;

@@ -455,28 +455,15 @@ static void write_totem(struct scenario_writer *writing, const struct totem *tot
 	yaml_close(&writing->yaml, '}');
 }
 
-/* A scenario that does not refer to its corosync.conf needs that file's transport for the same timing. */
-static void add_knet_of_file(const struct scenario *scenario, struct totem *totem)
-{
-	const struct knet_settings usual = knet_settings_of_file(NULL, 0),
-				   knet = knet_settings_with(knet_settings_of_file(&scenario->conf->map, 0), totem);
-
-	totem_set_transport(totem, TRANSPORT_KNET);
-	if (knet.pong_count != usual.pong_count)
-		totem_set_option(totem, TOTEM_PONG_COUNT, knet.pong_count);
-	if (knet.interval_ms)
-		totem_set_option(totem, TOTEM_PING_INTERVAL, knet.interval_ms);
-	if (knet.timeout_ms)
-		totem_set_option(totem, TOTEM_PING_TIMEOUT, knet.timeout_ms);
-}
-
+/* A corosync.conf that the scenario refers to names the transport. */
 static void write_totem_line(struct scenario_writer *writing)
 {
-	const struct totem usual = writing->conf_path ? writing->scenario->conf->totem : TOTEM_DEFAULTS;
-	struct totem totem = writing->scenario->totem;
+	const struct scenario *scenario = writing->scenario;
+	const bool stays_as_given =
+		writing->conf_path || (writing->is_identity && !(scenario->conf && scenario_has_knet(scenario)));
+	const struct totem usual = writing->conf_path ? scenario->conf->totem : TOTEM_DEFAULTS;
+	const struct totem totem = stays_as_given ? scenario->totem : scenario_standalone_totem(scenario);
 
-	if (writing->scenario->conf && !writing->conf_path && scenario_has_knet(writing->scenario))
-		add_knet_of_file(writing->scenario, &totem);
 	if (memcmp(&totem, &usual, sizeof usual) == 0)
 		return;
 	writing->yaml.comma = false;
@@ -625,7 +612,11 @@ static void put_comment(const char *text, const char *indent, FILE *to)
 
 const char *scenario_write(const struct scenario *scenario, const struct write_notes *notes, FILE *to)
 {
-	struct scenario_writer writing = {{to, false}, scenario, NULL, notes && notes->key_a_line, 2, NULL};
+	struct scenario_writer writing = {.yaml = {to, false},
+					  .scenario = scenario,
+					  .key_a_line = notes && notes->key_a_line,
+					  .is_identity = notes && notes->is_identity,
+					  .indent = 2};
 	char conf_path[PATH_MAX];
 	bool has_words = notes && (notes->before_step || notes->after_step);
 

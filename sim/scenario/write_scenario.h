@@ -17,6 +17,7 @@ struct write_notes {
 	bool key_a_line;                /* each key of a step on a line of its own, for people who go on with it */
 	bool names_conf; /* real daemons use all of a corosync.conf: refer to the file instead of spelling it out */
 	const char *conf_path; /* refer to the scenario's corosync.conf by this path, in any case */
+	bool is_identity;      /* for the digest in stored findings, whose text lacks a transport that is not named */
 };
 
 /*

@@ -13,6 +13,7 @@
 
 /* What most scenarios of tests begin with. */
 #define CLUSTER(nodes) "scenario: t\ncluster: {nodes: " #nodes "}\n"
+#define UDPU "totem: {transport: udpu}\n"
 #define STEPS "steps:\n"
 #define STEP(text) "  - " text "\n"
 

@@ -8,12 +8,14 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/request_keys.h"
 #include "sim/scenario/read/hints/file_kind.h"
+#include "sim/scenario/version_1.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
 #include "sim/world/program_event.h"
 #include "sim/world/services/cpg_requests.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
+#define BOOT_LINE "boot order chosen\n"
 #define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
 #define TIME_MAX_NS (1ull << 62)
 #define DAMAGED "the recording is truncated or corrupt; record the run again"
@@ -89,6 +91,8 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 	write_triggers(result->scenario, to);
 	if (result->scenario->daemons)
 		fputs("daemons real\n", to);
+	if (result->boot_race.step_plus_one)
+		fputs(BOOT_LINE, to);
 	for (uint32_t i = 0; i < result->inputs.count; i++) {
 		const struct input_entry *entry = &result->inputs.entries[i];
 		const struct incoming *incoming = &entry->incoming;
@@ -271,6 +275,11 @@ static bool read_input(FILE *file, struct recorded_run *run, bool *is_damaged)
 		*is_damaged = false;
 		return true;
 	}
+	if (strcmp(line, BOOT_LINE) == 0) {
+		run->set.scenarios[0].boot_order = BOOT_ORDER_CHOSEN;
+		*is_damaged = false;
+		return true;
+	}
 	if (sscanf(line, "end %u", &count) == 1) {
 		*is_damaged = count != run->inputs.count;
 		return false;
@@ -342,8 +351,10 @@ int recorded_run_read(const char *path, struct recorded_run *run, char *message,
 	}
 	error = scenario_parse(yaml, size, path, &run->set, message, message_size);
 	free(yaml);
-	if (error == 0 && run->set.count == 1)
+	if (error == 0 && run->set.count == 1) {
 		add_missing_disk_keys(run->set.scenarios);
+		version_1_pin(run->set.scenarios); /* a later recording names its transport, and has BOOT_LINE */
+	}
 	while (error == 0 && run->set.count == 1 && read_input(file, run, &is_damaged))
 		;
 	fclose(file);

@@ -17,6 +17,7 @@
 #include "sim/stage/findings/finding_ids.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/result_counts.h"
+#include "sim/stage/races/boot_race.h"
 #include "sim/stage/races/race_warnings.h"
 #include "sim/stage/races/seed_blame.h"
 #include "sim/world/program_event.h"
@@ -214,6 +215,7 @@ void run_complete(struct run *run)
 	struct run_result *result = run->result;
 
 	note_end(run);
+	result->boot_race = world_boot_race(run->stage.world);
 	if (run->reruns.scenario)
 		try_choices(run);
 	if (run->inputs)
@@ -548,6 +550,18 @@ static void end_run(void *ctx)
 	run_end(whole->run);
 }
 
+static void try_other_boot_order(const struct run_options *options, struct run_result *result)
+{
+	const struct verdict_policy policy = {result->scenario, options->known,
+					      strictness_of(result->scenario, options)};
+	struct verdict warning;
+
+	if (!boot_race_fails(options, result, &warning))
+		return;
+	(void)verdict_decide(&policy, &warning);
+	run_result_add(result, &warning);
+}
+
 void run_scenario(const struct scenario *scenario, const struct run_options *options, struct run_result *result)
 {
 	struct whole_run whole = {make_run(scenario, result), options};
@@ -561,8 +575,10 @@ void run_scenario(const struct scenario *scenario, const struct run_options *opt
 		seed_blame_programs(options, &recorder, result);
 	free(recorder.made);
 	if (has_ended) {
-		if (options->tries_choices && scenario->daemons && !result->plain && !result->stuck &&
-		    run_choice(scenario, options, &(struct choice_marks){0}).ctx != choice_noisy.ctx)
+		if (options->tries_choices && !options->inputs && !result->failures && !result->stuck)
+			try_other_boot_order(options, result);
+		if (options->tries_choices && scenario->daemons && !result->plain && !scenario->has_choices &&
+		    !result->stuck && run_choice(scenario, options, &(struct choice_marks){0}).ctx != choice_noisy.ctx)
 			seed_blame_packets(options, result);
 		return;
 	}

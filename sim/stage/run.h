@@ -13,6 +13,7 @@
 #include "sim/stage/stage.h"
 #include "sim/stage/trace.h"
 #include "sim/stage/watcher.h"
+#include "sim/world/race_watcher.h"
 
 #define RUN_WATCHERS_MAX 6u
 
@@ -28,6 +29,8 @@ struct run_programs {
 	bool (*repeats)(const struct scenario *scenario, const struct run_options *options);
 	/* The rest may be NULL. False: each run finds the files that the one before it has left. */
 	bool (*are_isolated)(void);
+	/* Do the programs write through to directories of the host? */
+	bool (*share_files)(void);
 	/* What on this host can make two runs of a scenario differ; NULL: nothing is known. */
 	const char *(*why_runs_differ)(void);
 	/* Prints the command-line options that give these program_settings, each after a space. */
@@ -103,6 +106,7 @@ struct run_result {
 	uint64_t expectations; /* things compared with what the scenario expects */
 	uint64_t sometimes;    /* bit mask: the conditions of `sometimes` that were true at some moment */
 	struct client_evidence clients;
+	struct boot_race boot_race;
 	uint64_t events;
 	uint64_t virtual_ns;
 	char hash[33];        /* of what clients and programs saw */

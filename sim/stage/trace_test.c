@@ -235,7 +235,7 @@ static void big_lists(void **state)
 /* ---- whole runs ---- */
 
 static const char run[] =
-	CLUSTER(2) STEPS STEP("start: {nodes: all, together: true}") STEP("trackstart: {node: 1, context: 3}")
+	CLUSTER(2) UDPU STEPS STEP("start: {nodes: all, together: true}") STEP("trackstart: {node: 1, context: 3}")
 		STEP("getinfo: {node: 2, client: b}") STEP("crash: 2") STEP("context_get: {node: 1}");
 
 static void hash_of_run(bool keep, bool all, bool label, char hex[33], struct trace *trace)

@@ -634,7 +634,7 @@ static uint32_t choose_to_join(void *ctx, uint64_t *streams, uint32_t n, enum ch
 static void a_held_sync_keeps_a_joining_daemon_shut(void **state)
 {
 	static const char text[] =
-		"scenario: t\ncluster: {nodes: 2, quorum: {device: {model: net, votes: 1, sync_timeout: 4s}}}\n" STEPS
+		"scenario: t\ncluster: {nodes: 2, quorum: {device: {model: net, votes: 1, sync_timeout: 4s}}}\n" UDPU STEPS
 			STEP("start: 1") STEP("qdevice_register: {node: 1, client: a, name: d}")
 				STEP("qdevice_poll: {node: 1, client: a, name: d}") STEP("start: 2")
 					STEP("getinfo: {node: 2, client: b}") STEP("wait: 5s");

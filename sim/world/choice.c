@@ -41,7 +41,7 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 #define ORDER_RATES                                                                                         \
 	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1,  \
 	[CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1, [CHOOSE_RELEASE] = 4, \
-	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500, [CHOOSE_MULTICAST] = 2
+	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500, [CHOOSE_MULTICAST] = 2, [CHOOSE_BOOT] = 2
 /* These rates and that of rare answers are those of real daemons: reports/results/conformance.md. */
 #define REAL_RATES \
 	[CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8, [CHOOSE_PING] = 8, [CHOOSE_WINDOW] = 2
@@ -169,6 +169,13 @@ struct choice choice_recorded(struct choice_recorder *recorder)
 	return (struct choice){recorder, choose_recorded};
 }
 
+bool choice_is_listed(struct choice choice)
+{
+	if (choice.choose == choose_recorded)
+		return choice_is_listed(((const struct choice_recorder *)choice.ctx)->source);
+	return choice.choose == choose_from_marks;
+}
+
 bool choice_has_windows(struct choice choice)
 {
 	if (choice.choose == choose_recorded)
@@ -235,6 +242,7 @@ const char *choice_description(uint32_t what)
 		[CHOOSE_PING] = "knet pings in a different phase",
 		[CHOOSE_MULTICAST] = "a multicast around a fault is delivered at a different time",
 		[CHOOSE_WINDOW] = "a ring forms, or qnetd decides, at another time of its window",
+		[CHOOSE_BOOT] = "a boot program starts after its node has joined",
 	};
 
 	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";

@@ -72,6 +72,8 @@ struct choice choice_recorded(struct choice_recorder *recorder);
 /* By kind, then number: as a scenario has them. */
 void choice_recorder_sort(struct choice_recorder *recorder);
 
+/* Does it answer from marks? It can then be offered answers that no other source should pick. */
+bool choice_is_listed(struct choice choice);
 /* Is it asked for CHOOSE_WINDOW? Not if it enumerates the orders of events. */
 bool choice_has_windows(struct choice choice);
 

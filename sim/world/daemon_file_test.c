@@ -113,13 +113,13 @@ static void who_is_taken_off_reads_the_rest(void **state)
 
 	(void)state;
 	info = play_getinfo(THREE STEP("reload: {nodes: [1, 2], quorum: {expected_votes: 2, two_node: 1}}")
-				    STEP("getinfo: {node: 3}"),
+				    STEP("getinfo: {node: 3}") UDPU,
 			    2);
 	assert_int_equal(info.node_expected_votes, 2);
 	assert_int_equal(info.flags, VQ_INFO_TWONODE | VQ_INFO_QUORATE | VQ_INFO_WAIT_FOR_ALL);
 	info = play_getinfo(
 		THREE STEP("reload: {nodes: [1, 2], quorum: {expected_votes: 2, two_node: 1}, on: [2, 1, 3]}")
-			STEP("getinfo: {node: 3}"),
+			STEP("getinfo: {node: 3}") UDPU,
 		2);
 	assert_int_equal(info.node_expected_votes, 3);
 }

@@ -55,7 +55,7 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_TOKEN_IN_SOCKET] = {"token-in-socket", "a lone node is paused for longer than the token timeout",
 				   "it may find the token when it resumes, and keep its ring"},
 	[DOUBT_LOSS_IN_RESUME] = {"loss-in-resume",
-				  "with knet, one member of a ring is silent while another has just resumed",
+				  "with knet, a node resumes while it or its ring waits for a silent member",
 				  "the others may give up either, after one consensus timeout or several"},
 	[DOUBT_START_IN_LOSS] = {"start-in-loss",
 				 "with udpu, a node starts while the others wait for a silent member",
@@ -232,12 +232,14 @@ static bool awaits_silent_member(const struct world *world, uint32_t node, const
 	return false;
 }
 
-/* Does a node resume into a ring that others still gather for? */
+/* Does a node resume into a ring that others still gather for, or that it was gathering for itself? */
 static bool resumes_in_loss(const struct world *world, const struct step *action)
 {
 	for (uint32_t i = 0; world->knet && action->verb == VERB_RESUME && i < action->nodes.count; i++) {
 		const struct node_state *resumed = node_of(world, action->nodes.index[i]);
 
+		if (resumed->paused && knet_was_paused_in_gather(world, action->nodes.index[i]))
+			return true;
 		for (uint32_t node = 0; resumed->paused && node < world->node_count; node++)
 			if (node_of(world, node)->ring == resumed->ring &&
 			    node_of(world, node)->group == resumed->group &&

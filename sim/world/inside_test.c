@@ -44,7 +44,7 @@ static void told(const char *steps, uint32_t from, const char *expected)
 	struct play play;
 	char text[1024];
 
-	(void)snprintf(text, sizeof text, "%s%s", CLUSTER(3) STEPS STEP("start: all"), steps);
+	(void)snprintf(text, sizeof text, "%s%s", CLUSTER(3) UDPU STEPS STEP("start: all"), steps);
 	play_run(&play, text);
 	assert_string_equal(story(&play, from), expected);
 	play_close(&play);

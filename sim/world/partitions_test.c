@@ -61,7 +61,7 @@ static void a_link_cut_one_way(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(3) TOGETHER STEP("link: {from: 1, to: 3, up: false}"));
+	play_run(&play, CLUSTER(3) UDPU TOGETHER STEP("link: {from: 1, to: 3, up: false}"));
 	assert_string_equal(reached(&play), "12 21 23 32");
 	/* but that is not the token's way: component_test.c has what comes of others */
 	assert_int_equal(play_last(&play, OBSERVE_RING, 0)->count, 3);

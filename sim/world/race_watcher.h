@@ -69,7 +69,14 @@ struct race_question {
 	enum choice_kind kind;
 	uint32_t answer_count, answer;
 	uint64_t stream; /* of its kind, before it was asked */
+	uint32_t further_answer; /* not 0: the question has been reported, and this answer is to be tried too */
 };
+
+struct boot_race { /* of boot programs and the join of their node */
+	uint32_t step_plus_one; /* in which a run has first met it; 0: it has not */
+	uint32_t has_early_start;
+};
+struct boot_race world_boot_race(const struct world *world);
 
 /* The events whose time is a window: see time_windows.h. */
 enum window_kind {

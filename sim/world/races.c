@@ -1,6 +1,7 @@
 #include "sim/world/races.h"
 
 #include "sim/base/ensure.h"
+#include "sim/world/daemon_ops.h"
 #include "sim/world/doubts.h"
 #include "sim/world/totem/knet_links.h"
 #include "sim/world/network.h"
@@ -199,6 +200,35 @@ bool race_for_turn(struct world *world, uint32_t node)
 	return races->has_late_turn;
 }
 
+/* ---- boot programs ---- */
+
+static bool is_about_to_join(const struct world *world, uint32_t node)
+{
+	if (ring_of(world, node_of(world, node)->ring)->member_count > 1)
+		return false;
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (other != node && node_active(world, other) &&
+		    (nodes_reach(world, node, other) || knet_links_await(world, node, other)))
+			return true;
+	return false;
+}
+
+bool race_for_boot(struct world *world, uint32_t node)
+{
+	struct boot_race *race = &state_of(world)->races.boot;
+	bool is_late;
+
+	if (!world->daemon_ops->simulates_totem || !is_about_to_join(world, node))
+		return false;
+	if (world->scenario->boot_order != BOOT_ORDER_CHOSEN)
+		return world->scenario->boot_order == BOOT_ORDER_LATE;
+	is_late = world_pick(world, 2, CHOOSE_BOOT) != 0;
+	race->has_early_start |= !is_late;
+	if (!race->step_plus_one)
+		race->step_plus_one = state_of(world)->script.step + 1;
+	return is_late;
+}
+
 /* ---- the script ---- */
 
 static bool is_partitioned(const struct world *world)
@@ -278,10 +308,8 @@ void races_after_action(struct world *world, const struct step *action)
 	const bool undoes_partition = state_of(world)->now_ns > state_of(world)->script.began_ns;
 
 	if (!action->server && (action->verb == VERB_PAUSE || (action->verb == VERB_PARTITION && !undoes_partition) ||
-				(action->verb == VERB_LINK && action->link_has_up && !action->link_up))) {
+				(action->verb == VERB_LINK && action->link_has_up && !action->link_up)))
 		races->fault_ns = state_of(world)->now_ns;
-		races->was_pause = action->verb == VERB_PAUSE;
-	}
 	if (races->open.is_open && ask_drop(world))
 		membership_changed(world);
 	if (devices(world))
@@ -338,6 +366,11 @@ uint64_t world_outcome_and_answers(const struct world *world)
 	for (uint32_t node = 0; node < world->node_count; node++)
 		digest = mixed(digest, node_of(world, node)->cut.calls + 2u * node_of(world, node)->cut.sync);
 	return digest | 1;
+}
+
+struct boot_race world_boot_race(const struct world *world)
+{
+	return state_of(world)->races.boot;
 }
 
 void world_watch_races(struct world *world, struct race_watcher watcher)

@@ -31,6 +31,9 @@ void races_ring_begins(struct world *world, uint32_t ring);
 /* Asks CHOOSE_TURN. True: the node runs its part of the sync one token rotation later. */
 bool race_for_turn(struct world *world, uint32_t node);
 
+/* The node has finished its first sync. True: its boot programs start only when it has joined the others. */
+bool race_for_boot(struct world *world, uint32_t node);
+
 /* Around each action of the script, including those that undo a `for`. */
 void races_before_action(struct world *world, const struct step *action);
 void races_after_action(struct world *world, const struct step *action);

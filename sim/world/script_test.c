@@ -247,12 +247,6 @@ static void remarks(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(3) STEPS STEP("start: all") STEP("wait: 1m") STEP("isolate: {node: 3, for: 6s}")
-				STEP("partition: [[1], [2, 3]]"));
-	assert_int_equal(play_number(&play, OBSERVE_REMARK, ANY), 1);
-	assert_int_equal(play_nth(&play, OBSERVE_REMARK, ANY, 0)->step, 2);
-	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "this run simulates udpu"));
-	play_close(&play);
 	play_run(&play, "scenario: t\ncluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 2}}\n" STEPS STEP(
 				"start: 1") STEP("start: 2"));
 	assert_int_equal(play_number(&play, OBSERVE_REMARK, ANY), 1);
@@ -267,12 +261,12 @@ static void rings_without_end_are_refused_at_once(void **state)
 
 	(void)state;
 	play_run(&play,
-		 CLUSTER(3) STEPS STEP("start: all") STEP("link: {from: 3, to: 1, up: false}") STEP("wait: 9h"));
+		 CLUSTER(3) STEPS STEP("start: all") STEP("link: {from: 3, to: 1, up: false}") STEP("wait: 9h") UDPU);
 	assert_null(world_stuck(play.world));
 	assert_true(play_number(&play, OBSERVE_RING, 2) > 7000);
 	play_close(&play);
 	play_run(&play,
-		 CLUSTER(3) STEPS STEP("start: all") STEP("link: {from: 3, to: 1, up: false}") STEP("wait: 8000h"));
+		 CLUSTER(3) STEPS STEP("start: all") STEP("link: {from: 3, to: 1, up: false}") STEP("wait: 8000h") UDPU);
 	assert_non_null(strstr(world_stuck(play.world), "2 million rings"));
 	assert_true(play_number(&play, OBSERVE_RING, 2) < 10);
 	play_close(&play);

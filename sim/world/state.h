@@ -316,11 +316,11 @@ struct races {
 	uint8_t forms_apart;       /* what is left of each ring forms a ring by itself before they merge */
 	uint64_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
-	uint8_t was_pause;         /* that last fault */
 	uint8_t is_resuming;       /* a node continues right now, and has the token in its socket */
 	uint8_t was_reloaded;
 	uint8_t had_lms_rivals;   /* when this step acted */
 	uint32_t ring_generation; /* when it began */
+	struct boot_race boot;
 };
 
 #define WINDOWS_MAX 6u
@@ -329,14 +329,15 @@ struct window_choice {
 	uint64_t stream; /* of its kind of choice, before it was asked */
 	uint32_t number; /* from 1 */
 	uint8_t kind;    /* enum window_kind */
-	uint8_t answer;  /* enum window_answer */
-	uint16_t reserved;
+	uint8_t reserved;
+	uint16_t answer; /* enum window_answer */
 };
 
 struct time_window {
 	struct window_choice choice;
 	uint64_t earliest_ns, chosen_ns, latest_ns;
 	uint64_t origin_ns;  /* when its step began */
+	uint64_t met_ns;     /* when the script last acted, or ended a step, in it */
 	uint64_t exposed_ns; /* from then on, its phase matters to another change */
 	uint32_t step;
 	uint32_t is_reported;

@@ -590,7 +590,7 @@ static void hash_all(const struct world *world, enum depth depth, uint64_t hash[
 		add_script(world, state);
 	add_forming(world, state);
 	if (state_of(world)->races.forms_apart)
-		add_to_hash(state, &state_of(world)->races.forms_apart, sizeof(uint16_t));
+		add_to_hash(state, &state_of(world)->races.forms_apart, sizeof(uint8_t));
 	if (state_of(world)->races.dropped)
 		add_to_hash(state, &state_of(world)->races.dropped, sizeof(uint32_t));
 	for (uint32_t i = 0; i < world->node_count; i++)

@@ -31,14 +31,23 @@ static enum choice_kind kind_of_choice(uint32_t kind)
 }
 
 /* qnetd's windows are so wide that a whole change of members fits into them. Trials therefore take their quarters too. */
-static void notify_watcher(const struct world *world, struct window_choice choice, enum doubt doubt)
+static void notify_watcher(const struct world *world, struct window_choice choice, enum doubt doubt,
+			   uint32_t further_answer)
 {
 	const struct race_question question = {doubt, kind_of_choice(choice.kind),
 					       choice.kind >= WINDOW_DEVICE_LOST ? WINDOW_ANSWERS : WINDOW_ENDS,
-					       choice.answer, choice.stream};
+					       choice.answer, choice.stream, further_answer};
 
 	if (world->race_watcher.asked)
 		world->race_watcher.asked(world->race_watcher.ctx, &question);
+}
+
+static uint16_t pick_answer(struct world *world, uint32_t count, enum choice_kind what)
+{
+	const uint32_t answer = world_pick(world, choice_is_listed(world->choice) ? 2 * WINDOW_PARTS + 1 : count, what);
+	const bool is_part = answer > WINDOW_PARTS && answer < 2 * WINDOW_PARTS;
+
+	return (uint16_t)(is_part || answer < count ? answer : count - 1);
 }
 
 struct window_choice window_choose(struct world *world, enum window_kind kind)
@@ -49,11 +58,11 @@ struct window_choice window_choose(struct world *world, enum window_kind kind)
 				       .kind = (uint8_t)kind};
 
 	if (kind == WINDOW_LINKS || windows_are_chosen(world))
-		choice.answer = (uint8_t)world_pick(world, kind == WINDOW_LINKS ? WINDOW_ENDS : WINDOW_ANSWERS, what);
+		choice.answer = pick_answer(world, kind == WINDOW_LINKS ? WINDOW_ENDS : WINDOW_ANSWERS, what);
 	windows_of(world)->releases_late |= choice.answer == WINDOW_LATEST && kind != WINDOW_LINKS;
 	/* A trial must meet the question that it answers, even if its answer moves the event out of the way. */
 	if (choice.answer != WINDOW_USUAL)
-		notify_watcher(world, choice, DOUBT_STEP_IN_WINDOW);
+		notify_watcher(world, choice, DOUBT_STEP_IN_WINDOW, 0);
 	return choice;
 }
 
@@ -62,6 +71,9 @@ uint64_t window_time_ns(struct window_choice choice, struct window_times times)
 	const uint64_t quarter_ns = (times.latest_ns - times.earliest_ns) / 4;
 
 	ALWAYS(times.earliest_ns <= times.usual_ns && times.usual_ns <= times.latest_ns);
+	if (choice.answer > WINDOW_PARTS)
+		return times.earliest_ns +
+		       (times.latest_ns - times.earliest_ns) / WINDOW_PARTS * (choice.answer - WINDOW_PARTS);
 	if (choice.answer >= WINDOW_ENDS)
 		return times.earliest_ns + quarter_ns * (choice.answer - WINDOW_ENDS + 1U);
 	if (choice.answer == WINDOW_USUAL)
@@ -102,7 +114,7 @@ static void remove_window(struct time_windows *windows, struct time_window *wind
 static void report(const struct world *world, struct time_window *window, enum doubt doubt)
 {
 	if (!window->is_reported)
-		notify_watcher(world, window->choice, doubt);
+		notify_watcher(world, window->choice, doubt, 0);
 	window->is_reported = true;
 }
 
@@ -247,6 +259,27 @@ static void report_overlap(struct world *world, struct overlap overlap, enum dou
 				       : doubt);
 }
 
+/*
+ * The time since the script last met the window may lie wholly inside it. Neither end of the window then puts the event into
+ * that time, so a further trial aims at its middle.
+ */
+static void aim_at_interval(const struct world *world, struct time_window *window, enum doubt doubt)
+{
+	const uint64_t now_ns = state_of(world)->now_ns, from_ns = later_of(window->met_ns, state_of(world)->script.began_ns);
+	const bool is_of_links = window->choice.kind == WINDOW_LINKS || window->choice.kind == WINDOW_RETURN;
+	/* The window of a link ends with the ring that follows it. */
+	const uint64_t first_ns = window->earliest_ns + (is_of_links ? daemon_times(world, 0).join_ms * SCENARIO_MS : 0);
+	uint64_t part;
+
+	window->met_ns = now_ns;
+	if (window->choice.answer != WINDOW_USUAL || from_ns <= first_ns || from_ns >= now_ns ||
+	    now_ns >= window->latest_ns || (from_ns < window->chosen_ns && window->chosen_ns < now_ns))
+		return;
+	part = (from_ns + (now_ns - from_ns) / 2 - first_ns) / ((window->latest_ns - first_ns) / WINDOW_PARTS + 1);
+	ALWAYS(part < WINDOW_PARTS);
+	notify_watcher(world, window->choice, doubt, WINDOW_PARTS + (uint32_t)later_of(part, 1));
+}
+
 /* Programs and clients do not count. */
 static bool is_cluster_changing(const struct world *world)
 {
@@ -301,6 +334,9 @@ bool windows_meet_step(struct world *world, bool changes_cluster)
 	if (overlap.widest && (is_changing || now_ns < over_ns)) {
 		over_ns = later_of(later_of(over_ns, now_ns), overlap.widest->latest_ns) + sync_ns(world);
 		report_overlap(world, overlap, doubt, over_ns - overlap.widest->origin_ns);
+		for (struct time_window *window = windows->open; window < windows->open + windows->count; window++)
+			if (has_begun(world, window, doubt))
+				aim_at_interval(world, window, doubt);
 		return true;
 	}
 	if (!is_changing && timeout_ns == NEVER_NS)

@@ -5,15 +5,21 @@
  * 1. The model of such an event asks for a choice, and opens a window with the time that it gives.
  * 2. While the script only waits for the cluster to settle, that time changes no verdict, and nothing is reported.
  * 3. A step that names its own time, or a deadline, may fall into the window or its consequences. The choice is then a race.
- * 4. sim/stage/races runs the scenario with the event at both ends of the window.
+ * 4. sim/stage/races runs the scenario with the event at both ends of the window, and inside each step between them.
  */
 #ifndef SIM_WORLD_TIME_WINDOWS_H
 #define SIM_WORLD_TIME_WINDOWS_H
 
 #include "sim/world/state.h"
 
-/* The answers from WINDOW_ENDS on are the quarters of the window. */
-enum window_answer { WINDOW_USUAL, WINDOW_EARLIEST, WINDOW_LATEST, WINDOW_ENDS, WINDOW_ANSWERS = WINDOW_ENDS + 3 };
+enum window_answer {
+	WINDOW_USUAL,
+	WINDOW_EARLIEST,
+	WINDOW_LATEST,
+	WINDOW_ENDS, /* the answers from here on are the quarters of the window */
+	WINDOW_ANSWERS = WINDOW_ENDS + 3,
+	WINDOW_PARTS = 1000 /* WINDOW_PARTS + n is so many thousandths of it; only `choices` can give these answers */
+};
 
 struct window_times {
 	uint64_t earliest_ns, usual_ns, latest_ns;

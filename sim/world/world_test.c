@@ -303,7 +303,7 @@ static void places_in_the_pool_do_not_count(void **state)
 /* The same state at another time, unless a later step names its moment. */
 static void time_counts_only_where_it_shows(void **state)
 {
-#define WAITED(first, last) CLUSTER(2) STEPS STEP("start: all") STEP("wait: " first) STEP("wait: 1s") STEP(last)
+#define WAITED(first, last) CLUSTER(2) UDPU STEPS STEP("start: all") STEP("wait: " first) STEP("wait: 1s") STEP(last)
 	(void)state;
 	assert_true(same_after(WAITED("1s", "crash: 1"), WAITED("5s", "crash: 1"), 2));
 	assert_false(same_after(WAITED("1s", "{crash: 1, at: 20s}"), WAITED("5s", "{crash: 1, at: 20s}"), 2));

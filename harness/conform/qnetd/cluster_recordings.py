@@ -115,7 +115,7 @@ def scenario(case: dict[str, Any]) -> str:
             converted[-1]["expect"] = expectation(case["after"][number], bool(quorum.get("wait_for_all")))
         steps += converted
     document = {"scenario": case["name"], "cluster": {"nodes": case["nodes"], "quorum": quorum, "qnetd": True},
-                "totem": {"token": case["token"], "token_coefficient": 0}, "steps": steps}
+                "totem": {"transport": "udpu", "token": case["token"], "token_coefficient": 0}, "steps": steps}
     return yaml.safe_dump(document, sort_keys=False, default_flow_style=None, width=200)
 
 

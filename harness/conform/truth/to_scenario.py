@@ -195,7 +195,7 @@ class Converter:
                 "cluster:", f"  corosync_conf: {self.case['name']}.conf" if self.conf else f"  nodes: {flow(nodes_yaml(self.nodes))}"]
         head += [f"  quorum: {flow(self.quorum)}"] if self.quorum else []
         head += [f"  stored_expected_votes: {flow(self.result.stored)}"] if self.result.stored else []
-        head += [f"totem: {{token: {TOKEN_MS}ms{', transport: knet' * (self.case.get('transport') == 'knet')}}}", "steps:"]
+        head += [f"totem: {{token: {TOKEN_MS}ms, transport: {self.case.get('transport', 'udpu')}}}", "steps:"]
         self.result.conf = self.conf
         for self.number, step in steps:
             self._step(step, settle=True)

@@ -105,12 +105,12 @@ def table(program, tmp_path, steps: str, cluster: str = "{nodes: 3}") -> list[st
 
 
 def test_callbacks_that_come_late_have_their_time(program, tmp_path):
-    """A client that reads after 30 s: the line above says 8.58 s."""
+    """A client that reads after 30 s: the line above says 14.18 s."""
     lines = table(program, tmp_path, "  - trackstart: {node: 1, client: a, slow: 30s}\n  - crash: 3\n    settle: false\n  - wait: 60s\n")
     told = [i for i, line in enumerate(lines) if "client a receives" in line]
-    assert lines[told[0]].startswith("   30.550700 client a receives a nodelist callback")
+    assert lines[told[0]].startswith("   36.150700 client a receives a nodelist callback")
     assert lines[told[1]].startswith("             client a receives a quorum callback: quorate")  # at the same time
-    assert re.match(r"    8\.58\d+ C Q     C Q     down", lines[told[0] - 1])
+    assert re.match(r"   14\.18\d+ C Q     C Q     down", lines[told[0] - 1])
 
 
 def test_a_node_that_is_quorate_in_a_sync_that_does_not_end_says_so(program, tmp_path):
@@ -119,7 +119,7 @@ def test_a_node_that_is_quorate_in_a_sync_that_does_not_end_says_so(program, tmp
                   "  - partition: [[1, 2], [3]]\n  - qdevice_poll: {node: 3, client: q, name: Q, cast_vote: 0}\n"
                   "  - heal: all\n    expect: {quorate: {3: false}}\n", "{nodes: 3, quorum: {device: {model: net, votes: 1}}}")
     last = next(i for i, line in enumerate(lines) if "FAILED" in line)
-    assert re.match(r"    8\.78\d+ D q     D q     D q", lines[last - 2]) and lines[last - 1].strip() == "q: quorate during a sync"
+    assert re.match(r"   17\.23\d+ D q     D q     D q", lines[last - 2]) and lines[last - 1].strip() == "q: quorate during a sync"
     assert "it is quorate: 3 votes" in lines[last]
 
 

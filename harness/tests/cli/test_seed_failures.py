@@ -50,5 +50,5 @@ def test_a_warning_is_printed_once_for_each_variant_with_its_seeds(program, tmp_
 def test_a_long_warning_ends_with_a_whole_line(program, tmp_path, nodes):
     states = ", ".join(f"{node}: member" for node in range(1, nodes + 1))
     steps = [*TRACK, "pause: 1", f"{{resume: 1, expect: {{callbacks: {{app: [nodelist: {{members: [1..{nodes}]}}, quorum: {{nodes: {{{states}}}}}]}}}}}}"]
-    text = run(program, tmp_path, f"{{nodes: {nodes}}}", steps).stderr
+    text = run(program, tmp_path, f"{{nodes: {nodes}}}\ntotem: {{transport: udpu}}", steps).stderr
     assert marks(text) == ["1 not expected", "2 not expected"] and re.search(r"(\}| \.\.\.)\n  fix .*callbacks_last", text), text

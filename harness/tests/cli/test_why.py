@@ -7,6 +7,7 @@ import pytest
 
 from harness.support import is_failed_expectation, votesim
 
+UDPU = "\ntotem: {transport: udpu}"
 START = "start: all"
 TRACK = "trackstart: {node: 1, client: a}"
 ONE = "{callbacks: {a: [nodelist]}}"
@@ -144,7 +145,7 @@ REASONS = {
                        "a has nothing queued: it got its last callback in step 3 (dispatch)"),
     "callbacks before the wait": ("{nodes: 3}", [START, TRACK, "crash: 3", "wait: 10s"], ONE,
                                   "a got its callbacks before this wait, in step 2 (crash): expect them there"),
-    "a short fault": ("{nodes: 3}", [START, TRACK, "pause: {node: 3, for: 1s}"], "{callbacks: {a: [nodelist: {members: [1, 2]}]}}",
+    "a short fault": ("{nodes: 3}" + UDPU, [START, TRACK, "pause: {node: 3, for: 1s}"], "{callbacks: {a: [nodelist: {members: [1, 2]}]}}",
                       "'for' undid the pause after 1s, before node 1 had formed a new ring"),
     "a fault that is over": ("{nodes: 3}", [START, "isolate: {node: 3, for: 20s}"], "{quorate: {3: false}}",
                              "'for' undid the isolate after 20s, and a step is checked when it ends"),
@@ -168,8 +169,8 @@ ONE_WAY_CUT = (f"node {{}} does not hear node {{}}, which hears it. Node {{}} ne
 
 # cluster, steps, the rule that the last step violates, the explanation
 DEFECTS = {
-    "the lowest node is not heard": ("{nodes: 3}", [START, "link: {from: 1, to: 2, up: false}"], "I1", ONE_WAY_CUT.format(2, 1, 1)),
-    "a node with most votes is not heard": ("{nodes: [1, {nodeid: 2, quorum_votes: 4}, 3]}", [START, "link: {from: 2, to: 3, up: false}"], "I1",
+    "the lowest node is not heard": ("{nodes: 3}" + UDPU, [START, "link: {from: 1, to: 2, up: false}"], "I1", ONE_WAY_CUT.format(2, 1, 1)),
+    "a node with most votes is not heard": ("{nodes: [1, {nodeid: 2, quorum_votes: 4}, 3]}" + UDPU, [START, "link: {from: 2, to: 3, up: false}"], "I1",
                                             ONE_WAY_CUT.format(3, 2, 1)),
     "two tie breakers": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1], [2, 3, 4]]", "partition: [[1, 3], [2, 4]]"], "I1",
                          f"auto_tie_breaker: each partition uses a different tie-breaker node: {KNOWN}"),
@@ -234,9 +235,9 @@ def test_a_corosync_defect_is_explained(program, tmp_path, defect):
 
 def test_searches_explain_their_findings(program, tmp_path):
     """In the printed finding, in its scenario, and in the JSON."""
-    output = votesim(program, "swarm", "--run", "549", cwd=tmp_path).stdout
-    found = json.loads(votesim(program, "swarm", "--run", "549", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
-    why = ONE_WAY_CUT.format(2, 1, 1)
+    output = votesim(program, "swarm", "--run", "510", cwd=tmp_path).stdout
+    found = json.loads(votesim(program, "swarm", "--run", "510", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
+    why = ONE_WAY_CUT.format(1, 3, 1)
     assert why in " ".join(output.split()) and f"# why       {why}\n" in output
     assert found["came"].endswith(f"\n{why}")
 

@@ -1,4 +1,4 @@
-"""What `new` writes, and what the guide shows, passes the command that ci.md recommends, on both transports. So does the library."""
+"""What `new` writes, and what the guide shows, passes the command that ci.md recommends. So does the library."""
 
 import itertools
 import json
@@ -30,8 +30,6 @@ def values_of(program, option):
 def assert_all_pass(program, directory, texts, seeds):
     for number, text in enumerate(texts):
         (directory / f"{number}.yaml").write_text(text)
-        if not re.search("^totem:", text, re.M):
-            (directory / f"{number}-knet.yaml").write_text(text + "totem: {transport: knet}\n")
     done = votesim(program, "run", "-q", f"--seeds=1..{seeds}", ".", cwd=directory, timeout=600)
     assert done.returncode == 0, done.stderr
 
@@ -54,11 +52,8 @@ def test_a_starter_fails_without_the_callbacks_of_its_join(program, tmp_path, ar
 
 @pytest.mark.parametrize("seeds", small_and_large("5,8", "1..20"))
 def test_the_library_passes_with_every_seed(program, seeds):
-    """A seed replaces `choices`, so a scenario that needs one order may fail, but not by a warning or a hazard."""
-    documents = [text for path in pathlib.Path(ROOT, "scenarios").rglob("*.yaml") for text in path.read_text().split("\n---\n")]
-    pinned = {re.search("^scenario: (.*)", text, re.M)[1] for text in documents if re.search(r"^choices: .* # \w", text, re.M)}
     runs = json.loads(votesim(program, "run", "-q", "--json=-", f"--seeds={seeds}", *LIBRARY_WITHOUT_PROGRAMS, timeout=600).stdout)["runs"]
-    failed = [run for run in runs if run["failed"] and run["scenario"] not in pinned or any(map(was_warning, run["verdicts"]))]
+    failed = [run for run in runs if run["failed"] or any(map(was_warning, run["verdicts"]))]
     assert len(runs) > 1000 and [(run["scenario"], run["variant"]) for run in failed] == []
 
 

@@ -41,7 +41,7 @@ def verdicts(call, text, *options):
      "violated from"),
     ("always: {members: {1: [1, 2, 3]}}\n" + THREE + "  - wait: 10s\n", None),
     (THREE + "  - crash: 3\n    expect: {within: 20s, members: {1: [1, 2]}}\n", None),
-    (THREE + "  - crash: 3\n    expect: {within: 2s, members: {1: [1, 2]}}\n", r"it took \d\.\d+ s, so 'members' missed the deadline at 2\.\d+ s"),
+    (THREE + "  - crash: 3\n    expect: {within: 2s, members: {1: [1, 2]}}\n", r"it took \d\.\d+ s, so 'members' missed the deadline at \d+\.\d+ s"),
     (THREE + "  - crash: 3\n    expect: {within: 2s, quorate: {1: false}}\n", "still not true after 62 s"),
 ], ids=["quorum lost", "quorum kept", "a node that is down", "split brain", "top level", "in time", "too late", "never"])
 def test_always_and_within(call, text, message, real):

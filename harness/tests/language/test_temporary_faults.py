@@ -20,9 +20,10 @@ def run(program, tmp_path, steps, *options, command="run", head=""):
                                    "partition: {groups: [[1, 2], [3]], for: %s}", "split: [[3]], for: %s"])
 def test_a_fault_is_undone_after_its_time(program, tmp_path, fault, real):
     steps = [f"{{{fault % '1s'}, expect: {{callbacks: {{app: []}}}}}}", f"{{{fault % '20s'}, expect: {OUT_AND_BACK}}}"]
-    done = run(program, tmp_path, steps, "--strict", *real)
+    head = "totem: {transport: udpu}\n"  # knet would notice the short fault
+    done = run(program, tmp_path, steps, "--strict", *real, head=head)
     assert done.returncode == 0 and "no effect" not in done.stdout, done.stdout + done.stderr
-    assert run(program, tmp_path, steps, command="lint").returncode == 0
+    assert run(program, tmp_path, steps, command="lint", head=head).returncode == 0
 
 
 @pytest.mark.parametrize("before", ["isolate: 2", "link: {between: [[2], [1, 3]], up: false}"])

@@ -9,6 +9,7 @@ import pytest
 
 from harness.support import ROOT, need, votesim
 
+UDPU = "totem: {transport: udpu}\n"
 HEAD = "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - trackstart: {node: 3, client: app, flags: CHANGES_ONLY, context: 7}\n"
 ONE_ORDER = "choices: {}\n"  # so that ring ids, and the callbacks of a join, are written exactly
 WHOLE = "[nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]"
@@ -435,8 +436,8 @@ EVERY_SEED = {
           expect: {{callbacks‹›_last: {{app: {WHOLE}}}»}}
         """),
     "the same members as before": RESUME.replace("_ONLY", "") + "    expect: {callbacks‹›_include: {app: %s}, callbacks_last: {app: %s}»}\n" % (WHOLE, WHOLE),
-    "an undecided list": RESUME + "    expect: {callbacks‹›_last»: {app: %s}}\n" % WHOLE,
-    "beside another client's last": HEAD + "  - trackstart: {node: 1, client: b}\n  - pause: 3\n  - resume: 3\n"
+    "an undecided list": UDPU + RESUME + "    expect: {callbacks‹›_last»: {app: %s}}\n" % WHOLE,
+    "beside another client's last": UDPU + HEAD + "  - trackstart: {node: 1, client: b}\n  - pause: 3\n  - resume: 3\n"
     "    expect: {‹callbacks: {app: [nodelist, quorum]}, ›»callbacks_last: {b: [quorum: {quorate: true}]‹›, app@3: %s»}}\n" % WHOLE,
     "an undecided node": CUT + "    expect: {quorate: {‹1: true, ›»2: true}}\n",
     "one value for all": CUT + "    expect: {quorate: ‹true›{2: true}»}\n",

@@ -247,6 +247,7 @@ def test_constants_have_the_values_of_the_core():
 
 def test_a_saved_session_gives_the_same_callbacks(cluster, program, tmp_path):
     app = cluster.trackstart(1)
+    cluster.wait("5s")
     cluster.begin("crash: 3")
     cluster.start(3, after="1s")
     cluster.save(tmp_path / "saved.yaml")

@@ -94,9 +94,10 @@ def test_asyncio_waits_in_virtual_time(cluster):
         lost = asyncio.Event()
         cluster.trackstart(1, on_callback=lambda callback: callback.quorate is False and lost.set())
         cluster.isolate(1, at=600, begin=True)
+        began = cluster.now
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(lost.wait(), 300)
-        assert 300 < cluster.now < 301
+        assert cluster.now - began == pytest.approx(300, abs=0.1)
         await lost.wait()
 
     with VirtualTime(cluster):

@@ -341,15 +341,15 @@ def test_a_run_names_the_settings_that_it_ignores(program, tmp_path):
 
 @pytest.mark.parametrize("begin, end", [("isolate: 3", "heal: all"), ("pause: 3", "resume: 3")])
 @pytest.mark.parametrize("duration", ["4s", "6500ms"])
-def test_a_run_says_when_knet_would_drop_the_node(program, tmp_path, begin, end, duration):
+def test_knet_drops_a_node_in_an_outage_that_udpu_survives(program, tmp_path, begin, end, duration):
     results = {}
     for totem in ("", "totem: {transport: knet}\n", "totem: {transport: udpu}\n"):
         (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\n{totem}always: {{members: {{1: [1, 2, 3]}}}}\n"
                                          f"steps: [start: all, {begin}, {{{end}, after: {duration}}}, wait: 20s]\n")
         result = votesim(program, "run", "--known", "undecided", "s.yaml", cwd=tmp_path)  # on knet, 4s is near the limit
-        results[totem] = (result.returncode, "this run simulates udpu" in result.stdout)
+        results[totem] = result.returncode
     is_long = duration != "4s"
-    assert list(results.values()) == [(0, is_long), (int(is_long), False), (0, False)]
+    assert list(results.values()) == [is_long, is_long, 0]
 
 
 @pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("aa.bb.cc.1", 2), ("IP", 0), ("1.2.3.4", 0),

@@ -438,15 +438,15 @@ def test_hostile_texts_are_well_formed(hostile):
 # ---- remarks ----
 
 def test_what_real_clusters_do_otherwise_is_told_at_its_step(program, tmp_path):
-    """An outage that drops a node only with knet: no failure, and nothing to rely on."""
+    """A restart that real peers may ignore: no failure, and nothing to rely on."""
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - trackstart: {node: 1, client: a}\n"
-                                     "  - isolate: 3\n  - {heal: all, after: 6s}\n")
+                                     "  - kill: 3\n  - {start: 3, after: 1s}\n")
     options = [option for name in FORMATS for option in (f"--{name}", name)]
     done = votesim(program, "run", "-v", *options, "s.yaml", cwd=tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
     verdicts = json.loads((tmp_path / "json").read_text())["runs"][0]["verdicts"]
     remark = next(verdict for verdict in verdicts if verdict["kind"] == "remark")
-    assert "this run simulates udpu" in remark["came"] and (remark["line"], remark["step"]) == (7, 3)
+    assert "knet-quick-restart" in remark["came"] and (remark["line"], remark["step"]) == (7, 3)
     assert "REMARK: " in done.stdout and re.search(r"^remark s\n  note      .*\n(?: {12}.*\n)*  where     s\.yaml:7:5, step 3", done.stdout, re.M)
     assert "1 run has a remark" in done.stdout
     for name, begin in {"junit": "remark s.yaml:7:5: ", "tap": "# remark, line 7: ", "markdown": "- s.yaml:7:5: ",

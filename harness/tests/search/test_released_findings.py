@@ -174,11 +174,11 @@ def test_a_file_opens_in_a_build_that_has_other_sources_and_writes_scenarios_dif
 
 
 @pytest.mark.parametrize("pattern, replacement, message", [
-    (r"^format 2", "format 3", "2: this version of votesim does not know format 3"),
+    (r"^format 3", "format 4", "2: this version of votesim does not know format 4"),
     (r"^rule I1 ", "rule I99 ", "3: this version of votesim does not know the rule I99"),
     (r" atb-two-tie-breakers ", " new-defect ", "does not know the known defect new-defect"),
-    (r"\nformat 2", " 1 2 3", "1: the findings are from an unreleased build"),
-    (r"^format 2\n", "", "2: the findings are truncated or damaged"),
+    (r"\nformat 3", " 1 2 3", "1: the findings are from an unreleased build"),
+    (r"^format 3\n", "", "2: the findings are truncated or damaged"),
     (r"^search .*\n", "", "truncated or damaged"),
     (r"^end\n", "", "truncated or damaged"),
     (r"^(finding \S+ \d+ 1) \S+", r"\1 -", "truncated or damaged"),

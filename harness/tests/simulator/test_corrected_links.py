@@ -18,7 +18,7 @@ def status(program, directory, nodes, totem, steps):
     return votesim(program, "run", "s.yaml", cwd=directory).returncode
 
 
-@pytest.mark.parametrize("totem, expected", [("", 1), ("totem: {transport: udpu}", 1), ("totem: {transport: knet}", 0)])
+@pytest.mark.parametrize("totem, expected", [("", 0), ("totem: {transport: udpu}", 1), ("totem: {transport: knet}", 0)])
 def test_slight_loss_breaks_the_ring_only_with_knet(program, tmp_path, totem, expected):
     assert status(program, tmp_path, 3, totem, LOSS) == expected
 

@@ -43,7 +43,7 @@ def test_an_outage_lasts_until_the_link_is_up_again(program, tmp_path, steps, ex
 
 
 def test_udpu_has_no_such_delay(program, tmp_path):
-    assert members(program, tmp_path, "{isolate: 3}, {heal: all, after: 7s}", "{nodes: 3}") == [[1, 2, 3]]
+    assert members(program, tmp_path, "{isolate: 3}, {heal: all, after: 7s}", "{nodes: 3}\ntotem: {transport: udpu}") == [[1, 2, 3]]
 
 
 def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):

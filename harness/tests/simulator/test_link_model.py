@@ -41,7 +41,7 @@ def test_a_link_needs_both_directions(program, tmp_path, options, link_count, me
     assert not result["failed"], result["verdicts"]
 
 
-@pytest.mark.parametrize("totem, same_as", [("", "udpu"), (", knet_pong_count: 2", "knet"), (", crypto_hash: sha256", "knet")])
+@pytest.mark.parametrize("totem, same_as", [("", "knet"), (", knet_pong_count: 2", "knet"), (", crypto_hash: sha256", "knet")])
 @pytest.mark.parametrize("fault", ["between: [[1], [2], [3]], loss: 20%", "from: 1, to: 2, up: false", "between: [[1], [2, 3]], latency: 500ms"])
 def test_a_scenario_without_a_transport_has_one_for_every_fault(program, tmp_path, totem, same_as, fault):
     def events(keys):
@@ -103,15 +103,10 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     assert rings[-1] == [1, 3]
 
 
-@pytest.mark.parametrize("steps, has_note", [("{kill: 1}, {start: 1, after: 0s}", True), ("{wait: 5s}, {kill: 1}, {start: 1, after: 0s}", False),
+@pytest.mark.parametrize("steps, has_note", [("{kill: 3}, {start: 3, after: 0s}", True), ("{wait: 5s}, {kill: 1}, {start: 1, after: 0s}", False),
                                              ("{kill: 1}, {wait: 10s}, {start: 1}", False), ("{restart: 1}", False)])
 def test_a_quick_restart_names_its_known_defect(program, tmp_path, steps, has_note):
     assert ("knet-quick-restart" in notes(run(program, tmp_path, "{nodes: 3}", "transport: knet", steps)[0])) == has_note
-
-
-@pytest.mark.parametrize("steps", ["{isolate: {node: 3, for: 5s}}", "{isolate: 3}, {heal: all, after: 5s}", "{isolate: 3, at: 9s}, {heal: all, at: 14s}"])
-def test_an_outage_that_only_udpu_survives_has_a_note_in_each_spelling(program, tmp_path, steps):
-    assert "this run simulates udpu" in notes(run(program, tmp_path, "{nodes: 3}", "token: 3s", steps)[0])
 
 
 @pytest.mark.parametrize("options", BACKENDS)

@@ -8,7 +8,7 @@ import pytest
 from harness.conform import driver, expanded, overlaps
 from harness.conform.live import player
 from harness.support import votesim
-from harness.tests.simulator.test_races import KNET, choices, fixture_run, ids  # noqa: F401
+from harness.tests.simulator.test_races import KNET, UDPU, choices, fixture_run, ids  # noqa: F401
 
 TRACK = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 10s}, "
 SPARE = "{stop: 3}, " + TRACK
@@ -46,7 +46,7 @@ def test_the_time_of_one_join(run, totem, low, high):
     assert low <= seconds <= high
 
 
-@pytest.mark.parametrize("head, low, high", [(KNET, 2.0, 3.8), ("", 0, 0.5)])
+@pytest.mark.parametrize("head, low, high", [(KNET, 2.0, 3.8), (UDPU, 0, 0.5)])
 def test_the_links_to_a_new_node_come_up_only_after_a_reload_has_listed_it(run, head, low, high):
     steps = "{reload: {nodes: 3, on: []}}, " + TRACK.replace("wait: 10s", "start: 3") + "{reload: {on: [1, 2]}}"
     (members, seconds), = rings(run, steps, head=head, cluster="{nodes: 2}")
@@ -60,12 +60,12 @@ def test_a_leave_restarts_consensus_on_the_side_that_hears_it(run):
 
 @pytest.mark.parametrize("head, steps, right, wrong", [
     (KNET, SPARE + "{start: 3}, {stop: 2, after: 1s, %s}", LOSES, KEEPS),
-    ("", SPARE + "{start: 3}, {stop: 2, after: 1s, %s}", KEEPS, LOSES),
+    (UDPU, SPARE + "{start: 3}, {stop: 2, after: 1s, %s}", KEEPS, LOSES),
     (KNET, "{isolate: 3}, " + TRACK + "{heal: all}, {stop: 2, after: 1s, %s}", LOSES, KEEPS),
     (KNET, SPARE + "{crash: 2}, {start: 3, after: 6500ms, %s}", LOSES, KEEPS),
     (KNET, SPARE + "{restart: {node: 2, down: 100ms}, %s}", LOSES, KEEPS),
-    ("", SPARE + "{restart: {node: 2, down: 100ms}, %s}", LOSES, KEEPS),
-    ("", SPARE + "{stop: 2}, {start: 2, settle: false, %s}", LOSES, KEEPS),
+    (UDPU, SPARE + "{restart: {node: 2, down: 100ms}, %s}", LOSES, KEEPS),
+    (UDPU, SPARE + "{stop: 2}, {start: 2, settle: false, %s}", LOSES, KEEPS),
     (KNET, SPARE + "{start: 3}, {stop: 2, after: 4500ms, %s}", KEEPS, LOSES),
     (KNET, SPARE + "{start: 3}, {stop: 2, %s}", KEEPS, LOSES),
     (KNET, TRACK + "{restart: [2, 3], %s}", KEEPS, LOSES),
@@ -114,7 +114,7 @@ def test_wait_for_all_remembers_the_loss_of_quorum(run):
     assert [verdict["why"].partition(" since it ")[2] for verdict in run(steps % "true", head=KNET, cluster=cluster).failures] == ["lost quorum", "started"]
 
 
-@pytest.mark.parametrize("cluster, transport", [("nodes: 2", "udpu"), ("nodes: 2, links: 2", "knet"), ("corosync_conf: corosync.conf", "knet")])
+@pytest.mark.parametrize("cluster, transport", [("nodes: 2", "knet"), ("nodes: [1, 70000]", "udpu"), ("nodes: 2, links: 2", "knet"), ("corosync_conf: corosync.conf", "knet")])
 def test_the_transport_in_force_is_named(program, tmp_path, cluster, transport):
     nodes = "".join(f"node {{\nnodeid: {node}\nring0_addr: 192.0.2.{node}\n}}\n" for node in (1, 2))
     (tmp_path / "corosync.conf").write_text(f"totem {{\nversion: 2\ncluster_name: c\n}}\nnodelist {{\n{nodes}}}\n"

@@ -11,6 +11,7 @@ from harness.votesim import CheckFailed, Cluster
 
 PAIR = "{link: {between: [1, 3], up: false}"
 KNET = "totem: {transport: knet}"
+UDPU = "totem: {transport: udpu}"
 KEEPS = "expect: {always: {quorate: {%d: true}}}"
 
 
@@ -57,28 +58,28 @@ TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s
     ("partial-cut", "", "{nodes: 3, links: 2}", "{wait: 20s}, {link: {between: [[1], [2, 3]], number: 0, up: false}}, "
      "{link: {between: [[1, 2], [3]], number: 1, up: false}}, {wait: 20s, expect: {quorate: {1: true}}}"),
     ("partial-cut", KNET, devices(3, "lms"), "{link: {between: [1, 2], up: false}, expect: {quorate: {2: false}}}"),
-    ("one-way-cut", "", "{nodes: 3}", "{link: {from: 3, to: 1, up: false}, expect: {members: {1: [1, 2, 3]}}}"),
+    ("one-way-cut", UDPU, "{nodes: 3}", "{link: {from: 3, to: 1, up: false}, expect: {members: {1: [1, 2, 3]}}}"),
     ("interrupted-rings", "", "{nodes: 3}", PAIR + "}, {stop: 3, " + KEEPS % 2 + "}"),
     ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: {{node: 3, for: 4600ms}}, {DROPPED}}}"),
     ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: 3}}, {{heal: all, after: 4600ms, {DROPPED}}}"),
     ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: 3, at: 30s}}, {{heal: all, at: 34600ms, {DROPPED}}}"),
     ("outage-near-limit", KNET, "{nodes: 3}", "{wait: 20s}, {pause: {node: 3, for: 5s}, " + KEEPS % 3 + "}"),
-    ("outage-near-token", "", "{nodes: 3}", f"{TRACKED}, {{pause: {{node: 3, for: 2900ms}}, expect: {{callbacks: {{app: []}}}}}}"),
+    ("outage-near-token", UDPU, "{nodes: 3}", f"{TRACKED}, {{pause: {{node: 3, for: 2900ms}}, expect: {{callbacks: {{app: []}}}}}}"),
     ("late-failover", "totem: {token: 1s}", "{nodes: 2, links: 2}",
      "{wait: 5s}, {link: {from: 1, to: 2, number: 0, up: false}, expect: {quorate: {1: true}}}, {wait: 12s, " + KEEPS % 1 + "}"),
     ("ping-timers", "totem: {transport: knet, token: 1500ms, token_coefficient: 0, knet_pong_count: 1}", "{nodes: 3}",
      "{reload: {totem: {token: 1500ms, token_coefficient: 0, knet_pong_count: 3}}}, {wait: 10s, " + KEEPS % 1 + "}"),
     ("changed-sides", KNET, "{nodes: 3}", "{isolate: 3}, {isolate: 1, " + KEEPS % 2 + "}"),
-    ("rejoin", "", "{nodes: 3}", "{pause: 3}, {resume: 3, " + KEEPS % 3 + "}"),
-    ("rejoin", "", "{nodes: 4, quorum: {wait_for_all: 1}}", "{crash: 1}, {pause: {node: 3, for: 20s}}, {wait: 1m, expect: {quorate: {3: true}}}"),
-    *(("vote-order", "", devices(3, "ffsplit"), f"{UNEVEN}{{{fault}, expect: {{quorate: {{3: {usual}}}}}}}")
+    ("rejoin", UDPU, "{nodes: 3}", "{pause: 3}, {resume: 3, " + KEEPS % 3 + "}"),
+    ("rejoin", UDPU, "{nodes: 4, quorum: {wait_for_all: 1}}", "{crash: 1}, {pause: {node: 3, for: 20s}}, {wait: 1m, expect: {quorate: {3: true}}}"),
+    *(("vote-order", UDPU, devices(3, "ffsplit"), f"{UNEVEN}{{{fault}, expect: {{quorate: {{3: {usual}}}}}}}")
       for fault, usual in (("stop: qnetd", "false"), ("crash: qnetd", "true"), ("link: {between: [[1, 3], [qnetd]], up: false}", "true"))),
     ("vote-order", "", devices(3, "ffsplit", QUICK, 2), "{isolate: 3}, {restart: 1, expect: {info: {2: {highest_expected: 4}}}}"),
     ("short-ring", "", devices(2, "ffsplit", "timeout: 60s, "), "{stop: qnetd}, {isolate: {node: 2, for: 8s}, " + KEEPS % 1 + "}"),
     ("server-returns", "", devices(4, "ffsplit"),
      "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
     ("server-returns", "", devices(2, "ffsplit"), "{pause: qnetd}, {link: {between: [1, 2], up: false}}, {resume: qnetd, expect: {quorate: {1: true}}}"),
-    ("server-returns", "", devices(3, "lms"), "{crash: qnetd}, {link: {between: [[1], [2, 3]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
+    ("server-returns", UDPU, devices(3, "lms"), "{crash: qnetd}, {link: {between: [[1], [2, 3]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
 ])
 def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cluster, steps):
     done = run(steps, head=head, cluster=cluster)
@@ -90,7 +91,7 @@ def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cl
 @pytest.mark.parametrize("head, cluster, steps", [
     ("", "{nodes: 3}", PAIR + ", expect: {quorate: {2: true}}}"),
     ("", "{nodes: 3}", PAIR + "}, {heal: all, expect: {quorate: {all: true}, members: {all: [1, 2, 3]}}}"),
-    ("", "{nodes: 3}", "{link: {from: 1, to: 3, up: false}, expect: {members: {all: [1, 2, 3]}}}"),
+    (UDPU, "{nodes: 3}", "{link: {from: 1, to: 3, up: false}, expect: {members: {all: [1, 2, 3]}}}"),
     (KNET, "{nodes: 3}", "{link: {from: 1, to: [2, 3], up: false}, expect: {quorate: {1: false, 2: true}}}"),
     (KNET, "{nodes: 3}", "{wait: 20s}, {isolate: {node: 3, for: 3s}, " + KEEPS % 3 + "}"),
     (KNET, "{nodes: 3}", "{wait: 20s}, {isolate: {node: 3, for: 4600ms}, expect: {quorate: {all: true}}}"),
@@ -108,8 +109,8 @@ def test_what_all_outcomes_share_has_no_warning(run, head, cluster, steps):
 
 @pytest.mark.parametrize("doubt, head, cluster, fault, end", [
     ("tangled-cut", "network: {loss: 1%}", "{nodes: 3}", PAIR, "{heal: all"),
-    ("tangled-cut", "", "{nodes: 4}", "{pause: 3}, {link: {from: 2, to: 3, up: false}}, {resume: 3", "{heal: all"),
-    ("vote-in-sync", "", devices(3, "lms"), "{link: {from: [2, 3], to: 1, up: false}", "{heal: all"),
+    ("tangled-cut", UDPU, "{nodes: 4}", "{pause: 3}, {link: {from: 2, to: 3, up: false}}, {resume: 3", "{heal: all"),
+    ("vote-in-sync", UDPU, devices(3, "lms"), "{link: {from: [2, 3], to: 1, up: false}", "{heal: all"),
     ("reload-in-sync", "", "{nodes: 3}", PAIR + "}, {reload: {nodes: 3}}, {heal: all", "{reload: {nodes: 3}"),
 ])
 def test_an_unsimulated_race_warns_until_its_end(run, doubt, head, cluster, fault, end):
@@ -174,7 +175,7 @@ def test_rings_that_meet_across_a_cut_may_stay_apart(run):
                          ids=["detour", "circle", "mute node"])
 def test_one_way_cuts_that_leave_a_detour_are_undecided(run, cuts, expected):
     steps = "{stop: 1}, " + "".join(f"{{link: {{from: {one}, to: {other}, up: false}}}}, " for one, other in cuts)
-    assert ids(run(steps + "{start: 1, expect: {quorate: {3: false}}}")) == expected
+    assert ids(run(steps + "{start: 1, expect: {quorate: {3: false}}}", head=UDPU)) == expected
 
 
 @pytest.mark.parametrize("life, wait, expected", [("0s", "1s", {"quick-restart"}), ("0s", "1m", set()), ("5s", "1s", set())])

@@ -1,6 +1,7 @@
 """The recordings and scenario libraries of earlier releases still work (harness/tests/data/recordings/README.md)."""
 
 import json
+import re
 
 import pytest
 
@@ -71,10 +72,21 @@ def test_replay_steps_forward_and_back_through_recordings(program, unpacked, rel
         assert "the run ends" in done.stdout and lines[again:] == lines[:len(lines) - again], name
 
 
+def on_udpu(document):
+    """The step of upgrade.md for a scenario that was written for udpu. It keeps the numbers of the lines."""
+    if re.search(r"transport: (knet|udpu)|corosync_conf:", document):
+        return document
+    document, count = re.subn(r"^totem: \{", "totem: {transport: udpu, ", document, flags=re.M)
+    return document if count else re.sub(r"^description: .*(\n .*)*", lambda old: "totem: {transport: udpu}" + "\n" * old[0].count("\n"), document, flags=re.M)
+
+
 @pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
 @pytest.mark.pages
 def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
     directory, results = unpacked[release]
+    assert votesim(program, "check", "scenarios", cwd=directory).returncode == 0
+    for path in directory.glob("scenarios/**/*.yaml"):
+        path.write_text("\n---\n".join(map(on_udpu, path.read_text().split("\n---\n"))))
     done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
     assert done.returncode in (0, 1) or "with real programs: pass --programs" in done.stderr, done.stderr
     today = verdicts_apart_from_warnings(done.stdout)

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from harness.tests.simulator.test_races import KEEPS, KNET, choices, devices, fixture_run, ids  # noqa: F401
+from harness.tests.simulator.test_races import KEEPS, KNET, UDPU, choices, devices, fixture_run, ids  # noqa: F401
 
 TRACK = "{wait: 10s}, {trackstart: {node: 2, client: app, flags: CHANGES_ONLY, callbacks: [nodelist, quorum]}}, "
 OLD_SNAPSHOT = "{trackstart: {node: 1, client: new, flags: CURRENT}, after: %s, expect: {callbacks: {new: [nodelist: {members: [1, 2, 3]}, quorum]}}}"
@@ -19,7 +19,7 @@ def advice(done):
 
 # ---- reloads ----
 
-@pytest.mark.parametrize("head", ["", KNET])
+@pytest.mark.parametrize("head", [UDPU, KNET])
 @pytest.mark.parametrize("nodes, steps, callbacks", [
     (4, "{crash: [3, 4]}, {reload: {nodes: 2}, after: 2s, %s}", "nodelist: {members: [1, 2]}, quorum: {quorate: false}, quorum: {quorate: true}"),
     (3, "{crash: 3}, {reload: {nodes: 4}, after: 2s, %s}", "nodelist: {members: [1, 2]}, quorum: {quorate: true}, quorum: {quorate: false}"),
@@ -48,10 +48,10 @@ def test_the_consensus_timeout_runs_on_through_a_second_pause(run, second, membe
 
 @pytest.mark.parametrize("head, steps, outside, inside, window", [
     (KNET, "{wait: 10280ms}, {crash: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.04 s"),
-    ("", "{wait: 10280ms}, {isolate: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.04 s"),
+    (UDPU, "{wait: 10280ms}, {isolate: 3}, " + OLD_SNAPSHOT, "7300ms", "7700ms", "7.34 s to 8.04 s"),
     ("", "{wait: 10s}, {stop: 3}, " + OLD_SNAPSHOT, "10ms", "200ms", "0.05 s to 0.41 s"),
     (KNET, "{stop: 3}, {wait: 10s}, {start: 3}, " + SILENT, "5s", "3100ms", "2.30 s to 4.22 s"),
-    ("", "{isolate: 3}, {wait: 10s}, {heal: all}, " + SILENT, "1s", "400ms", "0.05 s to 0.74 s"),
+    (UDPU, "{isolate: 3}, {wait: 10s}, {heal: all}, " + SILENT, "1s", "400ms", "0.05 s to 0.74 s"),
 ])
 def test_a_call_in_a_window_is_undecided(run, head, steps, outside, inside, window):
     assert run(steps % outside, "--strict", head=head).returncode == 0
@@ -121,19 +121,19 @@ def test_with_lms_a_crash_of_the_server_in_a_sync_is_not_simulated(run, after, e
 @pytest.mark.parametrize("after, expected", [("7400ms", {"outage-at-limit"}), ("5s", set())])
 def test_with_udpu_a_node_that_starts_again_may_be_given_up_while_it_boots(run, after, expected):
     steps = "{crash: 1}, {start: 1, after: %s, expect: {callbacks_exclude: {app: [nodelist: {members: [2, 3]}]}}}" % after
-    assert ids(run(TRACK + steps)) == expected
+    assert ids(run(TRACK + steps, head=UDPU)) == expected
 
 
 @pytest.mark.parametrize("latency, expected", [("20ms", {"step-in-window"}), ("100us", set())])
 def test_latency_delays_the_ring_that_forms_anew_after_a_pause(run, latency, expected):
     steps = "{pause: 3}, {resume: 3, after: 5s, %s}, {getinfo: {node: 1}, after: 500ms}" % NEW_RING
-    assert ids(run(TRACK + steps, head=f"network: {{latency: {latency}}}")) == expected
+    assert ids(run(TRACK + steps, head=f"{UDPU}\nnetwork: {{latency: {latency}}}")) == expected
 
 
 @pytest.mark.parametrize("phase", range(0, 560, 70))
 def test_a_pause_near_the_token_timeout_is_a_race_in_every_phase(run, phase):
     steps = f"{{wait: {phase}ms}}, {{pause: {{node: 1, for: 2760ms}}, expect: {{callbacks: {{app: []}}}}}}"
-    assert ids(run(TRACK + steps, cluster="{nodes: 2}")) == {"outage-near-token"}
+    assert ids(run(TRACK + steps, head=UDPU, cluster="{nodes: 2}")) == {"outage-near-token"}
 
 
 def test_a_short_pause_may_leave_the_links_up(run):
@@ -167,16 +167,16 @@ def test_a_pause_beside_another_change_is_a_race(run, race, head, nodes, steps):
 @pytest.mark.parametrize("after, expected", [("1400ms", {"start-in-loss"}), ("20s", set())])
 def test_with_udpu_a_start_may_prolong_the_wait_for_a_crashed_node(run, after, expected):
     steps = TRACK + f"{{stop: 1}}, {{crash: 3}}, {{start: 1, after: {after}, expect: {{callbacks_exclude: {{app: [nodelist: {{members: [2]}}]}}}}}}"
-    done = run(steps)
+    done = run(steps, head=UDPU)
     assert (done.failures, ids(done)) == ([], expected)
 
 
 def test_with_udpu_a_start_may_prolong_the_wait_for_another_partition(run):
     steps = "{partition: [[1, 2], [3]]}, {stop: 1, after: 5800ms}, {start: 1, after: 700ms, %s}" % (KEEPS % 2)
-    assert ids(run(TRACK + steps)) == {"start-in-loss"}
+    assert ids(run(TRACK + steps, head=UDPU)) == {"start-in-loss"}
 
 
-@pytest.mark.parametrize("head", ["", KNET])
+@pytest.mark.parametrize("head", [UDPU, KNET])
 @pytest.mark.parametrize("after, within, is_in_time", [("2s", "8s", True), ("5s", "8s", False), ("5s", "10s", True)])
 def test_a_member_that_falls_silent_during_the_consensus_timeout_costs_another(run, head, after, within, is_in_time):
     steps = f"{{wait: 10s}}, {{kill: 4}}, {{kill: 3, after: {after}, expect: {{within: {within}, members: {{1: [1, 2]}}}}}}"
@@ -199,14 +199,15 @@ def test_the_consensus_timeout_runs_on_through_a_pause_of_a_node_that_is_cut_off
 
 @pytest.mark.parametrize("nodes, expected", [(2, {"rejoin"}), (3, set())])
 def test_with_udpu_a_resume_may_make_a_lone_peer_form_its_ring_again(run, nodes, expected):
-    done = run(TRACK + "{pause: 1}, {resume: 1, after: 12s, expect: {callbacks: {app: [nodelist, quorum]}}}", cluster=f"{{nodes: {nodes}}}")
+    done = run(TRACK + "{pause: 1}, {resume: 1, after: 12s, expect: {callbacks: {app: [nodelist, quorum]}}}", head=UDPU,
+               cluster=f"{{nodes: {nodes}}}")
     assert (done.failures, ids(done)) == ([], expected)
 
 
 @pytest.mark.parametrize("race, head, before", [
     ("token-in-socket", KNET, "{stop: 1}, {wait: 5s}, {pause: 2}, {wait: 9s}, {resume: 2, "),
-    ("rejoin", "", "{pause: 1}, {resume: 1, "),
-    ("rejoin", "", "{freeze: 1}, {resume: 1, "),
+    ("rejoin", UDPU, "{pause: 1}, {resume: 1, "),
+    ("rejoin", UDPU, "{freeze: 1}, {resume: 1, "),
 ])
 def test_a_resume_without_a_time_has_the_same_races(run, race, head, before):
     steps = TRACK + before + "expect: {callbacks: {app: [nodelist, quorum]}}}"

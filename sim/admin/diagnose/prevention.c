@@ -64,6 +64,8 @@ static void write_totem(const struct what_if *what_if, FILE *to)
 		fprintf(to, ", consensus: %ums", timeline->consensus_ms);
 	if (timeline_assumes_knet(timeline))
 		fprintf(to, ", transport: knet, knet_pong_count: %u", knet.pong_count);
+	else
+		fputs(", transport: udpu", to);
 	if (timeline_assumes_knet(timeline) && knet.interval_ms && knet.timeout_ms)
 		fprintf(to, ", knet_ping_interval: %ums, knet_ping_timeout: %ums", knet.interval_ms, knet.timeout_ms);
 	fputs("}\n", to);

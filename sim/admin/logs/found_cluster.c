@@ -114,9 +114,9 @@ void cluster_put(const struct lives_story *story, const struct members *members,
 	}
 	fputs("]\n  quorum: ", to);
 	put_features(story, members, votes, to);
+	fprintf(to, "totem: {transport: %s", shows_knet(members) ? "knet" : "udpu");
 	if (members->token_ms >= 30 && members->consensus_ms >= 50)
-		fprintf(to, "totem: {%stoken: %u, token_coefficient: 0, consensus: %u}\n",
-			shows_knet(members) ? "transport: knet, " : "", members->token_ms, members->consensus_ms);
-	else if (shows_knet(members))
-		fputs("totem: {transport: knet}\n", to);
+		fprintf(to, ", token: %u, token_coefficient: 0, consensus: %u", members->token_ms,
+			members->consensus_ms);
+	fputs("}\n", to);
 }

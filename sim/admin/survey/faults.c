@@ -14,6 +14,7 @@
 struct fault_asking {
 	struct page_trial trial;
 	uint64_t round_ns; /* of the slowest clock */
+	uint64_t idle_ns;  /* before the first moment that is tried */
 	uint32_t runs;
 	bool alone; /* the server has ended */
 };
@@ -68,7 +69,7 @@ static enum who who_of_parts(const struct page_trial *trial)
 /* To the moment of that run, with the server as it is asked about. */
 static void go_to(struct fault_asking *asking, uint32_t run)
 {
-	uint64_t wait_ns = asking->round_ns * run / asking->runs;
+	uint64_t wait_ns = (asking->alone ? 0 : asking->idle_ns) + asking->round_ns * run / asking->runs;
 	bool is_silent = (asking->trial.node_count < asking->runs ? run / asking->trial.node_count : run) % 2;
 
 	trial_restart(&asking->trial);
@@ -219,6 +220,9 @@ static void begin_faults(struct fault_asking *asking, const struct scenario *sce
 				   : scenario_token_ms(scenario) * SCENARIO_MS,
 		.runs = scenario->node_count > MANY ? RUNS_OF_MANY : RUNS,
 	};
+	/* With knet, the last ring of the boot falls into the first heartbeat, which qnetd then sees as a shorter one. */
+	if (device && scenario_has_knet(scenario))
+		asking->idle_ns = asking->round_ns;
 	trial_open(&asking->trial, scenario, device);
 	if (device)
 		asking->trial.server_node = device_server_node(scenario);

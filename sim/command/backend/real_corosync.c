@@ -74,9 +74,6 @@ static const char *transport_obstacle(const struct scenario *scenario)
 		return "this corosync enforces encryption, which udpu lacks: write 'transport: knet', or configure "
 		       "it with "
 		       "--enable-unencrypted";
-	if (scenario_transport(scenario) == TRANSPORT_KNET && !scenario->conf &&
-	    scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
-		return "knet allows no node id above 65535: use lower ids, or udpu";
 	return NULL;
 }
 

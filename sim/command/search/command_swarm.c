@@ -23,6 +23,7 @@
 #include "sim/command/search/swarm_identity.h"
 #include "sim/command/search/swarm_output.h"
 #include "sim/base/ensure.h"
+#include "sim/scenario/version_1.h"
 #include "sim/search/findings/startup.h"
 #include "sim/base/amount.h"
 #include "sim/conf/conf.h"
@@ -304,6 +305,33 @@ static void run_and_count(struct swarm_command *command, struct swarm *swarm)
 	code_coverage_collect_core(&command->programs.coverage, &swarm->counters);
 }
 
+struct older_target { /* for the runs of votesim 1, which had other defaults */
+	struct inject_target target;
+	struct scenario scenario, relocated;
+};
+
+static void add_older_target(const struct swarm_options *options, const struct swarm *swarm,
+			     struct inject_target *target, struct older_target *older)
+{
+	bool is_needed = options->only && options->only->is_of_version_1;
+	struct run_result result;
+
+	for (uint32_t i = 0; i < swarm->finding_count; i++)
+		is_needed |= swarm->findings[i].run.is_of_version_1;
+	if (!is_needed || target->scenario->daemons) /* a search of real daemons has always used knet */
+		return;
+	older->scenario = *target->scenario;
+	older->relocated = *target->relocated;
+	version_1_pin(&older->scenario);
+	version_1_pin(&older->relocated);
+	older->target = *target;
+	older->target.scenario = &older->scenario;
+	older->target.relocated = &older->relocated;
+	inject_run_baseline(&older->target, &result);
+	run_result_free(&result);
+	target->of_version_1 = &older->target;
+}
+
 /* target: NULL for a simulated cluster. */
 static int search(struct swarm_command *command, struct inject_target *target)
 {
@@ -311,6 +339,7 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	const struct search_identity identity =
 		swarm_identity(command, target ? target->scenario : options->draw.base);
 	struct swarm swarm = {0}, earlier = {0};
+	struct older_target older = {0};
 	char *warnings = NULL;
 	int status = command->learns ? read_earlier(command, &identity, &earlier) : 0;
 
@@ -328,6 +357,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	if (!status)
 		status = target ? prepare_programs(command, target, &warnings)
 				: code_coverage_open_core(&command->programs.coverage);
+	if (!status && target)
+		add_older_target(options, &swarm, target, &older);
 	options->earlier = command->learns ? &earlier.discoveries : NULL;
 	if (!status && !command->load_count) {
 		run_and_count(command, &swarm);
@@ -348,6 +379,9 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	status = edge_guidance_end(&command->programs, command->learns && swarm.runs, status,
 				   command->json || command->findings_out ? stderr : stdout);
 	options->earlier = NULL;
+	if (target)
+		target->of_version_1 = NULL;
+	inject_baseline_free(&older.target.baseline);
 	swarm_free(&earlier);
 	swarm_free(&swarm);
 	free(warnings);

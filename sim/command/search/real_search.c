@@ -2,21 +2,11 @@
 
 #include <stdio.h>
 
-#include "sim/conf/totem_options.h"
 #include "sim/scenario/expect_keys.h"
 
 /* Each packet of the workload is one more run for explore. */
 #define LIGHT_WORKLOAD \
 	((struct scenario_workload){.is_on = true, .messages = 1, .clients = 1, .calls = 1, .max_size = 3000})
-
-static bool may_use_knet(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (link_is_to_self(&scenario->steps[i]))
-			return false;
-	return !scenario->conf && !scenario->totem.transport &&
-	       scenario->nodes[scenario->node_count - 1].nodeid <= UINT16_MAX;
-}
 
 static bool fails_expectation(const struct scenario *scenario, const struct run_options *options)
 {
@@ -34,26 +24,17 @@ static bool fails_expectation(const struct scenario *scenario, const struct run_
 
 bool real_search_prepare(struct scenario *scenario, const struct run_options *options)
 {
-	const bool adds_knet = may_use_knet(scenario), adds_workload = !scenario->workload.is_on;
-	struct scenario with_workload = *scenario, with_both;
+	struct scenario with_workload = *scenario;
 
-	if (adds_workload)
-		with_workload.workload = LIGHT_WORKLOAD;
-	with_both = with_workload;
-	if (adds_knet)
-		totem_set_transport(&with_both.totem, TRANSPORT_KNET);
-	if (!(adds_knet || adds_workload) || !fails_expectation(&with_both, options)) {
-		*scenario = with_both;
-		return adds_workload;
-	}
-	if (adds_knet && adds_workload && !fails_expectation(&with_workload, options)) {
-		fputs("votesim: the scenario's expectations fail with knet, so the search uses udpu\n", stderr);
+	if (scenario->workload.is_on)
+		return false;
+	with_workload.workload = LIGHT_WORKLOAD;
+	if (!fails_expectation(&with_workload, options)) {
 		*scenario = with_workload;
 		return true;
 	}
 	if (!fails_expectation(scenario, options))
-		fputs("votesim: the scenario's expectations fail with knet or the workload, so the search adds "
-		      "neither\n",
+		fputs("votesim: the scenario's expectations fail with the workload, so the search does not add it\n",
 		      stderr);
 	return false;
 }

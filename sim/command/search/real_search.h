@@ -5,9 +5,8 @@
 #include "sim/stage/run.h"
 
 /*
- * Gives the scenario knet, unless it names a transport or needs udpu, and a light workload, unless it has one. If an
- * expectation then fails, it was written for neither, and the scenario stays as it is, with a note on stderr. Returns
- * whether the workload was added.
+ * Gives the scenario a light workload, unless it has one. If an expectation then fails, the scenario stays as it is, with a
+ * note on stderr. Returns whether the workload was added.
  */
 bool real_search_prepare(struct scenario *scenario, const struct run_options *options);
 

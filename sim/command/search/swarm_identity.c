@@ -105,7 +105,7 @@ static void write_without_paths(const struct scenario *scenario, FILE *to)
 	}
 	if (copy.writeback_ns == WRITEBACK_LINUX_NS) /* a search assumes it, so older findings files lack it */
 		copy.writeback_ns = 0;
-	(void)scenario_write(&copy, NULL, to);
+	(void)scenario_write(&copy, &(struct write_notes){.is_identity = true}, to);
 	if (scenario->conf)
 		write_conf_text(scenario->conf, to);
 }

@@ -17,7 +17,7 @@
 #include "sim/stage/play.h"
 
 /* Two nodes set expected votes at once: who is last, wins. */
-static const char race[] = CLUSTER(3) STEPS STEP("start: {nodes: all, together: true}")
+static const char race[] = CLUSTER(3) UDPU STEPS STEP("start: {nodes: all, together: true}")
 	STEP("trackstart: {node: 1, client: a, flags: [CHANGES_ONLY]}")
 		STEP("trackstart: {node: 3, client: c, flags: [CHANGES_ONLY]}")
 			STEP("initialize: {node: 2, client: b}")

@@ -6,6 +6,7 @@
 #include "sim/report/formats/report.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
+#include "sim/conf/totem_options.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
@@ -168,6 +169,7 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 	put(json, "scenario", scenario->name);
 	put(json, "variant", scenario->variant ? scenario->variant : "");
 	put(json, "description", scenario->description ? scenario->description : "");
+	put(json, "transport", totem_transport_names[scenario_transport(scenario)]);
 	json_bool(json, "failed", result->failures > 0);
 	if (result->same_as)
 		put(json, "same_as", result->same_as->name);

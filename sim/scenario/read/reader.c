@@ -22,6 +22,7 @@
 #include "sim/scenario/read/short_forms.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/scenario/read/keys/workload_key.h"
+#include "sim/scenario/version_1.h"
 
 /* ---- what others ask of a scenario -------------------------------------------------- */
 
@@ -650,8 +651,12 @@ static void read_documents(void *context)
 	if (tree == NULL)
 		mistake(&file->reader->reading, (struct position){1, 1}, "empty file: expected a scenario");
 	for (; tree != NULL; tree = tree_next(file->stream)) {
+		const uint32_t before = file->set->count;
+
 		read_document(file->reader, tree, file->set, file->set->is_nameless ? nameless : NAMELESS_IS_ERROR);
 		nameless = NAMELESS_IS_ERROR; /* a base has one document */
+		for (uint32_t i = before; i < file->set->count; i++)
+			version_1_migrate_generated(&file->set->scenarios[i], before ? NULL : file->text, file->size);
 		file->reader->reading.variant = "";
 		if (file->reader->reading.failed &&
 		    (file->reader->reading.all == NULL || file->reader->reading.all->omitted))

@@ -520,7 +520,7 @@ static void a_dump_is_one_line(void **state)
 		"\"later\": false, "
 		"\"config\": {\"quorum\": {}, \"nodelist\": [{\"nodeid\": 1, \"quorum_votes\": 1}]}}], "
 		"\"quirks_off\": []}, \"totem\": {\"token_ms\": 3000, \"token_coefficient_ms\": 650, "
-		"\"consensus_ms\": 0, \"join_ms\": 50, \"merge_ms\": 200, \"transport\": \"udpu\"}, \"network\": "
+		"\"consensus_ms\": 0, \"join_ms\": 50, \"merge_ms\": 200, \"transport\": \"knet\"}, \"network\": "
 		"{\"latency_ns\": 100000, "
 		"\"jitter_ns\": 0, \"loss_ppm\": 0}, \"clients\": [], \"steps\": [{\"verb\": \"start\", \"line\": 4, "
 		"\"column\": 9, \"settle\": true, \"nodes\": [1], \"together\": false, \"expect\": {\"line\": 4, "

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/conf/totem_options.h"
 #include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/read/keys/read_clients.h"
 #include "sim/scenario/read/keys/read_programs.h"
@@ -72,17 +73,36 @@ static bool is_too_long(const struct open_scenario *open)
 	       parser->shift + parser->scenario.step_count > STEPS_MAX;
 }
 
-static char *format_head(const struct tree *head)
+/* `transport` is added to the head; NULL: none is. */
+static void set_head(struct open_scenario *open, const struct tree *head, const char *transport)
 {
-	static const char *const steps_key[] = {"steps", NULL};
+	const char *const omitted[] = {"steps", transport ? "totem" : NULL, NULL};
+	const struct tree *totem = tree_get(head, "totem");
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
 	if (!tree_get(head, "scenario") && !tree_get(head, "name"))
 		fputs("scenario: session\n", to);
-	tree_write_keys(to, head, "", "", steps_key);
+	tree_write_keys(to, head, "", "", omitted);
+	if (transport) {
+		fprintf(to, "totem: {transport: %s", transport);
+		for (size_t i = 0; totem && totem->kind == TREE_MAP && i < 2 * (size_t)totem->count; i++) {
+			fputs(i % 2 ? ": " : ", ", to);
+			tree_write(to, totem->items[i]);
+		}
+		fputs("}\n", to);
+	}
 	fputs("steps:\n", to);
-	return text_close(&stream);
+	open->size = open->lines = 0;
+	append_text(open, text_close(&stream));
+	free(stream.text);
+}
+
+static bool names_transport(const struct tree *head)
+{
+	const struct tree *totem = tree_get(head, "totem");
+
+	return totem && tree_get(totem, "transport");
 }
 
 /* ---- parsing ---- */
@@ -427,11 +447,14 @@ struct open_scenario *open_scenario_new(const char *text, enum open_kind kind, c
 	if (tree && tree->kind != TREE_MAP) {
 		(void)snprintf(error, OPEN_ERROR_MAX, "expected the keys of a scenario, as in 'cluster: {nodes: 3}'");
 	} else if (tree) {
-		char *head = format_head(tree);
-
 		open->text = allocate(1, 1);
-		append_text(open, head);
-		free(head);
+		set_head(open, tree, NULL);
+		open->parser = parser_new(open->text, kind, error);
+	}
+	/* The saved session names its transport, as each file that votesim writes does. */
+	if (open->parser && !open->parser->scenario.conf && !names_transport(tree)) {
+		set_head(open, tree, totem_transport_names[scenario_transport(&open->parser->scenario)]);
+		parser_free(open->parser);
 		open->parser = parser_new(open->text, kind, error);
 	}
 	if (open->parser)

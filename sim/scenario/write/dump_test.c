@@ -43,7 +43,7 @@ static const char dumped_head[] =
 	 "\"later\": true, \"config\": {\"quorum\": {\"two_node\": 1}, \"nodelist\": [{\"nodeid\": 2, "
 	 "\"quorum_votes\": 1}, {\"nodeid\": 9, \"quorum_votes\": 1}]}}], \"quirks_off\": "
 	 "[\"record-order\", \"signed-ids\"]}, \"totem\": {\"token_ms\": 3000, \"token_coefficient_ms\": "
-	 "650, \"consensus_ms\": 0, \"join_ms\": 50, \"merge_ms\": 200, \"transport\": \"udpu\"}, \"network\": {\"latency_ns\": "
+	 "650, \"consensus_ms\": 0, \"join_ms\": 50, \"merge_ms\": 200, \"transport\": \"knet\"}, \"network\": {\"latency_ns\": "
 	 "100000, \"jitter_ns\": 0, \"loss_ppm\": 0}, \"clients\": [{\"node\": 1, \"client\": \"a\", "
 	 "\"dispatch\": \"auto\", \"callbacks\": [\"nodelist\", \"quorum\", \"expected_votes\"], "
 	 "\"slow_ns\": 0, \"in_callback\": \"none\"}, {\"node\": 1, \"client\": \"z\", \"dispatch\": \"manual\", \"callbacks\": "

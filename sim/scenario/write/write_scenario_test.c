@@ -202,8 +202,8 @@ static void notes_are_comments(void **state)
 	parse("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all]\n", &set);
 	assert_null(scenario_write(&set.scenarios[0], &notes, file));
 	assert_int_equal(fclose(file), 0);
-	assert_string_equal(text, "# head\nscenario: s\ncluster:\n  nodes: 1\nsteps:\n  # first\n  # second\n"
-				  "  - start: all\n    # then\n");
+	assert_string_equal(text, "# head\nscenario: s\ncluster:\n  nodes: 1\ntotem: {transport: knet}\nsteps:\n"
+				  "  # first\n  # second\n  - start: all\n    # then\n");
 	free(text);
 	scenario_free(&set);
 }

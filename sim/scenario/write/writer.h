@@ -9,7 +9,7 @@ struct scenario_writer {
 	struct yaml yaml;
 	const struct scenario *scenario;
 	const char *problem; /* set if the scenario cannot be expressed in YAML */
-	bool key_a_line;
+	bool key_a_line, is_identity;
 	uint32_t indent;       /* of steps */
 	const char *conf_path; /* not NULL: the cluster is written as a reference to this file */
 };

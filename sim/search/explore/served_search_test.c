@@ -119,7 +119,7 @@ static void simulated_clusters_match_the_recordings(void **state)
 		int size = snprintf(
 			text, sizeof text,
 			"scenario: s\ncluster: {nodes: %u, qnetd: true, quorum: {device: {model: net%s, net: "
-			"{algorithm: %s, tie_breaker: %s}}}}\nsteps: [{start: all}]\n",
+			"{algorithm: %s, tie_breaker: %s}}}}\ntotem: {transport: udpu}\nsteps: [{start: all}]\n",
 			recordings[i].nodes, strcmp(recordings[i].algorithm, "lms") == 0 ? "" : ", votes: 1",
 			recordings[i].algorithm, recordings[i].tie_breaker);
 

@@ -368,10 +368,12 @@ bool edit_renumber(struct draft *draft)
 bool edit_scenario(struct draft *draft, uint32_t n)
 {
 	struct scenario *scenario = &draft->scenario;
-	const struct totem usual = TOTEM_DEFAULTS;
+	struct totem usual = TOTEM_DEFAULTS;
 
 	switch (n) {
-	case 0:
+	case 0: /* the transport stays, because another one is another protocol */
+		usual.transport = scenario->totem.transport;
+		usual.no_heartbeats = scenario->totem.no_heartbeats;
 		if (memcmp(&scenario->totem, &usual, sizeof usual) == 0)
 			return false;
 		scenario->totem = usual;

@@ -18,6 +18,17 @@
 #include "sim/search/shrink/shrink_edit.h"
 #include "sim/stage/run.h"
 
+/* Each written scenario has this line, which the expected texts leave out. */
+static char *without_transport(char *text)
+{
+	static const char line[] = "totem: {transport: knet}\n";
+	char *at = strstr(text, line);
+
+	assert_non_null(at);
+	memmove(at, at + strlen(line), strlen(at + strlen(line)) + 1);
+	return text;
+}
+
 /* What is left of a text; both are in the form that scenario_write() gives. */
 static void assert_shrinks(const char *text, const char *left)
 {
@@ -36,7 +47,7 @@ static void assert_shrinks(const char *text, const char *left)
 				     set.scenarios[0].seed, &target, &options, &shrunk));
 	assert_true(shrunk.minimal);
 	came = written(&shrunk.set.scenarios[0]);
-	assert_string_equal(came, left);
+	assert_string_equal(without_transport(came), left);
 	target = first_found(&shrunk.set.scenarios[0]);
 	assert_true(findings_match(&target, &shrunk.found, SAME_CAUSE));
 	free(came);

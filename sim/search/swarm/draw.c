@@ -6,6 +6,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/conf/knet_settings.h"
+#include "sim/conf/totem_options.h"
+#include "sim/scenario/version_1.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/explore/event_script.h"
@@ -25,6 +28,7 @@ enum drawn_fault {
 	FAULT_COUNT
 };
 
+#define UDPU_ONE_IN 4u
 #define STEPS_PER_EVENT 2u
 #define STEPS_PER_EPISODE 9u
 #define STARTING_NS (1000 * SCENARIO_MS)
@@ -71,6 +75,32 @@ uint32_t draw_byte_below(struct choice_bytes *bytes, uint32_t n)
 	return value % n;
 }
 
+static bool is_of_version_1(const struct draw *draw)
+{
+	return draw->run && draw->run->is_of_version_1;
+}
+
+uint64_t draw_meeting_ns(const struct draw *draw, bool follows_start)
+{
+	const struct scenario *scenario = &draw->drawn.scenario;
+	const struct knet_settings settings = knet_settings_with(knet_settings_of_file(NULL, 0), &scenario->totem);
+	const struct knet_times knet = knet_times(&settings, scenario_token_ms(scenario));
+	const uint64_t setup_ns = follows_start ? (KNET_SETUP_MS + KNET_CHECK_MS) * SCENARIO_MS : 0;
+
+	if (!scenario_has_knet(scenario) || draw->options->real || is_of_version_1(draw))
+		return 0;
+	return (knet.pongs - 1) * knet.period_ns + (setup_ns > knet.period_ns ? setup_ns : knet.period_ns) +
+	       scenario->totem.join_ms * SCENARIO_MS;
+}
+
+static uint64_t merge_ns(const struct draw *draw)
+{
+	const uint32_t count = draw->drawn.scenario.step_count; /* with the step that is being drawn */
+	const uint64_t with_knet_ns = draw_meeting_ns(draw, count > 1 && draw->steps[count - 2].verb == VERB_START);
+
+	return with_knet_ns ? with_knet_ns : 200000000;
+}
+
 /* At once, in the midst of the sync after a join or a merge, soon, or late. */
 static uint64_t moment_ns(struct draw *draw)
 {
@@ -82,7 +112,7 @@ static uint64_t moment_ns(struct draw *draw)
 	case 2:
 		return 50000000 + 4000ull * draw_below(draw, 256);
 	case 3:
-		return 200000000 + 4000ull * draw_below(draw, 256);
+		return merge_ns(draw) + 4000ull * draw_below(draw, 256);
 	case 4:
 		return 10000000ull * draw_below(draw, 256);
 	default:
@@ -305,12 +335,18 @@ static void draw_event(struct draw *draw)
 	}
 }
 
-/* A finding is written without the corosync.conf: with a path that fails one way it would show what never comes with knet. */
+/* votesim 1 drew no such fault for a user's cluster with knet. */
 static bool fails_one_way(const struct draw *draw)
 {
+	struct scenario base;
+
 	if (draw->options->real) /* with udpu it is a known defect */
-		return scenario_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
-	return !draw->options->base || !scenario_has_knet(draw->options->base);
+		return scenario_has_knet(&draw->drawn.scenario);
+	if (!draw->options->base || !is_of_version_1(draw))
+		return true;
+	base = *draw->options->base;
+	version_1_pin(&base);
+	return !scenario_has_knet(&base);
 }
 
 /* Those of events. An administrator's changes are rare: after them little is judged. */
@@ -479,6 +515,8 @@ static void take_base(struct draw *draw, const struct scenario *base)
 	scenario->network = base->network;
 	scenario->device = served_device(base);
 	scenario->conf = draw->options->real || scenario_has_build_settings(base) ? base->conf : NULL;
+	if (!scenario->conf && !is_of_version_1(draw))
+		scenario->totem = scenario_standalone_totem(base);
 }
 
 static bool goes_on(const struct draw *draw)
@@ -521,6 +559,18 @@ static void draw_events(struct draw *draw, uint32_t count)
 	draw->drawn.event_count = done;
 }
 
+/* It takes no random number, so that the rest of a stored run stays the same. */
+static void draw_transport(struct draw *draw)
+{
+	struct scenario *scenario = &draw->drawn.scenario;
+
+	if (is_of_version_1(draw))
+		version_1_pin(scenario);
+	else if (!draw->options->base)
+		totem_set_transport(&scenario->totem,
+				    draw->drawn.seed % UDPU_ONE_IN ? TRANSPORT_KNET : TRANSPORT_UDPU);
+}
+
 static const struct drawn *draw_story(struct draw *draw)
 {
 	struct scenario *scenario = &draw->drawn.scenario;
@@ -538,6 +588,8 @@ static const struct drawn *draw_story(struct draw *draw)
 		take_base(draw, draw->options->base);
 	else
 		draw_cluster(draw);
+	if (!draw->options->real)
+		draw_transport(draw);
 	draw_rare_cluster(draw);
 	draw->file = scenario->nodes[0].config;
 	draw->totem = NULL;

@@ -106,6 +106,8 @@ void draw_focus_episode(struct draw *draw);
 void draw_episode_traits(struct draw *draw);
 /* Consumes no random number, so that a run's faults do not depend on the answer. */
 uint32_t draw_peek_below(const struct draw *draw, uint32_t n);
+/* How long after a start or a heal simulated nodes with knet usually form their common ring; otherwise 0. */
+uint64_t draw_meeting_ns(const struct draw *draw, bool follows_start);
 /* For a step that stops a node. */
 void draw_stop_method(struct draw *draw, struct step *step);
 /* False: the event is to be one of draw.c. */

@@ -412,7 +412,9 @@ static void draw_join_call(struct draw *draw)
 	const struct scenario *scenario = &draw->drawn.scenario;
 	const uint32_t count = scenario->node_count, node = draw_below(draw, count);
 	const uint64_t tracks_ns = (scenario->totem.join_ms + scenario->totem.merge_ms / 2) * SCENARIO_MS;
-	const uint64_t meets_ns = (scenario->totem.join_ms + scenario->totem.merge_ms) * SCENARIO_MS;
+	const uint64_t with_knet_ns = draw_meeting_ns(draw, true);
+	const uint64_t meets_ns =
+		with_knet_ns ? with_knet_ns : (scenario->totem.join_ms + scenario->totem.merge_ms) * SCENARIO_MS;
 	const uint64_t late_ns =
 		scenario->network.latency_ns * (1 + draw_below(draw, draw_one_in(draw, 4) ? 64 : 8)) / 8;
 	uint32_t client = draw->first_device - JOIN_CLIENTS;

@@ -35,7 +35,8 @@
 #define LAST_LINE "end"
 #define MERGED "merged"
 #define NO_ID "-"
-#define FORMAT 2u
+#define FORMAT 3u
+#define FORMAT_OF_VERSION_1 2u /* the same lines, but its runs had another default transport */
 #define NUMBERS 17u
 #define TEXTS 8u
 #define DIGEST_SIZE sizeof version_here.rules
@@ -224,7 +225,7 @@ struct findings_reader {
 	/* Of the current one of the concatenated files: */
 	const struct findings_release *release; /* NULL: it has a format number */
 	uint64_t origin;
-	bool is_open, has_format, has_identity;
+	bool is_open, has_format, has_identity, is_of_version_1;
 	struct swarm part; /* only its runs, totals, counters and findings, until its last line */
 };
 
@@ -356,6 +357,7 @@ static bool parse_finding(struct findings_reader *reader, char *line)
 
 	if (!run || !run_name_parse(run, &finding.run))
 		return false;
+	finding.run.is_of_version_1 |= reader->is_of_version_1;
 	for (uint32_t i = 0; i < NUMBERS; i++)
 		if (!(reader->release ? next_released_field : next_field)(reader, &line, fields.numbers[i]))
 			return false;
@@ -431,6 +433,7 @@ static bool parse_totals(struct findings_reader *reader, char *line)
 	reader->release = line ? findings_release_find(digest) : NULL;
 	reader->is_open = true;
 	reader->has_format = reader->has_identity = false;
+	reader->is_of_version_1 = reader->release != NULL;
 	if (!line)
 		return true;
 	if (!reader->release)
@@ -445,10 +448,11 @@ static bool parse_format(struct findings_reader *reader, const char *line)
 {
 	uint64_t format;
 
-	if (!line || !parse_number(line, FORMAT, UINT64_MAX, &format))
+	if (!line || !parse_number(line, FORMAT_OF_VERSION_1, UINT64_MAX, &format))
 		return false;
 	reader->has_format = true;
-	return format == FORMAT || refuse_unknown(reader, "format", line);
+	reader->is_of_version_1 = format == FORMAT_OF_VERSION_1;
+	return format <= FORMAT || refuse_unknown(reader, "format", line);
 }
 
 static bool share_a_digest(const struct search_identity *one, const struct search_identity *other)

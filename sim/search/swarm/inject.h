@@ -133,7 +133,14 @@ struct inject_target {
 	bool adds_workload;      /* most runs get the built-in workload of real daemons */
 	bool is_deterministic;   /* false: two runs of the same plan may differ */
 	bool has_machine_faults; /* the host and the options allow those of inject_machine.h */
+	const struct inject_target *of_version_1; /* for runs of that version; NULL: this one */
 };
+
+static inline const struct inject_target *inject_target_of(const struct inject_target *target,
+							   const struct run_name *run)
+{
+	return run->is_of_version_1 && target->of_version_1 ? target->of_version_1 : target;
+}
 
 /* The scenario with the steps of a plan inserted. */
 struct inject_scenario {

@@ -6,9 +6,11 @@
 
 #include "sim/base/amount.h"
 
+#define VERSION_1_SUFFIX "v1"
+
 struct run_name run_name_random(uint64_t run)
 {
-	return (struct run_name){1, {{run, 0}}};
+	return (struct run_name){.count = 1, .parts = {{run, 0}}};
 }
 
 bool run_name_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name)
@@ -35,7 +37,8 @@ void run_name_text(const struct run_name *name, char text[RUN_NAME_SIZE])
 	for (uint32_t i = 0; i + 1 < name->count; i++)
 		used += (size_t)snprintf(text + used, RUN_NAME_SIZE - used, "%" PRIu64 ":%" PRIu32 ".",
 					 name->parts[i].run, name->parts[i].until);
-	(void)snprintf(text + used, RUN_NAME_SIZE - used, "%" PRIu64, run_number(name));
+	(void)snprintf(text + used, RUN_NAME_SIZE - used, "%" PRIu64 "%s", run_number(name),
+		       name->is_of_version_1 ? VERSION_1_SUFFIX : "");
 }
 
 bool run_name_parse(const char *text, struct run_name *name)
@@ -47,6 +50,10 @@ bool run_name_parse(const char *text, struct run_name *name)
 	if (strlen(text) >= sizeof copy)
 		return false;
 	strcpy(copy, text);
+	word = strstr(copy, VERSION_1_SUFFIX);
+	name->is_of_version_1 = word && !word[strlen(VERSION_1_SUFFIX)];
+	if (name->is_of_version_1)
+		*word = '\0';
 	while ((word = strsep(&rest, "."))) {
 		struct run_part *part = &name->parts[name->count];
 		const char *run = strsep(&word, ":");

@@ -4,6 +4,8 @@
  * events, and so on. The last number is the run's own. The seed and the name are all that is needed to reproduce a
  * run.
  *
+ * "24v1" is that run as votesim 1 drew it, on its default transport. Findings that it has stored get such names.
+ *
  * Where faults are injected into a scenario, each fault counts as an event.
  */
 #ifndef SIM_SEARCH_SWARM_RUN_NAME_H
@@ -23,6 +25,7 @@ struct run_name {
 		uint64_t run;
 		uint32_t until; /* the number of events after which the next part takes over; 0 in the last part */
 	} parts[RUN_PARTS_MAX];
+	bool is_of_version_1;
 };
 
 struct run_name run_name_random(uint64_t run);

@@ -26,14 +26,14 @@ static void a_run_is_drawn_from_its_number(void **state)
 
 	(void)state;
 	for (uint64_t run = 0; run < 300; run++) {
-		const struct drawn *drawn = draw_run(draw, 5, &(struct run_name){1, {{run, 0}}});
+		const struct drawn *drawn = draw_run(draw, 5, &(struct run_name){.count = 1, .parts = {{run, 0}}});
 		char *text = written(&drawn->scenario), *again;
 		struct scenario_set set;
 
 		served += scenario_is_served(&drawn->scenario);
 
-		draw_run(other, 6, &(struct run_name){1, {{300 - run, 0}}});
-		again = written(&draw_run(other, 5, &(struct run_name){1, {{run, 0}}})->scenario);
+		draw_run(other, 6, &(struct run_name){.count = 1, .parts = {{300 - run, 0}}});
+		again = written(&draw_run(other, 5, &(struct run_name){.count = 1, .parts = {{run, 0}}})->scenario);
 		assert_string_equal(again, text);
 		free(again);
 		parse(text, &set);
@@ -72,7 +72,7 @@ static void bytes_draw_a_run(void **state)
 		assert_true(all.size < sizeof bytes);
 		assert_in_range(draw_from_bytes(draw, &few)->event_count, 0, 1);
 		assert_int_equal(few.size, 0);
-		draw_run(draw, 1, &(struct run_name){1, {{run, 0}}});
+		draw_run(draw, 1, &(struct run_name){.count = 1, .parts = {{run, 0}}});
 		same = written(&draw_from_bytes(draw, &again)->scenario);
 		assert_string_equal(same, text);
 		free(same);
@@ -149,7 +149,7 @@ static void known_findings_are_found(void **state)
 	if (is_brief())
 		return;
 	assert_finds("{nodes: 4, quorum: {last_man_standing: 1}}", FINDING_HAZARD, 1);
-	assert_finds("{nodes: 3, quorum: {two_node: 1}}", FINDING_VIOLATION, 0);
+	assert_finds("{nodes: 3, quorum: {two_node: 1}}\ntotem: {transport: udpu}", FINDING_VIOLATION, 0);
 	assert_finds("{nodes: 4, quorum: {auto_tie_breaker: 1}}", FINDING_VIOLATION, 0);
 }
 

@@ -14,18 +14,19 @@
 static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 {
 	const struct swarm_options *options = worker->options;
+	const struct inject_target *target = inject_target_of(options->target, name);
 	struct real_outcome outcome = {0};
 	struct inject_plan plan;
 	uint32_t kinds;
 
-	inject_draw(options->target, options->seed, name, &plan);
-	inject_run(options->target, &plan, worker->learning != NULL, &outcome);
-	kinds = inject_plan_kinds(options->target, &plan, plan.count);
+	inject_draw(target, options->seed, name, &plan);
+	inject_run(target, &plan, worker->learning != NULL, &outcome);
+	kinds = inject_plan_kinds(target, &plan, plan.count);
 	if (outcome.is_executed && !outcome.findings.count &&
-	    inject_draw_second(options->target, options->seed, name, &plan)) {
+	    inject_draw_second(target, options->seed, name, &plan)) {
 		outcome.features = FEATURES_SECOND_PLAN;
-		inject_run(options->target, &plan, false, &outcome);
-		kinds |= inject_plan_kinds(options->target, &plan, plan.count);
+		inject_run(target, &plan, false, &outcome);
+		kinds |= inject_plan_kinds(target, &plan, plan.count);
 	}
 	if (!real_outcome_add(worker, name, &outcome))
 		return false;
@@ -37,9 +38,11 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 static void draw_plan_of(const struct swarm_options *options, const struct swarm_finding *finding,
 			 struct inject_plan *plan)
 {
+	const struct inject_target *target = inject_target_of(options->target, &finding->run);
+
 	if (!(finding->features & FEATURES_SECOND_PLAN) ||
-	    !inject_draw_second(options->target, options->seed, &finding->run, plan))
-		inject_draw(options->target, options->seed, &finding->run, plan);
+	    !inject_draw_second(target, options->seed, &finding->run, plan))
+		inject_draw(target, options->seed, &finding->run, plan);
 }
 
 static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
@@ -48,7 +51,7 @@ static bool reproduce(const struct swarm_options *options, struct swarm_finding 
 	struct inject_plan plan;
 
 	draw_plan_of(options, finding, &plan);
-	inject_run(options->target, &plan, false, &outcome);
+	inject_run(inject_target_of(options->target, &finding->run), &plan, false, &outcome);
 	return stored_finding_match(&finding->found, outcome.findings.list, outcome.findings.count);
 }
 
@@ -122,7 +125,7 @@ static void drop_split_outputs(struct inject_scenario *built, const struct searc
 
 static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
 {
-	const struct inject_target *target = options->target;
+	const struct inject_target *target = inject_target_of(options->target, &result->finding.run);
 	struct inject_scenario built;
 
 	if (result->title) /* group_by_cause() has shrunk it */
@@ -232,6 +235,7 @@ static uint32_t group_by_cause(const struct swarm_options *options, struct swarm
 
 static void write_scenario(const struct swarm_options *options, const struct swarm_result *result, FILE *to)
 {
+	const struct inject_target *target = inject_target_of(options->target, &result->finding.run);
 	const struct search_finding *finding = &result->finding.found;
 	const struct resource_pattern resource = {.name = finding->subject};
 	const struct away_pattern away = {.name = finding->subject};
@@ -240,11 +244,11 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	struct scenario_program *programs = NULL;
 	char *head;
 
-	inject_scenario_build(options->target->relocated, &options->target->baseline, &result->plan, &built);
+	inject_scenario_build(target->relocated, &target->baseline, &result->plan, &built);
 	built.steps[0].sometimes = NULL; /* once the defect is fixed, this one run must pass */
 	drop_split_outputs(&built, finding);
 	if (finding->kind == FINDING_EXIT)
-		add_exit_expectation(&built, &options->target->baseline, finding);
+		add_exit_expectation(&built, &target->baseline, finding);
 	for (uint32_t i = 1; i < built.scenario.step_count; i++)
 		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
 	if (finding->kind == FINDING_EXIT && strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
@@ -255,7 +259,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 			     &(struct write_notes){.head = head,
 						   .before_step = notes,
 						   .names_conf = true,
-						   .conf_path = options->target->relocated_conf},
+						   .conf_path = target->relocated_conf},
 			     to);
 	free(programs);
 	free(head);

@@ -48,6 +48,23 @@ static void leave_untried(struct race_trials *trials, const struct race_outcome 
 		trials->untried_step = outcome->step;
 }
 
+/* False: there is no space for it. */
+static bool queue_answer(struct trial_search *search, struct race_outcome other, struct choice_made mark)
+{
+	struct race_trials *trials = search->trials;
+	const struct mark_list own = trials->outcomes[search->index].marks;
+
+	if (search->queued[other.moves_window] == (other.moves_window ? WINDOW_TRIALS_MAX : RACE_TRIALS_MAX - 1)) {
+		leave_untried(trials, &other);
+		return false;
+	}
+	search->queued[other.moves_window]++;
+	other.marks = mark_list_copy(own.marks, own.count, &mark);
+	search->departures[trials->outcome_count] = search->asked;
+	trials->outcomes[trials->outcome_count++] = other;
+	return true;
+}
+
 static void queue_other_answers(void *ctx, const struct race_question *question)
 {
 	struct trial_search *search = ctx;
@@ -62,25 +79,20 @@ static void queue_other_answers(void *ctx, const struct race_question *question)
 				     .moves_window = moves_window,
 				     .is_optional = moves_window && search->index};
 
-	ALWAYS(question->answer < question->answer_count);
+	if (question->further_answer) {
+		if (search->asked > search->departures[search->index] && !search->has_converged)
+			(void)queue_answer(search, other,
+					   (struct choice_made){question->kind, number, question->further_answer});
+		return;
+	}
 	if (search->asked++ < search->departures[search->index] || search->has_converged)
 		return;
 	if (search->index == 0 && search->asked == 1)
 		*own = (struct race_outcome){.marks = own->marks, .doubt = question->doubt, .step = step};
-	for (uint32_t answer = 0; answer < question->answer_count; answer++) {
-		const struct choice_made mark = {question->kind, number, answer};
-
-		if (answer == question->answer)
-			continue;
-		if (search->queued[moves_window] == (moves_window ? WINDOW_TRIALS_MAX : RACE_TRIALS_MAX - 1)) {
-			leave_untried(trials, &other);
+	for (uint32_t answer = 0; answer < question->answer_count; answer++)
+		if (answer != question->answer &&
+		    !queue_answer(search, other, (struct choice_made){question->kind, number, answer}))
 			return;
-		}
-		search->queued[moves_window]++;
-		other.marks = mark_list_copy(own->marks.marks, own->marks.count, &mark);
-		search->departures[trials->outcome_count] = search->asked;
-		trials->outcomes[trials->outcome_count++] = other;
-	}
 }
 
 /* True: an earlier trial has ended the step in this state. */

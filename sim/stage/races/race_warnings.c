@@ -23,6 +23,19 @@ struct race_warner {
 	uint32_t warned_count;
 };
 
+static struct verdict undecided_at(uint32_t step, struct position at, uint64_t time_ns)
+{
+	return (struct verdict){.kind = VERDICT_WARNING,
+				.warning = WARNING_UNDECIDED,
+				.rule = UINT32_MAX,
+				.step = step,
+				.node = UINT32_MAX,
+				.client = UINT32_MAX,
+				.pair = {UINT32_MAX, UINT32_MAX},
+				.time_ns = time_ns,
+				.at = at};
+}
+
 /* False: that place has its warning already. */
 static bool begin_warning(struct race_warner *warner, struct verdict *warning, uint32_t step, struct position at)
 {
@@ -31,15 +44,7 @@ static bool begin_warning(struct race_warner *warner, struct verdict *warning, u
 			return false;
 	warner->warned = doubled(warner->warned, warner->warned_count, sizeof at);
 	warner->warned[warner->warned_count++] = at;
-	*warning = (struct verdict){.kind = VERDICT_WARNING,
-				    .warning = WARNING_UNDECIDED,
-				    .rule = UINT32_MAX,
-				    .step = step,
-				    .node = UINT32_MAX,
-				    .client = UINT32_MAX,
-				    .pair = {UINT32_MAX, UINT32_MAX},
-				    .time_ns = step < warner->log->step_count ? warner->log->steps[step].end_ns : 0,
-				    .at = at};
+	*warning = undecided_at(step, at, step < warner->log->step_count ? warner->log->steps[step].end_ns : 0);
 	return true;
 }
 
@@ -175,6 +180,27 @@ static void warn_of_pass(struct race_warner *warner, const struct race_trials *t
 	say_race(warner, &warning, &trials->outcomes[trials->passing]);
 	say_more(&warning, "In another outcome all expectations are met", NULL);
 	report_with_choices(warner, &warning, &trials->outcomes[trials->passing], ACCEPT);
+}
+
+struct verdict race_warning_of_boot(const struct scenario *other_order, uint32_t step, const struct verdict *failure)
+{
+	const bool is_late = other_order->boot_order == BOOT_ORDER_LATE;
+	struct verdict warning = undecided_at(failure->step, failure->at, failure->time_ns);
+
+	warning.node = failure->node;
+	(void)snprintf(warning.came, sizeof warning.came,
+		       "on real nodes, a boot program races with its node's join in line %u (boot-order). If it starts "
+		       "%s the join, this fails",
+		       other_order->steps[step].at.line, is_late ? "after" : "before");
+	say_failure(&warning, failure);
+	(void)snprintf(warning.why, sizeof warning.why,
+		       "%sexpect only what both orders share, or add the tag undecided. To see that outcome, run with\n"
+		       "choices: {boot: {all: %d}}",
+		       is_late ? "a client that starts late gets no callback for the join, unless it tracks with "
+				 "CS_TRACK_CHANGES or asks for the state. If it does, "
+			       : "",
+		       is_late);
+	return warning;
 }
 
 /* ---- expectations under a doubt ---- */

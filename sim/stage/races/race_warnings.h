@@ -16,5 +16,7 @@ bool programs_use_corosync(const struct inputs *inputs);
 /* The doubts about a step's expectations that no trial has removed. */
 struct step_doubts race_open_doubts(const struct scenario *scenario, const struct race_log *log,
 				    uint32_t untried_step, uint32_t step);
+/* The warning about a failure of the scenario with another `boot_order`. step: in which the race began. */
+struct verdict race_warning_of_boot(const struct scenario *other_order, uint32_t step, const struct verdict *failure);
 
 #endif

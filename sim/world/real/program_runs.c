@@ -7,6 +7,7 @@
 #include "sim/world/totem/join_checks.h"
 #include "sim/world/participant.h"
 #include "sim/world/program_event.h"
+#include "sim/world/races.h"
 #include "sim/world/real/real_workload.h"
 
 enum program_phase { PROGRAM_NEW, PROGRAM_REQUESTED, PROGRAM_RUNNING, PROGRAM_EXITED };
@@ -18,9 +19,9 @@ struct programs_layout { /* offsets in the block */
 };
 
 /* Boot programs start when corosync is ready, and Pacemaker when they are. */
-enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS, BOOT_AWAITS_DEPENDENTS };
+enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS, BOOT_AWAITS_DEPENDENTS, BOOT_AWAITS_JOIN };
 
-enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY };
+enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY, EVENT_JOIN_IS_OVERDUE };
 
 struct program_state {
 	uint8_t phase;
@@ -185,7 +186,8 @@ static bool programs_have_settled(const struct world *world)
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (!programs_on(world, node)->is_frozen &&
 		    (programs_on(world, node)->busy || programs_on(world, node)->is_rebooting ||
-		     programs_on(world, node)->stop & STOP_PENDING))
+		     programs_on(world, node)->stop & STOP_PENDING ||
+		     programs_on(world, node)->boot == BOOT_AWAITS_JOIN))
 			return false;
 	return true;
 }
@@ -300,6 +302,35 @@ static void start_boot_programs(struct world *world, uint32_t machine)
 {
 	begin_boot_phase(world, machine, BOOT_AWAITS_PROGRAMS);
 	finish_boot(world, machine);
+}
+
+/* probe has scenarios of its own for a program that starts in a running cluster. */
+static bool boots_late(struct world *world, uint32_t node)
+{
+	for (uint32_t i = 0; i < world->scenario->program_count; i++)
+		if (boots_on(world, i, node))
+			return !scenario_is_from_probe(world->scenario) && race_for_boot(world, node);
+	return false;
+}
+
+/* A fault may prevent the join, and the programs must start nevertheless. */
+static void await_join(struct world *world, uint32_t node)
+{
+	const struct totem_times times = daemon_times(world, node);
+
+	programs_on(world, node)->boot = BOOT_AWAITS_JOIN;
+	participant_event(
+		world, &real_programs, state_of(world)->now_ns + (times.token_ms + times.consensus_ms) * SCENARIO_MS,
+		true, (struct event){.detail = EVENT_JOIN_IS_OVERDUE, .a = node, .b = node_of(world, node)->boots});
+}
+
+/* A frozen machine cannot start a program. */
+static void await_or_boot(struct world *world, uint32_t node)
+{
+	if (programs_on(world, node)->is_frozen)
+		await_join(world, node);
+	else
+		start_boot_programs(world, node);
 }
 
 static void await_ready(struct world *world, uint32_t program)
@@ -432,7 +463,10 @@ static void programs_sync(struct world *world, enum sync_news phase, uint32_t no
 {
 	if (phase != SYNC_ENDS)
 		return;
-	if (programs_on(world, node)->boot == BOOT_AWAITS_COROSYNC)
+	if (programs_on(world, node)->boot == BOOT_AWAITS_COROSYNC && boots_late(world, node))
+		await_join(world, node);
+	else if (programs_on(world, node)->boot == BOOT_AWAITS_COROSYNC ||
+		 programs_on(world, node)->boot == BOOT_AWAITS_JOIN)
 		start_boot_programs(world, node);
 	start_triggered(world, PROGRAM_WITH_NODE, node);
 }
@@ -530,6 +564,9 @@ static bool is_stale(const struct world *world, struct event event)
 {
 	if ((uint8_t)event.detail == EVENT_PROGRAM_READY)
 		return !program_of(world, event.a)->is_booting;
+	if ((uint8_t)event.detail == EVENT_JOIN_IS_OVERDUE)
+		return programs_on(world, event.a)->boot != BOOT_AWAITS_JOIN ||
+		       node_of(world, event.a)->boots != event.b;
 	return !programs_on(world, event.a)->is_rebooting || node_of(world, event.a)->boots != event.b;
 }
 
@@ -539,6 +576,8 @@ static void programs_event(struct world *world, struct event event)
 		return;
 	if ((uint8_t)event.detail == EVENT_REBOOT)
 		daemon_start(world, event.a);
+	else if ((uint8_t)event.detail == EVENT_JOIN_IS_OVERDUE)
+		await_or_boot(world, event.a);
 	else if (state_of(world)->now_ns >= *limit_of(world, event.a)) /* otherwise it is from an earlier boot */
 		mark_ready(world, event.a);
 }

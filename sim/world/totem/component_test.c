@@ -11,7 +11,8 @@
 
 #include <cmocka.h>
 
-#define TOGETHER STEPS STEP("start: {nodes: all, together: true}")
+#define START_TOGETHER STEPS STEP("start: {nodes: all, together: true}")
+#define TOGETHER UDPU START_TOGETHER /* as recorded */
 #define CUT(from, to) STEP("link: {from: " #from ", to: " #to ", up: false}")
 #define LONG STEP("wait: 60s")
 
@@ -112,7 +113,7 @@ static void a_short_cut_shows_nowhere(void **state)
 /* How often: recorded with other times than the usual, too. */
 static void at_totems_pace(void **state)
 {
-	static const char *const totem = "totem: {token: 1000ms, token_coefficient: 0ms, consensus: 2000ms}\n";
+	static const char *const totem = "totem: {transport: udpu, token: 1000ms, token_coefficient: 0ms, consensus: 2000ms}\n";
 	const struct {
 		const char *cut;
 		uint32_t node, every_ms;
@@ -129,7 +130,7 @@ static void at_totems_pace(void **state)
 		char text[512];
 		uint32_t at = 0;
 
-		(void)snprintf(text, sizeof text, CLUSTER(3) "%s" TOGETHER "  - %s\n" LONG, totem, paces[i].cut);
+		(void)snprintf(text, sizeof text, CLUSTER(3) "%s" START_TOGETHER "  - %s\n" LONG, totem, paces[i].cut);
 		play_run(&play, text);
 		last = play_last(&play, OBSERVE_RING, paces[i].node);
 		for (const struct observation *next;

@@ -19,7 +19,7 @@ struct knet_link {
 	uint64_t silent_ns;  /* since when it carries no packets; NEVER_NS: it does */
 	uint64_t up_ns;      /* from when knet considers it up; NEVER_NS: a daemon has not started */
 	uint64_t latency_ns; /* set by a step for this link alone; 0: none */
-	uint64_t steady_ns;  /* the end of its backoff since it last went down */
+	uint64_t steady_ns;  /* the end of its backoff since it was set up, or last went down */
 	uint64_t
 		pinged_ns; /* by when its pings have brought it up; a late up_ns also covers the wait for an announcement */
 };
@@ -35,14 +35,17 @@ struct knet_pair {
 enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
 
 struct knet_node {
+	uint64_t started_ns; /* of its daemon */
 	uint64_t resumed_ns;
 	uint64_t met_ns;
 	uint64_t joined_ns;       /* of its daemon's first contact; 0: it has had none */
+	uint64_t last_joined_ns;  /* the same of its previous daemon */
 	uint64_t unnoticed_ns;    /* until then, peers would ignore a new daemon: the defect knet-quick-restart */
 	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
 	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
 	uint32_t presence;        /* enum knet_presence, at the last update */
 	uint8_t gathers_alone;    /* it was paused then */
+	uint8_t was_gathering;    /* when it was last paused */
 	uint8_t is_frozen;        /* its socket has not queued the others' pings */
 	uint8_t heard_drop;       /* see knet_may_have_heard_drop() */
 	uint8_t had_links;        /* a new link may have outlasted its pause, so it may have heard the others */
@@ -50,6 +53,8 @@ struct knet_node {
 
 struct knet_state {
 	uint64_t due_ns; /* of the next update that time alone brings; NEVER_NS: none */
+	/* Of the links between rings that are coming up: the first pinged_ns, and the last up_ns. */
+	uint64_t first_pinged_ns, last_up_ns;
 	uint32_t blocked_pairs;
 	uint32_t network_has_changed;
 	struct join_races joins;
@@ -112,7 +117,8 @@ static uint64_t ring_change_ns(const struct totem_times *times)
 	return (times->token_ms + times->consensus_ms) * SCENARIO_MS;
 }
 
-uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs)
+/* The longest outage that a node survives if its links need so many pongs afterwards. */
+static uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs)
 {
 	const uint64_t change_ns = ring_change_ns(times);
 	const uint64_t delay_ns = pongs * knet->period_ns + times->hold_ms * SCENARIO_MS;
@@ -197,6 +203,12 @@ uint64_t knet_resumed_ns(const struct world *world, uint32_t node)
 bool knet_may_have_heard_drop(const struct world *world, uint32_t node)
 {
 	return world->knet && knet_state(world)->nodes[node].heard_drop;
+}
+
+bool knet_was_paused_in_gather(const struct world *world, uint32_t node)
+{
+	return world->knet && knet_state(world)->nodes[node].was_gathering &&
+	       !knet_state(world)->nodes[node].gathers_alone;
 }
 
 uint64_t knet_met_ns(const struct world *world, uint32_t node)
@@ -390,7 +402,8 @@ static uint64_t delay_before_timeout(uint64_t up_ns, uint64_t delay_ns, uint64_t
 static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other, struct knet_link *link,
 			     const struct knet_times *times, uint32_t periods)
 {
-	const struct knet_node *nodes = knet_state(world)->nodes;
+	struct knet_state *state = knet_state(world);
+	const struct knet_node *nodes = state->nodes;
 	const struct totem_times totem = daemon_times(world, node);
 	const uint64_t now_ns = state_of(world)->now_ns;
 	const uint64_t boot_ns = nodes[node].presence == KNET_ABSENT || nodes[other].presence == KNET_ABSENT
@@ -422,8 +435,12 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	up_ns = join_races_open(world, knet_join_window(world, node, other),
 				(struct window_times){sooner(earliest_ns, usual_ns), usual_ns, latest_ns},
 				totem.join_ms * SCENARIO_MS);
-	keep_order_of_joins(world, node, earliest_ns, up_ns);
-	keep_order_of_joins(world, other, earliest_ns, up_ns);
+	state->first_pinged_ns = sooner(state->last_up_ns > now_ns ? state->first_pinged_ns : NEVER_NS, link->pinged_ns);
+	state->last_up_ns = later_of(state->last_up_ns, up_ns);
+	if (state->first_pinged_ns <= earliest_ns) { /* or a boot of all nodes would take cubic time */
+		keep_order_of_joins(world, node, earliest_ns, up_ns);
+		keep_order_of_joins(world, other, earliest_ns, up_ns);
+	}
 	return up_ns;
 }
 
@@ -432,6 +449,7 @@ struct link_update {                      /* what one update of all pairs has fo
 	uint32_t pong_is_recent;          /* likewise */
 	struct window_choice return_time; /* its number is 0 until it has been asked */
 	bool rings_have_met;
+	bool may_pass_token; /* a daemon has resumed, and its link to the next member may still be up */
 };
 
 /* An outage that ends less than a period before the link is certain to go down may have covered the deciding ping. */
@@ -460,7 +478,8 @@ static bool race_for_pong(struct world *world, uint32_t node, const struct knet_
 	const struct totem_times totem = daemon_times(world, node);
 	const uint64_t outage_ns = state_of(world)->now_ns - link->silent_ns;
 
-	if (!windows_are_chosen(world) || !may_be_up(world, link, times) || outage_ns >= ring_change_ns(&totem) ||
+	if (!windows_are_chosen(world) || !(update->may_pass_token || may_be_up(world, link, times)) ||
+	    outage_ns >= ring_change_ns(&totem) ||
 	    outage_ns + times->pongs * times->period_ns < (totem.token_ms - totem.hold_ms) * SCENARIO_MS)
 		return false;
 	if (update->pong_is_recent == NONE)
@@ -524,6 +543,22 @@ static uint64_t shortest_return_ns(const struct knet_link *link, const struct kn
 	return later_of(periods * times->period_ns, 1);
 }
 
+/* Each end of a link has a backoff from the start of its daemon. */
+static uint64_t first_steady_ns(const struct world *world, uint32_t node)
+{
+	const struct knet_node *state = &knet_state(world)->nodes[node];
+
+	return (state->presence == KNET_ABSENT ? state_of(world)->now_ns : state->started_ns) + BACKOFF_NS;
+}
+
+/* If only one end may have taken the link down, real daemons often keep their ring through a single lost ping. */
+static bool has_young_end(const struct world *world, uint32_t node, uint32_t other, const struct knet_link *link,
+			  const struct knet_times *times)
+{
+	return link->silent_ns < later_of(first_steady_ns(world, node), first_steady_ns(world, other)) &&
+	       state_of(world)->now_ns < link->silent_ns + times->detect_ns;
+}
+
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number,
 			 struct link_update *update)
 {
@@ -535,7 +570,7 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	const bool share_ring = node_of(world, node)->ring == node_of(world, other)->ring;
 	const bool was_cut_off = !pair->contact.is_open && !pair->is_blocked;
 	const uint32_t periods = times.pongs - has_resumed;
-	const bool went_down_lately = link->steady_ns > link->silent_ns;
+	const bool has_backoff = link->steady_ns > link->silent_ns || has_young_end(world, node, other, link, &times);
 	const uint64_t shortest_ns = shortest_return_ns(link, &times, has_resumed);
 
 	ALWAYS(link->silent_ns <= now_ns && times.pongs > 0);
@@ -544,10 +579,12 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].had_links = true;
 	if (has_resumed && may_outlive_ring(world, node, link, &times))
 		knet_state(world)->nodes[has_just_resumed(world, node) ? node : other].heard_drop = true;
-	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
+	if (link->up_ns == NEVER_NS)
+		link->steady_ns = sooner(first_steady_ns(world, node), first_steady_ns(world, other));
+	else if (now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
 	if (link->up_ns > link->silent_ns ||
-	    (now_ns >= down_ns && !((has_resumed || went_down_lately) && share_ring &&
+	    (now_ns >= down_ns && !((has_resumed || has_backoff) && share_ring &&
 				    race_for_pong(world, node, link, &times, update))) ||
 	    (was_cut_off && share_ring && !has_resumed && race_for_ping(world, node, link, &times, update)))
 		link->up_ns =
@@ -557,13 +594,6 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	if (link->up_ns > now_ns && share_ring)
 		link->up_ns = choose_return_ns(world, node, link, shortest_ns, update);
 	link->silent_ns = NEVER_NS;
-}
-
-/* The first step sets the cluster up: its nodes do not wait for their links. */
-static bool is_first_boot(const struct world *world, uint32_t node, uint32_t other)
-{
-	return state_of(world)->script.step == 0 && node_of(world, node)->boots == 1 &&
-	       node_of(world, other)->boots == 1;
 }
 
 /* True: it has returned. */
@@ -584,10 +614,7 @@ static bool update_link(struct world *world, uint32_t node, uint32_t other, uint
 	}
 	if (link->silent_ns == NEVER_NS)
 		return false;
-	if (link->up_ns == NEVER_NS && is_first_boot(world, node, other))
-		*link = (struct knet_link){.silent_ns = NEVER_NS};
-	else
-		link_returns(world, node, other, number, update);
+	link_returns(world, node, other, number, update);
 	return true;
 }
 
@@ -768,6 +795,27 @@ static bool has_changed(const struct world *world, uint32_t node)
 	return knet_state(world)->nodes[node].presence != presence_of(world, node);
 }
 
+/* The token then goes round in time, although the node's other links are down. */
+static bool may_pass_token(const struct world *world, uint32_t node)
+{
+	const uint32_t slot = node_of(world, node)->ring, *members = ring_members(world, slot);
+	const uint32_t count = ring_of(world, slot)->member_count;
+	uint32_t place = 0, next;
+
+	while (place < count && members[place] != node)
+		place++;
+	ALWAYS(place < count);
+	next = members[(place + 1) % count];
+	for (uint32_t i = 0; next != node && i < world->knet->link_count; i++) {
+		const struct knet_link *link = &pair_of(world, node, next)->links[i];
+		const struct knet_times times = pair_times(world, node, next, i);
+
+		if (link->silent_ns != NEVER_NS && may_be_up(world, link, &times))
+			return true;
+	}
+	return false;
+}
+
 static uint64_t update_pairs(struct world *world)
 {
 	const struct knet_state *state = knet_state(world);
@@ -775,6 +823,9 @@ static uint64_t update_pairs(struct world *world)
 	struct link_update update = {.ping_is_lost = NONE, .pong_is_recent = NONE};
 	uint64_t due_ns = NEVER_NS;
 
+	for (uint32_t node = 0; node < world->node_count; node++)
+		update.may_pass_token |=
+			has_just_resumed(world, node) && node_active(world, node) && may_pass_token(world, node);
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		if (!updates_all && !has_changed(world, node))
 			continue;
@@ -789,19 +840,17 @@ static uint64_t update_pairs(struct world *world)
 	return due_ns;
 }
 
-/* The nodes of the first step skip the wait for their links, in which the backoff of real ones runs. */
-static uint64_t backoff_ends_ns(const struct world *world, uint32_t node)
+/* Has a daemon that had a link to the node's previous one stayed up since? */
+static bool has_surviving_peer(const struct world *world, uint32_t node)
 {
-	uint64_t skipped_ns = 0;
+	const struct knet_node *nodes = knet_state(world)->nodes;
 
-	if (world->knet->link_count == 1) /* only a failover waits for it */
-		return 0;
-	if (is_first_boot(world, node, node)) {
-		const struct knet_times times = knet_times_of(world, node, 0);
-
-		skipped_ns = sooner((times.pongs - 1) * times.period_ns, BACKOFF_NS);
-	}
-	return state_of(world)->now_ns + BACKOFF_NS - skipped_ns;
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (other != node && nodes[other].joined_ns && node_of(world, other)->up &&
+		    later_of(nodes[other].joined_ns, nodes[node].last_joined_ns) <=
+			    pair_of(world, node, other)->contact.ended_ns + 1)
+			return true;
+	return false;
 }
 
 /*
@@ -815,12 +864,13 @@ static void watch_quick_restart(struct world *world, uint32_t index, bool has_ex
 
 	if (has_exited) {
 		const struct knet_times times = knet_times_of(world, index, 0);
-		const bool was_short = node->joined_ns && now_ns <= node->joined_ns + 2 * times.period_ns;
+		const bool was_short = node->joined_ns && now_ns <= node->joined_ns + times.period_ns;
 
 		node->unnoticed_ns =
 			was_short && node_of(world, index)->leaving == STAYS ? now_ns + times.detect_ns : 0;
+		node->last_joined_ns = node->joined_ns;
 		node->joined_ns = 0;
-	} else if (now_ns < node->unnoticed_ns) {
+	} else if (now_ns < node->unnoticed_ns && has_surviving_peer(world, index)) {
 		const struct totem_times times = daemon_times(world, index);
 
 		state_of(world)->races.ignored_until_ns =
@@ -858,15 +908,20 @@ static void update_presence(struct world *world, uint32_t index)
 		node->is_frozen = 0;
 	}
 	node->gathers_alone = presence == KNET_PAUSED && gathers_alone(world, index);
+	if (presence != KNET_ACTIVE)
+		node->was_gathering = presence == KNET_PAUSED && gathers_by(world, index, state_of(world)->now_ns);
 	node->had_links &= presence == KNET_ACTIVE || node->gathers_alone;
 	if (node->gathers_alone)
 		node->resumed_ns = later_of(node->resumed_ns, token_timeout_ns(world, index));
 	if ((presence == KNET_ABSENT) != (node->presence == KNET_ABSENT))
 		watch_quick_restart(world, index, presence == KNET_ABSENT);
+	if (node->presence == KNET_ABSENT)
+		node->started_ns = state_of(world)->now_ns;
 	if (presence == KNET_ABSENT)
 		node->timers_token_ms = 0;
 	node->heard_drop &= presence == KNET_ACTIVE;
-	node->steady_ns = presence == KNET_ACTIVE ? backoff_ends_ns(world, index) : 0;
+	/* Only a failover waits for the backoff. */
+	node->steady_ns = presence == KNET_ACTIVE && world->knet->link_count > 1 ? state_of(world)->now_ns + BACKOFF_NS : 0;
 	node->presence = presence;
 }
 

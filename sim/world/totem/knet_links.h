@@ -28,9 +28,6 @@ struct knet_contact {      /* between two daemons */
 /* Does the network connect the two, while knet has yet to find that out? */
 bool knet_links_await(const struct world *world, uint32_t node, uint32_t other);
 
-/* The longest outage that a node survives if its links need so many pongs afterwards. */
-uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs);
-
 /* The following functions require world->knet. */
 
 /* The token timeout from which the node's ping timers are derived. */
@@ -64,5 +61,7 @@ uint64_t knet_met_ns(const struct world *world, uint32_t node);
 uint64_t knet_resumed_ns(const struct world *world, uint32_t node);
 /* After a resume: may its socket hold the join message with which the others gave it up? It then forms a ring alone. */
 bool knet_may_have_heard_drop(const struct world *world, uint32_t node);
+/* For a paused node: did it wait for consensus with a peer? That timeout has expired when it resumes. */
+bool knet_was_paused_in_gather(const struct world *world, uint32_t node);
 
 #endif

@@ -175,15 +175,15 @@ static void the_token_is_slow(void **state)
 	assert_true(samples.quorate > samples.all * 9 / 10);
 }
 
-/* udpu is the default. Without heartbeats a ring breaks only when its token is lost several times in a row. */
+/* Without heartbeats a ring breaks only when its token is lost several times in a row. */
 static void udpu_tolerates_more_loss(void **state)
 {
 	struct samples samples = {0};
 	struct play play = {0};
 
 	(void)state;
-	play_read(&play, CLUSTER(3) "totem: {token: 1s, token_coefficient: 0ms}\nnetwork: {loss: 20%}\n" STEPS STEP(
-				 "start: all") STEP("wait: 1500s"));
+	play_read(&play, CLUSTER(3) "totem: {transport: udpu, token: 1s, token_coefficient: 0ms}\n"
+				    "network: {loss: 20%}\n" STEPS STEP("start: all") STEP("wait: 1500s"));
 	sample_run(play.scenario, 0, &samples);
 	scenario_free(&play.set);
 	assert_int_equal(samples.quorate, samples.all);

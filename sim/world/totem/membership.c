@@ -11,7 +11,6 @@
 #include "sim/base/ensure.h"
 #include "sim/world/totem/consensus.h"
 #include "sim/world/totem/knet_links.h"
-#include "sim/world/totem/link_notes.h"
 #include "sim/world/totem/ring_traffic.h"
 #include "sim/world/device_races.h"
 #include "sim/world/races.h"
@@ -191,13 +190,10 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 	ALWAYS(ring->broken_ns <= state_of(world)->now_ns);
 	if (!forms_anew)
 		ring_await_token(world, slot, &times);
-	if (!(ring->flags & RING_REFORM)) {
-		link_notes_on_return(world, &times, missed_ns);
-		if (race_for_token(world, &times, missed_ns)) {
-			forms_anew = !forms_anew && (state_of(world)->races.is_resuming ||
-						     gives_up_ns(world, slot, component) == NEVER_NS);
-			ring_has_token(world, slot);
-		}
+	if (!(ring->flags & RING_REFORM) && race_for_token(world, &times, missed_ns)) {
+		forms_anew = !forms_anew &&
+			     (state_of(world)->races.is_resuming || gives_up_ns(world, slot, component) == NEVER_NS);
+		ring_has_token(world, slot);
 	}
 	if (forms_anew && may_find_token(world, slot))
 		forms_anew = !race_ask(world, DOUBT_TOKEN_IN_SOCKET, CHOOSE_WINDOW, 2);

@@ -78,7 +78,8 @@ static void write_scenario(struct writer *writer, uint64_t seed)
 	put(writer, "scenario: t\ncluster: {nodes: %u}\n", writer->nodes);
 	if (seed % 3 == 1)
 		put(writer, "network: {jitter: %uus, loss: 0.05}\n", 50 + below(writer, 400));
-	put(writer, "totem: {token: 1s}\nsteps:\n  - start: %s\n", seed % 2 ? "all" : "{nodes: all, together: true}");
+	put(writer, "totem: {transport: %s, token: 1s}\nsteps:\n  - start: %s\n", seed / 2 % 2 ? "udpu" : "knet",
+	    seed % 2 ? "all" : "{nodes: all, together: true}");
 	for (uint32_t i = 0; i < 14; i++)
 		put_step(writer);
 }
@@ -381,7 +382,7 @@ static uint64_t ms_after(const struct play *play, uint32_t step, uint32_t node, 
 	return (play_nth(play, OBSERVE_RING, node, n)->time_ns - play_step_ns(play, step)) / SCENARIO_MS;
 }
 
-#define THREE CLUSTER(3) "totem: {token: 1s, token_coefficient: 0ms, merge: 300ms, join: 40ms}\n"
+#define THREE CLUSTER(3) "totem: {transport: udpu, token: 1s, token_coefficient: 0ms, merge: 300ms, join: 40ms}\n"
 #define TOGETHER STEPS STEP("start: {nodes: all, together: true}")
 
 /* A node that starts forms a ring alone, then joins the others. */
@@ -565,7 +566,7 @@ static void after_a_long_pause_one_of_five_is_alone_first(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(5) TOGETHER STEP("pause: 4") STEP("resume: 4") STEP("pause: 1") STEP("resume: 1"));
+	play_run(&play, CLUSTER(5) UDPU TOGETHER STEP("pause: 4") STEP("resume: 4") STEP("pause: 1") STEP("resume: 1"));
 	assert_string_equal(play_ring(&play, 3, 2), "4");
 	assert_string_equal(play_ring(&play, 3, 3), "12345");
 	assert_string_equal(play_ring(&play, 0, 4), "12345");
@@ -777,7 +778,7 @@ static void who_joins_at_once_speaks_first(void **state)
 	struct play play;
 
 	(void)state;
-	play_open(&play, CLUSTER(3) STEPS STEP("start: [1, 2]") STEP("start: 3"), joins, 0, true);
+	play_open(&play, CLUSTER(3) UDPU STEPS STEP("start: [1, 2]") STEP("start: 3"), joins, 0, true);
 	stage_run(&play.stage);
 	assert_string_equal(play_ring(&play, 2, 0), "123");
 	delivered = play_last(&play, OBSERVE_RING, 0);

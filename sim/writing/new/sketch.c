@@ -64,23 +64,15 @@ static void put_tags(const struct run_result *result, uint32_t hazards, FILE *to
 		fputs("] # without these tags, the run fails\n", to);
 }
 
-/* Without a corosync.conf, the values also hold after the user has selected knet. */
 static char *with_values(const char *text, const char *path, uint32_t *hazards, char *message, size_t message_size)
 {
-	struct scenario_set sets[2];
-	char *on_knet, *filled;
-	uint32_t count = 1;
+	struct scenario_set set;
+	char *filled;
 
-	if (scenario_parse_with_empty(text, path, sets, message, message_size) != 0)
+	if (scenario_parse_with_empty(text, path, &set, message, message_size) != 0)
 		return NULL;
-	on_knet = text_format("%stotem: {transport: knet}\n", text);
-	if (!(sets->scenarios->conf && sets->scenarios->conf->path) &&
-	    scenario_parse_with_empty(on_knet, path, &sets[1], message, message_size) == 0)
-		count++;
-	filled = update_example(sets, count, hazards);
-	while (count)
-		scenario_free(&sets[--count]);
-	free(on_knet);
+	filled = update_example(&set, hazards);
+	scenario_free(&set);
 	return filled;
 }
 
@@ -128,10 +120,7 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)
 		fputs("  qnetd: true # a quorum server, and corosync-qdevice on each node\n", to);
-	fputs("# This runs on udpu. corosync's own default is knet, on which nodes take seconds to join. To select "
-	      "it:\n"
-	      "# totem: {transport: knet}\n",
-	      to);
+	fputs("totem: {transport: knet} # corosync's default\n", to);
 }
 
 /* A key that has nothing to check in the step is removed again. */

@@ -4,6 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/stage/races/boot_race.h"
 #include "sim/stage/races/race_warnings.h"
 #include "sim/stage/selection.h"
 #include "sim/writing/fmt/fmt.h"
@@ -29,9 +30,9 @@ struct update {
 	uint64_t events;       /* of its longest run */
 	uint64_t sometimes;    /* the conditions that a run of the current scenario has met */
 	uint32_t hazards;      /* a bit for each number */
+	enum boot_order other_boot_order; /* that the requested runs have left unchecked */
 	bool uses_corosync;    /* a program of the current variant */
 	bool is_example;
-	uint32_t sample_count;
 	char *refusal; /* why the file must stay as it is; owned */
 };
 
@@ -103,6 +104,8 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 	if (is_requested && !update->refusal)
 		keep_late_lines(&update->observed, &result, &options);
 	update->sometimes |= is_requested ? result.sometimes : 0;
+	if (is_requested && !update->other_boot_order)
+		update->other_boot_order = boot_race_other_order(&result);
 	update->uses_corosync |= programs_use_corosync(&result.inputs);
 	for (uint32_t i = 0; i < result.verdict_count; i++)
 		update->hazards |= (uint32_t)(result.verdicts[i].kind == VERDICT_HAZARD) << result.verdicts[i].hazard;
@@ -130,6 +133,14 @@ static uint32_t observe_outcomes(struct update *update, struct scenario scenario
 	update->observed.is_trial = false;
 	race_trials_free(trials);
 	return untried_step;
+}
+
+static void observe_other_boot_order(struct update *update, struct scenario scenario, struct run_options options)
+{
+	scenario.boot_order = update->other_boot_order;
+	update->observed.is_trial = true;
+	observe_one_run(update, &scenario, options);
+	update->observed.is_trial = false;
 }
 
 /* Real daemons may contradict these values in outcomes that the simulator does not have, or has not tried. */
@@ -179,10 +190,10 @@ static bool observe_samples(struct update *update, const struct scenario *scenar
 	const uint64_t affordable = SAMPLES_WORK_MAX / ((update->events + 1) * scenario->node_count);
 
 	update->observed.is_sample = options.has_seed = true;
-	for (options.seed = 1; options.seed <= update->sample_count && options.seed <= affordable; options.seed++)
+	for (options.seed = 1; options.seed <= SAMPLES && options.seed <= affordable; options.seed++)
 		observe_one_run(update, scenario, options);
 	update->observed.is_sample = false;
-	return affordable >= update->sample_count;
+	return affordable >= SAMPLES;
 }
 
 /* After the requested runs of a variant. Real daemons show one outcome of each race, so the simulator shows the others. */
@@ -191,6 +202,9 @@ static void observe_other_orders(struct update *update, struct scenario scenario
 	const bool has_own_programs = options.programs && (scenario.program_count || scenario.pacemaker);
 	uint32_t untried_step;
 
+	if (update->other_boot_order && !update->observed.is_pinned)
+		observe_other_boot_order(update, scenario, options);
+	update->other_boot_order = BOOT_ORDER_CHOSEN;
 	if (scenario.daemons) {
 		scenario.daemons = NULL;
 		options.programs = NULL;
@@ -415,7 +429,7 @@ static char *in_layout_of(const char *original, char *text)
 
 char *update_text(const struct update_request *request, FILE *notes)
 {
-	struct update update = {.request = request, .base = request->set, .sample_count = SAMPLES};
+	struct update update = {.request = request, .base = request->set};
 	struct text_stream dropped;
 	char *text = NULL, *own_notes = NULL;
 	bool has_changed;
@@ -450,22 +464,17 @@ char *update_text(const struct update_request *request, FILE *notes)
 	return text ? in_layout_of(request->set->text, text) : NULL;
 }
 
-char *update_example(const struct scenario_set *sets, uint32_t count, uint32_t *hazards)
+char *update_example(const struct scenario_set *set, uint32_t *hazards)
 {
-	const struct scenario *first = sets->scenarios;
-	struct update update = {.is_example = true, .sample_count = SAMPLES / count};
+	const struct scenario *first = set->scenarios;
+	struct update update = {.is_example = true, .base = set};
+	const struct scenario scenario = scenario_to_run(&update, first);
 	struct text_stream notes;
 	char *text;
 
-	for (uint32_t i = 0; i < count; i++) {
-		struct scenario scenario;
-
-		update.base = &sets[i];
-		scenario = scenario_to_run(&update, sets[i].scenarios);
-		observe_one_run(&update, &scenario, (struct run_options){.keeps_warnings = true});
-		observe_other_orders(&update, scenario, (struct run_options){.keeps_warnings = true});
-	}
-	text = rewrite_expectations(sets, &first, 1, &update.observed, text_open(&notes));
+	observe_one_run(&update, &scenario, (struct run_options){.keeps_warnings = true});
+	observe_other_orders(&update, scenario, (struct run_options){.keeps_warnings = true});
+	text = rewrite_expectations(set, &first, 1, &update.observed, text_open(&notes));
 	*hazards |= update.hazards;
 	free(text_close(&notes));
 	free(update.refusal);

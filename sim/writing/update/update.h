@@ -17,9 +17,9 @@ struct update_request {
  */
 char *update_text(const struct update_request *request, FILE *notes);
 /*
- * For `votesim new`: the text of one scenario with the values that all its runs show, whatever they violate. The sets
- * after the first have the same text, followed by other settings. Adds the hazards of all runs to `hazards`, as bits.
+ * For `votesim new`: the text of one scenario with the values that all its runs show, whatever they violate. Adds the
+ * hazards of all runs to `hazards`, as bits.
  */
-char *update_example(const struct scenario_set *sets, uint32_t count, uint32_t *hazards);
+char *update_example(const struct scenario_set *set, uint32_t *hazards);
 
 #endif
