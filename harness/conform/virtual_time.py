@@ -1,12 +1,12 @@
 """Runs scenarios on the installed corosync in virtual time (`votesim run --real`), and compares them with the simulator.
 
 usage: python3 -m harness.conform.virtual_time [SCENARIO…] [-k NAME] [-j CLUSTERS] [-v] [--corosync PATH] [--variants N] [--seconds N]
-                                          [--limit N] [--knet] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
+                                          [--limit N] [--udpu] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
 
 SCENARIO defaults to scenarios/. The verdicts are those of harness/conform/real_time.py: same, explained, settled, different, skipped.
 Needs corosync, but not root. A run that exceeds --limit (120) seconds of wall-clock time is stopped and counts as different.
 In a scenario with a quorum server, real and simulated devices must both meet the scenario's expectations.
---knet takes only the scenarios that name no transport and have no quorum server, and runs them with knet on both backends.
+--udpu takes only the scenarios that name no transport and have no quorum server, and runs them with udpu on both backends.
 With knet, the runs of knet_differences.txt are reported as different, but do not change the exit status.
 --variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
 --corosync PATH selects another build of the daemon. The evidence for each difference is saved in build/conform/.
@@ -54,7 +54,7 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     """Parses the command line."""
     parser = real_time.common_options(__doc__ or "", JOBS)
     parser.add_argument("--limit", type=float, default=120, help="wall-clock time limit for each run, in seconds")
-    parser.add_argument("--knet", action="store_true")
+    parser.add_argument("--udpu", action="store_true")
     parser.set_defaults(seconds=5, token=0, speed=1)  # keep the scenario's timeouts
     return parser.parse_args(arguments)
 
@@ -157,13 +157,13 @@ def names_transport(run: Line) -> bool:
     return any(re.search(name, document) and re.search(r"transport\W?:", document) for document in documents)
 
 
-def with_knet(runs: list[Line]) -> list[Line]:
+def with_udpu(runs: list[Line]) -> list[Line]:
     """With a quorum server only the scenario's expectations are checked, and those are for its own transport."""
     def switched(part: Line) -> Line:
-        return {**part, "totem": {**part["totem"], "transport": "knet"}} if "totem" in part else part
+        return {**part, "totem": {**part["totem"], "transport": "udpu"}} if "totem" in part else part
 
     return [{**switched(run), "is_switched": True, "steps": list(map(switched, run["steps"]))} for run in runs
-            if run["totem"]["transport"] == "udpu" and not names_transport(run) and "qnetd" not in run["cluster"]]
+            if run["totem"]["transport"] == "knet" and not names_transport(run) and "qnetd" not in run["cluster"]]
 
 
 def result_of(program: str, run: Line, options: argparse.Namespace, searches: real_time.Searches) -> Line:
@@ -199,7 +199,7 @@ def limits(found: list[Line]) -> list[Limit]:
 
 
 LIBRARY = Comparison(check, results.totals, limits, draw, name_of=lambda run: f"{run['path']}: {expanded.title(run)}", page="accuracy.md")
-LIBRARY_WITH_KNET = dataclasses.replace(LIBRARY, draw=lambda seed, program: with_knet(draw(seed, program)))
+LIBRARY_WITH_UDPU = dataclasses.replace(LIBRARY, draw=lambda seed, program: with_udpu(draw(seed, program)))
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -217,8 +217,8 @@ def main(arguments: list[str] | None = None) -> int:
     except ValueError as error:
         print(error, file=sys.stderr)
         return 2
-    if options.knet:
-        runs = with_knet(runs)
+    if options.udpu:
+        runs = with_udpu(runs)
     progress, finished = results.Progress(len(runs)), []
     for result in compare_all(runs, program, options):
         finished.append(result)

@@ -7,6 +7,7 @@ large_timeouts  link faults with expectations, for harness.bench.compare.release
 
 overlapping_changes draws exactly two changes, for harness.conform.overlaps, and needs no profile.
 operations has five families of what operators do, and operation_claims compares them with real daemons.
+plain_scenarios draws what users write, for harness.conform.plain.
 """
 
 import random

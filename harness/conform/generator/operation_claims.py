@@ -33,8 +33,9 @@ class Claim(NamedTuple):
 
 
 def first_operation(scenario: Json) -> int:
-    """The index of the step that follows the start, the trackers and their two waits."""
-    return int(scenario["cluster"]["nodes"]) + 3
+    """The index of the step that follows the start, the trackers and their waits."""
+    first_tracker = next(index for index, step in enumerate(scenario["steps"]) if "trackstart" in step)
+    return first_tracker + int(scenario["cluster"]["nodes"]) + 1
 
 
 def callbacks_in(trace: list[Json], client: str, steps: range) -> list[Json]:
@@ -98,9 +99,9 @@ def find_undecided(command: list[str], scenarios: list[Json]) -> list[bool]:
     return [any(verdict.get("warning") == "undecided" for verdict in verdicts[scenario["scenario"]]) for scenario in scenarios]
 
 
-def check(family: str, seed: int, context: Context) -> list[Result] | None:
+def check_phases(phases: list[Json], context: Context) -> list[Result] | None:
     """Runs one scenario in the simulator, and in each phase on real daemons. None if a real daemon ends in the first step."""
-    phases, results = draw_scenarios(family, seed), []
+    results = []
     traces = [context.stored(trace_of, phase) for phase in phases]
     if any(line["step"] == 0 and line.get("event") == "node_down" for trace in traces for line in trace):
         context.note("replaced", "a daemon aborted while the cluster started")
@@ -114,6 +115,11 @@ def check(family: str, seed: int, context: Context) -> list[Result] | None:
             context.note(label, " ".join(key), is_minor=not result.is_contradicted())
             write_scenario(context.directory / scenario["scenario"], scenario, "")
     return results
+
+
+def check(family: str, seed: int, context: Context) -> list[Result] | None:
+    """One scenario of the family."""
+    return check_phases(draw_scenarios(family, seed), context)
 
 
 def count_decided(results: list[list[Result]]) -> int:

@@ -85,9 +85,9 @@ def test_a_missing_daemon_is_reported(program, capsys):
     assert capsys.readouterr().err == "conform: /no/such/corosync: no such program\n"
 
 
-def test_only_the_default_transport_is_replaced_by_knet(program, tmp_path):
+def test_only_the_default_transport_is_replaced_by_udpu(program, tmp_path):
     text = "scenario: %s\ncluster: {nodes: 2}\ntotem: {%s}\nsteps: [start: all, reload: {totem: {token: 2s}}]\n"
-    (tmp_path / "a.yaml").write_text(text % ("default", "token: 1s") + "---\n" + text % ("named", "transport: udpu"))
-    run, = virtual_time.with_knet(expanded.read(program, [str(tmp_path / "a.yaml")]))
+    (tmp_path / "a.yaml").write_text(text % ("default", "token: 1s") + "---\n" + text % ("named", "transport: knet"))
+    run, = virtual_time.with_udpu(expanded.read(program, [str(tmp_path / "a.yaml")]))
     (tmp_path / "b.yaml").write_text(expanded.scenario(run))
-    assert [(run["scenario"], run["totem"]["transport"]) for run in expanded.read(program, [str(tmp_path / "b.yaml")])] == [("default", "knet")]
+    assert [(run["scenario"], run["totem"]["transport"]) for run in expanded.read(program, [str(tmp_path / "b.yaml")])] == [("default", "udpu")]
