@@ -189,3 +189,12 @@ def test_a_file_that_cannot_be_read_gets_one_error(program, tmp_path, written, p
     (tmp_path / "bad").write_text(re.sub(pattern, replacement, written, flags=re.M))
     done = votesim(program, "swarm", "--load=bad", "fault.yaml", cwd=tmp_path)
     assert (done.returncode, done.stdout) == (2, "") and done.stderr.count("bad:") == 1 and message in done.stderr
+
+
+@pytest.mark.parametrize("name", ["random", "conf", "scenario", pytest.param("programs", marks=WITH_COROSYNC)])
+def test_the_findings_of_the_last_release_with_udpu_as_its_default_all_reproduce(program, tmp_path, name):
+    arguments = unpack("6bca8881", tmp_path)["searches"][name]["arguments"]
+    votesim(program, "swarm", f"--load={name}.findings", "--findings=converted", cwd=tmp_path)
+    for file in (f"{name}.findings", "converted"):
+        findings = load(program, tmp_path, file, *arguments)["findings"]
+        assert findings and all(re.search(r"--run \S+v1\b", each["command"]) and "transport: udpu" in each["scenario"] for each in findings)
