@@ -280,6 +280,19 @@ static void aim_at_interval(const struct world *world, struct time_window *windo
 	notify_watcher(world, window->choice, doubt, WINDOW_PARTS + (uint32_t)later_of(part, 1));
 }
 
+void windows_meet_decision(struct world *world)
+{
+	struct time_windows *windows = windows_of(world);
+
+	for (struct time_window *window = windows->open; window < windows->open + windows->count; window++) {
+		if (window->choice.kind != WINDOW_DEVICE_LOST || !has_begun(world, window, DOUBT_STEP_IN_WINDOW))
+			continue;
+		if (window->is_reported)
+			aim_at_interval(world, window, DOUBT_CHANGE_IN_WINDOW);
+		window->met_ns = state_of(world)->now_ns;
+	}
+}
+
 /* Programs and clients do not count. */
 static bool is_cluster_changing(const struct world *world)
 {

@@ -6,6 +6,7 @@
  * 2. While the script only waits for the cluster to settle, that time changes no verdict, and nothing is reported.
  * 3. A step that names its own time, or a deadline, may fall into the window or its consequences. The choice is then a race.
  * 4. sim/stage/races runs the scenario with the event at both ends of the window, and inside each step between them.
+ *    qnetd's drop of a device is also tried between each two of its decisions.
  */
 #ifndef SIM_WORLD_TIME_WINDOWS_H
 #define SIM_WORLD_TIME_WINDOWS_H
@@ -51,6 +52,8 @@ static inline void windows_note_effect(struct world *world)
 
 /* The script acts now, although it has not waited for the cluster to settle. False: no window matters. */
 bool windows_meet_step(struct world *world, bool changes_cluster);
+/* qnetd decides now. It matters on which side of this moment it has given up a silent device. */
+void windows_meet_decision(struct world *world);
 /* The script has sampled the step's `within`. */
 void windows_meet_deadline(struct world *world, bool is_unmet);
 /* The script has waited for the cluster to settle, and so would it on real daemons. */

@@ -92,6 +92,20 @@ def test_a_restart_may_meet_the_old_connection_to_qnetd(run, after, expected):
     assert (done.failures, ids(done)) == ([], expected)
 
 
+@pytest.mark.parametrize("phase", range(8))
+def test_a_peer_that_returns_before_qnetd_has_noticed_its_crash_is_undecided_in_every_phase(run, phase):
+    """The survivor loses quorum only if qnetd drops the old connection between two of its decisions, 1.2 s apart."""
+    steps = f"{{wait: {20 + phase}s}}, {{crash: 1}}, {{start: 1, after: 5s, {KEEPS % 2}}}"
+    assert ids(run(steps, head="totem: {transport: knet, token: 1s}", cluster=devices(2, "lms"))) == {"change-in-window"}
+
+
+def test_qnetd_keeps_a_device_that_resumes_within_half_a_heartbeat_in_every_phase(run):
+    steps = "{wait: 23s}, {freeze: 1}, {resume: 1, after: 3500ms}, {wait: 10s}"
+    for answer in range(6):
+        done = run(steps, "-v", head=f"{KNET}\nchoices: {{window: {{all: {answer}}}}}", cluster=devices(2, "lms"))
+        assert "step 3 resume" in done.stdout and "dropped by qnetd" not in done.stdout, answer
+
+
 @pytest.mark.parametrize("after, expected", [("12s", {"step-in-window"}), ("20s", set())])
 def test_a_device_notices_a_silent_server_at_its_next_heartbeats(run, after, expected):
     steps = f"{{wait: 23s}}, {{stop: 2}}, {{wait: 8s}}, {{crash: qnetd}}, {{getinfo: {{node: 1}}, after: {after}, expect: {{reply: {{total_votes: 1}}}}}}"

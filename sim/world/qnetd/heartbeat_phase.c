@@ -51,6 +51,9 @@ static void time_drop(struct world *world, uint32_t node, struct window_choice c
 		drop_ns = later_of(earliest_ns, choose_echo_ns(world, node, choice) + silence_ns - interval_ns);
 		client->heard_ns = drop_ns - silence_ns;
 		device_expect(world, drop_ns, DEVICE_SERVER_DROPS, node, client->connection, 0);
+		/* A device that hangs is in the same phase: if it resumes in time, its overdue request prevents the drop. */
+		if (device_hangs(world, node) && device_timer_runs(world, node, DEVICE_ECHO))
+			device_timer_start(world, node, DEVICE_ECHO, drop_ns - (silence_ns - interval_ns) - now_ns);
 	}
 	window_open(world, choice, sooner(earliest_ns, later_of(drop_ns, now_ns)), later_of(drop_ns, now_ns),
 		    now_ns + silence_ns);

@@ -171,6 +171,7 @@ void server_wait_over(struct world *world, uint32_t node, uint32_t timer)
 {
 	if (client_at(world, node)->wait != timer || server_of(world)->paused)
 		return;
+	windows_meet_decision(world);
 	qnetd_timer_fired(qnetd_of(world), node);
 	speak(world, node);
 }
@@ -251,6 +252,8 @@ void server_hear(struct world *world, uint32_t node, const struct server_parcel 
 
 	if (server->no_machine)
 		return;
+	if (parcel->kind == PARCEL_HELLO || parcel->kind == PARCEL_RING)
+		windows_meet_decision(world);
 	if (server->up && parcel->kind == PARCEL_HELLO) {
 		accept_qdevice(world, node, parcel);
 	} else if (!server->up || client_at(world, node)->connection != parcel->connection) {
