@@ -222,17 +222,8 @@ static int preempt_all(const struct program_options *options, struct collection 
 
 const char programs_skip_reason[] = "it starts real programs, which requires --programs";
 
-uint32_t count_skipped_programs(const struct collection *collection)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < collection->skipped_count; i++)
-		count += collection->skipped[i].reason == programs_skip_reason;
-	return count;
-}
-
-int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
-		    int path_count)
+int skip_programs(const struct program_options *options, struct collection *collection, char *const *paths,
+		  int path_count)
 {
 	uint32_t kept = 0, total = collection->run_count;
 
@@ -259,6 +250,15 @@ int refuse_programs(const struct program_options *options, struct collection *co
 			total - kept, total - kept == 1 ? "" : "s",
 			live_programs_left_out() ? live_programs_left_out() : "pass --programs to allow them");
 	return 0;
+}
+
+int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
+		    int path_count)
+{
+	const uint32_t total = collection->run_count;
+	const int status = skip_programs(options, collection, paths, path_count);
+
+	return collection->run_count < total ? EXIT_USAGE : status;
 }
 
 void enable_programs(const struct program_options *options, struct run_options *run)

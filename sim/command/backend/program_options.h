@@ -39,11 +39,13 @@ int parse_program_option(struct program_options *options, const struct option_gi
  * on the command line, and is skipped if it was found in a directory. The command then runs the others, but must end
  * with EXIT_USAGE: a suite that has not run the user's program is not green.
  */
+int skip_programs(const struct program_options *options, struct collection *collection, char *const *paths,
+		  int path_count);
+extern const char programs_skip_reason[];
+/* The same for a command that cannot continue with the others: any such scenario gives EXIT_USAGE. */
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count);
-extern const char programs_skip_reason[];
-uint32_t count_skipped_programs(const struct collection *collection);
-/* refuse_programs() does this for all runs of its collection. */
+/* Both of these do this for all runs of its collection. */
 int apply_preempt_option(const struct program_options *options, struct scenario *scenario);
 /* Checks that the users that programs run as exist. */
 int check_users(const struct scenario *const *runs, uint32_t count);

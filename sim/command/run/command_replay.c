@@ -203,8 +203,7 @@ int command_replay(int argc, char **argv)
 		collect(&collection, argv + optind, 1, command.only);
 		if (collection.mistakes)
 			status = EXIT_USAGE;
-		else if (refuse_programs(&command.programs, &collection, argv + optind, 1) != 0 ||
-			 count_skipped_programs(&collection))
+		else if (refuse_programs(&command.programs, &collection, argv + optind, 1) != 0)
 			status = EXIT_USAGE;
 		else if (collection.run_count != 1)
 			status = too_many(&collection, argv[optind]);

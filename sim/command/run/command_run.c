@@ -312,6 +312,15 @@ static int check_job(struct run_command *command, const char *path)
 	return status;
 }
 
+static uint32_t count_skipped_programs(const struct collection *collection)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < collection->skipped_count; i++)
+		count += collection->skipped[i].reason == programs_skip_reason;
+	return count;
+}
+
 static int fail_skipped_programs(struct run_command *command, const struct collection *collection)
 {
 	const struct skipped_run *first = collection->skipped;
@@ -565,7 +574,7 @@ int run_command_select(struct run_command *command, char **paths, int count, boo
 	if (collection->named_seed_count && command->options.has_seed)
 		return usage_error("--only names a run with its seed: it cannot be combined with --seed");
 	if (!command->list) {
-		status = refuse_programs(&command->programs, collection, paths, count);
+		status = skip_programs(&command->programs, collection, paths, count);
 		if (status == 0 && command->programs.corosync)
 			status = real_corosync_use_for_all(collection, command->programs.corosync, paths, count);
 		if (status == 0)

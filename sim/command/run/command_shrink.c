@@ -278,8 +278,6 @@ static int shrink_run(struct shrink_command *command, struct collection *collect
 {
 	int status = refuse_programs(&command->programs, collection, paths, 1);
 
-	if (count_skipped_programs(collection))
-		return EXIT_USAGE;
 	if (status == 0 && command->programs.corosync)
 		status = real_corosync_use_for_all(collection, command->programs.corosync, paths, 1);
 	if (status == 0)
