@@ -26,7 +26,7 @@ def measured(program: str, name: str, limit: float) -> tuple[bool, int, float]:
     if run is None:
         return False, 0, limit
     seconds = time.monotonic() - began
-    return run.returncode == 0, int(re.search(r"(\d+) states", run.stdout)[1]), seconds
+    return run.stdout.startswith("explained: "), int(re.search(r"(\d+) states", run.stdout)[1]), seconds
 
 
 def told(found: bool, states: int, seconds: float) -> str:

@@ -207,7 +207,7 @@ class Searches:
             processes.kill(search)
         if search.returncode not in (0, 1, -signal.SIGTERM):
             raise ValueError(error.strip())
-        return out.strip() if search.returncode == 0 else None
+        return out.strip() if out.startswith("explained: ") else None  # the scenario may still fail in that order
 
     def end(self) -> None:
         """End those under way; no more are begun."""

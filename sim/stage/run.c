@@ -259,6 +259,8 @@ struct choice run_choice(const struct scenario *scenario, const struct run_optio
 		.seed = options->has_seed ? options->seed : scenario->seed,
 		.count = scenario->choice_count,
 		.marks = scenario->choices};
+	if (options->choice.choose)
+		return options->choice;
 	if (scenario->has_choices)
 		return choice_from_marks(marks);
 	if (run_is_plain(scenario, options))

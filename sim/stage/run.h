@@ -40,6 +40,7 @@ struct run_programs {
 struct run_options {
 	bool has_seed; /* overrides the scenario's */
 	uint64_t seed;
+	struct choice choice; /* replaces the seed and the choices of the scenario; choose is NULL: none does */
 	bool trace; /* keep the text of the trace */
 	bool trace_all;
 	bool hash_events;              /* compute run_result.events_hash */

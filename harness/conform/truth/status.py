@@ -95,7 +95,7 @@ def search(name: str, program: str, seconds: float) -> subprocess.CompletedProce
 def explain(name: str, program: str, seconds: float) -> str | None:
     """What `votesim explain` says; None when it found nothing in that time. The conversion must have been written."""
     run = search(name, program, seconds)
-    return run.stdout if run and run.returncode == 0 else None
+    return run.stdout if run and run.stdout.startswith("explained: ") else None  # a recording may show a hazard or a defect
 
 
 def status(recording: dict, program: str, seconds: float) -> str:

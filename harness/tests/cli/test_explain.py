@@ -90,3 +90,30 @@ def test_invalid_recordings_are_rejected(text, message, program, tmp_path):
     (tmp_path / "r.jsonl").write_text(text, encoding="utf-8")
     done = votesim(program, "explain", "s.yaml", "--recording", "r.jsonl", cwd=tmp_path)
     assert (done.returncode, done.stdout, done.stderr) == (2, "", message + "\n")
+
+
+MERGE = """\
+scenario: merge
+cluster: {nodes: 3}
+totem: {transport: udpu}
+steps:
+  - start: [1, 2]
+  - trackstart: {node: 1, client: a, flags: CHANGES_ONLY, callbacks: [nodelist, quorum]}
+  - partition: [[1], [2]]
+  - start: 3
+  - heal: all
+"""
+
+
+def test_the_expectations_are_checked_in_the_order_that_was_found(program, tmp_path):
+    """Only some orders of the merge have a ring of two nodes, and the default order is not among them."""
+    def explain(recording):
+        (tmp_path / "r").write_text(recording)
+        return votesim(program, "explain", "expecting.yaml", "--recording", "r", cwd=tmp_path)
+
+    (tmp_path / "expecting.yaml").write_text(MERGE + "    expect: {callbacks_include: {a: [nodelist: {members: [1, 2]}]}}\n")
+    traces = (recorded(program, tmp_path, MERGE, f"--seed={seed}")[1].read_text() for seed in range(200))
+    assert explain(next(trace for trace in traces if '"members":[1,2]' in trace)).returncode == 0
+    done = explain(recorded(program, tmp_path, MERGE)[1].read_text())
+    assert done.returncode == 1 and done.stdout.startswith("explained: ")
+    assert "the scenario fails in this order of events" in done.stderr and "expecting.yaml:10:" in done.stderr

@@ -33,6 +33,7 @@ MODES = {
     "exec": ["exec --node=1 FILE -- true"],
     "shrink": ["shrink --output=small.yaml", "run small.yaml"],
     "swarm": ["swarm --runs=1"],
+    "swarm-run": ["swarm --run=0"],
     "swarm-against": [f"swarm --runs=1 --against={CHANGED}"],
     "swarm-load": ["swarm --runs=1 --findings=found", "swarm --load=found"],
     "explore": ["explore"],
@@ -44,10 +45,11 @@ MODES = {
     "campaign": ["campaign --runs=1 -j1 -o campaign"],
     "probe": ["probe --only=leave-and-join FILE -- /usr/sbin/corosync-quorumtool -m"],
     "replay": ["replay --command=why"],
+    "explain": ["run --trace=trace", "explain --recording=trace"],
     "session": [],
 }
-# The other commands. These read a scenario, but their result is not about its claims: `explain` compares its steps with a recording.
-WITHOUT_VERDICT = {"check": [], "lint": [], "fmt": [], "explain": ["--recording=trace"]}
+# The other commands. These read a scenario, but their result is not about its claims.
+WITHOUT_VERDICT = ("check", "lint", "fmt")
 WITHOUT_SCENARIO = ("new", "rules", "coverage", "diagnose", "record", "doctor", "bench")
 VARIANT_MODES = ("run", "shrink", "session")  # for the scenarios with `within`
 SLOW = ("pacemaker", "busy-program")  # each run takes seconds
@@ -60,7 +62,7 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
-    if name == "probe":
+    if name in ("probe", "explain"):
         options = []
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
         words = [word.replace(CHANGED, claim.needs) for word in words]
@@ -95,7 +97,7 @@ def call(program, tmp_path_factory):
         for arguments in commands:
             done = votesim(program, *arguments, cwd=directory, timeout=600)
             assert done.returncode in (0, 1) or (done.returncode == 2 and arguments[-1] != "small.yaml"), done.stderr
-            if done.returncode == 2 or (done.returncode == 1 and "--record=recording" not in arguments):
+            if done.returncode == 2 or (done.returncode == 1 and not {"--record=recording", "--trace=trace"} & set(arguments)):
                 break
         return done, directory
     return run
@@ -119,15 +121,17 @@ def applies(claim, backend, mode):
     """test_options.py has the options that a backend refuses whatever the file."""
     if claim.needs in ON_DAEMONS and backend != "real":
         return False
-    if claim.name == "warning.undecided" and backend == "real":  # real daemons decide the race
+    if claim.name == "warning.undecided" and (backend == "real" or mode == "explain"):  # real daemons, or their recording, decide the race
         return False
     if mode == "probe" and (claim.name == "strict" or claim.name.startswith("warning.")):  # they come from steps that probe replaces
+        return False
+    if mode == "swarm-run" and claim.name.startswith("sometimes."):  # it is about a whole search, of which this repeats one run
         return False
     if claim.needs in SLOW:
         return backend == "built-in" and mode in SLOW_MODES
     return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
-                "real-core": mode in ("exec", "run-recording", "probe"),
-                "real": mode in ("session", "swarm-against", "probe") or mode.startswith("explore-")}[backend]
+                "real-core": mode in ("exec", "run-recording", "probe", "explain"),
+                "real": mode in ("session", "swarm-against", "probe", "explain") or mode.startswith("explore-")}[backend]
 
 
 def cases_of(claim, backend):
@@ -155,7 +159,7 @@ def case_of(claim, *values):
 
 
 def test_every_command_is_tried_or_reads_no_scenario(program, call):
-    tried = {commands[0].split()[0] for commands in MODES.values() if commands}
+    tried = {command.split()[0] for commands in MODES.values() for command in commands}
     assert sorted([*tried, *WITHOUT_VERDICT, *WITHOUT_SCENARIO]) == sorted({form.split()[0] for form in table()})
     for command in WITHOUT_SCENARIO:
         assert call(text_of(claims.BASE), [command, "s.yaml"])[0].returncode == 2, command
@@ -164,7 +168,7 @@ def test_every_command_is_tried_or_reads_no_scenario(program, call):
 @pytest.mark.parametrize("command", WITHOUT_VERDICT)
 def test_a_command_without_a_verdict_still_rejects_a_claim_that_it_cannot_read(call, command):
     for key in claims.top_level_claims():
-        done, _ = call(text_of(claims.BASE | {key: {"misspelt": 1}}), [command, *WITHOUT_VERDICT[command], "s.yaml"])
+        done, _ = call(text_of(claims.BASE | {key: {"misspelt": 1}}), [command, "s.yaml"])
         assert done.returncode == 2 and "s.yaml:3:" in done.stderr, f"{key}: {done.stderr}"
 
 

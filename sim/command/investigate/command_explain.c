@@ -7,12 +7,13 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/findings/search_messages.h"
-#include "sim/replay/explain/explain.h"
+#include "sim/replay/explain/explained_run.h"
 #include "sim/base/host_clock.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
 #include "sim/report/words/observations.h"
+#include "sim/report/words/verdicts.h"
 
 #define STATES 500000u
 #define MEMORY_MIB 1024u
@@ -131,6 +132,26 @@ static int tell_explanation(const struct scenario *scenario, const struct record
 	return EXIT_FAILED;
 }
 
+static int check_explained(const struct scenario *scenario, const struct recording *recording,
+			   const struct explanation *explanation)
+{
+	struct run_result result;
+	struct verdicts verdicts;
+	int status;
+
+	explained_run_check(scenario, recording, explanation, interrupt_stops(), &result);
+	status = status_of_run(&result);
+	if (status != EXIT_HELD) {
+		fflush(stdout);
+		fputs("votesim: the scenario fails in this order of events:\n", stderr);
+		verdicts_init(&verdicts, true);
+		verdicts.again = "the same command";
+		verdicts_add(&verdicts, &result);
+	}
+	run_result_free(&result);
+	return status;
+}
+
 static int explain_one(const struct scenario *scenario, const char *path, const struct explain_limits *limits)
 {
 	struct explain_limits left = *limits;
@@ -150,6 +171,8 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 	took_ms = host_clock_ms(CLOCK_MONOTONIC) - began_ms;
 	left.bytes = limits->bytes; /* as it was given */
 	status = tell_explanation(scenario, &recording, path, &left, &explanation);
+	if (explanation.found)
+		status = check_explained(scenario, &recording, &explanation);
 	/* not beside the result, which is the same every time */
 	fprintf(stderr, "searched for %llu.%03llu s\n", (unsigned long long)(took_ms / 1000u),
 		(unsigned long long)(took_ms % 1000u));

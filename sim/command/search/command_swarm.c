@@ -474,7 +474,7 @@ static int search_cluster(struct swarm_command *command)
 		status = require_votequorum(&set.scenarios[0]);
 	if (!status)
 		status = search(command, NULL);
-	if (!status && !command->options.only)
+	if (!status)
 		status = check_written_steps(&set.scenarios[0], &command->options.known);
 	scenario_free(&set);
 	return status;

@@ -43,6 +43,7 @@ struct branch {              /* an advance in which something was chosen */
 	uint32_t unusual; /* what unusual picks cost in its step before it */
 	uint32_t spent;   /* what was spent of the budget before it */
 	uint32_t asked_count;
+	uint32_t untried; /* questions after those */
 	struct choice_asked asked[ASKED_MAX];
 };
 
@@ -67,7 +68,7 @@ struct explain_search {
 	const struct choice_asked *follow; /* what to pick in the next advance */
 	uint32_t follow_count;
 	struct choice_asked now[ASKED_MAX]; /* what was asked in it */
-	uint32_t now_count;
+	uint32_t now_count, now_untried;
 	uint32_t step;     /* in which the path ends */
 	uint32_t unusual;  /* what unusual picks cost in it */
 	uint32_t spent;    /* of the budget, on the path */
@@ -206,12 +207,11 @@ static uint32_t choose_to_explain(void *ctx, uint64_t *streams, uint32_t n, enum
 	uint32_t index = search->now_count;
 	struct choice_asked asked = {.n = n, .what = what, .step = world_step(search->stage.world)};
 
-	if (what == CHOOSE_WAKE) /* each client is compared by itself: when it reads does not show */
-		return 0;
-	if (what == CHOOSE_JITTER || what == CHOOSE_LOSS)
+	if (!explain_decides(what))
 		return choice_plain.choose(NULL, streams, n, what);
 	if (index == ASKED_MAX) { /* more than one in a hundred nodes asks at once: not all is tried */
 		search->cut_short = true;
+		search->now_untried++;
 		return 0;
 	}
 	asked.usual = usual_choice(search, n, what);
@@ -412,7 +412,8 @@ static void push_branch(struct explain_search *search, uint64_t time_ns)
 				  .step = search->step,
 				  .unusual = search->unusual,
 				  .spent = search->spent,
-				  .asked_count = search->now_count};
+				  .asked_count = search->now_count,
+				  .untried = search->now_untried};
 	memcpy(branch->asked, search->now, search->now_count * sizeof *search->now);
 	search->spent += price_of_branch(search, branch);
 	search->unusual += cost_of_branch(search, branch);
@@ -492,7 +493,7 @@ enum walk { WALK_ON, WALK_END, WALK_DEAD };
 
 static bool advance_world(struct explain_search *search)
 {
-	search->now_count = 0;
+	search->now_count = search->now_untried = 0;
 	search->advances++;
 	return stage_advance(&search->stage);
 }
@@ -659,6 +660,7 @@ static enum verdict_of_search search_all(struct explain_search *search)
 static void keep_choices(struct explain_search *search)
 {
 	struct explanation *explanation = search->explanation;
+	uint64_t number = 0;
 
 	for (uint32_t i = 0; i < search->branch_count; i++) {
 		const struct branch *branch = &search->branches[i];
@@ -667,14 +669,16 @@ static void keep_choices(struct explain_search *search)
 			const struct choice_asked *asked = &branch->asked[k];
 
 			explanation->asked[asked->what]++;
+			number++;
 			if (picked(asked) == 0)
 				continue;
 			explanation->choices = doubled(explanation->choices, explanation->choice_count,
 						       sizeof *explanation->choices);
 			explanation->choices[explanation->choice_count++] = (struct explained_choice){
-				branch->time_ns, asked->step, asked->what, picked(asked), asked->n,
+				branch->time_ns, asked->step, asked->what, picked(asked), asked->n, number,
 			};
 		}
+		number += branch->untried;
 	}
 }
 

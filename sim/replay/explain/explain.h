@@ -22,7 +22,14 @@ struct explained_choice { /* one that did not fall to the lowest */
 	uint32_t step;
 	uint32_t what; /* enum choice_kind */
 	uint32_t picked, n;
+	uint64_t number; /* among all questions of the run that the search decides, from 1 */
 };
+
+/* Each client is compared by itself, so when it reads does not show. Jitter and loss are drawn as in any run. */
+static inline bool explain_decides(enum choice_kind what)
+{
+	return what != CHOOSE_WAKE && what != CHOOSE_JITTER && what != CHOOSE_LOSS;
+}
 
 struct explanation {
 	bool found;
