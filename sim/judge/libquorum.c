@@ -81,9 +81,11 @@ static uint32_t expected_entry_state(const struct judge *judge, struct libquorum
 		return 0;
 	if (!client->has_baseline)
 		return UINT32_MAX;
-	/* A node that restarted meanwhile is listed as both left and joined. An interrupted sync loses that. */
+	/* A node that restarted meanwhile is listed as both left and joined. An interrupted sync loses that. If the
+	 * node is in another ring, this ring can still have its previous instance. */
 	if (is_member && was_member)
 		return last_boots(judge, client)[node] == judge_node(judge, node)->boot ||
+				       !judge_same_ring(judge, node, judge->seen->node) ||
 				       (uint16_t)(judge_node(judge, judge->seen->node)->rings - client->rings) > 1
 			       ? UINT32_MAX
 			       : ENTRY_JOINED | ENTRY_LEFT;

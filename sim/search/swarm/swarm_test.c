@@ -177,6 +177,10 @@ static void what_was_told_wrongly_is_told_no_more(void **state)
 		/* who has restarted unnoticed and stops has nobody to say goodbye to */
 		"cluster: {nodes: 2, quorum: {allow_downscale: 1}}\nsteps:\n- start: all\n- crash: 2\n"
 		"- {start: 2, after: 0s}\n- {stop: 2, after: 0s}\n",
+		/* A node restarts while the others complete a ring that has its previous instance. */
+		"cluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n- start: [2, 3]\n"
+		"- trackstart: {node: 3, client: r, library: quorum, model: 1, flags: [CHANGES]}\n- start: 1\n"
+		"- {crash: 2, after: 1850052us}\n- {start: 2, after: 0s}\n",
 	};
 
 	(void)state;
