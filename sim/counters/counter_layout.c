@@ -8,12 +8,13 @@
 
 #define COUNTERS_MAX (1u << 26) /* of a module; a damaged file may claim more */
 
-static bool add_range(struct counter_layout *layout, uint64_t address, uint64_t count)
+static bool add_range(struct counter_layout *layout, uint64_t address, uint64_t count, uint32_t function)
 {
 	if (count > COUNTERS_MAX - layout->counter_count)
 		return false;
 	layout->ranges = doubled(layout->ranges, layout->range_count, sizeof *layout->ranges);
-	layout->ranges[layout->range_count++] = (struct counter_range){address, (uint32_t)count};
+	layout->ranges[layout->range_count++] = (struct counter_range){
+		address, (uint32_t)count, layout->counter_count, layout->object_count, function};
 	layout->counter_count += (uint32_t)count;
 	return true;
 }
@@ -66,7 +67,8 @@ static void add_object(struct counter_layout *layout, uint64_t info, uint64_t ve
 		uint64_t function = function_at(elf, &object, i);
 
 		if (function &&
-		    !add_range(layout, elf_word_at(elf, function + FUNCTION_ARCS), arc_count(elf, function)))
+		    !add_range(layout, elf_word_at(elf, function + FUNCTION_ARCS), arc_count(elf, function),
+			       (uint32_t)elf_word_at(elf, function + FUNCTION_ID)))
 			return;
 	}
 	layout->objects = doubled(layout->objects, layout->object_count, sizeof *layout->objects);
@@ -138,7 +140,7 @@ static void find_llvm_counters(struct counter_layout *layout)
 
 	if (!counters || !elf_section_bytes(elf, elf_section(elf, "__llvm_prf_data")) ||
 	    !elf_section_bytes(elf, elf_section(elf, "__llvm_prf_names")) ||
-	    !add_range(layout, counters->sh_addr, counters->sh_size / 8))
+	    !add_range(layout, counters->sh_addr, counters->sh_size / 8, 0))
 		return;
 	layout->llvm_counter_count = layout->counter_count;
 	layout->clang_major = comment ? (uint32_t)strtoul(comment + sizeof compiler - 1, NULL, 10) : 0;
@@ -167,7 +169,7 @@ void counter_layout_write_profraw(const struct counter_layout *layout, uint32_t 
 	write_u64(to, 0xff6c70726f667281);
 	write_u64(to, version);
 	write_u64(to, 0); /* bytes of build ids */
-	write_u64(to, data->sh_size / (version >= 9 ? 64 : 48));
+	write_u64(to, data->sh_size / llvm_data_record_size(llvm_major));
 	write_u64(to, 0); /* padding before the counters */
 	write_u64(to, layout->llvm_counter_count);
 	write_u64(to, 0); /* and after them */
@@ -197,6 +199,7 @@ bool counter_layout_open(struct counter_layout *layout, const char *path)
 	*layout = (struct counter_layout){0};
 	if (!elf_open(&layout->elf, path))
 		return false;
+	layout->is_fixed = ((const Elf64_Ehdr *)(const void *)layout->elf.bytes)->e_type == ET_EXEC;
 	find_llvm_counters(layout);
 	find_objects(layout);
 	if (layout->counter_count)
@@ -211,6 +214,35 @@ void counter_layout_close(struct counter_layout *layout)
 	free(layout->ranges);
 	free(layout->objects);
 	*layout = (struct counter_layout){0};
+}
+
+uint32_t counter_layout_reference(const struct counter_layout *layout, uint64_t address)
+{
+	const uint64_t bytes = elf_word_at(&layout->elf, address);
+	/* A distance counts from the end of the instruction, which may have one more byte. */
+	const uint64_t relative = address + 5 + (uint64_t)(int32_t)(uint32_t)bytes;
+
+	for (const struct counter_range *range = layout->ranges; range < layout->ranges + layout->range_count;
+	     range++) {
+		/* clang addresses the counters of a fixed-position executable absolutely. */
+		const uint64_t absolute = range->first < layout->llvm_counter_count ? (uint32_t)bytes : 0;
+
+		if (relative - range->address < 8ull * range->count && (relative - range->address) % 8 <= 1)
+			return range->first + (uint32_t)((relative - range->address) / 8);
+		if (layout->is_fixed && absolute - range->address < 8ull * range->count && absolute % 8 == 0)
+			return range->first + (uint32_t)((absolute - range->address) / 8);
+	}
+	return UINT32_MAX;
+}
+
+const struct counter_range *counter_layout_range_of(const struct counter_layout *layout, uint32_t counter)
+{
+	const struct counter_range *range = layout->ranges;
+
+	ALWAYS(counter < layout->counter_count);
+	while (counter >= range->first + range->count)
+		range++;
+	return range;
 }
 
 bool has_clang_gcov(const char *path)

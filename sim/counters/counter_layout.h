@@ -15,6 +15,9 @@
 struct counter_range { /* of 64-bit counters */
 	uint64_t address;
 	uint32_t count;
+	uint32_t first; /* the number of its first counter */
+	uint32_t object,
+		function; /* with gcc, a range is one function: its object's index, and its id in the notes */
 };
 
 struct gcov_object {           /* one object file that gcc has instrumented */
@@ -32,13 +35,27 @@ struct counter_layout {
 	uint32_t range_count, object_count, counter_count;
 	uint32_t llvm_counter_count; /* of clang's source coverage; these come first */
 	uint32_t clang_major;        /* 0: not known */
+	bool is_fixed;               /* it is not position-independent */
 };
 
 /* False: the file is not instrumented, and there is nothing to close. */
 bool counter_layout_open(struct counter_layout *layout, const char *path);
 void counter_layout_close(struct counter_layout *layout);
+/*
+ * The counter that the machine code refers to at this address, or UINT32_MAX. Code is not decoded: any four bytes may be
+ * a distance to a counter, and few others point there by chance. So a function's bytes show whose counters it
+ * increments, also in a stripped file, and also those of the functions that were inlined into it.
+ */
+uint32_t counter_layout_reference(const struct counter_layout *layout, uint64_t address);
+const struct counter_range *counter_layout_range_of(const struct counter_layout *layout, uint32_t counter);
 /* Was the file built with clang --coverage, whose counters cannot be located? */
 bool has_clang_gcov(const char *path);
+
+/* Of one function in __llvm_prf_data. */
+static inline uint64_t llvm_data_record_size(uint32_t llvm_major)
+{
+	return llvm_major >= 18 ? 64 : 48;
+}
 
 /* `counters` are all those of the module. */
 void counter_layout_write_gcda(const struct counter_layout *layout, const struct gcov_object *object,

@@ -9,6 +9,7 @@
 #include "sim/machine/turns.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/instrumented/debug_request.h"
+#include "sim/programs/instrumented/symbolizer.h"
 #include "sim/programs/live_run.h"
 #include "sim/programs/session_backend.h"
 
@@ -49,6 +50,18 @@ void debug_request_suspend(bool is_suspended)
 
 void debug_request_report(void)
 {
+}
+
+char *symbolizer_source_at(const char *module, uint64_t offset)
+{
+	(void)module, (void)offset;
+	return NULL;
+}
+
+char *symbolizer_full_source(const char *short_source)
+{
+	(void)short_source;
+	return NULL;
 }
 
 bool session_backend_open(struct session_backend *opened, const struct scenario *first,

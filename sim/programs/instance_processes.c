@@ -173,6 +173,21 @@ static void note_connection(struct backend_program *program, struct known_proces
 	program->activity.was_accepted = reached;
 }
 
+/* A module below the working directory has a relative path, so that a recording is the same in each checkout. */
+static void note_call_site(struct backend_program *program, const struct known_process *process,
+			   const struct process_report *report)
+{
+	const char *module = program->backend->engine->reports->modules[report->input % REPORTED_MODULES];
+	char here[REPORTED_PATH_BYTES];
+	const size_t length = getcwd(here, sizeof here) ? strlen(here) : 0;
+
+	if (length && strncmp(module, here, length) == 0 && module[length] == '/')
+		module += length + 1;
+	activity_add_event(
+		program, process->number, LOG_CALL_SITE,
+		text_format("%u %u %.*s", report->value, report->output, (int)REPORTED_PATH_BYTES, module));
+}
+
 static void note_process_crash(struct backend_program *program, struct known_process *process,
 			       const struct process_report *report)
 {
@@ -284,6 +299,11 @@ void processes_apply_report(struct backend_program *program, const struct proces
 		note_process_crash(program, process, report);
 	else if (report->action == ACTION_CONNECTS && process)
 		note_connection(program, process, report->value);
+	else if (report->action == ACTION_FAILS_CALL && process)
+		activity_add_event(program, process->number, LOG_FAILED_CALL,
+				   text_format("%u is a call that has failed", report->value));
+	else if (report->action == ACTION_CALLS_FROM && process)
+		note_call_site(program, process, report);
 	else if (report->action == ACTION_SIGNALS)
 		note_sent_signal(program, report);
 	else if (report->action == ACTION_ENDS && process)

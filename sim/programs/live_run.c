@@ -214,6 +214,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 /* ---- the parent, which checks the run ---- */
 
 struct live {
+	const struct scenario *counted_run; /* NULL: it only repeats a run, whose code has been counted */
 	struct inputs *inputs;
 	FILE *from;
 	int pipe;        /* the descriptor behind `from` */
@@ -312,8 +313,8 @@ static void handle_final_message(struct live *live, const struct live_message *m
 {
 	if (message->type == LIVE_KEEP_FAILED)
 		note_keep_failure(live, data);
-	if (message->type == LIVE_COUNTERS)
-		code_counters_add(live->counters, data);
+	if (message->type == LIVE_COUNTERS && live->counted_run)
+		code_counters_add_of_run(live->counters, live->counted_run, data);
 	if (message->type == LIVE_EDGES && data) {
 		live->edges.list = memcpy(allocate(message->incoming.size, 1), data, message->incoming.size);
 		live->edges.count = (uint32_t)(message->incoming.size / sizeof *live->edges.list);
@@ -457,6 +458,7 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	live->timeout_ms = INTERRUPT_TIMEOUT_MS;
 	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
 	ALWAYS_GETS(live->from != NULL);
+	live->counted_run = options->is_repetition ? NULL : scenario;
 	live->inputs = inputs;
 	live->keeps_all_inputs = options->keeps_all_inputs;
 	live->keep = keep_of(options);

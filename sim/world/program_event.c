@@ -29,6 +29,8 @@ static const struct {
 	{LOG_FAILED_MULTICAST, PROGRAM_FAILS_MULTICAST},
 	{LOG_CONNECTS, PROGRAM_CONNECTS},
 	{LOG_CLIENTS_GONE, PROGRAM_LOSES_CLIENTS},
+	{LOG_FAILED_CALL, PROGRAM_FAILS_CALL},
+	{LOG_CALL_SITE, PROGRAM_CALLS_FROM},
 };
 
 /* The first number of the text is the event's value, and a process's name is in quotes. */
@@ -42,7 +44,7 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 				      .has_reached_cpg = flags & LOG_TO_CPG,
 				      .feeds_pipe = flags & LOG_FEEDS_PIPE,
 				      .is_exact = strncmp(text, EXACT_END_TEXT, strlen(EXACT_END_TEXT)) == 0,
-				      .is_runaway = flags & LOG_RUNAWAY};
+				      .is_runaway = flags & LOG_RUNAWAY && flags & LOG_SPIN};
 
 	for (size_t i = 0; i < sizeof logged_events / sizeof *logged_events; i++)
 		if ((flags & logged_events[i].flags) == logged_events[i].flags)

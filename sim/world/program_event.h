@@ -25,6 +25,8 @@ enum program_event_kind {
 	PROGRAM_CRASHES,         /* process, signal, name, was_handled */
 	PROGRAM_LOSES_PROCESS,   /* process, status, feeds_pipe, is_exact, was_dismissed */
 	PROGRAM_FAILS_MULTICAST, /* once or more, with CS_ERR_TRY_AGAIN */
+	PROGRAM_FAILS_CALL,      /* count: see library_call.h; not in recordings of version 1.6 or earlier */
+	PROGRAM_CALLS_FROM,      /* the same, when its place changes; the text is "CALL OFFSET MODULE" */
 	PROGRAM_LOSES_CLIENTS,   /* in recordings without processes: the last that had connected has exited */
 				 /* Only with `client_rules`. The observation's text describes them. */
 	PROGRAM_IS_REFUSED,

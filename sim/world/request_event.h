@@ -53,4 +53,10 @@ static inline bool request_is_injected(const struct request_event *request)
 	       request->phase == REQUEST_UNTHROTTLED;
 }
 
+struct library_call;
+/* VERB_NONE: it is no call that a scenario has. */
+enum verb verb_of_library_call(const struct library_call *call);
+/* What a client library returns (enum vq_error) if libqb fails with this errno, or with 0. */
+int error_of_errno(uint32_t number);
+
 #endif

@@ -2,6 +2,7 @@
 
 import html
 import itertools
+import json
 import os
 import re
 import subprocess
@@ -40,13 +41,84 @@ def test_two_builds_in_one_run(program, tmp_path):
     assert (file["branches_covered"], file["branches"], file["missing"]) == (1, 4, "") and "two list different branches at a.c:3" in done.stderr
 
 
+NAMES = """#include <iostream>
+#include <string>
+int main(int count, char **words)
+{
+    std::string name = std::string("node") + words[0];
+    if (name.size() > 1000)
+        std::cout << name << std::endl;
+    return 0;
+}
+"""
+
+
+@pytest.mark.needs("g++", "virtual nodes")
+def test_edges_for_exceptions_are_no_gaps(program, add, tmp_path):
+    write(tmp_path, {"a.cc": NAMES, "s.yaml": ONCE % "./a"})
+    subprocess.run(["g++", "--coverage", "a.cc", "-o", "a"], cwd=tmp_path, check=True)
+    done = votesim(program, "run", "--programs", "--coverage=out", "s.yaml", cwd=tmp_path)
+    subprocess.run(["./a"], cwd=tmp_path, check=True)
+    source, = (each for each in json.loads(subprocess.check_output(["gcov", "-jtb", "a.gcda"], cwd=tmp_path))["files"] if each["file"] == "a.cc")
+    edges = [(line["line_number"], rank, edge) for line in source["lines"] for rank, edge in enumerate(line["branches"])]
+    throws = sum(edge["throw"] for *_, edge in edges)
+    assert throws > 2 and f"excluded: {throws} edges for exceptions" in done.stdout, done.stdout
+    # As lcov 1 writes it, without a mark on those edges.
+    write(tmp_path, {"unit": record(tmp_path / "a.cc", " ".join([f"DA:{line['line_number']},{line['count']}" for line in source["lines"]]
+                                                                + [f"BRDA:{line},0,{rank},{edge['count']}" for line, rank, edge in edges]))})
+    for name, inputs in ("total", ["unit", "out"]), ("reversed", ["out", "unit"]):
+        assert add(*inputs, output=name).stderr == ""
+    for name in "out", "total", "reversed":
+        file, = report(tmp_path / name)["files"]
+        assert (file["branches_covered"], file["branches"], report(tmp_path / name)["exception_edges"]) == (1, 2, throws)
+
+
+CONDITIONS = """int sink;
+void decide(int yes, int no)
+{
+    if (no) /* never true */
+        sink++;
+    if (!no) { /* never false */
+        sink++;
+    } else {
+        sink--;
+    }
+    while (no) /* never true */
+    {
+        int unused;
+
+        sink++;
+    }
+    if (yes && no) /* never true */
+        sink++;
+    if (yes || no) /* 3 of 4 branches never taken */
+        sink++;
+    if (yes) sink++; /* 1 of 2 branches never taken */
+    for (int i = 0; i < 2; i++)
+        if (yes) /* never false */
+            sink++;
+}
+int main(void) { decide(1, 0); }
+"""
+
+
+@pytest.mark.needs("a compiler", "virtual nodes")
+@pytest.mark.parametrize("compiler", ["gcc --coverage", "clang -fprofile-instr-generate -fcoverage-mapping"])
+def test_a_missed_branch_says_which_outcome_is_missing(program, tmp_path, compiler):
+    write(tmp_path, {"a.c": CONDITIONS, "s.yaml": ONCE % "./a"})
+    subprocess.run([*compiler.split(), "-g", "a.c", "-o", "a"], cwd=tmp_path, check=True)
+    votesim(program, "run", "--programs", "--coverage=out", "s.yaml", cwd=tmp_path)
+    marks = re.findall(r'<tr id="L(\d+)".*<mark>(.*)</mark>', (tmp_path / "out/code/1-a.c.html").read_text())
+    assert marks == [(str(number), mark) for number, line in enumerate(CONDITIONS.splitlines(), 1) for mark in re.findall(r"/\* (.*) \*/", line)]
+
+
 @pytest.mark.needs("c++filt")
 def test_mangled_and_demangled_names_are_one_function(program, add, tmp_path):
     write(tmp_path, {"lcov": record("/one/a.cc", "FN:1,_ZN1E4leadERSo FN:2,_ZN1E6resignEv DA:1,0"),
                      "gcovr": record("/two/a.cc", "FN:1,E::lead(std::ostream&) FNDA:1,E::lead(std::ostream&) FN:2,E::resign() DA:1,1")})
     summary = "(1 of 2); never called: E::resign()\n"
-    assert summary in add("lcov", "gcovr").stdout and ">E::resign()<" in (tmp_path / "total/code/1-a.cc.html").read_text()
-    without_tools = subprocess.run([os.path.join(ROOT, program), "coverage", "total", "gcovr"], cwd=tmp_path, env={"PATH": str(tmp_path)},
+    assert summary in add("-v", "lcov", "gcovr").stdout and ">E::resign()<" in (tmp_path / "total/code/1-a.cc.html").read_text()
+    without_tools = subprocess.run([os.path.join(ROOT, program), "coverage", "-v", "total", "gcovr"], cwd=tmp_path, env={"PATH": str(tmp_path)},
                                    capture_output=True, text=True, check=True)
     assert summary in without_tools.stdout
 
@@ -94,7 +166,7 @@ def page(add, tmp_path):
 def test_the_source_is_coloured_and_stays_exact(page):
     for row, (line, parts) in zip(re.findall('<tr id="L.*', page), list(LINES.items()) * 286, strict=True):
         source = row.split("<td>")[-2]
-        assert html.unescape(re.sub("</?span.*?>", "", source)) == line and "<script" not in source
+        assert html.unescape(re.sub("</?span.*?>|<mark>.*", "", source)) == line and "<script" not in source
         assert [f"{kind} {html.unescape(text)}" for kind, text in re.findall('<span class="(.*?)">(.*?)</span>', source)] == parts
 
 

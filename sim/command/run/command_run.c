@@ -208,6 +208,7 @@ static void scenario_run_done(void *ctx, struct run_result *result)
 		fwrite(result->trace, 1, result->trace_size, command->outputs->trace);
 	if (run_watches(&command->options, &table_watcher))
 		fputs(run_left(result, &table_watcher), command->verdicts.out);
+	code_counters_release(&command->outputs->code.counters, result->scenario, true);
 	baseline_option_add_run(&command->baseline, result);
 	seed_tally_add(&command->tally, result);
 	verdicts_add(&command->verdicts, result);
@@ -245,6 +246,7 @@ static void skip_remaining(void *ctx, const struct scenario *scenario)
 	const bool has_failed_fast = command->fail_fast && command->verdicts.failed;
 
 	command->cut_short += !interrupted && has_failed_fast;
+	code_counters_release(&command->outputs->code.counters, scenario, false);
 	seed_tally_skip(&command->tally);
 	skip_run(command,
 		 (struct skipped_run){scenario, interrupted          ? "votesim was interrupted"
@@ -368,7 +370,11 @@ static int run_all(struct run_command *command, const struct collection *collect
 	command->cut_short = 0;
 	command->tally = (struct seed_tally){.collection = collection};
 	command->stop = batch.options.stop = interrupt_stops();
+	/* A real core has one set of counters, so it must not run ahead of a failure. */
+	batch.jobs = command->fail_fast && command->outputs->code.core ? 1 : batch.jobs;
+	command->outputs->code.counters.holds_runs = true;
 	batch_run(&batch);
+	command->outputs->code.counters.holds_runs = false;
 	verdicts_end_progress(&command->verdicts);
 	if (command->source)
 		command->source->merge_results(command->source->ctx, results, atomic_load(command->stop));

@@ -102,11 +102,12 @@ static int report_counters(const char *directory)
 	int status = 0;
 
 	while (!status && fread(&head, sizeof head, 1, stdin) == 1) {
-		struct module_counters *module;
+		const size_t rest = module_counters_size(&head) - sizeof head;
+		struct module_counters *module = allocate(1, sizeof head + rest);
 
 		head.path[sizeof head.path - 1] = '\0';
-		module = module_counters_new(head.path, head.count);
-		if (fread(module->values, sizeof *module->values, (size_t)head.count, stdin) == head.count)
+		memcpy(module, &head, sizeof head);
+		if (fread(module->values, 1, rest, stdin) == rest)
 			code_counters_add(&counters, module);
 		else
 			status = input_error("votesim: --session: the counters are incomplete");

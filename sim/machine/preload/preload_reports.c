@@ -11,6 +11,7 @@
 
 #include "sim/machine/preload/preload_syslog.h"
 #include "sim/machine/preload/preload_thread.h"
+#include "sim/world/library_call.h"
 
 static bool is_reporting(void)
 {
@@ -129,21 +130,65 @@ static const char *file_of_code(const void *code)
 	return dladdr(code, &info) && info.dli_fname ? info.dli_fname : "";
 }
 
+/* RTLD_NEXT misses a libqb that ctypes has loaded. The open handle keeps it loaded. */
+static void *libqb_function(const char *name, const void *caller)
+{
+	const void *next = dlsym(RTLD_NEXT, name);
+
+	return dlsym(dlopen(file_of_code(next ? next : caller), RTLD_LAZY | RTLD_NOLOAD), name);
+}
+
+#define WRAPPED_LIBQB(name)                                                                          \
+	__extension__({                                                                              \
+		static __typeof__(&name) real;                                                       \
+		if (!real)                                                                           \
+			real = (__typeof__(real))libqb_function(#name, __builtin_return_address(0)); \
+		real;                                                                                \
+	})
+
 /* Flow control fails a multicast inside the library, so corosync does not learn of it. */
 EXPORT ssize_t qb_ipcc_sendv(void *handle, const struct iovec *parts, size_t count)
 {
-	static __typeof__(&qb_ipcc_sendv) real;
-	const void *caller = __builtin_return_address(0);
-	ssize_t sent;
+	const ssize_t sent = WRAPPED_LIBQB(qb_ipcc_sendv)(handle, parts, count);
 
-	if (!real) { /* RTLD_NEXT misses a libqb that ctypes has loaded. The open handle keeps it loaded. */
-		const void *next = dlsym(RTLD_NEXT, __func__);
-
-		real = (__typeof__(real))dlsym(dlopen(file_of_code(next ? next : caller), RTLD_LAZY | RTLD_NOLOAD),
-					       __func__);
-	}
-	sent = real(handle, parts, count);
-	if (sent == -EAGAIN && is_reporting() && strstr(file_of_code(caller), "libcpg.so"))
+	if (sent == -EAGAIN && is_reporting() && strstr(file_of_code(__builtin_return_address(0)), "libcpg.so"))
 		page->clients[my_program].has_failed_multicast = 1;
 	return sent;
+}
+
+static void report_failed_call(const void *caller, uint32_t id, int error)
+{
+	const char *library = file_of_code(caller);
+	const struct library_call call = {strstr(library, "/libquorum.so") != NULL, id, (uint32_t)error};
+
+	if ((call.is_of_libquorum || strstr(library, "/libvotequorum.so")) && library_call_error_is_new(call))
+		report_process(ACTION_FAILS_CALL, library_call_encode(call));
+}
+
+EXPORT void *qb_ipcc_connect(const char *name, size_t size_max)
+{
+	void *handle = WRAPPED_LIBQB(qb_ipcc_connect)(name, size_max);
+
+	if (!handle)
+		report_failed_call(__builtin_return_address(0), LIBRARY_CONNECT, errno);
+	return handle;
+}
+
+EXPORT ssize_t qb_ipcc_sendv_recv(void *handle, const struct iovec *parts, uint32_t count, void *response,
+				  size_t size_max, int32_t timeout_ms)
+{
+	const ssize_t size = WRAPPED_LIBQB(qb_ipcc_sendv_recv)(handle, parts, count, response, size_max, timeout_ms);
+
+	if (size < 0 && count)
+		report_failed_call(__builtin_return_address(0), *(const uint32_t *)parts->iov_base, (int)-size);
+	return size;
+}
+
+EXPORT ssize_t qb_ipcc_event_recv(void *handle, void *event, size_t size_max, int32_t timeout_ms)
+{
+	const ssize_t size = WRAPPED_LIBQB(qb_ipcc_event_recv)(handle, event, size_max, timeout_ms);
+
+	if (size == -ENOTCONN)
+		report_failed_call(__builtin_return_address(0), LIBRARY_DISPATCH, ENOTCONN);
+	return size;
 }

@@ -11,19 +11,23 @@
 
 #define RING_REPORTS 16384u
 #define REPORTED_NAME_BYTES 16u
+#define REPORTED_MODULES 64u
+#define REPORTED_PATH_BYTES 512u
 #define REPORTED_STATUS_UNKNOWN 256u
 
 enum process_action {
-	ACTION_WRITES,           /* output: a pipe's inode; value: how many bytes are now in it */
-	ACTION_FINDS_OUTPUT,     /* the same, but someone has written them unnoticed */
-	ACTION_SPOOLS,           /* one record of log_spool.h */
-	ACTION_HANDLES,          /* value: the signal of a crash, whose handler begins; 0: that has returned */
-	ACTION_LOGS,             /* one message to syslog or the journal */
-	ACTION_FORKED,           /* value: the parent's pid */
-	ACTION_EXECUTES,         /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */
-	ACTION_CONNECTS,         /* to quorum, votequorum or cpg; value: enum reached_service, and own_sanitizers() */
-	ACTION_SIGNALS,          /* another process; value: see sent_signal_encode() */
-	ACTION_CRASHES,          /* value: the signal; name */
+	ACTION_WRITES,       /* output: a pipe's inode; value: how many bytes are now in it */
+	ACTION_FINDS_OUTPUT, /* the same, but someone has written them unnoticed */
+	ACTION_SPOOLS,       /* one record of log_spool.h */
+	ACTION_HANDLES,      /* value: the signal of a crash, whose handler begins; 0: that has returned */
+	ACTION_LOGS,         /* one message to syslog or the journal */
+	ACTION_FORKED,       /* value: the parent's pid */
+	ACTION_EXECUTES,     /* value: the same; name; input, output: the inodes of its standard pipes, or 0 */
+	ACTION_CONNECTS,     /* to quorum, votequorum or cpg; value: enum reached_service, and own_sanitizers() */
+	ACTION_FAILS_CALL,   /* libqb has failed a call of libquorum or libvotequorum; value: see library_call.h */
+	ACTION_CALLS_FROM,   /* value: such a call; input: its module in `modules`; output: its offset there */
+	ACTION_SIGNALS,      /* another process; value: see sent_signal_encode() */
+	ACTION_CRASHES,      /* value: the signal; name */
 	ACTION_EXITS_IN_HANDLER, /* of a crash; the same */
 	ACTION_ENDS, /* value: its status, or 128 + N after signal N; input; only the first such report counts */
 };
@@ -46,6 +50,7 @@ struct report_ring {
 		_Atomic uint32_t is_ready;
 		struct process_report report;
 	} entries[RING_REPORTS];
+	char modules[REPORTED_MODULES][REPORTED_PATH_BYTES]; /* "": free; only the system call engine fills them */
 };
 
 /* Output can fill only half of the ring. Output without a report still arrives, but in no known order. */

@@ -8,6 +8,7 @@
 #include <sys/prctl.h>
 
 #include "sim/machine/preload/own_sanitizers.h"
+#include "sim/machine/syscalls/counter_files.h"
 #include "sim/machine/syscalls/crash_stack.h"
 #include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -56,6 +57,7 @@ static void report_crash(enum process_action action, int number)
 
 void client_watch_note_crash(int number)
 {
+	counter_files_note_stop(number);
 	report_crash(ACTION_CRASHES, number);
 }
 

@@ -3,9 +3,12 @@
 #include <elf.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sys/mman.h>
 
+#include "sim/machine/preload/own_sanitizers.h"
 #include "sim/machine/runtime_options.h"
+#include "sim/machine/syscalls/call_frames.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/turn.h"
 
@@ -15,6 +18,7 @@
 
 struct counter_region {
 	char *data;
+	uint64_t start, bias;               /* where the module begins, and what its addresses are moved by */
 	uint64_t initialized_end;           /* the address at which .data ends */
 	struct counter_file_header *header; /* the first page of its file */
 	char *copy;                         /* during a fork: the child's header and data */
@@ -23,6 +27,9 @@ struct counter_region {
 static struct counter_region regions[REGIONS_MAX];
 static uint32_t region_count;
 static bool is_enabled, is_loading;
+static bool has_llvm_counters;
+static uint16_t thread_by_slot[SHARED_THREADS]; /* 1 + the index of its struct stopped_thread; 0: it has none yet */
+static uint16_t thread_count, forked_thread;
 
 static bool is_error(long result)
 {
@@ -73,28 +80,40 @@ static bool move_over(char *copy, char *data, uint64_t size)
 	return !is_error(K(mremap, copy + COUNTER_PAGE_BYTES, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, data));
 }
 
-static void add_region(const char *module, uint64_t bias, uint64_t address, uint64_t size, uint64_t initialized_end)
+static struct stopped_thread *stopped_threads(struct counter_file_header *header)
 {
-	char *data = (char *)(bias + address),
-	     *copy = region_count < REGIONS_MAX ? map_new_file(COUNTER_PAGE_BYTES + size) : NULL;
-	struct counter_file_header *header = (struct counter_file_header *)(void *)copy;
+	return (struct stopped_thread *)(void *)((char *)header + COUNTER_PAGE_BYTES + header->size);
+}
+
+/* `region` has the addresses of the module. */
+static void add_region(const char *module, struct counter_region region, uint64_t address, uint64_t size)
+{
+	char *copy = region_count < REGIONS_MAX ? map_new_file(counter_file_size(size)) : NULL;
 
 	if (!copy)
 		die("cannot create a file for the coverage counters");
-	header->address = address;
-	header->size = size;
-	text_append(header->module, header->module + sizeof header->module, module);
-	copy_nonzero(copy + COUNTER_PAGE_BYTES, data, size);
-	if (!move_over(copy, data, size))
+	region.data = (char *)(region.bias + address);
+	region.header = (struct counter_file_header *)(void *)copy;
+	region.header->address = address;
+	region.header->size = size;
+	text_append(region.header->module, region.header->module + sizeof region.header->module, module);
+	copy_nonzero(copy + COUNTER_PAGE_BYTES, region.data, size);
+	if (!move_over(copy, region.data, size))
 		die("cannot map the file of the coverage counters");
-	regions[region_count++] =
-		(struct counter_region){.data = data, .initialized_end = bias + initialized_end, .header = header};
+	regions[region_count++] = region;
+}
+
+/* Its data is elsewhere by now, and another mapping may lie in that gap. */
+static void unmap_rest(struct counter_file_header *header)
+{
+	K(munmap, stopped_threads(header), COUNTED_THREADS_MAX * sizeof(struct stopped_thread));
+	K(munmap, header, COUNTER_PAGE_BYTES);
 }
 
 /* ---- finding the instrumented modules ---- */
 
 struct data_sections {
-	Elf64_Shdr data, bss, llvm_counters; /* zero: there is none */
+	Elf64_Shdr data, bss, llvm_counters, frames, frame_table; /* zero: there is none */
 };
 
 static bool read_sections(long fd, struct data_sections *found)
@@ -123,6 +142,10 @@ static bool read_sections(long fd, struct data_sections *found)
 			found->bss = sections[i];
 		else if (text_equals(name, LLVM_COUNTER_SECTION))
 			found->llvm_counters = sections[i];
+		else if (text_equals(name, ".eh_frame"))
+			found->frames = sections[i];
+		else if (text_equals(name, ".eh_frame_hdr"))
+			found->frame_table = sections[i];
 	}
 	return true;
 }
@@ -141,7 +164,7 @@ static uint64_t section_end(const Elf64_Shdr *section)
 }
 
 /* For a private, writable mapping of a file. */
-static void inspect_mapping(uint64_t start, uint64_t end, uint64_t offset, const char *path)
+static void inspect_mapping(uint64_t start, uint64_t end, uint64_t offset, const char *path, uint64_t module_start)
 {
 	struct data_sections found = {0};
 	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -161,8 +184,13 @@ static void inspect_mapping(uint64_t start, uint64_t end, uint64_t offset, const
 	last = section_end(&found.bss) > section_end(first) ? section_end(&found.bss) : section_end(first);
 	if (section_end(&found.llvm_counters) > last)
 		last = section_end(&found.llvm_counters);
-	add_region(path, bias, first->sh_addr & ~PAGE_MASK,
-		   ((last + PAGE_MASK) & ~PAGE_MASK) - (first->sh_addr & ~PAGE_MASK), section_end(first));
+	if (!found.frame_table.sh_size && !bias)
+		call_frames_set_unsorted(found.frames.sh_addr, found.frames.sh_size);
+	has_llvm_counters |= found.llvm_counters.sh_size != 0;
+	add_region(path,
+		   (struct counter_region){
+			   .start = module_start, .bias = bias, .initialized_end = bias + section_end(first)},
+		   first->sh_addr & ~PAGE_MASK, ((last + PAGE_MASK) & ~PAGE_MASK) - (first->sh_addr & ~PAGE_MASK));
 }
 
 /* Also skips the separator after the number. */
@@ -177,33 +205,40 @@ static uint64_t parse_hex(const char **text)
 }
 
 /* "START-END rw-p OFFSET DEVICE INODE PATH". Data that was moved before is shared, so it does not match again. */
-static void inspect_line(const char *line)
+static void inspect_line(const char *line, uint64_t *module_start)
 {
 	uint64_t start = parse_hex(&line), end = parse_hex(&line), offset;
+	const char *mode = line;
 
-	if (!text_has_prefix(line, "rw-p "))
-		return;
 	line += sizeof "rw-p";
 	offset = parse_hex(&line);
 	while (*line && *line != '/')
 		line++;
-	if (*line)
-		inspect_mapping(start, end, offset, line);
+	if (!*line || mode[3] != 'p')
+		return;
+	if (!offset)
+		*module_start = start;
+	if (mode[2] == 'x')
+		call_frames_add_code(start, end, *module_start);
+	if (text_has_prefix(mode, "rw-p "))
+		inspect_mapping(start, end, offset, line, *module_start);
 }
 
 static void scan_mappings(void)
 {
 	static char chunk[4096], line[4096 + 128];
 	long fd = K(openat, AT_FDCWD, "/proc/self/maps", O_RDONLY | O_CLOEXEC), size;
+	uint64_t module_start = 0;
 	size_t length = 0;
 
 	if (fd < 0)
 		return;
+	call_frames_forget_code(0, UINT64_MAX);
 	while ((size = K(read, fd, chunk, sizeof chunk)) > 0) {
 		for (long i = 0; i < size; i++) {
 			if (chunk[i] == '\n') {
 				line[length] = '\0';
-				inspect_line(line);
+				inspect_line(line, &module_start);
 				length = 0;
 			} else if (length < sizeof line - 1) {
 				line[length++] = chunk[i];
@@ -220,14 +255,17 @@ void counter_files_start(void)
 	is_enabled = K(access, run_directory_path(path, path + sizeof path, COUNTER_DIRECTORY), 0) == 0;
 	if (is_enabled)
 		scan_mappings();
+	counter_files_note_resume();
 }
 
 static void forget_regions(uint64_t start, uint64_t size)
 {
+	call_frames_forget_code(start, size);
 	for (uint32_t i = region_count; i-- > 0;) {
 		if ((uint64_t)regions[i].data - start >= size)
 			continue;
-		K(munmap, regions[i].header, COUNTER_PAGE_BYTES);
+		regions[i].header->thread_count = 0; /* no thread is in a library that is unloaded */
+		unmap_rest(regions[i].header);
 		regions[i] = regions[--region_count];
 	}
 }
@@ -245,8 +283,94 @@ static void follow_libraries(long number, const long args[6])
 	}
 }
 
+/* ---- where the threads have stopped ---- */
+
+/* The caller's entry in the region's file. NULL: there is no room. */
+static struct stopped_thread *my_entry(const struct counter_region *region)
+{
+	uint16_t *number = &thread_by_slot[my_slot() - shared->threads];
+
+	if (!*number) {
+		*number = forked_thread ? forked_thread : ++thread_count;
+		forked_thread = 0;
+	}
+	if (*number > COUNTED_THREADS_MAX) {
+		region->header->is_incomplete = 1;
+		return NULL;
+	}
+	if (region->header->thread_count < *number)
+		region->header->thread_count = *number;
+	return &stopped_threads(region->header)[*number - 1];
+}
+
+/* `ctx` is the kind of the next frame in instrumented code. A crash in strlen() interrupts its caller, too. */
+static bool add_stopped_frame(void *ctx, const struct call_frame *frame)
+{
+	enum stop_kind *kind = ctx;
+
+	if (frame->is_interrupted)
+		*kind = STOP_INTERRUPTED;
+	for (const struct counter_region *region = regions; region < regions + region_count; region++) {
+		const bool is_inside = frame->address >= region->start && frame->address < (uint64_t)region->data;
+		struct stopped_thread *thread = is_inside ? my_entry(region) : NULL;
+
+		if (thread && thread->frame_count++ < STOPPED_FRAMES_MAX)
+			thread->frames[thread->frame_count - 1] = (struct stopped_frame){
+				(uint32_t)(frame->address - region->bias),
+				frame->function ? (uint32_t)(frame->function - region->bias) : 0,
+				(uint32_t)frame->function_size, *kind};
+		if (is_inside)
+			*kind = STOP_IN_CALL;
+	}
+	return true;
+}
+
+static void set_running(bool is_running)
+{
+	for (uint32_t i = 0; i < region_count; i++) {
+		struct stopped_thread *thread = my_entry(&regions[i]);
+
+		if (thread) {
+			thread->is_running = is_running;
+			thread->frame_count = 0;
+		}
+	}
+}
+
+/* gcc expects that a call may not return, so an ordinary wait needs no walk unless clang has built a module. */
+static void note_stop(enum stop_kind kind, bool is_wait)
+{
+	if (!region_count || thread_data()->spawned)
+		return;
+	set_running(false);
+	if (has_llvm_counters || !is_wait)
+		call_frames_walk(add_stopped_frame, &kind);
+}
+
+void counter_files_note_stop(int signal)
+{
+	note_stop(signal == SIGABRT ? STOP_ABORTED : STOP_IN_CALL, !signal);
+}
+
+void counter_files_note_resume(void)
+{
+	if (region_count && !thread_data()->spawned)
+		set_running(true);
+}
+
+/* ---- system calls ---- */
+
+void counter_files_before_call(long number)
+{
+	if (number == SYS_exit_group || number == SYS_exit || number == SYS_execve || number == SYS_execveat)
+		note_stop(number == SYS_exit_group && own_sanitizers() ? STOP_INTERRUPTED : STOP_IN_CALL, false);
+	else if (number == SYS_kill || number == SYS_tgkill || number == SYS_reboot)
+		note_stop(STOP_IN_CALL, true);
+}
+
 long counter_files_after_call(long number, const long args[6], long result)
 {
+	counter_files_note_resume();
 	if (is_enabled && !is_error(result))
 		follow_libraries(number, args);
 	if (number == SYS_openat && result == -ENOTDIR && text_has_prefix((const char *)args[1], GCOV_SINK "/"))
@@ -259,9 +383,10 @@ long counter_files_after_call(long number, const long args[6], long result)
 /* The parent makes the copy, because it continues before the child runs. */
 void counter_files_before_fork(void)
 {
+	note_stop(STOP_IN_CALL, true);
 	for (uint32_t i = 0; i < region_count; i++) {
 		struct counter_region *region = &regions[i];
-		uint64_t size = COUNTER_PAGE_BYTES + region->header->size;
+		uint64_t size = counter_file_size(region->header->size);
 
 		region->copy = map_new_file(size);
 		/* After chroot(), or without a free descriptor, the child still works, but is not counted. */
@@ -272,6 +397,8 @@ void counter_files_before_fork(void)
 			die("cannot copy the coverage counters for a new process");
 		memcpy(region->copy, region->header, COUNTER_PAGE_BYTES);
 		copy_nonzero(region->copy + COUNTER_PAGE_BYTES, region->data, region->header->size);
+		memcpy(stopped_threads((struct counter_file_header *)(void *)region->copy),
+		       stopped_threads(region->header), region->header->thread_count * sizeof(struct stopped_thread));
 	}
 }
 
@@ -314,17 +441,22 @@ static void clear_gcov_counters(const struct counter_region *region)
 
 void counter_files_after_fork(long result)
 {
+	/* The child continues the caller under another slot. The other threads stay stopped for ever. */
+	if (result == 0 && region_count) {
+		forked_thread = thread_by_slot[my_slot() - shared->threads];
+		memset(thread_by_slot, 0, sizeof thread_by_slot);
+	}
 	for (uint32_t i = 0; i < region_count; i++) {
 		struct counter_region *region = &regions[i];
 		uint64_t size = region->header->size;
 
 		if (result != 0) {
-			K(munmap, region->copy, COUNTER_PAGE_BYTES + size);
+			K(munmap, region->copy, counter_file_size(size));
 			continue;
 		}
 		if (!move_over(region->copy, region->data, size))
 			die("cannot map the file of the coverage counters");
-		K(munmap, region->header, COUNTER_PAGE_BYTES);
+		unmap_rest(region->header);
 		region->header = (struct counter_file_header *)(void *)region->copy;
 		clear_gcov_counters(region);
 	}

@@ -2,6 +2,9 @@
  * Coverage counters that survive their process. If the run directory has COUNTER_DIRECTORY, each process moves the
  * writable data of its instrumented executable and libraries into files there, by mapping the files over it. The
  * counters are then current however the process ends, and the program sees no difference.
+ *
+ * The compilers derive most counts from a few counters, and assume that a function that was entered is also left. So
+ * whenever a thread stops, and might never continue, it also writes to the file which functions it is in.
  */
 #ifndef SIM_MACHINE_SYSCALLS_COUNTER_FILES_H
 #define SIM_MACHINE_SYSCALLS_COUNTER_FILES_H
@@ -15,11 +18,40 @@
 #define COUNTER_PAGE_BYTES 4096u
 #define LLVM_COUNTER_SECTION "__llvm_prf_cnts"
 
-/* The first page of a file; the data follows. */
+/* A file has this page, then the data, then COUNTED_THREADS_MAX times a struct stopped_thread. */
 struct counter_file_header {
 	uint64_t address, size; /* of the data, as in the ELF file */
-	char module[COUNTER_PAGE_BYTES - 16];
+	uint32_t thread_count;
+	uint32_t is_incomplete; /* it has had more threads than fit */
+	char module[COUNTER_PAGE_BYTES - 24];
 };
+
+enum stop_kind {
+	STOP_IN_CALL,
+	STOP_ABORTED,     /* the innermost frame of a process that got SIGABRT */
+	STOP_INTERRUPTED, /* by a signal, perhaps within a call; or the innermost frame when a sanitizer ends it */
+};
+
+struct stopped_frame {                    /* with addresses as in the ELF file */
+	uint32_t address;                 /* within the instruction that has not finished */
+	uint32_t function, function_size; /* 0: not known */
+	uint32_t kind;
+};
+
+#define STOPPED_FRAMES_MAX 63u
+#define COUNTED_THREADS_MAX 256u
+
+struct stopped_thread {
+	uint32_t is_running;  /* then its frames are outdated */
+	uint32_t frame_count; /* in this module, the innermost first; above the maximum if they did not fit */
+	uint64_t unused;
+	struct stopped_frame frames[STOPPED_FRAMES_MAX];
+};
+
+static inline uint64_t counter_file_size(uint64_t data_size)
+{
+	return COUNTER_PAGE_BYTES + data_size + COUNTED_THREADS_MAX * sizeof(struct stopped_thread);
+}
 
 /*
  * Offsets in gcc's struct gcov_info, and in its struct gcov_fn_info. The former has one merge function for each kind of
@@ -42,6 +74,10 @@ static inline bool is_gcov_version(uint64_t word)
 
 /* Call it when the program and its libraries are mapped. */
 void counter_files_start(void);
+/* The calling thread may never continue. `signal` is the one that is about to end its process, or 0. */
+void counter_files_note_stop(int signal);
+void counter_files_note_resume(void);
+void counter_files_before_call(long number);
 /* Follows dlopen() and dlclose(), and provides the files below GCOV_SINK. Returns the call's final result. */
 long counter_files_after_call(long number, const long args[6], long result);
 /* Parent and child must not share the data, so the child gets a copy. `result` is that of clone(). */

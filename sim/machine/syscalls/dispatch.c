@@ -64,6 +64,7 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (!memory_admits_call(number, args, &result))
 		return result;
 	record_usage(number, args);
+	counter_files_before_call(number);
 	result = file_journal || shared->has_masked_proc ? path_call(route_via_disk, context, number, args)
 							 : route_via_disk(context, number, args);
 	if (result == -ENOSPC)

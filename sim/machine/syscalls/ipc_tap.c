@@ -10,6 +10,7 @@
 #include <linux/futex.h>
 #include <sys/uio.h>
 
+#include "sim/machine/syscalls/library_calls.h"
 #include "sim/machine/syscalls/loaded_objects.h"
 #include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/turn.h"
@@ -40,6 +41,7 @@ struct server_statistics {
 	uint64_t counters[15];
 };
 
+WRAPPER void *qb_ipcc_connect(const char *name, size_t size_max);
 int32_t qb_ipcs_service_id_get(void *handle);
 int32_t qb_ipcs_connection_stats_get(void *handle, struct server_statistics *statistics, int32_t clears);
 
@@ -54,16 +56,6 @@ struct cached_function {
 	uintptr_t address;
 	const void *dynamic_section; /* of its library, which a program may unload */
 };
-
-/* NULL: no object has it. The dynamic section follows the text. */
-static const struct link_map *object_of_code(uintptr_t address)
-{
-	const struct link_map *object = first_object();
-
-	while (object && (address < object->l_addr || address >= (uintptr_t)object->l_ld))
-		object = object->l_next;
-	return object;
-}
 
 static uintptr_t find_cached(struct cached_function *cached, const char *name)
 {
@@ -184,7 +176,7 @@ static void report_closed(const void *handle)
 
 /* ---- in a client ---- */
 
-WRAPPER void *qb_ipcc_connect(const char *name, size_t size_max)
+static void *connect_and_report(const char *name, size_t size_max)
 {
 	struct tapped_connection connection = {.service = tapped_service(name)};
 	void *handle;
@@ -205,6 +197,14 @@ WRAPPER void *qb_ipcc_connect(const char *name, size_t size_max)
 	return handle;
 }
 
+WRAPPER void *qb_ipcc_connect(const char *name, size_t size_max)
+{
+	void *handle = connect_and_report(name, size_max);
+
+	library_call_report(__builtin_return_address(0), LIBRARY_CONNECT, handle ? 0 : *program_errno());
+	return handle;
+}
+
 WRAPPER ssize_t qb_ipcc_sendv_recv(void *handle, const struct iovec *parts, uint32_t count, void *response,
 				   size_t size_max, int32_t timeout_ms)
 {
@@ -217,6 +217,9 @@ WRAPPER ssize_t qb_ipcc_sendv_recv(void *handle, const struct iovec *parts, uint
 		report_bytes(connection, TAPPED_RESPONSE, response, (size_t)size);
 	else
 		report_bytes(connection, TAPPED_FAILURE, &(int){(int)-size}, sizeof(int));
+	if (count && parts->iov_len >= sizeof(uint32_t))
+		library_call_report(__builtin_return_address(0), *(const uint32_t *)parts->iov_base,
+				    size < 0 ? (int)-size : 0);
 	if (size == -ENOTCONN) /* a loop on a dead handle must not flood the run */
 		remove_handle(handle);
 	return size;
@@ -248,6 +251,8 @@ WRAPPER ssize_t qb_ipcc_event_recv(void *handle, void *event, size_t size_max, i
 
 	if (size > 0)
 		report_bytes(connection_of_handle(handle), TAPPED_READ, NULL, 0);
+	if (size == -ENOTCONN)
+		library_call_report(__builtin_return_address(0), LIBRARY_DISPATCH, ENOTCONN);
 	return size;
 }
 

@@ -15,6 +15,16 @@ static inline const struct link_map *first_object(void)
 	return &linker_debug ? linker_debug.r_map : NULL;
 }
 
+/* NULL: no object has it. The dynamic section follows the text. */
+static inline const struct link_map *object_of_code(uintptr_t address)
+{
+	const struct link_map *object = first_object();
+
+	while (object && (address < object->l_addr || address >= (uintptr_t)object->l_ld))
+		object = object->l_next;
+	return object;
+}
+
 static inline bool object_has_name(const struct link_map *object, const char *prefix)
 {
 	const char *name = object->l_name;

@@ -30,6 +30,20 @@ void report_action(enum process_action action, uint32_t value)
 	push_report(&report);
 }
 
+void report_call_site(uint32_t call, const char *module, uint32_t offset)
+{
+	char(*modules)[REPORTED_PATH_BYTES] = shared->reports.modules;
+	uint32_t index = 0;
+
+	while (index < REPORTED_MODULES && *modules[index] && !text_equals(modules[index], module))
+		index++;
+	if (!my_slot()->program_plus_one || index == REPORTED_MODULES || text_length(module) >= REPORTED_PATH_BYTES)
+		return;
+	text_append(modules[index], modules[index] + REPORTED_PATH_BYTES, module);
+	push_report(&(struct process_report){
+		.action = ACTION_CALLS_FROM, .value = call, .input = index, .output = offset});
+}
+
 void report_output(long fd)
 {
 	struct process_report report = {.action = ACTION_WRITES};

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "sim/machine/syscalls/client_watch.h"
+#include "sim/machine/syscalls/counter_files.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/own_reports.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -162,6 +163,7 @@ void die_by_signal(int number)
 {
 	const ucontext_t *program = thread_data()->spawned ? NULL : thread_data()->context;
 
+	counter_files_note_stop(number);
 	report_action(ACTION_ENDS, 128 + (uint32_t)number);
 	if (thread_data()->spawned)
 		thread_data()->spawned->is_woken = 1; /* as when it exits before exec() */

@@ -4,6 +4,7 @@
 #include <linux/futex.h>
 #include <sys/mman.h>
 
+#include "sim/machine/syscalls/counter_files.h"
 #include "sim/machine/syscalls/futex_queue.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/handoff.h"
@@ -184,6 +185,7 @@ void acquire_turn(void)
 	while (!atomic_load(&thread->has_turn))
 		K(futex, &thread->has_turn, FUTEX_WAIT, 0);
 	atomic_store(&thread->has_turn, 0);
+	counter_files_note_resume();
 	thread->held_until_point = 0;
 	thread_data()->calls = thread_data()->clock_reads = thread_data()->points_left = 0;
 	if (thread->cpu != atomic_load(&shared->cpu))
@@ -207,6 +209,7 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 	thread->blocked = thread_data()->blocked;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);
 	cancel_needless_wakeups();
+	counter_files_note_stop(0);
 	if (!handoff_turn())
 		end_turn(THREAD_BLOCKED);
 	acquire_turn();

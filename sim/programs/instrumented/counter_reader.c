@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,10 +13,11 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/syscalls/counter_files.h"
 #include "sim/counters/counter_layout.h"
+#include "sim/programs/instrumented/stopped_process.h"
 
-struct mapped_counters { /* one process's copy of a module's data */
-	const char *data;
-	uint64_t address, size;
+struct mapped_counters { /* one process's file for a module */
+	const struct counter_file_header *header;
+	uint64_t address, size; /* as they were checked: the process can still write the header */
 };
 
 struct sampled_module {
@@ -54,7 +56,8 @@ void counter_reader_close(struct counter_reader *reader)
 		struct sampled_module *module = &reader->modules[i];
 
 		for (uint32_t k = 0; k < module->copy_count; k++)
-			munmap((void *)(uintptr_t)module->copies[k].data, module->copies[k].size);
+			munmap((void *)(uintptr_t)module->copies[k].header,
+			       counter_file_size(module->copies[k].size));
 		counter_layout_close(&module->layout);
 		free(module->copies);
 		free(module->classes);
@@ -101,19 +104,20 @@ static bool map_file(struct counter_reader *reader, int fd)
 	struct counter_file_header header;
 	struct sampled_module *module;
 	struct stat status;
-	const char *data;
+	const void *mapped;
 
 	if (pread(fd, &header, sizeof header, 0) != (ssize_t)sizeof header || *header.module != '/' ||
-	    fstat(fd, &status) != 0 || header.size != (uint64_t)status.st_size - sizeof header)
+	    fstat(fd, &status) != 0 || header.size > (uint64_t)status.st_size ||
+	    counter_file_size(header.size) != (uint64_t)status.st_size)
 		return false;
 	header.module[sizeof header.module - 1] = '\0';
 	module = module_at(reader, header.module);
 	if (!holds_all_counters(&header, &module->layout))
 		return true;
-	data = mmap(NULL, header.size, PROT_READ, MAP_SHARED, fd, sizeof header);
-	ALWAYS_GETS(data != MAP_FAILED);
+	mapped = mmap(NULL, counter_file_size(header.size), PROT_READ, MAP_SHARED, fd, 0);
+	ALWAYS_GETS(mapped != MAP_FAILED);
 	module->copies = doubled(module->copies, module->copy_count, sizeof *module->copies);
-	module->copies[module->copy_count++] = (struct mapped_counters){data, header.address, header.size};
+	module->copies[module->copy_count++] = (struct mapped_counters){mapped, header.address, header.size};
 	return true;
 }
 
@@ -137,21 +141,47 @@ static void map_new_files(struct counter_reader *reader)
 
 /* ---- samples ---- */
 
-static void sum_copies(struct sampled_module *module)
+static void add_copy(const struct counter_layout *layout, const struct mapped_counters *copy, uint64_t *sum)
+{
+	for (uint32_t k = 0; k < layout->range_count; k++) {
+		const struct counter_range *range = &layout->ranges[k];
+		const uint64_t *values = (const uint64_t *)(copy->header + 1) + (range->address - copy->address) / 8;
+
+		for (uint32_t n = 0; n < range->count; n++)
+			*sum++ += values[n];
+	}
+}
+
+static void clear_sums(struct sampled_module *module)
 {
 	memset(module->sums->values, 0, module->sums->count * sizeof *module->sums->values);
-	for (uint32_t i = 0; i < module->copy_count; i++) {
-		const struct mapped_counters *copy = &module->copies[i];
-		uint64_t *sum = module->sums->values;
+	module->sums->stop_count = 0;
+}
 
-		for (uint32_t k = 0; k < module->layout.range_count; k++) {
-			const struct counter_range *range = &module->layout.ranges[k];
-			const uint64_t *values = (const void *)(copy->data + (range->address - copy->address));
+static void sum_copies(struct sampled_module *module)
+{
+	clear_sums(module);
+	for (uint32_t i = 0; i < module->copy_count; i++)
+		add_copy(&module->layout, &module->copies[i], module->sums->values);
+}
 
-			for (uint32_t n = 0; n < range->count; n++)
-				*sum++ += values[n];
-		}
+/* A search is guided by the counters as they are, but a report needs each process's unfinished functions settled. */
+static void sum_settled_copies(struct sampled_module *module)
+{
+	uint64_t *counters = allocate(module->sums->count, sizeof *counters);
+
+	clear_sums(module);
+	for (const struct mapped_counters *copy = module->copies; copy && copy < module->copies + module->copy_count;
+	     copy++) {
+		const struct stopped_process process = {
+			&module->layout, counters, (const void *)((const char *)(copy->header + 1) + copy->size),
+			MIN(copy->header->thread_count, COUNTED_THREADS_MAX), copy->header->is_incomplete != 0};
+
+		memset(counters, 0, module->sums->count * sizeof *counters);
+		add_copy(&module->layout, copy, counters);
+		stopped_process_add(&process, &module->sums);
 	}
+	free(counters);
 }
 
 /* Coarser than AFL's buckets: the counts are sums over all nodes, so small differences only reflect the cluster's size. */
@@ -187,11 +217,14 @@ void counter_reader_sample(struct counter_reader *reader, uint32_t steps_begun)
 	}
 }
 
-const struct module_counters *counter_reader_module(const struct counter_reader *reader, uint32_t index)
+const struct module_counters *counter_reader_module(struct counter_reader *reader, uint32_t index)
 {
-	for (uint32_t i = 0; i < reader->module_count; i++)
-		if (reader->modules[i].is_reported && index-- == 0)
-			return reader->modules[i].sums;
+	for (uint32_t i = 0; i < reader->module_count; i++) {
+		if (!reader->modules[i].is_reported || index-- > 0)
+			continue;
+		sum_settled_copies(&reader->modules[i]);
+		return reader->modules[i].sums;
+	}
 	return NULL;
 }
 

@@ -13,7 +13,7 @@ void counter_reader_close(struct counter_reader *reader);
 /* Call it while no program runs: at the start of each step, and at the end. */
 void counter_reader_sample(struct counter_reader *reader, uint32_t steps_begun);
 /* As of the last sample. NULL: `index` is past the last module. */
-const struct module_counters *counter_reader_module(const struct counter_reader *reader, uint32_t index);
+const struct module_counters *counter_reader_module(struct counter_reader *reader, uint32_t index);
 const struct code_edges *counter_reader_edges(const struct counter_reader *reader);
 
 #endif

@@ -115,6 +115,48 @@ char *symbolize(const char *module, uint64_t offset)
 	return answer;
 }
 
+/* The first source line of the answer that has this last component, or any if that is NULL. */
+static char *find_source(const char *answer, const char *short_source)
+{
+	char *lines = text_copy(answer), *rest = lines, *found = NULL;
+
+	while (!found && strsep(&rest, "\n") && rest) {
+		char *source = strsep(&rest, "\n");
+
+		if (trim_source_line(source) && (!short_source || strcmp(basename(source), short_source) == 0))
+			found = text_copy(source);
+	}
+	free(lines);
+	return found;
+}
+
+char *symbolizer_source_at(const char *module, uint64_t offset)
+{
+	char *answer = symbolize(module, offset), *source = find_source(answer, NULL);
+
+	free(answer);
+	return source;
+}
+
+/* Threads ask in any order, so of several paths with that name and line the first in the alphabet counts. */
+char *symbolizer_full_source(const char *short_source)
+{
+	char *found = NULL;
+
+	pthread_mutex_lock(&lock);
+	for (uint32_t i = 0; i < questions.count; i++) {
+		char *source = find_source(answers[i], short_source), *other = source;
+
+		if (source && (!found || strcmp(source, found) < 0)) {
+			other = found;
+			found = source;
+		}
+		free(other);
+	}
+	pthread_mutex_unlock(&lock);
+	return found;
+}
+
 bool trim_source_line(char *source)
 {
 	char *discriminator = strstr(source, " (discriminator"), *colon = strrchr(source, ':');

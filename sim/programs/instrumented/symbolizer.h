@@ -11,6 +11,10 @@
  * the same stack in many runs.
  */
 char *symbolize(const char *module, uint64_t offset);
+/* The innermost PATH:LINE at the offset. The caller frees it. NULL: it is not known. */
+char *symbolizer_source_at(const char *module, uint64_t offset);
+/* A stack has only NAME:LINE, so that it is the same in each checkout. This is its PATH:LINE from an earlier answer. */
+char *symbolizer_full_source(const char *short_source);
 bool symbolizer_is_installed(void);
 /* Cuts the second of those lines down to FILE:LINE. False: it has no line number. */
 bool trim_source_line(char *source);

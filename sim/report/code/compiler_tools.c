@@ -5,13 +5,14 @@
 #include "sim/base/ensure.h"
 #include "sim/base/json_document.h"
 #include "sim/base/text.h"
-#include "sim/counters/counter_layout.h"
+#include "sim/counters/build_files.h"
 #include "sim/counters/host_tool.h"
 #include "sim/report/code/tracefile.h"
+#include "sim/report/code/unreached_regions.h"
 
 struct module_reading {
 	const char *path, *scratch;
-	const uint64_t *counters;
+	const struct module_counters *module;
 	struct counter_layout layout;
 	char gcov[PATH_MAX], llvm_profdata[PATH_MAX], llvm_cov[PATH_MAX];
 	uint32_t llvm_major;
@@ -93,32 +94,10 @@ bool compiler_tools_check(const char *module_path, char *why, size_t why_size)
 
 /* ---- paths ---- */
 
-/*
- * Finds a file of the build whose recorded path may be wrong, because the tree has moved or -ffile-prefix-map has cut
- * its start: the longest end of the path that exists below a parent directory of the module. NULL: there is none.
- */
-static char *locate(const struct module_reading *reading, const char *path)
-{
-	char *found = *path == '/' ? realpath(path, NULL) : NULL;
-
-	for (const char *end = path; !found && end; end = strchr(end + 1, '/')) {
-		for (size_t length = strlen(reading->path); !found && length-- > 1;) {
-			char *candidate;
-
-			if (reading->path[length] != '/')
-				continue;
-			candidate = text_format("%.*s/%s", (int)length, reading->path, end);
-			found = realpath(candidate, NULL);
-			free(candidate);
-		}
-	}
-	return found;
-}
-
 static struct covered_file *source_file(const struct module_reading *reading, const char *directory, const char *name)
 {
 	char *path = *name == '/' || !*directory ? text_copy(name) : text_format("%s/%s", directory, name);
-	char *found = locate(reading, path);
+	char *found = build_file_locate(reading->path, path);
 	struct covered_file *file = source_coverage_file(reading->coverage, found ? found : path);
 
 	free(found);
@@ -142,16 +121,26 @@ static int64_t gcov_hits(struct json_document *json, const yaml_node_t *object, 
 static void add_gcov_line(struct covered_file *file, struct json_document *json, const yaml_node_t *line)
 {
 	const uint64_t number = json_member_count(json, line, "line_number");
+	/* Up to gcc 12, the function that constructs a file's objects begins with two conditions of its own. */
+	const bool is_generated =
+		json_member(json, line, "function_name") &&
+		strstr(json_member_text(json, line, "function_name"), "__static_initialization_and");
 	const yaml_node_t *branch;
+	struct text_stream edges;
 	uint64_t *hits = NULL;
-	uint32_t count = 0;
 
-	for (; (branch = json_item(json, json_member(json, line, "branches"), count)); count++) {
-		hits = doubled(hits, count, sizeof *hits);
-		hits[count] = (uint64_t)gcov_hits(json, branch, "count");
+	(void)text_open(&edges);
+	for (uint32_t i = 0; (branch = json_item(json, json_member(json, line, "branches"), i)); i++) {
+		hits = doubled(hits, i, sizeof *hits);
+		hits[i] = (uint64_t)gcov_hits(json, branch, "count");
+		fputc(json_member_is_true(json, branch, "throw") ? EDGE_OF_EXCEPTION
+		      : is_generated                             ? EDGE_OF_COMPILER
+								 : EDGE_OF_SOURCE,
+		      edges.file);
 	}
 	covered_file_add_line(file, number, gcov_hits(json, line, "count"));
-	covered_file_add_branches(file, number, hits, count);
+	covered_file_add_edges(file, number, hits, text_close(&edges));
+	free(edges.text);
 	free(hits);
 }
 
@@ -186,29 +175,12 @@ static bool parse_gcov_json(const struct module_reading *reading, char *text)
 	return true;
 }
 
-/* The compiler wrote the notes next to the object file. -fprofile-dir turns that path into a name, with '#' for '/'. */
-static char *find_notes(const struct module_reading *reading, const struct gcov_object *object)
-{
-	const char *name = basename(object->data_path), *data_path = *name == '#' ? name : object->data_path;
-	char *path = text_format("%.*s.gcno", (int)(strlen(data_path) - strlen(".gcda")), data_path), *found;
-
-	for (char *at = path; *name == '#' && (at = strchr(at, '#'));)
-		*at = '/';
-	found = locate(reading, path);
-	if (!found)
-		(void)fail_with(reading->why, reading->why_size,
-				"%s is missing: keep the .gcno files of the build where the compiler wrote them",
-				path);
-	free(path);
-	return found;
-}
-
 static bool write_gcda(const struct module_reading *reading, const struct gcov_object *object, const char *path)
 {
 	FILE *file = fopen(path, "we");
 
 	if (file)
-		counter_layout_write_gcda(&reading->layout, object, reading->counters, file);
+		counter_layout_write_gcda(&reading->layout, object, reading->module->values, file);
 	return close_scratch_file(reading, file, path);
 }
 
@@ -218,7 +190,7 @@ static bool read_gcov_object(const struct module_reading *reading, const struct 
 	     *link = text_format("%s/object.gcno", reading->scratch);
 	const char *const arguments[] = {reading->gcov, "--json-format", "--stdout", "--branch-probabilities", data,
 					 NULL};
-	char *notes = find_notes(reading, object), *json = NULL;
+	char *notes = build_file_notes(reading->path, object, reading->why, reading->why_size), *json = NULL;
 	bool is_read;
 
 	if (notes && symlink(notes, link) != 0)
@@ -264,12 +236,14 @@ static bool read_llvm_profile(const struct module_reading *reading)
 	bool is_read;
 
 	if (file)
-		counter_layout_write_profraw(&reading->layout, reading->llvm_major, reading->counters, file);
+		counter_layout_write_profraw(&reading->layout, reading->llvm_major, reading->module->values, file);
 	if (close_scratch_file(reading, file, raw))
 		merged = host_tool_run(merge, reading->why, reading->why_size);
 	if (merged)
 		lcov = host_tool_run(export, reading->why, reading->why_size);
 	is_read = lcov && parse_lcov(reading, lcov);
+	if (is_read)
+		unreached_regions_subtract(reading->coverage, reading->module, &reading->layout, reading->llvm_major);
 	(void)unlink(raw);
 	(void)unlink(indexed);
 	free(lcov);
@@ -284,7 +258,7 @@ bool compiler_tools_read(const struct module_counters *module, const char *scrat
 {
 	struct module_reading reading = {.path = module->path,
 					 .scratch = scratch,
-					 .counters = module->values,
+					 .module = module,
 					 .coverage = coverage,
 					 .why = why,
 					 .why_size = why_size};

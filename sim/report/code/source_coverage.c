@@ -79,6 +79,54 @@ void covered_file_add_branches(struct covered_file *file, uint64_t number, const
 		coverage_add_hits(&line->branch_hits[i], (int64_t)hits[i]);
 }
 
+/* Removes the edges that are not the source's, if the list has them. Returns its new length. */
+static uint32_t keep_source_edges(uint64_t *hits, uint32_t count, const char *edges)
+{
+	uint32_t kept = 0;
+
+	if (!edges || strlen(edges) != count)
+		return count;
+	for (uint32_t i = 0; i < count; i++)
+		if (edges[i] == EDGE_OF_SOURCE)
+			hits[kept++] = hits[i];
+	return kept;
+}
+
+static void learn_edges(struct covered_line *line, const char *edges)
+{
+	if (!edges || (line->edges && strlen(line->edges) >= strlen(edges)))
+		return;
+	free(line->edges);
+	line->edges = text_copy(edges);
+	line->branch_count = keep_source_edges(line->branch_hits, line->branch_count, edges);
+}
+
+static uint64_t *copy_hits(const uint64_t *hits, uint32_t count)
+{
+	return count ? memcpy(allocate(count, sizeof *hits), hits, count * sizeof *hits) : NULL;
+}
+
+void covered_file_add_edges(struct covered_file *file, uint64_t number, const uint64_t *hits, const char *edges)
+{
+	struct covered_line *line = covered_file_line(file, number);
+	const uint32_t count = (uint32_t)strlen(edges);
+	uint64_t *kept = copy_hits(hits, count);
+	char *kinds = text_copy(edges);
+
+	/* The other edge of a call is its normal return, which comes first. */
+	for (uint32_t i = 0; i < count; i++) {
+		const uint32_t other = i && kinds[i - 1] == EDGE_OF_SOURCE ? i - 1 : i + 1;
+
+		if (kinds[i] == EDGE_OF_EXCEPTION && other < count && kinds[other] == EDGE_OF_SOURCE)
+			kinds[other] = EDGE_OF_COMPILER;
+	}
+	if (line && kinds[strspn(kinds, (const char[]){EDGE_OF_SOURCE, '\0'})])
+		learn_edges(line, kinds);
+	covered_file_add_branches(file, number, kept, keep_source_edges(kept, count, kinds));
+	free(kinds);
+	free(kept);
+}
+
 void covered_file_add_function(struct covered_file *file, const char *name, const char *demangled, uint64_t line,
 			       int64_t hits)
 {
@@ -220,15 +268,18 @@ static void note_line_input(struct covered_line *sum, const struct covered_line 
 void covered_file_merge(struct covered_file *sum, const struct covered_file *file, uint32_t input)
 {
 	for (uint32_t i = 1; i < file->line_end; i++) {
-		const struct covered_line *line = &file->lines[i];
-		struct covered_line *to = covered_file_line(sum, i);
+		struct covered_line own = file->lines[i], *line = &own, *to = covered_file_line(sum, i);
 
+		learn_edges(to, line->edges);
+		line->branch_hits = copy_hits(line->branch_hits, line->branch_count);
+		line->branch_count = keep_source_edges(line->branch_hits, line->branch_count, to->edges);
 		note_line_input(to, line, input);
 		to->marker = MAX(to->marker, line->marker);
 		to->checksum = MAX(to->checksum, line->checksum);
 		if (line->is_code)
 			covered_file_add_line(sum, i, (int64_t)line->hits);
 		covered_file_add_branches(sum, i, line->branch_hits, line->branch_count);
+		free(line->branch_hits);
 	}
 	for (uint32_t i = 0; i < file->function_count; i++)
 		covered_file_add_function(sum, file->functions[i].name, file->functions[i].demangled,
@@ -246,6 +297,7 @@ void covered_file_clear(struct covered_file *file)
 {
 	for (uint32_t i = 0; i < file->line_end; i++) {
 		free(file->lines[i].branch_hits);
+		free(file->lines[i].edges);
 		free(file->lines[i].run_by);
 	}
 	for (uint32_t i = 0; i < file->function_count; i++)
@@ -413,6 +465,18 @@ struct code_tally source_coverage_excluded(const struct source_coverage *coverag
 		sum.functions += file->marked.functions + file->omitted.functions;
 	}
 	return sum;
+}
+
+uint64_t source_coverage_exception_edges(const struct source_coverage *coverage)
+{
+	uint64_t count = 0;
+
+	for (const struct covered_file *file = coverage->files; file && file < coverage->files + coverage->file_count;
+	     file++)
+		for (uint32_t i = 0; i < file->line_end; i++)
+			for (const char *edge = file->lines[i].edges; edge && *edge; edge++)
+				count += *edge == EDGE_OF_EXCEPTION;
+	return count;
 }
 
 void code_tally_raise(struct code_tally *tally, struct code_tally other)

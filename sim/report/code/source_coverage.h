@@ -11,6 +11,9 @@
 
 enum line_marker { MARKER_NONE, MARKER_BRANCHES, MARKER_LINE }; /* each excludes more than the one before */
 
+/* A call that may throw has two edges, and the compiler adds conditions of its own. No scenario decides these. */
+enum edge_kind { EDGE_OF_SOURCE = 'b', EDGE_OF_EXCEPTION = 'x', EDGE_OF_COMPILER = '-' };
+
 struct covered_line {
 	bool is_code;
 	uint8_t marker;    /* enum line_marker */
@@ -18,6 +21,7 @@ struct covered_line {
 	uint32_t branch_count;
 	uint64_t hits;
 	uint64_t *branch_hits; /* owned */
+	char *edges; /* owned: an enum edge_kind for each branch that gcov lists; NULL: all are the source's */
 	/* Set by covered_file_merge(): */
 	uint32_t *run_by; /* owned: the inputs that ran it */
 	uint32_t run_by_count;
@@ -74,6 +78,11 @@ void covered_file_add_line(struct covered_file *file, uint64_t line, int64_t hit
  * length. So lists of equal length add up, and the longest is kept.
  */
 void covered_file_add_branches(struct covered_file *file, uint64_t line, const uint64_t *hits, uint32_t count);
+/*
+ * The same for the list of gcov, with the kind of each edge. Only the source's own count. Other inputs that have a list
+ * of that length, such as a tracefile of lcov, lose the same edges when they are merged.
+ */
+void covered_file_add_edges(struct covered_file *file, uint64_t line, const uint64_t *hits, const char *edges);
 /* `line` may be 0, and `demangled` NULL, if another call gives it. */
 void covered_file_add_function(struct covered_file *file, const char *name, const char *demangled, uint64_t line,
 			       int64_t hits);
@@ -115,6 +124,7 @@ uint32_t covered_line_branches_hit(const struct covered_line *line);
 void covered_file_tally(const struct covered_file *file, struct code_tally *sum);
 struct code_tally source_coverage_tally(const struct source_coverage *coverage);
 struct code_tally source_coverage_excluded(const struct source_coverage *coverage);
+uint64_t source_coverage_exception_edges(const struct source_coverage *coverage);
 /* Raises the numbers of lines, branches and functions to at least those of `other`. */
 void code_tally_raise(struct code_tally *tally, struct code_tally other);
 

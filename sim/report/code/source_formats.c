@@ -48,6 +48,8 @@ static char *missing_lines(const struct covered_file *file)
 
 void source_coverage_write_json(struct json *json, const struct source_coverage *coverage)
 {
+	char *excluded = source_coverage_describe_excluded(coverage);
+
 	json_open(json, "files", '[');
 	for (uint32_t i = 0; i < coverage->file_count; i++) {
 		char *page = source_page_name(coverage, i), *missing = missing_lines(&coverage->files[i]);
@@ -71,21 +73,30 @@ void source_coverage_write_json(struct json *json, const struct source_coverage 
 	json_close(json, ']');
 	code_tally_write_json(json, "excluded", source_coverage_excluded(coverage));
 	json_number(json, "excluded_files", coverage->excluded_count);
+	json_number(json, "exception_edges", source_coverage_exception_edges(coverage));
+	json_text(json, "excluded_text", excluded);
+	free(excluded);
 }
 
 char *source_coverage_describe_excluded(const struct source_coverage *coverage)
 {
 	const struct code_tally tally = source_coverage_excluded(coverage);
+	const uint64_t exceptions = source_coverage_exception_edges(coverage);
 	struct text_stream text;
 
-	if (!tally.lines && !tally.branches)
+	if (!tally.lines && !tally.branches && !exceptions)
 		return NULL;
-	fprintf(text_open(&text), "%" PRIu64 " line%s, %" PRIu64 " branch%s and %" PRIu64 " function%s", tally.lines,
-		tally.lines == 1 ? "" : "s", tally.branches, tally.branches == 1 ? "" : "es", tally.functions,
-		tally.functions == 1 ? "" : "s");
+	(void)text_open(&text);
+	if (tally.lines || tally.branches)
+		fprintf(text.file, "%" PRIu64 " line%s, %" PRIu64 " branch%s and %" PRIu64 " function%s", tally.lines,
+			tally.lines == 1 ? "" : "s", tally.branches, tally.branches == 1 ? "" : "es", tally.functions,
+			tally.functions == 1 ? "" : "s");
 	if (coverage->excluded_count)
 		fprintf(text.file, ", including %u whole file%s", coverage->excluded_count,
 			coverage->excluded_count == 1 ? "" : "s");
+	if (exceptions)
+		fprintf(text.file, "%s%" PRIu64 " edge%s for exceptions", tally.lines || tally.branches ? "; " : "",
+			exceptions, exceptions == 1 ? "" : "s");
 	return text_close(&text);
 }
 
@@ -110,21 +121,24 @@ static void print_row(FILE *to, struct code_tally tally, const char *name, const
 
 void source_coverage_print(FILE *to, const struct source_coverage *coverage)
 {
+	const struct code_tally tally = source_coverage_tally(coverage);
 	char *excluded = source_coverage_describe_excluded(coverage);
 
 	fprintf(to, "code coverage\n  %7s  %-14s  %8s %-14s  file\n", "lines", "", "branches", "");
 	for (uint32_t i = 0; i < coverage->file_count; i++) {
 		char *missing = missing_lines(&coverage->files[i]);
-		struct code_tally tally = {0};
+		struct code_tally own = {0};
 
-		covered_file_tally(&coverage->files[i], &tally);
-		print_row(to, tally, source_coverage_name(coverage, &coverage->files[i]), missing);
+		covered_file_tally(&coverage->files[i], &own);
+		print_row(to, own, source_coverage_name(coverage, &coverage->files[i]), missing);
 		free(missing);
 	}
 	if (coverage->file_count > 1)
-		print_row(to, source_coverage_tally(coverage), "total", "");
+		print_row(to, tally, "total", "");
 	if (excluded)
 		fprintf(to, "  excluded: %s\n", excluded);
+	if (tally.lines_hit < tally.lines)
+		fputs("  to close a gap: add a scenario that runs its lines, or mark them with LCOV_EXCL_LINE\n", to);
 	free(excluded);
 }
 

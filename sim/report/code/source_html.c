@@ -8,6 +8,7 @@
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 #include "sim/report/code/c_syntax.h"
+#include "sim/report/code/missed_branches.h"
 #include "sim/report/code/source_formats.h"
 
 #define OVERVIEW_LINK "../coverage.html"
@@ -64,7 +65,6 @@ static void write_head(FILE *to, const char *title, struct code_tally tally)
 	fputs("</h1>\n<p>", to);
 	write_figure(to, "Lines", tally.lines_hit, tally.lines);
 	write_figure(to, "Branches", tally.branches_hit, tally.branches);
-	write_figure(to, "Functions", tally.functions_hit, tally.functions);
 	fputs("</p>\n", to);
 }
 
@@ -218,12 +218,13 @@ static void write_count_cells(FILE *to, const struct covered_line *line)
 		fputs(line->is_code && line->marker == MARKER_BRANCHES ? ">excluded" : ">", to);
 }
 
-static void write_line(struct source_page *page, uint32_t number, const char *text)
+static void write_line(struct source_page *page, uint32_t number, const char *text, const char *rest)
 {
 	static const struct covered_line no_code;
 	const struct covered_line *line = number < page->file->line_end ? &page->file->lines[number] : &no_code;
 	const bool starts_gap = number == page->next_gap.first;
 	const uint32_t hit = covered_line_branches_hit(line);
+	char *missed = line->is_code ? missed_branches_describe(page->file, number, text, rest) : NULL;
 	FILE *to = page->to;
 
 	if (starts_gap)
@@ -243,6 +244,9 @@ static void write_line(struct source_page *page, uint32_t number, const char *te
 	fputs("<td>", to);
 	if (text)
 		write_source_text(page, text);
+	if (missed)
+		fprintf(to, "<mark>%s</mark>", missed);
+	free(missed);
 	if (page->coverage->is_sum)
 		write_inputs_cell(page, line);
 	fputs("</tr>\n", to);
@@ -304,9 +308,12 @@ static void write_source_table(struct source_page *page)
 
 	fprintf(page->to, "<main><table class=\"source\">\n<tr><th>line<th>hits<th>branches<th>gap<th>source%s\n",
 		page->coverage->is_sum ? "<th>run by" : "");
-	for (uint32_t number = 1; (rest && *rest) || number < page->file->line_end; number++)
-		if (rest || page->file->lines[number].is_code)
-			write_line(page, number, strsep(&rest, "\n"));
+	for (uint32_t number = 1; (rest && *rest) || number < page->file->line_end; number++) {
+		const char *text = strsep(&rest, "\n");
+
+		if (text || page->file->lines[number].is_code)
+			write_line(page, number, text, rest);
+	}
 	fputs("</table></main>\n", page->to);
 }
 
@@ -332,6 +339,10 @@ void source_coverage_write_page(FILE *to, const struct source_coverage *coverage
 		write_markup_text(to, why);
 		fputs("</p>\n", to);
 	}
+	if (has_gaps)
+		fputs("<p>To close a gap, add a scenario that runs it, or mark it with LCOV_EXCL_LINE or "
+		      "LCOV_EXCL_BR_LINE.</p>\n",
+		      to);
 	write_uncalled(to, file);
 	write_gap_links(to, file, "Lines that did not run", false);
 	write_gap_links(to, file, "Lines with a branch that was not taken", true);

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 
 static const char *const marker_keys[] = {[MARKER_BRANCHES] = "marked_branches", [MARKER_LINE] = "marked_lines"};
@@ -46,6 +47,33 @@ static void read_demangled_names(struct json_document *json, const yaml_node_t *
 					  json_member_text(json, pair, "name"), 0, 0);
 }
 
+static void write_edges(struct json *json, const struct covered_file *file)
+{
+	json_open(json, "edges", '[');
+	for (uint32_t i = 0; i < file->line_end; i++) {
+		if (!file->lines[i].edges)
+			continue;
+		json_open(json, NULL, '{');
+		json_number(json, "line", i);
+		json_text(json, "kinds", file->lines[i].edges);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+/* The key is absent before 2.0.0. */
+static void read_edges(struct json_document *json, const yaml_node_t *entry, struct covered_file *file)
+{
+	const yaml_node_t *lines = json_member(json, entry, "edges"), *pair;
+
+	for (uint32_t i = 0; lines && (pair = json_item(json, lines, i)); i++) {
+		struct covered_line *line = covered_file_line(file, json_member_count(json, pair, "line"));
+
+		if (line && !line->edges)
+			line->edges = text_copy(json_member_text(json, pair, "kinds"));
+	}
+}
+
 static void write_manifest_entry(struct json *json, const struct covered_file *file)
 {
 	char *path = printable_copy(file->path); /* as in lcov.info */
@@ -60,6 +88,7 @@ static void write_manifest_entry(struct json *json, const struct covered_file *f
 	code_tally_write_json(json, "marked", file->marked);
 	code_tally_write_json(json, "omitted", file->omitted);
 	write_demangled_names(json, file);
+	write_edges(json, file);
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		json_open(json, marker_keys[marker], '[');
 		for (uint32_t i = 0; i < file->line_end; i++)
@@ -91,6 +120,7 @@ static void read_manifest_entry(struct json_document *json, const yaml_node_t *e
 	file->marked = read_tally(json, json_member(json, entry, "marked"));
 	file->omitted = read_tally(json, json_member(json, entry, "omitted"));
 	read_demangled_names(json, entry, file);
+	read_edges(json, entry, file);
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		const yaml_node_t *numbers = json_member(json, entry, marker_keys[marker]), *number;
 

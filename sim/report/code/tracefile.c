@@ -7,6 +7,7 @@
 
 struct traced_branch {
 	uint64_t line, block, id, hits;
+	bool is_exception;
 };
 
 struct tracefile_record { /* from SF to end_of_record */
@@ -61,6 +62,7 @@ static bool parse_branch_hits(struct tracefile_record *record, char *fields)
 
 	if (!pop_line_number(&fields, &branch.line))
 		return false;
+	branch.is_exception = *fields == 'e';
 	fields += strspn(fields, "efU");
 	if (!pop_number(&fields, &branch.block) || !(hits = strrchr(fields, ',')))
 		return false;
@@ -155,18 +157,22 @@ static void close_record(struct tracefile_record *record)
 {
 	const struct traced_branch *branches = record->branches;
 	uint64_t *hits = allocate(record->branch_count, sizeof *hits);
+	char *edges = allocate(record->branch_count + 1, 1);
 
 	if (branches)
 		qsort(record->branches, record->branch_count, sizeof *branches, by_branch_place);
 	for (uint32_t i = 0, count = 0; i < record->branch_count; i++) {
 		if (!count || by_branch_place(&branches[i - 1], &branches[i]) != 0)
 			hits[count++] = 0;
+		edges[count - 1] = branches[i].is_exception ? EDGE_OF_EXCEPTION : EDGE_OF_SOURCE;
+		edges[count] = '\0';
 		coverage_add_hits(&hits[count - 1], (int64_t)branches[i].hits);
 		if (i + 1 == record->branch_count || branches[i + 1].line != branches[i].line) {
-			covered_file_add_branches(record->file, branches[i].line, hits, count);
+			covered_file_add_edges(record->file, branches[i].line, hits, edges);
 			count = 0;
 		}
 	}
+	free(edges);
 	free(hits);
 	free(record->branches);
 	*record = (struct tracefile_record){0};

@@ -14,6 +14,7 @@
  * the verdict's comparison.
  * sight: a discovery.
  * counters: the path of an instrumented module in hexadecimal, then its coverage counters, summed over the runs.
+ * stops: the same path, then the fields of each struct code_stop. Since 2.0.0.
  * end: without it the file is truncated.
  */
 #include "sim/search/swarm/findings_file.h"
@@ -186,6 +187,15 @@ static void write_counters(struct module_counters *module, FILE *to)
 	write_bytes(&(struct bytes){module->path, strlen(module->path)}, to);
 	for (uint64_t i = 0; i < module->count; i++)
 		fprintf(to, " %" PRIu64, module->values[i]);
+	fputc('\n', to);
+	if (!module->stop_count)
+		return;
+	fputs("stops", to);
+	write_bytes(&(struct bytes){module->path, strlen(module->path)}, to);
+	for (const struct code_stop *stop = module_stops(module); stop < module_stops(module) + module->stop_count;
+	     stop++)
+		fprintf(to, " %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64, stop->address, stop->function,
+			stop->function_size, stop->times);
 	fputc('\n', to);
 }
 
@@ -410,6 +420,27 @@ static bool parse_counters(char *line, struct code_counters *counters)
 	return is_valid;
 }
 
+/* They follow the counters of their module. */
+static bool parse_stops(char *line, struct code_counters *counters)
+{
+	struct module_counters **module = counters->modules, **end = module + counters->module_count;
+	char path[PATH_MAX] = "";
+	struct code_stop stop;
+
+	if (!module || !next_bytes(&line, &(struct bytes){path, sizeof path - 1}))
+		return false;
+	while (module < end && strcmp((*module)->path, path) != 0)
+		module++;
+	while (module < end && next_number(&line, UINT32_MAX, &stop.address) &&
+	       next_number(&line, UINT32_MAX, &stop.function) &&
+	       next_number(&line, UINT32_MAX, &stop.function_size) && next_number(&line, UINT64_MAX, &stop.times)) {
+		module_counters_add_stop(module, stop);
+		if (!line)
+			return true;
+	}
+	return false;
+}
+
 static bool add_exercised(struct findings_reader *reader, const char *id, char **line)
 {
 	uint32_t rule;
@@ -597,6 +628,8 @@ static bool parse_line(struct findings_reader *reader, char *line)
 		return parse_discovery(line, &swarm->discoveries);
 	if (strcmp(word, "counters") == 0)
 		return parse_counters(line, &reader->part.counters);
+	if (strcmp(word, "stops") == 0)
+		return parse_stops(line, &reader->part.counters);
 	return strcmp(word, "finding") == 0 && parse_finding(reader, line);
 }
 

@@ -172,14 +172,6 @@ static uint32_t find_free_client(const struct world *world, const struct connect
 	return NONE;
 }
 
-static int error_of_errno(uint32_t number)
-{
-	for (int error = VQ_ERR_LIBRARY; number && error <= VQ_ERR_MESSAGE_ERROR; error++)
-		if (fault_errno(error) == (int)number)
-			return error;
-	return number ? VQ_ERR_LIBRARY : VQ_OK;
-}
-
 static void finish_connecting(struct world *world, struct real_connection *connection, uint32_t number)
 {
 	const struct request_event request = request_of_call(&connection->base, VERB_INITIALIZE);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/scenario/program_faults.h"
+#include "sim/world/library_call.h"
 #include "sim/world/services/services.h"
 #include "sim/world/services/wire.h"
 
@@ -21,15 +22,37 @@ struct request_event request_of_call(const struct connection *connection, enum v
 	return named(connection_library(connection), call, verb_name(call));
 }
 
-struct request_event request_of_id(const struct connection *connection, uint32_t id)
+static enum verb call_of_request_id(enum client_library library, uint32_t id)
 {
 	static const enum verb quorum_calls[] = {VERB_GETQUORATE, VERB_TRACKSTART, VERB_TRACKSTOP};
-	const enum client_library library = connection_library(connection);
 
 	if (library == LIBRARY_VOTEQUORUM && id < service_votequorum.request_count)
-		return request_of_call(connection, (enum verb)(VERB_GETINFO + id));
-	if (library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls)
-		return request_of_call(connection, quorum_calls[id]);
+		return (enum verb)(VERB_GETINFO + id);
+	return library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls ? quorum_calls[id]
+											    : VERB_NONE;
+}
+
+enum verb verb_of_library_call(const struct library_call *call)
+{
+	if (call->id == LIBRARY_CONNECT || call->id == LIBRARY_DISPATCH)
+		return call->id == LIBRARY_CONNECT ? VERB_INITIALIZE : VERB_DISPATCH;
+	return call_of_request_id(call->is_of_libquorum ? LIBRARY_QUORUM : LIBRARY_VOTEQUORUM, call->id);
+}
+
+int error_of_errno(uint32_t number)
+{
+	for (int error = VQ_ERR_LIBRARY; number && error <= VQ_ERR_MESSAGE_ERROR; error++)
+		if (fault_errno(error) == (int)number)
+			return error;
+	return number ? VQ_ERR_LIBRARY : VQ_OK;
+}
+
+struct request_event request_of_id(const struct connection *connection, uint32_t id)
+{
+	const enum client_library library = connection_library(connection);
+
+	if (call_of_request_id(library, id) != VERB_NONE)
+		return request_of_call(connection, call_of_request_id(library, id));
 	return named(library, VERB_NONE, id < REQUEST_IDS ? request_functions[library][id] : NULL);
 }
 
