@@ -145,7 +145,7 @@ OPTION(TAP, "tap", 0, TEXT("FILE"), RUN | PROBE, NULL)
 OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), RUN | PROBE | COVERAGE, "write the results in this format ('-': standard output)")
 OPTION(GITHUB, "github", 0, TEXT("FILE"), RUN | PROBE | COVERAGE, NULL)
 OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), RUN | PROBE | COVERAGE,
-	"write failures as annotations of the scenario's lines: GitHub workflow commands, or a GitLab code quality "
+	"write failures as annotations of source or scenario lines: GitHub workflow commands, or a GitLab code quality "
 	"report")
 OPTION(REPORT, "report", 0, TEXT("DIR"), RUN | PROBE,
 	"write an HTML report to DIR/index.html: failures, a diagram of each run, and each node's state over time")

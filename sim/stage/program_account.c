@@ -9,6 +9,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/scenario/program_clients.h"
 #include "sim/scenario/request_keys.h"
+#include "sim/world/library_call.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
 #include "sim/world/sender_event.h"
@@ -278,6 +279,24 @@ bool account_is_running(const struct program_accounts *accounts, const struct ac
 			 (event->lingers_until_ns == time_ns && event->lingers_until_step > step));
 }
 
+static void add_call_site(struct program_accounts *accounts, const struct observation *seen)
+{
+	char *rest;
+	const struct library_call call = library_call_decode((uint32_t)strtoul(seen->text, &rest, 10));
+	const uint64_t offset = strtoull(rest, &rest, 10);
+
+	if (verb_of_library_call(&call) == VERB_NONE || !*rest)
+		return;
+	accounts->sites = doubled(accounts->sites, accounts->site_count, sizeof *accounts->sites);
+	accounts->sites[accounts->site_count++] =
+		(struct program_call_site){seen->time_ns,
+					   offset,
+					   text_copy(rest + 1),
+					   (uint32_t)seen->context,
+					   call.is_of_libquorum ? LIBRARY_QUORUM : LIBRARY_VOTEQUORUM,
+					   verb_of_library_call(&call)};
+}
+
 void accounts_add(struct program_accounts *accounts, const struct judge *judge, const struct observation *observation,
 		  uint32_t verdict_count)
 {
@@ -302,6 +321,8 @@ void accounts_add(struct program_accounts *accounts, const struct judge *judge, 
 		add_request_event(accounts, judge, observation);
 	if (program != NO_ACCOUNT)
 		add_account_event(accounts, judge, program, observation);
+	if (program_event_of(observation, (uint32_t)observation->context)->kind == PROGRAM_CALLS_FROM)
+		add_call_site(accounts, observation);
 	follow_lingering(accounts, observation);
 	for (uint32_t i = 0; i < scenario->program_count && is_node_event(judge, observation); i++)
 		if (instance_lives(instance_record(judge, i)) && instance_record(judge, i)->node == observation->node)
@@ -314,6 +335,10 @@ void accounts_free(struct program_accounts *accounts)
 		free(accounts->events[i].payload);
 		free(accounts->events[i].process);
 	}
+	while (accounts->site_count)
+		free(accounts->sites[--accounts->site_count].module);
+	free(accounts->sites);
+	accounts->sites = NULL;
 	free(accounts->events);
 	accounts->events = NULL;
 	accounts->count = accounts->events_of_steps = 0;

@@ -60,7 +60,17 @@ struct account_word {
 bool account_signal(const struct judge *judge, const struct observation *seen, uint32_t program,
 		    struct observation *signal);
 
+struct program_call_site { /* of a call of libquorum or libvotequorum, from this time on */
+	uint64_t time_ns, offset;
+	char *module; /* owned */
+	uint32_t program;
+	enum client_library library;
+	enum verb call;
+};
+
 struct program_accounts {
+	struct program_call_site *sites; /* in order; owned */
+	uint32_t site_count;
 	struct account_event *events; /* of all programs, in order; owned */
 	uint32_t count;
 	bool next_exit_lingers;

@@ -14,11 +14,11 @@ BEGIN { split("error warning notice", levels, " ") }
 
 {
 	written[core, level]++
-	# Only one core runs with --strict, and the commands that reproduce a finding differ.
+	# Only one core runs with --strict, and the details and commands that follow a finding differ.
 	finding = substr($0, length($1) + 1)
 	sub(/::warning /, "::", finding)
 	sub(/: expected [^%]*%0Agot /, ": ", finding)
-	sub(/%0A(seed|reproduce) .*/, "", finding)
+	sub(/%0A(events|instances|stack|debug|seed|reproduce) .*/, "", finding)
 	if (!(finding in cores)) {
 		lines[finding] = $0
 		order[level, ++count[level]] = finding

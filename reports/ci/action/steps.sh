@@ -146,16 +146,6 @@ extract_exclusions() {
 	words+=("$@")
 }
 
-# A job cannot follow this advice.
-drop_advice() {
-	sed -u -e '/^-v adds /d'
-}
-
-# Runs votesim, and keeps its status and its two streams.
-votesim_without_advice() {
-	{ votesim "$@" 2>&1 >&3 3>&- | drop_advice >&2; } 3>&1 | drop_advice
-}
-
 # A command prints its coverage last. If there is a sum, the log shows only that.
 without_coverage() {
 	if [ "$has_sum" = true ]; then sed -u -E '/^(code|program|flag) coverage(:| of |$)/,$d'; else cat; fi
@@ -170,7 +160,7 @@ run_on() {
 	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github "$to/annotations")
 	echo "Running the scenarios on $title"
 	rm -rf "$to"
-	votesim_without_advice "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" \
+	votesim "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" \
 		"${format[@]}" "$@" | without_coverage || result=$?
 	# GitLab keeps only one of the test cases that have the same name.
 	[ ! -e "$to/junit.xml" ] || sed -i -E "s/^( *<testcase classname=\"[^\"]*\" name=\"[^\"]*)\"/\\1 ($core core)\"/" "$to/junit.xml"
@@ -220,7 +210,7 @@ add_up_coverage() {
 	[ ${#inputs[@]} != 0 ] || [ "$status" = 0 ] || return 0
 	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github -)
 	echo "Adding up the coverage"
-	votesim_without_advice coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
+	votesim coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
 		"${thresholds[@]}" "${exclusions[@]}" "${inputs[@]}" || result=$?
 	{
 		printf '# All tests together\n\n'

@@ -9,6 +9,7 @@
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
+#include "sim/report/formats/annotation_place.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
@@ -100,9 +101,11 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
 	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX], title[512];
 	struct failure_details details = note_details(note);
+	const struct annotation_place place = annotation_place_of(note->run, verdict);
 
 	run_title(note->run->scenario, title, sizeof title);
-	write_command_head(file, command, scenario_path_at(note->run->scenario, verdict->at), verdict->at, title);
+	write_command_head(file, command, place.path, place.at, title);
+	free(place.path);
 	if (*note_label(verdict, label))
 		fprintf(file, "%s: ", label);
 	if (words.expected[0]) {

@@ -10,6 +10,7 @@
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
+#include "sim/report/formats/annotation_place.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/base/json_text.h"
@@ -108,7 +109,8 @@ static void write_issue(struct json *json, struct fingerprints *known, const str
 {
 	const struct verdict *verdict = note->verdict;
 	char title[512], *round = wording_round(note->run->scenario, verdict->step);
-	char *path = repository_path(scenario_path_at(note->run->scenario, verdict->at));
+	const struct annotation_place place = annotation_place_of(note->run, verdict);
+	char *path = repository_path(place.path);
 
 	run_title(note->run->scenario, title, sizeof title);
 	json_open(json, NULL, '{');
@@ -116,8 +118,9 @@ static void write_issue(struct json *json, struct fingerprints *known, const str
 	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
 	write_fingerprint(json, known, path, title, verdict);
 	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
-	write_location(json, path, verdict->at);
+	write_location(json, path, place.at);
 	json_close(json, '}');
+	free(place.path);
 	free(path);
 	free(round);
 }
