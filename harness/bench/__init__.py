@@ -23,7 +23,7 @@ import tempfile
 import time
 
 from harness.bench import spin
-from harness.bench import cluster_report, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
+from harness.bench import cluster_report, coverage_cost, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
 from harness.bench import real_core, release_ratio, slowdown
 from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
@@ -39,7 +39,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_pacemaker",
-         "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
+         "coverage", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds"]  # it takes five minutes, so it runs only when it is named
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
 
@@ -239,6 +239,11 @@ def probe_loop(_times: int) -> list[dict]:
 def probe_pacemaker(_times: int) -> list[dict]:
     """votesim probe on pacemakerd, without the cluster scenarios; measured once."""
     return [row(*figure) for figure in probe_cost.pacemaker_figures(os.path.join(ROOT, PROGRAM))]
+
+
+def coverage(times: int) -> list[dict]:
+    """The fixed cost of --coverage."""
+    return [row(*figure) for figure in coverage_cost.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def stacks(times: int) -> list[dict]:
