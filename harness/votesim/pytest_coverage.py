@@ -8,7 +8,6 @@ import hashlib
 import json
 import os
 import pathlib
-import re
 import shutil
 import tempfile
 import weakref
@@ -132,4 +131,4 @@ class SuiteCoverage:
         if self.output:
             terminalreporter.section("votesim coverage")
             text = self.output.replace(f"{self.saved}/flag-gaps/", "flag-gaps/")  # sessions are not kept
-            terminalreporter.line(re.sub(r"^-v adds .*\n", "", text, flags=re.M).rstrip())  # that is votesim's -v, not pytest's
+            terminalreporter.line(text.rstrip())

@@ -81,6 +81,9 @@ static const struct situation situations[] = {
 	 NEEDS_DEFAULT_CLUSTER | AS_FOLLOWER | IF_FIRST_LEADS, LARGE_IDS},
 	{"64-nodes", "The cluster has 64 nodes with large ids.",
 	 JOIN("all") "; " RUN FINAL_CHANGE "; crash: $voters; wait: $grace", NEEDS_DEFAULT_CLUSTER, MANY_LARGE_IDS},
+	{"downscale", "With allow_downscale, the other nodes stop. The last one is reported as leaving.",
+	 STARTUP "stop: $peer; wait: $resume; stop: $rest; wait: $grace; start: $others; wait: $grace",
+	 NEEDS_DEFAULT_CLUSTER, "{nodes: 3, quorum: {allow_downscale: 1}}"},
 	{"quorum-device", "The cluster has a quorum device.", STARTUP FINAL_CHANGE "; crash: $voters; wait: $grace",
 	 NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE},
 	/* A pause that doubles without a limit may happen to end soon after one of them, but not after both. */

@@ -133,7 +133,7 @@ def test_the_cache_key_follows_the_sources_and_what_is_built(program, tmp_path):
 def test_the_summary_of_a_green_job_has_the_coverage(program, tmp_path):
     write_scenarios(tmp_path / "scenarios", "a")
     assert ci_step("run", program, tmp_path, REAL_CORE="false", COVERAGE_MIN="CHANGES=9 rules=1").returncode == 0
-    assert re.search(r"### Coverage\n.*\| flags \| 2.3 % \| 1 of 43 \|.*\| CHANGES \| 9.0 % \| 1 of 11 \|", (tmp_path / "summary").read_text(), re.S)
+    assert re.search(r"### Coverage\n.*\| flags \| 2.3 % \| 1 of 43 \|", (tmp_path / "summary").read_text(), re.S)
 
 
 def write_failing(directory, count, steps):
@@ -156,7 +156,7 @@ def test_a_failure_on_both_cores_is_annotated_once(program, tmp_path, count):
 
 def test_annotations_of_one_core_name_only_that_core(tmp_path):
     """A warning is an error on the core that runs with --strict."""
-    (tmp_path / "a").write_text("::error file=s,line=1,title=s::w: expected the run is reproducible%0Agot text%0Areproduce votesim\n")
+    (tmp_path / "a").write_text("::error file=s,line=1,title=s::w: expected the run is reproducible%0Agot text%0Adebug votesim --strict%0Areproduce votesim\n")
     (tmp_path / "b").write_text("::error file=s,line=2,title=s::other\n::warning file=s,line=1,title=s::warning w: text\n")
     done = subprocess.run(["awk", "-f", f"{ROOT}/reports/ci/action/annotations.awk", "core=A", "a", "core=B", "b"],
                           cwd=tmp_path, capture_output=True, text=True, check=True)

@@ -41,7 +41,7 @@ def add(program, tmp_path):
 
 @pytest.mark.parametrize("dialect", [
     "FN:1,f FNDA:2,f DA:1,2 DA:2,0 BRDA:1,0,1,2 BRDA:1,0,0,0",
-    "FN:1,3,f FNDA:2,f DA:1,2,c2VhbA DA:2,0 BRDA:1,4,0,- BRDA:1,e5,0,2 LF:2",
+    "FN:1,3,f FNDA:2,f DA:1,2,c2VhbA DA:2,0 BRDA:1,4,0,- BRDA:1,f5,0,2 BRDA:1,6,0,1 BRDA:1,e6,1,0 LF:2",
     "FNL:0,1,3 FNA:0,2,f DA:1,2 DA:2,0 BRDA:1,0,g(a,b),0 BRDA:1,0,!g(a,b),2 MCDC:1,2,t,1,0,a #comment",
     "FN:1,a.c:f FNDA:2,a.c:f DA:1,1 DA:1,1 DA:2,0 BRDA:1,0,0,0 BRDA:1,0,1,1 BRDA:1,0,1,1",
 ])
@@ -50,6 +50,21 @@ def test_lines_branches_and_functions_add_up(add, tmp_path, dialect):
     add("a", output="part")
     add("b", "part", "--coverage-min=branches=100", "--coverage-min=functions=100")
     assert counts(tmp_path / "total/lcov.info") == {"/p/a.c": set("FN:1,f FNDA:3,f DA:1,3 DA:2,1 BRDA:1,0,0,1 BRDA:1,0,1,2".split())}
+
+
+def test_a_directory_has_only_the_files_of_the_last_command(program, add, tmp_path):
+    write(tmp_path, {"two": record("/p/a.c", "DA:1,1") + record("/p/b.c", "DA:1,1"), "one": record("/p/b.c", "DA:1,1"), "total/code/mine.html": "",
+                     "s.yaml": "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all]\n", "other/lcov.info": "of another tool"})
+
+    def files(name):
+        return sorted(str(path.relative_to(tmp_path / name)) for path in (tmp_path / name).rglob("*") if path.is_file())
+
+    add("two")
+    add("one")
+    assert [name for name in files("total") if name.startswith("code/")] == ["code/1-b.c.html", "code/index.html", "code/mine.html", "code/sources.json"]
+    for name, kept in ("total", "code/mine.html"), ("other", "lcov.info"):
+        assert votesim(program, "run", "--coverage", name, "s.yaml", cwd=tmp_path).returncode == 0
+        assert files(name) == sorted([kept, "coverage.html", "coverage.json"])
 
 
 def figures(directory):
@@ -90,7 +105,11 @@ def test_directories_of_1_4_0_give_its_sum(add, tmp_path):
         archive.extractall(tmp_path)
     add("probe", "run")
     total, released = report(tmp_path / "total"), report(tmp_path / "sum")
-    assert total["files"] and all(total[key] == released[key] for key in ("runs", "programs", "files"))
+    assert total["files"] and all(total[key] == released[key] for key in ("runs", "files"))
+    # Its figure had the errors that corosync never sends.
+    counts, stored = ([(entry.get("name"), entry.get("call"), entry.get("error"), entry["count"]) for program in each["programs"]
+                       for entry in program["behaviours"] + program["errors"]] for each in (total, released))
+    assert counts == stored and stored
 
 
 @pytest.mark.parametrize("first, second, hits", [

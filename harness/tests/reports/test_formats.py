@@ -29,7 +29,7 @@ def written(program, tmp_path_factory) -> dict[str, dict]:
             "replay": json.loads(replayed.splitlines()[0])}
 
 
-@pytest.mark.parametrize("name, version", [("results", 2), ("coverage", 7), ("replay", 1)])
+@pytest.mark.parametrize("name, version", [("results", 2), ("coverage", 8), ("replay", 1)])
 def test_output_has_a_format_number_and_may_gain_keys(written, name, version):
     """A consumer can tell from the number that keys were added."""
     data = written[name]

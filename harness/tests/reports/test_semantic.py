@@ -193,7 +193,7 @@ def test_new_says_what_there_is(program, arguments, told):
 def test_the_summary_begins_with_what_the_own_scenarios_tried(program, tmp_path):
     (tmp_path / "mine.yaml").write_text("scenario: mine\ncluster: {nodes: 3, quorum: {wait_for_all: 1}}\nsteps:\n  - start: all\n"
                                         "  - trackstart: {node: 1}\n  - partition: [[1], [2, 3]]\n")
-    done, data = cover(program, tmp_path, "mine.yaml")
+    done, data = cover(program, tmp_path, "-v", "mine.yaml")
     assert done.stdout.partition("what your scenarios cover\n")[2].splitlines()[:5] == [
         "  with wait_for_all: the network splits",
         "    not yet: a node crashes, a node stops, a node hangs, all nodes lose power",
@@ -213,9 +213,9 @@ def test_each_failure_has_a_command_that_tries_it(program, small, tmp_path):
         assert (names[0][at[0]]["name"], names[1][at[1]]["name"]) in filled(after, "failures")
 
 
-def test_the_drill_down_needs_verbose(program, small):
+def test_the_other_tables_need_verbose(program, small):
     folder, _, done = small
-    assert "\nrules, errors and features\n  rules " in done.stdout and "drill-down" not in done.stdout and "tracking" not in done.stdout
+    assert "\nflag coverage: " in done.stdout and done.stdout.count(" %") == 1
     assert done.stdout.endswith(": out/coverage.html\n")
     verbose = votesim(program, "run", "-v", "--coverage-min", "flags=0", "s.yaml", cwd=folder)
     assert re.search(r"\nrules, errors and features\n  rules .*\ndrill-down\n.*\n  tracking ", verbose.stdout, re.S)

@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/command/backend/stale_coverage.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
 #include "sim/counters/counter_layout.h"
@@ -299,6 +300,8 @@ int code_coverage_write_sources(const struct code_coverage *coverage)
 		status = write_summary_file(coverage, SOURCE_MANIFEST, source_manifest_write);
 	for (uint32_t i = 0; i <= coverage->sources.file_count && status == 0; i++)
 		status = write_source_page(coverage, i);
+	if (status == 0 && !coverage->is_optional)
+		stale_coverage_remove(coverage->directory);
 	return status;
 }
 
@@ -329,7 +332,6 @@ void code_coverage_print(const struct code_coverage *coverage, FILE *to)
 	if (coverage->sources.file_count && coverage->directory)
 		print_escaped_line(to, "each line: %s/%s; for CI servers: cobertura.xml and lcov.info",
 				   coverage->directory, coverage->is_optional ? "coverage.html" : CODE_COVERAGE_PAGE);
-	source_coverage_print_functions(to, &coverage->sources);
 	if (coverage->is_open && coverage->is_optional && !coverage->counters.module_count)
 		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
 }

@@ -1,6 +1,7 @@
 /* votesim coverage. Nothing is written until every input has been read and checked. */
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/command/backend/stale_coverage.h"
 #include "sim/command/commands.h"
 #include "sim/command/coverage/code_sum.h"
 #include "sim/command/options.h"
@@ -160,6 +161,8 @@ static int write_sum(struct coverage_command *command)
 			      write_overview(command, "coverage.json", coverage_write_json) != 0 ||
 			      write_overview(command, "coverage.html", coverage_write_page) != 0))
 		return EXIT_USAGE;
+	if (places.folder)
+		stale_coverage_remove(places.folder);
 	coverage_add_to_results(&command->results, &command->total, &places);
 	for (size_t i = 0; i < SUM_FORMAT_COUNT; i++) {
 		if (!command->reports[i])

@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
+#include "sim/command/backend/stale_coverage.h"
 #include "sim/command/coverage/code_sum.h"
 #include "sim/command/output.h"
 #include "sim/report/coverage/cells_watch.h"
@@ -194,6 +195,8 @@ static int close_coverage(struct job_outputs *outputs)
 		status = EXIT_USAGE;
 	if (output_write(files->json, files->json_path, write_coverage_json, outputs) != 0)
 		status = EXIT_USAGE;
+	if (status == 0)
+		stale_coverage_remove(files->folder);
 	return status;
 }
 

@@ -70,6 +70,7 @@ void coverage_prepare(void)
 			table->count *= table->axes[i]->count;
 		first += table->count;
 	}
+	coverage_never_prepare();
 }
 
 const struct coverage_table *coverage_table(enum coverage_kind kind)

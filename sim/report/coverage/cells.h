@@ -66,6 +66,8 @@ struct coverage_never {
 };
 extern const struct coverage_never coverage_nevers[];
 extern const uint32_t coverage_never_count;
+/* For coverage_prepare(). */
+void coverage_never_prepare(void);
 /* NULL: the cell can be filled, as far as is known. */
 const struct coverage_never *coverage_never(uint32_t cell);
 

@@ -680,6 +680,8 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 	if (seen->program_plus_one && watch->scenario->daemons) /* only some programs are observed there */
 		return;
 	flag_observe(watch->flags, view, seen);
+	if (is_about_instance(seen) && !watch->scenario->daemons)
+		program_observe_instance(watch->programs, seen);
 	if (seen->program_plus_one)
 		program_observe(watch->programs, &flag_observer_nodes(watch->flags)[seen->node], seen);
 	if (client_links_libquorum(watch->scenario, seen->client)) {

@@ -12,6 +12,7 @@
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
 #include "sim/base/relative_path.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/report/code/source_formats.h"
 
@@ -62,16 +63,26 @@ static void put_sources(struct json *json, const struct coverage_total *total, c
 /* What makes a scenario for a hole; {axis} is the name of the hole's word there. */
 static const char *const commands[COVERAGE_KIND_COUNT] = {
 	[COVERAGE_TRACKING] =
-		"votesim new --feature {feature} --event {event} --flags {flags} --dispatch {dispatch} -o new.yaml",
-	[COVERAGE_RULES] = "votesim new --rule {rule} -o new.yaml",
-	[COVERAGE_ERRORS] = "votesim new --call {call} --error {error} -o new.yaml",
-	[COVERAGE_CONFIGURATION] = "votesim new --check {check} --stage {stage} -o new.yaml",
-	[COVERAGE_HISTORY] = "votesim new --row {row} -o new.yaml",
-	[COVERAGE_LIBQUORUM] = "votesim new --notification {news} --model {model} -o new.yaml",
-	[COVERAGE_SERVED] = "votesim new --device {device} --algorithm {algorithm} -o new.yaml",
-	[COVERAGE_FAILURES] = "votesim new --feature {feature} --fault {fault} -o new.yaml",
-	[COVERAGE_BEHAVIOURS] = "votesim new --behaviour {behaviour} -o {behaviour}.yaml",
+		"new --feature {feature} --event {event} --flags {flags} --dispatch {dispatch} -o new.yaml",
+	[COVERAGE_RULES] = "new --rule {rule} -o new.yaml",
+	[COVERAGE_ERRORS] = "new --call {call} --error {error} -o new.yaml",
+	[COVERAGE_CONFIGURATION] = "new --check {check} --stage {stage} -o new.yaml",
+	[COVERAGE_HISTORY] = "new --row {row} -o new.yaml",
+	[COVERAGE_LIBQUORUM] = "new --notification {news} --model {model} -o new.yaml",
+	[COVERAGE_SERVED] = "new --device {device} --algorithm {algorithm} -o new.yaml",
+	[COVERAGE_FAILURES] = "new --feature {feature} --fault {fault} -o new.yaml",
+	[COVERAGE_BEHAVIOURS] = "new --behaviour {behaviour} -o {behaviour}.yaml",
 };
+
+/* As the terminal has it, so that it works when it is pasted. */
+static void put_command(struct json *json, const char *key, const char *command)
+{
+	struct text_stream text;
+
+	put_votesim(text_open(&text), command);
+	json_text(json, key, text_close(&text));
+	free(text.text);
+}
 
 static void put_share(struct json *json, struct coverage_share share)
 {
@@ -113,7 +124,25 @@ static void put_place(struct json *json, const struct coverage_table *table, con
 	json_close(json, ']');
 }
 
-static void put_filled(struct json *json, const struct coverage_total *total, const struct coverage_table *table)
+static void put_runs(struct json *json, const struct coverage_total *total, const struct coverage_filled *filled)
+{
+	bool has_later_run = false;
+
+	for (uint32_t i = 0; i < filled->source_count; i++)
+		has_later_run |= filled->sources[i].run != NO_RUN_TITLE;
+	if (!has_later_run)
+		return;
+	json_open(json, "runs", '[');
+	for (uint32_t i = 0; i < filled->source_count; i++)
+		json_text(json, NULL,
+			  filled->sources[i].run == NO_RUN_TITLE
+				  ? NULL
+				  : texts_get(&total->run_titles, filled->sources[i].run, &(size_t){0}));
+	json_close(json, ']');
+}
+
+static void put_filled(struct json *json, const struct coverage_total *total, const struct coverage_table *table,
+		       bool has_report)
 {
 	uint32_t place[COVERAGE_AXES_MAX];
 
@@ -129,8 +158,10 @@ static void put_filled(struct json *json, const struct coverage_total *total, co
 		json_number(json, "count", filled->count);
 		json_open(json, "scenarios", '[');
 		for (uint32_t i = 0; i < filled->source_count; i++)
-			json_number(json, NULL, filled->sources[i]);
+			json_number(json, NULL, filled->sources[i].source);
 		json_close(json, ']');
+		if (has_report)
+			put_runs(json, total, filled);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -202,6 +233,7 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 	json_open(&json, NULL, '{');
 	json_number(&json, "format", COVERAGE_FORMAT);
 	json_number(&json, "runs", total->runs);
+	put_command(&json, "new_command", "new");
 	put_report(&json, places);
 	json_text(&json, "code", places->code);
 	if (places->code)
@@ -226,9 +258,9 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 		json_text(&json, "name", table->name);
 		json_text(&json, "says", table->says);
 		put_share(&json, coverage_share(total, kind));
-		json_text(&json, "command", commands[kind]);
+		put_command(&json, "command", commands[kind]);
 		put_axes(&json, table);
-		put_filled(&json, total, table);
+		put_filled(&json, total, table, places->report != NULL);
 		put_nevers(&json, total, (enum coverage_kind)kind);
 		json_close(&json, '}');
 	}
@@ -266,7 +298,7 @@ static const char *const meanings[COVERAGE_MEASURES] = {
 	[COVERAGE_LINES] = "lines of your code that ran",
 	[COVERAGE_BRANCHES] = "branches of your code that were taken",
 	[COVERAGE_FUNCTIONS] = "functions of your code that were called",
-	[COVERAGE_PROGRAM] = "behaviours of its flags, and errors of its calls",
+	[COVERAGE_PROGRAM] = PROGRAM_COVERAGE_UNIT " that it has received",
 };
 
 static void add_figure(struct results *results, const struct coverage_total *total, uint32_t measure,
@@ -298,7 +330,7 @@ void coverage_add_to_results(struct results *results, const struct coverage_tota
 	const bool of_scenarios = !coverage_is_of_program(total);
 
 	for (uint32_t measure = COVERAGE_LINES; measure <= COVERAGE_FUNCTIONS; measure++)
-		add_measure(results, total, measure, true);
+		add_measure(results, total, measure, measure != COVERAGE_FUNCTIONS);
 	for (uint32_t i = 0; i < total->programs.count; i++) {
 		char *name = text_format("program %s", total->programs.programs[i].name);
 
@@ -307,10 +339,10 @@ void coverage_add_to_results(struct results *results, const struct coverage_tota
 		free(name);
 	}
 	for (size_t i = 0; i < sizeof of_flags / sizeof *of_flags; i++)
-		add_measure(results, total, of_flags[i], of_scenarios && coverage_flags_apply(total));
-	add_measure(results, total, COVERAGE_RULES, of_scenarios);
-	add_measure(results, total, COVERAGE_ERRORS, of_scenarios);
-	add_measure(results, total, COVERAGE_FAILURES, of_scenarios);
+		add_measure(results, total, of_flags[i], !i && of_scenarios && coverage_flags_apply(total));
+	add_measure(results, total, COVERAGE_RULES, false);
+	add_measure(results, total, COVERAGE_ERRORS, false);
+	add_measure(results, total, COVERAGE_FAILURES, false);
 	for (size_t i = 0; i < sizeof drill_down / sizeof *drill_down; i++)
 		add_measure(results, total, drill_down[i], false);
 	results->coverage_excluded = total->code ? source_coverage_describe_excluded(total->code) : NULL;
@@ -355,21 +387,6 @@ static void print_measure(FILE *to, const struct coverage_total *total, uint32_t
 		tell_holes(to, total, (enum coverage_kind)measure, share);
 }
 
-static void print_brief(FILE *to, const struct coverage_total *total, const char *page_path)
-{
-	static const enum coverage_kind kinds[] = {COVERAGE_RULES, COVERAGE_ERRORS, COVERAGE_FAILURES};
-
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-		const uint32_t permille = coverage_permille(coverage_share(total, kinds[i]));
-
-		fprintf(to, "%s%s %u.%u %%", i ? ", " : "other coverage: ", label_of(kinds[i]), permille / 10,
-			permille % 10);
-	}
-	if (page_path)
-		fprintf(to, "; full report: %s", page_path);
-	fputc('\n', to);
-}
-
 static void print_drill_down(FILE *to, const struct coverage_total *total)
 {
 	fputs("drill-down\n", to);
@@ -393,42 +410,36 @@ static void print_thresholds(FILE *to, const struct coverage_total *total)
 	}
 }
 
-static void print_folded(FILE *to, const struct coverage_total *total)
+static void print_other_tables(FILE *to, const struct coverage_total *total)
 {
-	if (coverage_flags_apply(total))
-		fputs("-v adds flag coverage, and the other figures of the scenarios\n", to);
-	else
-		flag_report_print(to, total, NULL, true);
-}
-
-void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
-		   enum coverage_detail detail)
-{
-	program_coverage_print(to, &total->programs, detail == COVERAGE_BRIEF);
-	if (total->programs.count && coverage_permille(coverage_share(total, COVERAGE_PROGRAM)) < 1000)
-		fprintf(to, "  to cover more: %s\n", program_coverage_remedy(&total->programs));
-	if (coverage_is_of_program(total))
-		print_thresholds(to, total);
-	if (coverage_is_of_program(total) && (detail != COVERAGE_FULL || !total->runs)) {
-		if (total->runs)
-			print_folded(to, total);
-		if (page_path &&
-		    !coverage_share(total, COVERAGE_LINES).all) /* else the table of files has named it */
-			fprintf(to, "full report: %s\n", page_path);
-		return;
-	}
-	flag_report_print(to, total, scenarios, detail == COVERAGE_BRIEF);
-	if (detail == COVERAGE_BRIEF) {
-		print_brief(to, total, page_path);
-		return;
-	}
 	fputs("rules, errors and features\n", to);
 	print_measure(to, total, COVERAGE_RULES);
 	print_measure(to, total, COVERAGE_ERRORS);
 	print_measure(to, total, COVERAGE_FAILURES);
 	coverage_print_summary(to, total);
-	if (detail == COVERAGE_FULL)
-		print_drill_down(to, total);
-	if (page_path)
-		fprintf(to, "full report, with a command for each gap: %s\n", page_path);
+	print_drill_down(to, total);
+}
+
+void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
+		   enum coverage_detail detail)
+{
+	const bool has_tables = detail == COVERAGE_FULL && (total->runs || !coverage_is_of_program(total));
+
+	if (detail == COVERAGE_FULL && total->code)
+		source_coverage_print_functions(to, total->code);
+	program_coverage_print(to, &total->programs, detail == COVERAGE_BRIEF);
+	if (total->programs.count && coverage_permille(coverage_share(total, COVERAGE_PROGRAM)) < 1000) {
+		char *remedy = program_coverage_remedy(&total->programs);
+
+		fprintf(to, "  to cover more: %s\n", remedy);
+		free(remedy);
+	}
+	if (coverage_is_of_program(total))
+		print_thresholds(to, total);
+	if (has_tables || !coverage_is_of_program(total))
+		flag_report_print(to, total, scenarios, detail == COVERAGE_BRIEF);
+	if (has_tables)
+		print_other_tables(to, total);
+	if (page_path && !coverage_share(total, COVERAGE_LINES).all) /* else the table of files has named it */
+		fprintf(to, "full report: %s\n", page_path);
 }

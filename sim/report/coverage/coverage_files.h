@@ -7,7 +7,7 @@
 #include "sim/report/coverage/total.h"
 #include "sim/report/formats/results.h"
 
-#define COVERAGE_FORMAT 7u /* of coverage.json; reports/coverage.schema.json */
+#define COVERAGE_FORMAT 8u /* of coverage.json; reports/coverage.schema.json */
 
 /* Where links lead: folder holds the files; report is the folder of `--report`, NULL without one. Both are there. */
 struct coverage_places {
@@ -23,7 +23,7 @@ void coverage_write_page(FILE *to, const struct coverage_total *total, const str
 void coverage_add_to_results(struct results *results, const struct coverage_total *total,
 			     const struct coverage_places *places);
 
-/* The brief summary has at most four lines, and only the full one has the drill-down. */
+/* The brief summary has fewer gaps. Only the full one has more than the leading figures. */
 enum coverage_detail { COVERAGE_BRIEF, COVERAGE_NORMAL, COVERAGE_FULL };
 /* page_path: NULL when no page was written. `scenarios` is as for flag_report_print(). */
 void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,

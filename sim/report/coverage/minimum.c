@@ -126,6 +126,8 @@ bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, cons
 
 static const char *why_unmeasured(const struct coverage_total *total, uint32_t measure)
 {
+	if (measure < COVERAGE_PROGRAM && total->programs.count)
+		return "no program tracks with that flag: name the flag that yours uses";
 	if (measure < COVERAGE_PROGRAM)
 		return "the inputs have only code coverage: add a directory of votesim run --coverage";
 	if (measure == COVERAGE_PROGRAM)

@@ -2,6 +2,7 @@
  * What no run can fill, with the reason, so that it is not asked for. Each stands on a
  * manual page, or on what the library does; what is merely hard to reach is not here.
  */
+#include "sim/base/ensure.h"
 #include "sim/judge/rules.h"
 #include "sim/report/coverage/cells_words.h"
 
@@ -184,20 +185,31 @@ const struct coverage_never coverage_nevers[] = {
 
 const uint32_t coverage_never_count = sizeof coverage_nevers / sizeof *coverage_nevers;
 
+static const struct coverage_never **never_by_cell;
+
+/* An earlier row wins. */
+static void mark_cells(const struct coverage_never *never, uint32_t *place, uint32_t axis)
+{
+	const struct coverage_table *table = coverage_table(never->kind);
+
+	if (axis == table->axis_count) {
+		if (!never_by_cell[coverage_cell(never->kind, place)])
+			never_by_cell[coverage_cell(never->kind, place)] = never;
+		return;
+	}
+	for (place[axis] = 0; place[axis] < table->axes[axis]->count; place[axis]++)
+		if (never->place[axis] == ANY || never->place[axis] == place[axis])
+			mark_cells(never, place, axis + 1);
+}
+
+void coverage_never_prepare(void)
+{
+	never_by_cell = allocate(coverage_cell_count(), sizeof *never_by_cell);
+	for (uint32_t i = 0; i < coverage_never_count; i++)
+		mark_cells(&coverage_nevers[i], (uint32_t[COVERAGE_AXES_MAX]){0}, 0);
+}
+
 const struct coverage_never *coverage_never(uint32_t cell)
 {
-	enum coverage_kind kind = coverage_kind_of(cell);
-	uint32_t place[COVERAGE_AXES_MAX] = {0};
-
-	coverage_place(cell, place);
-	for (uint32_t i = 0; i < coverage_never_count; i++) {
-		const struct coverage_never *never = &coverage_nevers[i];
-		bool same = never->kind == kind;
-
-		for (uint32_t axis = 0; same && axis < coverage_table(kind)->axis_count; axis++)
-			same = never->place[axis] == ANY || never->place[axis] == place[axis];
-		if (same)
-			return never;
-	}
-	return NULL;
+	return never_by_cell[cell];
 }

@@ -2,17 +2,43 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/report/coverage/total.h"
 #include "sim/scenario/command_line.h"
 #include "sim/scenario/program_clients.h"
 
-/* A longer list would wrap; the HTML report has them all. */
-#define PROGRAM_GAPS_LISTED_MAX 3u
+#define BRIEF_GAPS_MAX 3u
+
+enum cell_kind { CELL_BEHAVIOUR, CELL_STATE, CELL_ERROR, CELL_KIND_COUNT };
+
+static const char *const cell_keys[CELL_KIND_COUNT] = {"behaviours", "states", "errors"};
+
+static const char *const steps_for_outcomes[OUTCOME_COUNT] = {
+	[OUTCOME_SNAPSHOT] = "let it dispatch after trackstart",
+	[OUTCOME_JOIN] = "'start' another node while it runs",
+	[OUTCOME_LEAVE] = "'stop' another node while it runs",
+	[OUTCOME_QUORUM_LOST] = "'isolate' its node",
+	[OUTCOME_QUORUM_GAINED] = "'isolate' its node, then 'heal'",
+	[OUTCOME_QUORUM_ALONE] = "'stop' all other nodes, then 'setexpected' to 1",
+	[OUTCOME_EXPECTED_VOTES] = "raise the votes with 'setexpected'",
+};
+
+/* From VQ_STATE_MEMBER on. */
+static const struct state_words {
+	const char *name, *description, *steps;
+} state_words[NODE_STATE_COUNT] = {
+	{"member", "It reads that a node is a member.", "let it dispatch a quorum callback"},
+	{"dead", "It reads that a node is dead.", "'stop' another node before that callback"},
+	{"leaving", "It reads that a node is leaving.",
+	 "set 'allow_downscale: 1', and 'stop' other nodes until quorum is lost"},
+};
 
 struct cell_meaning {
+	enum cell_kind kind;
 	const char *library;
-	const struct flag_behaviour *behaviour; /* NULL: it is an error of a call */
+	const struct flag_behaviour *behaviour;
+	const struct state_words *state;
 	enum verb call;
 	int error;
 };
@@ -22,27 +48,67 @@ static struct cell_meaning meaning_of_cell(uint32_t cell)
 	const char *library = client_library_name((enum client_library)(cell / LIBRARY_CELL_COUNT));
 
 	cell %= LIBRARY_CELL_COUNT;
-	if (cell < FLAG_BEHAVIOUR_COUNT)
-		return (struct cell_meaning){library, .behaviour = &flag_behaviours[cell]};
-	cell -= FLAG_BEHAVIOUR_COUNT;
-	return (struct cell_meaning){library, .call = (enum verb)(VERB_INITIALIZE + cell / DOCUMENTED_ERROR_COUNT),
+	if (cell < FIRST_STATE_CELL)
+		return (struct cell_meaning){CELL_BEHAVIOUR, library, .behaviour = &flag_behaviours[cell]};
+	if (cell < FIRST_ERROR_CELL)
+		return (struct cell_meaning){CELL_STATE, library, .state = &state_words[cell - FIRST_STATE_CELL]};
+	cell -= FIRST_ERROR_CELL;
+	return (struct cell_meaning){CELL_ERROR, library,
+				     .call = (enum verb)(VERB_INITIALIZE + cell / DOCUMENTED_ERROR_COUNT),
 				     .error = documented_errors[cell % DOCUMENTED_ERROR_COUNT]};
 }
 
-static struct coverage_share share_of_cells(const struct program_cells *cells, uint32_t first, uint32_t end)
+/* An error that is only documented is listed, but is no part of the figure. */
+static bool is_demanded(const struct program_cells *cells, uint32_t cell)
 {
-	struct coverage_share share = {0};
+	struct cell_meaning meaning;
 
-	for (uint32_t i = first; i < end; i++) {
-		share.filled += cells->list[i].count != 0;
-		share.all += cells->list[i].applies != 0;
-	}
-	return share;
+	if (!cells->list[cell].applies)
+		return false;
+	meaning = meaning_of_cell(cell);
+	return meaning.kind != CELL_ERROR || program_fault_cause(meaning.call, meaning.error);
+}
+
+/* What a scenario must do to cover it. The caller frees the text. */
+static char *steps_for_cell(struct cell_meaning cell, const char *program)
+{
+	if (cell.kind != CELL_ERROR)
+		return text_copy(cell.state ? cell.state->steps : steps_for_outcomes[cell.behaviour->outcome]);
+	return text_format("add the step 'fault: {program: %s, library: %s, call: %s, error: %s}' before that call",
+			   program, cell.library, verb_name(cell.call), vq_error_name(cell.error));
 }
 
 struct coverage_share program_coverage_share(const struct program_cells *cells)
 {
-	return share_of_cells(cells, 0, PROGRAM_CELL_COUNT);
+	struct coverage_share share = {0};
+
+	for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
+		share.filled += cells->list[i].count && is_demanded(cells, i);
+		share.all += is_demanded(cells, i);
+	}
+	return share;
+}
+
+struct coverage_share program_coverage_of_flag(const struct program_coverage *coverage, uint32_t flag)
+{
+	struct coverage_share least = {0};
+
+	for (uint32_t k = 0; k < coverage->count; k++) {
+		const struct program_cell *cells = coverage->programs[k].cells.list;
+		struct coverage_share share = {0};
+
+		for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
+			const struct flag_behaviour *behaviour = meaning_of_cell(i).behaviour;
+
+			if (!cells[i].applies || !behaviour || behaviour->flags != flag)
+				continue;
+			share.filled += cells[i].count != 0;
+			share.all++;
+		}
+		if (share.all && (!least.all || coverage_permille(share) < coverage_permille(least)))
+			least = share;
+	}
+	return least;
 }
 
 const struct covered_program *least_covered_program(const struct program_coverage *coverage)
@@ -57,11 +123,14 @@ const struct covered_program *least_covered_program(const struct program_coverag
 	return least;
 }
 
-const char *program_coverage_remedy(const struct program_coverage *coverage)
+char *program_coverage_remedy(const struct program_coverage *coverage)
 {
-	return coverage->is_probe
-		       ? "keep the scenarios with 'votesim probe -o DIR', and add your own that run the program"
-		       : "run 'votesim probe -- COMMAND', or add a scenario that runs the program";
+	struct text_stream text;
+
+	fputs(coverage->is_probe ? "keep the scenarios with '" : "run '", text_open(&text));
+	put_votesim(text.file, coverage->is_probe ? "probe -o DIR', and add your own that run the program"
+						  : "probe -- COMMAND', or add a scenario that runs the program");
+	return text_close(&text);
 }
 
 /* ---- adding runs ---- */
@@ -143,46 +212,43 @@ void program_coverage_free(struct program_coverage *coverage)
 
 /* ---- the terminal ---- */
 
-/* Prints the line of one flag or call, unless the program does not use it. Returns the cell after its last. */
-static uint32_t print_cell_group(FILE *to, const struct program_cells *cells, uint32_t first)
+static void print_gap(FILE *to, struct cell_meaning cell, const char *program)
 {
-	const struct cell_meaning group = meaning_of_cell(first);
-	const uint32_t end =
-		first + (group.behaviour ? flag_group_at(first % LIBRARY_CELL_COUNT).count : DOCUMENTED_ERROR_COUNT);
-	const struct coverage_share share = share_of_cells(cells, first, end);
+	char *steps = steps_for_cell(cell, program);
+
+	if (cell.kind == CELL_ERROR)
+		fprintf(to, "  missing: CS_ERR_%s from %s_%s(); ", vq_error_name(cell.error), cell.library,
+			verb_name(cell.call));
+	else if (cell.kind == CELL_STATE)
+		fprintf(to, "  missing: the node state %s; ", cell.state->name);
+	else
+		fprintf(to, "  missing: %s of lib%s; ", cell.behaviour->name, cell.library);
+	put_printable(to, steps);
+	fputc('\n', to);
+	free(steps);
+}
+
+static void print_program(FILE *to, const struct covered_program *program, uint32_t gaps_max)
+{
+	const struct coverage_share share = program_coverage_share(&program->cells);
+	char percent[PERCENT_SIZE];
 	uint32_t gaps = 0;
 
-	if (!share.all)
-		return end;
-	fprintf(to, "  %s%c%-*s %2u of %u", group.library, group.behaviour ? ' ' : '_',
-		29 - (int)strlen(group.library),
-		group.behaviour ? flag_value_name(group.behaviour->flags) : verb_name(group.call), share.filled,
-		share.all);
-	for (uint32_t i = first; i < end; i++)
-		if (cells->list[i].applies && !cells->list[i].count && gaps++ < PROGRAM_GAPS_LISTED_MAX)
-			fprintf(to, "%s%s", gaps > 1 ? ", " : "  missing: ",
-				group.behaviour ? meaning_of_cell(i).behaviour->name
-						: vq_error_name(meaning_of_cell(i).error));
-	if (gaps > PROGRAM_GAPS_LISTED_MAX)
-		fprintf(to, " and %u more", gaps - PROGRAM_GAPS_LISTED_MAX);
-	fputc('\n', to);
-	return end;
+	fputs("program coverage of ", to);
+	put_printable(to, program->name);
+	fprintf(to, ": %s (%u of %u " PROGRAM_COVERAGE_UNIT ")\n", format_percent(share.filled, share.all, percent),
+		share.filled, share.all);
+	for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++)
+		if (is_demanded(&program->cells, i) && !program->cells.list[i].count && gaps++ < gaps_max)
+			print_gap(to, meaning_of_cell(i), program->name);
+	if (gaps > gaps_max)
+		fprintf(to, "  and %u more\n", gaps - gaps_max);
 }
 
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief)
 {
-	for (uint32_t i = 0; i < coverage->count; i++) {
-		const struct covered_program *program = &coverage->programs[i];
-		const struct coverage_share share = program_coverage_share(&program->cells);
-		const uint32_t permille = coverage_permille(share);
-
-		fputs("program coverage of ", to);
-		put_printable(to, program->name);
-		fprintf(to, ": %u.%u %% (%u of %u behaviours of its flags and errors of its calls)\n", permille / 10,
-			permille % 10, share.filled, share.all);
-		for (uint32_t cell = 0; cell < PROGRAM_CELL_COUNT && !is_brief;)
-			cell = print_cell_group(to, &program->cells, cell);
-	}
+	for (uint32_t i = 0; i < coverage->count; i++)
+		print_program(to, &coverage->programs[i], is_brief ? BRIEF_GAPS_MAX : UINT32_MAX);
 	if (!coverage->count && coverage->has_candidates)
 		fputs("program coverage: none, because no program connected to libvotequorum or libquorum\n", to);
 	else if (coverage->has_real_daemons)
@@ -191,30 +257,31 @@ void program_coverage_print(FILE *to, const struct program_coverage *coverage, b
 
 /* ---- JSON ---- */
 
-static void write_cells(struct json *json, const struct program_cells *cells, bool of_behaviours)
+static void write_cell(struct json *json, const struct covered_program *program, uint32_t number)
 {
-	json_open(json, of_behaviours ? "behaviours" : "errors", '[');
-	for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
-		const struct cell_meaning cell = meaning_of_cell(i);
+	const struct cell_meaning cell = meaning_of_cell(number);
+	char *steps = steps_for_cell(cell, program->name);
 
-		if (!cells->list[i].applies || of_behaviours != (cell.behaviour != NULL))
-			continue;
-		json_open(json, NULL, '{');
-		json_text(json, "library", cell.library);
-		if (cell.behaviour) {
-			json_text(json, "flags", flag_value_name(cell.behaviour->flags));
-			json_text(json, "name", cell.behaviour->name);
-			json_text(json, "description", outcomes_as_read[cell.behaviour->outcome]);
-		} else {
-			json_text(json, "call", verb_name(cell.call));
-			json_text(json, "error", vq_error_name(cell.error));
-			if (program_fault_cause(cell.call, cell.error))
-				json_text(json, "cause", program_fault_cause(cell.call, cell.error));
-		}
-		json_number(json, "count", cells->list[i].count);
-		json_close(json, '}');
+	json_open(json, NULL, '{');
+	json_text(json, "library", cell.library);
+	if (cell.kind == CELL_BEHAVIOUR) {
+		json_text(json, "flags", flag_value_name(cell.behaviour->flags));
+		json_text(json, "name", cell.behaviour->name);
+		json_text(json, "description", outcomes_as_read[cell.behaviour->outcome]);
+	} else if (cell.kind == CELL_STATE) {
+		json_text(json, "name", cell.state->name);
+		json_text(json, "description", cell.state->description);
+	} else {
+		json_text(json, "call", verb_name(cell.call));
+		json_text(json, "error", vq_error_name(cell.error));
+		if (program_fault_cause(cell.call, cell.error))
+			json_text(json, "cause", program_fault_cause(cell.call, cell.error));
 	}
-	json_close(json, ']');
+	json_number(json, "count", program->cells.list[number].count);
+	if (!program->cells.list[number].count && is_demanded(&program->cells, number))
+		json_text(json, "next", steps);
+	json_close(json, '}');
+	free(steps);
 }
 
 static void write_program(struct json *json, const struct covered_program *program)
@@ -227,16 +294,26 @@ static void write_program(struct json *json, const struct covered_program *progr
 	json_bool(json, "declared", program->is_declared);
 	json_number(json, "covered", share.filled);
 	json_number(json, "total", share.all);
-	write_cells(json, &program->cells, true);
-	write_cells(json, &program->cells, false);
+	json_text(json, "unit", PROGRAM_COVERAGE_UNIT);
+	for (enum cell_kind kind = 0; kind < CELL_KIND_COUNT; kind++) {
+		json_open(json, cell_keys[kind], '[');
+		for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++)
+			if (program->cells.list[i].applies && meaning_of_cell(i).kind == kind)
+				write_cell(json, program, i);
+		json_close(json, ']');
+	}
 	json_close(json, '}');
 }
 
 void program_coverage_json(struct json *json, const struct program_coverage *coverage)
 {
+	char *remedy;
+
 	if (!coverage->count)
 		return;
-	json_text(json, "remedy", program_coverage_remedy(coverage));
+	remedy = program_coverage_remedy(coverage);
+	json_text(json, "remedy", remedy);
+	free(remedy);
 	json_open(json, "programs", '[');
 	for (uint32_t i = 0; i < coverage->count; i++)
 		write_program(json, &coverage->programs[i]);
@@ -247,6 +324,9 @@ static bool is_entry_of(struct json_document *json, const yaml_node_t *entry, st
 {
 	if (strcmp(json_member_text(json, entry, "library"), cell.library) != 0)
 		return false;
+	if (cell.kind == CELL_STATE)
+		return json_member(json, entry, "name") &&
+		       strcmp(json_member_text(json, entry, "name"), cell.state->name) == 0;
 	if (json_member(json, entry, "name"))
 		return cell.behaviour && outcomes_as_read[cell.behaviour->outcome] &&
 		       strcmp(json_member_text(json, entry, "name"), cell.behaviour->name) == 0;
@@ -288,6 +368,8 @@ void program_coverage_read(struct program_coverage *coverage, struct json_docume
 					    ? json_member_is_true(json, entry, "declared")
 					    : !is_probe;
 		read_cells(json, json_member(json, entry, "behaviours"), &sum->cells);
+		if (json_member(json, entry, "states")) /* since format 8 */
+			read_cells(json, json_member(json, entry, "states"), &sum->cells);
 		read_cells(json, json_member(json, entry, "errors"), &sum->cells);
 	}
 }

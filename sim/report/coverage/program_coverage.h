@@ -1,4 +1,4 @@
-/* The coverage of the user's programs over many runs: behaviours of the flags that they use, errors of their calls. */
+/* What the user's programs have received over many runs, of all that corosync can send for their flags and calls. */
 #ifndef SIM_REPORT_COVERAGE_PROGRAM_COVERAGE_H
 #define SIM_REPORT_COVERAGE_PROGRAM_COVERAGE_H
 
@@ -7,6 +7,8 @@
 #include "sim/base/json_document.h"
 #include "sim/base/json_text.h"
 #include "sim/report/coverage/program_observer.h"
+
+#define PROGRAM_COVERAGE_UNIT "callbacks, node states and errors"
 
 struct covered_program {         /* all instances, in all scenarios that run the same executable under this name */
 	char *name, *executable; /* owned */
@@ -27,11 +29,13 @@ void program_coverage_add(struct program_coverage *coverage, const struct scenar
 			  const struct program_cells *cells);
 void program_coverage_free(struct program_coverage *coverage);
 struct coverage_share program_coverage_share(const struct program_cells *cells);
+/* The behaviours of one VQ_TRACK_* flag, in the least covered program that uses it. Empty if none does. */
+struct coverage_share program_coverage_of_flag(const struct program_coverage *coverage, uint32_t flag);
 /* There must be one. */
 const struct covered_program *least_covered_program(const struct program_coverage *coverage);
-/* How to cover more of them, as a sentence. */
-const char *program_coverage_remedy(const struct program_coverage *coverage);
-/* Prints nothing if no scenario has a program. A brief report has one line for each. */
+/* How to cover more of them, as a sentence. The caller frees it. */
+char *program_coverage_remedy(const struct program_coverage *coverage);
+/* Prints nothing if no scenario has a program. A brief report has only the first gaps. */
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief);
 /* The key `programs` of coverage.json, if any has connected. */
 void program_coverage_json(struct json *json, const struct program_coverage *coverage);

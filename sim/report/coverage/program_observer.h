@@ -5,9 +5,13 @@
 #include "sim/report/coverage/flag_behaviours.h"
 #include "sim/report/coverage/flag_observer.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/world/program_event.h"
 
-/* The cells of one library: one for each flag behaviour, then each documented error of each call. */
-#define LIBRARY_CELL_COUNT (FLAG_BEHAVIOUR_COUNT + (VERB_GETQUORATE - VERB_INITIALIZE + 1u) * DOCUMENTED_ERROR_COUNT)
+/* The cells of one library: one for each flag behaviour, each state of a node, and each documented error of each call. */
+#define NODE_STATE_COUNT 3u
+#define FIRST_STATE_CELL FLAG_BEHAVIOUR_COUNT
+#define FIRST_ERROR_CELL (FIRST_STATE_CELL + NODE_STATE_COUNT)
+#define LIBRARY_CELL_COUNT (FIRST_ERROR_CELL + (VERB_GETQUORATE - VERB_INITIALIZE + 1u) * DOCUMENTED_ERROR_COUNT)
 #define PROGRAM_CELL_COUNT (CLIENT_LIBRARY_COUNT * LIBRARY_CELL_COUNT)
 
 struct program_cells {
@@ -26,6 +30,8 @@ struct program_observer;
 struct program_observer *program_observer_new(const struct scenario *scenario, struct program_cells *cells);
 /* For an observation of a program's connection to this node. */
 void program_observe(struct program_observer *observer, const struct flag_node *node, const struct observation *seen);
+/* For an observation about an instance of a program. */
+void program_observe_instance(struct program_observer *observer, const struct observation *seen);
 void program_observer_free(struct program_observer *observer);
 
 #endif

@@ -71,7 +71,7 @@ static void read_stored_cell(struct coverage_total *total, struct json_document 
 		const int source = renumber(json, sources, scenario);
 
 		if (source >= 0)
-			coverage_total_credit(total, cell, (uint32_t)source);
+			coverage_total_credit(total, cell, (struct coverage_credit){(uint32_t)source, NO_RUN_TITLE});
 	}
 }
 

@@ -51,6 +51,7 @@ void coverage_total_free(struct coverage_total *total)
 	for (uint32_t i = 0; i < total->source_count; i++)
 		free_source(&total->sources[i]);
 	texts_free(&total->source_keys);
+	texts_free(&total->run_titles);
 	for (uint32_t i = 0; total->cells && i < coverage_cell_count(); i++)
 		free(total->cells[i].sources);
 	free(total->cells);
@@ -59,22 +60,22 @@ void coverage_total_free(struct coverage_total *total)
 	*total = (struct coverage_total){0};
 }
 
-void coverage_total_credit(struct coverage_total *total, uint32_t cell, uint32_t source)
+void coverage_total_credit(struct coverage_total *total, uint32_t cell, struct coverage_credit credit)
 {
 	struct coverage_filled *filled = &total->cells[cell];
 	uint32_t at = filled->source_count;
 
-	ALWAYS(source < total->source_count);
-	while (at && filled->sources[at - 1] > source)
+	ALWAYS(credit.source < total->source_count);
+	while (at && filled->sources[at - 1].source > credit.source)
 		at--;
-	if (at && filled->sources[at - 1] == source)
+	if (at && filled->sources[at - 1].source == credit.source)
 		return;
 	filled->sources = doubled(filled->sources, filled->source_count, sizeof *filled->sources);
-	memmove(&filled->sources[at + 1], &filled->sources[at], (filled->source_count++ - at) * sizeof source);
-	filled->sources[at] = source;
+	memmove(&filled->sources[at + 1], &filled->sources[at], (filled->source_count++ - at) * sizeof credit);
+	filled->sources[at] = credit;
 }
 
-static void add_cell(struct coverage_total *total, uint32_t source, uint32_t cell, uint64_t count)
+static void add_cell(struct coverage_total *total, struct coverage_credit source, uint32_t cell, uint64_t count)
 {
 	if (!count)
 		return;
@@ -105,21 +106,24 @@ static char *file_of_scenario(const struct scenario *scenario)
 	return realpath(scenario->path, NULL);
 }
 
-static uint32_t add_source(struct coverage_total *total, const struct scenario *scenario)
+static struct coverage_credit add_source(struct coverage_total *total, const struct scenario *scenario)
 {
 	const struct coverage_source *last = total->source_count ? &total->sources[total->source_count - 1] : NULL;
+	struct coverage_credit credit = {total->source_count - 1, NO_RUN_TITLE};
 	char title[512];
 
-	if (last && strcmp(last->path, scenario->path) == 0 && last->line == scenario->at.line)
-		return total->source_count - 1;
 	run_title(scenario, title, sizeof title);
-	return coverage_total_add_source(
-		total, (struct coverage_source){text_copy(scenario->path), text_copy(scenario->name),
-						text_copy(title), file_of_scenario(scenario), scenario->at.line});
+	if (!last || strcmp(last->path, scenario->path) != 0 || last->line != scenario->at.line)
+		credit.source = coverage_total_add_source(
+			total, (struct coverage_source){text_copy(scenario->path), text_copy(scenario->name),
+							text_copy(title), file_of_scenario(scenario), scenario->at.line});
+	if (strcmp(total->sources[credit.source].first_run, title) != 0)
+		credit.run = texts_number(&total->run_titles, title, strlen(title) + 1);
+	return credit;
 }
 
 /* "history-28-29-master-wins" is of rows 28 and 29. */
-static void add_rows(struct coverage_total *total, uint32_t source, const char *text)
+static void add_rows(struct coverage_total *total, struct coverage_credit source, const char *text)
 {
 	static const char prefix[] = "history-";
 	uint32_t first = coverage_table(COVERAGE_HISTORY)->first;
@@ -151,11 +155,11 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 	const uint32_t *cells = run_left(result, &coverage_watcher);
 	/* After a violation the reference model no longer checks that node. */
 	bool is_checked = !violates_a_rule(result);
-	const uint32_t source = add_source(total, result->scenario);
+	const struct coverage_credit source = add_source(total, result->scenario);
 
 	program_coverage_add(&total->programs, result->scenario, coverage_program_cells(cells));
 	for (uint32_t i = 0; i < coverage_cell_count(); i++)
-		if (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS)
+		if (cells[i] && (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS))
 			add_cell(total, source, i, cells[i]);
 	total->has_next |= result->scenario->version == VQ_VERSION_NEXT;
 	for (uint32_t i = 0; is_checked && i < NEXT_BEHAVIOUR_COUNT; i++)
@@ -232,6 +236,8 @@ static struct coverage_share share_of_flag(const struct coverage_total *total, u
 	const struct coverage_filled *cells = &total->cells[coverage_table(COVERAGE_BEHAVIOURS)->first];
 	struct coverage_share share = {0};
 
+	if (total->programs.count)
+		return program_coverage_of_flag(&total->programs, flag);
 	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++)
 		if (flag_behaviours[i].flags == flag) {
 			share.all++;

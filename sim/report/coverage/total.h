@@ -17,14 +17,20 @@ struct coverage_source {               /* a scenario, all runs of its matrix */
 	uint32_t line;
 };
 
+#define NO_RUN_TITLE UINT32_MAX
+
 struct coverage_total {
 	uint32_t runs;
 	struct coverage_source *sources; /* owned */
 	uint32_t source_count;
+	struct texts run_titles;
 	struct texts source_keys; /* numbered like the sources */
 	struct coverage_filled {
 		uint64_t count;
-		uint32_t *sources; /* ascending; owned */
+		struct coverage_credit {
+			uint32_t source;
+			uint32_t run; /* the first of it that did, in run_titles; NO_RUN_TITLE: its first run, or not known */
+		} *sources; /* ascending; owned */
 		uint32_t source_count;
 	} * cells;     /* owned */
 	bool has_next; /* some run had `corosync: 3.2.0` */
@@ -39,7 +45,8 @@ struct coverage_total {
 bool coverage_needs_other_version(const struct coverage_total *total, uint32_t cell);
 bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell);
 
-/* What thresholds are for: each table, the pairs of the tracking table's axes, and the behaviours of one flag alone. */
+/* What thresholds are for: each table, the pairs of the tracking table's axes, and the behaviours of one flag alone.
+ * With a program, those are the ones that it has read. */
 enum {
 	COVERAGE_PAIRS = COVERAGE_KIND_COUNT,
 	COVERAGE_OF_CURRENT,
@@ -65,7 +72,7 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 /* Takes its texts. Returns the scenario's number, which it may have had before. */
 uint32_t coverage_total_add_source(struct coverage_total *total, struct coverage_source source);
 /* Notes that this scenario covers the cell. */
-void coverage_total_credit(struct coverage_total *total, uint32_t cell, uint32_t source);
+void coverage_total_credit(struct coverage_total *total, uint32_t cell, struct coverage_credit credit);
 /* Then the reports show the program's figures, and fold those of the scenarios. */
 bool coverage_is_of_program(const struct coverage_total *total);
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure);

@@ -35,6 +35,7 @@ static const struct {
 	{"concurrent-requests", "probe-cluster-burst"},
 	{"power-cut", "probe-cluster-power-*"},
 	{"equal-pids", "*-equal-pids"},
+	{"downscale", "*-downscale"},
 };
 #define SITUATION_COUNT ((uint32_t)(sizeof place_situations / sizeof *place_situations))
 
