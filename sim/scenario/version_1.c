@@ -46,7 +46,8 @@ static bool has_first_line(const char *text, size_t size, const char *line)
 	return size > end && starts_with(text, size, line) && (text[end] == '\n' || text[end] == '\r');
 }
 
-static bool has_mark(const struct scenario *scenario, const char *text, size_t size, const struct generated_mark *mark)
+static bool has_mark(const struct scenario *scenario, const char *text, size_t size,
+		     const struct generated_mark *mark)
 {
 	return (!mark->name_prefix || starts_with(scenario->name, strlen(scenario->name), mark->name_prefix)) &&
 	       (!mark->description_part || strstr(scenario->description, mark->description_part)) &&

@@ -68,11 +68,11 @@ struct race_question {
 	enum doubt doubt;
 	enum choice_kind kind;
 	uint32_t answer_count, answer;
-	uint64_t stream; /* of its kind, before it was asked */
+	uint64_t stream;         /* of its kind, before it was asked */
 	uint32_t further_answer; /* not 0: the question has been reported, and this answer is to be tried too */
 };
 
-struct boot_race { /* of boot programs and the join of their node */
+struct boot_race {              /* of boot programs and the join of their node */
 	uint32_t step_plus_one; /* in which a run has first met it; 0: it has not */
 	uint32_t has_early_start;
 };

@@ -34,9 +34,12 @@ static enum choice_kind kind_of_choice(uint32_t kind)
 static void notify_watcher(const struct world *world, struct window_choice choice, enum doubt doubt,
 			   uint32_t further_answer)
 {
-	const struct race_question question = {doubt, kind_of_choice(choice.kind),
+	const struct race_question question = {doubt,
+					       kind_of_choice(choice.kind),
 					       choice.kind >= WINDOW_DEVICE_LOST ? WINDOW_ANSWERS : WINDOW_ENDS,
-					       choice.answer, choice.stream, further_answer};
+					       choice.answer,
+					       choice.stream,
+					       further_answer};
 
 	if (world->race_watcher.asked)
 		world->race_watcher.asked(world->race_watcher.ctx, &question);
@@ -44,7 +47,8 @@ static void notify_watcher(const struct world *world, struct window_choice choic
 
 static uint16_t pick_answer(struct world *world, uint32_t count, enum choice_kind what)
 {
-	const uint32_t answer = world_pick(world, choice_is_listed(world->choice) ? 2 * WINDOW_PARTS + 1 : count, what);
+	const uint32_t answer =
+		world_pick(world, choice_is_listed(world->choice) ? 2 * WINDOW_PARTS + 1 : count, what);
 	const bool is_part = answer > WINDOW_PARTS && answer < 2 * WINDOW_PARTS;
 
 	return (uint16_t)(is_part || answer < count ? answer : count - 1);
@@ -265,10 +269,12 @@ static void report_overlap(struct world *world, struct overlap overlap, enum dou
  */
 static void aim_at_interval(const struct world *world, struct time_window *window, enum doubt doubt)
 {
-	const uint64_t now_ns = state_of(world)->now_ns, from_ns = later_of(window->met_ns, state_of(world)->script.began_ns);
+	const uint64_t now_ns = state_of(world)->now_ns,
+		       from_ns = later_of(window->met_ns, state_of(world)->script.began_ns);
 	const bool is_of_links = window->choice.kind == WINDOW_LINKS || window->choice.kind == WINDOW_RETURN;
 	/* The window of a link ends with the ring that follows it. */
-	const uint64_t first_ns = window->earliest_ns + (is_of_links ? daemon_times(world, 0).join_ms * SCENARIO_MS : 0);
+	const uint64_t first_ns =
+		window->earliest_ns + (is_of_links ? daemon_times(world, 0).join_ms * SCENARIO_MS : 0);
 	uint64_t part;
 
 	window->met_ns = now_ns;

@@ -36,6 +36,10 @@ def restart(draw: OperationDraw) -> list[Step]:
     return [{"restart": draw.chance.choice(draw.running())}] if len(draw.running()) > 1 else []
 
 
+PROFILE: Profile[OperationDraw] = Profile(lambda _: [], start_settled, {take_down: 4, boot: 5, split_or_heal: 4, pause_and_resume: 1, restart: 1},
+                                          end, (2, 4), True)
+
+
 def give_time(draw: OperationDraw) -> None:
     """A fault that ends by itself comes first, or a step gets its own time."""
     duration, node = draw.chance.choice(DURATIONS), draw.chance.choice(draw.nodes)
@@ -53,8 +57,7 @@ def draw_scenarios(seed: int) -> list[dict[str, Any]]:
     size = chance.choice((2, 3, 3, 3, 4, 5))
     draw = OperationDraw(chance, list(range(1, size + 1)), {}, listed=size)
     choose_plain_cluster(draw)
-    operations = {take_down: 4, boot: 5, split_or_heal: 4, pause_and_resume: 1, restart: 1}
-    draw_steps(draw, Profile(lambda _: [], start_settled, operations, end, (2, 4), True))
+    draw_steps(draw, PROFILE)
     for _ in range(chance.randint(1, 2) * has_timed_steps(seed)):
         give_time(draw)
     trackers: list[Step] = [{"trackstart": {"node": node, "client": f"t{node}", "flags": "CHANGES_ONLY"}} for node in draw.nodes]

@@ -114,7 +114,8 @@ def test_the_results_name_the_transport(run, tmp_path):
         assert json.loads((tmp_path / "r.json").read_text())["runs"][0]["transport"] == expected
 
 
-@pytest.mark.parametrize("command", [["new", "--nodes=3"], ["shrink", "s.yaml", "-o", "-"], ["record", *(f"{ROOT}/harness/tests/data/logs/crash/node{n}.log" for n in "123")]],
+@pytest.mark.parametrize("command", [["new", "--nodes=3"], ["shrink", "s.yaml", "-o", "-"],
+                                     ["record", *(f"{ROOT}/harness/tests/data/logs/crash/node{n}.log" for n in "123")]],
                          ids=lambda command: command[0])
 def test_a_written_scenario_names_its_transport(program, tmp_path, command):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nsteps: [start: all, {crash: [2, 3], expect: {quorate: {1: true}}}]\n")

@@ -114,7 +114,8 @@ def test_wait_for_all_remembers_the_loss_of_quorum(run):
     assert [verdict["why"].partition(" since it ")[2] for verdict in run(steps % "true", head=KNET, cluster=cluster).failures] == ["lost quorum", "started"]
 
 
-@pytest.mark.parametrize("cluster, transport", [("nodes: 2", "knet"), ("nodes: [1, 70000]", "udpu"), ("nodes: 2, links: 2", "knet"), ("corosync_conf: corosync.conf", "knet")])
+@pytest.mark.parametrize("cluster, transport", [("nodes: 2", "knet"), ("nodes: [1, 70000]", "udpu"), ("nodes: 2, links: 2", "knet"),
+                                                ("corosync_conf: corosync.conf", "knet")])
 def test_the_transport_in_force_is_named(program, tmp_path, cluster, transport):
     nodes = "".join(f"node {{\nnodeid: {node}\nring0_addr: 192.0.2.{node}\n}}\n" for node in (1, 2))
     (tmp_path / "corosync.conf").write_text(f"totem {{\nversion: 2\ncluster_name: c\n}}\nnodelist {{\n{nodes}}}\n"

@@ -130,9 +130,9 @@ struct inject_target {
 	const char *relocated_conf;       /* likewise, of its corosync.conf; NULL: the absolute one */
 	struct run_options options;
 	struct inject_baseline baseline;
-	bool adds_workload;      /* most runs get the built-in workload of real daemons */
-	bool is_deterministic;   /* false: two runs of the same plan may differ */
-	bool has_machine_faults; /* the host and the options allow those of inject_machine.h */
+	bool adds_workload;                       /* most runs get the built-in workload of real daemons */
+	bool is_deterministic;                    /* false: two runs of the same plan may differ */
+	bool has_machine_faults;                  /* the host and the options allow those of inject_machine.h */
 	const struct inject_target *of_version_1; /* for runs of that version; NULL: this one */
 };
 

@@ -255,12 +255,11 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 		programs = make_warning_fail(&built.scenario);
 	add_expectation(&built, finding->kind, &resource, &away);
 	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
-	(void)scenario_write(&built.scenario,
-			     &(struct write_notes){.head = head,
-						   .before_step = notes,
-						   .names_conf = true,
-						   .conf_path = target->relocated_conf},
-			     to);
+	(void)scenario_write(
+		&built.scenario,
+		&(struct write_notes){
+			.head = head, .before_step = notes, .names_conf = true, .conf_path = target->relocated_conf},
+		to);
 	free(programs);
 	free(head);
 	free(notes);

@@ -188,18 +188,20 @@ struct verdict race_warning_of_boot(const struct scenario *other_order, uint32_t
 	struct verdict warning = undecided_at(failure->step, failure->at, failure->time_ns);
 
 	warning.node = failure->node;
-	(void)snprintf(warning.came, sizeof warning.came,
-		       "on real nodes, a boot program races with its node's join in line %u (boot-order). If it starts "
-		       "%s the join, this fails",
-		       other_order->steps[step].at.line, is_late ? "after" : "before");
+	(void)snprintf(
+		warning.came, sizeof warning.came,
+		"on real nodes, a boot program races with its node's join in line %u (boot-order). If it starts "
+		"%s the join, this fails",
+		other_order->steps[step].at.line, is_late ? "after" : "before");
 	say_failure(&warning, failure);
-	(void)snprintf(warning.why, sizeof warning.why,
-		       "%sexpect only what both orders share, or add the tag undecided. To see that outcome, run with\n"
-		       "choices: {boot: {all: %d}}",
-		       is_late ? "a client that starts late gets no callback for the join, unless it tracks with "
-				 "CS_TRACK_CHANGES or asks for the state. If it does, "
-			       : "",
-		       is_late);
+	(void)snprintf(
+		warning.why, sizeof warning.why,
+		"%sexpect only what both orders share, or add the tag undecided. To see that outcome, run with\n"
+		"choices: {boot: {all: %d}}",
+		is_late ? "a client that starts late gets no callback for the join, unless it tracks with "
+			  "CS_TRACK_CHANGES or asks for the state. If it does, "
+			: "",
+		is_late);
 	return warning;
 }
 

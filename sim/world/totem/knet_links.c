@@ -435,7 +435,8 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 	up_ns = join_races_open(world, knet_join_window(world, node, other),
 				(struct window_times){sooner(earliest_ns, usual_ns), usual_ns, latest_ns},
 				totem.join_ms * SCENARIO_MS);
-	state->first_pinged_ns = sooner(state->last_up_ns > now_ns ? state->first_pinged_ns : NEVER_NS, link->pinged_ns);
+	state->first_pinged_ns =
+		sooner(state->last_up_ns > now_ns ? state->first_pinged_ns : NEVER_NS, link->pinged_ns);
 	state->last_up_ns = later_of(state->last_up_ns, up_ns);
 	if (state->first_pinged_ns <= earliest_ns) { /* or a boot of all nodes would take cubic time */
 		keep_order_of_joins(world, node, earliest_ns, up_ns);
@@ -584,8 +585,8 @@ static void link_returns(struct world *world, uint32_t node, uint32_t other, uin
 	else if (now_ns >= down_ns)
 		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
 	if (link->up_ns > link->silent_ns ||
-	    (now_ns >= down_ns && !((has_resumed || has_backoff) && share_ring &&
-				    race_for_pong(world, node, link, &times, update))) ||
+	    (now_ns >= down_ns &&
+	     !((has_resumed || has_backoff) && share_ring && race_for_pong(world, node, link, &times, update))) ||
 	    (was_cut_off && share_ring && !has_resumed && race_for_ping(world, node, link, &times, update)))
 		link->up_ns =
 			was_cut_off && !share_ring
@@ -921,7 +922,8 @@ static void update_presence(struct world *world, uint32_t index)
 		node->timers_token_ms = 0;
 	node->heard_drop &= presence == KNET_ACTIVE;
 	/* Only a failover waits for the backoff. */
-	node->steady_ns = presence == KNET_ACTIVE && world->knet->link_count > 1 ? state_of(world)->now_ns + BACKOFF_NS : 0;
+	node->steady_ns =
+		presence == KNET_ACTIVE && world->knet->link_count > 1 ? state_of(world)->now_ns + BACKOFF_NS : 0;
 	node->presence = presence;
 }
 

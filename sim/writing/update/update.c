@@ -26,12 +26,12 @@ struct update {
 	const struct scenario_set *base; /* that, or the file itself: the text that each pass edits */
 	struct scenario_set candidate;   /* the text of the last pass; count 0: there was none */
 	struct observed observed;
-	struct race_log races; /* of the current variant */
-	uint64_t events;       /* of its longest run */
-	uint64_t sometimes;    /* the conditions that a run of the current scenario has met */
-	uint32_t hazards;      /* a bit for each number */
+	struct race_log races;            /* of the current variant */
+	uint64_t events;                  /* of its longest run */
+	uint64_t sometimes;               /* the conditions that a run of the current scenario has met */
+	uint32_t hazards;                 /* a bit for each number */
 	enum boot_order other_boot_order; /* that the requested runs have left unchecked */
-	bool uses_corosync;    /* a program of the current variant */
+	bool uses_corosync;               /* a program of the current variant */
 	bool is_example;
 	char *refusal; /* why the file must stay as it is; owned */
 };
