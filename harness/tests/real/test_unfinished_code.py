@@ -219,7 +219,7 @@ def test_a_findings_file_keeps_where_threads_have_stopped(program, tmp_path):
     build(tmp_path, CLANG + " -g", "service.c", SERVICE)
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\nprograms: {p: {node: 1, boot: true, run: ./service}}\nsteps: [start: all, wait: 10s]\n")
     votesim(program, "swarm", "--programs", "--runs=2", "--findings=found", "--coverage=direct", "s.yaml", cwd=tmp_path)
-    done = votesim(program, "swarm", "--programs", "--runs=2", "--tell=found", "--coverage=out", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "swarm", "--programs", "--load=found", "--coverage=out", "s.yaml", cwd=tmp_path)
     counts = reported_counts(tmp_path, "service.c")
     assert counts[16] > 0 == counts[17] and (tmp_path / "out/lcov.info").read_text() == (tmp_path / "direct/lcov.info").read_text(), done.stderr
 
