@@ -201,7 +201,7 @@ warnings:
     steps: [{run: {node: 1, command: head -c 70M /dev/zero > /var/lib/f}, expect: {exit: any}}]
   waived-violation:
     needs: daemons
-    with: {cluster: {nodes: 2}, totem: {token: 1s, heartbeat_failures_allowed: 2}, steps: [start: {nodes: all, together: true}]}
+    with: {cluster: {nodes: 2}, totem: {transport: udpu, token: 1s, heartbeat_failures_allowed: 2}, steps: [start: {nodes: all, together: true}]}
     steps: [{run: {node: 1, command: "true"}, expect: {exit: 0}}, reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}, wait: 3s]
   preempted:
     needs: busy-program

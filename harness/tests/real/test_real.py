@@ -17,7 +17,7 @@ COROSYNC = shutil.which("corosync", path=f"{os.environ['PATH']}:/usr/sbin:/sbin"
 THREE = "scenario: three\ncluster: {nodes: 3}\nsteps:\n  - start: all\n"
 RETURNS_AND_DIES = """scenario: a node returns and dies
 cluster: {nodes: 3}
-totem: {token: 1s}
+totem: {transport: udpu, token: 1s}
 matrix: {packet: [18, 20, 22, 24, 26, 28, 30]}
 steps:
   - start: all
@@ -154,7 +154,7 @@ static void stand(int number)
 }
 static void *fail(void *nothing)
 {
-    sleep(4);
+    sleep(10);
     %s
     return nothing;
 }
@@ -184,8 +184,8 @@ def test_the_whole_cluster_is_checked(run):
     assert "FAILED two" in run(text + "    expect: {split_brain: false}\n", status=1)
 
 
-def test_a_node_taken_off_the_nodelist_stays_on_its_ring(run):
-    text = "scenario: off\ntags: [H9]\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - reload: {nodes: 2}\n" \
+def test_a_node_taken_off_the_nodelist_stays_on_its_ring_with_udpu(run):
+    text = "scenario: off\ntags: [H9]\ncluster: {nodes: 3}\ntotem: {transport: udpu, token: 1s}\nsteps:\n  - start: all\n  - reload: {nodes: 2}\n" \
            "    expect: {members: {1: [1, 2], 3: [1, 2, 3]}}\n"
     assert "all passed" in run(text)
 
@@ -270,7 +270,7 @@ def test_a_process_group_keeps_a_process_of_a_dead_node(run, corosync):
 def test_a_path_that_fails_in_one_direction_splits_the_cluster_with_udpu_only(run, tmp_path):
     """As observed in real network namespaces, with corosync 3.1.7 and both transports."""
     steps = "steps:\n  - start: all\n  - link: {from: 1, to: 2, up: false}\n  - wait: 30s\n"
-    output = run(f"scenario: unheard\ncluster: {{nodes: 3}}\n{steps}", status=1)
+    output = run(f"scenario: unheard\ncluster: {{nodes: 3}}\ntotem: {{transport: udpu}}\n{steps}", status=1)
     assert "node 1, with members 1 2 3, and node 2, with members 2 3, are both quorate" in output
     assert "node 2 does not hear node 1, which hears it. Node 1 never learns of the ring" in output
     (tmp_path / "knet.conf").write_text(CONF % ("    transport: knet", ""), encoding="utf-8")

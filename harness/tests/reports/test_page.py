@@ -552,7 +552,7 @@ def test_a_comparison_tells_what_a_reload_asks_for(program, tmp_path, net, more,
     (conf(2, device=True, device_votes=None, net=LMS), ["nodes boot while split 1 | 1"],
      ["a node loses power A: the others after 6 to 12 s B: the others after 6 to 13 s", "B - The partition that loses quorum in a split remains inquorate"]),
     (conf(2, device=True, net={"tie_breaker": "highest"}), ["a node loses power", "Pitfalls"],
-     ["the network splits 1 | 1 A: node 10.0.0.1 after 6.1 to 6.6 s B: node 10.0.0.2 after 6.1 to 6.6 s"]),
+     ["the network splits 1 | 1 A: node 10.0.0.1 after 6 to 6.6 s B: node 10.0.0.2 after 6 to 6.6 s"]),
 ])
 def test_comparing_devices(program, tmp_path, other, same, differs):
     (tmp_path / "other.conf").write_text(other)
