@@ -45,7 +45,7 @@ def test_a_baseline_still_fails_a_new_defect(program, stored):
 
 @pytest.mark.parametrize("is_whole", small_and_large(False, True))
 @pytest.mark.pages
-def test_written_files_give_their_verdicts_unless_the_upgrade_page_lists_them(program, stored, is_whole):
+def test_written_files_give_their_verdicts_unless_they_are_listed_as_corrected(program, stored, is_whole):
     files = sorted(str(path.relative_to(stored["directory"])) for path in stored["directory"].glob(f"written/probe-{'*' if is_whole else stored['few']}.yaml"))
     done = votesim(program, "run", "-q", "--programs", "--json", "-", *files, cwd=stored["directory"], timeout=900)
     assert done.returncode == 1, done.stderr

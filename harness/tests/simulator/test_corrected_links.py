@@ -1,4 +1,4 @@
-"""The results of loss and cuts that differ from release 692dd24e, as reports/manual/changelog.md lists them."""
+"""The results of loss and cuts that differ from release 692dd24e."""
 
 import pytest
 

@@ -82,7 +82,7 @@ def on_udpu(document):
 
 @pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
 @pytest.mark.pages
-def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
+def test_scenarios_give_their_verdicts_unless_they_are_listed_as_corrected(program, unpacked, release):
     directory, results = unpacked[release]
     assert votesim(program, "check", "scenarios", cwd=directory).returncode == 0
     for path in directory.glob("scenarios/**/*.yaml"):

@@ -19,6 +19,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from harness.support import ROOT
 
 STORED = Path(ROOT, "harness", "tests", "data", "recordings")
@@ -170,11 +172,9 @@ def unpack(path: Path, directory: Path) -> None:
 
 
 def corrected_results() -> set[tuple[str, str, str]]:
-    """The runs that the upgrade pages list with a reason, as (release, source, name). A source is a file, "recording", or a stored probe."""
-    page = "".join(Path(ROOT, "reports", "manual", name).read_text(encoding="utf-8") for name in ("upgrade.md", "changelog.md"))
-    rows = re.findall(r"^\| ((?:[0-9a-f]{7,8},? )+)\| `?([^\s`]+)`?: (.+?) \| \S.* \|$", page, re.MULTILINE)
-    return {(release, source, name) for listed, source, names in rows
-            for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}
+    """The runs of corrected.yaml, as (release, source, name)."""
+    rows = yaml.safe_load((STORED / "corrected.yaml").read_text(encoding="utf-8"))
+    return {(release, row["source"], name) for row in rows for release in row["releases"] for name in row["names"]}
 
 
 def main() -> None:
