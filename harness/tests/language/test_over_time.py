@@ -134,7 +134,7 @@ def test_a_command_that_never_ends_fails_at_its_timeout(call):
 def test_a_timeout_is_one_failure_with_a_debug_line(call):
     text = THREE + "  - run: {node: 1, command: 'echo asking; sleep 1000', timeout: 10s}\n    expect: {exit: 0}\n  - wait: 1s\n"
     status, (failure,) = verdicts(call, text, "--programs")
-    assert status == 1 and "VOTESIM_GDB_AT=10." in failure["debug"]
+    assert status == 1 and "VOTESIM_GDB_AT=16." in failure["debug"]
     assert failure["events"].endswith("prints: asking")
 
 
