@@ -123,8 +123,10 @@ static const struct cluster_situation {
 	 {"large-ids", "The nodes have large ids, and the holder's node crashes.",
 	  STARTED "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER, LARGE_IDS}},
 	{2,
-	 {"equal-pids", "All instances have the same pid, as in containers, and the holder's node crashes.",
-	  STARTED "; crash: $holder; wait: $calm; start: $holder" CALM, .flags = HAS_EQUAL_PIDS}},
+	 {"equal-pids", "All instances have the same pid, as in containers. They start together, and a node crashes.",
+	  "start: {nodes: all, together: true}$revive$setup; wait: $calm; crash: $holder; wait: $calm; start: "
+	  "$holder" CALM,
+	  .flags = HAS_EQUAL_PIDS}},
 	{3,
 	 {"quorum-device", "The cluster has a quorum device, and the holder's node crashes.",
 	  STARTED "; crash: $holder; wait: $calm", NEEDS_DEFAULT_CLUSTER | ADDS_DEVICE, WITH_DEVICE}},
