@@ -162,7 +162,7 @@ ONE_WAY = ["a path cut in one direction"]
 def test_each_cause_of_a_split_brain_is_told(program, tmp_path, quorum, causes, transport, behind):
     """What the cluster does by itself, and behind it what only a path cut in one direction brings. With knet no path fails in one direction only."""
     (tmp_path / "corosync.conf").write_text(conf(4, **quorum).replace("totem {", f"totem {{\n    transport: {transport}", 1))
-    result = votesim(program, "swarm", "corosync.conf", "--no-administrator", "--runs", "4000", "--output", "found", cwd=tmp_path)
+    result = votesim(program, "swarm", "corosync.conf", "--no-administrator", "--runs", "12000", "--output", "found", cwd=tmp_path)
     split = re.findall(r"^\d+\. DEFECT .* both quorate\n   with (.*); \d+ runs?; .*\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M)
     assert list(dict(split)) == causes + behind
     assert all(("link:" in (tmp_path / path).read_text()) == (cause in behind) for cause, path in split)
