@@ -21,7 +21,7 @@ static bool is_named_finding(const struct scenario *scenario, const struct verdi
 static bool is_beside_probe(const struct scenario *scenario, const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_BREACH && verdict->rule == RULE_I2 && verdict->defect && scenario &&
-	       scenario_probes_client(scenario);
+	       scenario_has_effect(scenario, TAG_EFFECT_EXCUSES_KNOWN_SPLIT);
 }
 
 void verdict_accept(struct verdict *verdict, enum acceptance reason)

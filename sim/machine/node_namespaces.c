@@ -334,7 +334,7 @@ static void skip_pids(uint32_t count)
  */
 static void choose_first_pid(uint32_t node)
 {
-	const uint32_t place = scenario_has_tag(scenario, EQUAL_PIDS_TAG) ? 0 : node;
+	const uint32_t place = scenario_has_effect(scenario, TAG_EFFECT_EQUAL_PIDS) ? 0 : node;
 	const uint32_t of_boot = file_journal ? (node_files_boots(node) - 1) % PID_RANGES * PID_RANGE_SIZE : 0;
 	char last_pid[16];
 

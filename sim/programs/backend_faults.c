@@ -82,7 +82,7 @@ void backend_lose_unsynced(struct backend *backend, uint32_t node)
 {
 	char *line;
 
-	if (backend->discards_data && !scenario_probes_client(backend->scenario)) /* probe's account covers that */
+	if (backend->discards_data && !scenario_has_effect(backend->scenario, TAG_EFFECT_IGNORES_SPARED_FILES))
 		private_files_note_loss(node);
 	if (!backend->disks)
 		return;

@@ -199,7 +199,8 @@ static void refuse_if_untapped(struct client_monitor *monitor, uint32_t program,
 	const struct scenario *scenario = monitor->backend->scenario;
 
 	if (scenario->daemons && is_monitored(monitor->backend, program) && !monitor->clients[program].is_observed &&
-	    (event->has_reached_quorum || event->has_reached_cpg) && scenario_is_from_probe(scenario))
+	    (event->has_reached_quorum || event->has_reached_cpg) &&
+	    scenario_has_effect(scenario, TAG_EFFECT_CALLS_MUST_BE_OBSERVED))
 		backend_fail(monitor->backend, LOST_ERROR,
 			     "the program's calls to real daemons cannot be observed: link it with the shared libqb, "
 			     "or run without --real");

@@ -36,7 +36,8 @@ void backend_report_progress(struct backend *backend)
 
 	if (!backend->progress.started_ns)
 		backend->progress = (struct run_progress){
-			engine_real_ns(), scenario_is_from_probe(backend->scenario) ? FIRST_REPORT_NS : 0};
+			engine_real_ns(),
+			scenario_has_effect(backend->scenario, TAG_EFFECT_REPORTS_PROGRESS) ? FIRST_REPORT_NS : 0};
 	if (!backend->progress.due_ns)
 		return;
 	real_ns = engine_real_ns() - backend->progress.started_ns;
@@ -49,6 +50,6 @@ void backend_report_progress(struct backend *backend)
 
 void backend_report_interruption(const struct backend *backend)
 {
-	if (scenario_is_from_probe(backend->scenario))
+	if (scenario_has_effect(backend->scenario, TAG_EFFECT_REPORTS_PROGRESS))
 		print_position(backend, "was interrupted");
 }

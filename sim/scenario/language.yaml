@@ -238,7 +238,7 @@ mappings:
       tags:
         value: "[text] | text"
         label: list of words
-        description: Words for --tag. The id of a warning suppresses that warning. `votesim-session` marks a saved Python test with programs, and makes it run as the test did. `probe` marks a file of `probe -o`; checks.md lists its effects. `inherited-KEY` marks a property that came from a base.
+        description: Words for --tag. The id of a warning suppresses that warning. Some tags, such as `probe` and `votesim-session`, are modes; checks.md lists them with their effects. `inherited-KEY` marks a property that came from a base.
         examples: [[partition]]
         default: none
       findings:

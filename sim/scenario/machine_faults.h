@@ -73,7 +73,6 @@ enum preemption {
 };
 
 #define DATE_TEXT_SIZE 16
-#define EQUAL_PIDS_TAG "equal-pids" /* all nodes count their pids from 1, as containers do */
 
 struct scenario;
 struct step;

@@ -12,9 +12,11 @@
 #define SIM_SCENARIO_STEPWISE_H
 
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/tags.h"
 
-#define STEPWISE_TAG "votesim-session"
-
-bool scenario_is_stepwise(const struct scenario *scenario);
+static inline bool scenario_is_stepwise(const struct scenario *scenario)
+{
+	return scenario_has_effect(scenario, TAG_EFFECT_STEPWISE);
+}
 
 #endif

@@ -2,7 +2,47 @@
 
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/scenario/scenario.h"
+
+/* clang-format off */
+const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
+	[TAG_EFFECT_FINDING_IDS] = {PROBE_TAG, IF_PROGRAMS,
+		"Failures and warnings get [ids](#ids-of-findings), and the advice names probe's options."},
+	[TAG_EFFECT_ANNOTATES_PROGRAM] = {PROBE_TAG, IF_PROGRAMS,
+		"CI annotations blame the program for each finding, and not the scenario."},
+	[TAG_EFFECT_NEEDS_NO_LOSS] = {PROBE_TAG, IF_PROGRAMS,
+		"`needs_quorum` with `resumes` needs no loss of quorum, because other files of the set have the losses."},
+	[TAG_EFFECT_NO_BOOT_RACE] = {PROBE_TAG, IF_PROGRAMS,
+		"The `boot` programs never wait for their node to join, because other files of the set start them late."},
+	[TAG_EFFECT_ANY_PROGRAM_MAY_EXIT] = {PROBE_TAG, IF_PROGRAMS,
+		"Any program may exit when its corosync stops, even if it has never connected."},
+	[TAG_EFFECT_REPORTS_PROGRESS] = {PROBE_TAG, IF_PROGRAMS,
+		"A run that is slow or is interrupted prints how far it has come."},
+	[TAG_EFFECT_NO_SEED_BLAME] = {PROBE_TAG, IF_PROGRAMS,
+		"A run that fails with a seed is not repeated to find the race that has caused that."},
+	[TAG_EFFECT_CLIENT_STARTS_LAST] = {PROBE_TAG, IF_CLIENT_RULES,
+		"The program with `client_rules` starts after the `ready_after` of the other `boot` programs."},
+	[TAG_EFFECT_CALLS_MUST_BE_OBSERVED] = {PROBE_TAG, IF_CLIENT_RULES,
+		"With `--real`, the status is 2 if that program's calls cannot be observed."},
+	[TAG_EFFECT_EXCUSES_KNOWN_SPLIT] = {PROBE_TAG, IF_CLIENT_RULES,
+		"A violation of `I2` by a [known defect of corosync](defects.md) is a note, because the program is not to blame for it."},
+	[TAG_EFFECT_IGNORES_SPARED_FILES] = {PROBE_TAG, IF_CLIENT_RULES,
+		"A file of your directories that a power loss cannot reach gives no `shared-data`. probe's account covers that."},
+	[TAG_EFFECT_BRIEF_TRACKER] = {BRIEF_TRACKER_TAG, IN_ANY_SCENARIO,
+		"A tracker needs a successor only once it has lasted for 4 s."},
+	[TAG_EFFECT_CLIENT_RULES_WARN] = {UNLIKELY_ERROR_TAG, IN_ANY_SCENARIO,
+		"A violation of `client_rules` or `needs_quorum` is the warning `client-rule`."},
+	[TAG_EFFECT_EQUAL_PIDS] = {EQUAL_PIDS_TAG, IN_ANY_SCENARIO,
+		"All nodes count their pids from 1, as containers do."},
+	[TAG_EFFECT_STEPWISE] = {STEPWISE_TAG, IN_ANY_SCENARIO,
+		"A saved Python test with programs runs as the test did: no step changes the steps before it."},
+	[TAG_EFFECT_STEADY_CLOCKS] = {STEADY_CLOCKS_TAG, IN_ANY_SCENARIO,
+		"Searches inject no jump or drift of a clock."},
+	[TAG_EFFECT_INHERITED] = {INHERITED_TAG "KEY", IN_ANY_SCENARIO,
+		"That property, or `client_rules`, came from a base, so it need not come due in this scenario."},
+};
+/* clang-format on */
 
 bool scenario_has_tag(const struct scenario *scenario, const char *tag)
 {
@@ -27,15 +67,22 @@ bool scenario_inherits(const struct scenario *scenario, const char *key)
 	       has_inherited_tag((struct text_list){scenario->tag_count, scenario->tags}, key);
 }
 
-bool scenario_is_from_probe(const struct scenario *scenario)
-{
-	return scenario->program_count && scenario_has_tag(scenario, "probe");
-}
-
-bool scenario_probes_client(const struct scenario *scenario)
+static bool has_client_rules(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].grace_ns)
-			return scenario_is_from_probe(scenario);
+			return true;
 	return false;
+}
+
+/* The answer is not stored in the scenario, because shrinking and the searches change its tags and programs. */
+bool scenario_has_effect(const struct scenario *scenario, enum mode_effect effect)
+{
+	const struct effect_row *row = &effect_table[effect];
+
+	ALWAYS(row->tag && effect != TAG_EFFECT_INHERITED);
+	if (row->condition == IF_PROGRAMS && !scenario->program_count)
+		return false;
+	return scenario_has_tag(scenario, row->tag) &&
+	       (row->condition != IF_CLIENT_RULES || has_client_rules(scenario));
 }

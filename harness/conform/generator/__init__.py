@@ -2,7 +2,7 @@
 
 link_faults     cuts, latency, outages and qnetd, for harness.conform.links
 tracked_changes joins, leaves, partitions, votes and reloads, for harness.conform.callbacks
-client_calls    every votequorum feature and library call, for harness.conform.wild
+client_calls    every votequorum feature and library call, for harness.conform.real_time
 large_timeouts  link faults with expectations, for harness.bench.compare.release
 
 overlapping_changes draws exactly two changes, for harness.conform.overlaps, and needs no profile.

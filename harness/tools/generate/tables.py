@@ -1,8 +1,8 @@
-"""Generates the tables of the manual: commands.md from option_table.h, and checks.md from `votesim rules`.
+"""Generates the tables of the manual: commands.md from option_table.h, and checks.md from `votesim rules` and tags.c.
 
 usage: python3 -m harness.tools.generate.tables
 
-It replaces the text between `<!-- generated: NAME -->` and `<!-- end -->`. In checks.md, NAME is a heading of `votesim rules`.
+It replaces the text between `<!-- generated: NAME -->` and `<!-- end -->`. In checks.md, NAME is a heading of `votesim rules`, or "modes".
 """
 
 import json
@@ -43,6 +43,12 @@ def rule_tables(program: str) -> dict[str, str]:
         if entry["kind"] != "hazard":  # defects.md has those, with remedies
             groups.setdefault(entry["group"], []).append(entry)
     return {name: table(f"id | {COLUMNS[entries[0]['kind']]}", map(rule_row, entries)) for name, entries in groups.items()}
+
+
+def mode_table() -> str:
+    make("build/sim/scenario/tool_modes")
+    output = subprocess.run([f"{ROOT}/build/sim/scenario/tool_modes"], capture_output=True, text=True, check=True).stdout
+    return table("tag | only with | effect", ("`{tag}` | {condition} | {description}".format(**json.loads(line)) for line in output.splitlines()))
 
 
 def spelling(option: manual.Option) -> str:
@@ -89,7 +95,7 @@ def fill(page: str, blocks: dict[str, str]) -> str:
 def pages(program: str) -> dict[Path, str]:
     """The text that each page should have."""
     directory = Path(ROOT, "reports/manual")
-    blocks = {directory / "commands.md": {"commands": command_sections()}, directory / "checks.md": rule_tables(program)}
+    blocks = {directory / "commands.md": {"commands": command_sections()}, directory / "checks.md": {**rule_tables(program), "modes": mode_table()}}
     return {path: fill(path.read_text(encoding="utf-8"), blocks[path]) for path in blocks}
 
 

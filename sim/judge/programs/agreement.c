@@ -115,9 +115,10 @@ static void report_difference(const struct judge *judge, const struct agreement 
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "correct instances reconcile their states after each join and each merge, and print the line "
 		       "at each change%s",
-		       agreement->until                          ? ""
-		       : scenario_is_from_probe(judge->scenario) ? "; --agree-until TEXT leaves out a time stamp"
-								 : "; 'until: TEXT' leaves out a time stamp");
+		       agreement->until ? ""
+		       : scenario_has_effect(judge->scenario, TAG_EFFECT_FINDING_IDS)
+			       ? "; --agree-until TEXT leaves out a time stamp"
+			       : "; 'until: TEXT' leaves out a time stamp");
 	client_violation_report(judge, pair[0], &verdict);
 }
 

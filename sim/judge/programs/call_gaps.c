@@ -59,7 +59,7 @@ void client_violation_report(const struct judge *judge, uint32_t program, struct
 	verdict->programs[0] = program + 1;
 	if (record->gap.change)
 		explain_gap(verdict, &record->gap);
-	if (scenario_has_tag(judge->scenario, UNLIKELY_ERROR_TAG)) {
+	if (scenario_has_effect(judge->scenario, TAG_EFFECT_CLIENT_RULES_WARN)) {
 		if (!judge->warns || warning_is_accepted(judge->scenario, WARNING_CLIENT_RULE))
 			return;
 		verdict->kind = VERDICT_WARNING;

@@ -913,7 +913,8 @@ void client_rules_follow_instance(const struct judge *judge)
 		*instance = (struct watched_instance){.excused_ns = seen->time_ns,
 						      .has_called = instance->has_called,
 						      .was_due = instance->was_due};
-		instance->listeners.has_brief_tracker = scenario_has_tag(judge->scenario, BRIEF_TRACKER_TAG);
+		instance->listeners.has_brief_tracker =
+			scenario_has_effect(judge->scenario, TAG_EFFECT_BRIEF_TRACKER);
 		fall_behind(judge, program);
 		for (uint32_t rule = RULE_CLIENT_CRASH; rule <= RULE_CLIENT_STUCK; rule++)
 			judge_exercise(judge, rule);

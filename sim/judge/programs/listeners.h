@@ -9,8 +9,6 @@
 
 #define LISTENERS_MAX 16u               /* further connections are not followed */
 #define LASTING_NS (4000 * SCENARIO_MS) /* a connection or process that ends sooner may have been meant to */
-/* With this tag, a tracker that fails in its first seconds need not return: the program uses one only to start up. */
-#define BRIEF_TRACKER_TAG "brief-tracker"
 
 enum listener_kind {
 	LISTENER_UNUSED,

@@ -451,7 +451,8 @@ bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct 
 	const struct need_watch *watch = need_watch(judge, need);
 	const bool lacks_resume = need->resumes && !watch->resume_was_due;
 	/* The scenarios of probe are one set, in which others have the losses. */
-	const bool lacks_loss = !watch->loss_was_due && !(need->resumes && scenario_is_from_probe(judge->scenario));
+	const bool lacks_loss = !watch->loss_was_due &&
+				!(need->resumes && scenario_has_effect(judge->scenario, TAG_EFFECT_NEEDS_NO_LOSS));
 	bool has_held = false;
 
 	if (watch->reported_kinds || (!lacks_loss && !lacks_resume))

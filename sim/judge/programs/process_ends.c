@@ -248,7 +248,8 @@ static bool has_lost_corosync(const struct judge *judge, uint32_t program)
 {
 	const struct instance_record *record = instance_record(judge, program);
 
-	return (record->causes.has_had_client || scenario_is_from_probe(judge->scenario)) &&
+	return (record->causes.has_had_client ||
+		scenario_has_effect(judge->scenario, TAG_EFFECT_ANY_PROGRAM_MAY_EXIT)) &&
 	       (record->causes.has_lost_corosync || is_corosync_stopping(judge, record->node));
 }
 

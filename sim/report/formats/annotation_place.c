@@ -105,7 +105,8 @@ static bool is_client_rule(const struct verdict *verdict)
 /* An expectation or a property that the user has written is best shown where it is written. */
 static bool blames_program(const struct run_result *result, const struct verdict *verdict)
 {
-	return is_client_rule(verdict) || (*verdict->id && scenario_is_from_probe(result->scenario));
+	return is_client_rule(verdict) ||
+	       (*verdict->id && scenario_has_effect(result->scenario, TAG_EFFECT_ANNOTATES_PROGRAM));
 }
 
 struct annotation_place annotation_place_of(const struct run_result *result, const struct verdict *verdict)

@@ -3,9 +3,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/tags.h"
 #include "sim/scenario/write_conf.h"
-
-#define STEADY_CLOCKS "steady-clocks" /* a tag */
 
 #define CLOCK_KINDS (KIND_BIT(JUMP) | KIND_BIT(LASTING_JUMP) | KIND_BIT(DRIFT))
 #define DISK_KINDS (KIND_BIT(SLOW_DISK) | KIND_BIT(CRASH_IN_FLUSH))
@@ -46,14 +45,6 @@ const char *const inject_kind_ids[INJECT_KIND_COUNT] = {
 	[INJECT_FAILING_DISK] = "failing-disk",
 };
 
-static bool wants_steady_clocks(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->tag_count; i++)
-		if (strcmp(scenario->tags[i], STEADY_CLOCKS) == 0)
-			return true;
-	return false;
-}
-
 static bool has_step(const struct scenario *scenario, enum verb verb)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
@@ -91,7 +82,8 @@ const char *inject_obstacle(const struct inject_target *target, enum inject_kind
 		{timed, !target->is_deterministic, "they need --time still"},
 		{MACHINE_KINDS, !scenario->program_count && !scenario->daemons, "only Pacemaker runs"},
 		{MACHINE_KINDS, !target->has_machine_faults, "they need --time still, on isolated nodes"},
-		{CLOCK_KINDS, wants_steady_clocks(scenario), "the scenario has the tag " STEADY_CLOCKS},
+		{CLOCK_KINDS, scenario_has_effect(scenario, TAG_EFFECT_STEADY_CLOCKS),
+		 "the scenario has the tag " STEADY_CLOCKS_TAG},
 		{KIND_BIT(DRIFT), has_step(scenario, VERB_CLOCK), "the scenario has a clock step"},
 		{DISK_KINDS, has_step(scenario, VERB_DISK), "the scenario has a disk step"},
 		{KIND_BIT(LOST_WRITES), scenario->unsynced == UNSYNCED_KEPT, "the cluster has 'unsynced: kept'"},

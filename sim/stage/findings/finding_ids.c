@@ -272,7 +272,7 @@ void finding_ids_assign(struct run_result *result)
 {
 	if (result->scenario->is_open)
 		return;
-	if (!scenario_is_from_probe(result->scenario)) {
+	if (!scenario_has_effect(result->scenario, TAG_EFFECT_FINDING_IDS)) {
 		failures_link_to_causes(result);
 		return;
 	}

@@ -220,7 +220,7 @@ static struct verdict *first_failed_claim(struct run_result *result)
 bool seed_blame_needs_programs(const struct scenario *scenario, const struct run_options *options)
 {
 	return options->tries_choices && options->programs && !options->inputs && !scenario->daemons &&
-	       scenario_has_programs(scenario) && !scenario_is_from_probe(scenario) &&
+	       scenario_has_programs(scenario) && !scenario_has_effect(scenario, TAG_EFFECT_NO_SEED_BLAME) &&
 	       !scenario->has_choices && (options->has_seed || scenario->has_seed);
 }
 

@@ -254,7 +254,7 @@ static bool awaits_dependencies(const struct world *world, uint32_t program)
 	for (uint32_t i = 0; i < scenario->program_count && scenario->programs[program].grace_ns; i++)
 		if (boots_on(world, i, machine_of(world, program)) && !scenario->programs[i].grace_ns &&
 		    scenario->programs[i].has_ready_after)
-			return scenario_is_from_probe(scenario);
+			return scenario_has_effect(scenario, TAG_EFFECT_CLIENT_STARTS_LAST);
 	return false;
 }
 
@@ -309,7 +309,8 @@ static bool boots_late(struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->scenario->program_count; i++)
 		if (boots_on(world, i, node))
-			return !scenario_is_from_probe(world->scenario) && race_for_boot(world, node);
+			return !scenario_has_effect(world->scenario, TAG_EFFECT_NO_BOOT_RACE) &&
+			       race_for_boot(world, node);
 	return false;
 }
 
