@@ -196,7 +196,7 @@ const char *advice_choices(struct reading *reading, const char *const *words, ui
 	const char *list = take_owned(reading, joined_words(words, shown, ", ", ", "));
 
 	if (shown < count)
-		return take_format(reading, "expected one of %s and %u more: see man votesim-scenario", list,
+		return take_format(reading, "expected one of %s and %u more: see 'votesim help KEY'", list,
 				   count - shown);
 	return take_format(reading, count == 1 ? "expected '%s'" : "expected one of %s", list);
 }

@@ -6,6 +6,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/nearest_word.h"
 #include "sim/base/text.h"
+#include "sim/scenario/program_clients.h"
 #include "sim/scenario/read/hints/key_synonyms.h"
 #include "sim/scenario/read/node_names.h"
 #include "sim/scenario/read/short_forms.h"
@@ -82,6 +83,60 @@ static bool is_truth(const struct tree *value)
 	return value->kind == TREE_SCALAR && (amount_is_bool(value->text, &truth) || is_among(value->text, "yes no"));
 }
 
+bool is_negation(const char *word)
+{
+	return is_among(word, "not no none never without except exclude excludes lacks absent missing notcontains "
+			      "doesnotcontain notincludes");
+}
+
+static bool wraps_expectation(const struct unknown *unknown)
+{
+	const struct tree *value = unknown->value;
+
+	return value->kind == TREE_MAP && value->count > 0 && vocabulary_has(unknown->words, value->items[0]->text);
+}
+
+static bool is_program_name(const struct scenario *scenario, const char *name)
+{
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (scenario->programs[i].name && program_is_named(&scenario->programs[i], name))
+			return true;
+	return false;
+}
+
+static bool is_client_name(const struct scenario *scenario, const char *name)
+{
+	for (uint32_t i = 0; i < scenario->client_count; i++)
+		if (strcmp(scenario->clients[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* `eventually: {output: ...}`, `not: {output: ...}`, `app: {output: ...}`. A text with $ would be filled in again. */
+static const char *wrapped_expectation_hint(const struct unknown *unknown)
+{
+	struct reader *reader = unknown->reader;
+	const char *word = unknown->key, *key = unknown->value->items[0]->text;
+	const struct tree *inner = unknown->value->items[1];
+	const char *text = flow(reader, inner);
+	const bool is_one = unknown->value->count == 1 && !strchr(text, '$'), is_by_name = inner->kind == TREE_MAP;
+	const bool needs_name = !is_by_name && is_among(key, "output exit callbacks");
+
+	if (is_negation(word))
+		return is_one && is_by_name && unknown->words == &words_expect && is_among(key, "output callbacks")
+			       ? take_format(&reader->reading, "write '%s_exclude: %s'", key, text)
+			       : "there is no negation: expect the opposite value";
+	if (is_among(word, "eventually finally soon") && unknown->words == &words_expect)
+		return is_one && !needs_name ? take_format(&reader->reading,
+							   "write '%s: %s', with 'within: 60s' beside it", key, text)
+					     : "move its keys up a level, and give them a deadline with 'within'";
+	if (is_one && needs_name &&
+	    (is_program_name(reader->scenario, word) ||
+	     (same_key(key, "callbacks") && is_client_name(reader->scenario, word))))
+		return take_format(&reader->reading, "write '%s: {$k: %s}'", key, text);
+	return NULL;
+}
+
 /* A field of getinfo or a node, written directly under `expect`. */
 static const char *expectation_hint(const struct unknown *unknown)
 {
@@ -90,11 +145,8 @@ static const char *expectation_hint(const struct unknown *unknown)
 	const bool by_node = value->kind == TREE_MAP && value->count > 0;
 	const char *name = unknown->key;
 
-	if (by_node && value->count == 1 && is_among(value->items[0]->text, "output exit callbacks"))
-		return strchr(flow(reader, value), '$')
-			       ? NULL
-			       : take_format(&reader->reading, "write '%s: {$k: %s}'", value->items[0]->text,
-					     flow(reader, value->items[1]));
+	if (wraps_expectation(unknown) && wrapped_expectation_hint(unknown) != NULL)
+		return wrapped_expectation_hint(unknown);
 	if (scenario_find_node(reader->scenario, name) >= 0)
 		return "write 'quorate: {$k: true}', or another expectation for that node";
 	name = strcmp(name, "votes") == 0 ? "total_votes" : name;
@@ -242,13 +294,43 @@ struct key_hint rename_hint(struct reader *reader, const char *key)
 	return (struct key_hint){key ? take_format(&reader->reading, "did you mean '%s'?", key) : NULL, .key = key};
 }
 
+/* `no_split_brain` is near `split_brain`, but means the opposite. */
+static bool negates(const char *text, const char *key)
+{
+	static const char *const prefixes[] = {"not", "non", "no", "un"};
+
+	for (size_t i = 0; i < COUNT(prefixes); i++) {
+		const size_t size = strlen(prefixes[i]);
+
+		if (strncasecmp(text, prefixes[i], size) == 0 &&
+		    strcasecmp(text + size + strspn(text + size, "_-"), key) == 0)
+			return true;
+	}
+	return false;
+}
+
 const char *misspelt_key(const struct vocabulary *words, const char *text)
 {
-	const char *names[2 * WORDS_MAX];
+	const char *names[2 * WORDS_MAX], *near;
 
 	for (uint32_t i = 0; i < words->count; i++)
 		names[i] = words->words[i].name;
-	return nearest_typo(text, names, words->count + list_aliases(words, names + words->count));
+	near = nearest_typo(text, names, words->count + list_aliases(words, names + words->count));
+	return near != NULL && negates(text, near) ? NULL : near;
+}
+
+/* A row such as "write 'boot: true'" is for a switch that is on. */
+static struct key_hint keep_switch_off(const struct unknown *unknown, struct key_hint hint)
+{
+	const char *value = hint.yaml != NULL ? strstr(hint.yaml, ": ") : NULL;
+
+	if (value == NULL || !is_among(value + 2, "true false") ||
+	    !is_among(unknown->value->text, "false no off never"))
+		return hint;
+	hint.yaml = take_format(&unknown->reader->reading, "%.*s: %s", (int)(value - hint.yaml), hint.yaml,
+				is_among(value + 2, "true") ? "false" : "true");
+	hint.text = take_format(&unknown->reader->reading, "write '%s'", hint.yaml);
+	return hint;
 }
 
 /* Its texts have yet to be filled in. */
@@ -270,7 +352,7 @@ static struct key_hint table_hint(const struct unknown *unknown, bool may_be_mis
 	if (words == &words_step || is_expectation)
 		hint.text = is_expectation ? expectation_hint(unknown) : setting_hint(unknown);
 	if (hint.text == NULL)
-		hint = synonym_hint(words, unknown->key);
+		hint = keep_switch_off(unknown, synonym_hint(words, unknown->key));
 	/* In the small mappings of a step, `nodes` for `node` is likelier than a key of another level. */
 	if (hint.text == NULL && (!may_be_misspelt || words == &words_step || is_configuration(words)))
 		hint.text = place_hint(unknown);

@@ -33,6 +33,8 @@ const char *mapping_meant(struct reader *reader, const struct vocabulary *words,
 
 /* Is `text` one of the space-separated words? "PowerOff" and "power_off" both match "poweroff". */
 bool is_among(const char *text, const char *words);
+/* Is it a word such as `not` or `without`? */
+bool is_negation(const char *word);
 /* The value of the first key that is among them; NULL if there is none, or `map` is no mapping. */
 const struct tree *value_among(const struct tree *map, const char *words);
 /* In flow style; "..." for a long or an empty one. */

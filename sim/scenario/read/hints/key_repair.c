@@ -6,9 +6,9 @@
 #include "sim/scenario/read/short_forms.h"
 #include "sim/scenario/read/step_hints.h"
 
-#define USUAL_STEPS                                                                                       \
-	"expected one of the verbs, as in 'crash: 3', 'partition: [[1, 2], [3]]' or 'wait: 5s' (see man " \
-	"votesim-scenario)"
+#define USUAL_STEPS                                                                                   \
+	"expected one of the verbs, as in 'crash: 3', 'partition: [[1, 2], [3]]' or 'wait: 5s' (see " \
+	"'votesim help steps')"
 
 /* ---- the YAML of a hint ---- */
 

@@ -41,15 +41,26 @@ static const char *as_lines(struct reader *reader, const struct tree *value)
 	return take_format(&reader->reading, is_one_text(value) ? "[%s]" : "%s", flow(reader, value));
 }
 
-/* `app: {1: ready}`, `app: {contains: ready}` */
+/* `app: {1: ready}`, `app: {contains: ready}`, `app: {not: ready}` */
 static _Noreturn void reject_lines_by_node(struct reader *reader, const struct tree *name, const struct tree *map,
 					   const char *key)
 {
 	const char *pairs = "";
 
+	if (map->count == 1 && is_negation(map->items[0]->text))
+		mistake(&reader->reading, name->at, "%s: there is no negation: write '%s: {%s: %s}' in place of '%s'",
+			key, same_key(key, "output") ? "output_exclude" : "output", name->text,
+			as_lines(reader, map->items[1]), key);
 	for (size_t i = 0; i < map->count && i < NODES_IN_HINT; i++) {
 		const bool is_node = scenario_find_node(reader->scenario, map->items[2 * i]->text) >= 0;
 
+		if (!is_node && (map->count > 1 ||
+				 !is_among(map->items[0]->text, "contains includes has line lines text prints")))
+			mistake(&reader->reading, name->at,
+				"%s: expected a list of texts for each program or instance: those of 'output' must "
+				"be "
+				"printed, and those of 'output_exclude' must not",
+				key);
 		pairs = take_format(&reader->reading, "%s%s%s%s%s: %s", pairs, i ? ", " : "", name->text,
 				    is_node ? "@" : "", is_node ? map->items[2 * i]->text : "",
 				    as_lines(reader, map->items[2 * i + 1]));
