@@ -16,6 +16,8 @@ struct run_result;
 
 enum { EXIT_HELD = 0, EXIT_FAILED = 1, EXIT_USAGE = 2 };
 
+int command_init(int argc, char **argv);
+int command_test(int argc, char **argv);
 int command_run(int argc, char **argv);
 int command_check(int argc, char **argv);
 int command_lint(int argc, char **argv);

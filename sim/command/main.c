@@ -18,6 +18,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
+#include "sim/command/project/project_command.h"
 #include "sim/programs/instrumented/debug_request.h"
 #include "sim/programs/live_run.h"
 #include "sim/command/session/command_session.h"
@@ -52,6 +53,8 @@ static int run_command_named(int argc, char **argv)
 {
 	if (argc > 2 && strcmp(argv[1], "explore") == 0 && strcmp(argv[2], "--random") == 0)
 		return command_swarm(argc - 2, argv + 2);
+	if (strcmp(argv[1], "--job") == 0)
+		return command_job(argc - 1, argv + 1);
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (strcmp(argv[1], command_table[i].name) != 0)
 			continue;

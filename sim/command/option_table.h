@@ -33,9 +33,21 @@
 #endif
 /* clang-format off */
 
-GROUP(RUN, "Write and run scenarios (see 'man votesim' and 'man votesim-scenario'):")
+COMMAND(INIT, init, "[-- PROGRAM [ARG...]]", "observe your program; write votesim.yaml and a first scenario",
+	"observe your program, and write votesim.yaml and a first scenario in tests/; without a program, for simulated "
+	"clients; overwrites nothing")
+COMMAND(TEST, test, "[SCENARIO...]", "run votesim.yaml: probe, the scenarios, and their coverage",
+	"run the project of votesim.yaml: probe, the scenarios, and the thresholds of their coverage; with a SCENARIO, only "
+	"those files and directories")
 COMMAND(RUN, run, "SCENARIO...", "run scenarios, and check every callback and reply",
 	"run scenarios (files, or directories of *.yaml) and check every callback and reply")
+COMMAND(PROBE, probe, "[CONF] [-- PROGRAM [ARG...]]", "test your client program: does it cope with every event and error?",
+	"test a client of libvotequorum, libquorum or libcpg: observe its calls, then put it through every situation, race, error and "
+	"outage of corosync that it can meet; CONF is a corosync.conf, or a scenario or votesim.yaml, which may have the program and its properties (default: three nodes)")
+COMMAND(COVERAGE, coverage, "INPUT...", "add up the coverage of several runs and of unit tests",
+	"add up coverage, and check the sum against thresholds; each INPUT is a directory of --coverage or "
+	"--votesim-coverage, or an lcov tracefile")
+GROUP(CHECK, "Write and debug scenarios (see 'votesim help KEY' and 'man votesim'):")
 COMMAND(CHECK, check, "FILE...", "validate scenarios or a corosync.conf, without running them",
 	"validate scenarios, or check whether corosync starts with a corosync.conf; runs nothing")
 COMMAND(LINT, lint, "SCENARIO...", "warn about suspicious scenarios",
@@ -55,13 +67,7 @@ COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails
 	"find the smallest scenario that still fails for the same reason")
 COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node",
 	"run a scenario with your own program on one node")
-COMMAND(COVERAGE, coverage, "INPUT...", "add up the coverage of several runs and of unit tests",
-	"add up coverage, and check the sum against thresholds; each INPUT is a directory of --coverage or "
-	"--votesim-coverage, or an lcov tracefile")
-GROUP(PROBE, "Search for failures, without writing scenarios:")
-COMMAND(PROBE, probe, "[CONF] -- PROGRAM [ARG...]", "test your client program: does it cope with every event and error?",
-	"test a client of libvotequorum, libquorum or libcpg: observe its calls, then put it through every situation, race, error and "
-	"outage of corosync that it can meet; CONF is a corosync.conf or a scenario (default: three nodes)")
+GROUP(EXPLORE, "Search for failures, without writing scenarios:")
 COMMAND(EXPLORE, explore, "CONF", "systematic: which failures does your corosync.conf survive?",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
 	"that can be violated")
@@ -109,32 +115,34 @@ OPTION(PROBE_STRICT, "strict", 0, NOTHING, PROBE,
 OPTION(BASELINE, "baseline", 0, TEXT("FILE"), PROBE,
 	"accept the findings that FILE lists for each scenario, and fail for any other")
 OPTION(BASELINE_UPDATE, "update", 0, NOTHING, PROBE, "with --baseline: accept the present findings, and write them to FILE")
+OPTION(TEST_OUTPUT, "output", 'o', TEXT("DIR"), TEST, "write junit.xml, index.html and coverage/ to DIR (default: votesim-results)")
+OPTION(TEST_UPDATE, "update", 0, NOTHING, TEST, "accept probe's findings in the baseline, and fill in the scenarios' expectations")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), REPLAY, "run these commands, separated by ';', and exit")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, REPLAY, "print JSON, one object per line")
 TITLE(COMMON, RUN, "Common options:")
-OPTION(ONLY, "only", 0, TEXT("NAME"), RUN | EXEC | SHRINK | REPLAY,
+OPTION(ONLY, "only", 0, TEXT("NAME"), TEST | RUN | EXEC | SHRINK | REPLAY,
 	"select a scenario by name, or one run of its matrix as \"name [variant]\"; accepts * and ?; run accepts it "
 	"several times")
 OPTION(TAG, "tag", 0, TEXT("TAG"), RUN,
 	"select the scenarios with this tag; accepts * and ?; may be repeated; with --only, a run must match both")
 OPTION(SKIP_TAG, "skip-tag", 0, TEXT("TAG"), RUN, "leave out the scenarios with this tag; accepts * and ?; may be repeated")
 OPTION(LIST, "list", 0, NOTHING, RUN, "print the selected runs, one per line, and run nothing; -v adds files and tags")
-OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, RUN, "stop at the first run that fails")
+OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, TEST | RUN, "stop at the first run that fails")
 OPTION(PROBE_FAIL_FAST, "fail-fast", 'x', NOTHING, PROBE, "stop at the first scenario with a finding that is not accepted")
-OPTION(SHARD, "shard", 0, TEXT("K/N"), RUN | PROBE, "run only part K of N disjoint parts, for N parallel jobs")
+OPTION(SHARD, "shard", 0, TEXT("K/N"), TEST | RUN | PROBE, "run only part K of N disjoint parts, for N parallel jobs")
 OPTION(TWICE, "twice", 0, NOTHING, RUN, "run each scenario again, and fail at the first event that differs")
 OPTION(STRICT, "strict", 0, NOTHING, RUN | EXEC,
 	"also fail on the warnings preempted, misaligned and client-rule, and on runs that need another backend")
-OPTION(JOBS, "jobs", 'j', THREADS, RUN | PROBE | LINT, "run N scenarios in parallel (default 1, for probe auto: one per core)")
-OPTION(QUIET, "quiet", 'q', NOTHING, RUN | PROBE, "print only failures and the summary")
-OPTION(VERBOSE, "verbose", 'v', NOTHING, RUN | PROBE | EXEC, "print each run as a table: rings, quorum, callbacks")
+OPTION(JOBS, "jobs", 'j', THREADS, TEST | RUN | PROBE | LINT, "run N scenarios in parallel (default 1, for test and probe auto: one per core)")
+OPTION(QUIET, "quiet", 'q', NOTHING, TEST | RUN | PROBE, "print only failures and the summary")
+OPTION(VERBOSE, "verbose", 'v', NOTHING, TEST | RUN | PROBE | EXEC, "print each run as a table: rings, quorum, callbacks")
 OPTION(UPDATE, "update", 0, NOTHING, RUN,
 	"fill in empty expectations and correct wrong ones in the files, print the diff, and run them")
 OPTION(WATCH, "watch", 0, NOTHING, RUN, "run again whenever a file changes")
 TITLE(ORDER, RUN, "Order of events:")
 OPTION(SEED, "seed", 0, TEXT("N"), RUN | EXEC | SHRINK | REPLAY,
 	"randomise the order of events; the same number or text always gives the same order")
-OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
+OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), TEST | RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
 OPTION(SUM_OUTPUT, "output", 'o', TEXT("DIR"), COVERAGE, "write the sum to DIR: the same files as --coverage writes")
 OPTION(SUM_QUIET, "quiet", 'q', NOTHING, COVERAGE, "print only the leading figures")
 OPTION(SUM_VERBOSE, "verbose", 'v', NOTHING, COVERAGE, "print all figures")

@@ -322,7 +322,7 @@ static bool is_repeatable(enum command command, enum option_id option)
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
 		if (options[i] == option)
 			return true;
-	return option == OPTION_ONLY && (command == COMMAND_RUN || command == COMMAND_EXEC);
+	return option == OPTION_ONLY && (command == COMMAND_TEST || command == COMMAND_RUN || command == COMMAND_EXEC);
 }
 
 /* values: by option, the last one that was given; "" for an optional one that was left out. */

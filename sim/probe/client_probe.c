@@ -9,12 +9,14 @@
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/judge/known_ids.h"
+#include "sim/probe/key_words.h"
 #include "sim/probe/portable_command.h"
 #include "sim/probe/probe_account.h"
 #include "sim/probe/probe_files.h"
 #include "sim/probe/request_survey.h"
 #include "sim/probe/scenario_template.h"
 #include "sim/programs/live_run.h"
+#include "sim/scenario/line_text.h"
 #include "sim/scenario/program_clients.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/writing/fmt/fmt.h"
@@ -33,8 +35,18 @@ static void clear_obstacle(struct probe_obstacle *obstacle)
 /* Frees the obstacle's texts, and returns false. */
 static bool refuse(const struct client_probe *probe, struct collection *collection, struct probe_obstacle obstacle)
 {
-	collection_error(collection, probe->arguments[0], "votesim: cannot probe %s: %s", probe->arguments[0],
-			 obstacle.reason);
+	if (probe->is_declared) {
+		const struct scenario *scenario = probe->declared.scenario;
+		const struct position at = scenario->programs[probe->declared.probed.first].at;
+		char *reason = with_key_words(obstacle.reason);
+
+		collection_error_at(collection, scenario_path_at(scenario, at), at, "cannot probe %s: %s",
+				    probe->client.program.name, reason);
+		free(reason);
+	} else {
+		collection_error(collection, probe->arguments[0], "votesim: cannot probe %s: %s", probe->arguments[0],
+				 obstacle.reason);
+	}
 	if (obstacle.details)
 		collection_error_details(collection, obstacle.details);
 	clear_obstacle(&obstacle);
@@ -145,6 +157,8 @@ static const char *command_word(const struct client_probe *probe)
 	static const char starters[] =
 		"@(?(ba|da|z)sh|python*([0-9.])|perl|ruby|env|stdbuf|nice|nohup|setsid|timeout|[0-9]*)";
 
+	if (probe->is_declared)
+		return probe->client.program.name;
 	for (char **word = probe->arguments; *word && fnmatch("-*([a-z])[ce]", *word, FNM_EXTMATCH) != 0; word++)
 		if (**word != '-' && !strchr(*word, '=') && fnmatch(starters, basename(*word), FNM_EXTMATCH) != 0)
 			return *word;
@@ -155,6 +169,8 @@ static void name_program(struct client_probe *probe, const char *executable)
 {
 	char *end = stpcpy(probe->name, isalpha((unsigned char)*executable) ? "" : "app");
 
+	if (probe->is_declared)
+		return;
 	for (const char *at = executable; *at && at < executable + PROBED_NAME_BYTES; at++)
 		*end++ = isalnum((unsigned char)*at) || strchr("_.", *at) ? *at : '-';
 	*end = '\0';
@@ -276,34 +292,34 @@ static void put_repeated_option(FILE *to, const char *option, const char *const 
 static char *reproducing_command(const struct client_probe *probe, const struct run_options *options,
 				 const char *name)
 {
-	const char *const given[][2] = {{" --holders ", holders_name(probe->client.holders)},
-					{" --agree ", probe->client.agree},
-					{" --agree-until ", probe->client.agree_until},
+	const char *const given[][2] = {{" --holders ", holders_name(probe->given.holders)},
+					{" --agree ", probe->given.agree},
+					{" --agree-until ", probe->given.agree_until},
 					{" --grace ", probe->grace},
-					{" --setup ", probe->client.setup},
-					{" --request ", probe->client.request},
-					{" --state ", probe->client.state},
+					{" --setup ", probe->given.setup},
+					{" --request ", probe->given.request},
+					{" --state ", probe->given.state},
 					{" --only ", name},
 					{" ", probe->conf}};
 	struct text_stream text;
 	FILE *to = text_open(&text);
 
 	put_votesim(to, options->strict ? "probe -v --strict" : "probe -v");
-	if (probe->client.program.checks_exits)
+	if (probe->given.program.checks_exits)
 		fputs(" --check-exits", to);
-	if (probe->client.is_durable)
+	if (probe->given.is_durable)
 		fputs(" --durable", to);
 	known_ids_print(options->known, to);
-	put_repeated_option(to, " --log ", probe->client.program.logs);
-	put_repeated_option(to, " --active ", probe->client.active);
-	put_repeated_option(to, " --inactive ", probe->client.inactive);
+	put_repeated_option(to, " --log ", probe->given.program.logs);
+	put_repeated_option(to, " --active ", probe->given.active);
+	put_repeated_option(to, " --inactive ", probe->given.inactive);
 	for (size_t i = 0; i < sizeof given / sizeof *given; i++)
 		if (given[i][1]) {
 			fputs(given[i][0], to);
 			put_shell_word(to, given[i][1]);
 		}
-	fputs(" --", to);
-	for (char **argument = probe->arguments; *argument; argument++) {
+	fputs(probe->is_declared ? "" : " --", to);
+	for (char **argument = probe->arguments; *argument && !probe->is_declared; argument++) {
 		fputc(' ', to);
 		put_shell_word(to, *argument);
 	}
@@ -373,6 +389,7 @@ static bool add_runs(struct client_probe *probe, const struct run_options *optio
 {
 	struct client_scenarios *written = &probe->scenarios;
 
+	probe->client.declared = &probe->declared;
 	*written = client_scenarios_write(&probe->client, &probe->survey);
 	collection->sets = allocate(written->count, sizeof *collection->sets);
 	collection->files = allocate(written->count, sizeof *collection->files);
@@ -433,16 +450,18 @@ static void explain_unprinted_texts(const struct client_probe *probe, struct run
 	const char *const *inactive = probe->client.inactive;
 	uint32_t i = 0;
 
-	while (inactive && inactive[i] && probe->evidence.printed_inactive >> i & 1)
+	while (inactive && inactive[i] && i < PROBE_TEXTS_MAX && probe->evidence.printed_inactive >> i & 1)
 		i++;
 	for (struct verdict *each = result->verdicts;
 	     inactive && inactive[i] && each && each < result->verdicts + result->verdict_count; each++) {
+		const char *text = line_text_regex(inactive[i]) ? line_text_regex(inactive[i]) : inactive[i];
 		char *why;
 
 		if (each->expectation != EXPECTED_NEEDS_QUORUM && each->rule != RULE_TWO_HOLDERS)
 			continue;
-		why = text_format("no run printed \"%.*s\": compare --inactive with the output. Otherwise: %s",
-				  (int)utf8_cut(inactive[i], strlen(inactive[i]), 32), inactive[i], each->why);
+		why = text_format("no run printed \"%.*s\": compare %s with the output. Otherwise: %s",
+				  (int)utf8_cut(text, strlen(text), 32), text,
+				  probe->given.inactive ? "--inactive" : "'until'", each->why);
 		(void)snprintf(each->why, sizeof each->why, "%.*s",
 			       (int)utf8_cut(why, strlen(why), sizeof each->why - 1), why);
 		memset(each->why_ids, 0, sizeof each->why_ids);
@@ -475,14 +494,23 @@ void client_probe_merge_results(struct client_probe *probe, struct results *resu
 	probe_findings_merge(&probe->findings, results);
 	probe_account_fill(&results->account, probe, &probe->evidence);
 	probe_selection_excuse(&results->account, probe, has_failed);
+	if (probe->is_declared)
+		account_use_key_words(&results->account, &probe->declared.memory);
 }
 
 void client_probe_print(struct client_probe *probe, const struct check_account *account, struct verdicts *verdicts)
 {
+	struct text_stream limits;
+	char *shown;
+
 	probe_findings_print(&probe->findings, verdicts, command_word(probe), probe->evidence.is_interrupted);
 	if (verdicts->verbose)
 		probe_evidence_print_statistics(verdicts->out, &probe->evidence, &probe->client, account);
-	probe_evidence_print_limits(verdicts->out, &probe->evidence, &probe->client, &probe->survey, account);
+	probe_evidence_print_limits(text_open(&limits), &probe->evidence, &probe->client, &probe->survey, account);
+	shown = probe->is_declared ? with_key_words(text_close(&limits)) : text_copy(text_close(&limits));
+	(void)fputs(shown, verdicts->out);
+	free(shown);
+	free(limits.text);
 }
 
 void client_probe_free(struct client_probe *probe)
@@ -492,6 +520,7 @@ void client_probe_free(struct client_probe *probe)
 	free(probe->survey.cluster.obstacle);
 	free(probe->findings.list);
 	texts_free(&probe->announced);
+	declared_claims_free(&probe->declared);
 	client_scenarios_free(&probe->scenarios);
 	portable_command_free(&probe->client.program);
 }

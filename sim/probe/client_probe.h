@@ -3,6 +3,7 @@
 #define SIM_PROBE_CLIENT_PROBE_H
 
 #include "sim/base/text_set.h"
+#include "sim/probe/declared_claims.h"
 #include "sim/probe/probe_evidence.h"
 #include "sim/probe/probe_findings.h"
 #include "sim/probe/probe_selection.h"
@@ -15,6 +16,9 @@ struct client_probe {
 	bool is_verbose;
 	struct probe_selection selection;
 	struct probed_client client;
+	struct probed_client given; /* what the options alone have set */
+	struct declared_claims declared;
+	bool is_declared; /* the program is one of the file's, and no command follows -- */
 
 	const struct run_options *options; /* of the runs */
 	char name[PROBED_NAME_BYTES + 16];

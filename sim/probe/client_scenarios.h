@@ -7,6 +7,10 @@
 #define PROBE_PREFIX "probe-" /* of their names */
 #define PROBE_CLUSTER_START PROBE_PREFIX "cluster-start"
 #define PROBE_TEXTS_MAX 16u /* of --active, and of --inactive */
+#define PROBE_GRACE_MIN_NS (1000 * SCENARIO_MS)
+#define PROBE_GRACE_MAX_NS (3600 * PROBE_GRACE_MIN_NS)
+
+struct declared_claims;
 
 struct probed_client {
 	const struct scenario *cluster; /* its programs with `boot` run too */
@@ -21,7 +25,9 @@ struct probed_client {
 	bool is_durable;                     /* --durable */
 	bool has_disks;     /* of the nodes, which can lose data; known once the cluster has been surveyed */
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
-	bool is_repeated;   /* the command is a loop around a tool */
+	const struct declared_claims *declared; /* the rest of its file's properties; NULL during the surveys */
+	bool has_cluster_claims;                /* one of those needs an instance on every node */
+	bool is_repeated;                       /* the command is a loop around a tool */
 };
 
 static inline bool probed_client_has_commands(const struct probed_client *client)
@@ -29,10 +35,10 @@ static inline bool probed_client_has_commands(const struct probed_client *client
 	return client->request || client->state;
 }
 
-/* Does an option ask for an instance on every node? */
+/* Does an option or a property ask for an instance on every node? */
 static inline bool probed_client_needs_cluster(const struct probed_client *client)
 {
-	return client->holders || client->agree || probed_client_has_commands(client);
+	return client->holders || client->agree || client->has_cluster_claims || probed_client_has_commands(client);
 }
 
 /* Does it get the cluster scenarios? */

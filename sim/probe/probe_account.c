@@ -402,6 +402,30 @@ static void add_commands(const struct accountant *accountant)
 		add_copies(accountant, cast);
 }
 
+/* ---- the other properties of the file ---- */
+
+static void add_declared_claim(const struct accountant *accountant, const struct declared_claim *claim)
+{
+	const struct probe_evidence *evidence = accountant->evidence;
+	const bool is_never = claim->kind == CLAIM_KIND_COUNT;
+	const bool is_of_cluster =
+		!is_never && claim->kind != CLAIM_NEEDS_QUORUM && accountant->probe->declared.needs_cluster;
+	char *id = text_format("%s:%u", claim->key, is_never ? 1 : claim->number + 1);
+	char *subject = text_format("'%s' on line %u", claim->key, claim->at.line);
+
+	if (!check_account_find(accountant->account, id))
+		check_account_add(
+			accountant->account,
+			(struct check_entry){
+				id, subject, .demand = DEMAND_FAILURE,
+				.count = is_never ? evidence->runs
+						  : evidence->runs_with_claim[claim->kind][claim->number % 64],
+				.unit = "run", .reason = "it came due in no run: compare its texts with the output",
+				.checked_by = is_of_cluster ? ON_ALL_NODES : IS_ANY});
+	free(subject);
+	free(id);
+}
+
 /* ---- the whole ---- */
 
 void probe_account_fill(struct check_account *account, const struct client_probe *probe,
@@ -417,5 +441,8 @@ void probe_account_fill(struct check_account *account, const struct client_probe
 	add_comparisons(&accountant);
 	if (probed_client_has_commands(&probe->client))
 		add_commands(&accountant);
+	for (uint32_t i = 0; i < probe->declared.count; i++)
+		if (probe->declared.list[i].use == CLAIM_IS_ADDED)
+			add_declared_claim(&accountant, &probe->declared.list[i]);
 	probe_omissions_add(account, probe);
 }

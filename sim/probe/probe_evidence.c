@@ -8,6 +8,9 @@
 void probe_evidence_add(struct probe_evidence *evidence, const struct run_result *result, uint32_t flags)
 {
 	evidence->runs++;
+	for (enum claim_kind kind = 0; kind < CLAIM_KIND_COUNT; kind++)
+		for (uint64_t left = result->clients.tested_entries[kind]; left; left &= left - 1)
+			evidence->runs_with_claim[kind][__builtin_ctzll(left)]++;
 	cluster_evidence_add(&evidence->cluster, result);
 	evidence->runs_giving_up += result->clients.has_given_up;
 	evidence->runs_exiting_zero += result->clients.has_exited_zero;

@@ -3,8 +3,10 @@
 #define SIM_PROBE_PROBE_EVIDENCE_H
 
 #include "sim/probe/cluster_evidence.h"
+#include "sim/judge/claims.h"
 
 struct probe_evidence {
+	uint32_t runs_with_claim[CLAIM_KIND_COUNT][64]; /* as tested_entries of struct client_evidence */
 	uint32_t runs, runs_with_exit;
 	uint32_t runs_giving_up, runs_exiting_zero;
 	struct cluster_evidence cluster;

@@ -22,40 +22,30 @@ static void add_omission(struct check_account *account, enum check_demand demand
 
 /* ---- the user's scenario ---- */
 
-static void add_ignored_claim(struct check_account *account, const char *key)
+static void add_ignored_claim(struct check_account *account, const struct declared_claims *claims, const char *key)
 {
-	add_omission(account, DEMAND_FAILURE, text_format("property:%s", key),
-		     text_format("the scenario's '%s'", key),
-		     "probe takes only its cluster and its programs. Check that key with votesim run, and give probe "
-		     "a file without it");
+	if (claims->is_base)
+		add_omission(account, DEMAND_NONE, text_format("property:%s", key), text_format("'%s' in probe", key),
+			     "it is left to the scenarios that extend the file");
+	else
+		add_omission(
+			account, DEMAND_FAILURE, text_format("property:%s", key),
+			text_format("the scenario's '%s'", key),
+			"it does not apply to probe's own steps and programs. Check that key with votesim run, and "
+			"give probe a file without it");
 }
 
-static void add_ignored_claims(struct check_account *account, const struct probed_client *client)
+static void add_ignored_claims(struct check_account *account, const struct client_probe *probe)
 {
-	const struct scenario *scenario = client->cluster;
+	const struct declared_claims *claims = &probe->declared;
 
-#define ADD_PROPERTY(name, count, ...) \
-	if (count)                     \
-		add_ignored_claim(account, #name);
-	SCENARIO_CHECKS(SKIP_ROW, ADD_PROPERTY)
-#undef ADD_PROPERTY
-	if (scenario->finding_count)
-		add_ignored_claim(account, "findings");
-	for (uint32_t i = 0; i < scenario->step_count; i++) {
-		if (scenario->steps[i].always_after)
-			add_ignored_claim(account, "always");
-		if (scenario->steps[i].expect.at.line)
-			add_ignored_claim(account, "expect");
-	}
-	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		const struct scenario_program *program = &scenario->programs[i];
-		const bool is_probed = program->grace_ns && programs_have_same_command(program, &client->program);
-
-		if (program->checks_exits && !(is_probed && client->program.checks_exits))
-			add_ignored_claim(account, "check_exits");
-		else if (program->grace_ns && !(is_probed && client->program.grace_ns <= program->grace_ns))
-			add_ignored_claim(account, "client_rules");
-	}
+	for (uint32_t i = 0; i < claims->count; i++)
+		if (claims->list[i].use == CLAIM_IS_IGNORED)
+			add_ignored_claim(account, claims, claims->list[i].key);
+	if (claims->state && claims->state->keeps > probe->survey.cluster.keeps && probe->survey.cluster.has_run &&
+	    !probe->survey.cluster.is_broken)
+		add_omission(account, DEMAND_FAILURE, text_copy("property:keeps"), text_copy("'keeps'"),
+			     "no state has kept its words through a reboot of all nodes");
 }
 
 static void add_unstarted_programs(struct check_account *account, const struct scenario *scenario)
@@ -119,5 +109,5 @@ void probe_omissions_add(struct check_account *account, const struct client_prob
 		     "they change the nodes or add a quorum device, so they need the default cluster");
 	add_left_out_callers(account, &probe->survey);
 	add_unstarted_programs(account, probe->client.cluster);
-	add_ignored_claims(account, &probe->client);
+	add_ignored_claims(account, probe);
 }

@@ -8,6 +8,8 @@
 #include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/listeners.h"
 #include "sim/judge/requests/request_history.h"
+#include "sim/probe/declared_claims.h"
+#include "sim/scenario/line_text.h"
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
@@ -189,13 +191,14 @@ static void write_any_text(FILE *to, const char *const *texts)
 	struct text_stream pattern;
 
 	if (!texts[1]) {
-		yaml_text(&(struct yaml){.to = to}, NULL, *texts);
+		write_line_text(&(struct yaml){.to = to}, NULL, *texts);
 		return;
 	}
 	text_open(&pattern);
 	for (const char *const *text = texts; *text; text++) {
 		fputs(text == texts ? "" : "|", pattern.file);
-		for (const char *at = *text; *at; at++)
+		fputs(line_text_regex(*text) ? line_text_regex(*text) : "", pattern.file);
+		for (const char *at = line_text_regex(*text) ? "" : *text; *at; at++)
 			if (!isblank((unsigned char)*at))
 				fprintf(pattern.file, "%s%c", strchr("\\^$.|?*+()[{", *at) ? "\\" : "", *at);
 			else if (!isblank((unsigned char)at[1]))
@@ -333,6 +336,8 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 	} all[] = {
 		{true, "probe"},
 		{true, warning_id(WARNING_LONG_CUT)}, /* its advice is for the author of a scenario */
+		{declared_claims_forbid_lines(values->client->declared),
+		 warning_id(WARNING_UNDECIDED)}, /* likewise */
 		{flags & MAY_REFUSE_CALL, warning_id(WARNING_REFUSED_CALL)},
 		{flags & MAY_LEAVE_FAULT, warning_id(WARNING_UNUSED_FAULT)},
 		{flags & HAS_UNLIKELY_ERROR || (flags & FAILS_MULTICASTS && values->survey->queries_group),
@@ -422,6 +427,7 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	struct scenario_program *programs = list_programs(values, situation->flags, &head.program_count);
 	const char *tags[TAGS_MAX], *problem;
 	struct command_keys commands;
+	struct arena memory = {0};
 
 	head.name = name;
 	head.description = situation->description;
@@ -434,7 +440,10 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 	head.agreements = &agreement;
 	if (values->has_commands)
 		add_commands(values, situation->flags, instances, &commands, &head);
+	if (client->declared)
+		declared_claims_apply(client->declared, instances, values->cast != NULL, &head, &memory);
 	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
+	arena_free(memory.blocks);
 	free(programs);
 	return problem;
 }
@@ -490,6 +499,19 @@ static char *explain_tags(char *text)
 	return explained;
 }
 
+/* A file without `cluster` leaves the nodes to probe, but its other keys still apply. */
+static void keep_settings(struct scenario *cluster, const struct scenario *given)
+{
+	if (cluster->totem.transport != TRANSPORT_UDPU) /* Large node ids need that transport. */
+		cluster->totem = given->totem;
+	cluster->network = given->network;
+	cluster->has_clean_environment = given->has_clean_environment;
+	cluster->preemption = given->preemption;
+	cluster->strict = given->strict;
+	cluster->package_count = given->package_count;
+	cluster->packages = given->packages;
+}
+
 static char *scenario_text(struct client_writer *writer, const struct situation *situation, const char *name)
 {
 	struct template_values values = {writer->client, writer->survey, .cluster = writer->client->cluster};
@@ -498,6 +520,7 @@ static char *scenario_text(struct client_writer *writer, const struct situation 
 
 	if (situation->cluster) {
 		probed_cluster_parse(situation->cluster, &other);
+		keep_settings(other.scenarios, writer->client->cluster);
 		values.cluster = other.scenarios;
 	}
 	if (situation->flags & ON_ALL_NODES)

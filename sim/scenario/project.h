@@ -21,7 +21,8 @@ struct project_settings {
 	struct placed_texts scenarios, known, coverage_exclude;
 	struct placed_texts coverage_min; /* KIND=PERCENT */
 	struct placed_text baseline;
-	struct placed_text probe; /* the name of a program */
+	struct placed_text probe;       /* the name of a program */
+	struct placed_texts properties; /* their keys; one from a base stands at `extends` */
 	bool is_probe_off;
 	bool has_programs, has_cluster;
 };

@@ -68,6 +68,20 @@ void collection_error(struct collection *collection, const char *path, const cha
 	free(message);
 }
 
+void collection_error_at(struct collection *collection, const char *path, struct position at, const char *format, ...)
+{
+	va_list arguments;
+	char *what, *message;
+
+	va_start(arguments, format);
+	ALWAYS_GETS(vasprintf(&what, format, arguments) >= 0);
+	va_end(arguments);
+	message = text_format("%s:%u:%u: %s", path, at.line, position_column(at), what);
+	mistake(collection, path, at, message);
+	free(message);
+	free(what);
+}
+
 void collection_error_details(struct collection *collection, const char *lines)
 {
 	struct mistaken *last = &collection->mistaken[collection->mistakes - 1];
@@ -124,6 +138,11 @@ static void add_folder(struct collection *collection, const char *folder, uint32
 	free(entries);
 }
 
+void collect_directory(struct collection *collection, const char *path)
+{
+	add_folder(collection, path, 0);
+}
+
 static void add_path(struct collection *collection, const char *path)
 {
 	uint32_t before = collection->file_count, mistakes = collection->mistakes;
@@ -133,7 +152,7 @@ static void add_path(struct collection *collection, const char *path)
 		add_file(collection, path); /* what is wrong with it, the reader tells */
 		return;
 	}
-	add_folder(collection, path, 0);
+	collect_directory(collection, path);
 	if (collection->file_count == before && collection->mistakes == mistakes)
 		collection_error(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
 }

@@ -66,6 +66,9 @@ const char *message_without_position(const char *message, const char *path);
 /* Prints an error and records it. */
 void collection_error(struct collection *collection, const char *path, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* The same with "PATH:LINE:COLUMN: " before it. */
+void collection_error_at(struct collection *collection, const char *path, struct position at, const char *format, ...)
+	__attribute__((format(printf, 4, 5)));
 /* Adds whole lines, which must be printable, to the latest error. */
 void collection_error_details(struct collection *collection, const char *lines);
 void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason);
@@ -73,6 +76,8 @@ void collection_skip(struct collection *collection, const struct scenario *scena
 bool is_scenario_name(const char *name);
 /* The paths of the files only; collection_free() it. */
 void collect_files(struct collection *collection, char *const *paths, int path_count);
+/* Adds the paths of a directory's files, which may be none. */
+void collect_directory(struct collection *collection, const char *path);
 void collection_free(struct collection *collection);
 
 #endif

@@ -111,13 +111,13 @@ def test_help_is_no_failure(program, arguments):
     lines = run.stdout.splitlines()
     assert len(lines) <= 24 and "deterministic cluster simulator and test harness for corosync's votequorum" in lines[0]
     commands = re.findall(r"^  (\w+)  ", run.stdout, re.M)
-    assert commands[0] == "run" and commands == votesim(program, "--complete").stdout.split()[:-2]
+    assert commands[:5] == ["init", "test", "run", "probe", "coverage"] and commands == votesim(program, "--complete").stdout.split()[:-2]
     assert all(pointer in run.stdout for pointer in ("votesim COMMAND --help", "votesim help COMMAND", "man votesim"))
 
 
 def test_help_groups_the_commands_by_job(program):
     groups = [re.findall(r"^  (\w+)  ", group, re.M) for group in re.split(r"^\w.*:\n", votesim(program, "--help").stdout, flags=re.M)[1:]]
-    assert groups[0][0] == "run" and groups[1:] == [["probe", "explore", "swarm", "campaign"], ["diagnose", "record", "doctor"]]
+    assert groups[0][0] == "check" and groups[1:] == [["explore", "swarm", "campaign"], ["diagnose", "record", "doctor"]]
 
 
 def test_the_help_of_run_has_the_common_options_first(program):

@@ -45,6 +45,7 @@ def conf(nodes: int, quorum: str = "") -> str:
 
 
 FILES = {
+    "votesim.yaml": "test: {scenarios: [pass.yaml]}\n",
     "pass.yaml": PASSING,
     "fail.yaml": FAILING,
     "skipping/pass.yaml": PASSING,
@@ -86,8 +87,13 @@ SCENARIOS = [given("passing", "pass.yaml", 0), given("failing", "fail.yaml", 1)]
 LOG_INPUTS = [given("passing", " ".join(LOGS), 0), given("invalid", "empty.log", 2)]
 # By the form of the command, in the order of the option table.
 INPUTS = {
+    "init": [given("invalid", "", 2)],  # FILES has a project
+    "test": [given("project", "", 0), *SCENARIOS, given("invalid", "invalid.yaml", 2)],
     "run": [*SCENARIOS, given("skipping", "skipping", 0), given("invalid", "invalid.yaml", 2),
             given("program", "program.yaml", 0, programs=None)],
+    # A client that crashes at once gets a single scenario, which keeps this short.
+    "probe": [given("failing", "", 1, ("/usr/bin/python3", "-S", "crashes.py")), given("invalid", "", 2, ("true",))],
+    "coverage": [given("passing", "covered", 0), given("invalid", "empty.log", 2)],
     "check": [given("passing", "pass.yaml pass.conf", 0), given("invalid", "invalid.yaml", 2)],
     "lint": [given("passing", "pass.yaml", 0), given("failing", "suspicious.yaml", 1)],
     "fmt": [given("passing", "pass.yaml", 0), given("failing", "unformatted.yaml", 1, check=None)],
@@ -96,9 +102,6 @@ INPUTS = {
     "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 1, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],
     "exec": [given("passing", "pass.yaml", 0, ("true",), node="1"), given("failing", "fail.yaml", 1, ("true",), node="1")],
-    "coverage": [given("passing", "covered", 0), given("invalid", "empty.log", 2)],
-    # A client that crashes at once gets a single scenario, which keeps this short.
-    "probe": [given("failing", "", 1, ("/usr/bin/python3", "-S", "crashes.py")), given("invalid", "", 2, ("true",))],
     "explore": [given("passing", "three.conf", 0, depth="1"), given("failing", "tie.yaml", 1, depth="2")],
     "explore --cib": [given("passing", "two-node.conf", 0, cib="cib.xml", depth="1", seeds="1"),
                       given("failing", "pass.conf", 1, cib="cib.xml", depth="1", seeds="1")],

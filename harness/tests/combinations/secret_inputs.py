@@ -118,6 +118,7 @@ FILES = {
     "passing-stubs.yaml": WITH_PACEMAKER % ("bundle.xml", "stand-ins"),
     "passing-agents.yaml": WITH_PACEMAKER % ("real.xml", "agents"),
     "service.yaml": SERVICE,
+    "votesim.yaml": "test: {scenarios: [program.yaml, plain.yaml]}\n",
     "crashes.py": "import ctypes as c, os\nos.system('corosync-cmapctl totem.')\n"
                   "c.CDLL('libvotequorum.so.8').votequorum_initialize(c.byref(c.c_uint64()), None)\nos.abort()\n",
     "covered.c": "int main(void) { return 0; }\n",
@@ -127,8 +128,12 @@ MISTAKEN = ["keyed.conf", "refused.conf", "cib.xml", "pacemaker.log", "only-pace
 
 # By the form of the command, as in inputs.py. Only an input that is refused may have the status 2.
 INPUTS: dict[str, list[Input]] = {
+    "init": [given("key", "", 0, ("sh", "-c", "./covered; corosync-quorumtool -m"))],
+    "test": [given("key", "", 1)],
     "run": [given("key", "program.yaml", 1, programs=None), given("real", "program.yaml", 1, programs=None, real=None),
             given("refused", "refused.yaml", 1), given("stubs", "stubs.yaml", 1, programs=None), given("agents", "agents.yaml", 1, programs=None)],
+    "probe": [given("key", "keyed.conf", 1, ("/usr/bin/python3", "-S", "crashes.py"))],
+    "coverage": [given("key", "covered-runs", 0)],
     "check": [given("all", "keyed.conf program.yaml stubs.yaml agents.yaml", 0), given("refused", "refused.conf pasted.conf refused.yaml", 2)],
     "lint": [given("all", "program.yaml stubs.yaml", 1)],
     "fmt": [given("key", "program.yaml", 0)],
@@ -138,8 +143,6 @@ INPUTS: dict[str, list[Input]] = {
                given("agents", "agents.yaml", 0, programs=None, command="end; log 500")],
     "shrink": [given("key", "plain.yaml", 0), given("program", "program.yaml", 0, programs=None)],
     "exec": [given("key", "plain.yaml", 1, ("sh", "-c", "corosync-cmapctl totem.; ./covered; cp /etc/corosync/corosync.conf /var/lib"), node="1", step="1")],
-    "coverage": [given("key", "covered-runs", 0)],
-    "probe": [given("key", "keyed.conf", 1, ("/usr/bin/python3", "-S", "crashes.py"))],
     "explore": [given("key", "two-node.conf", 0, depth="1"), given("compare", "keyed.conf", 0, depth="1", compare="two-node.conf"),
                 given("pasted", "pasted.conf", 2, depth="1"), given("refused", "refused.conf", 2)],
     "explore --cib": [given("cib", "two-node.conf", 0, cib="cib.xml", depth="1", seeds="1"), given("refused", "two-node.conf", 2, cib="refused.xml"),

@@ -36,6 +36,8 @@ class Workplace:
 
     def run(self, case):
         directory = shutil.copytree(self.inputs, self.directory / str(next(self.numbers)))
+        if case.command == "init":  # it overwrites nothing
+            (directory / "votesim.yaml").unlink()
         done = subprocess.run([self.program, *case.arguments()], cwd=directory, env=os.environ | {VARIABLE: planted("variable")},
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=600)
         assert done.returncode in (0, 1, 2), f"{case}\n{done.stderr.decode()}"

@@ -93,6 +93,6 @@ def test_only_the_reference_lists_synonyms(page):
 
 def test_the_help_uses_standard_terms(program):
     commands = re.findall(r"^  (?:votesim )?([a-z]+) ", votesim(program, "--help").stdout, re.M)
-    assert commands[0] == "run" and {"rules", "swarm", "explore", "doctor"} <= set(commands)
+    assert commands[0] == "init" and {"run", "rules", "swarm", "explore", "doctor"} <= set(commands)
     for arguments in [[], *([command] for command in commands)]:
         assert DIALECT.findall(re.sub(r"--[\w-]+", "", votesim(program, *arguments, "--help").stdout)) == [], arguments

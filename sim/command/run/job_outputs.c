@@ -140,6 +140,7 @@ int job_outputs_open(struct job_outputs *outputs)
 	struct coverage_files *coverage = &outputs->coverage;
 	int status = 0;
 
+	outputs->is_open = true;
 	outputs->takes_stdout = false;
 	outputs->failure = NULL;
 	if (outputs->measures_coverage)
@@ -257,7 +258,7 @@ int job_outputs_close(struct job_outputs *outputs)
 
 int job_outputs_write_mistakes(struct job_outputs *outputs, const struct collection *collection)
 {
-	if (job_outputs_open(outputs) == 0) {
+	if (outputs->is_open || job_outputs_open(outputs) == 0) {
 		results_keep_mistakes(&outputs->results, collection, outputs->page_folder != NULL);
 		(void)job_outputs_close(outputs);
 	}
@@ -356,6 +357,11 @@ void job_outputs_print_coverage(struct job_outputs *outputs, FILE *to, enum cove
 	if (!has_code)
 		code_coverage_print(&outputs->code, to);
 	(void)fflush(to);
+	job_outputs_print_missed(outputs);
+}
+
+void job_outputs_print_missed(const struct job_outputs *outputs)
+{
 	for (uint32_t i = 0; i < outputs->results.failure_count; i++)
 		if (outputs->results.failures[i].kind == JOB_COVERAGE_TOO_LOW)
 			(void)fprintf(stderr, "votesim: %s\n", outputs->results.failures[i].message);
@@ -365,4 +371,5 @@ void job_outputs_free(struct job_outputs *outputs)
 {
 	free_coverage(outputs);
 	results_free(&outputs->results);
+	outputs->is_open = false;
 }

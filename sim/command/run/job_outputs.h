@@ -24,7 +24,7 @@ struct job_outputs {         /* all zero: nothing is wanted */
 	const char *trace_path;
 	FILE *trace;
 	struct results results; /* the runs are kept when a report wants them */
-	bool reporting, hashes_events, takes_stdout;
+	bool reporting, hashes_events, takes_stdout, is_open;
 	const char *failure; /* completes "3 passed, but"; NULL: the job fails only by its runs */
 	const char *page_folder;
 	char page_path[PATH_MAX];
@@ -65,6 +65,7 @@ int job_outputs_close(struct job_outputs *outputs);
 int job_outputs_write_mistakes(struct job_outputs *outputs, const struct collection *collection);
 /* The figures on `to`, and each missed threshold on standard error. */
 void job_outputs_print_coverage(struct job_outputs *outputs, FILE *to, enum coverage_detail detail);
+void job_outputs_print_missed(const struct job_outputs *outputs);
 /* They can be opened again afterwards. */
 void job_outputs_free(struct job_outputs *outputs);
 

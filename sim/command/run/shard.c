@@ -51,7 +51,7 @@ int shard_apply(const struct shard *shard, struct collection *collection)
 		if ((dealt - 1) % shard->count == shard->number - 1)
 			collection->runs[kept++] = run;
 	}
-	if (dealt && !kept)
+	if (dealt && !kept && !shard->may_be_empty)
 		return usage_error("--shard %u/%u has nothing to run: the runs make only %u part%s", shard->number,
 				   shard->count, dealt, dealt == 1 ? "" : "s");
 	collection->run_count = kept;

@@ -6,6 +6,7 @@
 
 struct shard {
 	uint32_t number, count; /* from 1; count 0: the option was not given */
+	bool may_be_empty;      /* the job has other runs */
 };
 
 int shard_parse(struct shard *shard, const char *text);

@@ -1,37 +1,18 @@
 /* The options of votesim probe. sim/probe derives the scenarios, and `run` runs them. */
+#include "sim/command/search/command_probe.h"
+
 #include <stdlib.h>
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 #include "sim/base/printable.h"
-#include "sim/base/relative_path.h"
 #include "sim/base/text.h"
-#include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
-#include "sim/command/findings/absolute_scenario.h"
 #include "sim/command/findings/finding_files.h"
 #include "sim/command/output.h"
-#include "sim/command/run/scenario_source.h"
-#include "sim/conf/conf.h"
-#include "sim/probe/portable_command.h"
-#include "sim/probe/client_probe.h"
 #include "sim/probe/probe_files.h"
 #include "sim/programs/live_run.h"
-#include "sim/scenario/program_clients.h"
-
-#define GRACE_MIN_NS (1000 * SCENARIO_MS)
-#define GRACE_MAX_NS (3600 * 1000 * SCENARIO_MS)
-
-struct probe_command {
-	struct client_probe probe;
-	bool is_forced;
-	const char *logs[PROGRAM_LOGS_MAX + 1];
-	uint32_t log_count;
-	const char *active[PROBE_TEXTS_MAX + 1], *inactive[PROBE_TEXTS_MAX + 1];
-	struct scenario_set cluster;
-	struct absolute_scenario relocated; /* the cluster, with paths that are valid where the scenarios are */
-};
 
 static int parse_text(const struct option_given *given, const char **text)
 {
@@ -152,7 +133,7 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	case OPTION_GRACE:
 		probe->grace = given->text;
 		if (amount_duration(given->text, grace_ns, &(const char *){NULL}) != AMOUNT_OK ||
-		    *grace_ns < GRACE_MIN_NS || *grace_ns > GRACE_MAX_NS)
+		    *grace_ns < PROBE_GRACE_MIN_NS || *grace_ns > PROBE_GRACE_MAX_NS)
 			return bad_value(given, "a duration from 1s to 1h, such as 5m");
 		return 0;
 	case OPTION_PROBE_OUTPUT:
@@ -161,21 +142,6 @@ static int parse_probe_option(void *ctx, const struct option_given *given)
 	default:
 		return OPTION_IS_OF_RUN;
 	}
-}
-
-static int read_cluster(struct probe_command *command)
-{
-	struct client_probe *probe = &command->probe;
-
-	probe->client.has_default_cluster = !probe->conf;
-	if (!probe->conf)
-		probed_cluster_parse("{nodes: 3}", &command->cluster);
-	else if (cluster_file_read(probe->conf, &command->cluster) != 0)
-		return EXIT_USAGE;
-	probe->client.cluster = command->cluster.scenarios;
-	if (probed_node_count(probe->client.cluster) < 2)
-		return usage_error("%s has one node, so its membership never changes: probe needs two", probe->conf);
-	return probe->conf ? cluster_file_starts(probe->conf, probe->client.cluster) : 0;
 }
 
 static int refuse_unknown_name(const struct client_probe *probe)
@@ -230,6 +196,10 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 
 	if (count > 1)
 		return usage_error("probe takes one corosync.conf or scenario before --, not also '%s'", operands[1]);
+	probe->conf = count ? operands[0] : NULL;
+	probe->given = *client;
+	if (probe_file_read(&command->file, probe, collection) != 0)
+		return EXIT_USAGE;
 	if (client->inactive && (!client->active || !are_roles_apart(client)))
 		return usage_error(
 			"--inactive requires --active, with the other text by which the program takes its role");
@@ -244,16 +214,9 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 			"--durable requires --request and --state, the commands that write a word and show it");
 	if (command->is_forced && !probe->directory)
 		return usage_error("--force requires --output DIR, the directory whose scenarios it replaces");
-	probe->conf = count ? operands[0] : NULL;
-	if (read_cluster(command) != 0 || (probe->directory && output_folder(directory) != 0))
+	if ((probe->directory && output_folder(directory) != 0) ||
+	    probe_file_relocate(&command->file, probe, directory) != 0)
 		return EXIT_USAGE;
-	if (!portable_command_set(&client->program, probe->arguments, directory))
-		return cannot_write(directory);
-	if (client->cluster->conf && client->cluster->conf->path)
-		client->conf_path = relative_path(directory, client->cluster->conf->path);
-	absolute_scenario_init(client->cluster, &command->relocated);
-	absolute_scenario_relate(&command->relocated, client->cluster, directory);
-	client->cluster = &command->relocated.scenario;
 	if (!client_probe_collect(probe, options, collection))
 		return EXIT_USAGE;
 	if (!collection->run_count)
@@ -283,25 +246,42 @@ static void print_verdicts(void *ctx, const struct check_account *account, struc
 	client_probe_print(&((struct probe_command *)ctx)->probe, account, verdicts);
 }
 
+void probe_command_init(struct probe_command *command)
+{
+	*command = (struct probe_command){.source = {COMMAND_PROBE, command, parse_probe_option, collect_runs,
+						     merge_results, print_verdicts, run_has_runaway, scenario_name,
+						     announce_findings, &command->probe.selection}};
+}
+
+int probe_command_take_program(struct probe_command *command, int *argc, char **argv)
+{
+	int end = 1;
+
+	while (end < *argc && strcmp(argv[end], "--") != 0)
+		end++;
+	command->probe.arguments = end + 1 < *argc ? argv + end + 1 : NULL;
+	for (int i = end + 1; i < *argc; i++)
+		if (check_argument(argv[i], text_format("word %d after --", i - end)) != 0)
+			return EXIT_USAGE;
+	*argc = end;
+	return 0;
+}
+
+void probe_command_free(struct probe_command *command)
+{
+	client_probe_free(&command->probe);
+	probe_file_free(&command->file);
+}
+
 int command_probe(int argc, char **argv)
 {
-	struct probe_command command = {.probe.client.program = {.grace_ns = CLIENT_GRACE_NS}};
-	const struct scenario_source source = {
-		COMMAND_PROBE,  &command,        parse_probe_option, collect_runs,      merge_results,
-		print_verdicts, run_has_runaway, scenario_name,      announce_findings, &command.probe.selection};
-	int end = 1, status;
+	struct probe_command command;
+	int status;
 
-	while (end < argc && strcmp(argv[end], "--") != 0)
-		end++;
-	if (end + 1 >= argc)
-		return usage_error("probe requires a program after --: votesim probe [CONF] -- PROGRAM [ARG...]");
-	command.probe.arguments = argv + end + 1;
-	for (int i = 0; command.probe.arguments[i]; i++)
-		if (check_argument(command.probe.arguments[i], text_format("word %d after --", i + 1)) != 0)
-			return EXIT_USAGE;
-	status = run_from_source(&source, end, argv);
-	absolute_scenario_free(&command.relocated);
-	client_probe_free(&command.probe);
-	scenario_free(&command.cluster);
+	probe_command_init(&command);
+	status = probe_command_take_program(&command, &argc, argv);
+	if (status == 0)
+		status = run_from_source(&command.source, argc, argv);
+	probe_command_free(&command);
 	return status;
 }

@@ -10,6 +10,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
+#include "sim/scenario/project.h"
 
 /* "87.5" or "87" as 875 or 870; -1: it is no such number from 0 to 100. */
 static int read_permille(const char *text)
@@ -94,7 +95,27 @@ static int read_lines(struct coverage_minimum *minimum, const char *path, char *
 	return -1;
 }
 
-int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, char *message, size_t size)
+/* The last job of a sharded `votesim test` applies the project's thresholds to the sum. It may have none. */
+static int read_project(struct coverage_minimum *minimum, const char *path, char *message, size_t size)
+{
+	struct scenario_set set;
+	int status = scenario_read_first_error(&(struct read_request){path, .nameless = NAMELESS_IS_BASE}, &set, message,
+					       size);
+	char wrong[512];
+
+	for (uint32_t i = 0; status == 0 && i < set.project->coverage_min.count; i++) {
+		const struct placed_text threshold = set.project->coverage_min.list[i];
+		char *copy = text_format("%s", threshold.text);
+
+		if ((status = read_one(minimum, copy, wrong, sizeof wrong)) != 0)
+			(void)snprintf(message, size, "%s:%u: %s", path, threshold.at.line, wrong);
+		free(copy);
+	}
+	scenario_free(&set);
+	return status;
+}
+
+static int read_text_or_file(struct coverage_minimum *minimum, const char *text, char *message, size_t size)
 {
 	const bool is_file = !strchr(text, '=') || access(text, F_OK) == 0;
 	const char *why = "out of memory";
@@ -113,6 +134,11 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 		status = read_lines(minimum, text, copy + utf8_mark(copy, length), message, size);
 	free(copy);
 	return status;
+}
+
+int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, char *message, size_t size)
+{
+	return (is_project_path(text) ? read_project : read_text_or_file)(minimum, text, message, size);
 }
 
 bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, const struct coverage_total *total,

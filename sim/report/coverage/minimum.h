@@ -9,7 +9,7 @@ struct coverage_minimum {
 	uint32_t permille[COVERAGE_MEASURES];
 };
 
-/* "KIND=PERCENT", or the name of a file with such lines; -1: see message. */
+/* "KIND=PERCENT", or the name of a file with such lines, or of votesim.yaml; -1: see message. */
 int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, char *message, size_t message_size);
 /* Has it a threshold, although the runs give no such figure? That is an error. */
 bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, const struct coverage_total *total,

@@ -185,7 +185,7 @@ static void title_without_seed(const struct run_result *result, char *title, siz
 		title[length] = '\0';
 }
 
-void put_run_command(FILE *file, const struct run_result *result)
+void put_own_run_command(FILE *file, const struct run_result *result)
 {
 	char title[512];
 
@@ -207,6 +207,18 @@ void put_run_command(FILE *file, const struct run_result *result)
 		fputs(" --twice", file);
 	known_ids_print(result->known, file);
 	fputs(" -v", file);
+}
+
+static run_command_printer *command_printer;
+
+void set_run_command_printer(run_command_printer *printer)
+{
+	command_printer = printer;
+}
+
+void put_run_command(FILE *file, const struct run_result *result)
+{
+	(command_printer ? command_printer : put_own_run_command)(file, result);
 }
 
 char *run_command_text(const struct run_result *result)

@@ -70,6 +70,11 @@ void put_run_title(FILE *file, const struct scenario *scenario);
 /* The options for its backend and its real programs, each after a space. `programs` may be NULL. */
 void put_program_options(FILE *file, const struct scenario *scenario, const struct run_programs *programs,
 			 const void *settings);
+typedef void run_command_printer(FILE *file, const struct run_result *result);
+/* A command of `run` or `probe` that repeats the run. */
+run_command_printer put_own_run_command;
+/* For a command that has its own way to repeat a run. NULL: put_own_run_command(). */
+void set_run_command_printer(run_command_printer *printer);
 /* What to type to see such a run. */
 void put_run_command(FILE *file, const struct run_result *result);
 /* The same as text; the caller frees it. */

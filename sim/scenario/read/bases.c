@@ -357,17 +357,38 @@ static bool inherits_client_rules(const struct tree *programs)
 	return has_any;
 }
 
+#define PROPERTY_KEY(name, ...) #name,
+static const char *const property_keys[] = {"always", SCENARIO_CHECKS(SKIP_ROW, PROPERTY_KEY)};
+#define PROPERTY_KEY_COUNT (sizeof property_keys / sizeof *property_keys)
+
 struct text_list inherited_tags(struct reader *reader, const struct tree *document)
 {
-	static const char *const keys[] = {"always", "exclusive", "needs_quorum", "requests",
-					   "agree",  "progress",  "sometimes"};
-	const char **tags = take(&reader->reading, sizeof keys / sizeof *keys + 1, sizeof *tags);
+	const char **tags = (const char **)take(&reader->reading, PROPERTY_KEY_COUNT + 1, sizeof *tags);
 	uint32_t count = 0;
 
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-		if (tree_get(document, keys[i]) && position_file(tree_get(document, keys[i])->at))
-			tags[count++] = take_format(&reader->reading, INHERITED_TAG "%s", keys[i]);
+	for (size_t i = 0; i < PROPERTY_KEY_COUNT; i++) {
+		const struct tree *value = tree_get(document, property_keys[i]);
+
+		if (value && position_file(value->at))
+			tags[count++] = take_format(&reader->reading, INHERITED_TAG "%s", property_keys[i]);
+	}
 	if (inherits_client_rules(tree_get(document, "programs")))
 		tags[count++] = INHERITED_TAG "client_rules";
 	return (struct text_list){count, tags};
+}
+
+struct placed_texts declared_properties(struct reader *reader, const struct tree *merged)
+{
+	struct placed_text *list = take(&reader->reading, PROPERTY_KEY_COUNT, sizeof *list);
+	uint32_t count = 0;
+
+	for (size_t i = 0; i < PROPERTY_KEY_COUNT; i++) {
+		const struct tree *value = tree_get(merged, property_keys[i]);
+
+		if (value)
+			list[count++] = (struct placed_text){
+				(position_file(value->at) ? tree_get(merged, "extends") : value)->at,
+				property_keys[i]};
+	}
+	return (struct placed_texts){count, list};
 }

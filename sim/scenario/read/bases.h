@@ -3,6 +3,7 @@
 #define SIM_SCENARIO_BASES_H
 
 #include "sim/scenario/read/matrix.h"
+#include "sim/scenario/project.h"
 #include "sim/scenario/read/reader.h"
 
 #define BASES_MAX 8u
@@ -27,6 +28,8 @@ const struct tree *bases_flattened(struct reader *reader, const struct bases *ba
 void base_check_keys(struct reader *reader, const struct tree *document);
 /* A tag for each property that a flattened document has from its bases: see scenario_inherits(). */
 struct text_list inherited_tags(struct reader *reader, const struct tree *document);
+/* The keys of the properties in a result of bases_merged(). */
+struct placed_texts declared_properties(struct reader *reader, const struct tree *merged);
 
 /* ---- base_paths.c ---- */
 

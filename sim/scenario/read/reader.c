@@ -514,6 +514,7 @@ static void read_project_settings(void *context)
 		first->set->project = settings;
 	settings->has_programs = programs != NULL && (programs->kind != TREE_MAP || programs->count > 0);
 	settings->has_cluster = tree_get(document->tree, "cluster") != NULL;
+	settings->properties = declared_properties(reader, document->tree);
 	if (test != NULL)
 		read_test_key(reader, matrix_apply(&reader->reading, &document->matrix, 0, test), settings);
 }

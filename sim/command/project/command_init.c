@@ -1,0 +1,113 @@
+/* votesim init. Nothing is written until the program has been observed. */
+#include <sys/stat.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/shell_word.h"
+#include "sim/command/commands.h"
+#include "sim/command/output.h"
+#include "sim/command/project/starter_project.h"
+#include "sim/command/run/run_command.h"
+#include "sim/command/search/command_probe.h"
+#include "sim/command/write/new_file_text.h"
+#include "sim/probe/portable_command.h"
+
+static int take_no_option(void *ctx, const struct option_given *given)
+{
+	(void)ctx;
+	option_without_code(given);
+}
+
+static int refuse_existing(void)
+{
+	static const char *const paths[] = {PROJECT_FILE, STARTER_SCENARIO};
+	struct stat status;
+
+	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+		if (lstat(paths[i], &status) == 0)
+			return input_error(
+				"votesim: %s exists, and init overwrites nothing: edit it, or remove it first",
+				paths[i]);
+	if (stat(STARTER_DIRECTORY, &status) == 0 && !S_ISDIR(status.st_mode))
+		return input_error("votesim: " STARTER_DIRECTORY
+				   " is a file, and init needs a directory of that name: rename it");
+	return 0;
+}
+
+/* Frees the text. */
+static int write_new_file(const char *path, char *text)
+{
+	FILE *file = output_open(path);
+
+	text = new_file_text(text, path);
+	if (file)
+		(void)fputs(text, file);
+	free(text);
+	return file ? output_close(file, path) : cannot_write(path);
+}
+
+static int write_project(const struct starter_project *starter)
+{
+	int status = refuse_existing(); /* again, because the observation takes seconds */
+
+	if (status == 0)
+		status = write_new_file(PROJECT_FILE, starter_project_text(starter));
+	if (status == 0)
+		status = write_new_file(STARTER_SCENARIO, starter_scenario_text(starter));
+	if (status)
+		return status;
+	(void)puts("wrote " PROJECT_FILE " and " STARTER_SCENARIO);
+	if (starter->role.from)
+		print_escaped_line(stdout, "the program takes its role with \"%s\", and gives it up with \"%s\"",
+				   starter->role.from, starter->role.until);
+	else if (starter->arguments)
+		(void)puts("no pair of its lines shows a role, so none is checked: see the comment in " PROJECT_FILE);
+	(void)fputs("next: ", stdout);
+	put_votesim(stdout, "test\n");
+	return 0;
+}
+
+/* probe's survey explains why a program cannot be tested. */
+static int observe_and_write(struct probe_command *probe)
+{
+	struct job_outputs outputs = {0};
+	struct run_command command;
+	struct collection collection;
+	struct scenario_program program = {0};
+	struct starter_project starter = {0};
+	int status;
+
+	run_command_init(&command, &probe->source, &outputs);
+	status = run_command_generate(&command, NULL, 0, &collection);
+	if (status == 0 && !portable_command_set(&program, probe->probe.arguments, "."))
+		status = cannot_write(".");
+	if (status == 0) {
+		starter.arguments = program.arguments;
+		starter_observe(&starter, &command.options, command.jobs);
+		status = atomic_load(command.options.stop) ? EXIT_USAGE : write_project(&starter);
+	}
+	role_lines_free(&starter.role);
+	portable_command_free(&program);
+	collection_free(&collection);
+	run_command_free(&command);
+	return status;
+}
+
+int command_init(int argc, char **argv)
+{
+	struct probe_command probe;
+	int status;
+
+	probe_command_init(&probe);
+	status = probe_command_take_program(&probe, &argc, argv);
+	if (status == 0)
+		status = take_options(COMMAND_INIT, argc, argv, take_no_option, NULL);
+	if (status == 0 && optind < argc)
+		status = usage_error("init takes the program after --: votesim init -- %s", argv[optind]);
+	if (status == 0)
+		status = refuse_existing();
+	if (status == 0)
+		status = probe.probe.arguments ? observe_and_write(&probe)
+					       : write_project(&(struct starter_project){0});
+	probe_command_free(&probe);
+	return status;
+}
