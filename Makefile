@@ -147,7 +147,7 @@ HOT_SOURCES := $(filter $(HOT:%=%/%) $(HOT:%=%.c),$(LIBRARY))
 UNSANITIZED := $(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))
 KNOW_RULES = sim/search/explore/version.c sim/stage/recorded_run.c
 # These files embed a template or a program.
-EMBEDDING = $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c) \
+EMBEDDING = sim/command/key_help.c $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c) \
 	$(addprefix sim/admin/,services_report/services_html.c document/document_html.c) \
 	$(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
 
@@ -227,6 +227,7 @@ $(BUILD)/sim/report/code/source_html.o: reports/coverage/source.css reports/cove
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
 $(BUILD)/sim/admin/services_report/services_html.o: reports/services.html
 $(BUILD)/sim/admin/document/document_html.o: reports/document.html
+$(BUILD)/sim/command/key_help.o: sim/scenario/language.yaml
 
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.

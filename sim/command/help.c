@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text_wrap.h"
+#include "sim/command/key_help.h"
 #include "sim/command/options.h"
 
 #define WORDS_AT 29u /* the column */
@@ -92,15 +93,17 @@ bool wants_help(int argc, char **argv)
 	return strcmp(argv[1], "help") == 0;
 }
 
-void tell_help(const char *name)
+int tell_help(const char *name, bool may_be_key)
 {
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (strcmp(command_table[i].name, name) != 0)
 			continue;
 		print_command_help(i);
 		fputs(end_of_command, stdout);
-		return;
+		return 0;
 	}
+	if (may_be_key && !is_help(name))
+		return key_help_print(name);
 	fputs(begin, stdout);
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (headings[i])
@@ -108,4 +111,5 @@ void tell_help(const char *name)
 		if (command_table[i].summary)
 			printf("  %-10s%s\n", command_table[i].name, command_table[i].summary);
 	}
+	return 0;
 }

@@ -6,7 +6,7 @@
 
 /* Is help asked for, anywhere among the options? */
 bool wants_help(int argc, char **argv);
-/* Prints the help of this command, or the list of commands if there is no such command. */
-void tell_help(const char *name);
+/* Of the command or key with this name; otherwise the list of commands. 0, or EXIT_USAGE for an unknown key. */
+int tell_help(const char *name, bool may_be_key);
 
 #endif

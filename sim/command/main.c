@@ -107,8 +107,10 @@ int main(int argc, char **argv)
 		complete(argv + 2, argc - 2);
 	else if (strcmp(argv[1], "--session") == 0)
 		asking.status = command_session(argc - 1, argv + 1);
+	else if (strcmp(argv[1], "help") == 0 && argc > 2)
+		asking.status = tell_help(argv[2], true);
 	else if (wants_help(argc, argv))
-		tell_help(strcmp(argv[1], "help") == 0 && argc > 2 ? argv[2] : argv[1]);
+		asking.status = tell_help(argv[1], false);
 	else if (strcmp(argv[1], "--version") == 0)
 		puts("votesim " VERSION);
 	else if (!debug_request_read())
