@@ -16,7 +16,7 @@ SCENARIO = """\
 scenario: short
 cluster: {nodes: 3}
 programs: {app: {node: 1, run: ./client}}
-steps: [start: all, run: app, stop: 3]
+steps: [start: all, run: app, {stop: 3, expect: {exit: {app: running}}}]
 """
 PAIRS_FOR_EACH_TIME = 8  # the difference is far smaller than a run
 

@@ -5,7 +5,7 @@ import { browser, nothingInaccessible, open, shot } from "../browser.mjs";
 
 const tracking = "section[aria-labelledby=tracking]";
 
-const desktop = await open("table.matrix", { viewport: { width: 1400, height: 900 } });
+const desktop = await open(".group", { viewport: { width: 1400, height: 900 } });
 await nothingInaccessible(desktop);
 await shot(desktop, "library");
 
@@ -19,7 +19,7 @@ await desktop.getByRole("button", { name: /^show all/ }).click();
 await desktop.getByRole("button", { name: /^changes-only-no-snapshot:/ }).click();
 assert.match(await desktop.locator("dialog").textContent(), /no snapshot.*Covered by \d+ scenarios/s);
 await desktop.keyboard.press("Escape");
-await desktop.getByRole("link", { name: "drill-down" }).click();
+await desktop.getByRole("link", { name: "other tables" }).click();
 await desktop.locator(tracking).waitFor();
 await nothingInaccessible(desktop);
 
@@ -58,14 +58,14 @@ assert.equal(all, 31);
 await desktop.locator("section[aria-labelledby=errors] td button.never").first().click();
 assert.match(await desktop.locator("dialog").textContent(), /Impossible.*\(\w.*\)/s);
 
-const dark = await open("table.matrix", { viewport: { width: 1200, height: 800 }, colorScheme: "dark" });
+const dark = await open(".group", { viewport: { width: 1200, height: 800 }, colorScheme: "dark" });
 await dark.locator("#drill-down").click();
 await nothingInaccessible(dark);
 await dark.locator(`${tracking} td button.some`).nth(30).click();
 await nothingInaccessible(dark, "dialog[open]");
 await shot(dark, "cell");
 
-const phone = await open("table.matrix", { viewport: { width: 390, height: 800 } });
+const phone = await open(".group", { viewport: { width: 390, height: 800 } });
 await shot(phone, "phone");
 await phone.getByRole("button", { name: /^show all/ }).click();
 await phone.locator("#drill-down").click();

@@ -6,8 +6,8 @@ import { browser, nothingInaccessible, open, shot } from "../browser.mjs";
 for (const [colorScheme, width] of [["light", 1300], ["dark", 1300], ["light", 390]]) {
   const page = await open(".files", { viewport: { width, height: 800 }, colorScheme });
   const overview = page.url(), text = await page.locator("main").innerText();
-  assert.match(text, /^. Threshold for lines: .*Lines: .*Branches: .*Functions: .*Excluded: .*Program /s);
-  assert.doesNotMatch(text, /Flag coverage|failures/);
+  assert.match(text, /^. Threshold for lines: .*Lines: .*Branches: .*Excluded: .*Program coverage/s);
+  assert.doesNotMatch(text, /Flag coverage|Functions|failures/);
   assert.equal(await page.locator("table:visible").count(), 1);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false);
   await nothingInaccessible(page);
@@ -20,7 +20,7 @@ for (const [colorScheme, width] of [["light", 1300], ["dark", 1300], ["light", 3
   await page.waitForURL(overview);
   await page.goto(new URL("code/index.html", overview).href, { waitUntil: "commit" });
   await page.waitForURL(overview);
-  await page.getByRole("link", { name: "scenarios" }).click();
+  await page.getByRole("link", { name: "other tables" }).click();
   await page.locator("#flags").waitFor();
 }
 await browser.close();

@@ -21,6 +21,10 @@ enum role_state { /* in the order of severity */
 enum role_state exclusive_role_state(const struct judge *judge, uint32_t program);
 enum role_state quorum_role_state(const struct judge *judge, uint32_t program);
 
+/* A run reports only its first loss of each kind, but these have every word that a reading has missed. */
+uint64_t lost_word_count(const struct judge *judge);
+bool word_was_lost(const struct judge *judge, uint32_t number);
+
 /* Is it on more nodes than its CIB allows? number: as for resource_seen(). */
 bool resource_is_twice(const struct judge *judge, uint32_t number);
 

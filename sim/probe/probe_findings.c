@@ -135,6 +135,30 @@ static void mark_duplicates(const struct probe_findings *findings, struct run_re
 	}
 }
 
+/* After an interrupt, a zero would claim too much. */
+static void describe_counts(const struct probe_findings *findings, bool is_interrupted, char *text, size_t size)
+{
+	uint32_t failures = 0, warnings = 0, known = 0;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	for (uint32_t i = 0; i < findings->count; i++) {
+		failures += verdict_fails(&findings->list[i].verdict);
+		warnings += findings->list[i].is_warning;
+		known += findings->list[i].verdict.kind == VERDICT_FINDING;
+	}
+	if (is_interrupted)
+		fputs("interrupted, so the result is incomplete", to);
+	if (failures || !is_interrupted)
+		fprintf(to, "%s%u finding%s", is_interrupted ? "; so far " : "", failures, failures == 1 ? "" : "s");
+	if (warnings || !is_interrupted)
+		fprintf(to, ", %u warning%s", warnings, warnings == 1 ? "" : "s");
+	if (known)
+		fprintf(to, ", %u known", known);
+	(void)snprintf(text, size, "%s", text_close(&stream));
+	free(stream.text);
+}
+
 void probe_findings_merge(struct probe_findings *findings, struct results *results)
 {
 	for (uint32_t rank = 0, next; rank != UINT32_MAX; rank = next) {
@@ -162,6 +186,7 @@ void probe_findings_merge(struct probe_findings *findings, struct results *resul
 		finding->original->is_duplicate = false;
 		finding->original->other_runs = finding->runs - 1;
 	}
+	describe_counts(findings, false, results->finding_counts, sizeof results->finding_counts);
 }
 
 /* Up to the step of the verdict: the later ones do not matter. */
@@ -205,30 +230,19 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program,
 			  bool is_interrupted)
 {
-	uint32_t failures = 0, warnings = 0, known = 0;
+	char counts[128];
 
 	verdicts->with_warning = findings->runs_with_warning;
 	verdicts->with_finding = verdicts->with_remark = 0; /* this counts them by cause */
-	for (uint32_t i = 0; i < findings->count; i++) {
-		failures += verdict_fails(&findings->list[i].verdict);
-		warnings += findings->list[i].is_warning;
-		known += findings->list[i].verdict.kind == VERDICT_FINDING;
+	for (uint32_t i = 0; i < findings->count; i++)
 		if (!verdict_fails(&findings->list[i].verdict))
 			print_finding(&findings->list[i], verdicts);
-	}
 	for (uint32_t i = 0; i < findings->count; i++) /* last, where they are seen */
 		if (verdict_fails(&findings->list[i].verdict))
 			print_finding(&findings->list[i], verdicts);
 	put_printable_first(verdicts->out, program);
-	fputs(is_interrupted ? ": interrupted, so the result is incomplete" : ":", verdicts->out);
-	if (failures || !is_interrupted)
-		fprintf(verdicts->out, "%s %u finding%s", is_interrupted ? "; so far" : "", failures,
-			failures == 1 ? "" : "s");
-	if (warnings || !is_interrupted)
-		fprintf(verdicts->out, ", %u warning%s", warnings, warnings == 1 ? "" : "s");
-	if (known)
-		fprintf(verdicts->out, ", %u known", known);
-	fputc('\n', verdicts->out);
+	describe_counts(findings, is_interrupted, counts, sizeof counts);
+	fprintf(verdicts->out, ": %s\n", counts);
 	for (uint32_t i = 0; i < findings->count; i++)
 		if (findings->list[i].verdict.kind == VERDICT_FINDING)
 			fprintf(verdicts->out, "  known: %s, in %u scenario%s\n", findings->list[i].verdict.id,

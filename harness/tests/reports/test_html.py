@@ -243,6 +243,8 @@ def test_it_has_every_event_of_a_full_trace(program, folder, scenario):
     for event in told:
         if event.get("event") == "reach":
             assert sorted(node for group in event.pop("groups") for node in group) and event.pop("whole") == 1
+        if event.get("function") == "trackstart" and event.get("event") == "call":
+            assert event.pop("arguments")
     lines = [json.loads(line) for line in (folder / "t.jsonl").read_text().splitlines()]
     for line in lines:
         line.pop("scenario", None)
@@ -279,7 +281,7 @@ def test_it_has_the_leading_coverage_and_a_link_to_its_report(program, folder, p
     assert votesim(program, "run", "--report", "a/runs", "--coverage", "a/covered", "calm", cwd=folder).returncode == 0
     _, data = read(folder / "a/runs/index.html")
     flags = json.loads((folder / "a/covered/coverage.json").read_text())["flags"]
-    assert [figure["name"] for figure in data["coverage"]] == ["flags", "CURRENT", "CHANGES", "CHANGES_ONLY", "rules", "return codes", "fault types"]
+    assert [figure["name"] for figure in data["coverage"]] == ["flags"]
     assert (data["coverage"][0]["covered"], data["coverage_link"]) == (flags["filled"], "../covered/coverage.html")
 
 
@@ -376,7 +378,7 @@ def test_the_page_in_a_browser(program, folder, page):
     (folder / "typo.yaml").write_text(HELD.replace("heal: all", "heel: all"))
     assert votesim(program, "run", "--report", "mistake", "typo.yaml", "calm", cwd=folder).returncode == 2
     renew = ["--update-snapshots=all", "--grep=layout"] if os.environ.get("VOTESIM_SCREENSHOTS") == "renew" else []
-    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep-invert=@findings|@shapes", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
+    done = subprocess.run(["npx", "playwright", "test", "--reporter=line", "--grep-invert=@findings|@shapes|@agreement", *renew], cwd=HTML, capture_output=True, text=True, timeout=900,
                           env={**os.environ, "VOTESIM_REPORTS": str(folder), "NO_COLOR": "1"})
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
     assert re.search(r"\d+ passed", done.stdout)

@@ -53,6 +53,15 @@ int main(int count, char **words)
 """
 
 
+def test_a_directory_has_only_the_results_of_its_last_run(program, add, tmp_path):
+    write(tmp_path, {"a.c": "int a;\n", "in/unit": record("a.c", "DA:1,1"), "s.yaml": "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all]\n"})
+    add("in/unit")
+    (tmp_path / "total/notes.txt").write_text("mine")
+    assert {"code", "lcov.info", "cobertura.xml"} < {path.name for path in (tmp_path / "total").iterdir()}
+    assert votesim(program, "run", "--coverage", "total", "s.yaml", cwd=tmp_path).returncode == 0
+    assert {path.name for path in (tmp_path / "total").iterdir()} == {"coverage.html", "coverage.json", "notes.txt"}
+
+
 @pytest.mark.needs("g++", "virtual nodes")
 def test_edges_for_exceptions_are_no_gaps(program, add, tmp_path):
     write(tmp_path, {"a.cc": NAMES, "s.yaml": ONCE % "./a"})

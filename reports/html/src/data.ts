@@ -3,6 +3,8 @@
 export interface Verdict {
   kind: "breach" | "expectation" | "hazard" | "finding" | "inert" | "vacuous" | "mistake" | "remark" | "warning";
   rule?: string;
+  /** of probe: RULE:PLACE */
+  id?: string;
   says?: string;
   source?: string;
   hazard?: number;
@@ -132,6 +134,8 @@ export interface TraceEntry {
   expected_votes?: number;
   error?: number | string;
   function?: string;
+  /** of a trackstart */
+  arguments?: string;
   value?: number;
   text?: string;
   settled?: number;
@@ -159,11 +163,14 @@ interface Data {
     runs: Result[];
     not_run?: { scenario: string; variant: string; reason: string }[];
     failures?: { id: string; message: string }[];
-    /** of probe: the account of its checks, and what it has found out about the program */
-    checks?: { id: string; state: "checked" | "not-applicable" | "not-checked"; count?: number; unit?: string; reason?: string }[];
+    /** of probe: what it has found out about the program */
     facts?: Record<string, string>;
   };
   expectations: number;
+  /** of probe, as its summary has them; else "" */
+  finding_counts: string;
+  /** what was checked, in the words of that summary */
+  account: { subject: string; label: string; reason: string | null; count: number; unit: string | null; violated_in?: number; is_known?: boolean }[];
   coverage: { name: string; meaning: string; covered: number; all: number; permille: number; required: number }[];
   coverage_link: string | null;
   /** by run: the command that reproduces it */
@@ -190,7 +197,7 @@ export const results = data.results.runs;
 export const texts = data.texts;
 
 // A run that did not finish is shown like any other failure.
-results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts }, i) => {
+results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts, same_as }, i) => {
   data.histories[i].moments.forEach((moment, k) => {
     if (verdicts[k]) Object.assign(verdicts[k], moment);
   });
@@ -203,6 +210,7 @@ results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts }, i) 
       time_ns,
       expected: "the run finishes",
       came: stuck,
+      duplicate: same_as ? true : undefined,
     });
 });
 

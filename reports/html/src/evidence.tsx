@@ -1,9 +1,10 @@
 /** What the runs show as a whole: what was checked, what was left out, and the coverage. */
-import { data, results } from "./data";
+import { hashOf } from "./address";
+import { data, results, titleOf } from "./data";
 import { plural } from "./format";
-import { groupBy } from "./verdicts";
+import { classOf, groupBy, headOf, isNote, oneLine } from "./verdicts";
 
-const { core, summary, not_run: skipped = [], checks = [], facts = {} } = data.results;
+const { core, summary, not_run: skipped = [], facts = {} } = data.results;
 export const percent = (permille: number) => `${(permille / 10).toFixed(1)} %`;
 export const coverageUrl = data.coverage_link?.split("/").map(encodeURIComponent).join("/");
 export const backend = core
@@ -42,9 +43,43 @@ function leftOut(): [string, string[]][] {
   return lines.filter(([, items]) => items.length);
 }
 
-/** In the order of the table. */
-const CHECK_STATES = { "not-checked": "△ not checked", checked: "✓ checked", "not-applicable": "not applicable" };
-export const uncheckedCount = checks.filter((check) => check.state === "not-checked").length;
+type Check = (typeof data.account)[number];
+
+/** In the order of the table: a sign, and the class of the row. */
+const CHECK_STATES: Record<string, [string, string]> = {
+  violated: ["✗ ", "violated"],
+  "not checked": ["△ ", "not-checked"],
+  "violated, known": ["◆ ", "known"],
+  checked: ["✓ ", "checked"],
+};
+const stateOf = (check: Check) => (check.violated_in === undefined ? check.label : check.is_known ? "violated, known" : "violated");
+const orderOf = (check: Check) => [...Object.keys(CHECK_STATES), stateOf(check)].indexOf(stateOf(check));
+export const uncheckedCount = data.account.filter((check) => check.label === "not checked").length;
+
+/** Each of probe's findings, warnings and known findings, by the run that is its example. */
+function Findings() {
+  const findings = results.flatMap((result, run) =>
+    result.verdicts.filter((verdict) => !verdict.duplicate && !isNote(verdict)).map((verdict) => ({ run, verdict })),
+  );
+  if (!data.finding_counts || !findings.length) return null;
+  return (
+    <div class="evidence">
+      <section class="findings" tabIndex={0} aria-labelledby="findings-head">
+        <h2 id="findings-head">{data.finding_counts}</h2>
+        <ul>
+          {findings
+            .sort((a, b) => Number(classOf(b.verdict) === "failed") - Number(classOf(a.verdict) === "failed"))
+            .map(({ run, verdict }, i) => (
+              <li key={i} class={classOf(verdict)}>
+                <a href={hashOf({ run, t: verdict.moment_ns ?? verdict.time_ns, step: verdict.step })}>{verdict.id ?? headOf(verdict)}</a>{" "}
+                <small>in {titleOf(results[run])}</small> {oneLine(verdict)}
+              </li>
+            ))}
+        </ul>
+      </section>
+    </div>
+  );
+}
 
 function Checks() {
   const known = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
@@ -53,17 +88,29 @@ function Checks() {
       <h2 id="checks-head">What was checked</h2>
       <table>
         <tbody>
-          {Object.entries(CHECK_STATES).flatMap(([state, label]) =>
-            checks
-              .filter((check) => check.state === state)
-              .map(({ id, count, unit, reason }) => (
-                <tr key={id} class={state}>
-                  <th scope="row">{id}</th>
-                  <td>{label}</td>
-                  <td>{unit ? `in ${plural(count!, unit)}` : reason}</td>
+          {[...data.account]
+            .sort((a, b) => orderOf(a) - orderOf(b))
+            .map((check, i) => {
+              const [sign, kind] = CHECK_STATES[stateOf(check)] ?? ["", "not-applicable"];
+              return (
+                <tr key={i} class={kind}>
+                  <th scope="row">{check.subject}</th>
+                  <td>
+                    {sign}
+                    {stateOf(check)}
+                  </td>
+                  <td>
+                    {check.violated_in === undefined ? (
+                      (check.reason ?? `in ${plural(check.count, check.unit!)}`)
+                    ) : (
+                      <>
+                        in <a href={hashOf({ run: check.violated_in })}>{titleOf(results[check.violated_in])}</a>
+                      </>
+                    )}
+                  </td>
                 </tr>
-              )),
-          )}
+              );
+            })}
         </tbody>
       </table>
       {known.length > 0 && <p class="where">{known.join(", ")}</p>}
@@ -77,6 +124,7 @@ export function Evidence() {
   const omitted = leftOut();
   return (
     <>
+      <Findings />
       <div class="evidence">
         <section>
           <h2>Checked</h2>
@@ -108,7 +156,7 @@ export function Evidence() {
               <p class="where">{items.join(", ")}</p>
             </details>
           ))}
-          {uncheckedCount > 0 && <p>{plural(uncheckedCount, "check")}, listed below</p>}
+          {uncheckedCount > 0 && <p>{uncheckedCount} not checked, listed below</p>}
           {!omitted.length && !uncheckedCount && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
         </section>
         <section>
@@ -144,7 +192,7 @@ export function Evidence() {
           </ul>
         </section>
       </div>
-      {checks.length > 0 && (
+      {data.account.length > 0 && (
         <div class="evidence">
           <Checks />
         </div>

@@ -309,7 +309,7 @@ function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
     case "stored":
       return `expected votes stored: ${entry.value}`;
     case "call":
-      return `calls ${entry.function}`;
+      return `calls ${entry.function}${entry.arguments ? `(${entry.arguments})` : ""}`;
     case "fault":
       return `${entry.function} gets the injected transport error ${entry.error}`;
     case "queued":

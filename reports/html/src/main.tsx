@@ -8,7 +8,7 @@ import { openRun } from "./run";
 import { filtered, folds, KNOWN, RunList, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
 import { plural } from "./format";
-import { failsRun, fileErrorOf } from "./verdicts";
+import { fileErrorOf } from "./verdicts";
 
 type ColorScheme = "" | "light" | "dark";
 
@@ -38,11 +38,9 @@ function start(): { run: number; chosen: Chosen | null } {
 function outcomeText(fileErrors: number): string {
   const { files, runs, failed } = data.results.summary;
   if (fileErrors) return `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${plural(files, "file")}`;
-  if (runs <= 1) return runs ? `the run ${failed ? "failed" : "passed"}` : "nothing was run";
-  if (!failed) return `all ${runs} runs passed`;
-  if (!results.some((result) => result.same_as)) return `${failed} of ${runs} runs failed`;
-  const findings = results.flatMap((result) => (result.same_as ? [] : result.verdicts.filter((verdict) => failsRun(verdict) && !verdict.duplicate)));
-  return `${plural(findings.length, "finding")}, in ${failed} of ${runs} runs`;
+  const counts = data.finding_counts && `${data.finding_counts}; `;
+  if (runs <= 1) return runs ? `${counts}the run ${failed ? "failed" : "passed"}` : "nothing was run";
+  return counts + (failed ? `${failed} of ${runs} runs failed` : `all ${runs} runs passed`);
 }
 
 function App() {
@@ -72,7 +70,7 @@ function App() {
     history.replaceState(null, "", hashOf(placeOf(at.run, chosen)));
   };
   const nextRun = (by: number) => {
-    const list = filtered(filter);
+    const list = filtered(filter, at.run);
     const here = list.indexOf(at.run);
     const next = list[Math.min(list.length - 1, Math.max(0, here + by))];
     if (next !== undefined) location.hash = hashOf({ run: next });
@@ -128,7 +126,7 @@ function App() {
             knownCount && `${knownCount} ${KNOWN}`,
             summary.with_warning && `${summary.with_warning} with a warning`,
             !fileErrors && skipped.length && `${skipped.length} not run`,
-            uncheckedCount && `${plural(uncheckedCount, "check")} not made`,
+            uncheckedCount && `${uncheckedCount} not checked`,
             summary.vacuous && `${summary.vacuous} without expectations`,
             backend,
           ]

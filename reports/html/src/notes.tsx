@@ -61,6 +61,7 @@ function Result({ run, same, brief }: { run: Run; same: Verdict[]; brief: boolea
         "pre",
       )}
       {row(text.expected ? "got" : "note", !pairs?.length && annotated(text.came), "pre came")}
+      {row("where", verdict.client && verdict.node !== undefined && `node ${run.nodeName(verdict.node)}, client ${verdict.client}`)}
       {row("power", verdict.power, "pre")}
       {row("faults", verdict.faults)}
       {row("instances", verdict.instances && <Instances table={verdict.instances} />)}

@@ -27,14 +27,15 @@ export interface Filter {
 
 const canFold = (filter: Filter) => folds.includes("") && !(filter.text || filter.outcome || filter.directory);
 
-export function filtered(filter: Filter): number[] {
+/** The open run is listed even if its row is folded. */
+export function filtered(filter: Filter, chosen: number): number[] {
   const parts = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   return results
     .map((_, i) => i)
     .filter((i) => {
       const result = results[i];
       if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.directory && (result.theme || ".") !== filter.directory)) return false;
-      if (!parts.length) return !folds[i] || filter.unfolded.includes(folds[i]) || !canFold(filter);
+      if (!parts.length) return !folds[i] || i === chosen || filter.unfolded.includes(folds[i]) || !canFold(filter);
       const all =
         `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
@@ -46,7 +47,9 @@ const THUMBNAIL_LANES = 8;
 
 /** By state: the outline of its bars in a unit square. Steps are equally wide, and so are the moments of a step. */
 function outlines(run: Run): Map<string, string> {
-  const all = run.lanes(() => true, run.nodes.length > THUMBNAIL_LANES).filter((lane) => lane.node >= 0 && lane.client < 0 && lane.program === undefined);
+  const all = run
+    .lanes(() => true, run.nodes.length > THUMBNAIL_LANES)
+    .filter((lane) => lane.node >= 0 && lane.client < 0 && lane.program === undefined && !lane.requests);
   const lanes = all.filter((_, i) => i % Math.ceil(all.length / THUMBNAIL_LANES) === 0);
   const starts = [...run.steps.filter((step) => step.from !== Infinity).map((step) => run.momentOf(step.from)), run.moments.length];
   const x = (event: number) => {
@@ -114,9 +117,13 @@ function Row({ index, wide, chosen }: { index: number; wide: boolean; chosen: bo
 }
 
 export function RunList({ chosen, filter, onFilter }: { chosen: number; filter: Filter; onFilter(filter: Filter): void }) {
-  const list = useMemo(() => filtered(filter), [filter]);
+  const list = useMemo(() => filtered(filter, chosen), [filter, chosen]);
   const box = useRef<HTMLDivElement>(null);
   const rows = useVirtualizer({ count: list.length, getScrollElement: () => box.current, estimateSize: () => 46, overscan: 2 });
+  // Only when another run is opened: unfolding a group must not scroll away from that group.
+  useEffect(() => {
+    if (list.includes(chosen)) rows.scrollToIndex(list.indexOf(chosen));
+  }, [chosen]);
   const select = (label: string, key: "outcome" | "directory", options: string[][]) => (
     <select aria-label={label} value={filter[key]} onChange={(e) => onFilter({ ...filter, [key]: e.currentTarget.value })}>
       <option value="">any {label}</option>

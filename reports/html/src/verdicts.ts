@@ -22,7 +22,7 @@ export const SIGNS: Record<Outcome, string> = { failed: "✗", finding: "◆", h
 /** Display labels. */
 export const LABELS: Record<Outcome, string> = {
   failed: "failed",
-  finding: "finding",
+  finding: "known finding",
   hazard: "hazard",
   warning: "warning",
   vacuous: "expects nothing",

@@ -38,11 +38,15 @@ function joined(run: Run, node: number, step: number): string[] {
 function missingVotes(run: Run, node: number, at: number): string[] {
   const { span, info } = run.stateAt(node, at);
   if (!info || span.quorate || (info.total_votes as number) >= (info.quorum as number)) return [];
-  const missing = (up: boolean, where: string) => {
-    const ids = run.nodes.filter((id, other) => !span.members.includes(id) && Boolean(run.spanAt(other, at).ring) === up);
+  const whereIs = (other: number) => {
+    const { ring, paused } = run.spanAt(other, at);
+    return !ring ? "down" : paused ? "paused" : "in another partition";
+  };
+  const missing = (where: string) => {
+    const ids = run.nodes.filter((id, other) => !span.members.includes(id) && whereIs(other) === where);
     return ids.length ? [`${ids.length > 1 ? "Nodes" : "Node"} ${ranges(ids, run.nodeName)} ${ids.length > 1 ? "are" : "is"} ${where}.`] : [];
   };
-  return [`Quorum follows from ${info.highest_expected} expected votes.`, ...missing(false, "down"), ...missing(true, "in another partition")];
+  return [`Quorum follows from ${info.highest_expected} expected votes.`, ...["down", "paused", "in another partition"].flatMap(missing)];
 }
 
 export function why(run: Run, { expected, step, client, node: id, time_ns, why }: Verdict): string[] {

@@ -34,10 +34,10 @@ test("@shapes each failure has its moment, its events and its debug command", as
     });
 });
 
-test("@shapes the overview of probe begins with what was not checked", async ({ page }) => {
+test("@shapes the overview of probe begins with what was violated", async ({ page }) => {
   await page.goto(`file://${directory}/journal-report/index.html#overview`);
-  await expect(page.locator(".checks tr").first()).toContainText("not checked");
-  await expect(page.locator(".checks tr", { hasText: "lost-write" })).toContainText(/checked\s*in \d+ readings/);
+  await expect(page.locator(".checks tr").first()).toContainText("violated");
+  await expect(page.locator(".checks tr", { hasText: "applied-twice" })).toContainText(/checked\s*in \d+ readings/);
   await expect(page.locator(".checks p")).toContainText("served_by: all");
 });
 

@@ -1,5 +1,6 @@
 #include "sim/judge/requests/request_checker.h"
 
+#include "sim/judge/current_state.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/quorate_partitions.h"
@@ -18,6 +19,7 @@ struct request_checker {
 	uint16_t is_counted;       /* that check, as made */
 	uint16_t has_changed;      /* rings, instances or words, at the present time */
 	uint64_t acknowledged_in_burst;
+	uint64_t lost_words[(SENDER_COMMANDS_MAX + 63) / 64], lost_count; /* at any reading so far */
 	struct state_trend trend;
 	struct request_findings findings;
 	struct request_history history;
@@ -31,6 +33,16 @@ size_t request_checker_size(const struct scenario *scenario)
 static struct request_checker *request_checker_of(const struct judge *judge)
 {
 	return (void *)((char *)judge->check + judge->check->requests_at);
+}
+
+uint64_t lost_word_count(const struct judge *judge)
+{
+	return scenario_has_sender(judge->scenario) ? request_checker_of(judge)->lost_count : 0;
+}
+
+bool word_was_lost(const struct judge *judge, uint32_t number)
+{
+	return request_checker_of(judge)->lost_words[number / 64] >> number % 64 & 1;
 }
 
 /* ---- the cluster ---- */
@@ -177,6 +189,11 @@ static void check_states(const struct judge *judge, struct request_checker *chec
 
 		owed += kind != LOSS_KIND_COUNT;
 		kept += kind == LOST_IN_POWER_LOSS || kind == LOST_UNFLUSHED;
+		if (kind != LOSS_KIND_COUNT && !word_was_lost(judge, i) &&
+		    word_is_lost_as(history, i, reading, kind)) {
+			checker->lost_words[i / 64] |= 1ull << i % 64;
+			checker->lost_count++;
+		}
 	}
 	evidence->readings_after_power_loss += kept != 0;
 	if (lines && state->copies) {

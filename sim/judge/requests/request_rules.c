@@ -148,6 +148,13 @@ enum loss_kind word_owed_as(const struct request_history *history, const struct 
 	return LOSS_KIND_COUNT;
 }
 
+bool word_is_lost_as(const struct request_history *history, uint32_t number, const struct checked_reading *reading,
+		     enum loss_kind kind)
+{
+	return word_owed_as(history, &history->commands[number], reading) == kind &&
+	       reading->states.holders[number] != reading->states.readers;
+}
+
 const struct command_record *rule_lost_write(const struct request_history *history,
 					     const struct checked_reading *reading, enum loss_kind kind,
 					     uint32_t *count)
@@ -156,8 +163,7 @@ const struct command_record *rule_lost_write(const struct request_history *histo
 
 	*count = 0;
 	for (uint32_t i = 0; i < history->count; i++)
-		if (word_owed_as(history, &history->commands[i], reading) == kind &&
-		    reading->states.holders[i] != reading->states.readers && (*count)++ == 0)
+		if (word_is_lost_as(history, i, reading, kind) && (*count)++ == 0)
 			first = &history->commands[i];
 	return first;
 }

@@ -39,6 +39,8 @@ const struct sorted_state *rule_disagree(const struct checked_reading *reading);
 /* What its loss would be. LOSS_KIND_COUNT: the word is not owed. */
 enum loss_kind word_owed_as(const struct request_history *history, const struct command_record *request,
 			    const struct checked_reading *reading);
+bool word_is_lost_as(const struct request_history *history, uint32_t number, const struct checked_reading *reading,
+		     enum loss_kind kind);
 /* The first of *count. */
 const struct command_record *rule_lost_write(const struct request_history *history,
 					     const struct checked_reading *reading, enum loss_kind kind,

@@ -12,6 +12,8 @@
 #define LINE_SHOWN_BYTES 72u
 #define LINE_CONTEXT_BYTES 24u
 
+#define LOST_RANGES_MAX 12u
+
 struct request_violation {
 	const struct judge *judge;
 	const struct request_history *history;
@@ -247,6 +249,29 @@ static void append_winner(struct request_violation *violation, const struct comm
 	say(text, " seems to have won: no other instance was absent for the word");
 }
 
+/* As ranges, so that a whole burst fits. */
+static void append_later_losses(struct request_violation *violation, uint32_t first, enum loss_kind kind)
+{
+	const struct request_history *history = violation->history;
+	char *text = violation->verdict.came;
+	uint32_t ranges = 0;
+
+	for (uint32_t number = first + 1, last; number < history->count; number = last + 1) {
+		last = number;
+		if (!word_is_lost_as(history, number, violation->reading, kind))
+			continue;
+		while (last + 1 < history->count && word_is_lost_as(history, last + 1, violation->reading, kind))
+			last++;
+		if (ranges++ == LOST_RANGES_MAX) {
+			say(text, ", ...");
+			return;
+		}
+		say(text, "%s" WORD_FORMAT, ranges > 1 ? ", " : ": ", number);
+		if (last > number)
+			say(text, "%s" WORD_FORMAT, last > number + 1 ? " to " : ", ", last);
+	}
+}
+
 static void report_loss(struct request_violation *violation, const struct command_record *request, uint32_t count,
 			enum loss_kind kind, const struct power_losses *power)
 {
@@ -290,6 +315,7 @@ static void report_loss(struct request_violation *violation, const struct comman
 	append_instances(verdict->came, violation->judge, lacking);
 	if (count > 1)
 		say(verdict->came, "; %u more %s lost", count - 1, count == 2 ? "word is" : "words are");
+	append_later_losses(violation, number, kind);
 	if (kind > LOST_WITHOUT_QUORUM) {
 		power_describe_loss(verdict->power, violation->judge, power,
 				    request->shown_ns ? request->shown_ns : request->ended_ns);

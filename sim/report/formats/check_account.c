@@ -1,11 +1,15 @@
 #include "sim/report/formats/check_account.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/judge/claims.h"
+#include "sim/judge/rules.h"
+
+#define LEFT_OUT_LABEL "left to other scenarios"
 
 void check_account_add(struct check_account *account, struct check_entry entry)
 {
@@ -99,13 +103,17 @@ const char *check_state_name(enum check_state state)
 	return state == STATE_CHECKED ? "checked" : state == STATE_NOT_APPLICABLE ? "not-applicable" : "not-checked";
 }
 
+static const char *state_words(enum check_state state)
+{
+	return state == STATE_CHECKED ? "checked" : state == STATE_NOT_APPLICABLE ? "not applicable" : "not checked";
+}
+
 char *check_entry_text(const struct check_entry *entry)
 {
 	if (entry->state == STATE_CHECKED)
 		return text_format("%s was checked in %u %s%s", entry->subject, entry->count, entry->unit,
 				   entry->count == 1 ? "" : "s");
-	return text_format("not %s: %s; %s", entry->state == STATE_NOT_CHECKED ? "checked" : "applicable",
-			   entry->subject, entry->reason);
+	return text_format("%s: %s; %s", state_words(entry->state), entry->subject, entry->reason);
 }
 
 /* The summary has one line for the counts, one for each gap, and one for the options that a selection has left out. */
@@ -149,7 +157,56 @@ void check_account_print_counts(const struct check_account *account, FILE *to)
 void check_account_print_gaps(const struct check_account *account, FILE *to)
 {
 	print_summary_part(account, PART_GAPS, "  ", "\n  ", to);
-	print_summary_part(account, PART_LEFT_OUT, "  left to other scenarios: ", ", ", to);
+	print_summary_part(account, PART_LEFT_OUT, "  " LEFT_OUT_LABEL ": ", ", ", to);
+}
+
+const char *check_entry_label(const struct check_entry *entry)
+{
+	if (entry->state == STATE_NOT_CHECKED && entry->demand == DEMAND_LEFT_OUT)
+		return summary_part_of(entry) == PART_LEFT_OUT ? LEFT_OUT_LABEL : NULL;
+	return entry->is_summarized ? "" : state_words(entry->state);
+}
+
+/* An entry whose id begins the ids of probe's findings, such as lost-write, needs no row. */
+static const struct {
+	const char *ids;
+	uint32_t first_rule, last_rule;
+	enum expectation_kind expectation;
+} checked_rules[] = {
+	{"client[-_]rules", RULE_CLIENT_CRASH, RULE_CLIENT_STUCK, EXPECTED_OTHER},
+	{"check[-_]exits", RULE_GIVES_UP, RULE_EXIT_ZERO, EXPECTED_OTHER},
+	{"holders*", RULE_TWO_HOLDERS, RULE_NO_HOLDER, EXPECTED_OTHER},
+	{"agree", RULE_DISAGREE, RULE_DISAGREE, EXPECTED_OTHER},
+	{"requests", RULE_REQUEST_HANGS, RULE_REQUEST_FAILS, EXPECTED_OTHER},
+	{"needs_quorum", RULE_NO_RESUME, RULE_NO_RESUME, EXPECTED_NEEDS_QUORUM},
+	{"exclusive", RULE_COUNT, 0, EXPECTED_EXCLUSIVE},
+	{"progress", RULE_COUNT, 0, EXPECTED_PROGRESS},
+	{"resources", RULE_COUNT, 0, EXPECTED_NEVER_TWICE},
+	{"resources", RULE_COUNT, 0, EXPECTED_NEVER_STALE},
+	{"resources", RULE_COUNT, 0, EXPECTED_DOWNTIME},
+};
+
+bool check_entry_is_violated_by(const struct check_account *account, const struct check_entry *entry,
+				const struct verdict *verdict)
+{
+	const size_t length = strlen(entry->id);
+
+	if (entry->state != STATE_CHECKED || !(verdict_fails(verdict) || verdict->kind == VERDICT_FINDING))
+		return false;
+	if (strncmp(verdict->id, entry->id, length) == 0 && strchr(":", verdict->id[length]))
+		return true;
+	if (strcmp(entry->id, "power-loss") == 0)
+		return *verdict->power;
+	/* The user's scenarios have one entry for all rules for requests. */
+	if (strcmp(entry->id, "requests") == 0 && !check_account_find(account, "lost-write") &&
+	    verdict->rule >= RULE_LOST_WRITE && verdict->rule <= RULE_NO_RESTART)
+		return true;
+	for (size_t i = 0; i < sizeof checked_rules / sizeof *checked_rules; i++)
+		if (fnmatch(checked_rules[i].ids, entry->id, 0) == 0 &&
+		    ((verdict->rule >= checked_rules[i].first_rule && verdict->rule <= checked_rules[i].last_rule) ||
+		     (checked_rules[i].expectation && verdict->expectation == checked_rules[i].expectation)))
+			return true;
+	return false;
 }
 
 void check_account_free(struct check_account *account)

@@ -65,6 +65,11 @@ void check_account_free(struct check_account *account);
 
 /* "checked", "not-applicable" or "not-checked" */
 const char *check_state_name(enum check_state state);
+/* What the summary calls its state, such as "not checked". "": it gives only the reason. NULL: it has neither. */
+const char *check_entry_label(const struct check_entry *entry);
+/* Also by a finding that is accepted. */
+bool check_entry_is_violated_by(const struct check_account *account, const struct check_entry *entry,
+				const struct verdict *verdict);
 /* Its line of the summary. The caller frees it. */
 char *check_entry_text(const struct check_entry *entry);
 

@@ -7,6 +7,7 @@
 #include "sim/judge/current_state.h"
 #include "sim/judge/judge.h"
 #include "sim/report/formats/history.h"
+#include "sim/world/sender_event.h"
 
 struct shown_role {
 	enum role_state state;
@@ -23,6 +24,8 @@ struct checker_events {
 	struct shown_role *roles;      /* by program */
 	bool *is_twice;                /* by resource */
 	uint32_t resource_count;
+	bool *is_lost; /* by command; NULL: no word is */
+	uint64_t lost_count;
 };
 
 struct checker_events *checker_events_new(struct history *history)
@@ -42,6 +45,7 @@ void checker_events_free(struct checker_events *events)
 	free(events->was_split);
 	free(events->roles);
 	free(events->is_twice);
+	free(events->is_lost);
 	free(events);
 }
 
@@ -117,11 +121,33 @@ static void sample_resources(struct checker_events *events)
 	}
 }
 
+static void blame_command(struct checker_events *events, uint32_t node, uint32_t number, uint32_t rule)
+{
+	history_add(events->history, node,
+		    history_text(events->history, text_format("\"event\":\"blamed\",\"number\":%u,\"text\":\"%s\"",
+							      number, check_rules[rule].id)));
+}
+
+static void sample_lost_words(struct checker_events *events)
+{
+	for (uint32_t i = 0; events->lost_count < lost_word_count(events->judge); i++) {
+		if (!events->is_lost)
+			events->is_lost = allocate(SENDER_COMMANDS_MAX, sizeof *events->is_lost);
+		if (events->is_lost[i] || !word_was_lost(events->judge, i))
+			continue;
+		events->is_lost[i] = true;
+		events->lost_count++;
+		blame_command(events, NOBODY, i, RULE_LOST_WRITE);
+	}
+}
+
 void checker_events_observe(struct checker_events *events, const struct world_view *view,
 			    const struct observation *observation)
 {
 	events->view = view;
 	events->has_changed = true;
+	if (events->judge)
+		sample_lost_words(events);
 	if (observation->kind != OBSERVE_STEP_END || !events->judge)
 		return;
 	sample_split(events, observation->number ||
@@ -134,11 +160,10 @@ void checker_events_verdict(struct checker_events *events, const struct verdict 
 {
 	struct shown_role *role;
 
-	if (verdict->command_plus_one)
-		history_add(events->history, verdict->node,
-			    history_text(events->history,
-					 text_format("\"event\":\"blamed\",\"number\":%u,\"text\":\"%s\"",
-						     verdict->command_plus_one - 1, check_rules[verdict->rule].id)));
+	if (verdict->rule == RULE_LOST_WRITE && events->judge)
+		sample_lost_words(events);
+	else if (verdict->command_plus_one)
+		blame_command(events, verdict->node, verdict->command_plus_one - 1, verdict->rule);
 	if (verdict->expectation != EXPECTED_NEEDS_QUORUM || !verdict->programs[0])
 		return;
 	role = &events->roles[verdict->programs[0] - 1];

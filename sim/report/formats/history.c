@@ -277,6 +277,23 @@ static bool is_left_out(struct history *history, const struct observation *obser
 	return history->end_ns != UINT64_MAX;
 }
 
+/* A trace has no arguments, and its released lines must stay as they are. */
+static void add_trackstart(struct history *history, const struct observation *call, const char *words, size_t size)
+{
+	struct text_stream text;
+	FILE *to = text_open(&text);
+
+	fwrite(words, 1, size, to);
+	fputs(",\"arguments\":\"", to);
+	print_track_flags(call->request->flags, to);
+	if (!client_links_libquorum(history->scenario, call->client))
+		fprintf(to, ", context %llu", (unsigned long long)call->request->context);
+	fputc('"', to);
+	(void)text_close(&text);
+	append_history(history, call, text.text, text.size);
+	free(text.text);
+}
+
 static void history_observe(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct history *history = ctx;
@@ -299,7 +316,9 @@ static void history_observe(void *ctx, const struct world_view *view, const stru
 		return;
 	}
 	words = words_of(history, view, observation, &size);
-	if (words)
+	if (words && observation->kind == OBSERVE_CALL && observation->verb == VERB_TRACKSTART && observation->request)
+		add_trackstart(history, observation, words, size);
+	else if (words)
 		append_history(history, observation, words, size);
 	history->have_steps_ended |=
 		history->scenario->program_count && is_end_of_steps(history->scenario, observation);

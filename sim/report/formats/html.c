@@ -318,6 +318,50 @@ static void put_coverage_figures(struct json *json, const struct results *result
 	json_close(json, ']');
 }
 
+/* A run that fails by it, or else one in which it is accepted. */
+static void put_violation(struct json *json, const struct results *results, const struct check_entry *entry)
+{
+	uint32_t run = UINT32_MAX, best = 0;
+
+	for (uint32_t i = 0; i < results->count; i++) {
+		for (uint32_t k = 0; k < results->runs[i].verdict_count; k++) {
+			const struct verdict *verdict = &results->runs[i].verdicts[k];
+			const uint32_t rank = 1u + !verdict->is_duplicate + 2u * verdict_fails(verdict);
+
+			if (rank > best && check_entry_is_violated_by(&results->account, entry, verdict)) {
+				run = i;
+				best = rank;
+			}
+		}
+	}
+	if (!best)
+		return;
+	json_number(json, "violated_in", run);
+	json_bool(json, "is_known", best < 3);
+}
+
+/* In the words of the terminal's summary. */
+static void put_account(struct json *json, const struct results *results)
+{
+	json_text(json, "finding_counts", results->finding_counts);
+	json_open(json, "account", '[');
+	for (uint32_t i = 0; i < results->account.count; i++) {
+		const struct check_entry *entry = &results->account.entries[i];
+
+		if (!check_entry_label(entry))
+			continue;
+		json_open(json, NULL, '{');
+		json_shown_text(json, "subject", entry->subject);
+		json_text(json, "label", check_entry_label(entry));
+		json_shown_text(json, "reason", entry->reason);
+		json_number(json, "count", entry->count);
+		json_text(json, "unit", entry->unit);
+		put_violation(json, results, entry);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 /* What the overview says was checked, beside the callbacks. */
 static void put_checks(struct json *json, const struct results *results)
 {
@@ -337,6 +381,7 @@ static void put_data(FILE *to, const struct results *results)
 	put_results(&json, results, json_shown_text);
 	json.comma = true;
 	put_checks(&json, results);
+	put_account(&json, results);
 	put_coverage_figures(&json, results);
 	put_commands(&json, results);
 	put_sources(&json, results);

@@ -37,6 +37,7 @@ struct results {
 	struct job_failure *failures; /* owned */
 	uint32_t failure_count;
 	struct check_account account;
+	char finding_counts[80]; /* of probe: "2 findings, 0 warnings"; else "" */
 	struct coverage_figure *coverage; /* owned; none unless it was measured */
 	uint32_t coverage_count;
 	char *coverage_excluded; /* how much code the figures leave out; owned; NULL: none */

@@ -20,7 +20,7 @@ static const char *library_of(const struct scenario *scenario, const struct obse
 	return client_library_name(scenario->clients[event->client].library);
 }
 
-static void print_track_flags(uint32_t flags, FILE *to)
+void print_track_flags(uint32_t flags, FILE *to)
 {
 	static const struct {
 		uint32_t flag;
