@@ -24,7 +24,7 @@ import time
 
 from harness.bench import spin
 from harness.bench import cluster_report, coverage_cost, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
-from harness.bench import real_core, release_ratio, slowdown
+from harness.bench import project_cost, real_core, release_ratio, slowdown
 from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
 RELEASE = "build/release"
@@ -39,7 +39,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_pacemaker",
-         "coverage", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
+         "coverage", "projects", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds"]  # it takes five minutes, so it runs only when it is named
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
 
@@ -244,6 +244,11 @@ def probe_pacemaker(_times: int) -> list[dict]:
 def coverage(times: int) -> list[dict]:
     """The fixed cost of --coverage."""
     return [row(*figure) for figure in coverage_cost.figures(os.path.join(ROOT, PROGRAM), times)]
+
+
+def projects(times: int) -> list[dict]:
+    """What `votesim test` and `extends` add."""
+    return [row(*figure) for figure in project_cost.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def stacks(times: int) -> list[dict]:
