@@ -40,6 +40,15 @@ python-bundle: $(if $(VOTESIM_ARCHIVE),,build-to-install)
 	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,$(TO_INSTALL)/votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/share/votesim/scenarios' scenarios/schema.json
+	$(quiet)$(INSTALL) -D -m 644 $(call bundled,include/votesim.h,sim/library/votesim.h) '$(PACKAGE)/bundled/include/votesim.h'
+	$(quiet)$(foreach c,$(COMPANIONS),$(INSTALL) -s $(call bundled,lib,$(TO_INSTALL)/lib)/libvotesim-$c.so.0 '$(PACKAGE)/bundled/lib' &&) true
+	@# A wheel has no symbolic links, so each name for the linker is a linker script.
+	$(quiet)$(INSTALL) -d '$(PACKAGE)/bundled/lib/pkgconfig'
+	$(quiet)for name in votesim $(COMPANIONS:%=votesim-%); do \
+		echo "INPUT(lib$$name.so.0)" > '$(PACKAGE)'/bundled/lib/lib$$name.so && \
+		sed $(RPATH) -e 's|@PREFIX@|$${pcfiledir}/../..|; s|@LIBDIR@|$${prefix}/lib|; s|@INCLUDEDIR@|$${prefix}/include|; s|@VERSION@|$(VERSION)|' \
+			$(PACKAGING)/$$name.pc.in > '$(PACKAGE)'/bundled/lib/pkgconfig/$$name.pc || exit; \
+	done
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 
 # For harness/setup.py: the licences of the package and of what it bundles, in the directory LICENSES.

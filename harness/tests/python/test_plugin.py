@@ -225,6 +225,11 @@ def test_pip_installs_from_a_git_url(tmp_path):
     assert support.votesim(str(tmp_path / "venv/bin/votesim"), "--version").stdout.startswith("votesim ")
     schema = support.votesim(str(tmp_path / "venv/bin/votesim"), "new", "--nodes", "1").stdout.partition("\n")[0].partition("$schema=")[2]
     assert schema.startswith(str(site.resolve())) and os.path.isfile(schema)
+    examples = shutil.copytree(f"{support.ROOT}/harness/examples/cmocka", tmp_path / "cmocka")
+    subprocess.run("cc *.c $(../venv/bin/votesim --cflags --libs) -lvotesim-services -lcmocka && ./a.out", shell=True, cwd=examples, check=True)
+    subprocess.run(["make", "check"], cwd=examples, env={**support.CLEAN, "PKG_CONFIG_PATH": f"{site}/votesim/bundled/lib/pkgconfig"}, check=True)
+    for arguments in (["init"], ["test"], ["help", "steps"]):
+        assert support.votesim(str(tmp_path / "venv/bin/votesim"), *arguments, cwd=examples).returncode == 0
 
 
 def test_each_row_of_a_matrix_is_a_test(tmp_path):
