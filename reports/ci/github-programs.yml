@@ -1,4 +1,5 @@
-# GitHub Actions: build your daemon, probe it, and run your scenarios with it. Copy to .github/workflows/votesim-programs.yml.
+# GitHub Actions: build your daemon, and run `votesim test`. `votesim init` writes the votesim.yaml that this needs.
+# Copy to .github/workflows/votesim-programs.yml.
 # OWNER/votesim is the repository that you got votesim from, and COMMIT a commit or tag of it.
 name: votesim-programs
 on: [push, pull_request]
@@ -17,12 +18,4 @@ jobs:
       - name: build
         run: gcc -g --coverage mydaemon.c -o mydaemon -lvotequorum
       # To count unit tests too, run them here, and write their lcov file to votesim-results/unit.info.
-      - name: probe, run the scenarios, and add up the coverage
-        uses: OWNER/votesim/reports/ci/action@COMMIT
-        with:
-          programs: true
-          # Write this file once, and commit it: votesim probe --baseline probe.baseline --update -- ./mydaemon
-          probe: --baseline probe.baseline -- ./mydaemon
-          scenarios: scenarios
-          coverage-min: lines=80
-          # options: --coverage-exclude 'third_party/*'
+      - uses: OWNER/votesim/reports/ci/action@COMMIT

@@ -1,4 +1,4 @@
-# GitHub Actions: copy to .github/workflows/votesim.yml in the repository that has your scenarios.
+# GitHub Actions: copy to .github/workflows/votesim.yml in the repository that has your votesim.yaml, or scenarios/.
 # OWNER/votesim is the repository that you got votesim from, and COMMIT a commit or tag of it.
 name: votesim
 on: [push, pull_request]

@@ -4,6 +4,7 @@
 #   variables: {VOTESIM_REPOSITORY: URL, VOTESIM_VERSION: COMMIT}
 #
 # `project` reaches only your own GitLab instance. From anywhere else: include: {remote: RAW_URL_OF_THIS_FILE}
+# With a votesim.yaml, that is all: the job runs `votesim test`.
 # Each input of action/action.yml is a variable here: real-core is VOTESIM_CI_REAL_CORE.
 votesim:
   image: debian:12
@@ -17,7 +18,7 @@ votesim:
   before_script:
     - export VOTESIM_PREFIX="$PWD/.votesim" PATH="$PWD/.votesim/bin:$PATH"
     - |
-      image=$(cat /etc/os-release; command -v corosync || true) # a cached build suits only the image that made it
+      image=$(cat /etc/os-release; command -v corosync || true; ls votesim.yaml 2>/dev/null || true) # a cached build suits only the image and the kind of project that made it
       if [ "$(cat .votesim/complete 2>/dev/null)" != "$image" ]; then
         rm -rf .votesim
         : "${VOTESIM_REPOSITORY:?set it to the URL of votesim}" "${VOTESIM_VERSION:?set it to a commit or tag of votesim}"
@@ -33,6 +34,6 @@ votesim:
     when: always
     paths: [votesim-results]
     reports:
-      junit: votesim-results/*/junit.xml
+      junit: votesim-results/junit.xml
       codequality: votesim-results/code-quality.json
       coverage_report: {coverage_format: cobertura, path: votesim-results/coverage/cobertura.xml} # of instrumented programs

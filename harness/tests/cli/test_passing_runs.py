@@ -162,10 +162,10 @@ def test_the_ci_action_publishes_its_reports_whatever_the_result(program, tmp_pa
     done = ci_step("run", program, tmp_path, REAL_CORE="false")
     assert done.returncode == status, what + done.stdout + done.stderr
     results = tmp_path / "votesim-results"
-    assert (results / "coverage/coverage.html").exists() and (results / "built-in/report/index.html").exists()
-    assert bool(etree.parse(results / "built-in/junit.xml").findall(".//failure")) == (status != 0)
+    assert (results / "coverage/coverage.html").exists() == (status != 2) and (results / "index.html").exists()
+    assert bool(etree.parse(results / "junit.xml").findall(".//failure")) == (status != 0)
     assert ("::error file=" in done.stdout) == (status != 0)
-    assert (tmp_path / "summary").read_text().startswith("# On the built-in core\n\n## votesim: ")
+    assert (tmp_path / "summary").read_text().startswith("## votesim: ")
 
 
 # ---- the reproduce command ----

@@ -209,5 +209,5 @@ def test_the_action_runs_it(program, tmp_path):
                  "VOTESIM_CI_SCENARIOS": "", "VOTESIM_CI_PROBE": f"--grace 30s -- {build_client(tmp_path, 'ticks', 'RECURSES')}"}
     shutil.copy(program, tmp_path / "votesim")
     done = subprocess.run(["bash", f"{ROOT}/reports/ci/action/steps.sh", "run"], cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
-    assert done.returncode == 1 and "::error file=votesim-results/probe/scenarios/probe-" in done.stdout, done.stderr
+    assert done.returncode == 1 and re.search("^::error .*title=probe-", done.stdout, re.M), done.stderr
     assert "SIGSEGV" in (tmp_path / "summary").read_text()

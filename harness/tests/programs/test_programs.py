@@ -166,8 +166,8 @@ def test_the_ci_action_runs_programs(program, tmp_path):
     (tmp_path / "scenarios").mkdir()
     (tmp_path / "scenarios" / "s.yaml").write_text(GIVES_UP)
     done = ci_step("run", program, tmp_path, PROGRAMS="true")
-    assert done.returncode == 0 and (done.stdout + done.stderr).count("1 run of 1 file: all passed") == 2, done.stdout + done.stderr
-    assert (tmp_path / "votesim-results/built-in/junit.xml").read_text().count("<testcase") == 1
+    assert done.returncode == 0 and (done.stdout + done.stderr).count(": all passed") == 2, done.stdout + done.stderr
+    assert (tmp_path / "votesim-results/junit.xml").read_text().count("<testcase") == 2
 
 
 ON_THE_SERVER = """\

@@ -31,17 +31,18 @@ def results(program, tmp_path_factory):
     shell(f"{LCOV} -c -d ../build -o votesim-results/unit.info", tree)
     done = ci_step("run", program, tree, PROGRAMS="true", PROBE=PROBE, COVERAGE_MIN="lines=95 functions=100", OPTIONS="--coverage-exclude 'third_party/*'")
     assert done.returncode == 0 and "warning" not in done.stderr, done.stdout + done.stderr
+    shell(f"{program} probe -q --coverage parts/probe {PROBE} && {program} run -q --programs --coverage parts/scenarios scenarios", tree)
     return tree / "votesim-results"
 
 
 def test_the_sum_equals_that_of_lcov(results):
-    shell(f"{LCOV} -a unit.info -a probe/coverage/lcov.info -a built-in/coverage/lcov.info -o ../all.info", results)
+    shell(f"{LCOV} -a unit.info -a ../parts/probe/lcov.info -a ../parts/scenarios/lcov.info -o ../all.info", results)
     shell(f"{LCOV} -r ../all.info '*/third_party/*' -o ../reference.info", results)
     assert counts(results / "coverage/lcov.info") == counts(results / "../reference.info")
 
 
 def test_only_the_sum_meets_the_threshold(program, results):
-    for part in ("unit.info", "probe/coverage", "built-in/coverage"):
+    for part in ("unit.info", "../parts/probe", "../parts/scenarios"):
         assert votesim(program, "coverage", "--coverage-min=lines=95", part, cwd=results).returncode == 1
 
 

@@ -30,7 +30,7 @@ def test_the_log_has_only_the_sum_of_the_coverage(program, tmp_path):
     (tmp_path / "scenarios/s.yaml").write_text(SCENARIO)
     done = ci_step("run", program, tmp_path, PROGRAMS="true", PROBE="--only quorum-lost -- ./mydaemon", OPTIONS="--coverage-exclude bundled.c")
     log = done.stdout + done.stderr
-    assert (done.returncode, log.count("all passed"), log.count("code coverage"), log.count("program coverage")) == (0, 3, 1, 1), log
+    assert (done.returncode, log.count("all passed"), log.count("coverage: lines")) == (0, 3, 1), log
     assert not re.search("bundled.c|run 'votesim probe|were discarded|-v adds|^held ", log, re.M), log
 
 

@@ -7,12 +7,14 @@ import shutil
 import subprocess
 
 import pytest
+import yaml
 from lxml import etree
 
 from harness.support import ROOT, need
 from harness.tests.real.instrumented_builds import COROSYNC
 from harness.tools.documented import find, table
 from harness.tools.documented.run import run
+from harness.tools.generate.documents import blocks
 from harness.tools.systems import jobs, scripts
 
 FOR_COROSYNC = "github-corosync.yml", "github-corosync-nightly.yml"
@@ -36,8 +38,8 @@ def write_scenarios(directory, *names):
         (directory / f"{name}.yaml").write_text(PASSES.format(name=name))
 
 
-def names_of_runs(directory, core="built-in"):
-    return [case.get("name") for case in etree.parse(directory / f"votesim-results/{core}/junit.xml").iter("testcase")]
+def names_of_runs(directory):
+    return [case.get("name") for case in etree.parse(directory / "votesim-results/junit.xml").iter("testcase")]
 
 
 @pytest.mark.parametrize("example", table.parameters(find.job_examples()))
@@ -68,7 +70,7 @@ def test_a_condition_that_cannot_be_translated_is_refused():
         jobs.condition("inputs.set == 'a' or 'b'", {"set": "a"})
 
 
-@pytest.mark.parametrize("name", [*FOR_COROSYNC, "github-programs.yml", "github-unit-tests.yml"])
+@pytest.mark.parametrize("name", [*FOR_COROSYNC, "github-unit-tests.yml"])
 def test_a_job_that_runs_programs_gets_virtual_nodes_from_the_action(name):
     step, = (step for step in jobs.job(name)["steps"] if step.get("uses") == jobs.ACTION)
     assert jobs.action_inputs(step)["programs"] == "true"
@@ -78,14 +80,14 @@ def test_the_script_reads_each_input_with_the_same_default():
     inputs = jobs.job_file("action/action.yml")["inputs"]
     with open(STEPS, encoding="utf-8") as file:
         text = file.read()
-    defaults = dict(re.findall(r"boolean VOTESIM_CI_(\w+) (\w+)", text) + re.findall(r"\$\{VOTESIM_CI_(\w+):-(\w*)\}", text))
+    defaults = dict(re.findall(r"boolean VOTESIM_CI_(\w+) (\w+)", text) + re.findall(r"\$\{VOTESIM_CI_(\w+):?-(\w*)\}", text))
     assert defaults == {name.upper().replace("-", "_"): declared["default"] for name, declared in inputs.items() if name != "artifact"}
 
 
 def test_paths_and_options_may_be_quoted_and_are_never_executed(program, tmp_path):
     write_scenarios(tmp_path / "my tests", "a", "b", "c")
     done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'my tests/[ab].yaml'\n'my tests/c.yaml'", OPTIONS="--only 'a' --only c")
-    assert done.returncode == 0 and names_of_runs(tmp_path) == ["a (built-in core)", "c (built-in core)"], done.stderr
+    assert done.returncode == 0 and names_of_runs(tmp_path) == ["a", "c"], done.stderr
     done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'$(touch ran)'")
     assert done.returncode == 2 and "$(touch ran)" in done.stderr and not (tmp_path / "ran").exists()
 
@@ -105,16 +107,31 @@ def test_a_wrong_input_or_a_missed_minimum_fails_the_job(program, tmp_path, inpu
 def test_on_gitlab_annotations_are_a_file(program, tmp_path):
     write_scenarios(tmp_path / "scenarios", "a")
     assert ci_step("run", program, tmp_path, service="gitlab", REAL_CORE="false").returncode == 0
-    assert all(list(tmp_path.glob(jobs.job("gitlab.yml")["artifacts"]["reports"][kind])) for kind in ("junit", "codequality"))
+    reports = jobs.job("gitlab.yml")["artifacts"]["reports"]
+    assert list(tmp_path.glob(reports["junit"])) and json.loads((tmp_path / reports["codequality"]).read_text()) == []
 
 
 @pytest.mark.needs("corosync")
-def test_the_real_core_runs_also_after_a_failure_on_the_built_in_one(program, tmp_path):
+def test_the_real_core_runs_also_if_a_threshold_is_missed(program, tmp_path):
     need(COROSYNC, "corosync")
     write_scenarios(tmp_path / "scenarios", "a")
     done = ci_step("run", program, tmp_path, COVERAGE_MIN="flags=100")
-    assert done.returncode == 1 and names_of_runs(tmp_path, "real-core") == ["a (real core)"]
-    assert re.findall(r"^# (.*)", (tmp_path / "summary").read_text(), re.M) == ["On the built-in core", "On corosync's own votequorum"]
+    assert done.returncode == 1 and names_of_runs(tmp_path) == ["a", "a [real core]", "coverage of flags"]
+
+
+@pytest.mark.parametrize("inputs, status, runs, command", [
+    ({}, 1, ["a", "run0"], "votesim test tests/00.yaml --only run0 -v"),
+    ({"OPTIONS": "--only run0"}, 1, ["run0"], "votesim run tests/00.yaml --only run0 --strict -v"),
+    ({"OPTIONS": "--shard 1/2", "COVERAGE_MIN": "flags=100"}, 0, ["a"], ""),
+    ({"SCENARIOS": "more"}, 0, ["a"], ""),
+    ({"SCENARIOS": "more", "COVERAGE_MIN": "flags=100"}, 1, ["a", "coverage of flags"], ""),
+])
+def test_a_project_needs_no_input_and_each_input_still_applies(program, tmp_path, inputs, status, runs, command):
+    write_scenarios(tmp_path / "more", "a")
+    write_failing(tmp_path / "tests", 1, "  - crash: 2\n    expect: {quorate: {1: true}}\n")
+    (tmp_path / "votesim.yaml").write_text("test: {scenarios: [more, tests], coverage_min: {flags: 1}}\n")
+    done = ci_step("run", program, tmp_path, REAL_CORE="false", **inputs)
+    assert (done.returncode, names_of_runs(tmp_path)) == (status, runs) and command in done.stderr, done.stdout + done.stderr
 
 
 def test_the_cache_key_follows_the_sources_and_what_is_built(program, tmp_path):
@@ -124,6 +141,8 @@ def test_the_cache_key_follows_the_sources_and_what_is_built(program, tmp_path):
     script = shutil.copy(STEPS, tmp_path / "reports/ci/action")
     first, again, with_programs = (ci_step("key", program, tmp_path, script, **inputs).stdout for inputs in ({}, {"STRICT": "false"}, {"PROGRAMS": "true"}))
     with_packages = ci_step("key", program, tmp_path, script, PACKAGES="corosync").stdout
+    (tmp_path / "votesim.yaml").write_text("")
+    assert ci_step("key", program, tmp_path, script).stdout == with_programs
     (tmp_path / "sim/new.c").write_text("")
     assert first == again and len({first, with_programs, with_packages, ci_step("key", program, tmp_path, script).stdout}) == 4
     step, = (step for step in jobs.job_file("action/action.yml")["runs"]["steps"] if step.get("id") == "build")
@@ -149,27 +168,8 @@ def test_a_failure_on_both_cores_is_annotated_once(program, tmp_path, count):
     write_failing(tmp_path / "scenarios", count, "  - crash: 2\n    expect: {quorate: {1: true}}\n")
     errors = re.findall("^::error.*", ci_step("run", program, tmp_path).stdout, re.M)
     if count > 10:
-        assert errors.pop().endswith("::and at least 5 more errors: see the job's summary")
+        assert errors.pop().endswith("::and 5 more failures: see the job log")
     assert len(set(errors)) == len(errors) == (count if count <= 10 else 9)
-    assert all(line.endswith("%0Aon the built-in core and on the real core") for line in errors)
-
-
-def test_annotations_of_one_core_name_only_that_core(tmp_path):
-    """A warning is an error on the core that runs with --strict."""
-    (tmp_path / "a").write_text("::error file=s,line=1,title=s::w: expected the run is reproducible%0Agot text%0Adebug votesim --strict%0Areproduce votesim\n")
-    (tmp_path / "b").write_text("::error file=s,line=2,title=s::other\n::warning file=s,line=1,title=s::warning w: text\n")
-    done = subprocess.run(["awk", "-f", f"{ROOT}/reports/ci/action/annotations.awk", "core=A", "a", "core=B", "b"],
-                          cwd=tmp_path, capture_output=True, text=True, check=True)
-    assert [(line.split()[0], line.split("%0A")[-1]) for line in done.stdout.splitlines()] == [("::error", "on A and on B"), ("::error", "on B")]
-
-
-@pytest.mark.needs("corosync")
-def test_the_summaries_of_both_cores_leave_a_third_of_the_step_for_a_probe(program, tmp_path):
-    need(COROSYNC, "corosync")
-    write_failing(tmp_path / "scenarios", 50, f"  - name: '{'*' * 200}'\n    wait: 1s\n    expect: {{quorate: false, members: {{1: [1]}}}}\n" * 10)
-    assert ci_step("run", program, tmp_path).returncode == 1
-    summary = (tmp_path / "summary").read_bytes()
-    assert 600_000 < len(summary) < (1 << 20) * 2 // 3 and len(re.findall(rb"^and \d+ more$", summary, re.M)) == 2
 
 
 @pytest.mark.needs("a compiler, and corosync's client libraries")
@@ -178,16 +178,16 @@ def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(pr
     name = f"{service}-programs.yml"
     if service == "github":
         *_, build, action = jobs.job(name)["steps"]
-        build, probe, minimum = build["run"], action["with"]["probe"], action["with"]["coverage-min"]
+        assert action == {"uses": jobs.ACTION}
+        build = build["run"]
     else:
-        variables = jobs.job_file(name)["variables"]
-        build, probe, minimum = jobs.job(name)["script"][0], variables["VOTESIM_CI_PROBE"], variables["VOTESIM_CI_COVERAGE_MIN"]
+        build = jobs.job(name)["script"][0]
     write_scenarios(tmp_path / "scenarios", "a")
     source = shutil.copy(f"{ROOT}/harness/tests/data/showing/mydaemon.c", tmp_path)
-    (tmp_path / "probe.baseline").write_text("# votesim baseline 1\n")
+    (tmp_path / "votesim.yaml").write_text("programs: {app: {node: all, run: ./mydaemon}}\ntest: {scenarios: [scenarios], coverage_min: {lines: 80}}\n")
     for status in (0, 1):
         subprocess.run(build, shell=True, cwd=tmp_path, check=True)
-        done = ci_step("run", program, tmp_path, service=service, PROGRAMS="true", REAL_CORE="false", PROBE=probe, COVERAGE_MIN=minimum)
+        done = ci_step("run", program, tmp_path, service=service)
         assert done.returncode == status and not list(tmp_path.glob("*.gcda")), done.stdout + done.stderr
         with open(source, "a", encoding="utf-8") as file:
             file.write("void untested(void)\n{\n" + 'puts("x");\n' * 5 + "}\n")
@@ -200,7 +200,7 @@ def test_the_sample_builds_a_daemon_probes_it_and_fails_if_its_coverage_falls(pr
         assert (tmp_path / jobs.job(name)["artifacts"]["reports"]["coverage_report"]["path"]).is_file()
 
 
-@pytest.mark.parametrize("options, status", [("", 1), ("--coverage-exclude 'third party/*' --only a", 0)])
+@pytest.mark.parametrize("options, status", [("", 1), ("--coverage-exclude 'third party/*' --seeds 1..2", 0)])
 def test_the_threshold_applies_to_the_sum_which_is_published_once(program, tmp_path, options, status):
     write_scenarios(tmp_path / "scenarios", "a")
     (tmp_path / "votesim-results").mkdir()
@@ -209,3 +209,22 @@ def test_the_threshold_applies_to_the_sum_which_is_published_once(program, tmp_p
     summary = (tmp_path / "summary").read_text()
     assert (done.returncode, done.stdout.count("::error")) == (status, status), done.stderr
     assert summary.count("### Coverage") == summary.count("| flags |") == 1 and f"threshold 80.0 %: {'missed' if status else 'met'}" in summary
+
+
+@pytest.mark.pages
+def test_the_last_job_of_the_shards_applies_the_threshold_to_their_sum(program, tmp_path):
+    text, = (text for _, name, text in blocks("reports/manual/ci.md") if name == "shards.yml")
+    shards, total = yaml.safe_load(text)["jobs"].values()
+    assert shards["strategy"]["fail-fast"] is False
+    (tmp_path / "tests").mkdir()
+    for number, flags in enumerate(["CURRENT", "CHANGES", "CHANGES_ONLY", "CHANGES"]):
+        (tmp_path / f"tests/{number}.yaml").write_text(PASSES.format(name=number).replace("node: 1", f"node: 1, flags: {flags}"))
+    for minimum, status in ((5, 0), (100, 1)):
+        (tmp_path / "votesim.yaml").write_text(f"test: {{scenarios: [tests], coverage_min: {{flags: {minimum}}}}}\n")
+        shutil.rmtree(tmp_path / "shards", ignore_errors=True)
+        for shard in shards["strategy"]["matrix"]["shard"]:
+            inputs = {name: value.replace("${{ matrix.shard }}", str(shard)) for name, value in jobs.action_inputs(shards["steps"][-1]).items()}
+            assert ci_step("run", program, tmp_path, REAL_CORE="false", OPTIONS=inputs["options"]).returncode == 0
+            shutil.move(tmp_path / "votesim-results", tmp_path / total["steps"][-2]["with"]["path"] / inputs["artifact"])
+        done = subprocess.run(total["steps"][-1]["run"], shell=True, cwd=tmp_path, env={"PATH": f"{tmp_path}/bin"}, capture_output=True, text=True)
+        assert done.returncode == status, done.stderr

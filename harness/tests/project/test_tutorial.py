@@ -22,13 +22,11 @@ def test_the_job_passes_with_the_files_that_the_reader_commits(program, tmp_path
     need("corosync", "corosync")
     prepare_directory(PAGE, tmp_path, program)
     for command in [command for language, _, text in blocks(PAGE) if language == "console" for command, _ in console_commands(text)]:
-        if "--update" in command or not command.startswith("./votesim"):  # the others only write reports
+        if "--update" in command or not command.startswith("./votesim test"):  # the others only write reports
             assert shell(command, tmp_path).returncode == 0, command
     project = tmp_path / "project"
     *_, build, action = yaml.safe_load((project / ".github/workflows/votesim.yml").read_text())["jobs"]["programs"]["steps"]
-    assert action["uses"] == jobs.ACTION and action["with"].keys() <= jobs.job_file("action/action.yml")["inputs"].keys()
-    assert shell(build["run"], project).returncode == 0
-    inputs = {name.upper().replace("-", "_"): "true" if value is True else value for name, value in action["with"].items()}
-    done = ci_step("run", program, project, **inputs)
+    assert action == {"uses": jobs.ACTION} and shell(build["run"], project).returncode == 0
+    done = ci_step("run", program, project)
     assert done.returncode == 0 and "1 known" in done.stdout, done.stdout + done.stderr
     assert "threshold 95.0 %: met" in (project / "summary").read_text()

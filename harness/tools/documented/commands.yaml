@@ -78,6 +78,22 @@ entries:
   - commands: ["^pip install 'git\\+URL#subdirectory=harness'$"]
     test: python/test_plugin.py::test_pip_installs_from_a_git_url
     calls: '#subdirectory=harness'
+  - commands: ['^votesim --cflags --libs$']
+    test: python/test_plugin.py::test_pip_installs_from_a_git_url
+    calls: votesim --cflags --libs
+  - commands: ['^votesim help KEY$']
+    replace: {KEY: steps}
+  - commands: ['^votesim init -- ']
+    page: project.md
+    test: programs/test_project.py::test_init_writes_a_role_or_the_candidates
+    calls: '"init", "--", "./leader"'
+  - commands: ['^votesim test tests/failover\.yaml$']
+    page: project.md
+    setup: votesim init && mv tests/quorum.yaml tests/failover.yaml
+  - commands: ['^votesim probe votesim\.yaml$']
+    page: project.md
+    test: programs/test_probe_file.py::test_a_property_fails_a_defect_and_its_command_reproduces_that
+    calls: '"probe", only, "votesim.yaml"'
   - commands: ['^votesim run --programs scenarios/stacks/postgresql/asynchronous\.yaml$']
     test: programs/test_stacks.py::test_an_example_passes_and_repeats
     calls: '"run", "--programs"'

@@ -7,13 +7,13 @@ from . import jobs
 # What the repository of a user who copied the job contains, and the files that the job must publish.
 SCENARIOS = "mkdir scenarios && cp -r /src/scenarios/partitions /src/scenarios/clients scenarios"
 PROGRAMS = "mkdir scenarios && cp -r /src/scenarios/programs /src/scenarios/pacemaker scenarios && cp /src/harness/tests/data/showing/mydaemon.c ."
-PROGRAMS += " && echo '# votesim baseline 1' > probe.baseline"
-REPORTS = [f"votesim/{path}" for path in ("built-in/junit.xml", "real-core/junit.xml", "built-in/report/index.html", "coverage/coverage.html")]
+PROGRAMS += " && echo '{programs: {app: {node: all, run: ./mydaemon}}, test: {scenarios: [scenarios], coverage_min: {lines: 80}}}' > votesim.yaml"
+REPORTS = [f"votesim/{path}" for path in ("junit.xml", "index.html", "coverage/coverage.html")]
 USERS = {
     "github.yml": (SCENARIOS, REPORTS),
     "gitlab.yml": (SCENARIOS, REPORTS),
-    "github-programs.yml": (PROGRAMS, [*REPORTS, "votesim/probe/coverage/lcov.info"]),
-    "gitlab-programs.yml": (PROGRAMS, [*REPORTS, "votesim/probe/coverage/lcov.info"]),
+    "github-programs.yml": (PROGRAMS, [*REPORTS, "votesim/coverage/lcov.info"]),
+    "gitlab-programs.yml": (PROGRAMS, [*REPORTS, "votesim/coverage/lcov.info"]),
     "github-unit-tests.yml": ("mkdir tests && cp -r /src/harness/examples/cmocka /src/harness/examples/pytest tests", ["votesim-unit-tests/pytest.xml"]),
 }
 

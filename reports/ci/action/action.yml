@@ -1,14 +1,14 @@
 name: votesim
-description: Runs votesim scenarios on the built-in core and on corosync's own votequorum, and publishes annotations, a summary and reports.
+description: Runs `votesim test`, and publishes annotations, a summary and reports. With a votesim.yaml, it needs no input.
 inputs:
   scenarios:
-    description: Files and directories to run. If it and `probe` are empty, votesim is only installed, for the steps that follow.
-    default: scenarios
+    description: Files and directories to run. `auto` means those of votesim.yaml, or else `scenarios`. If it and `probe` are empty, votesim is only installed, for the steps that follow.
+    default: auto
   options:
-    description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the sum.
+    description: More options of `votesim run`, for both cores. A --coverage-exclude applies to the sum, and a --shard also to the probe of votesim.yaml.
     default: ""
   strict:
-    description: Whether the warnings preempted, misaligned and client-rule also fail a run on the built-in core. Other warnings always do.
+    description: Whether the warnings preempted, misaligned and client-rule also fail a run. Other warnings always do.
     default: "true"
   coverage-min:
     description: The least coverage that passes, such as lines=80 or flags=100. Separate several with spaces. It applies to the sum of the probe, the scenarios, and votesim-results/*.info.
@@ -17,10 +17,10 @@ inputs:
     description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64 or arm64.
     default: "true"
   programs:
-    description: Whether votesim gets virtual nodes, and runs the scenarios' programs. Pacemaker and real corosync also need user namespaces, which Docker forbids by default.
-    default: "false"
+    description: Whether votesim gets virtual nodes, and runs the scenarios' programs. `auto` means that it does if there is a votesim.yaml. Pacemaker and real corosync also need user namespaces, which Docker forbids by default.
+    default: auto
   probe:
-    description: Arguments of `votesim probe`, such as "-- ./mydaemon --foreground". It needs `programs`.
+    description: Arguments of `votesim probe`, such as "-- ./mydaemon --foreground". It needs `programs`, and replaces the probe of votesim.yaml.
     default: ""
   packages:
     description: Packages to install first, with apt-get, dnf or zypper.
@@ -76,7 +76,7 @@ runs:
       run: |
         echo "$VOTESIM_PREFIX/bin" >> "$GITHUB_PATH"
         bash "$GITHUB_ACTION_PATH/steps.sh" environment >> "$GITHUB_ENV"
-    - name: run the scenarios
+    - name: votesim test
       id: run
       if: inputs.scenarios != '' || inputs.probe != ''
       shell: bash

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The steps that the GitHub action and the GitLab template share.
+# The logic of a job is in votesim: `run` only passes the inputs to it, and its reports to the CI service.
 # usage: steps.sh packages | key | build | environment | run
 #
 # VOTESIM_PREFIX is where votesim is installed. Each input of action.yml is a variable: real-core is VOTESIM_CI_REAL_CORE.
@@ -22,6 +23,8 @@ boolean() {
 
 strict=$(boolean VOTESIM_CI_STRICT true)
 real_core=$(boolean VOTESIM_CI_REAL_CORE true)
+has_project=$([ -e votesim.yaml ] && echo true || echo false)
+[ "${VOTESIM_CI_PROGRAMS:-auto}" != auto ] || VOTESIM_CI_PROGRAMS=$has_project
 programs=$(boolean VOTESIM_CI_PROGRAMS false)
 [ -z "${VOTESIM_CI_PROBE:-}" ] || [ "$programs" = true ] || fail "probe needs virtual nodes: set programs (VOTESIM_CI_PROGRAMS) to true"
 
@@ -117,144 +120,44 @@ environment() {
 	echo "PYTHONPATH=$VOTESIM_PREFIX/lib/python3/dist-packages${PYTHONPATH:+:$PYTHONPATH}"
 }
 
-# If there is a sum, the job's summary has no other table of coverage.
-summary_of() {
-	awk -v has_sum="$has_sum" '
-		has_sum == "true" && !seen && $0 == "### Coverage" { seen = skips = 1; next }
-		!/^(\||Excluded: |$)/ { skips = 0 }
-		!skips' "$1"
-}
+# Sets the array `words` to the arguments of `votesim --job`, which is `votesim test` with the action's inputs.
+job_arguments() {
+	local scenarios=${VOTESIM_CI_SCENARIOS-auto} probe=${VOTESIM_CI_PROBE:-} minimum=${VOTESIM_CI_COVERAGE_MIN:-} each list matches
 
-# Moves each --coverage-exclude from the array $1 to the array `exclusions`, which applies to the sum.
-extract_exclusions() {
-	local -n words=$1
-
-	set -- "${words[@]}"
-	words=()
-	while [ $# != 0 ] && [ "$1" != -- ]; do
-		case $1 in
-		--coverage-exclude=*) exclusions+=("$1") ;;
-		--coverage-exclude)
-			[ $# != 1 ] || fail "--coverage-exclude expects a pattern"
-			exclusions+=("$1=$2")
-			shift
-			;;
-		*) words+=("$1") ;;
-		esac
-		shift
-	done
+	[ -n "$scenarios$probe" ] || scenarios=auto
+	[ "$scenarios$probe${VOTESIM_CI_OPTIONS:-}$minimum$strict" = autotrue ] || words+=(has-inputs)
+	[ -n "$scenarios" ] || words+=(only-probe)
+	[ "$strict" = false ] || words+=(strict)
+	[ "$real_core" = false ] || words+=(real-core)
+	[ "$programs" = false ] || words+=(--programs)
 	words+=("$@")
-}
-
-# A command prints its coverage last. If there is a sum, the log shows only that.
-without_coverage() {
-	if [ "$has_sum" = true ]; then sed -u -E '/^(code|program|flag) coverage(:| of |$)/,$d'; else cat; fi
-}
-
-# usage: run_on DIRECTORY TITLE COMMAND ARGUMENT...
-run_on() {
-	local to=$results/$1 core=${1%-core} title=$2 command=$3 result=0 format=(--gitlab "$results/$1/code-quality.json")
-
-	shift 3
-	[ "$command" = run ] || core=built-in
-	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github "$to/annotations")
-	echo "Running the scenarios on $title"
-	rm -rf "$to"
-	votesim "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" \
-		"${format[@]}" "$@" | without_coverage || result=$?
-	# GitLab keeps only one of the test cases that have the same name.
-	[ ! -e "$to/junit.xml" ] || sed -i -E "s/^( *<testcase classname=\"[^\"]*\" name=\"[^\"]*)\"/\\1 ($core core)\"/" "$to/junit.xml"
-	[ ! -e "$to/annotations" ] || annotations+=("core=the $core core" "$to/annotations")
-	if [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
-		printf '# On %s\n\n' "$title"
-		summary_of "$to/summary.md" 2>/dev/null || echo "Nothing ran: votesim exited with status $result. The job's log has the reason."
-		echo
-	fi >>"${GITHUB_STEP_SUMMARY:-/dev/null}"
-	status=$((result > status ? result : status))
-}
-
-run_scenarios() {
-	local patterns pattern matches paths=() built_in=(--coverage "$results/coverage" "${thresholds[@]}" "${exclusions[@]}")
-
-	[ "$has_sum" = false ] || built_in=(--coverage "$results/built-in/coverage")
-	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
-	for pattern in "${patterns[@]}"; do
-		mapfile -t matches < <(compgen -G "$pattern" | LC_ALL=C sort)
-		paths+=("${matches[@]:-$pattern}")
+	split list "$minimum"
+	[ ! -f "$minimum" ] || list=("$minimum")
+	words+=("${list[@]/#/--coverage-min=}")
+	split list "${VOTESIM_CI_OPTIONS:-}"
+	words+=("${list[@]}")
+	if [ "$scenarios" = auto ] && [ "$has_project" = true ]; then scenarios=; elif [ "$scenarios" = auto ]; then scenarios=scenarios; fi
+	split list "$scenarios"
+	for each in "${list[@]}"; do
+		mapfile -t matches < <(compgen -G "$each" | LC_ALL=C sort)
+		words+=("${matches[@]:-$each}")
 	done
-	[ "$programs" = false ] || options+=(--programs)
-	[ "$strict" = false ] || built_in+=(--strict)
-	run_on built-in "the built-in core" run "${built_in[@]}" "${options[@]}" "${paths[@]}"
-	# Without --strict, which would fail each scenario that only the built-in core can perform.
-	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" run --real-core "${options[@]}" "${paths[@]}"
-}
-
-run_probe() {
-	local arguments options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage")
-
-	split arguments "$VOTESIM_CI_PROBE"
-	[ "$strict" = false ] || options+=(--strict)
-	run_on probe "your program, with votesim probe" probe "${options[@]}" "${arguments[@]}"
-}
-
-# Earlier steps of the job can leave theirs here too.
-coverage_inputs() {
-	compgen -G "$results/*.info" || true
-	compgen -G "$results/*/coverage" || true
-}
-
-add_up_coverage() {
-	local to=$results/coverage inputs result=0 format=(--gitlab "$results/coverage/code-quality.json")
-
-	mapfile -t inputs < <(coverage_inputs)
-	[ ${#inputs[@]} != 0 ] || [ "$status" = 0 ] || return 0
-	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github -)
-	echo "Adding up the coverage"
-	votesim coverage -q -o "$to" --junit "$to/junit.xml" --markdown "$to/summary.md" "${format[@]}" \
-		"${thresholds[@]}" "${exclusions[@]}" "${inputs[@]}" || result=$?
-	{
-		printf '# All tests together\n\n'
-		cat "$to/summary.md" 2>/dev/null || echo "The coverage could not be added up. The job's log has the reason."
-	} >>"${GITHUB_STEP_SUMMARY:-/dev/null}"
-	status=$((result > status ? result : status))
-}
-
-has_scenarios() {
-	[ -z "${VOTESIM_CI_PROBE:-}" ] || [ -n "${VOTESIM_CI_SCENARIOS-scenarios}" ]
-}
-
-# GitLab reads one code quality report for each job. Each of ours is a JSON array.
-merge_code_quality() {
-	local file issues all=
-
-	for file in "$results"/{probe,built-in,coverage}/code-quality.json; do
-		[ -e "$file" ] || continue
-		issues=$(sed '1s/^\[//; $s/\]$//' "$file")
-		[[ $issues != *'{'* ]] || all+=${all:+,}$issues
-	done
-	mkdir -p "$results"
-	printf '[%s]\n' "$all" >"$results/code-quality.json"
+	split list "$probe"
+	[ -z "$probe" ] || words+=(--probe "${list[@]}")
 }
 
 run() {
-	local status=0 annotations=() thresholds=() exclusions=() has_sum=false options arguments minimums minimum
+	local words=() status=0
 
-	split options "${VOTESIM_CI_OPTIONS:-}"
-	split arguments "${VOTESIM_CI_PROBE:-}"
-	extract_exclusions options
-	extract_exclusions arguments
-	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
-	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
-	for minimum in "${minimums[@]}"; do
-		thresholds+=(--coverage-min "$minimum")
-	done
-	rm -rf "$results"/{,probe/,built-in/}coverage
-	[ -z "${VOTESIM_CI_PROBE:-}$(coverage_inputs)" ] || has_sum=true
-	[ -z "${VOTESIM_CI_PROBE:-}" ] || run_probe
-	! has_scenarios || run_scenarios
-	[ "$has_sum" = false ] || add_up_coverage
-	[ -n "${GITHUB_ACTIONS:-}" ] || merge_code_quality
-	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
+	if [ -z "${GITHUB_ACTIONS:-}" ]; then
+		job_arguments --gitlab $results/code-quality.json
+		exec votesim --job "${words[@]}"
+	fi
+	job_arguments --github $results/annotations --markdown $results/summary.md
+	rm -f $results/annotations $results/summary.md
+	votesim --job "${words[@]}" || status=$?
+	[ ! -e $results/annotations ] || cat $results/annotations
+	{ cat $results/summary.md 2>/dev/null || echo "votesim exited with status $status. The job's log has the reason."; } >>"$GITHUB_STEP_SUMMARY"
 	exit $status
 }
 
