@@ -8,6 +8,7 @@
 #include "sim/command/cluster_file.h"
 #include "sim/scenario/project.h"
 #include "sim/stage/batch.h"
+#include "sim/stage/collect.h"
 
 #define TRIED_SEEDS 20u
 #define PLAIN_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-"
