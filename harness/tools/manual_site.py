@@ -19,6 +19,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = "reports/manual/README.md"
+GLOSSARY = "reports/manual/glossary.md"
 RESULTS = "reports/results/README.md"
 FENCE = re.compile(r"^(```.*?^```)$", re.M | re.S)
 LINK = re.compile(r"\[([^][]*)\]\(([^)#:\s]+)(#[^)]*)?\)")
@@ -90,11 +91,24 @@ class Sources:
         return text
 
 
-def hide_from_search(site: Path, listings: set[str]) -> None:
-    """Schemas and scenarios repeat the manual's words so often that they would be the first results."""
+def defined_terms() -> dict[str, list[str]]:
+    """By a location in the site, the words that it defines: a page's name, and the terms of the glossary that link to it."""
+    terms = {f"reports/manual/{page.stem}.html": [page.stem] for page in (ROOT / MANUAL).parent.glob("*.md")}
+    for part in read(GLOSSARY).split("\n## ")[1:]:
+        own = f"{GLOSSARY}#{part.splitlines()[0].lower()}"
+        for term, meaning in re.findall(r"^\| (.*?) \| (.*)", part, re.M)[1:]:
+            link = LINK.search(meaning)
+            location = resolve(GLOSSARY, link[2]) + (link[3] or "") if link else own
+            terms.setdefault(location.replace(".md", ".html"), []).extend(re.findall(r"[\w-]+", term))
+    return terms
+
+
+def rank_search(site: Path, listings: set[str]) -> None:
+    """Schemas and scenarios repeat the manual's words so often that they would be the first results. A tag outweighs any text."""
     path = site / "search/search_index.json"
-    index = json.loads(path.read_text(encoding="utf-8"))
-    index["docs"] = [entry for entry in index["docs"] if entry["location"].partition(".html")[0] not in listings]
+    index, terms = json.loads(path.read_text(encoding="utf-8")), defined_terms()
+    index["docs"] = [entry | ({"tags": terms[entry["location"]]} if entry["location"] in terms else {})
+                     for entry in index["docs"] if entry["location"].partition(".html")[0] not in listings]
     path.write_text(json.dumps(index), encoding="utf-8")
 
 
@@ -110,7 +124,7 @@ def build(site: Path) -> None:
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if done.returncode:
             sys.exit(done.stdout)
-    hide_from_search(site, sources.listings)
+    rank_search(site, sources.listings)
 
 
 def main() -> None:

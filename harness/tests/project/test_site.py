@@ -76,15 +76,38 @@ def test_the_search_index_has_options_and_warnings_but_no_listings(site, word, s
     assert (site / "scenarios/programs/journal.c.html").exists() and not any(location.startswith("scenarios/") for location in texts)
 
 
-@pytest.mark.full("a browser")
-def test_the_search_finds_an_option_and_an_id_as_they_are_typed(site):
+# A hit is a page, followed by its best sections.
+DEFINITIONS = {"CS_TRACK_CHANGES_ONLY": "flags.html#what-each-flag-delivers", "knet": "how-it-works.html#membership", "install": "install.html",
+               "html report": "failures.html#in-the-browser", "baseline": "ci.html#baselines", "grace period": "probe.html#a-role",
+               "coverage": "coverage.html", "fencing": "glossary.html#clusters"}
+
+
+@pytest.fixture(scope="module")
+def found(site):
     need("chromium", "chromium")
     npm("reports/html")
     with ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=site)) as server:
         threading.Thread(target=server.serve_forever).start()
         try:
-            found = json.loads(subprocess.check_output(["node", f"{ROOT}/reports/site/search.mjs", f"http://127.0.0.1:{server.server_port}/", *SEARCHES]))
+            address = f"http://127.0.0.1:{server.server_port}/"
+            return json.loads(subprocess.check_output(["node", f"{ROOT}/reports/site/search.mjs", address, *SEARCHES, *DEFINITIONS]))
         finally:
             server.shutdown()
+
+
+@pytest.mark.full("a browser")
+def test_the_search_finds_an_option_and_an_id_as_they_are_typed(found):
     for query, section in SEARCHES.items():
         assert f"/reports/manual/{section}" in found[query]
+
+
+@pytest.mark.full("a browser")
+def test_the_definition_of_a_term_is_among_the_first_two_hits(found):
+    assert {query: found[query][:2] for query, section in DEFINITIONS.items() if f"/reports/manual/{section}" not in found[query][:2]} == {}
+
+
+@pytest.mark.full("a browser")
+def test_notes_on_releases_rank_last(found):
+    for query in "knet", "CS_TRACK_CHANGES_ONLY":
+        is_note = [bool(re.search("/(upgrade|changelog).html", link)) for link in found[query]]
+        assert is_note == sorted(is_note) and (any(is_note) or query != "knet"), found[query]
