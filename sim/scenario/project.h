@@ -3,6 +3,8 @@
 #define SIM_SCENARIO_PROJECT_H
 
 #include "sim/scenario/scenario.h"
+#include "sim/base/arena.h"
+#include "sim/base/text_set.h"
 
 #define PROJECT_FILE "votesim.yaml"
 
@@ -40,13 +42,24 @@ enum nameless_file {
 };
 
 struct texts;
+/* What the scenarios of one command extend. Most have the same base, so the last one is not parsed again. */
+struct extended_files {
+	struct texts paths; /* each with its NUL */
+	const char *last_text;
+	size_t last_size;
+	const struct tree *last_document;
+	struct arena memory; /* of the last base */
+};
+
+void extended_files_free(struct extended_files *files);
+
 struct read_request {
 	const char *path;
 	const char *text; /* NULL: the file is read */
 	size_t size;
 	enum nameless_file nameless;
 	bool allows_empty_values;
-	struct texts *extended; /* gets the path of each base, with its NUL; may be NULL */
+	struct extended_files *extended; /* may be NULL */
 };
 
 /* 0, or -1 with all that is wrong in the file. */

@@ -236,7 +236,7 @@ static void read_files(struct collection *collection, bool allows_empty_values, 
 {
 	const uint32_t count = collection->file_count;
 	bool *is_nameless = allocate(count + 1, sizeof *is_nameless);
-	struct texts bases = {0};
+	struct extended_files bases = {0};
 	struct read_request request = {.allows_empty_values = allows_empty_values, .extended = &bases};
 
 	collection->sets = allocate(count + 1, sizeof *collection->sets);
@@ -249,10 +249,10 @@ static void read_files(struct collection *collection, bool allows_empty_values, 
 	for (uint32_t i = 0; i < count; i++) {
 		request.path = collection->files[i];
 		request.nameless = checks_bases ? nameless_when_checked(request.path) : NAMELESS_IS_ERROR;
-		if (is_nameless[i] && (is_project_path(request.path) ? checks_bases : !is_extended(&bases, request.path)))
+		if (is_nameless[i] && (is_project_path(request.path) ? checks_bases : !is_extended(&bases.paths, request.path)))
 			(void)read_file(collection, &request);
 	}
-	texts_free(&bases);
+	extended_files_free(&bases);
 	free(is_nameless);
 }
 

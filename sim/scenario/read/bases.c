@@ -12,6 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
 #include "sim/base/text_set.h"
+#include "sim/scenario/project.h"
 #include "sim/scenario/read/hints/key_repair.h"
 #include "sim/scenario/read/short_forms.h"
 #include "sim/scenario/tags.h"
@@ -71,11 +72,55 @@ static void parse_base(void *context)
 		mistake(reading, second->at, "a base has one document: move this one to another file");
 }
 
-static void move_to_file(const struct tree *tree, uint32_t file)
+static const struct tree *copy_to_file(struct arena *memory, const struct tree *tree, uint32_t file)
 {
-	((struct tree *)(uintptr_t)tree)->at = position_in_file(tree->at, file);
-	for (size_t i = 0; i < (tree->kind == TREE_MAP ? 2 : 1) * (size_t)tree->count; i++)
-		move_to_file(tree->items[i], file);
+	const size_t count = (tree->kind == TREE_MAP ? 2 : 1) * (size_t)tree->count;
+	struct tree *copy = arena_take(memory, 1, sizeof *copy);
+
+	*copy = *tree;
+	copy->at = position_in_file(tree->at, file);
+	copy->text = memcpy(arena_take(memory, tree->size + 1, 1), tree->text, tree->size);
+	copy->items = count ? (const struct tree **)arena_take(memory, count, sizeof(struct tree *)) : NULL;
+	for (size_t i = 0; i < count; i++)
+		copy->items[i] = copy_to_file(memory, tree->items[i], file);
+	return copy;
+}
+
+static void keep_last_base(struct extended_files *files, const struct base_file *base)
+{
+	arena_free(files->memory.blocks);
+	files->memory = (struct arena){0};
+	files->last_text = memcpy(arena_take(&files->memory, base->size + 1, 1), base->text, base->size);
+	files->last_size = base->size;
+	files->last_document = copy_to_file(&files->memory, base->document, 0);
+}
+
+void extended_files_free(struct extended_files *files)
+{
+	texts_free(&files->paths);
+	arena_free(files->memory.blocks);
+}
+
+/* False: it has an error. */
+static bool find_document(struct base_file *base, uint32_t file)
+{
+	struct reading *reading = &base->reader->reading;
+	struct extended_files *files = base->reader->extended;
+	bool is_parsed;
+
+	if (files && files->last_text && files->last_size == base->size &&
+	    memcmp(files->last_text, base->text, base->size) == 0) {
+		base->document = files->last_document;
+		return true;
+	}
+	reading->parsed_file = file;
+	is_parsed = attempt(reading, parse_base, base);
+	if (base->stream)
+		tree_close(base->stream);
+	reading->parsed_file = 0;
+	if (files && is_parsed && !reading->failed)
+		keep_last_base(files, base);
+	return is_parsed;
 }
 
 static const struct tree *read_base(struct reader *reader, const struct tree *extends, uint32_t file)
@@ -90,18 +135,13 @@ static const struct tree *read_base(struct reader *reader, const struct tree *ex
 		mistake(reading, extends->at, "extends: cannot read %s: %s; write a path relative to this file", path,
 			why);
 	if (reader->extended)
-		(void)texts_number(reader->extended, path, strlen(path) + 1);
+		(void)texts_number(&reader->extended->paths, path, strlen(path) + 1);
 	base.text = text;
-	reading->parsed_file = file;
-	is_parsed = attempt(reading, parse_base, &base);
-	if (base.stream)
-		tree_close(base.stream);
-	reading->parsed_file = 0;
+	is_parsed = find_document(&base, file);
 	free(text);
 	if (!is_parsed)
 		mistake_follows(reading);
-	move_to_file(base.document, file);
-	return top_level_keys(reader, base.document);
+	return top_level_keys(reader, copy_to_file(&reading->arena, base.document, file));
 }
 
 /* With its final slash; "" if the path has none. */
@@ -149,15 +189,18 @@ void bases_read(struct reader *reader, const struct tree *document, struct bases
 			expected(reader, extends, "extends", "the path of one file, such as ../votesim.yaml");
 		path = shortest_path(reading, directory_of(reading, last ? paths[last - 1] : reading->path),
 				     read_one_line(reader, extends, "extends"));
-		refuse_cycle(reading, extends, last, path);
-		if (last == BASES_MAX)
+		if (last == BASES_MAX) {
+			refuse_cycle(reading, extends, last, path);
 			mistake(reading, extends->at, "extends: a chain of more than %u bases: merge some of them",
 				BASES_MAX);
+		}
 		paths[last] = strcmp(path, "-") == 0 ? "./-" : path;
 		bases->directories[last + 1] =
 			take_format(reading, "%s%s", *extends->text == '/' ? "" : bases->directories[last],
 				    directory_of(reading, extends->text));
 		bases->documents[last + 1] = read_base(reader, extends, last + 1);
+		if (tree_get(bases->documents[last + 1], "extends")) /* Each file of a cycle has that key. */
+			refuse_cycle(reading, extends, last, path);
 		bases->count++;
 	}
 }

@@ -37,7 +37,7 @@ struct reader {
 	const struct totem *totem;      /* of these files, when a reload has changed it; NULL: the scenario's */
 	bool *running;                  /* by node, as far as the script tells */
 	bool allows_empty_values;       /* in `expect` */
-	struct texts *extended;         /* as in struct read_request */
+	struct extended_files *extended; /* as in struct read_request */
 	const struct stale_name *stale; /* what these values name in vain */
 	const char *renamed_client;     /* its new name; "": there is none; NULL: not known yet */
 	bool spans_steps;               /* the top-level `always` or `sometimes` is being read */
