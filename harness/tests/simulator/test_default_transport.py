@@ -106,6 +106,14 @@ def test_an_event_is_tried_inside_each_step_of_its_window(run, before, after, le
     assert run(steps % "1s").returncode == 0
 
 
+@pytest.mark.parametrize("after, expected", [("4728ms", {"step-in-window"}), ("6s", set())])
+def test_a_ring_that_forms_before_the_links_are_up_is_idle_again(run, after, expected):
+    """Real daemons formed the common ring up to 5.4 s after the start, as they do without the other ring."""
+    steps = "{wait: 15013ms}, {crash: 4}, {start: 4, after: 8982ms, expect: {members: {1: [1, 2, 3, 4, 5]}}}, {wait: 1s, after: %s}"
+    done = run(steps % after, cluster="{nodes: 5}")
+    assert (done.failures, ids(done)) == ([], expected)
+
+
 # ---- stored files ----
 
 def test_the_results_name_the_transport(run, tmp_path):

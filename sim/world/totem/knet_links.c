@@ -358,6 +358,17 @@ static bool gathers_by(const struct world *world, uint32_t node, uint64_t time_n
 	return ring->broken_ns != NEVER_NS && ring->member_count > 1 && token_timeout_ns(world, node) <= time_ns;
 }
 
+/* After its consensus timeout, the node has a new ring, which is idle again. */
+static bool gathers_at(const struct world *world, uint32_t node, uint64_t time_ns)
+{
+	struct totem_times times;
+
+	if (!gathers_by(world, node, time_ns))
+		return false;
+	times = daemon_times(world, node);
+	return time_ns <= consensus_ends_ns(world, node, &times);
+}
+
 /* The pong that a daemon has got between two pauses still counts. */
 static bool keeps_pong(const struct world *world, uint32_t node, uint32_t other, uint32_t periods)
 {
@@ -421,7 +432,7 @@ static uint64_t choose_up_ns(struct world *world, uint32_t node, uint32_t other,
 		earliest_ns -= sooner(times->period_ns, earliest_ns - now_ns);
 	link->pinged_ns = latest_ns;
 	/* An idle ring announces itself only when its token comes round. One that gathers sends joins all the time. */
-	if (!gathers_by(world, node, latest_ns) && !gathers_by(world, other, latest_ns))
+	if (!gathers_at(world, node, latest_ns) && !gathers_at(world, other, latest_ns))
 		latest_ns += announcement_ns(world, &totem);
 	consensus_widen(world, node, &earliest_ns, &latest_ns);
 	consensus_widen(world, other, &earliest_ns, &latest_ns);
