@@ -17,14 +17,15 @@
 #include "sim/probe/client_survey.h"
 #include "sim/scenario/project.h"
 
-#define WINDOWS_MAX 8u
+#define WINDOWS_MAX 9u
 #define LINES_MAX 20000u /* of a run */
 #define TRIED_LINES_MAX 50u
 #define WORDS_OF_LINE_MAX 24u
 #define REPEATS_MAX 3u /* in one window: a line that is more frequent is a heartbeat */
 #define NODES 3u
+#define FIRST_GAIN 2u /* its index in lone_windows */
 
-enum line_window_kind { AFTER_START, AFTER_GAIN, AFTER_LOSS, AFTER_OUTAGE };
+enum line_window_kind { AFTER_START, AFTER_GAIN, AFTER_LOSS, AFTER_LEAVE, AFTER_OUTAGE };
 
 struct line_window {
 	enum line_window_kind kind;
@@ -45,6 +46,7 @@ static const struct line_window lone_windows[] = {
 	GAIN("{start: [A, B]}"),
 	{AFTER_LOSS, "{partition: [[O], [A, B]]}"},
 	GAIN("heal"),
+	{AFTER_LEAVE, "{stop: B}"}, /* Quorum stays. */
 	{AFTER_OUTAGE, "{kill: O}"},
 };
 
@@ -164,7 +166,8 @@ struct line_search {
 	const char
 		*longer; /* lines with this text are ignored, as "not quorate" must be for "quorate"; may be NULL */
 	bool has_number;
-	bool needs_outage; /* the part must also follow the loss of corosync */
+	bool needs_outage;     /* the part must also follow the loss of corosync */
+	uint32_t first_window; /* the part need not be in earlier ones */
 };
 
 static bool fits(const struct line_search *search, const char *part)
@@ -180,9 +183,12 @@ static bool fits(const struct line_search *search, const char *part)
 		const enum line_window_kind kind = lines->windows[i].kind;
 		const bool is_needed = kind == search->kind || (kind == AFTER_START && search->kind == AFTER_GAIN) ||
 				       (kind == AFTER_OUTAGE && search->needs_outage);
+		/* Without the line of a start, only this tells a role from lines about members that join and leave. */
+		const bool is_excluded = kind == AFTER_GAIN || kind == AFTER_LOSS ||
+					 (kind == AFTER_LEAVE && search->kind == AFTER_LOSS && search->first_window);
 
-		if (is_needed ? !counts[i] || counts[i] > REPEATS_MAX
-			      : counts[i] && (kind == AFTER_GAIN || kind == AFTER_LOSS))
+		if (is_needed ? (!counts[i] && i >= search->first_window) || counts[i] > REPEATS_MAX
+			      : counts[i] && is_excluded)
 			return false;
 	}
 	return true;
@@ -287,7 +293,7 @@ static bool has_candidate_in(const struct line_candidates *candidates, const cha
 static void find_candidates(struct line_search search, struct line_candidates *candidates)
 {
 	const struct observed_lines *lines = search.lines;
-	uint32_t window = 0, tried = 0;
+	uint32_t window = search.first_window, tried = 0;
 
 	while (lines->windows[window].kind != search.kind)
 		window++;
@@ -307,6 +313,25 @@ static void find_candidates(struct line_search search, struct line_candidates *c
 	}
 }
 
+static struct role_lines find_role(const struct observed_lines *lines, uint32_t node, uint32_t first_window)
+{
+	struct role_lines role = {.node = node, .exits = lines->exits};
+	struct line_search search = {lines, .kind = AFTER_LOSS, .first_window = first_window};
+
+	find_candidates(search, &role.losses);
+	search.kind = AFTER_GAIN;
+	find_candidates(search, &role.gains);
+	if (!role.gains.count && role.losses.count == 1) {
+		search.longer = role.losses.texts[0];
+		find_candidates(search, &role.gains);
+	}
+	if (role.gains.count == 1 && role.losses.count == 1) {
+		role.from = role.gains.texts[0];
+		role.until = role.losses.texts[0];
+	}
+	return role;
+}
+
 static void observe_lone_instance(struct role_lines *role, const char *command, uint32_t node,
 				  const struct run_options *options)
 {
@@ -314,15 +339,12 @@ static void observe_lone_instance(struct role_lines *role, const char *command, 
 
 	_Static_assert(sizeof lone_windows / sizeof *lone_windows <= WINDOWS_MAX, "fits() counts in each");
 	observe(&lines, command, node, options);
-	*role = (struct role_lines){.node = node, .exits = lines.exits};
-	find_candidates((struct line_search){&lines, .kind = AFTER_LOSS}, &role->losses);
-	find_candidates((struct line_search){&lines, .kind = AFTER_GAIN}, &role->gains);
-	if (!role->gains.count && role->losses.count == 1)
-		find_candidates((struct line_search){&lines, AFTER_GAIN, .longer = role->losses.texts[0]},
-				&role->gains);
-	if (role->gains.count == 1 && role->losses.count == 1) {
-		role->from = role->gains.texts[0];
-		role->until = role->losses.texts[0];
+	*role = find_role(&lines, node, 0);
+	/* A program that misses the state at its start, as with CS_TRACK_CHANGES_ONLY, shows its role only from the first
+	 * gain on. That defect must not leave the role unchecked. */
+	if (!role->gains.count) {
+		role_lines_free(role);
+		*role = find_role(&lines, node, FIRST_GAIN);
 	}
 	free_lines(&lines);
 }

@@ -3,10 +3,13 @@
 import signal
 import subprocess
 import time
+from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
 import yaml
+
+from harness.support import ROOT
 
 from .leader_project import FAILOVER, PROGRAMS, ROLE, Project
 
@@ -59,6 +62,26 @@ def test_init_writes_a_role_or_the_candidates(project, tmp_path, flags, role):
     else:
         assert (*written["vars"].values(), written["needs_quorum"]["holders"]) == role
     assert project.run("test", "tests").returncode == 0
+
+
+def init_gate(project, old="", new=""):
+    source = Path(ROOT, "scenarios/programs/gate.c").read_text()
+    assert old in source
+    subprocess.run(["gcc", "-xc", "-", "-lvotequorum", "-o", project.directory / "gate"], input=source.replace(old, new), text=True, check=True)
+    assert project.run("init", "--", "./gate").returncode == 0
+    return yaml.safe_load((project.directory / "votesim.yaml").read_text()).get("vars")
+
+
+@pytest.mark.parametrize("flags, status", [("CS_TRACK_CHANGES_ONLY", 1), ("CS_TRACK_CHANGES", 0)])
+def test_a_client_that_misses_its_initial_state_still_gets_its_role(project, flags, status):
+    assert init_gate(project, "CS_TRACK_CHANGES_ONLY", flags) == {"active": "serving", "inactive": "paused"}
+    assert project.run("test", "tests").returncode == status
+
+
+def test_lines_about_members_are_no_role(project):
+    logger = 'static uint32_t before = 3; uint32_t now = 0; while (count--) now += nodes[count].state == VOTEQUORUM_NODESTATE_MEMBER; ' \
+             'if (now != before) puts(now > before ? "joined" : "left"); before = now; return;'
+    assert init_gate(project, "static bool is_serving;", "static bool is_serving; " + logger) is None
 
 
 def test_init_writes_nothing_for_a_program_that_cannot_run(project, tmp_path):
