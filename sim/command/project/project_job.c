@@ -12,7 +12,6 @@
 #include "sim/command/overwrite.h"
 #include "sim/command/run/run_update.h"
 #include "sim/report/code/source_manifest.h"
-#include "sim/stage/file_content.h"
 
 void project_job_init(struct project_job *job)
 {
@@ -330,16 +329,6 @@ static int survey_and_run(struct project_job *job)
 	return status ? status : finish_job(job, run_parts(job));
 }
 
-/* The page shows each file that has an error, and a corosync.conf or a log that was given by mistake may have secrets. */
-static bool are_scenarios(const struct collection *collection)
-{
-	for (uint32_t i = 0; i < collection->mistakes; i++)
-		if (!is_project_path(collection->mistaken[i].path) &&
-		    file_content_of(collection->mistaken[i].path) != CONTENT_SCENARIO)
-			return false;
-	return true;
-}
-
 int project_job_run(struct project_job *job)
 {
 	int status = read_inputs(job);
@@ -355,8 +344,6 @@ int project_job_run(struct project_job *job)
 		if (part->collection.mistakes) {
 			if (!job->outputs.is_open)
 				remove_earlier_results(job);
-			if (!job->outputs.is_open && !are_scenarios(&part->collection))
-				job->outputs.page_folder = NULL;
 			job_outputs_drop_coverage(&job->outputs);
 			status = job_outputs_write_mistakes(&job->outputs, &part->collection);
 		}

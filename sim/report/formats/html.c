@@ -20,6 +20,8 @@
 #include "sim/base/text_file.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
+#include "sim/scenario/project.h"
+#include "sim/stage/file_content.h"
 #include "sim/stage/recorded_run.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/base/xml_text.h"
@@ -203,6 +205,13 @@ static void make_plain(char *text)
 	*to = 0;
 }
 
+/* A corosync.conf, a CIB or a log that was given by mistake may have secrets. */
+static bool may_show(const struct run_result *result)
+{
+	return !result->mistaken || is_project_path(result->scenario->path) ||
+	       file_content_of(result->scenario->path) == CONTENT_SCENARIO;
+}
+
 /* Each file once, as it stands on disk; null: it cannot be read again, as standard input cannot. */
 static void put_sources(struct json *json, const struct results *results)
 {
@@ -221,7 +230,7 @@ static void put_sources(struct json *json, const struct results *results)
 			text = text_copy(results->runs[i].scenario->generated->text);
 		else if (recorded_run_detect(path))
 			text = recorded_run_scenario(path, &size);
-		else if (strcmp(path, "-") != 0)
+		else if (strcmp(path, "-") != 0 && may_show(&results->runs[i]))
 			text = file_read(path, SOURCE_MAX, true, &size, &why);
 		if (text)
 			make_plain(text);
