@@ -31,8 +31,10 @@ def probe(program, stored, *options):
 
 @pytest.mark.parametrize("is_whole", small_and_large(False, True))
 def test_a_baseline_still_accepts_its_findings(program, stored, is_whole):
+    """On the transport of version 1. With knet, a node is alone for longer, so more scenarios reach the same defect."""
     before = (stored["directory"] / "probe.baseline").read_text()
-    done = probe(program, stored, "--baseline=probe.baseline", *[f"--only={stored['few']}"] * (not is_whole))
+    (stored["directory"] / "udpu.yaml").write_text("totem: {transport: udpu}\n")
+    done = probe(program, stored, "udpu.yaml", "--baseline=probe.baseline", *[f"--only={stored['few']}"] * (not is_whole))
     assert done.returncode == 0 and "known: " in done.stdout and "no longer fails" not in done.stdout, done.stdout + done.stderr
     assert (stored["directory"] / "probe.baseline").read_text() == before
 

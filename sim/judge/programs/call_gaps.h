@@ -3,7 +3,6 @@
 #define SIM_JUDGE_PROGRAMS_CALL_GAPS_H
 
 #include "sim/judge/check.h"
-#include "sim/scenario/tags.h"
 
 void delayed_check(const struct judge *judge, const struct delayed_pattern *pattern);
 

@@ -210,10 +210,12 @@ static struct mark_list keep_races(struct choice_recorder *recorder)
 
 static struct verdict *first_failed_claim(struct run_result *result)
 {
-	for (struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
-	     verdict++)
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		struct verdict *verdict = &result->verdicts[i];
+
 		if (verdict->kind == VERDICT_EXPECTATION && verdict_fails(verdict) && !verdict->warning)
 			return verdict;
+	}
 	return NULL;
 }
 
