@@ -4,6 +4,15 @@
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
 
+static size_t plain_length(const char *text)
+{
+	const unsigned char *end = (const unsigned char *)text;
+
+	while (*end >= ' ' && *end <= '~' && *end != '"' && *end != '\\')
+		end++;
+	return (size_t)((const char *)end - text);
+}
+
 static void write_text(FILE *to, const char *text)
 {
 	size_t size = strlen(text);
@@ -11,8 +20,14 @@ static void write_text(FILE *to, const char *text)
 	fputc('"', to);
 	for (size_t i = 0; i < size;) {
 		uint32_t c = 0;
-		size_t length = utf8_decode(text + i, size - i, &c);
+		size_t length = plain_length(text + i);
 
+		if (length) { /* A call for each character would take most of the time of a report. */
+			fwrite(text + i, 1, length, to);
+			i += length;
+			continue;
+		}
+		length = utf8_decode(text + i, size - i, &c);
 		if (length == 0)
 			fprintf(to, "\\udc%02x", (unsigned)(unsigned char)text[i]);
 		else if (c == '"' || c == '\\')

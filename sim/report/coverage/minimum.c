@@ -173,6 +173,9 @@ static const char *why_unmeasured(const struct coverage_total *total, uint32_t m
 char *coverage_minimum_missed(const struct coverage_minimum *minimum, const struct coverage_total *total,
 			      uint32_t measure)
 {
+	if (!minimum->asked[measure])
+		return NULL;
+
 	const struct coverage_share share = coverage_share(total, measure);
 	const uint32_t permille = coverage_permille(share), wanted = minimum->permille[measure];
 	const uint32_t can = share.all - share.never;
@@ -180,7 +183,7 @@ char *coverage_minimum_missed(const struct coverage_minimum *minimum, const stru
 	if (coverage_minimum_is_unmeasured(minimum, total, measure))
 		return text_format("--coverage-min %s cannot be checked, because %s", coverage_measures[measure],
 				   why_unmeasured(total, measure));
-	if (!minimum->asked[measure] || 1000ull * share.filled >= (uint64_t)wanted * can)
+	if (1000ull * share.filled >= (uint64_t)wanted * can)
 		return NULL;
 	return text_format("coverage of %s is %u.%u %% (%u of %u), below the required %u.%u %%",
 			   coverage_measures[measure], permille / 10, permille % 10, share.filled, can, wanted / 10,

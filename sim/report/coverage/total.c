@@ -206,27 +206,36 @@ static struct coverage_share share_of_pairs(const struct coverage_total *total)
 {
 	const struct coverage_table *table = coverage_table(COVERAGE_TRACKING);
 	enum { FILLED = 1, CAN = 2, WORDS_MAX = 64 };
-	static const uint32_t axes = 4;
-	unsigned char *seen = allocate(axes * axes * WORDS_MAX * WORDS_MAX, 1);
+	enum { AXES = 4, LAST = AXES - 1 };
+	unsigned char(*seen)[AXES][WORDS_MAX][WORDS_MAX] = allocate(AXES, sizeof *seen);
+	const uint32_t row_length = table->axes[LAST]->count;
 	struct coverage_share share = {0};
 	uint32_t place[COVERAGE_AXES_MAX];
 
-	for (uint32_t cell = table->first; cell < table->first + table->count; cell++) {
-		unsigned char is = total->cells[cell].count ? FILLED | CAN : coverage_never(cell) ? 0 : CAN;
+	/* The cells of a row differ only in the last axis. */
+	for (uint32_t row = table->first; row < table->first + table->count; row += row_length) {
+		unsigned char in_row = 0;
 
-		coverage_place(cell, place);
-		for (uint32_t a = 0; a < axes; a++)
-			for (uint32_t b = a + 1; b < axes; b++)
-				seen[((a * axes + b) * WORDS_MAX + place[a]) * WORDS_MAX + place[b]] |= is;
+		coverage_place(row, place);
+		for (uint32_t i = 0; i < row_length; i++) {
+			unsigned char is = total->cells[row + i].count ? FILLED | CAN : coverage_never(row + i) ? 0 : CAN;
+
+			in_row |= is;
+			for (uint32_t a = 0; a < LAST; a++)
+				seen[a][LAST][place[a]][i] |= is;
+		}
+		for (uint32_t a = 0; a < LAST; a++)
+			for (uint32_t b = a + 1; b < LAST; b++)
+				seen[a][b][place[a]][place[b]] |= in_row;
 	}
-	for (uint32_t a = 0; a < axes; a++)
-		for (uint32_t b = a + 1; b < axes; b++)
-			share.all += table->axes[a]->count * table->axes[b]->count;
-	for (uint32_t i = 0; i < axes * axes * WORDS_MAX * WORDS_MAX; i++) {
-		share.filled += (seen[i] & FILLED) != 0;
-		share.never += (seen[i] & CAN) != 0;
-	}
-	share.never = share.all - share.never;
+	for (uint32_t a = 0; a < AXES; a++)
+		for (uint32_t b = a + 1; b < AXES; b++)
+			for (uint32_t i = 0; i < table->axes[a]->count; i++)
+				for (uint32_t k = 0; k < table->axes[b]->count; k++) {
+					share.all++;
+					share.filled += (seen[a][b][i][k] & FILLED) != 0;
+					share.never += !(seen[a][b][i][k] & CAN);
+				}
 	free(seen);
 	return share;
 }
