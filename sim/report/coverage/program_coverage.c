@@ -173,7 +173,7 @@ static void add_cells(struct program_cells *sums, const struct program_cells *ce
 }
 
 static void add_program(struct program_coverage *coverage, const struct scenario_program *program,
-			const struct program_cells *cells)
+			const struct program_cells *cells, bool is_declared)
 {
 	const char *name = program_declared_name(program);
 	char *executable = executable_of(program);
@@ -182,7 +182,7 @@ static void add_program(struct program_coverage *coverage, const struct scenario
 	if (name || strncmp(executable, "corosync-", strlen("corosync-")) != 0) {
 		struct covered_program *sum = find_or_add(coverage, name ? name : executable, executable);
 
-		sum->is_declared = !coverage->is_probe;
+		sum->is_declared |= is_declared;
 		add_cells(&sum->cells, cells);
 	}
 	free(executable);
@@ -196,7 +196,7 @@ void program_coverage_add(struct program_coverage *coverage, const struct scenar
 		coverage->has_candidates |= scenario->programs[i].name && !scenario->daemons;
 		coverage->has_real_daemons |= scenario->programs[i].name && scenario->daemons;
 		if (program_coverage_share(&cells[i]).all)
-			add_program(coverage, &scenario->programs[i], &cells[i]);
+			add_program(coverage, &scenario->programs[i], &cells[i], !scenario->generated);
 	}
 }
 
