@@ -9,6 +9,11 @@
 static const char may_be_late[] =
 	"the step has not waited for the program; if that needs more time, add 'within', as in 'within: 10s'";
 
+bool why_is_tentative(const char *why)
+{
+	return !*why || strcmp(why, may_be_late) == 0 || strstr(why, WHY_MISSED);
+}
+
 void why_within(const struct judge *judge, uint32_t program, struct verdict *verdict)
 {
 	const struct step *step = judge_step(judge, judge->check->step);
@@ -68,8 +73,7 @@ void why_late(const struct scenario *scenario, const struct observation *seen, s
 		const uint64_t late_ms = (seen->time_ns - verdict->time_ns + SCENARIO_MS - 1) / SCENARIO_MS;
 		const struct expectation *expect;
 
-		if ((*verdict->why && strcmp(verdict->why, may_be_late) != 0) ||
-		    verdict->step >= scenario->step_count || !late_ms)
+		if (!why_is_tentative(verdict->why) || verdict->step >= scenario->step_count || !late_ms)
 			continue;
 		expect = &scenario->steps[verdict->step].expect;
 		if (verdict->expectation == EXPECTED_EXIT && seen->kind == OBSERVE_PROGRAM_ENDED &&

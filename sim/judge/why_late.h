@@ -5,6 +5,10 @@
 #include "sim/judge/check.h"
 #include "sim/judge/judge.h"
 
+#define WHY_MISSED " has missed " /* follows the program in the advice of sim/stage/findings/tracking_advice.h */
+
+/* Is it empty, or a likely reason that better evidence may replace? */
+bool why_is_tentative(const char *why);
 /* Call it for each observation, with the verdicts so far. */
 void why_late(const struct scenario *scenario, const struct observation *seen, struct verdict *verdicts,
 	      uint32_t count);

@@ -24,6 +24,7 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
+#include "sim/programs/instrumented/symbolizer.h"
 #include "sim/programs/live_setup.h"
 #include "sim/scenario/node_name.h"
 
@@ -524,6 +525,7 @@ const struct run_programs live_programs = {.open = open_live,
 					   .are_isolated = host_allows_namespaces,
 					   .share_files = share_files,
 					   .why_runs_differ = host_makes_runs_differ,
+					   .source_at = symbolizer_source_at,
 					   .print_options = print_options};
 
 void live_programs_deliver_log(const char *log)

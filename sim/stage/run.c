@@ -15,6 +15,7 @@
 #include "sim/scenario/session/step_memory.h"
 #include "sim/scenario/stepwise.h"
 #include "sim/stage/findings/finding_ids.h"
+#include "sim/stage/findings/tracking_advice.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/result_counts.h"
 #include "sim/stage/races/boot_race.h"
@@ -50,6 +51,7 @@ struct run {
 	bool ends_at_storm, is_ended_early;
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
+	struct tracking_log *tracking;
 	struct race_log races;
 	bool has_gaps;             /* its scenario has forgotten steps */
 	struct choice_recorder *recorder; /* not owned; NULL: the cluster's choices are not kept */
@@ -77,6 +79,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	struct run *run = ctx;
 	struct verdict verdict = *given;
 
+	tracking_advise(run->tracking, &run->stage.judge, run->result, &verdict);
 	(void)verdict_decide(&run->policy, &verdict);
 	if (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM)
 		note_storm(run, &verdict);
@@ -341,6 +344,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
 	accounts_add(&run->result->accounts, &run->stage.judge, observation, run->result->verdict_count);
+	tracking_log_observe(run->tracking, &run->stage.judge, observation);
 	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
 	if (run->result->failures)
 		why_late(run->scenario, observation, run->result->verdicts, run->result->verdict_count);
@@ -421,6 +425,7 @@ static void set_up(struct run *run, const struct run_options *options)
 	result->programs = options->programs;
 	result->program_settings = options->program_settings;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
+	run->tracking = tracking_log_new(scenario);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;
 	run->policy = (struct verdict_policy){scenario, options->known, strictness_of(scenario, options)};
@@ -519,6 +524,7 @@ void run_end(struct run *run)
 	event_hash_free(run->all_events);
 	run->all_events = NULL;
 	free(run->shown);
+	tracking_log_free(run->tracking);
 	free(run->races.steps);
 	stage_close(&run->stage);
 	free(run);

@@ -33,6 +33,8 @@ struct run_programs {
 	bool (*share_files)(void);
 	/* What on this host can make two runs of a scenario differ; NULL: nothing is known. */
 	const char *(*why_runs_differ)(void);
+	/* "PATH:LINE" of the code at this offset of an executable or library; NULL: not known. The caller frees it. */
+	char *(*source_at)(const char *module, uint64_t offset);
 	/* Prints the command-line options that give these program_settings, each after a space. */
 	void (*print_options)(FILE *to, const struct scenario *scenario, const void *settings);
 };

@@ -1,7 +1,5 @@
 #include "sim/judge/programs/call_gaps.h"
 
-#include <string.h>
-
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 
@@ -28,27 +26,17 @@ void delayed_check(const struct judge *judge, const struct delayed_pattern *patt
 	judge_tell(judge, &verdict);
 }
 
-static void explain_gap(struct verdict *verdict, const struct call_gap *gap)
+static void describe_gap(struct verdict *verdict, const struct call_gap *gap)
 {
 	static const char *const changes[] = {[GAP_MEMBERSHIP] = "the membership changed",
 					      [GAP_QUORUM_GAINED] = "its node gained quorum",
 					      [GAP_QUORUM_LOST] = "its node lost quorum",
 					      [GAP_OUTAGE] = "corosync exited"};
-	const bool has_missed_change = verdict->expectation == EXPECTED_NEEDS_QUORUM ||
-				       verdict->rule == RULE_CLIENT_DEAF || verdict->rule == RULE_NO_RESUME;
 
 	if (*gap->before)
 		say(verdict->came, ";\n%s between %s() and %s()", changes[gap->change], gap->before, gap->after);
 	else
 		say(verdict->came, ";\n%s just before %s()", changes[gap->change], gap->after);
-	if (has_missed_change && gap->change != GAP_OUTAGE)
-		(void)snprintf(verdict->why, sizeof verdict->why, "%s",
-			       strstr(gap->after, "_initialize") || strstr(gap->after, "_trackstart")
-				       ? "a correct client tracks with CS_TRACK_CHANGES, or asks for the state after "
-					 "its trackstart"
-				       : "a correct client expects a change between any two calls: it lets no older "
-					 "answer replace a newer one, and "
-					 "handles the events that have arrived meanwhile");
 }
 
 void client_violation_report(const struct judge *judge, uint32_t program, struct verdict *verdict)
@@ -58,7 +46,7 @@ void client_violation_report(const struct judge *judge, uint32_t program, struct
 	record->has_violation = 1;
 	verdict->programs[0] = program + 1;
 	if (record->gap.change)
-		explain_gap(verdict, &record->gap);
+		describe_gap(verdict, &record->gap);
 	if (scenario_has_effect(judge->scenario, TAG_EFFECT_CLIENT_RULES_WARN)) {
 		if (!judge->warns || warning_is_accepted(judge->scenario, WARNING_CLIENT_RULE))
 			return;

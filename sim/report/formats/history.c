@@ -15,6 +15,7 @@
 #include "sim/report/words/program_events.h"
 #include "sim/stage/program_account.h"
 #include "sim/world/request_event.h"
+#include "sim/scenario/track_flags.h"
 
 static void append_event(struct history *history, struct history_event event)
 {
@@ -285,7 +286,7 @@ static void add_trackstart(struct history *history, const struct observation *ca
 
 	fwrite(words, 1, size, to);
 	fputs(",\"arguments\":\"", to);
-	print_track_flags(call->request->flags, to);
+	track_flags_print(call->request->flags, to);
 	if (!client_links_libquorum(history->scenario, call->client))
 		fprintf(to, ", context %llu", (unsigned long long)call->request->context);
 	fputc('"', to);

@@ -26,6 +26,7 @@
 #include "sim/report/words/sender_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/word_history.h"
+#include "sim/stage/findings/tracking_advice.h"
 #include "sim/world/log_flags.h"
 
 #define QUOTED_OF_ONE 6u
@@ -33,7 +34,8 @@
 #define QUOTED_FROM_CALLBACK 3u /* the callback, its reading, and the reaction */
 #define LINES_BEFORE_SIGNAL 2u
 #define HANDLER_NS (10000 * SCENARIO_MS) /* from the start of a handler until its crash */
-#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + 3))
+#define QUOTED_CALLS 2u                  /* that `why` names */
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + QUOTED_CALLS + 3))
 #define REPEATS_SKIPPED_MAX 1000u
 
 struct quotation {
@@ -224,6 +226,23 @@ static uint32_t quote_final_signal(struct quotation *quotation, uint32_t program
 	return 0;
 }
 
+/* The latest call of each function that `why` blames. */
+static void quote_blamed_calls(struct quotation *quotation, const struct verdict *verdict, uint32_t program)
+{
+	const struct run_result *result = quotation->result;
+	enum verb quoted = VERB_NONE;
+
+	for (const struct account_event *event = quotation->end; event != result->accounts.events;) {
+		if ((--event)->program != program || event->verb == quoted ||
+		    !tracking_advice_names(result->scenario, verdict, event))
+			continue;
+		quote(quotation, event);
+		if (quoted != VERB_NONE)
+			return;
+		quoted = event->verb;
+	}
+}
+
 static void quote_account(struct quotation *quotation, const struct verdict *verdict, uint32_t program)
 {
 	const struct account_event *stack = find_stack(quotation, program);
@@ -237,6 +256,7 @@ static void quote_account(struct quotation *quotation, const struct verdict *ver
 		used += quote_around_handler(quotation, handler, stack);
 	quote_program(quotation, program, handler ? handler : quotation->end, used < wanted ? wanted - used : 0);
 	quote_node(quotation, program);
+	quote_blamed_calls(quotation, verdict, program);
 	if (stack)
 		quote(quotation, stack);
 }

@@ -10,6 +10,7 @@
 #include "sim/report/words/observations.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/scenario/program_faults.h"
+#include "sim/scenario/track_flags.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/request_event.h"
 
@@ -20,32 +21,11 @@ static const char *library_of(const struct scenario *scenario, const struct obse
 	return client_library_name(scenario->clients[event->client].library);
 }
 
-void print_track_flags(uint32_t flags, FILE *to)
-{
-	static const struct {
-		uint32_t flag;
-		const char *name;
-	} names[] = {{VQ_TRACK_CURRENT, "CS_TRACK_CURRENT"},
-		     {VQ_TRACK_CHANGES, "CS_TRACK_CHANGES"},
-		     {VQ_TRACK_CHANGES_ONLY, "CS_TRACK_CHANGES_ONLY"}};
-	const char *separator = "";
-
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-		if (!(flags & names[i].flag))
-			continue;
-		(void)fprintf(to, "%s%s", separator, names[i].name);
-		flags &= ~names[i].flag;
-		separator = " | ";
-	}
-	if (flags || !*separator)
-		(void)fprintf(to, "%s%#x", separator, flags);
-}
-
 static void print_call(const struct scenario *scenario, const struct observation *call, FILE *to)
 {
 	(void)fprintf(to, "calls %s_%s(", library_of(scenario, call), verb_name(call->verb));
 	if (call->verb == VERB_TRACKSTART)
-		print_track_flags(call->request->flags, to);
+		track_flags_print(call->request->flags, to);
 	else if (call->verb == VERB_QDEVICE_POLL)
 		(void)fprintf(to, "cast_vote %u", call->request->cast_vote);
 	else if (call->verb == VERB_SETVOTES)

@@ -10,8 +10,6 @@
 char *program_event_text(const struct scenario *scenario, const struct observation *event);
 /* The same after the name, and shortened for a failure's `events`. */
 char *account_event_text(const struct scenario *scenario, const struct account_event *event);
-/* "CS_TRACK_CURRENT | CS_TRACK_CHANGES" */
-void print_track_flags(uint32_t flags, FILE *to);
 /* "8.580 s" */
 void print_event_time(uint64_t time_ns, FILE *to);
 /* The whole sentence. */
