@@ -24,7 +24,8 @@ PAIRS_FOR_EACH_TIME = 8  # the difference is far smaller than a run
 def gcov_seconds(directory: str) -> float:
     """Of the two calls that votesim makes."""
     gcov = shutil.which("gcov") or "gcov"
-    return cpu_seconds([gcov, "--version"], directory) + cpu_seconds([gcov, "--json-format", "--stdout", "--branch-probabilities", "client-leader.gcno"], directory)
+    calls = ["--version"], ["--json-format", "--stdout", "--branch-probabilities", "client-leader.gcno"]
+    return sum(cpu_seconds([gcov, *arguments], directory) for arguments in calls)
 
 
 def figures(program: str, times: int) -> Iterator[Figure]:
