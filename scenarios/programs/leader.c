@@ -1,4 +1,4 @@
-/* The README's daemon: the lowest member leads. Its defect: a leader does not step down when a lower node returns. */
+/* The manual's daemon: the lowest member leads. Its defect: a leader does not step down when a lower node returns. */
 #include <corosync/votequorum.h>
 #include <stdbool.h>
 #include <stdio.h>

@@ -11,6 +11,7 @@ import signal
 import subprocess
 
 import pytest
+import yaml
 
 from harness.tools.documented import find, synopsis, table
 from harness.tools.documented.run import check_outputs, input_names, run
@@ -51,9 +52,16 @@ def test_every_example_is_used(document):
     """A file that no command of its document names shows nothing."""
     commands = " ".join([command for command, _ in console(document)] +
                         [line.text for example in find.page_examples(document) for line in example.lines])
-    files = {name: text for _, name, text in blocks(document) if name}
+    files = {name: text for _, name, text in blocks(document) if name and (document, name) != ("README.md", "votesim.yml")}
     for name in files:
         assert name in commands or any(name in text for other, text in files.items() if other in commands), name
+
+
+def test_the_workflow_of_the_readme_is_that_of_the_tutorial():
+    """test_tutorial.py runs that one."""
+    readme, tutorial = ([*yaml.safe_load(text.replace("mydaemon", "gate"))["jobs"].values()] for page in ("README.md", "reports/manual/daemon.md")
+                        for _, name, text in blocks(page) if name == "votesim.yml")
+    assert readme == tutorial
 
 
 def console(document: str) -> list[tuple[str, str]]:

@@ -185,7 +185,7 @@ def test_a_hanging_request_shows_the_newest_waiting_threads_first(program, direc
 
 @pytest.fixture(scope="module")
 def probed_journal(program, directory):
-    """The example of the README."""
+    """The example of probe.md."""
     subprocess.run(["gcc", "-g", "--coverage", f"{ROOT}/scenarios/programs/journal.c", "-lcpg", "-o", directory / "journal"], check=True)
     return votesim(program, "probe", "--request", "./journal $VOTESIM_REQUEST", "--state", "cat /var/lib/journal.txt", "--only", "cluster-holder-crashed",
                    "--report", "journal-report", "--coverage", "journal-coverage", "--", "./journal", cwd=directory)

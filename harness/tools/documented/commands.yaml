@@ -213,10 +213,6 @@ entries:
     why: there is no terminal
     prints: 'Quorate: +Yes'
     tier: full
-  - commands: [' pytest test_leader\.py$']
-    allow: true
-    setup: ln -s "$ROOT/build" . && cc scenarios/programs/leader.c -lvotequorum -o leader
-    prints: ' 1 passed in '
   - commands: ['^cc harness/examples/pytest/elector\.c ']
     allow: true
     setup: ln -s "$ROOT/harness" .

@@ -49,7 +49,7 @@ def needs_pacemaker(document: str) -> bool:
 
 def needs_corosync(command: str) -> bool:
     """Whether the command runs real programs, which use corosync's tools and libraries or are corosync itself."""
-    return any(part in command for part in ("votesim exec", "votesim probe", "--programs", "--cib", "--real", "libvotesim"))
+    return any(part in command for part in ("votesim exec", "votesim probe", "votesim init --", "--programs", "--cib", "--real", "libvotesim"))
 
 
 def prepare_directory(document: str, directory: pathlib.Path, program: str) -> None:

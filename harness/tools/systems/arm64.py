@@ -54,11 +54,11 @@ def library(arguments: str) -> str:
 
 
 def readme() -> Check:
-    """probe runs only the scenario that the README shows, because arm64 lacks some of the others."""
-    commands = [command.replace("votesim probe", "votesim probe --only cluster-holder-crashed")
-                for block in documents.CONSOLE.findall(documents.read("README.md")) for command, _ in documents.console_commands(block)]
-    return Check("".join(f"{command}\necho status $?\n" for command in commands),
-                 [int("votesim probe" in command) for command in commands])
+    """Its scenarios, and one scenario of probe. A whole probe would differ, because arm64 lacks some of the others."""
+    commands = [command for command, _ in documents.console_commands(documents.CONSOLE.findall(documents.read("README.md"))[0])]
+    commands += ["cc scenarios/programs/journal.c -lcpg -o journal",
+                 "./votesim probe -q --request './journal $VOTESIM_REQUEST' --state 'cat /var/lib/journal.txt' --only cluster-holder-crashed -- ./journal"]
+    return Check("".join(f"{command}\necho status $?\n" for command in commands), [0, 1, 0, 1])
 
 
 def samples() -> Check:
