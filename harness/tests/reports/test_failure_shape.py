@@ -24,6 +24,7 @@ EXITED = ("exit", "check_exits")
 ROWS = {f"claim/{name}": {"client": "lives", **claim, **({"debug": None} if name in EXITED else {})}
         for name, claim in CLAIMS.items() if claim.get("fails") and name != "sometimes"}  # which has no moment
 ROWS["claim/requests"]["steps"] = [*CLAIMS["requests"]["steps"][:-1], {"wait": "40s"}]  # a session does not prolong a wait for a check
+ROWS["claim/progress"]["with"] = {**CLAIMS["progress"]["with"], "tags": ["program-killed"]}  # or the page opens at the crash
 ROWS |= yaml.safe_load(pathlib.Path(__file__).with_name("failure_shapes.yaml").read_text())
 SHAPE = ("expected", "got", "events", "instances", "stack")
 NEEDS = pytest.mark.needs("virtual nodes", "corosync")

@@ -38,6 +38,8 @@ export interface Verdict {
   /** of probe: another verdict stands for this finding; how many more runs have it */
   duplicate?: true;
   other_runs?: number;
+  /** another failure of its run has caused it */
+  is_consequence?: true;
   /** of probe: what follows from this finding in the same run, and the option that accepts it */
   then?: string;
   accept?: string;
@@ -99,7 +101,7 @@ interface History {
   /** the later verdicts came while the programs were being stopped, which counts as one more step */
   verdicts_of_steps?: number;
   /** by verdict: what the results do not have */
-  moments: Pick<Verdict, "moment_ns" | "follows_word">[];
+  moments: Pick<Verdict, "moment_ns" | "follows_word" | "is_consequence">[];
   /** describes the events that were omitted */
   left_out?: string;
   t: string;
@@ -201,6 +203,10 @@ results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts, same_
   data.histories[i].moments.forEach((moment, k) => {
     if (verdicts[k]) Object.assign(verdicts[k], moment);
   });
+  // As in the terminal, one cause is one failure.
+  const history = data.histories[i];
+  if (history.verdicts_of_steps) history.verdicts_of_steps -= verdicts.slice(0, history.verdicts_of_steps).filter((verdict) => verdict.is_consequence).length;
+  verdicts.splice(0, verdicts.length, ...verdicts.filter((verdict) => !verdict.is_consequence));
   if (stuck)
     verdicts.push({
       kind: "expectation",

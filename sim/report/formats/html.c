@@ -157,7 +157,8 @@ static void put_scenario(struct json *json, const struct scenario *scenario)
 	json_close(json, ']');
 }
 
-/* By the index of each verdict: what `where` prints, if that is not its time_ns; and whether it follows a word. */
+/* By the index of each verdict: what `where` prints, if that is not its time_ns; whether it follows a word; and
+ * whether the terminal reports it only with its cause. */
 static void put_moments(struct json *json, const struct run_result *result)
 {
 	json_open(json, "moments", '[');
@@ -169,6 +170,8 @@ static void put_moments(struct json *json, const struct run_result *result)
 			json_number(json, "moment_ns", verdict_moment_ns(verdict));
 		if (verdict_follows_word(result, verdict))
 			json_bool(json, "follows_word", true);
+		if (verdict->cause_plus_one && !*verdict->id)
+			json_bool(json, "is_consequence", true);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
