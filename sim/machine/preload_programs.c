@@ -109,6 +109,32 @@ static uint64_t longest_task_spin_ns(struct engine *engine, uint32_t program)
 	return task && is_spinning(task) ? engine_now_ns(engine) - task->slot->spin_since_ns : 0;
 }
 
+static bool any_task_has_timer(struct engine *engine, uint32_t program)
+{
+	const struct preload_timer *timers = preload_engine_tasks(engine)->page->timers;
+
+	for (const struct task *task = NULL; (task = next_task_of(engine, program, task));) {
+		if (task->slot && atomic_load(&task->slot->until_ns) != PRELOAD_NEVER)
+			return true;
+		for (const struct preload_timer *timer = timers; timer < timers + PRELOAD_TIMERS; timer++)
+			if ((pid_t)atomic_load(&timer->pid) == task->pid &&
+			    atomic_load(&timer->until_ns) != PRELOAD_NEVER)
+				return true;
+	}
+	return false;
+}
+
+/* This engine sees only waits and new threads, and needs about as much time for one as the other does for ten calls. */
+static uint64_t estimate_calls(struct engine *engine)
+{
+	const struct tasks *tasks = preload_engine_tasks(engine);
+	uint64_t events = atomic_load(&tasks->page->spawns);
+
+	for (const struct task *task = tasks->list; task < tasks->list + tasks->count; task++)
+		events += task->slot ? atomic_load(&task->slot->phase) / PRELOAD_PHASES : 0;
+	return 10 * events;
+}
+
 static struct program_thread identify_busiest_task(struct engine *engine, uint32_t program)
 {
 	const struct task *task = busiest_task(engine, program);
@@ -211,6 +237,8 @@ const struct program_ops preload_program_ops = {
 	.program_of = find_task_program,
 	.list = list_task_processes,
 	.spin_ns = longest_task_spin_ns,
+	.has_timer = any_task_has_timer,
+	.count_calls = estimate_calls,
 	.busiest_thread = identify_busiest_task,
 	.list_waiting = list_waiting_tasks,
 	.crashed_thread = identify_crashed_task,

@@ -21,6 +21,10 @@ struct program_ops {
 	size_t (*list)(struct engine *engine, uint32_t program, pid_t *pids, size_t max);
 	/* For how long the busiest of its threads has not blocked of its own accord. */
 	uint64_t (*spin_ns)(struct engine *engine, uint32_t program);
+	/* Is a timer of it running, or does one of its threads wait with a timeout? */
+	bool (*has_timer)(struct engine *engine, uint32_t program);
+	/* The system calls of all programs so far; or an estimate, if the engine does not see them. */
+	uint64_t (*count_calls)(struct engine *engine);
 	/* The thread that loops, or else the one that has done the most. */
 	struct program_thread (*busiest_thread)(struct engine *engine, uint32_t program);
 	/* Stores at most `max` of the threads that wait for another thread, the newest first, and returns their number. */

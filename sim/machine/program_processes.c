@@ -171,6 +171,30 @@ static uint64_t program_spin_ns(struct engine *engine, uint32_t program)
 	return longest_ns;
 }
 
+static bool process_has_timer(const struct shared *shared, const struct shared_thread *thread)
+{
+	for (const struct shared_timer *timer = shared->timers; timer < shared->timers + shared->timers_used; timer++)
+		if (timer->node == thread->node && timer->pid == thread->pid && timer->until_ns != SHARED_NEVER)
+			return true;
+	return false;
+}
+
+static bool program_has_timer(struct engine *engine, uint32_t program)
+{
+	const struct shared *shared = turns_shared_state(engine);
+
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (program_has_thread(&shared->threads[i], program) &&
+		    (shared->threads[i].until_ns != SHARED_NEVER || process_has_timer(shared, &shared->threads[i])))
+			return true;
+	return false;
+}
+
+static uint64_t count_all_calls(struct engine *engine)
+{
+	return turns_shared_state(engine)->total_calls;
+}
+
 static char *describe_program_waits(struct engine *engine, uint32_t program)
 {
 	return describe_waits(turns_shared_state(engine), program);
@@ -187,6 +211,8 @@ const struct program_ops turns_program_ops = {
 	.program_of = find_program,
 	.list = list_program,
 	.spin_ns = program_spin_ns,
+	.has_timer = program_has_timer,
+	.count_calls = count_all_calls,
 	.busiest_thread = busiest_thread,
 	.list_waiting = list_waiting_threads,
 	.crashed_thread = crashed_thread,

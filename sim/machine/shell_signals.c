@@ -9,11 +9,11 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/program_ops.h"
 #include "sim/machine/program_processes.h"
+#include "sim/machine/signal_masks.h"
 #include "sim/machine/turns.h"
 #include "sim/scenario/scenario.h"
-
-#define MASK_OF(number) (1ull << ((number)-1))
 
 struct shell_process {
 	pid_t pid, parent;
@@ -31,6 +31,8 @@ struct shell_family {
 	size_t count;
 	struct shell_process processes[SHARED_THREADS];
 };
+
+_Static_assert(SHARED_THREADS <= PROGRAM_PROCESSES_MAX, "each process may be a target");
 
 /* ---- the command line ---- */
 
@@ -96,13 +98,6 @@ static ino_t standard_pipe(pid_t pid, int fd)
 	return stat(path, &file) == 0 && S_ISFIFO(file.st_mode) ? file.st_ino : 0;
 }
 
-static uint64_t status_field(const char *status, const char *label, int base)
-{
-	const char *at = strstr(status, label);
-
-	return at ? strtoull(at + strlen(label), NULL, base) : 0;
-}
-
 /* Also a subshell. */
 static bool is_shell(pid_t pid, const char *line)
 {
@@ -115,28 +110,24 @@ static bool is_shell(pid_t pid, const char *line)
 	       strncmp(arguments + sizeof start, line, sizeof arguments - sizeof start - 1) == 0;
 }
 
-/* `blocked` NULL: the kernel has the program's own mask. */
-static void add_to_family(struct shell_family *family, pid_t pid, const uint64_t *blocked)
+static void add_to_family(struct shell_family *family, struct engine *engine, pid_t pid)
 {
-	char path[64], status[8192];
-	uint64_t ignored, handled;
+	const struct signal_masks masks = signal_masks_of(engine, pid);
+	uint64_t handled = masks.ignored | masks.caught;
 
-	(void)snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
-	read_file_once(path, status, sizeof status);
-	ignored = status_field(status, "\nSigIgn:", 16);
-	handled = ignored | status_field(status, "\nSigCgt:", 16);
 	if (!is_shell(pid, family->line))
-		handled |= blocked ? *blocked : status_field(status, "\nSigBlk:", 16);
+		handled |= masks.blocked;
 	else if (!family->has_trap) /* it catches SIGINT anyway */
 		handled = 0;
-	family->processes[family->count++] = (struct shell_process){
-		.pid = pid,
-		.parent = (pid_t)status_field(status, "\nPPid:", 10),
-		.input = standard_pipe(pid, 0),
-		.output = standard_pipe(pid, 1),
-		.is_background = family->has_jobs &&
-				 ignored & (MASK_OF(SIGINT) | MASK_OF(SIGQUIT)), /* as POSIX demands of `&` */
-		.handles = handled & MASK_OF(family->number)};
+	family->processes[family->count++] =
+		(struct shell_process){.pid = pid,
+				       .parent = masks.parent,
+				       .input = standard_pipe(pid, 0),
+				       .output = standard_pipe(pid, 1),
+				       /* POSIX demands that of `&`. */
+				       .is_background = family->has_jobs && masks.ignored & (SIGNAL_MASK_OF(SIGINT) |
+											     SIGNAL_MASK_OF(SIGQUIT)),
+				       .handles = handled & SIGNAL_MASK_OF(family->number)};
 }
 
 static void list_family(struct shell_family *family, struct engine *engine, pid_t shell)
@@ -147,13 +138,13 @@ static void list_family(struct shell_family *family, struct engine *engine, pid_
 
 		for (const struct shared_thread *process = NULL;
 		     (process = program_next_process(shared, program, process));)
-			add_to_family(family, (pid_t)process->host_pid, &process->blocked);
+			add_to_family(family, engine, (pid_t)process->host_pid);
 	} else {
 		pid_t pids[SHARED_THREADS];
 		const size_t count = engine->ops->list_processes(engine, pids, SHARED_THREADS);
 
 		for (size_t i = 0; i < count; i++)
-			add_to_family(family, pids[i], NULL);
+			add_to_family(family, engine, pids[i]);
 	}
 }
 
@@ -186,10 +177,11 @@ static bool mark_awaited(struct shell_family *family, struct shell_process *proc
 	return is_handled;
 }
 
-void shell_signal(struct engine *engine, pid_t shell, const char *line, int number)
+size_t shell_signal_targets(struct engine *engine, pid_t shell, const char *line, int number, pid_t *targets)
 {
 	struct shell_family *family = allocate(1, sizeof *family);
 	bool is_handled = false;
+	size_t count = 0;
 
 	family->line = line;
 	family->number = number;
@@ -202,12 +194,13 @@ void shell_signal(struct engine *engine, pid_t shell, const char *line, int numb
 		if (family->processes[i].pid == shell)
 			is_handled = mark_awaited(family, &family->processes[i]);
 	if (!is_handled) /* first, or it would start the next command */
-		engine_signal(engine, shell, number);
+		targets[count++] = shell;
 	for (size_t i = 0; i < family->count; i++) {
 		const struct shell_process *process = &family->processes[i];
 
 		if (process->is_awaited && (is_handled ? process->handles : process->pid != shell))
-			engine_signal(engine, process->pid, number);
+			targets[count++] = process->pid;
 	}
 	free(family);
+	return count;
 }

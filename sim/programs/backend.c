@@ -15,6 +15,7 @@
 #include "sim/machine/program_processes.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/self_reset.h"
+#include "sim/machine/program_ops.h"
 #include "sim/machine/shell_signals.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
@@ -93,27 +94,39 @@ static void disconnect_clients(struct backend *backend, uint32_t node)
 		backend->layers[0]->disconnect(backend, node);
 }
 
-/* A shell cannot pass KILL and STOP on to its children, so these go to the whole process group, and so does CONT. */
-static void signal_program(struct backend *backend, uint32_t index, int number)
+size_t backend_signal_targets(struct backend *backend, uint32_t index, int number, pid_t *pids)
 {
 	const pid_t pid = backend->programs[index].process.pid;
 	const char *line = command_line_for_shell(backend->scenario->programs[index].arguments);
 
-	if (backend->scenario->requests && (number == SIGKILL || number == SIGSTOP || number == SIGCONT)) {
+	if (!pid)
+		return backend->programs[index].lingers
+			       ? backend->engine->programs->list(backend->engine, index, pids, PROGRAM_PROCESSES_MAX)
+			       : 0;
+	*pids = pid;
+	return line ? shell_signal_targets(backend->engine, pid, line, number, pids) : 1;
+}
+
+/* A shell cannot pass KILL and STOP on to its children, so these go to the whole process group, and so does CONT. */
+static void signal_program(struct backend *backend, uint32_t index, int number)
+{
+	const pid_t pid = backend->programs[index].process.pid;
+	const bool is_for_group = number == SIGKILL || number == SIGSTOP || number == SIGCONT;
+	pid_t pids[PROGRAM_PROCESSES_MAX];
+
+	if (backend->scenario->requests && is_for_group) {
 		backend_signal_processes(&backend->programs[index], number); /* any of them might answer a request */
 		return;
 	}
-	if (backend->programs[index].lingers ||
-	    (number == SIGKILL && program_is_service(&backend->scenario->programs[index])))
+	if (number == SIGKILL && program_is_service(&backend->scenario->programs[index]))
 		backend_signal_processes(&backend->programs[index], number);
-	if (!pid)
-		return;
-	if (backend->engine->intercepts_calls && (number == SIGKILL || number == SIGSTOP || number == SIGCONT))
+	if (pid && is_for_group && backend->engine->intercepts_calls) {
 		turns_signal_group(backend->engine, pid, number);
-	else if (line)
-		shell_signal(backend->engine, pid, line, number);
-	else
-		engine_signal(backend->engine, pid, number);
+		return;
+	}
+	for (size_t i = 0, count = backend_signal_targets(backend, index, number, pids); i < count; i++)
+		if (pids[i])
+			engine_signal(backend->engine, pids[i], number);
 }
 
 static bool is_frozen(const struct backend *backend, uint32_t node)
@@ -311,6 +324,8 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 
 	backend->view = *view;
 	client_monitor_observe(backend->clients, observation);
+	if (observation->kind == OBSERVE_STEP_END && backend->plan.samples_programs)
+		backend_sample_programs(backend, observation->step);
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < backend->scenario->step_count) {
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);

@@ -33,6 +33,7 @@ struct backend_plan {
 	uint32_t foreground_program; /* likewise */
 	uint32_t packet_faults_max;  /* for real daemons: daemon_watch.faults_left */
 	bool counts_code;            /* for backend_counters() */
+	bool samples_programs;       /* see struct live_settings */
 
 	const struct debug_request *debug; /* NULL: gdb does not open */
 };

@@ -129,6 +129,8 @@ void backend_signal_programs(struct backend *backend, int number);
 uint32_t backend_program_capacity(const struct backend *backend);
 /* Sets up the scenario's programs from `first` on. */
 void backend_add_programs(struct backend *backend, uint32_t first);
+/* The processes that get a signal of a step, except KILL, STOP and CONT. `pids` must hold PROGRAM_PROCESSES_MAX. */
+size_t backend_signal_targets(struct backend *backend, uint32_t index, int number, pid_t *pids);
 
 /* backend_instances.c */
 static inline bool backend_program_lives(const struct backend_program *program)
@@ -155,6 +157,10 @@ bool backend_open_log(struct backend_program *program, struct process_plan *plan
 void backend_end_lingering(struct backend_program *program);
 /* Signals each of its processes. */
 void backend_signal_processes(const struct backend_program *program, int number);
+
+/* backend_samples.c */
+/* Reports a program_sample of each living program with `client_rules`. */
+void backend_sample_programs(struct backend *backend, uint32_t step);
 
 /* sender/sender_schedule.c */
 /* Ends the run if the process, which does not stop computing, belongs to one of the sender's commands. */

@@ -24,6 +24,7 @@ struct live_settings {
 	uint32_t foreground_program;    /* inherits votesim's stdio; or BACKEND_NO_PROGRAM */
 	struct live_keep *keep;         /* NULL: no --keep */
 	struct code_counters *counters; /* all runs add their coverage counters here; NULL: they are not read */
+	bool samples_programs;          /* each step ends with the reports of sim/world/program_sample.h */
 	pid_t session_owner;            /* the process that drives a session; 0: this is none */
 };
 

@@ -60,6 +60,7 @@ struct backend_plan live_backend_plan(const struct scenario *scenario, const str
 		.packet_faults_max = options->first_spared_packet ? options->first_spared_packet - 1 : UINT32_MAX,
 		.debug = options->is_repetition ? NULL : debug_request_get(),
 		.counts_code = settings->counters != NULL,
+		.samples_programs = settings->samples_programs,
 	};
 }
 

@@ -49,6 +49,7 @@ enum log_flag {
 #define LOG_STEADY_DESCRIPTORS (LOG_RESTING_DESCRIPTORS | LOG_DESCRIPTORS) /* PROGRAM_HAS_STEADY_COUNT */
 #define LOG_FAILED_CALL (LOG_CLIENTS_GONE | LOG_HANDLED)                   /* PROGRAM_FAILS_CALL */
 #define LOG_CALL_SITE (LOG_CLIENTS_GONE | LOG_RUNAWAY)                     /* PROGRAM_CALLS_FROM */
+#define LOG_SAMPLE (LOG_FEEDS_PIPE | LOG_HANDLED)                          /* see program_sample.h */
 #define LOG_OF_INSTANCE ((unsigned)LOG_TSAN - LOG_LINGERS)                 /* a mask */
 /* What only the checker needs. */
 #define LOG_OF_PROCESSES ((unsigned)LOG_STACK - LOG_CONNECTS)
