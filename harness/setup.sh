@@ -28,7 +28,8 @@ packages_of() {
 	clang) echo clang libclang-rt-dev llvm ;;
 	coverage) echo gcovr lcov ;;
 	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
-	bench) echo corosync corosync-vqsim libvotequorum-dev libquorum-dev libcpg-dev python3-yaml pacemaker linux-perf time ;;
+	bench) echo corosync corosync-vqsim libvotequorum-dev libquorum-dev libcpg-dev python3-yaml pacemaker linux-perf time \
+		corosync-notifyd corosync-qdevice corosync-qnetd sbd ;;
 	deb) echo build-essential debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core && packages_of npm ;;
 	manual) echo mkdocs mkdocs-material python3-pymdownx python3-pygments ;;

@@ -38,8 +38,8 @@ steps:
     expect: {quorate: {1: true, 3: false}}
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_pacemaker",
-         "coverage", "projects", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
+PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_daemons",
+         "probe_pacemaker", "coverage", "projects", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds"]  # it takes five minutes, so it runs only when it is named
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
 
@@ -234,6 +234,11 @@ def probe(times: int) -> list[dict]:
 def probe_loop(_times: int) -> list[dict]:
     """votesim probe on a shell loop around corosync-quorumtool; measured once."""
     return [row(*probe_cost.loop_figure(os.path.join(ROOT, PROGRAM)))]
+
+
+def probe_daemons(_times: int) -> list[dict]:
+    """votesim probe on Debian's corosync-notifyd, corosync-qdevice and sbd; measured once."""
+    return [row(*figure) for figure in probe_cost.daemon_figures(os.path.join(ROOT, PROGRAM))]
 
 
 def probe_pacemaker(_times: int) -> list[dict]:

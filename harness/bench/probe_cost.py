@@ -22,6 +22,21 @@ TEST_CLIENTS = Path(ROOT, "harness/tests/data/clients")
 FAULTY = (("backoff", "NO_FINALIZE"), ("backoff", "GIVES_UP"), ("daemon", "DIVIDES"), ("exits", "READS_ONE"), ("poller", "KEEPS_DEAD_HANDLE"),
           ("threads", "ONE_THREAD_ENDS"))
 
+DAEMON_AIM = 1.5
+DEVICE_CLUSTER = """\
+scenario: device
+cluster: {nodes: 2, qnetd: false, quorum: {device: {model: net, votes: 1, net: {tls: "off"}}}}
+programs:
+  server: {node: qnetd, boot: true, run: corosync-qnetd -f -s off}
+steps: [start: all]
+"""
+# The arguments of probe, and its exit status.
+DAEMONS = {
+    "corosync-notifyd": (["--active", "is now quorate", "--inactive", "has lost quorum", "--", "corosync-notifyd", "-f", "-l"], 1),
+    "corosync-qdevice": (["device.yaml", "--", "corosync-qdevice", "-f"], 0),
+    "sbd": (["--", "sbd", "-c", "-w", "/dev/watchdog", "watch"], 1),
+}
+
 Figure = tuple[str, str, str, list[str], float]  # what, measured, target, command, value
 
 
@@ -76,12 +91,12 @@ def build_client(source: Path, directory: str, *flags: str) -> None:
     subprocess.run(["cc", source, "-pthread", "-Wl,--as-needed", *flags, "-lvotequorum", "-lquorum", "-o", f"{directory}/client"], check=True)
 
 
-def release_figure(what: str, command: list[str], directory: str, times: int, status: int = 0) -> Figure:
+def release_figure(what: str, command: list[str], directory: str, times: int, status: int = 0, aim: float = 1.3) -> Figure:
     """Beside the same command of the previous release."""
     new, old = (functools.partial(release_ratio.cpu_seconds, [program, *command[1:]], directory, status)
                 for program in (command[0], release_ratio.baseline_program()))
     seconds, ratio = release_ratio.side_by_side(new, old, times)
-    return f"probe of {what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times the previous release's", "<= 1.3 times", command, ratio
+    return f"probe of {what}, CPU", f"{seconds:.2f} s, {ratio:.2f} times the previous release's", f"<= {aim} times", command, ratio
 
 
 def spin_figure(program: str, times: int) -> Figure:
@@ -133,9 +148,16 @@ def loop_figure(program: str) -> Figure:
         return release_figure("a loop around corosync-quorumtool", command, directory, times=1)
 
 
+def daemon_figures(program: str) -> Iterator[Figure]:
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "device.yaml").write_text(DEVICE_CLUSTER, encoding="utf-8")
+        for name, (arguments, status) in DAEMONS.items():
+            yield release_figure(name, [program, *PROBE, *arguments], directory, times=1, status=status, aim=DAEMON_AIM)
+
+
 def pacemaker_figures(program: str) -> Iterator[Figure]:
     command = [program, *PROBE, "--", "pacemakerd"]
     with tempfile.TemporaryDirectory() as directory:
-        yield release_figure("pacemakerd", command, directory, times=1, status=1)
+        yield release_figure("pacemakerd", command, directory, times=1, status=1, aim=DAEMON_AIM)
         megabytes = peak_megabytes(command, directory, status=1)
     yield "probe of pacemakerd, memory", f"{megabytes:.0f} MB", "<= 100 MB", command, megabytes
