@@ -87,6 +87,26 @@ static struct probe_obstacle survey_moment(struct client_probe *probe, enum surv
 	return obstacle;
 }
 
+/* Most programs need no run for this, and most others the short one. */
+static char *survey_cache(struct client_probe *probe, enum repeated_event event, const struct run_options *options)
+{
+	static const uint32_t rounds[] = {CACHE_ROUNDS_FEW, CACHE_ROUNDS_MANY};
+	bool is_decided = !probe->survey.processes.opens_files_at[event] || probe->survey.has_runaway ||
+			  probe->survey.polls_with_tools;
+
+	for (size_t i = 0; i < sizeof rounds / sizeof *rounds && !is_decided; i++) {
+		struct scenario_set set;
+		char *reason = parse_survey(
+			probe, client_scenarios_repeat(&probe->client, &probe->survey, event, rounds[i]), &set);
+
+		if (reason)
+			return reason;
+		is_decided = process_survey_fill_cache(set.scenarios, options, &probe->survey.processes);
+		scenario_free(&set);
+	}
+	return NULL;
+}
+
 /* It replaces the previous one; "" clears the line. */
 static void show_activity(const struct client_probe *probe, const char *activity)
 {
@@ -202,6 +222,11 @@ static struct probe_obstacle survey_start(struct client_probe *probe, const stru
 	show_activity(probe, "observing one instance");
 	name_program(probe, "");
 	obstacle = survey_moment(probe, MOMENT_START, options);
+	if (probe->survey.is_unconnected && probed_client_has_commands(&probe->client)) {
+		clear_obstacle(&obstacle);
+		probe->client.awaits_request = true;
+		obstacle = survey_moment(probe, MOMENT_START, options);
+	}
 	if (!obstacle.reason && probe->survey.is_tool) {
 		probe->client.is_repeated = true;
 		portable_command_repeat(&probe->client.program);
@@ -231,6 +256,8 @@ static struct probe_obstacle survey_rest(struct client_probe *probe, const struc
 	for (enum survey_moment moment = MOMENT_START + 1; moment < end && !obstacle.reason && !survey->has_runaway;
 	     moment++)
 		obstacle = survey_moment(probe, moment, options);
+	for (enum repeated_event event = 0; event < REPEATED_EVENT_COUNT && !obstacle.reason; event++)
+		obstacle.reason = survey_cache(probe, event, options);
 	if (obstacle.reason || survey->has_runaway || !probed_client_wants_cluster(&probe->client, survey))
 		return obstacle;
 	if (!probe->directory && !survey->lacks_role && !probe_selects_cluster(&probe->client, probe->selection.only))

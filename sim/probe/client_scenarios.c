@@ -10,23 +10,19 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/programs/roles.h"
+#include "sim/probe/instance_steps.h"
 #include "sim/probe/scenario_template.h"
 
 #define COUNT_OF(array) (sizeof(array) / sizeof *(array))
 
-/* The cluster is complete first, because a program may exit if it finds no quorum. */
-#define RUN "run: $app$role; wait: $startup; "
-#define STARTUP "start: all; " RUN
-#define STARTUP_ALONE "start: $own; run: $app; wait: $startup; "
-#define FINAL_CHANGE "stop: $peer; wait: 5s; start: $peer; wait: $grace"
-#define ALONE STARTUP "crash: $voters; wait: 5s; "
 #define FLAP "stop: $others; start: $others; "
-#define RESTART "stop: $own; wait: 1s; start: $own; wait: $grace"
 #define JOIN(nodes) "start: {nodes: " nodes ", together: true}"
 #define FOLLOW                                                                                                     \
 	STARTUP "stop: $peer; wait: $resume; start: $peer; wait: 5s; stop: $peer; wait: $resume; crash: $voters; " \
 		"wait: $grace"
-#define FOUR_TIMES(steps) steps "wait: $grace; " steps "wait: $grace; " steps "wait: $grace; " steps "wait: $grace; "
+#define AGAIN_AND_AGAIN(round) "repeat: {times: $rounds, steps: [" round ", wait: $grace]}"
+#define RESTART_ROUND "stop: $own, wait: 1s, start: $own"
+#define LOSS_ROUND "stop: $others, wait: $resume, start: $others"
 #define EIGHT_IDS(prefix) \
 	prefix "1, " prefix "2, " prefix "3, " prefix "4, " prefix "5, " prefix "6, " prefix "7, " prefix "8, "
 #define MANY_LARGE_IDS                                                                                          \
@@ -60,9 +56,8 @@ static const struct situation situations[] = {
 	 STARTUP "stop: $own; wait: $long; start: $own; wait: $grace; " FINAL_CHANGE, .flags = 0},
 	{"corosync-paused", "corosync does not answer for a while.",
 	 STARTUP "pause: $own; wait: $long; resume: $own; wait: $grace; " FINAL_CHANGE, .flags = 0},
-	/* One more than the rule `leak` needs. */
-	{"corosync-restarts", "corosync restarts again and again.",
-	 STARTUP RESTART "; " RESTART "; " RESTART "; " RESTART, .flags = 0},
+	{"corosync-restarts", "corosync restarts again and again.", STARTUP AGAIN_AND_AGAIN(RESTART_ROUND),
+	 .flags = 0},
 	{"corosync-back-alone", "The other nodes crash while corosync is stopped, so it comes back without quorum.",
 	 STARTUP "stop: $own; crash: $voters; start: $own; wait: $grace", .flags = 0},
 	{"corosync-late", "The program starts before corosync.",
@@ -92,13 +87,12 @@ static const struct situation situations[] = {
 		 "wait: $grace",
 	 .flags = 0},
 	{"repeated-changes", "Another node leaves and joins again and again.",
-	 STARTUP FOUR_TIMES("stop: $peer; wait: 1s; start: $peer; ") "stop: $peer; wait: 1s", .flags = 0},
+	 STARTUP AGAIN_AND_AGAIN("stop: $peer, wait: 1s, start: $peer") "; stop: $peer; wait: 1s", .flags = 0},
 	{"repeated-losses", "Quorum is lost and gained again and again.",
-	 STARTUP FOUR_TIMES("stop: $others; wait: $resume; start: $others; ") "stop: $others; wait: 1s", .flags = 0},
+	 STARTUP AGAIN_AND_AGAIN(LOSS_ROUND) "; stop: $others; wait: 1s", .flags = 0},
 };
 
-/* Frees the three texts. */
-static void add_derived(struct client_writer *writer, char *name, char *description, char *steps, uint32_t flags)
+void situation_add_derived(struct client_writer *writer, char *name, char *description, char *steps, uint32_t flags)
 {
 	situation_add(writer, &(struct situation){name, description, steps, flags, NULL});
 	free(name);
@@ -107,12 +101,6 @@ static void add_derived(struct client_writer *writer, char *name, char *descript
 }
 
 /* ---- a change between two calls ---- */
-
-/*
- * `stop` takes effect at once, whereas a crash is noticed only after the token timeout. Two rings form, so that a program
- * which pairs the events of two connections is left with one that it does not read.
- */
-#define LOSE "stop: $peer; stop: $rest"
 
 static const struct moment {
 	const char *name, *words;
@@ -143,8 +131,11 @@ static const struct moment {
 /* The scenarios for the first caller of a function have no such suffix, so their names do not depend on the others. */
 static const char *caller_suffix(const struct surveyed_request *request, char text[SUFFIX_BYTES])
 {
-	(void)snprintf(text, SUFFIX_BYTES, "-caller-%u", request->origin);
-	return request->origin > 1 ? text : "";
+	if (request->origin)
+		(void)snprintf(text, SUFFIX_BYTES, "-caller-%u", request->origin);
+	else
+		(void)snprintf(text, SUFFIX_BYTES, "-%u", request->nth_of_function);
+	return (request->origin ? request->origin : request->nth_of_function) > 1 ? text : "";
 }
 
 static struct surveyed_request request_of_origin(const struct surveyed_origin *origin)
@@ -168,23 +159,22 @@ static void add_gap(struct client_writer *writer, const struct moment *moment, c
 		    bool restarts)
 {
 	const char *change = restarts ? "restart" : moment->has_quorum ? "loss" : "gain";
-	char *keys = request_keys(request), number[SUFFIX_BYTES] = "";
+	char *keys = request_keys(request), suffix[SUFFIX_BYTES];
 
-	if (request->nth_of_function > 1)
-		(void)snprintf(number, sizeof number, "-%u", request->nth_of_function);
-	if (request->origin)
-		(void)caller_suffix(request, number);
-	add_derived(writer, text_format("%s-before-%s%s-%s", change, request->event.function, number, moment->name),
-		    text_format("%s just before the program's %s() %s.",
-				restarts             ? "corosync restarts"
-				: moment->has_quorum ? "Quorum is lost"
-						     : "Quorum is gained",
-				request->event.function, moment->words),
-		    text_format("%sfault: {program: $app, %s, delay: $delay}; %s| expect: {within: $delayed, "
-				"delayed: $app}; %s; %swait: $delayed",
-				moment->before, keys, moment->step, restarts ? "stop: $own" : moment->quorum_change,
-				restarts ? "start: $own; " : ""),
-		    0);
+	situation_add_derived(
+		writer,
+		text_format("%s-before-%s%s-%s", change, request->event.function, caller_suffix(request, suffix),
+			    moment->name),
+		text_format("%s just before the program's %s() %s.",
+			    restarts             ? "corosync restarts"
+			    : moment->has_quorum ? "Quorum is lost"
+						 : "Quorum is gained",
+			    request->event.function, moment->words),
+		text_format("%sfault: {program: $app, %s, delay: $delay}; %s| expect: {within: $delayed, "
+			    "delayed: $app}; %s; %swait: $delayed",
+			    moment->before, keys, moment->step, restarts ? "stop: $own" : moment->quorum_change,
+			    restarts ? "start: $own; " : ""),
+		0);
 	free(keys);
 }
 
@@ -252,13 +242,14 @@ static void add_timer_changes(struct client_writer *writer, enum survey_moment n
 				(seen->informed_ns + (seen->role_ns - seen->informed_ns) * points[k].percent / 100) /
 				SCENARIO_MS;
 
-			add_derived(writer,
-				    text_format("%s-%s-in-delay-%s", changes[i].name, points[k].name, moment->name),
-				    text_format("%s for good while the program waits to take its role %s.",
-						changes[i].words, moment->words),
-				    text_format("%s%s; %s| after: %llums; wait: $resume; wait: $grace",
-						moment->before, moment->step, changes[i].step, ms),
-				    0);
+			situation_add_derived(
+				writer,
+				text_format("%s-%s-in-delay-%s", changes[i].name, points[k].name, moment->name),
+				text_format("%s for good while the program waits to take its role %s.",
+					    changes[i].words, moment->words),
+				text_format("%s%s; %s| after: %llums; wait: $resume; wait: $grace", moment->before,
+					    moment->step, changes[i].step, ms),
+				0);
 		}
 }
 
@@ -294,7 +285,7 @@ static char *describe_error(const struct surveyed_request *request, int error, b
 {
 	char call[40] = "";
 
-	if (request->origin > 1)
+	if (request->origin > 1 || request->nth_of_function > 1)
 		(void)snprintf(call, sizeof call, repeats ? "From call %u on, " : "Call %u of ",
 			       request->nth_of_call);
 	return text_format("%s%s() %s CS_ERR_%s %s%s%s.", call, request->event.function,
@@ -323,9 +314,6 @@ static bool uses_only_corosync_tools(const struct client_writer *writer)
 	return writer->survey->polls_with_tools && !writer->survey->has_own_client && !writer->client->is_repeated;
 }
 
-/* LIBRARY ends the connection, and a program may well reconnect at once, so it comes just often enough to show a leak. */
-#define LOST_CONNECTIONS 4u
-
 /* repeats: for how many callers the error is repeated; 0: it comes once. */
 static void add_injection(struct client_writer *writer, const struct injection *injection,
 			  const struct surveyed_request *request, int error, uint32_t repeats)
@@ -341,26 +329,27 @@ static void add_injection(struct client_writer *writer, const struct injection *
 
 	if (request->nth_of_call > 1 || (repeats && error != VQ_ERR_LIBRARY))
 		(void)snprintf(nth, sizeof nth, ", nth: %u", request->nth_of_call);
-	(void)snprintf(times, sizeof times, ", times: %u", repeats * LOST_CONNECTIONS);
+	/* LIBRARY ends the connection, and a program may well reconnect at once, so it comes just often enough to show a leak. */
+	(void)snprintf(times, sizeof times, ", times: %u", repeats * leak_rounds(writer->survey));
 	/* A script that has its role back after the silence is known to poll. */
 	if (!injection->is_about_role && writer->survey->polls_with_tools && writer->client->active)
 		(void)snprintf(end, sizeof end, "; wait: %llus", silence_s(writer, call_ns, repeats));
 	else if (!injection->is_about_role)
 		(void)snprintf(end, sizeof end, "; wait: %llus; " FINAL_CHANGE, pause_s(writer, call_ns, repeats));
-	add_derived(writer,
-		    text_format("%s%s-%s%s%s", call->function,
-				repeats > 1 ? "-all-callers" : caller_suffix(request, suffix), vq_error_name(error),
-				repeats ? "-repeatedly" : "", injection->suffix),
-		    describe_error(request, error, repeats, injection->words, cause),
-		    text_format("%sfault: {program: $app, library: %s, call: %s, error: %s%s%s}; %s%s",
-				injection->before, client_library_name(call->library), verb_name(call->call),
-				vq_error_name(error), nth,
-				!repeats                  ? injection->extent
-				: error == VQ_ERR_LIBRARY ? times
-							  : ", for: 5s",
-				injection->after, end),
-		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (may_miss ? MAY_LEAVE_FAULT : 0u) |
-			    (strstr(injection->after, "setexpected") ? MAY_REFUSE_CALL : 0u));
+	situation_add_derived(writer,
+			      text_format("%s%s-%s%s%s", call->function,
+					  repeats > 1 ? "-all-callers" : caller_suffix(request, suffix),
+					  vq_error_name(error), repeats ? "-repeatedly" : "", injection->suffix),
+			      describe_error(request, error, repeats, injection->words, cause),
+			      text_format("%sfault: {program: $app, library: %s, call: %s, error: %s%s%s}; %s%s",
+					  injection->before, client_library_name(call->library),
+					  verb_name(call->call), vq_error_name(error), nth,
+					  !repeats                  ? injection->extent
+					  : error == VQ_ERR_LIBRARY ? times
+								    : ", for: 5s",
+					  injection->after, end),
+			      (cause ? 0u : HAS_UNLIKELY_ERROR) | (may_miss ? MAY_LEAVE_FAULT : 0u) |
+				      (strstr(injection->after, "setexpected") ? MAY_REFUSE_CALL : 0u));
 }
 
 /*
@@ -452,7 +441,12 @@ static void add_injections_of_callers(struct client_writer *writer, const struct
 /* ---- errors of the other requests: to cmap, cfg and cpg, and those that only a change of quorum causes ---- */
 
 #define IN_SYNC "corosync is in a sync"
-#define REPEATED_ERRORS 5u
+#define CMAP_CALLS_MAX 4u /* of one function, that get an error each */
+
+static uint32_t repeated_errors(const struct client_writer *writer)
+{
+	return leak_rounds(writer->survey) + 1;
+}
 
 static void add_request_error(struct client_writer *writer, const struct moment *moment,
 			      const struct surveyed_request *request, int error, uint32_t times)
@@ -471,12 +465,13 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 	free(keys);
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
 		pause_s(writer, request->after_ns, times > 1), moment->quorum_change);
-	add_derived(writer,
-		    text_format("%s%s-%s%s-%s", event->function,
-				times > REPEATED_ERRORS ? "-all-callers" : caller_suffix(request, suffix),
-				vq_error_name(error), times > 1 ? "-repeatedly" : "", moment->name),
-		    describe_error(request, error, times > 1, moment->words, cause), text_close(&steps),
-		    (cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
+	situation_add_derived(
+		writer,
+		text_format("%s%s-%s%s-%s", event->function,
+			    times > repeated_errors(writer) ? "-all-callers" : caller_suffix(request, suffix),
+			    vq_error_name(error), times > 1 ? "-repeatedly" : "", moment->name),
+		describe_error(request, error, times > 1, moment->words, cause), text_close(&steps),
+		(cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
 }
 
 /* A program with several connections to a library may get an answer on one that it has failed to get on another. */
@@ -493,15 +488,16 @@ static void add_scattered_errors(struct client_writer *writer, const struct surv
 	if (connections < 2 || first->event.call != VERB_NONE)
 		return;
 	fputs(moment->before, text_open(&steps));
-	for (uint32_t round = 1; round <= REPEATED_ERRORS; round++)
+	for (uint32_t round = 1; round <= repeated_errors(writer); round++)
 		fprintf(steps.file, "fault: {program: $app, library: %s, nth: %u, error: LIBRARY}; ", library,
 			round * first->nth_of_library);
 	fprintf(steps.file, "%s; wait: %llus; %s; wait: $grace", moment->step,
 		silence_s(writer, first->after_ns, true), moment->quorum_change);
-	add_derived(writer, text_format("%s-library-every-%u-requests", library, first->nth_of_library),
-		    text_format("One in %u requests to lib%s, of any function, returns CS_ERR_LIBRARY at start-up.",
-				first->nth_of_library, library),
-		    text_close(&steps), MAY_LEAVE_FAULT);
+	situation_add_derived(
+		writer, text_format("%s-library-every-%u-requests", library, first->nth_of_library),
+		text_format("One in %u requests to lib%s, of any function, returns CS_ERR_LIBRARY at start-up.",
+			    first->nth_of_library, library),
+		text_close(&steps), MAY_LEAVE_FAULT);
 }
 
 /* Starting, a node's leaving and reconnecting each have their own error handling. The other moments share it. */
@@ -543,7 +539,7 @@ static void add_request_errors(struct client_writer *writer, enum survey_moment 
 			continue;
 		add_request_error(writer, &moments[moment], each, VQ_ERR_TRY_AGAIN, 1);
 		if (moment == MOMENT_START) {
-			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, REPEATED_ERRORS);
+			add_request_error(writer, &moments[moment], each, VQ_ERR_LIBRARY, repeated_errors(writer));
 			add_scattered_errors(writer, each);
 		}
 		if (strcmp(each->event.function, "cpg_join") == 0 &&
@@ -591,10 +587,11 @@ static void add_request_errors_of_callers(struct client_writer *writer, enum sur
 			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY, 1);
 			add_request_error(writer, moment, &request, VQ_ERR_TRY_AGAIN, 1);
 		} else if (number == MOMENT_START && callers > 1) {
-			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY, callers * REPEATED_ERRORS);
+			add_request_error(writer, moment, &request, VQ_ERR_LIBRARY,
+					  callers * repeated_errors(writer));
 			if (strcmp(each->event.function, "cpg_join") == 0 && survey->reads_group)
 				add_request_error(writer, moment, &dispatch, VQ_ERR_LIBRARY,
-						  callers * REPEATED_ERRORS);
+						  callers * repeated_errors(writer));
 		}
 	}
 }
@@ -616,6 +613,35 @@ static void add_further_callers(struct client_writer *writer)
 	}
 }
 
+static bool has_origin(const struct call_origins *origins, const char *function, uint32_t nth)
+{
+	for (const struct surveyed_origin *each = origins->list; each < origins->list + origins->count; each++)
+		if (each->nth == nth && strcmp(each->event.function, function) == 0)
+			return true;
+	return false;
+}
+
+/* The reading of a configuration counts as one caller, but each of its keys may have its own error handling. */
+static void add_later_cmap_errors(struct client_writer *writer)
+{
+	const struct moment_requests *requests = &writer->survey->moments[MOMENT_START];
+
+	if (uses_only_corosync_tools(writer))
+		return;
+	for (const struct surveyed_request *each = requests->list; each < requests->list + requests->count; each++) {
+		struct surveyed_request later = *each;
+
+		if (each->event.library != LIBRARY_CMAP || each->event.call == VERB_INITIALIZE ||
+		    !request_call_name(&each->event))
+			continue;
+		for (uint32_t nth = 2; nth <= CMAP_CALLS_MAX && nth <= 1 + each->repetitions; nth++) {
+			later.nth_of_call = later.nth_of_function = nth;
+			if (!has_origin(&requests->origins, each->event.function, nth))
+				add_request_error(writer, &moments[MOMENT_START], &later, VQ_ERR_LIBRARY, 1);
+		}
+	}
+}
+
 static void add_multicast_error(struct client_writer *writer, enum survey_moment number)
 {
 	const struct surveyed_request *first = &writer->survey->moments[number].multicast;
@@ -627,7 +653,7 @@ static void add_multicast_error(struct client_writer *writer, enum survey_moment
 		return;
 	if (first->nth_of_library > 1)
 		(void)snprintf(nth, sizeof nth, "nth: %u, ", first->nth_of_library);
-	add_derived(
+	situation_add_derived(
 		writer, text_format("cpg-mcast-joined-try-again-%s", moment->name),
 		describe_error(&(struct surveyed_request){.event.function = "cpg_mcast_joined"}, VQ_ERR_TRY_AGAIN,
 			       true, moment->words, IN_SYNC),
@@ -648,11 +674,25 @@ struct client_scenarios client_scenarios_survey(const struct probed_client *clie
 {
 	struct client_writer writer = {client, .survey = survey};
 
-	add_derived(&writer, text_copy("survey"), text_copy(""),
-		    text_format("%s%s; wait: $grace%s", moments[moment].before, moments[moment].step,
-				moment == MOMENT_START ? "; " FINAL_CHANGE "; kill: $own; start: $own; wait: $grace"
-						       : ""),
-		    IS_PLAIN);
+	situation_add_derived(&writer, text_copy("survey"), text_copy(""),
+			      text_format("%s%s; wait: $grace%s", moments[moment].before, moments[moment].step,
+					  moment == MOMENT_START ? "; " FINAL_CHANGE
+								   "; kill: $own; start: $own; wait: $grace"
+								 : ""),
+			      IS_PLAIN);
+	return writer.scenarios;
+}
+
+struct client_scenarios client_scenarios_repeat(const struct probed_client *client,
+						const struct client_survey *survey, enum repeated_event event,
+						uint32_t rounds)
+{
+	struct client_writer writer = {client, .survey = survey};
+
+	situation_add_derived(&writer, text_copy("survey"), text_copy(""),
+			      text_format(SETTLED "repeat: {times: %u, steps: [%s, wait: $grace]}", rounds,
+					  event == REPEATED_RESTART ? RESTART_ROUND : LOSS_ROUND),
+			      0);
 	return writer.scenarios;
 }
 
@@ -666,6 +706,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	for (size_t i = 1; i < COUNT_OF(situations); i++)
 		if (situation_applies(&writer, &situations[i]))
 			situation_add(&writer, &situations[i]);
+	operator_scenarios_add(&writer);
 	if (survey->cluster.has_run && !survey->cluster.obstacle)
 		cluster_scenarios_add(&writer);
 	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
@@ -682,6 +723,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	for (uint32_t nth = 2; nth <= REQUESTS_OF_A_KIND; nth++)
 		add_gaps(&writer, nth);
 	add_further_callers(&writer);
+	add_later_cmap_errors(&writer);
 	return writer.scenarios;
 }
 

@@ -27,6 +27,7 @@ struct probed_client {
 	bool leads_on_last; /* a lone instance takes its role on the last node, and not on the first */
 	const struct declared_claims *declared; /* the rest of its file's properties; NULL during the surveys */
 	bool has_cluster_claims;                /* one of those needs an instance on every node */
+	bool awaits_request;                    /* it connects only at its first one */
 	bool is_repeated;                       /* the command is a loop around a tool */
 };
 
@@ -71,6 +72,10 @@ bool programs_have_same_command(const struct scenario_program *one, const struct
 /* The one that surveys this moment. For all but the first, `survey` must have the first. */
 struct client_scenarios client_scenarios_survey(const struct probed_client *client,
 						const struct client_survey *survey, enum survey_moment moment);
+/* The one that repeats an event so often, for process_survey_fill_cache(). */
+struct client_scenarios client_scenarios_repeat(const struct probed_client *client,
+						const struct client_survey *survey, enum repeated_event event,
+						uint32_t rounds);
 struct client_scenarios cluster_scenarios_survey(const struct probed_client *client,
 						 const struct client_survey *survey, enum cluster_size size,
 						 enum cluster_phase phase);

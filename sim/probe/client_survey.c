@@ -6,6 +6,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/roles.h"
 #include "sim/judge/rules.h"
+#include "sim/programs/live_run.h"
 
 #define NO_TIME UINT64_MAX
 #define TOOL_LIFE_NS (100 * SCENARIO_MS)
@@ -16,6 +17,7 @@ struct surveyor {
 	enum survey_moment moment;
 	uint32_t moment_step;
 	struct origin_finder *origins;
+	struct sample_follower samples;
 	uint32_t request_counts[PROGRAM_LIBRARY_COUNT];
 	uint64_t moment_ns, step_ns;
 	struct request_event previous;       /* of the moment */
@@ -77,6 +79,7 @@ static void note_request(struct surveyor *surveyor, const struct request_event *
 	for (uint32_t i = 0; i < requests->count; i++) {
 		const bool is_same = strcmp(requests->list[i].event.function, event->function) == 0;
 
+		requests->list[i].repetitions += is_same && requests->list[i].nth_of_function == 1;
 		added.nth_of_function += is_same;
 		added.nth_of_call += is_same && requests->list[i].event.call == event->call;
 	}
@@ -338,6 +341,8 @@ static void observe_survey(void *ctx, const struct world_view *view, const struc
 	surveyor->symptoms.has_acted |= surveyor->claimed_ns < seen->time_ns;
 	if (surveyor->moment == MOMENT_START && seen->kind == OBSERVE_PROGRAM_LINE && seen->context == PROBED_PROGRAM)
 		note_line(surveyor, view, seen);
+	process_survey_observe(&surveyor->survey->processes, &surveyor->samples, surveyor->scenario, seen,
+			       surveyor->moment == MOMENT_START);
 	if (surveyor->is_over)
 		return;
 	if (surveyor->moment == MOMENT_START)
@@ -359,16 +364,6 @@ static void note_verdict(void *ctx, const struct verdict *verdict)
 				       verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_HOT_RETRY;
 }
 
-static void *begin_survey(const struct scenario *scenario, const void *settings)
-{
-	struct surveyor *surveyor = memcpy(allocate(1, sizeof *surveyor), settings, sizeof *surveyor);
-
-	surveyor->scenario = scenario;
-	surveyor->claimed_ns = surveyor->gap_ns = NO_TIME;
-	surveyor->origins = origin_finder_open(&surveyor->survey->moments[surveyor->moment].origins, PROBED_PROGRAM);
-	return surveyor;
-}
-
 /* A program has started up when its last lasting connection is in use, even if another has made the same calls before. */
 static void note_late_callers(struct client_survey *survey)
 {
@@ -380,34 +375,6 @@ static void note_late_callers(struct client_survey *survey)
 			survey->busy_ns[SURVEY_STARTUP] = each->after_ns;
 }
 
-static void *end_survey(void *ctx)
-{
-	const struct surveyor *surveyor = ctx;
-
-	origin_finder_close(surveyor->origins);
-	if (surveyor->moment == MOMENT_START)
-		note_late_callers(surveyor->survey);
-	surveyor->survey->has_brief_tracker |= surveyor->former_trackers != 0;
-	return ctx;
-}
-
-static void free_survey(void *left)
-{
-	struct surveyor *surveyor = left;
-
-	for (uint32_t i = 0; i < surveyor->symptoms.line_count; i++)
-		free(surveyor->symptoms.lines[i]);
-	free(surveyor->symptoms.lines);
-	free(surveyor);
-}
-
-static const struct watcher survey_watcher = {.begin = begin_survey,
-					      .observe = observe_survey,
-					      .judged = note_verdict,
-					      .follow = note_life,
-					      .end = end_survey,
-					      .free = free_survey};
-
 bool run_has_runaway(const struct run_result *result)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
@@ -417,48 +384,77 @@ bool run_has_runaway(const struct run_result *result)
 	return false;
 }
 
-void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
-			const struct watcher *watcher, const void *settings, struct run_result *result)
+static void *pass_context(const struct scenario *scenario, const void *settings)
 {
+	(void)scenario;
+	return *(void *const *)settings;
+}
+
+static void *leave_nothing(void *ctx)
+{
+	(void)ctx;
+	return NULL;
+}
+
+void survey_run_observed(const struct scenario *scenario, const struct run_options *options, struct watcher watcher,
+			 void *ctx, struct run_result *result)
+{
+	struct live_settings settings = *(const struct live_settings *)options->program_settings;
 	struct run_options watched = {.keeps_warnings = true,
 				      .programs = options->programs,
-				      .program_settings = options->program_settings,
+				      .program_settings = &settings,
 				      .stop = options->stop};
 
-	run_watch(&watched, watcher, settings);
+	settings.samples_programs = !scenario->programs[PROBED_PROGRAM].instance_of;
+	watcher.begin = pass_context;
+	watcher.end = leave_nothing;
+	run_watch(&watched, &watcher, &ctx);
 	run_scenario(scenario, &watched, result);
+	memset(result->left, 0, sizeof result->left); /* the watcher does not outlive this call */
 }
 
 static void run_surveyed(const struct scenario *scenario, const struct run_options *options,
-			 const struct surveyor *start, struct run_result *result)
+			 struct surveyor *surveyor, struct run_result *result)
 {
-	survey_run_watched(scenario, options, &survey_watcher, start, result);
-	start->survey->has_runaway |= run_has_runaway(result);
-	start->survey->is_incomplete |= result->not_executed;
-	if (start->survey->polls_with_tools)
-		drop_repeated_starts(start->survey, start->moment);
+	struct client_survey *survey = surveyor->survey;
+
+	surveyor->scenario = scenario;
+	surveyor->claimed_ns = surveyor->gap_ns = NO_TIME;
+	surveyor->origins = origin_finder_open(&survey->moments[surveyor->moment].origins, PROBED_PROGRAM);
+	survey_run_observed(scenario, options,
+			    (struct watcher){.observe = observe_survey, .judged = note_verdict, .follow = note_life},
+			    surveyor, result);
+	origin_finder_close(surveyor->origins);
+	if (surveyor->moment == MOMENT_START)
+		note_late_callers(survey);
+	survey->has_brief_tracker |= surveyor->former_trackers != 0;
+	survey->has_runaway |= run_has_runaway(result);
+	survey->is_incomplete |= result->not_executed;
+	if (survey->polls_with_tools)
+		drop_repeated_starts(survey, surveyor->moment);
 }
 
 struct probe_obstacle client_survey_run(const struct scenario *scenario, const struct run_options *options,
 					bool is_verbose, struct client_survey *survey)
 {
+	struct surveyor surveyor = {survey, .moment = MOMENT_START, .moment_step = 1};
+	const struct survey_symptoms *symptoms = &surveyor.symptoms;
 	struct probe_obstacle obstacle = {0};
 	struct run_result result;
 
 	ALWAYS(scenario->steps[1].verb == VERB_RUN);
 	memset(survey, 0, sizeof *survey);
-	run_surveyed(scenario, options, &(struct surveyor){survey, .moment = MOMENT_START, .moment_step = 1},
-		     &result);
+	run_surveyed(scenario, options, &surveyor, &result);
 	if (result.not_executed || result.interrupted) {
 		obstacle.reason = text_copy(result.stuck);
 	} else {
-		const struct surveyor *surveyor = run_left(&result, &survey_watcher);
-
-		survey->is_tool = surveyor->symptoms.has_ended && !surveyor->symptoms.status && !survey->is_broken &&
-				  !surveyor->symptoms.was_denied && !surveyor->symptoms.has_detached &&
-				  survey_has_client(survey);
-		obstacle = probe_obstacle_find(survey, &surveyor->symptoms, &result, is_verbose);
+		survey->is_tool = symptoms->has_ended && !symptoms->status && !survey->is_broken &&
+				  !symptoms->was_denied && !symptoms->has_detached && survey_has_client(survey);
+		obstacle = probe_obstacle_find(survey, symptoms, &result, is_verbose);
 	}
+	for (uint32_t i = 0; i < symptoms->line_count; i++)
+		free(symptoms->lines[i]);
+	free(symptoms->lines);
 	run_result_free(&result);
 	return obstacle;
 }

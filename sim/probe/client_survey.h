@@ -4,6 +4,7 @@
 
 #include "sim/probe/call_origins.h"
 #include "sim/probe/cluster_survey.h"
+#include "sim/probe/process_survey.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/stage/run.h"
 #include "sim/world/request_event.h"
@@ -37,6 +38,7 @@ struct surveyed_request {
 	bool repeats_gap; /* it cannot tell a change of quorum before this request from one before an earlier request */
 	bool is_of_respawned; /* its process was executed after the outage had begun */
 	uint32_t origin;      /* its number, if it stands for a call_origin */
+	uint32_t repetitions; /* the later calls of its function in this moment, if it is the first */
 	bool is_in_loop;      /* the same function precedes and follows it */
 };
 
@@ -58,10 +60,12 @@ struct client_survey {
 	struct vq_info info;          /* of its node, when all nodes run */
 	char name[PROBED_NAME_BYTES]; /* of the executable that connected */
 	struct cluster_survey cluster;
+	struct process_survey processes;
 	uint32_t sanitizers; /* of the processes that connected; a bit for each sanitizer_name() */
 	bool takes_role_at_start;
 	bool lacks_role; /* nothing else is wrong, but a lone instance has not printed the line of its role */
 	bool exits_without_quorum;
+	bool is_unconnected; /* nothing else is wrong, but it has run without ever connecting */
 	bool joins_group, reads_group;
 	bool queries_group;    /* after a multicast, by a request that corosync never refuses */
 	bool is_broken;        /* it has crashed or looped before anything failed */
@@ -100,9 +104,9 @@ struct probe_obstacle client_survey_run(const struct scenario *scenario, const s
 /* Adds the requests of the scenario's last two steps. */
 void client_survey_moment(const struct scenario *scenario, const struct run_options *options,
 			  enum survey_moment moment, struct client_survey *survey);
-/* With none of the reports and policies of `options`. */
-void survey_run_watched(const struct scenario *scenario, const struct run_options *options,
-			const struct watcher *watcher, const void *settings, struct run_result *result);
+/* With none of the reports and policies of `options`. The watcher's callbacks get `ctx`; it needs no `begin` or `end`. */
+void survey_run_observed(const struct scenario *scenario, const struct run_options *options, struct watcher watcher,
+			 void *ctx, struct run_result *result);
 /* Its first request; NULL: there is none. */
 const struct surveyed_request *survey_find_function(const struct moment_requests *requests, const char *function);
 /* Are its result and its effect the same before and after a change of membership? */

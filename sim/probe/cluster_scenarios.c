@@ -174,6 +174,10 @@ static const struct cluster_situation {
 	  UP "fault: {program: $at$successor, library: cpg, error: TRY_AGAIN, for: 3s}; " KILL("$holder") "; " RERUN(
 		  "$holder") "| after: 500ms" CALM,
 	  .flags = FAILS_MULTICASTS | MAY_LEAVE_FAULT}},
+	{3,
+	 {"multicasts-fail-in-join", "The multicasts of two instances fail for 30 seconds, while a node joins.",
+	  UP "stop: $successor; wait: $soon; " MUTE_TWO "; start: $successor; wait: 30s" CALM,
+	  .flags = FAILS_MULTICASTS | MAY_LEAVE_FAULT}},
 
 	{3,
 	 {"held-same-again", "One instance is suspended while another restarts twice.",

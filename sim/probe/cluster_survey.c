@@ -113,24 +113,6 @@ static void follow_cluster(void *ctx, const struct judge *judge)
 	}
 }
 
-static void *begin_cluster(const struct scenario *scenario, const void *settings)
-{
-	(void)scenario;
-	return *(struct cluster_surveyor *const *)settings;
-}
-
-static void *end_cluster(void *ctx)
-{
-	(void)ctx;
-	return NULL;
-}
-
-static const struct watcher cluster_watcher = {.begin = begin_cluster,
-					       .observe = observe_cluster,
-					       .follow = follow_cluster,
-					       .end = end_cluster,
-					       .free = free};
-
 /* NULL: all instances have run. */
 static char *explain_missing_instance(const struct cluster_surveyor *surveyor)
 {
@@ -231,7 +213,8 @@ bool cluster_survey_run(const struct scenario *scenario, const struct run_option
 	ALWAYS(!survey->obstacle);
 	survey->has_run = true;
 	surveyor.instances = allocate(surveyor.count, sizeof *surveyor.instances);
-	survey_run_watched(scenario, options, &cluster_watcher, &(struct cluster_surveyor *){&surveyor}, &result);
+	survey_run_observed(scenario, options, (struct watcher){.observe = observe_cluster, .follow = follow_cluster},
+			    &surveyor, &result);
 	if (phase == CLUSTER_STARTS)
 		conclude_start(&surveyor, &result);
 	if (phase == CLUSTER_SERVES)

@@ -14,6 +14,7 @@ static const struct {
 	{"pass --holders one or all", "add 'holders: one' or 'holders: all' to needs_quorum"},
 	{"a scenario before -- can start", "another entry of 'programs' can start, with 'boot: true'"},
 	{"in a corosync.conf or scenario before --", "in 'cluster'"},
+	{"pass --request", "add 'requests'"},
 	{"--active", "'from'"},
 	{"--inactive", "'until'"},
 	{"--holders", "'holders'"},

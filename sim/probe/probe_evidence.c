@@ -79,6 +79,13 @@ void probe_evidence_print_limits(FILE *to, const struct probe_evidence *evidence
 		print_exits(to, "after a single CS_ERR_TRY_AGAIN", evidence->runs_giving_up);
 		print_exits(to, "with status 0 after an error", evidence->runs_exiting_zero);
 	}
+	if (client->awaits_request)
+		fputs("  it connects only at its first request, so each scenario sent requests to it\n", to);
+	if (survey->processes.cached_descriptors)
+		fprintf(to,
+			"  its descriptors stop growing after %u more, which is taken for a cache and not for a "
+			"leak\n",
+			survey->processes.cached_descriptors);
 	if (client->leads_on_last)
 		fputs("  a lone instance ran on the last node, because it does not take the role on the first\n", to);
 	if (!survey->cluster.has_run && !probed_client_needs_cluster(client))

@@ -3,7 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
-#include "sim/probe/client_survey.h"
+#include "sim/probe/early_requests.h"
 #include "sim/report/words/date_hint.h"
 
 #define QUOTED_LINES 5u /* at each end: a stack trace has its cause at one of them */
@@ -34,7 +34,7 @@ static const struct verdict *first_failure(const struct run_result *result)
 	return NULL;
 }
 
-static char *explain_unconnected(const struct client_survey *survey, const struct survey_symptoms *symptoms,
+static char *explain_unconnected(struct client_survey *survey, const struct survey_symptoms *symptoms,
 				 const struct run_result *result)
 {
 	const struct scenario_program *program = &result->scenario->programs[PROBED_PROGRAM];
@@ -56,13 +56,17 @@ static char *explain_unconnected(const struct client_survey *survey, const struc
 				   symptoms->status, guess_cause_of_exit(result));
 	if (result->stuck)
 		return text_copy(result->stuck);
+	survey->is_unconnected = true;
 	if (uses_other_services)
 		return text_copy("it uses other services of corosync, but never connected to libvotequorum or "
 				 "libquorum, and joined no process group");
 	duration_text(program->grace_ns, grace);
-	return text_format("it did not connect to corosync within %s. It may wait for input or another daemon, or be "
-			   "linked with libvotesim instead of corosync's libraries; if it is slow, raise --grace",
-			   grace);
+	return text_format(
+		"it did not connect to corosync within %s%s. It may wait for input or another daemon, or be "
+		"linked with libvotesim instead of corosync's libraries; if it is slow, raise --grace",
+		grace,
+		has_early_requests(result->scenario) ? ", although probe has run its commands"
+						     : ". If it connects at its first request, pass --request");
 }
 
 static char *explain_missing_role(const struct survey_symptoms *symptoms, const char *text)

@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/probe/scenario_template.h"
 #include "sim/scenario/program_clients.h"
 
 /* Frees the id and the subject. Of two entries with one id, the first stays. */
@@ -106,7 +107,12 @@ void probe_omissions_add(struct check_account *account, const struct client_prob
 		     "they need more nodes");
 	add_left_out(account, "interception", scenarios->need_interception, "they need system call interception");
 	add_left_out(account, "default-cluster", scenarios->need_default_cluster,
-		     "they change the nodes or add a quorum device, so they need the default cluster");
+		     "they change the nodes or their configuration, so they need the default cluster");
+	if (needs_idle_hour(&probe->client, &probe->survey) &&
+	    !process_survey_affords_idling(&probe->survey.processes))
+		add_omission(
+			account, DEMAND_NONE, text_copy("scenarios:idle-hour"), text_copy("an idle hour"),
+			"the program makes so many system calls while nothing happens that it would take too long");
 	add_left_out_callers(account, &probe->survey);
 	add_unstarted_programs(account, probe->client.cluster);
 	add_ignored_claims(account, probe);

@@ -68,14 +68,6 @@ struct observed_lines {
 
 /* ---- observing ---- */
 
-static void *begin_lines(const struct scenario *scenario, const void *settings)
-{
-	struct observed_lines *lines = *(struct observed_lines *const *)settings;
-
-	lines->scenario = scenario;
-	return lines;
-}
-
 /* Each window ends with a named step. */
 static void observe_lines(void *ctx, const struct world_view *view, const struct observation *seen)
 {
@@ -100,19 +92,6 @@ static void follow_lives(void *ctx, const struct judge *judge)
 	    lines->windows[lines->window].kind != AFTER_OUTAGE)
 		lines->exits |= (instance_record(judge, PROBED_PROGRAM)->changes & LIFE_ENDS) != 0;
 }
-
-static void *end_lines(void *ctx)
-{
-	return ctx;
-}
-
-static void keep_lines(void *left)
-{
-	(void)left;
-}
-
-static const struct watcher line_watcher = {
-	.begin = begin_lines, .observe = observe_lines, .follow = follow_lives, .end = end_lines, .free = keep_lines};
 
 static char *scenario_of(const struct observed_lines *lines, const char *command, uint32_t own)
 {
@@ -145,7 +124,9 @@ static void observe(struct observed_lines *lines, const char *command, uint32_t 
 	struct run_result result;
 
 	ALWAYS_GETS(scenario_parse(text, strlen(text), PROJECT_FILE, &set, error, sizeof error) == 0);
-	survey_run_watched(set.scenarios, options, &line_watcher, (const void *)&lines, &result);
+	lines->scenario = set.scenarios;
+	survey_run_observed(set.scenarios, options,
+			    (struct watcher){.observe = observe_lines, .follow = follow_lives}, lines, &result);
 	run_result_free(&result);
 	scenario_free(&set);
 	free(text);

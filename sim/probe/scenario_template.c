@@ -5,15 +5,18 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
+#include "sim/conf/totem_options.h"
 #include "sim/judge/programs/call_gaps.h"
+#include "sim/judge/programs/descriptor_trend.h"
 #include "sim/judge/programs/listeners.h"
 #include "sim/judge/requests/request_history.h"
 #include "sim/probe/declared_claims.h"
+#include "sim/probe/early_requests.h"
 #include "sim/scenario/line_text.h"
 #include "sim/scenario/write_scenario.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define TAGS_MAX 20u
+#define TAGS_MAX 24u
 #define BURST_REQUESTS 4u
 
 struct template_values {
@@ -80,9 +83,10 @@ static void write_nodes_apart(FILE *to, const struct scenario *cluster)
 	fputc(']', to);
 }
 
-static uint64_t startup_s(const struct client_survey *survey)
+static uint64_t startup_s(const struct template_values *values)
 {
-	return survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5;
+	return values->survey->busy_ns[SURVEY_STARTUP] / SECOND_NS + 5 +
+	       (values->client->awaits_request ? early_requests_pause_s(values->client) : 0);
 }
 
 /* A step for each node, and all at once. */
@@ -106,7 +110,7 @@ static void write_revival(FILE *to, const struct template_values *values, uint32
 
 	if (!values->survey->exits_without_quorum)
 		return;
-	fprintf(to, "\n  - wait: %llus", (unsigned long long)startup_s(values->survey));
+	fprintf(to, "\n  - wait: %llus", (unsigned long long)startup_s(values));
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		if (i != excluded && is_initial(&cluster->nodes[i]))
 			fprintf(to, "\n  - run: %s@%u", values->client->program.name, cluster->nodes[i].nodeid);
@@ -140,6 +144,12 @@ static uint64_t delay_s(const struct template_values *values)
 		       SECOND_NS;
 }
 
+/* One more than the rule `leak` needs. */
+uint32_t leak_rounds(const struct client_survey *survey)
+{
+	return LEAK_GROWTHS + survey->processes.cached_descriptors + 1;
+}
+
 /* False: the variable is no number. */
 static bool write_number(FILE *to, const struct template_values *values, const char *name)
 {
@@ -159,8 +169,9 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"grace", period + 2, "s"}, /* long enough for each rule that has it as its deadline */
 		{"long", (period * 3 + 3) / 4,
 		 "s"}, /* a back-off that keeps doubling must end within the grace period */
-		{"startup", startup_s(survey), "s"},
+		{"startup", startup_s(values), "s"},
 		{"resume", survey->role_ns / SECOND_NS + 5, "s"},
+		{"rounds", leak_rounds(survey), ""},
 		{"delay", delay, "s"},
 		{"delayed", delay + period + 2, "s"},
 		{"outage", 10 * period, "s"},
@@ -299,10 +310,13 @@ bool programs_have_same_command(const struct scenario_program *one, const struct
 }
 
 /* The caller frees the list. Instances on all nodes replace the peers that the user has declared. */
-static struct scenario_program *list_programs(const struct template_values *values, uint32_t flags, uint32_t *count)
+static struct scenario_program *list_programs(const struct template_values *values, uint32_t flags,
+					      const struct early_requests *early, uint32_t *count)
 {
 	const struct scenario *cluster = values->cluster;
-	struct scenario_program *programs = allocate(cluster->program_count + cluster->node_count, sizeof *programs);
+	struct scenario_program *programs =
+		allocate(cluster->program_count + 2 * cluster->node_count, sizeof *programs);
+	uint32_t instances;
 
 	*count = 0;
 	for (uint32_t node = 0; node < cluster->node_count; node++) {
@@ -310,9 +324,14 @@ static struct scenario_program *list_programs(const struct template_values *valu
 			continue;
 		programs[*count] = values->client->program;
 		programs[*count].instance_of = values->cast ? values->client->program.name : NULL;
-		programs[*count].checks_exits &= !(flags & IS_PLAIN);
+		programs[*count].checks_exits &= !(flags & (IS_PLAIN | SENDS_SIGNAL));
 		programs[*count].boots = values->cast != NULL;
 		programs[(*count)++].node = node;
+	}
+	instances = *count;
+	for (uint32_t i = 0; i < instances && values->client->awaits_request; i++) {
+		programs[*count] = early->program;
+		programs[(*count)++].node = programs[i].node;
 	}
 	for (uint32_t i = 0; i < cluster->program_count; i++) {
 		programs[*count] = cluster->programs[i];
@@ -326,7 +345,7 @@ static struct scenario_program *list_programs(const struct template_values *valu
 
 /* A single run need not bring each check due, because the program may exit. probe demands that of all runs together. */
 static uint32_t list_tags(const struct template_values *values, uint32_t flags, bool has_other_programs,
-			  const char *tags[TAGS_MAX])
+			  const char *cache_tag, const char *tags[TAGS_MAX])
 {
 	const struct vq_config *config =
 		values->cast ? scenario_conf(values->cluster, values->own, 0).config : &(struct vq_config){0};
@@ -346,6 +365,7 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		{flags & TESTS_DISKS && !(flags & SHOWS_SHARED_DATA), warning_id(WARNING_SHARED_DATA)},
 		{flags & HAS_EQUAL_PIDS, EQUAL_PIDS_TAG},
 		{values->survey->has_brief_tracker, BRIEF_TRACKER_TAG},
+		{values->survey->processes.cached_descriptors, cache_tag},
 		{values->client->is_repeated, warning_id(WARNING_EARLY_EXIT)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_FAILED)},
 		{has_other_programs && !(flags & IS_PLAIN), warning_id(WARNING_PROGRAM_NOT_STARTED)},
@@ -353,6 +373,7 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 		{config->last_man_standing, "H1"},
 		{config->allow_downscale, "H2"},
 		{config->two_node, probed_node_count(values->cluster) == 2 ? "H3" : "H14"},
+		{flags & REMOVES_RUNNING_NODE && scenario_transport(values->cluster) == TRANSPORT_UDPU, "H9"},
 		{config->given & VQ_KEY_EXPECTED_VOTES, "H13"},
 		{config->auto_tie_breaker, "H15"},
 	};
@@ -420,19 +441,25 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 					  .from = list_of_texts(client->active),
 					  .until = list_of_texts(client->inactive)},
 					 client->program.grace_ns,
-					 .resumes = !(situation->flags & (AS_FOLLOWER | ON_ALL_NODES)) &&
-						    !values->survey->lacks_role,
+					 .resumes =
+						 !(situation->flags & (AS_FOLLOWER | ON_ALL_NODES | MAY_STAY_IDLE)) &&
+						 !values->survey->lacks_role,
 					 .holders = values->cast ? client->holders : HOLDERS_ANY};
 	struct scenario head = cluster_alone(values->cluster);
-	struct scenario_program *programs = list_programs(values, situation->flags, &head.program_count);
+	struct scenario_program *programs;
+	struct early_requests early;
+	char cache_tag[sizeof CACHE_TAG + 10];
 	const char *tags[TAGS_MAX], *problem;
 	struct command_keys commands;
 	struct arena memory = {0};
 
+	early_requests_init(&early, client, values->cast != NULL);
+	programs = list_programs(values, situation->flags, &early, &head.program_count);
+	(void)snprintf(cache_tag, sizeof cache_tag, CACHE_TAG "%u", values->survey->processes.cached_descriptors);
 	head.name = name;
 	head.description = situation->description;
 	head.tags = tags;
-	head.tag_count = list_tags(values, situation->flags, head.program_count > instances.count, tags);
+	head.tag_count = list_tags(values, situation->flags, head.program_count > instances.count, cache_tag, tags);
 	head.programs = programs;
 	head.quorum_need_count = client->active != NULL;
 	head.quorum_needs = &need;
@@ -442,6 +469,8 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 		add_commands(values, situation->flags, instances, &commands, &head);
 	if (client->declared)
 		declared_claims_apply(client->declared, instances, values->cast != NULL, &head, &memory);
+	if (situation->flags & SENDS_SIGNAL) /* it may stop working */
+		head.progress = NULL;
 	problem = scenario_write(&head, &(struct write_notes){.conf_path = client->conf_path}, to);
 	arena_free(memory.blocks);
 	free(programs);
@@ -521,6 +550,8 @@ static char *scenario_text(struct client_writer *writer, const struct situation 
 	if (situation->cluster) {
 		probed_cluster_parse(situation->cluster, &other);
 		keep_settings(other.scenarios, writer->client->cluster);
+		if (situation->flags & HAS_CONFIG_VERSION)
+			totem_set_option(&other.scenarios->totem, TOTEM_CONFIG_VERSION, 1);
 		values.cluster = other.scenarios;
 	}
 	if (situation->flags & ON_ALL_NODES)

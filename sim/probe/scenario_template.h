@@ -12,6 +12,7 @@ enum situation_flag {
 	NEEDS_DEFAULT_CLUSTER = 2,
 	IS_PLAIN = 4, /* nothing fails, so the checks must come due, and other programs must not fail */
 	/* Warnings that the situation itself can cause. */
+	REMOVES_RUNNING_NODE = 8,
 	MAY_REFUSE_CALL = 16,
 	MAY_LEAVE_FAULT = 32,
 	HAS_UNLIKELY_ERROR = 64,
@@ -38,6 +39,10 @@ enum situation_flag {
 	HAS_NO_FAULT = 1 << 25, /* of the cluster scenarios */
 	IS_REBOOT = 1 << 26,    /* it stands for the others that cut all power, if those are left out */
 	HAS_EQUAL_PIDS = 1 << 27,
+	/* Of what operators do. */
+	HAS_CONFIG_VERSION = 1 << 28,
+	MAY_STAY_IDLE = 1 << 29, /* the program need not hold its role */
+	SENDS_SIGNAL = 1 << 30,  /* so the program may exit with any status */
 };
 
 struct situation {
@@ -54,8 +59,18 @@ struct client_writer {
 	struct client_scenarios scenarios;
 };
 
+/* The value of $rounds. */
+uint32_t leak_rounds(const struct client_survey *survey);
 bool situation_applies(const struct client_writer *writer, const struct situation *situation);
 void situation_add(struct client_writer *writer, const struct situation *situation);
+
+/* ---- client_scenarios.c ---- */
+/* Frees the three texts. */
+void situation_add_derived(struct client_writer *writer, char *name, char *description, char *steps, uint32_t flags);
+
+/* ---- operator_scenarios.c ---- */
+void operator_scenarios_add(struct client_writer *writer);
+bool needs_idle_hour(const struct probed_client *client, const struct client_survey *survey);
 
 /* ---- cluster_scenarios.c ---- */
 void cluster_scenarios_add(struct client_writer *writer);

@@ -1,5 +1,6 @@
 #include "sim/scenario/tags.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -29,8 +30,12 @@ const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
 		"A violation of `I2` by a [known defect of corosync](defects.md) is a note, because the program is not to blame for it."},
 	[TAG_EFFECT_IGNORES_SPARED_FILES] = {PROBE_TAG, IF_CLIENT_RULES,
 		"A file of your directories that a power loss cannot reach gives no `shared-data`. probe's account covers that."},
+	[TAG_EFFECT_MAY_EXIT_AT_SIGNAL] = {PROBE_TAG, IF_CLIENT_RULES,
+		"That program may exit after any signal of a step. An uncaught exception is still an `early-exit`."},
 	[TAG_EFFECT_BRIEF_TRACKER] = {BRIEF_TRACKER_TAG, IN_ANY_SCENARIO,
 		"A tracker needs a successor only once it has lasted for 4 s."},
+	[TAG_EFFECT_CACHE] = {CACHE_TAG "N", IN_ANY_SCENARIO,
+		"A `leak` needs N more repetitions, because the program fills a cache of N descriptors."},
 	[TAG_EFFECT_CLIENT_RULES_WARN] = {UNLIKELY_ERROR_TAG, IN_ANY_SCENARIO,
 		"A violation of `client_rules` or `needs_quorum` is the warning `client-rule`."},
 	[TAG_EFFECT_EQUAL_PIDS] = {EQUAL_PIDS_TAG, IN_ANY_SCENARIO,
@@ -67,6 +72,14 @@ bool scenario_inherits(const struct scenario *scenario, const char *key)
 	       has_inherited_tag((struct text_list){scenario->tag_count, scenario->tags}, key);
 }
 
+uint32_t scenario_cached_descriptors(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->tag_count; i++)
+		if (strncmp(scenario->tags[i], CACHE_TAG, strlen(CACHE_TAG)) == 0)
+			return (uint16_t)strtoul(scenario->tags[i] + strlen(CACHE_TAG), NULL, 10);
+	return 0;
+}
+
 static bool has_client_rules(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
@@ -80,7 +93,7 @@ bool scenario_has_effect(const struct scenario *scenario, enum mode_effect effec
 {
 	const struct effect_row *row = &effect_table[effect];
 
-	ALWAYS(row->tag && effect != TAG_EFFECT_INHERITED);
+	ALWAYS(row->tag && effect != TAG_EFFECT_INHERITED && effect != TAG_EFFECT_CACHE);
 	if (row->condition == IF_PROGRAMS && !scenario->program_count)
 		return false;
 	return scenario_has_tag(scenario, row->tag) &&

@@ -6,11 +6,13 @@
 #define SIM_SCENARIO_TAGS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct scenario;
 
 #define PROBE_TAG "probe"
 #define BRIEF_TRACKER_TAG "brief-tracker"
+#define CACHE_TAG "cached-descriptors-"
 #define UNLIKELY_ERROR_TAG "unlikely-error"
 #define EQUAL_PIDS_TAG "equal-pids"
 #define STEPWISE_TAG "votesim-session"
@@ -29,7 +31,9 @@ enum mode_effect {
 	TAG_EFFECT_CALLS_MUST_BE_OBSERVED,
 	TAG_EFFECT_EXCUSES_KNOWN_SPLIT,
 	TAG_EFFECT_IGNORES_SPARED_FILES,
+	TAG_EFFECT_MAY_EXIT_AT_SIGNAL,
 	TAG_EFFECT_BRIEF_TRACKER,
+	TAG_EFFECT_CACHE, /* its tag has a number, so ask scenario_cached_descriptors() */
 	TAG_EFFECT_CLIENT_RULES_WARN,
 	TAG_EFFECT_EQUAL_PIDS,
 	TAG_EFFECT_STEPWISE,
@@ -52,5 +56,7 @@ bool scenario_has_effect(const struct scenario *scenario, enum mode_effect effec
  * without its base, such as a recording, says so by a tag: INHERITED_TAG and the key.
  */
 bool scenario_inherits(const struct scenario *scenario, const char *key);
+/* The number of the tag CACHE_TAG; 0: it has none. */
+uint32_t scenario_cached_descriptors(const struct scenario *scenario);
 
 #endif

@@ -464,7 +464,7 @@ static void check_trend(const struct judge *judge, uint32_t program, const struc
 	const struct descriptor_trend *trend = descriptor_trends_find_growing(trends);
 	char what[512];
 
-	if (!trend)
+	if (!trend || trend->growths < LEAK_GROWTHS + scenario_cached_descriptors(judge->scenario))
 		return;
 	(void)snprintf(what, sizeof what, "its open descriptors have grown at each of %u %s, from %u to %u",
 		       trend->growths, occasions, trend->first, trend->last);

@@ -215,7 +215,8 @@ static bool is_of_daemon(const struct instance_record *record, const struct proc
 		return false;
 	if (end->is_orphan && end->is_of_client)
 		return end->is_of_oldest ||
-		       (record->tree.clients & record->tree.living ? end->client_ns > PIPELINE_LAG_NS : is_lasting);
+		       (!end->was_dismissed && /* its parent may end it, and exit first */
+			(record->tree.clients & record->tree.living ? end->client_ns > PIPELINE_LAG_NS : is_lasting));
 	if (end->is_of_oldest)
 		return !(is_lasting && is_terminated(end) && end->follows_exit &&
 			 end->status != 128 + record->signal);
@@ -259,6 +260,13 @@ static bool is_caused_by_signal(const struct instance_record *record, const stru
 	       (record->is_terminated && end->feeds_pipe && end->status == 128 + SIGPIPE); /* its reader was faster */
 }
 
+/* probe does not know what a signal means to the program. */
+static bool may_exit_at_signal(const struct judge *judge, const struct instance_record *record)
+{
+	return record->signal && record->signal != SIGSTOP && record->signal != SIGCONT &&
+	       scenario_has_effect(judge->scenario, TAG_EFFECT_MAY_EXIT_AT_SIGNAL);
+}
+
 enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
@@ -284,7 +292,8 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 	if (causes->has_lost_corosync || is_recent(judge, program, causes->error_ns))
 		return END_AFTER_ERROR;
 	if (!(causes->has_connected || causes->has_connected_before) || !judge_node(judge, declared->node)->quorate ||
-	    is_recent(judge, program, causes->held_ns) || may_react_to_lack_of_quorum(judge, program))
+	    is_recent(judge, program, causes->held_ns) || may_react_to_lack_of_quorum(judge, program) ||
+	    may_exit_at_signal(judge, record))
 		return END_OUT_OF_SERVICE;
 	return END_WITHOUT_REASON;
 }

@@ -21,7 +21,7 @@ static const struct {
 	[FAILED_CONNECT] = {"failed-connect", NULL},
 	[LOST_CONNECTION] = {"lost-connection", NULL},
 	{"corosync-pause", "*-@(corosync-paused|frozen)*"},
-	{"vote-change", "*-@(expected-votes|quorum-alone|reload|by-votes)*"},
+	{"vote-change", "*-@(expected-votes|quorum-alone|forced-quorum|reload|by-votes)*"},
 	{"long-outage", "*-long-outages"},
 	{"pending-role", "*-@(in-delay|takeover|return)-*"},
 	{"as-follower", "*-@(last-node|lowest-node|cluster-)*"},
@@ -35,6 +35,13 @@ static const struct {
 	{"concurrent-requests", "probe-cluster-burst"},
 	{"power-cut", "probe-cluster-power-*"},
 	{"equal-pids", "*-equal-pids"},
+	{"queued-events", "probe-suspended-*"},
+	{"caught-signal", "probe-sig*"},
+	{"idle-hour", "probe-idle-hour"},
+	{"two-nodes", "probe-?(reload-)two-node"},
+	{"wait-for-all", "probe-wait-for-all"},
+	{"unequal-votes", "probe-unequal-votes"},
+	{"two-links", "probe-two-links"},
 	{"downscale", "*-downscale"},
 };
 #define SITUATION_COUNT ((uint32_t)(sizeof place_situations / sizeof *place_situations))
