@@ -1,5 +1,7 @@
 #include "sim/scenario/program_faults.h"
 
+#include <string.h>
+
 #include "sim/scenario/fault_queue.h"
 
 const int documented_errors[DOCUMENTED_ERROR_COUNT] = {
@@ -17,6 +19,14 @@ const char *const request_functions[PROGRAM_LIBRARY_COUNT][REQUEST_IDS] = {
 	[LIBRARY_CPG] = {"join", "leave", NULL, "membership_get", "local_get", "iteration_initialize",
 			 "iteration_next", "iteration_finalize", "finalize", "zcb_alloc", "zcb_free"},
 };
+
+const char *request_function_find(enum client_library library, const char *name)
+{
+	for (uint32_t id = 0; id < REQUEST_IDS && library >= CLIENT_LIBRARY_COUNT; id++)
+		if (request_functions[library][id] && strcmp(request_functions[library][id], name) == 0)
+			return request_functions[library][id];
+	return NULL;
+}
 
 static bool sends_message(enum verb call)
 {

@@ -16,6 +16,8 @@ extern const int documented_errors[DOCUMENTED_ERROR_COUNT];
  */
 #define REQUEST_IDS 13u
 extern const char *const request_functions[PROGRAM_LIBRARY_COUNT][REQUEST_IDS];
+/* The entry with this name; NULL: there is none, or the library is libquorum or libvotequorum. */
+const char *request_function_find(enum client_library library, const char *name);
 
 /* The value of its key `call`; NULL: any. */
 static inline const char *fault_call_name(const struct step *fault)

@@ -32,6 +32,8 @@ const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
 		"A file of your directories that a power loss cannot reach gives no `shared-data`. probe's account covers that."},
 	[TAG_EFFECT_MAY_EXIT_AT_SIGNAL] = {PROBE_TAG, IF_CLIENT_RULES,
 		"That program may exit after any signal of a step. An uncaught exception is still an `early-exit`."},
+	[TAG_EFFECT_ENDS_AT_SIGNAL] = {ENDS_AT_SIGNAL_TAG, IN_ANY_SCENARIO,
+		"A program with `client_rules` may exit after any signal of a step. A search adds this tag when it sends one."},
 	[TAG_EFFECT_BRIEF_TRACKER] = {BRIEF_TRACKER_TAG, IN_ANY_SCENARIO,
 		"A tracker needs a successor only once it has lasted for 4 s."},
 	[TAG_EFFECT_CACHE] = {CACHE_TAG "N", IN_ANY_SCENARIO,

@@ -13,6 +13,7 @@ struct scenario;
 #define PROBE_TAG "probe"
 #define BRIEF_TRACKER_TAG "brief-tracker"
 #define CACHE_TAG "cached-descriptors-"
+#define ENDS_AT_SIGNAL_TAG "ends-at-signal"
 #define UNLIKELY_ERROR_TAG "unlikely-error"
 #define EQUAL_PIDS_TAG "equal-pids"
 #define STEPWISE_TAG "votesim-session"
@@ -32,6 +33,7 @@ enum mode_effect {
 	TAG_EFFECT_EXCUSES_KNOWN_SPLIT,
 	TAG_EFFECT_IGNORES_SPARED_FILES,
 	TAG_EFFECT_MAY_EXIT_AT_SIGNAL,
+	TAG_EFFECT_ENDS_AT_SIGNAL,
 	TAG_EFFECT_BRIEF_TRACKER,
 	TAG_EFFECT_CACHE, /* its tag has a number, so ask scenario_cached_descriptors() */
 	TAG_EFFECT_CLIENT_RULES_WARN,

@@ -18,7 +18,7 @@ static const char *why_not_tried(const struct swarm_options *options, const stru
 {
 	const char *obstacle = inject_obstacle(options->target, (enum inject_kind)kind);
 
-	if (swarm->fault_runs[kind] || !inject_kind_ids[kind])
+	if (swarm->fault_runs[kind] || !inject_is_reported(options->target, (enum inject_kind)kind))
 		return NULL;
 	return obstacle ? obstacle : "not drawn in these runs";
 }
@@ -64,7 +64,7 @@ void tried_faults_write_json(struct json *json, const struct swarm_options *opti
 		return;
 	json_open(json, "faults", '[');
 	for (uint32_t kind = 0; kind < INJECT_KIND_COUNT; kind++) {
-		if (!inject_kind_ids[kind])
+		if (!inject_is_reported(options->target, (enum inject_kind)kind))
 			continue;
 		json_open(json, NULL, '{');
 		json_text(json, "kind", inject_kind_ids[kind]);

@@ -161,6 +161,12 @@ static int check_against(struct swarm_command *command)
 	return command->against ? 0 : EXIT_USAGE;
 }
 
+/* --events does not limit the faults that are injected into a scenario with programs. */
+static bool injects_faults(const struct swarm_command *command)
+{
+	return command->path && is_scenario_path(command->path) && command->programs.live.programs_allowed;
+}
+
 static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 {
 	int status = take_options(COMMAND_SWARM, argc, argv, take_swarm_option, command);
@@ -173,7 +179,7 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->options.only && has_range)
 		return usage_error("swarm: --run cannot be combined with --runs or --first");
 	command->path = argv[optind];
-	if (command->run.count > 1 &&
+	if (command->run.count > 1 && !injects_faults(command) &&
 	    command->run.parts[command->run.count - 2].until >= command->options.draw.events_max)
 		return usage_error(
 			"swarm --run: that run branches off after %u events, but --events %u ends it before that",
@@ -413,7 +419,7 @@ static int check_programs(const struct swarm_command *command, const struct scen
 static int search_programs(struct swarm_command *command, struct scenario *scenario)
 {
 	struct absolute_scenario absolute;
-	struct inject_target target = {.scenario = scenario, .relocated = &absolute.scenario};
+	struct inject_target target = {.scenario = scenario, .relocated = &absolute.scenario, .has_no_administrator = command->options.draw.no_administrator};
 	int status;
 
 	command->options.workload = command->options.draw.real ? &workload_real : &workload_programs;

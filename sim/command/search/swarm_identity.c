@@ -140,6 +140,9 @@ static void write_inputs(const void *ctx, FILE *to)
 			draw->no_administrator);
 	if (!scenario || !scenario_has_programs(scenario))
 		return;
+	/* Findings of votesim 1, which ignored the option here, match by the digest of the source. */
+	if (draw->no_administrator && scenario_has_client_rules(scenario) && !inputs->source)
+		fputs("no administrator\n", to);
 	if (inputs->live->has_time && inputs->live->time != TIME_MODE_STILL)
 		fprintf(to, "%d %u\n", (int)inputs->live->time, inputs->live->speed);
 	if (!scenario->daemons)

@@ -25,6 +25,7 @@
 #include "sim/stage/core_choice.h"
 #include "sim/search/swarm/findings_file.h"
 #include "sim/search/swarm/inject_kinds.h"
+#include "sim/search/swarm/real_results.h"
 #include "sim/judge/sanitizer_rules.h"
 
 #define FILE_MAX (1024u << 20)
@@ -203,6 +204,7 @@ static void print_command(const void *ctx, FILE *to)
 	const struct reported_result *reported = ctx;
 	const struct swarm_command *command = reported->command;
 	const struct swarm_options *options = &command->options;
+	const bool draws_cluster = !options->target || options->draw.real;
 	char name[RUN_NAME_SIZE];
 
 	put_votesim(to, "swarm");
@@ -218,16 +220,16 @@ static void print_command(const void *ctx, FILE *to)
 	put_shell_word(to, options->seed_text);
 	run_name_text(&reported->result->finding.run, name);
 	fprintf(to, " --run %s", name);
-	if (!options->target || options->draw.real) {
+	if (draws_cluster) {
 		if (command->nodes_given)
 			fprintf(to, " --nodes %u..%u", options->draw.nodes_min, options->draw.nodes_max);
 		if (command->events_given)
 			fprintf(to, " --events %u", options->draw.events_max);
-		if (options->draw.no_administrator)
-			fputs(" --no-administrator", to);
-		if (command->versions)
-			fprintf(to, " --corosync %s", corosync_names(command->versions));
 	}
+	if (options->draw.no_administrator && (draws_cluster || scenario_has_client_rules(options->target->scenario)))
+		fputs(" --no-administrator", to);
+	if (command->versions && draws_cluster)
+		fprintf(to, " --corosync %s", corosync_names(command->versions));
 	known_ids_print(&options->known, to);
 	if (command->path) {
 		fputc(' ', to);
@@ -451,13 +453,12 @@ void swarm_print_unexercised_rules(const struct swarm_options *options, const st
 		puts(".");
 }
 
-/* The first line of a sanitizer's report is the finding's title. */
-static void print_stack(const struct swarm_result *result)
+static void print_further_lines(const struct swarm_result *result)
 {
-	const char *rest = strchr(result->observed, '\n');
+	const char *rest = real_result_details(result);
 	char *shown;
 
-	if (!rest || !verdict_is_sanitizer_report(&result->finding.found.verdict))
+	if (!*rest)
 		return;
 	shown = printable_lines_copy(rest + 1);
 	fputs("   ", stdout);
@@ -473,9 +474,13 @@ static void print_result(const struct swarm_command *command, const struct swarm
 	printf("\n%u. ", number);
 	put_printable(stdout, result->title);
 	if (command->options.target) {
-		printf("\n   at %.3f s%s%s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
+		putchar('\n');
+		if (!verdict_is_sanitizer_report(&finding->found.verdict)) /* they continue the title */
+			print_further_lines(result);
+		printf("   at %.3f s%s%s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
 		       features ? ", with " : "", features ? features : "", finding->runs, plural(finding->runs));
-		print_stack(result);
+		if (verdict_is_sanitizer_report(&finding->found.verdict))
+			print_further_lines(result);
 	} else {
 		printf("\n   with %s; %" PRIu64 " run%s", features, finding->runs, plural(finding->runs));
 		if (result->has_scenario)
@@ -556,8 +561,10 @@ static void print_not_counted(const struct swarm_finding *finding, FILE *to)
 	finding_slug(&finding->found, slug);
 	fprintf(to, "not counted: %s, which %s, in %" PRIu64 " run%s; ",
 		verdict->defect ? known_id_of(verdict) : slug,
-		verdict->defect ? "every corosync has (defects.md)" : "the built-in core has too", finding->runs,
-		plural(finding->runs));
+		verdict->defect  ? "every corosync has (defects.md)"
+		: core_default() ? "the built-in core has too"
+				 : "the simulated corosync has violated",
+		finding->runs, plural(finding->runs));
 	if (finding->is_unreproduced)
 		fputs(NOT_REPRODUCED "\n", to);
 	else

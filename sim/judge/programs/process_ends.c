@@ -260,11 +260,12 @@ static bool is_caused_by_signal(const struct instance_record *record, const stru
 	       (record->is_terminated && end->feeds_pipe && end->status == 128 + SIGPIPE); /* its reader was faster */
 }
 
-/* probe does not know what a signal means to the program. */
+/* probe and swarm do not know what a signal means to the program. */
 static bool may_exit_at_signal(const struct judge *judge, const struct instance_record *record)
 {
 	return record->signal && record->signal != SIGSTOP && record->signal != SIGCONT &&
-	       scenario_has_effect(judge->scenario, TAG_EFFECT_MAY_EXIT_AT_SIGNAL);
+	       (scenario_has_effect(judge->scenario, TAG_EFFECT_MAY_EXIT_AT_SIGNAL) ||
+		scenario_has_effect(judge->scenario, TAG_EFFECT_ENDS_AT_SIGNAL));
 }
 
 enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)

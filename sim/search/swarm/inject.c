@@ -8,8 +8,10 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/programs/live_run.h"
 #include "sim/search/findings/startup.h"
 #include "sim/search/shrink/shrink.h"
+#include "sim/search/swarm/client_findings.h"
 #include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/inject_machine.h"
@@ -23,6 +25,11 @@
 #define RESOURCES_MAX 256u
 #define LAST_LINE_SIZE 200u
 
+struct observed_plan {
+	const struct inject_baseline *baseline;
+	const struct inject_plan *plan;
+};
+
 struct inject_observer {
 	const struct scenario *scenario;
 	const struct inject_baseline *baseline; /* NULL: this run is the baseline, and fills in `recorded` */
@@ -32,20 +39,24 @@ struct inject_observer {
 	struct inject_resource resources[RESOURCES_MAX];
 	uint32_t resource_count;
 	bool is_over;
+	bool is_of_version_1;
 };
 
 static void *watch_begin(const struct scenario *scenario, const void *settings)
 {
 	struct inject_observer *observer = allocate(1, sizeof *observer);
+	const struct observed_plan *observed = settings;
 	uint32_t programs = scenario->program_count;
 
 	observer->scenario = scenario;
-	observer->baseline = settings;
+	observer->baseline = observed ? observed->baseline : NULL;
+	observer->is_of_version_1 = observed && observed->plan->is_of_version_1;
 	observer->last_lines = allocate(programs + 1, LAST_LINE_SIZE);
 	if (observer->baseline)
 		return observer;
 	inject_timeline_init(&observer->recorded.timeline, scenario);
 	observer->recorded.failures = allocate(programs + 1, sizeof(uint32_t));
+	observer->recorded.clients = allocate(programs + 1, sizeof *observer->recorded.clients);
 	observer->recorded.resources = allocate(RESOURCES_MAX, sizeof *observer->recorded.resources);
 	return observer;
 }
@@ -131,6 +142,9 @@ static void watch_instance(void *ctx, const struct judge *judge)
 	if (!wants_finding(observer) || was_ended_by_step(record) ||
 	    exits_so_without_faults(observer->baseline, program, status))
 		return;
+	if (judge->scenario->programs[program].grace_ns && !observer->is_of_version_1 &&
+	    end_reason(judge, program, &record->failure) != END_WITHOUT_REASON)
+		return; /* `client_rules` allow this exit, or report it themselves */
 	*finding = (struct search_finding){.kind = FINDING_EXIT,
 					   .rule = UINT32_MAX,
 					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
@@ -242,6 +256,8 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 	(void)view;
 	if (!observer->baseline && !observer->is_over)
 		inject_timeline_observe(&observer->recorded.timeline, observer->scenario, observation);
+	if (!observer->baseline) /* the sample of a step arrives after its end */
+		client_habits_observe(observer->recorded.clients, observer->scenario, observation);
 	switch (observation->kind) {
 	case OBSERVE_STEP_END:
 		if (observation->step + 1 == observer->scenario->step_count)
@@ -297,13 +313,17 @@ static const struct watcher watcher = {
 void inject_run_baseline(struct inject_target *target, struct run_result *result)
 {
 	struct run_options options = target->options;
+	struct live_settings settings = *(const struct live_settings *)options.program_settings;
 	const struct inject_observer *observer;
 
+	settings.samples_programs = scenario_has_client_rules(target->scenario);
+	options.program_settings = &settings;
 	options.tries_choices = true;
 	options.is_search = !is_scenario_name(basename(target->scenario->path));
 	run_watch(&options, &watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
 	run_scenario(target->scenario, &options, result);
+	result->program_settings = target->options.program_settings; /* the result outlives the copy */
 	observer = run_left(result, &watcher);
 	target->baseline = observer ? observer->recorded : (struct inject_baseline){0};
 	target->has_machine_faults = !result->limits && !result->may_differ;
@@ -315,42 +335,81 @@ void inject_baseline_free(struct inject_baseline *baseline)
 	inject_timeline_free(&baseline->timeline);
 	free(baseline->lives);
 	free(baseline->failures);
+	free(baseline->clients);
 	free(baseline->resources);
 }
 
 /* ---- running ---- */
 
-static void run_observed(const struct inject_target *target, const struct scenario *scenario,
-			 const struct event_steps *events, struct real_outcome *outcome)
+/* The step of the search that could not start its program; NOBODY: there is none. */
+static uint32_t find_failed_restart(const struct run_result *result)
 {
+	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
+	     verdict++)
+		if (verdict->expectation == EXPECTED_PROGRAM_START && !verdict->at.line &&
+		    verdict->step < result->scenario->step_count &&
+		    result->scenario->steps[verdict->step].is_injected)
+			return verdict->step;
+	return NOBODY;
+}
+
+/* False: a step of the search has failed before any finding. What follows that is no finding either. */
+static bool run_observed(const struct inject_target *target, const struct inject_plan *plan,
+			 const struct scenario *scenario, const struct event_steps *events,
+			 struct real_outcome *outcome)
+{
+	const struct observed_plan observed = {&target->baseline, plan};
 	struct run_options options = target->options;
 	const struct inject_observer *observer;
 	struct run_result result;
+	uint32_t failed_step;
 
 	options.is_search = true;
-	run_watch(&options, &watcher, &target->baseline);
+	run_watch(&options, &watcher, &observed);
 	run_scenario(scenario, &options, &result);
 	observer = run_left(&result, &watcher);
 	if (!result.not_executed && !result.interrupted && observer->finding.kind != FINDING_NONE)
 		run_findings_add(&outcome->findings, &observer->finding);
 	real_outcome_read(outcome, &result, events);
+	failed_step = plan->is_of_version_1 ? NOBODY : find_failed_restart(&result);
+	while (failed_step != NOBODY && outcome->findings.count &&
+	       outcome->findings.list[outcome->findings.count - 1].verdict.step >= failed_step)
+		outcome->findings.count--;
+	if (scenario_has_client_rules(scenario) && !plan->is_of_version_1)
+		client_findings_assign(&outcome->findings, &result);
 	run_result_free(&result);
+	return failed_step == NOBODY || outcome->findings.count;
 }
 
-void inject_run(const struct inject_target *target, const struct inject_plan *plan, bool learns,
-		struct real_outcome *outcome)
+static bool run_plan(const struct inject_target *target, const struct inject_plan *plan, bool learns,
+		     struct real_outcome *outcome)
 {
+	const uint32_t capacity = plan->is_of_operator ? INJECT_PLAN_MAX : INJECT_FAULTS_MAX;
 	struct inject_scenario built;
-	const struct event_steps events = {built.fault_steps, plan->count - (plan->count == INJECT_FAULTS_MAX)};
+	const struct event_steps events = {built.fault_steps, plan->count - (plan->count == capacity)};
 	uint32_t begun = 0;
+	bool is_valid;
 
 	inject_scenario_build(target->scenario, &target->baseline, plan, &built);
-	run_observed(target, &built.scenario, learns ? &events : NULL, outcome);
+	is_valid = run_observed(target, plan, &built.scenario, learns ? &events : NULL, outcome);
 	while (outcome->findings.count && begun < plan->count &&
 	       built.fault_steps[begun] <= outcome->findings.list[outcome->findings.count - 1].verdict.step)
 		begun++;
 	outcome->features |= inject_causes(inject_plan_kinds(target, plan, begun)) << FEATURES_CAUSES_SHIFT;
 	inject_scenario_free(&built);
+	return is_valid;
+}
+
+void inject_run(const struct inject_target *target, struct inject_plan *plan, bool learns,
+		struct real_outcome *outcome)
+{
+	const uint32_t features = outcome->features;
+
+	if (run_plan(target, plan, learns, outcome) || plan->awaits_reboots || plan->is_of_operator)
+		return;
+	plan->awaits_reboots = true;
+	outcome->features = features;
+	(void)run_plan(target, plan, learns, outcome);
 }
 
 /* ---- shrinking ---- */
@@ -369,7 +428,7 @@ static bool still_fails(void *ctx, const struct scenario *candidate)
 	for (uint32_t tries = shrinking->target->is_deterministic ? 1 : NONDETERMINISTIC_TRIES; tries; tries--) {
 		struct real_outcome outcome = {0};
 
-		run_observed(shrinking->target, candidate, NULL, &outcome);
+		(void)run_observed(shrinking->target, shrinking->plan, candidate, NULL, &outcome);
 		if (shrink_is_over(&shrinking->shrinker)) /* the signal may also have hit the programs */
 			break;
 		for (uint32_t i = 0; i < outcome.findings.count; i++)
@@ -540,15 +599,45 @@ static bool simplify_machine_faults(void *ctx)
 	return any;
 }
 
+/* Most events of such a plan are needless, so it is first cut in halves. */
+static bool remove_events(void *ctx)
+{
+	struct plan_shrinking *shrinking = ctx;
+
+	return shrink_list(&shrinking->shrinker, &shrinking->plan->count, (shrinking->plan->count + 1) / 2,
+			   try_without_faults);
+}
+
+static bool simplify_events(void *ctx)
+{
+	struct plan_shrinking *shrinking = ctx;
+	bool any = false;
+
+	for (uint32_t i = 0; i < shrinking->plan->count; i++) {
+		const struct inject_fault event = shrinking->plan->faults[i];
+		struct inject_plan simpler = *shrinking->plan;
+
+		simpler.faults[i].skipped = simpler.faults[i].repeats = 0;
+		any |= (event.skipped || event.repeats) && try_plan(shrinking, &simpler);
+		any |= spare_nodes(shrinking, i);
+		any |= shorten_fault(shrinking, i);
+	}
+	return any;
+}
+
 void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding)
 {
 	static shrink_pass *const passes[] = {remove_workload, simplify_machine_faults, remove_faults_and_choices,
 					      simplify_faults, simplify_timed_faults,   NULL};
+	static shrink_pass *const operator_passes[] = {remove_events, simplify_faults, simplify_events, NULL};
 	struct plan_shrinking shrinking = {
 		{.still_fails = still_fails, .ctx = &shrinking, .runs_max = UINT64_MAX, .stop = target->options.stop},
 		target,
 		plan,
 		finding};
 
-	shrink(&shrinking.shrinker, passes, SHRINK_ONE_ROUND);
+	if (plan->is_of_operator) /* an event becomes needless once those that depend on it are gone */
+		shrink(&shrinking.shrinker, operator_passes, SHRINK_UNTIL_MINIMAL);
+	else
+		shrink(&shrinking.shrinker, passes, SHRINK_ONE_ROUND);
 }

@@ -5,16 +5,20 @@
  *
  * A timed fault (inject_timed.h) starts some time into a step. Before a `wait`, that time is inserted as another wait.
  * A `run` step is split: the program starts before the fault, and its expectations follow it. Timed faults may overlap.
+ *
+ * A program with `client_rules` also meets what operators do, after the last step: see operator_events.h.
  */
 #ifndef SIM_SEARCH_SWARM_INJECT_H
 #define SIM_SEARCH_SWARM_INJECT_H
 
 #include "sim/base/arena.h"
+#include "sim/search/swarm/client_habits.h"
 #include "sim/search/swarm/inject_timeline.h"
 #include "sim/search/swarm/real_outcome.h"
 
 #define INJECT_RANDOM_FAULTS_MAX 3u
 #define INJECT_FAULTS_MAX 12u /* with those that overlap them, or in a run that branches off from another */
+#define INJECT_PLAN_MAX 36u   /* events of an operator's plan */
 #define INJECT_NODES_MAX 32u
 #define INJECT_CHOICES_MAX 24u
 #define INJECT_RESOURCE_NAME_SIZE 64u
@@ -52,8 +56,20 @@ enum inject_kind {
 	INJECT_PREEMPTION,
 	INJECT_PACKET_FATES,
 	INJECT_FAILING_DISK,
+	/* see operator_events.h */
+	INJECT_RELOAD,
+	INJECT_SET_EXPECTED,
+	INJECT_SIGNAL,
+	INJECT_LIBRARY_ERROR,
+	INJECT_CANCEL_WAIT,
+	INJECT_RESTART, /* of corosync */
 	INJECT_KIND_COUNT
 };
+
+static inline bool inject_is_of_operator(enum inject_kind kind)
+{
+	return kind >= INJECT_RELOAD;
+}
 
 static inline bool inject_cuts_power(enum inject_kind kind)
 {
@@ -83,18 +99,27 @@ struct inject_fault {
 	enum inject_start start;
 	uint64_t offset_ns;  /* with START_SETTLED, 0 is before the step */
 	uint64_t elapsed_ns; /* since the start of the step, including earlier faults */
+	/*
+	 * In an operator's plan, `duration_ns` is the wait that follows. `amount` is an operator_change, the signal, the
+	 * index of one of the program's library errors, or for how long corosync is down.
+	 */
+	bool is_repair;            /* the nodes start, the network heals, or the program starts unless it runs */
+	uint32_t skipped, repeats; /* of a library error: the calls that succeed first, and those that fail too */
 };
 
 /* Everything that one run injects. */
 struct inject_plan {
 	uint32_t count;
-	struct inject_fault faults[INJECT_FAULTS_MAX];
+	struct inject_fault faults[INJECT_PLAN_MAX];
 	/* Threads that are scheduled out of turn, then packets between real daemons that are lost, late or duplicated. */
 	uint32_t choice_count;
 	struct choice_made choices[INJECT_CHOICES_MAX];
 	struct scenario_workload workload; /* off: the scenario's own applies */
 	bool preempts;
-	uint64_t seed; /* 0: the scenario's own applies */
+	bool is_of_operator;
+	bool awaits_reboots;  /* a killed program starts again only when the cluster has settled: see inject_run() */
+	bool is_of_version_1; /* its run is, so it is checked as that release did */
+	uint64_t seed;        /* 0: the scenario's own applies */
 };
 
 struct inject_resource {
@@ -119,6 +144,7 @@ struct inject_baseline {
 	struct inject_life *lives; /* in the order of their starts */
 	uint32_t life_count;
 	uint32_t *failures; /* by program: the status of its last failure in another process than the first */
+	struct client_habits *clients; /* by program */
 };
 
 /* The last that has begun by this own step; NULL: none has. */
@@ -130,9 +156,10 @@ struct inject_target {
 	const char *relocated_conf;       /* likewise, of its corosync.conf; NULL: the absolute one */
 	struct run_options options;
 	struct inject_baseline baseline;
-	bool adds_workload;                       /* most runs get the built-in workload of real daemons */
-	bool is_deterministic;                    /* false: two runs of the same plan may differ */
-	bool has_machine_faults;                  /* the host and the options allow those of inject_machine.h */
+	bool adds_workload;      /* most runs get the built-in workload of real daemons */
+	bool is_deterministic;   /* false: two runs of the same plan may differ */
+	bool has_machine_faults; /* the host and the options allow those of inject_machine.h */
+	bool has_no_administrator;
 	const struct inject_target *of_version_1; /* for runs of that version; NULL: this one */
 };
 
@@ -145,9 +172,10 @@ static inline const struct inject_target *inject_target_of(const struct inject_t
 /* The scenario with the steps of a plan inserted. */
 struct inject_scenario {
 	struct scenario scenario;
-	struct step *steps;                          /* its steps, writable, with space for one more */
-	struct arena arena;                          /* for the steps that were split */
-	uint32_t fault_steps[INJECT_FAULTS_MAX + 1]; /* where each fault starts; then the number of steps */
+	struct step *steps;                        /* its steps, writable, with space for one more */
+	struct arena arena;                        /* for the steps that were split */
+	struct scenario_node *nodes;               /* its nodes, writable, if a reload adds one; else NULL */
+	uint32_t fault_steps[INJECT_PLAN_MAX + 1]; /* where each fault starts; then the number of steps */
 };
 
 /* Bit mask of the nodes that are up when the step starts, judging by the earlier steps. */
@@ -183,9 +211,18 @@ void inject_scenario_free(struct inject_scenario *built);
 /* The features of a finding: the run's plan, and the inject_causes() of the faults that had begun by then. */
 #define FEATURES_SECOND_PLAN 1u
 #define FEATURES_CAUSES_SHIFT 1u
+#define FEATURES_OPERATOR_PLAN (1u << 31)
 
-/* Adds those causes to outcome->features. */
-void inject_run(const struct inject_target *target, const struct inject_plan *plan, bool learns,
+static inline uint32_t features_causes(uint32_t features)
+{
+	return (features & ~FEATURES_OPERATOR_PLAN) >> FEATURES_CAUSES_SHIFT;
+}
+
+/*
+ * Adds those causes to outcome->features. If the plan could not restart a program, because a watchdog had reset its node,
+ * it sets `awaits_reboots` and runs again.
+ */
+void inject_run(const struct inject_target *target, struct inject_plan *plan, bool learns,
 		struct real_outcome *outcome);
 /* Removes from the plan whatever the finding does not need, and updates the finding. The scenario's own steps stay. */
 void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding);

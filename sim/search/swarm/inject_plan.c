@@ -188,6 +188,7 @@ static void draw_between_steps(const struct inject_target *target, uint64_t seed
 		inject_draw_machine(target, rng_stream(seed + 7, (uint32_t)run->parts[0].run), plan);
 	for (uint32_t i = 1; i < run->count; i++)
 		branch_off(target->scenario, seed, run->parts[i - 1].until, run->parts[i].run, plan);
+	plan->is_of_version_1 = run->is_of_version_1;
 	plan->workload = (struct scenario_workload){0};
 	if (target->adds_workload)
 		plan->workload = draw_workload(rng_stream(seed + 6, (uint32_t)run->parts[0].run));
@@ -197,7 +198,7 @@ static void draw_between_steps(const struct inject_target *target, uint64_t seed
 void inject_draw(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 		 struct inject_plan *plan)
 {
-	*plan = (struct inject_plan){0};
+	*plan = (struct inject_plan){.is_of_version_1 = run->is_of_version_1};
 	if (scenario_has_properties(target->scenario) && run->parts[0].run % 5 != 4)
 		inject_draw_timed(target, seed, run->parts[0].run, plan);
 	if (!plan->count) {
@@ -213,7 +214,7 @@ void inject_draw(const struct inject_target *target, uint64_t seed, const struct
 bool inject_draw_second(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 			struct inject_plan *plan)
 {
-	*plan = (struct inject_plan){0};
+	*plan = (struct inject_plan){.is_of_version_1 = run->is_of_version_1};
 	if (!scenario_has_properties(target->scenario) && run->count == 1 && run->parts[0].run % 4 >= 2)
 		inject_draw_timed(target, seed, run->parts[0].run, plan);
 	if (run->count == 1 && run->parts[0].run % 4 == 1)

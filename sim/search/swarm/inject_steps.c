@@ -6,8 +6,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/request_keys.h"
-#include "sim/search/swarm/inject.h"
+#include "sim/search/swarm/inject_builder.h"
 #include "sim/search/swarm/inject_machine.h"
+#include "sim/search/swarm/operator_events.h"
 
 #define STEPS_PER_FAULT 8u /* at most, besides restarts of programs; one of them is half of a split step */
 #define LINK_FAULT_NS (3000 * SCENARIO_MS)
@@ -15,18 +16,7 @@
 #define MTU 1200u
 #define COMMAND_NAME_SIZE 32u
 
-struct inject_builder {
-	const struct scenario *scenario;
-	const struct inject_baseline *baseline;
-	struct inject_scenario *built;
-	struct step *steps;
-	struct scenario_program *programs;
-	uint64_t inserted_ns; /* at least, by timed faults so far */
-	uint32_t count;
-	uint32_t fault_step; /* the first step of the latest fault */
-};
-
-static struct step *add_step(struct inject_builder *builder, enum verb verb)
+struct step *inject_add_step(struct inject_builder *builder, enum verb verb)
 {
 	struct step *step = &builder->steps[builder->count++];
 
@@ -34,7 +24,7 @@ static struct step *add_step(struct inject_builder *builder, enum verb verb)
 	return step;
 }
 
-static struct index_list list_of(uint32_t nodes)
+struct index_list inject_node_list(uint32_t nodes)
 {
 	struct index_list list = {0, allocate(INJECT_NODES_MAX, sizeof(uint32_t))};
 
@@ -53,19 +43,19 @@ static void set_duration(struct step *end, const struct inject_fault *fault)
 
 static void add_partition(struct inject_builder *builder, const struct inject_fault *fault)
 {
-	struct step *partition = add_step(builder, VERB_PARTITION), *end;
+	struct step *partition = inject_add_step(builder, VERB_PARTITION), *end;
 	struct index_list *groups = allocate(2, sizeof *groups);
 	const struct step *last = NULL;
 
-	groups[0] = list_of(fault->nodes);
-	groups[1] = list_of(~fault->nodes & (uint32_t)((1ull << builder->scenario->node_count) - 1));
+	groups[0] = inject_node_list(fault->nodes);
+	groups[1] = inject_node_list(~fault->nodes & (uint32_t)((1ull << builder->scenario->node_count) - 1));
 	partition->group_count = 2;
 	partition->groups = groups;
 	for (uint32_t i = 0; i < fault->before; i++)
 		if (builder->scenario->steps[i].verb == VERB_PARTITION ||
 		    builder->scenario->steps[i].verb == VERB_HEAL)
 			last = &builder->scenario->steps[i];
-	end = add_step(builder, VERB_HEAL);
+	end = inject_add_step(builder, VERB_HEAL);
 	if (last && last->verb == VERB_PARTITION) { /* restore the scenario's own partition */
 		*end = *last;
 		end->name = NULL;
@@ -74,7 +64,7 @@ static void add_partition(struct inject_builder *builder, const struct inject_fa
 	} else if (inject_follows_link_step(builder->scenario, fault->before)) { /* `heal` would undo it */
 		struct index_list *all = allocate(1, sizeof *all);
 
-		*all = list_of((uint32_t)((1ull << builder->scenario->node_count) - 1));
+		*all = inject_node_list((uint32_t)((1ull << builder->scenario->node_count) - 1));
 		*end = (struct step){.verb = VERB_PARTITION, .group_count = 1, .groups = all};
 	}
 	set_duration(end, fault);
@@ -93,15 +83,15 @@ static void set_paths(struct step *link, const struct inject_fault *fault)
 	if (!link->both_ways && __builtin_popcount(fault->sender | fault->nodes) == 2)
 		return;
 	groups = allocate(2, sizeof *groups);
-	groups[0] = list_of(fault->sender);
-	groups[1] = list_of(fault->nodes);
+	groups[0] = inject_node_list(fault->sender);
+	groups[1] = inject_node_list(fault->nodes);
 	link->groups = groups;
 	link->group_count = 2;
 }
 
 static void add_link_fault(struct inject_builder *builder, const struct inject_fault *fault)
 {
-	struct step *link = add_step(builder, VERB_LINK), *end = add_step(builder, VERB_LINK);
+	struct step *link = inject_add_step(builder, VERB_LINK), *end = inject_add_step(builder, VERB_LINK);
 
 	set_paths(link, fault);
 	set_paths(end, fault);
@@ -117,8 +107,7 @@ static void add_link_fault(struct inject_builder *builder, const struct inject_f
 	end->settle = false;
 }
 
-/* Restarts the programs that a power loss has ended, as a supervisor would. */
-static void add_restarts(struct inject_builder *builder, const struct inject_fault *fault, uint32_t nodes)
+void inject_add_restarts(struct inject_builder *builder, const struct inject_fault *fault, uint32_t nodes)
 {
 	for (uint32_t i = 0; i < builder->scenario->program_count; i++) {
 		const struct scenario_program *program = &builder->scenario->programs[i];
@@ -126,7 +115,7 @@ static void add_restarts(struct inject_builder *builder, const struct inject_fau
 		if (program->trigger == PROGRAM_BY_STEP && !program->boots && (program->name || !fault->is_timed) &&
 		    program->node != SERVER_INDEX && nodes >> program->node & 1 &&
 		    inject_timeline_is_running(&builder->baseline->timeline, i, fault->before, fault->elapsed_ns))
-			add_step(builder, VERB_RUN)->program = i;
+			inject_add_step(builder, VERB_RUN)->program = i;
 	}
 }
 
@@ -137,15 +126,15 @@ static void add_restarts(struct inject_builder *builder, const struct inject_fau
 static void add_rejoin_crash(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	uint32_t node = fault->nodes & -fault->nodes;
-	struct step *step = add_step(builder, VERB_CRASH);
+	struct step *step = inject_add_step(builder, VERB_CRASH);
 
-	step->nodes = list_of(node);
+	step->nodes = inject_node_list(node);
 	step->packet = fault->packet;
 	step->has_after = true;
 	step->settle = false;
-	add_step(builder, VERB_CRASH)->nodes = list_of(node);
-	add_step(builder, VERB_START)->nodes = list_of(node);
-	add_restarts(builder, fault, node);
+	inject_add_step(builder, VERB_CRASH)->nodes = inject_node_list(node);
+	inject_add_step(builder, VERB_START)->nodes = inject_node_list(node);
+	inject_add_restarts(builder, fault, node);
 }
 
 /* With knet, a quick restart of a daemon that has only just joined is a known defect. */
@@ -156,7 +145,7 @@ static void avoid_quick_restart(struct inject_builder *builder, const struct inj
 
 	if (scenario->daemons && scenario_transport(scenario) == TRANSPORT_KNET && fault->kind != INJECT_PAUSE &&
 	    fault->kind != INJECT_FREEZE && fault->duration_ns && fault->duration_ns < token_ns)
-		add_step(builder, VERB_WAIT)->wait_ns = token_ns;
+		inject_add_step(builder, VERB_WAIT)->wait_ns = token_ns;
 }
 
 static void add_machine_fault(struct inject_builder *builder, const struct inject_fault *fault)
@@ -165,22 +154,27 @@ static void add_machine_fault(struct inject_builder *builder, const struct injec
 	const uint32_t count = inject_machine_steps(fault, steps);
 
 	for (uint32_t i = 0; i < count; i++) {
-		steps[i].nodes = list_of(fault->nodes);
-		*add_step(builder, steps[i].verb) = steps[i];
+		steps[i].nodes = inject_node_list(fault->nodes);
+		*inject_add_step(builder, steps[i].verb) = steps[i];
 	}
 	if (fault->kind == INJECT_CRASH_IN_FLUSH)
-		add_restarts(builder, fault, fault->nodes);
+		inject_add_restarts(builder, fault, fault->nodes);
 }
 
 static void add_program_fault(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	const bool kills = fault->kind == INJECT_KILL_PROGRAM;
-	struct step *begin = add_step(builder, VERB_SIGNAL), *end = add_step(builder, kills ? VERB_RUN : VERB_SIGNAL);
+	struct step *begin = inject_add_step(builder, VERB_SIGNAL),
+		    *end = inject_add_step(builder, kills ? VERB_RUN : VERB_SIGNAL);
 
 	begin->program = end->program = fault->program;
 	begin->signal = kills ? SIGKILL : SIGSTOP;
 	end->signal = kills ? 0 : SIGCONT;
 	set_duration(end, fault);
+	if (!kills || !builder->awaits_reboots)
+		return;
+	end->verb = VERB_WAIT;
+	inject_add_step(builder, VERB_RUN)->program = fault->program;
 }
 
 /* The network is whole again before the node starts. */
@@ -190,16 +184,16 @@ static void add_isolated_crash(struct inject_builder *builder, const struct inje
 
 	add_partition(builder, fault);
 	crash = &builder->steps[builder->count - 1];
-	heal = add_step(builder, VERB_HEAL);
+	heal = inject_add_step(builder, VERB_HEAL);
 	*heal = *crash;
 	*crash = (struct step){.verb = VERB_CRASH,
-			       .nodes = list_of(fault->nodes),
+			       .nodes = inject_node_list(fault->nodes),
 			       .unsynced = fault->unsynced,
 			       .has_after = true,
 			       .after_ns = (uint64_t)fault->amount};
-	start = add_step(builder, VERB_START);
-	start->nodes = list_of(fault->nodes);
-	add_restarts(builder, fault, fault->nodes);
+	start = inject_add_step(builder, VERB_START);
+	start->nodes = inject_node_list(fault->nodes);
+	inject_add_restarts(builder, fault, fault->nodes);
 }
 
 static void add_fault(struct inject_builder *builder, const struct inject_fault *fault)
@@ -233,19 +227,19 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 		return;
 	}
 	avoid_quick_restart(builder, fault);
-	step = add_step(builder, verbs[fault->kind]);
-	step->nodes = list_of(fault->nodes);
+	step = inject_add_step(builder, verbs[fault->kind]);
+	step->nodes = inject_node_list(fault->nodes);
 	step->process = fault->kind == INJECT_KILL;
 	step->freezes = fault->kind == INJECT_FREEZE;
 	step->unsynced = fault->unsynced;
-	step = add_step(builder, step->verb == VERB_PAUSE ? VERB_RESUME : VERB_START);
-	step->nodes = list_of(fault->nodes);
+	step = inject_add_step(builder, step->verb == VERB_PAUSE ? VERB_RESUME : VERB_START);
+	step->nodes = inject_node_list(fault->nodes);
 	step->together = fault->kind == INJECT_OUTAGE;
 	set_duration(step, fault);
 	if (fault->packet)
 		add_rejoin_crash(builder, fault);
 	else if (inject_cuts_power(fault->kind))
-		add_restarts(builder, fault, fault->nodes);
+		inject_add_restarts(builder, fault, fault->nodes);
 }
 
 /*
@@ -284,17 +278,22 @@ static void keep_unsynced(const struct scenario *scenario, struct step *step)
 		step->unsynced = UNSYNCED_KEPT;
 }
 
+void inject_mark_steps(struct inject_builder *builder, uint32_t first)
+{
+	for (uint32_t i = first; i < builder->count; i++) {
+		builder->steps[i].is_injected = true;
+		keep_unsynced(builder->scenario, &builder->steps[i]);
+	}
+}
+
 static void add_injected_steps(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	const uint32_t first = builder->count, begin = first + starts_with_wait(fault);
 
 	if (starts_with_wait(fault))
-		add_step(builder, VERB_WAIT)->wait_ns = fault->offset_ns;
+		inject_add_step(builder, VERB_WAIT)->wait_ns = fault->offset_ns;
 	add_fault(builder, fault);
-	for (uint32_t i = first; i < builder->count; i++) {
-		builder->steps[i].is_injected = true;
-		keep_unsynced(builder->scenario, &builder->steps[i]);
-	}
+	inject_mark_steps(builder, first);
 	if (fault->offset_ns || fault->start != START_SETTLED) /* the moment matters, whatever the cluster is doing */
 		builder->steps[begin].settle = false;
 	if (fault->start != START_SETTLED) {
@@ -307,7 +306,7 @@ static void add_injected_steps(struct inject_builder *builder, const struct inje
 
 /* ---- the scenario's own steps ---- */
 
-static void *take_built(struct inject_builder *builder, size_t count, size_t size)
+void *inject_allocate(struct inject_builder *builder, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&builder->built->arena, count, size);
 
@@ -319,8 +318,8 @@ static void *take_built(struct inject_builder *builder, size_t count, size_t siz
 static void name_command(struct inject_builder *builder, uint32_t program, struct expectation *expect,
 			 struct position at)
 {
-	struct exit_pattern *exits = take_built(builder, expect->exit_count + 1, sizeof *exits);
-	char *name = take_built(builder, COMMAND_NAME_SIZE, 1);
+	struct exit_pattern *exits = inject_allocate(builder, expect->exit_count + 1, sizeof *exits);
+	char *name = inject_allocate(builder, COMMAND_NAME_SIZE, 1);
 	uint32_t count = 0;
 	bool is_awaited = false;
 
@@ -361,7 +360,7 @@ static void await_progress(struct inject_builder *builder, uint32_t index)
 	const uint64_t step_ns = builder->baseline->timeline.durations_ns[index];
 
 	if (step_ns < needed_ns)
-		*add_step(builder, VERB_WAIT) = (struct step){
+		*inject_add_step(builder, VERB_WAIT) = (struct step){
 			.verb = VERB_WAIT, .settle = true, .is_injected = true, .wait_ns = needed_ns - step_ns};
 }
 
@@ -372,7 +371,7 @@ static void await_check(struct inject_builder *builder)
 	const struct step *last = &builder->steps[builder->count - 1];
 
 	if (last->verb != VERB_WAIT || last->wait_ns < needed_ns)
-		*add_step(builder, VERB_WAIT) =
+		*inject_add_step(builder, VERB_WAIT) =
 			(struct step){.verb = VERB_WAIT, .settle = true, .is_injected = true, .wait_ns = needed_ns};
 }
 
@@ -409,16 +408,19 @@ void inject_scenario_build(const struct scenario *scenario, const struct inject_
 			   const struct inject_plan *plan, struct inject_scenario *built)
 {
 	size_t capacity = scenario->step_count + (size_t)plan->count * (STEPS_PER_FAULT + scenario->program_count);
-	struct inject_builder builder = {.scenario = scenario, .baseline = baseline, .built = built};
+	struct inject_builder builder = {
+		.scenario = scenario, .baseline = baseline, .built = built, .awaits_reboots = plan->awaits_reboots};
 
 	*built = (struct inject_scenario){.scenario = *scenario};
-	builder.steps = allocate(capacity + 2, sizeof *builder.steps);
-	builder.programs = take_built(&builder, scenario->program_count + 1, sizeof *builder.programs);
+	builder.steps = allocate(capacity + OPERATOR_STEPS_MAX + 2, sizeof *builder.steps);
+	builder.programs = inject_allocate(&builder, scenario->program_count + 1, sizeof *builder.programs);
 	if (scenario->program_count)
 		memcpy(builder.programs, scenario->programs, scenario->program_count * sizeof *builder.programs);
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		add_own_step(&builder, plan, i);
-	if (plan->count && scenario_has_sender(scenario))
+	if (plan->is_of_operator)
+		operator_add_steps(&builder, plan);
+	if (plan->count && scenario_has_sender(&built->scenario))
 		await_check(&builder);
 	built->scenario.programs = builder.programs;
 	built->scenario.steps = built->steps = builder.steps;

@@ -4,7 +4,10 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/search/swarm/client_findings.h"
+#include "sim/stage/core_choice.h"
 
 bool real_outcome_add(struct swarm_worker *worker, const struct run_name *name, struct real_outcome *outcome)
 {
@@ -47,6 +50,18 @@ static bool is_same_defect(const struct search_finding *one, const struct search
 	       (one->verdict.defect && one->verdict.defect == other->verdict.defect);
 }
 
+/* A search of a client is not about corosync, unless it runs a build that may have defects of its own. */
+static bool is_inherent(const struct swarm_options *options, const struct swarm_finding *finding)
+{
+	const struct scenario *scenario = options->target->scenario;
+	const bool is_known = verdict_is_in_every_corosync(&finding->found.verdict);
+
+	if (options->draw.real)
+		return is_known && !options->draw.base;
+	return scenario_has_client_rules(scenario) && !finding->run.is_of_version_1 &&
+	       finding_is_of_corosync(&finding->found) && (is_known || (!scenario->daemons && !core_default()));
+}
+
 uint32_t real_results_group(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)
 {
 	uint32_t count = 0, shrunk = 0;
@@ -71,10 +86,8 @@ uint32_t real_results_group(const struct swarm_options *options, struct swarm *s
 	}
 	for (uint32_t i = 0, number = 0; i < count; i++) {
 		struct swarm_result *result = &results[i];
-		const struct verdict *verdict = &result->finding.found.verdict;
 
-		result->is_inherent = verdict_is_in_every_corosync(verdict) && options->draw.real &&
-				      !options->draw.base && !options->only;
+		result->is_inherent = !options->only && is_inherent(options, &result->finding);
 		if (result->is_inherent)
 			continue;
 		if (!result->finding.is_unreproduced && finding_fails(&options->known, &result->finding.found))
@@ -88,15 +101,25 @@ void real_result_describe(struct swarm_result *result, const struct scenario *sc
 {
 	const struct search_finding *finding = &result->finding.found;
 	struct verdict_words words = verdict_words(scenario, &finding->verdict);
+	struct search_finding first_line = *finding;
 	char summary[FINDING_SUMMARY_SIZE];
 
-	finding_summary(scenario, finding, summary);
-	for (char *at = summary; finding->kind == FINDING_EXPECTATION && (at = strchr(at, '\n'));)
+	if (finding->kind != FINDING_EXPECTATION) /* the other lines are its details */
+		first_line.verdict.came[strcspn(finding->verdict.came, "\n")] = '\0';
+	finding_summary(scenario, &first_line, summary);
+	for (char *at = summary; (at = strchr(at, '\n'));)
 		*at = ' ';
 	result->nodes = scenario->node_count;
 	result->steps = scenario->step_count;
-	result->title = text_copy(summary);
+	result->title = finding_is_of_client(finding) && *finding->subject && !finding->verdict.defect
+				? text_format("%s in %s()", summary, finding->subject)
+				: text_copy(summary);
 	result->observed = text_copy(finding->verdict.came);
 	result->explanation = text_copy(words.why);
 	verdict_words_free(&words);
+}
+
+const char *real_result_details(const struct swarm_result *result)
+{
+	return result->finding.found.kind == FINDING_EXPECTATION ? "" : strchrnul(result->observed, '\n');
 }

@@ -10,5 +10,7 @@ bool real_outcome_add(struct swarm_worker *worker, const struct run_name *name, 
 uint32_t real_results_group(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results);
 /* Sets the texts and sizes of a result whose finding this scenario shows. */
 void real_result_describe(struct swarm_result *result, const struct scenario *scenario);
+/* The lines of the observation that its title lacks, each after a newline; "" if there are none. */
+const char *real_result_details(const struct swarm_result *result);
 
 #endif

@@ -1,5 +1,6 @@
 #include "sim/search/swarm/untested_claims.h"
 
+#include "sim/search/swarm/operator_events.h"
 #include "sim/stage/result_counts.h"
 
 /* The same plans for every seed and shard, so that all parts of a campaign agree. */
@@ -30,17 +31,14 @@ static bool has_tested(const struct run_result *trial, struct position claim)
 	return !trial->stuck;
 }
 
-static void try_plan(const struct inject_target *target, uint32_t number, struct run_result *baseline)
+static void try_plan(const struct inject_target *target, const struct inject_plan *plan, struct run_result *baseline)
 {
-	const struct run_name name = run_name_random(number);
 	struct run_options options = target->options;
 	struct inject_scenario built;
-	struct inject_plan plan;
 	struct run_result trial;
 
 	options.is_search = true;
-	inject_draw(target, TRIAL_SEED, &name, &plan);
-	inject_scenario_build(target->scenario, &target->baseline, &plan, &built);
+	inject_scenario_build(target->scenario, &target->baseline, plan, &built);
 	run_scenario(&built.scenario, &options, &trial);
 	for (uint32_t i = 0; i < baseline->verdict_count; i++)
 		if (verdict_fails(&baseline->verdicts[i]) && has_tested(&trial, baseline->verdicts[i].at))
@@ -56,6 +54,13 @@ void untested_claims_try(const struct inject_target *target, struct run_result *
 	if (!inject_is_possible(target->scenario))
 		return;
 	for (uint32_t i = 0;
-	     i < TRIALS_MAX && fails_only_by_untested_claims(baseline) && !(stop && atomic_load(stop)); i++)
-		try_plan(target, i, baseline);
+	     i < TRIALS_MAX && fails_only_by_untested_claims(baseline) && !(stop && atomic_load(stop)); i++) {
+		const struct run_name name = run_name_random(i);
+		struct inject_plan plan;
+
+		inject_draw(target, TRIAL_SEED, &name, &plan);
+		try_plan(target, &plan, baseline);
+		if (fails_only_by_untested_claims(baseline) && operator_draw(target, TRIAL_SEED, &name, &plan))
+			try_plan(target, &plan, baseline);
+	}
 }

@@ -6,8 +6,10 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/search/swarm/client_findings.h"
 #include "sim/search/swarm/exit_expectation.h"
 #include "sim/search/swarm/inject_kinds.h"
+#include "sim/search/swarm/operator_events.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
 
@@ -28,6 +30,14 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 		inject_run(target, &plan, false, &outcome);
 		kinds |= inject_plan_kinds(target, &plan, plan.count);
 	}
+	if (outcome.is_executed && !outcome.findings.count && operator_draw(target, options->seed, name, &plan)) {
+		const uint64_t sometimes = outcome.sometimes;
+
+		outcome.features = FEATURES_OPERATOR_PLAN;
+		inject_run(target, &plan, worker->learning != NULL, &outcome);
+		outcome.sometimes |= sometimes;
+		kinds |= inject_plan_kinds(target, &plan, plan.count);
+	}
 	if (!real_outcome_add(worker, name, &outcome))
 		return false;
 	for (; kinds; kinds &= kinds - 1)
@@ -40,6 +50,8 @@ static void draw_plan_of(const struct swarm_options *options, const struct swarm
 {
 	const struct inject_target *target = inject_target_of(options->target, &finding->run);
 
+	if (finding->features & FEATURES_OPERATOR_PLAN && operator_draw(target, options->seed, &finding->run, plan))
+		return;
 	if (!(finding->features & FEATURES_SECOND_PLAN) ||
 	    !inject_draw_second(target, options->seed, &finding->run, plan))
 		inject_draw(target, options->seed, &finding->run, plan);
@@ -135,6 +147,8 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 		return;
 	}
 	draw_plan_of(options, &result->finding, &result->plan);
+	if (features_causes(result->finding.features) & KIND_BIT(KILL_PROGRAM)) /* the run may change the plan */
+		inject_run(target, &result->plan, false, &(struct real_outcome){0});
 	if (result->shrink_runs)
 		inject_shrink(target, &result->plan, &result->finding.found);
 	inject_scenario_build(target->scenario, &target->baseline, &result->plan, &built);
@@ -166,8 +180,8 @@ static struct swarm_result *find_explanation(const struct swarm_options *options
 static int by_fewest_causes(const void *x, const void *y)
 {
 	const struct swarm_finding *a = x, *b = y;
-	const int more = __builtin_popcount(a->features >> FEATURES_CAUSES_SHIFT) -
-			 __builtin_popcount(b->features >> FEATURES_CAUSES_SHIFT);
+	const int more =
+		__builtin_popcount(features_causes(a->features)) - __builtin_popcount(features_causes(b->features));
 
 	if (a->is_unreproduced != b->is_unreproduced)
 		return a->is_unreproduced - b->is_unreproduced;
@@ -194,7 +208,7 @@ static uint32_t split_result(const struct swarm_options *options, const struct s
 		result.finding = *finding;
 		result.earliest = run_number(&finding->run);
 		known = find_explanation(options, results, count, &finding->found,
-					 can_shrink ? finding->features >> FEATURES_CAUSES_SHIFT : UINT32_MAX);
+					 can_shrink ? features_causes(finding->features) : UINT32_MAX);
 		if (!known) {
 			shrink_result(options, &result);
 			known = find_explanation(options, results, count, &finding->found,
@@ -214,7 +228,7 @@ static uint32_t split_result(const struct swarm_options *options, const struct s
 	return count;
 }
 
-/* Several defects of a program may fail one expectation. A rule of the checker has its own variants. */
+/* Several defects of a program may fail one expectation, or one rule for clients. Other rules have their own variants. */
 static uint32_t group_by_cause(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)
 {
 	const uint32_t distinct = real_results_group(options, swarm, results);
@@ -227,7 +241,8 @@ static uint32_t group_by_cause(const struct swarm_options *options, struct swarm
 		const struct search_finding *found = &results[i].finding.found;
 
 		if (results[i].shrink_runs && !found->verdict.defect &&
-		    (found->kind == FINDING_EXPECTATION || found->kind == FINDING_EXIT))
+		    (found->kind == FINDING_EXPECTATION || found->kind == FINDING_EXIT ||
+		     (finding_is_of_client(found) && !*found->subject && !results[i].finding.run.is_of_version_1)))
 			count = split_result(options, swarm, results, count, i);
 	}
 	return count;
@@ -254,7 +269,8 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	if (finding->kind == FINDING_EXIT && strstr(finding->subject, SUBJECT_OF_OTHER_PROCESS))
 		programs = make_warning_fail(&built.scenario);
 	add_expectation(&built, finding->kind, &resource, &away);
-	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
+	head = text_format("%s%s%s%s", result->title, real_result_details(result), *result->explanation ? "\n" : "",
+			   result->explanation);
 	(void)scenario_write(
 		&built.scenario,
 		&(struct write_notes){

@@ -25,6 +25,9 @@ bool finding_id_is_valid(const char *id);
 
 /* Appends the place to the verdict's id, and sets its situations. */
 void finding_place_add(const struct run_result *result, struct verdict *verdict);
+/* The program's function in which it has crashed; "" if that is not known. */
+void finding_crashed_function(const struct run_result *result, const struct verdict *verdict, char *name,
+			      size_t size);
 /* Does its stack show a callback that waits for a lock? */
 bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict);
 /* Its bit in verdict.situations, the simplest first; or NO_SITUATION. */

@@ -283,6 +283,13 @@ static struct named_frame frame_of(const struct run_result *result, const struct
 	return (struct named_frame){0};
 }
 
+void finding_crashed_function(const struct run_result *result, const struct verdict *verdict, char *name, size_t size)
+{
+	const struct named_frame frame = frame_of(result, verdict);
+
+	(void)snprintf(name, size, "%s", frame.function);
+}
+
 /* An offset in a stripped file would not survive a rebuild, so the file and the trigger stand for it. */
 void finding_place_add(const struct run_result *result, struct verdict *verdict)
 {

@@ -7,14 +7,6 @@
 #include "sim/scenario/read/keys/read_clients.h"
 #include "sim/scenario/read/keys/read_programs.h"
 
-static const char *find_function(enum client_library library, const char *name)
-{
-	for (uint32_t id = 0; id < REQUEST_IDS && library >= CLIENT_LIBRARY_COUNT; id++)
-		if (request_functions[library][id] && strcmp(request_functions[library][id], name) == 0)
-			return request_functions[library][id];
-	return NULL;
-}
-
 static _Noreturn void reject_function(struct reader *reader, const struct tree *tree, enum client_library library)
 {
 	const char *words[2 + REQUEST_IDS] = {verb_name(VERB_INITIALIZE), verb_name(VERB_DISPATCH)};
@@ -34,7 +26,7 @@ static _Noreturn void reject_fault_call(struct reader *reader, const struct tree
 	uint32_t count = 0;
 
 	for (enum client_library library = 0; library < PROGRAM_LIBRARY_COUNT; library++)
-		if (find_function(library, tree->text))
+		if (request_function_find(library, tree->text))
 			mistake(&reader->reading, tree->at,
 				"call: %s needs its library: write 'program: NAME, library: %s'", tree->text,
 				client_library_name(library));
@@ -50,7 +42,7 @@ static void read_fault_call(struct reader *reader, const struct fields *fields, 
 	const enum verb verb = verb_by_name(text);
 	const bool is_call = verb != VERB_COUNT && verb_is_call(verb);
 
-	step->fault_function = find_function(step->fault_library, text);
+	step->fault_function = request_function_find(step->fault_library, text);
 	if (step->fault_function || strcmp(text, "any") == 0)
 		return;
 	if (step->fault_library >= CLIENT_LIBRARY_COUNT && !(is_call && library_has(step->fault_library, verb)))
