@@ -514,7 +514,7 @@ def test_no_scenario_of_the_library_is_left_out(program, tmp_path):
     assert left_out == []
     others = {os.path.relpath(os.path.join(folder, name), ROOT) for folder, _, names in os.walk(os.path.join(ROOT, "scenarios"))
               for name in names} - set(scenario_files())
-    pages = glob.glob(os.path.join(ROOT, "reports", "manual", "*.md"))
+    pages = ["README.md", *glob.glob(os.path.join(ROOT, "reports", "manual", "*.md"))]
     texts = "".join(open(os.path.join(ROOT, path), encoding="utf-8").read() for path in [*scenario_files(), *pages])
     strangers = [path for path in others if not path.endswith((".md", "schema.json")) and os.path.basename(path) not in texts]
     assert strangers == []

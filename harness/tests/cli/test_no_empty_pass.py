@@ -119,7 +119,7 @@ def test_the_quorum_device_is_not_one_of_your_clients(call):
     out = call(DEVICE + faults, "run", "-v", "--coverage", "out").stdout
     assert "no client was subscribed" in out
     assert re.findall(r"^  (return codes|pairs|tracking) +0\.0 %  0 of", out, re.M) == ["return codes", "pairs", "tracking"]
-    assert "your clients saw: quorum lost" in call(DEVICE + "  - trackstart: {node: 2}\n" + faults, "run", "--coverage", "out").stdout
+    assert "your clients saw: quorum lost" in call(DEVICE + "  - trackstart: {node: 2}\n" + faults, "run", "-v", "--coverage", "out").stdout
 
 
 def test_a_client_of_libquorum_is_one(call):

@@ -30,6 +30,7 @@ MODES = {
     "run-twice": ["run --twice"],
     "run-against": [f"run --against={CHANGED}"],
     "run-recording": ["run --record=recording", "run recording"],
+    "test": ["test"],
     "exec": ["exec --node=1 FILE -- true"],
     "shrink": ["shrink --output=small.yaml", "run small.yaml"],
     "swarm": ["swarm --runs=1"],
@@ -50,7 +51,7 @@ MODES = {
 }
 # The other commands. These read a scenario, but their result is not about its claims.
 WITHOUT_VERDICT = ("check", "lint", "fmt")
-WITHOUT_SCENARIO = ("new", "rules", "coverage", "diagnose", "record", "doctor", "bench")
+WITHOUT_SCENARIO = ("init", "new", "rules", "coverage", "diagnose", "record", "doctor", "bench")
 VARIANT_MODES = ("run", "shrink", "session")  # for the scenarios with `within`
 SLOW = ("pacemaker", "busy-program")  # each run takes seconds
 SLOW_MODES = ("run", "run-recording", "swarm", "shrink")
@@ -62,7 +63,7 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     chosen = [f"--real={claim.needs}"] if claim.needs in BUILDS else BACKENDS[backend]
     options = [] if is_recording else chosen + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
-    if name in ("probe", "explain"):
+    if name in ("probe", "explain", "test"):
         options = []
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
         words = [word.replace(CHANGED, claim.needs) for word in words]
@@ -87,6 +88,8 @@ def call(program, tmp_path_factory):
         directory = tmp_path_factory.mktemp("claim")
         (directory / "s.yaml").write_text(text)
         (directory / "plain.yaml").write_text(text_of(claims.BASE))
+        if ["test", "s.yaml"] in commands:
+            (directory / "votesim.yaml").write_text("test: {scenarios: [s.yaml]}\n")
         (directory / "cib.xml").write_text(claims.CIB)
         if any(f"--against={CHANGED}" in arguments for arguments in commands):
             with_other_text(directory / CHANGED, "corosync profile loading service")
@@ -130,8 +133,8 @@ def applies(claim, backend, mode):
     if claim.needs in SLOW:
         return backend == "built-in" and mode in SLOW_MODES
     return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
-                "real-core": mode in ("exec", "run-recording", "probe", "explain"),
-                "real": mode in ("session", "swarm-against", "probe", "explain") or mode.startswith("explore-")}[backend]
+                "real-core": mode in ("exec", "run-recording", "probe", "explain", "test"),
+                "real": mode in ("session", "swarm-against", "probe", "explain", "test") or mode.startswith("explore-")}[backend]
 
 
 def cases_of(claim, backend):

@@ -48,7 +48,10 @@ COMMANDS = {
     "campaign": (["--programs", "--runs", "1", "-o", "../../results", PASSES], "0 findings"),
     "explore": (["--programs", "--real", "--step", "1", PASSES], "0 findings"),
     "probe": (["-v", "--only", "corosync-stopped", "--", "sh", "-c", "sh $TREE/vandal.sh $TREE/work && exec $TREE/exits"], "vandalized"),
+    "test": (["-o", "../../results"], "passed; report"),
+    "init": (["--", "sh", "-c", "sh $TREE/vandal.sh $TREE/work && exec $TREE/exits"], "wrote votesim.yaml"),
 }
+CREATED_BY_INIT = ("work/votesim.yaml", "work/tests", "work/tests/quorum.yaml")
 WRITES_THROUGH = {"exec"}
 STARTS_NO_PROGRAM = {"check", "lint", "fmt", "new", "rules", "coverage", "explore --cib", "diagnose", "record", "explain", "doctor", "bench"}
 
@@ -83,14 +86,14 @@ def snapshot(tree):
     return {str(path.relative_to(tree)): (path.lstat().st_mode, path.lstat().st_uid, content(path)) for path in tree.rglob("*")}
 
 
-def run_on(host, program, tree, command, **variables):
+def run_on(host, program, tree, command, creates=(), **variables):
     """Returns the output, and requires the same tree afterwards. The repository may be where others cannot read."""
     own = shutil.copy(program, tree.parent / "votesim")
     if host == "ubuntu":
         subprocess.run(["chown", "-hR", "65534:65534", tree], check=True)
     before = snapshot(tree)
     done = votesim([*on_host(host), *command(own)], cwd=tree / "work", env=os.environ | {"TREE": str(tree), "VOTESIM": str(own)} | variables)
-    assert snapshot(tree) == before, done.stdout + done.stderr
+    assert {path: state for path, state in snapshot(tree).items() if path not in creates} == before, done.stdout + done.stderr
     return done.stdout + done.stderr
 
 
@@ -113,9 +116,11 @@ def cases():
 @pytest.mark.parametrize("name, host", cases())
 def test_a_command_leaves_the_tree_as_it_was(program, tree, name, host):
     arguments, proof = COMMANDS[name]
-    if name == "probe":
+    if name in ("probe", "init"):
         build_client(tree, "exits")
-    output = run_on(host, program, tree, lambda own: [program if name == "campaign" else own, name, *arguments])
+    if name == "test":
+        (tree / "work/votesim.yaml").write_text(f"test: {{scenarios: [{PASSES}]}}\n")
+    output = run_on(host, program, tree, lambda own: [program if name == "campaign" else own, name, *arguments], CREATED_BY_INIT * (name == "init"))
     assert proof in output, output
 
 
