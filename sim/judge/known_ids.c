@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
+#include "sim/base/text.h"
 
 static const char *const loss_ids[LOSS_KIND_COUNT] = {
 	[LOST_WITHOUT_QUORUM] = "lost-write:without-quorum",
@@ -148,4 +149,10 @@ bool verdict_is_in_every_corosync(const struct verdict *verdict)
 {
 	return verdict->defect && !corosync_defects[verdict->defect].last_version &&
 	       !corosync_defects[verdict->defect].is_regression;
+}
+
+char *known_ids_advice(const struct known_ids *known, const char *id)
+{
+	return known && known->is_of_project ? text_format("'known: [%s]' under 'test'", id)
+					     : text_format("--known %s", id);
 }

@@ -16,11 +16,14 @@ struct known_ids {
 	uint32_t finding_count;
 	const struct probe_baseline *baseline; /* applied with those; may be NULL */
 	bool differences;
+	bool is_of_project; /* the user lists them in votesim.yaml, and has no option */
 	bool rules[RULE_COUNT];
 	uint64_t defects; /* a bit for each index into corosync_defects */
 	uint32_t hazards; /* a bit for each number; such a hazard stays one, as if the scenario had its tag */
 };
 
+/* What accepts the id: the option, or the key of the project. `known` may be NULL. The caller frees it. */
+char *known_ids_advice(const struct known_ids *known, const char *id);
 /* The id that a misspelt one may stand for. NULL: none is similar. */
 const char *known_ids_nearest(const char *id, bool only_rules);
 /* False: no rule, defect or hazard has this id. *nearest is then a similar one, or NULL. */

@@ -1,5 +1,6 @@
 """`votesim init` and `votesim test` with a daemon. cli/test_project_job.py has the projects without one."""
 
+import re
 import signal
 import subprocess
 import time
@@ -98,6 +99,14 @@ def test_a_cause_is_printed_once_with_a_command_that_reproduces_it_and_update_ac
     assert done.returncode == 1 and len(commands) == 1 and commands[0][0] == "test", done.stderr
     assert project.run(*commands[0]).returncode == 1
     assert project.run("test", "--update", "--only=probe-*quorum*").returncode == project.run("test", "--only=probe-*quorum*").returncode == 0
+
+
+def test_the_line_accept_is_valid_in_the_project_file(project):
+    only = "--only=probe-quorum-lost"
+    done = project.build("-DKEEPS_ROLE").write(PROGRAMS + ROLE + "test: {scenarios: [tests]}\n", failover=FAILOVER).run("test", only)
+    key = re.search(r"^  accept +'(.*)' under 'test'$", done.stderr, re.M)[1]
+    assert done.returncode == 1 and "--known" not in done.stdout + done.stderr
+    assert project.write(PROGRAMS + ROLE + f"test: {{scenarios: [tests], {key}}}\n").run("test", only).returncode == 0
 
 
 def test_an_inherited_property_must_come_due_in_some_run(project):

@@ -84,6 +84,8 @@ static void apply_settings(struct project_job *job, const struct project_setting
 {
 	const bool has_paths = job->parts[PART_SCENARIOS].is_wanted;
 
+	job->parts[PART_PROBE].command.known.is_of_project = true;
+	job->parts[PART_PROBE].command.options.known = &job->parts[PART_PROBE].command.known;
 	for (uint32_t i = 0; i < settings->known.count; i++)
 		apply_known(job, settings->known.list[i], errors);
 	for (uint32_t i = 0; i < settings->coverage_exclude.count; i++)

@@ -43,10 +43,12 @@ static bool fail_unchecked(const struct accounted_job *job, enum check_demand de
 		(void)snprintf(failure.name, sizeof failure.name, "check %.*s", (int)sizeof failure.name - 8,
 			       entry->id);
 		failure.message = demand == DEMAND_ERROR ? text_copy(entry->failure) : check_entry_text(entry);
-		add_job_failure(job, failure,
-				demand == DEMAND_ERROR
-					? entry->failure
-					: "not everything was checked (--known cannot-fail accepts that)");
+		add_job_failure(
+			job, failure,
+			demand == DEMAND_ERROR ? entry->failure
+			: job->known->is_of_project
+				? "not everything was checked ('known: [cannot-fail]' under 'test' accepts that)"
+				: "not everything was checked (--known cannot-fail accepts that)");
 		if (demand == DEMAND_ERROR) /* The first one explains the others. */
 			break;
 	}

@@ -522,7 +522,7 @@ struct failure_details failure_details(const struct run_result *result, const st
 			add_detail(&details, "debug", debug_command(&quotation, verdict, reproduce));
 	}
 	if (*verdict->id && !verdict->cause_plus_one && !verdict->is_duplicate && verdict->kind != VERDICT_FINDING)
-		add_detail(&details, "accept", text_format("--known %s", verdict->id));
+		add_detail(&details, "accept", known_ids_advice(result->known, verdict->id));
 	return details;
 }
 

@@ -206,21 +206,23 @@ static void apply_baseline(struct run_result *result, const struct probe_baselin
 }
 
 /* A user of probe has no scenario to which a tag could be added. */
-static void advise_known(struct verdict *verdict)
+static void advise_known(const struct known_ids *known, struct verdict *verdict)
 {
 	const char *id = warning_id((enum warning_kind)verdict->warning);
 	char *advice[] = {text_format("add the tag %s", id), text_format("add 'tags: [%s]' to the scenario", id)};
+	char *instead = known_ids_advice(known, id);
 
 	for (size_t i = 0; i < sizeof advice / sizeof *advice; i++) {
 		char *at = strstr(verdict->why, advice[i]);
 		char *rest = at ? text_copy(at + strlen(advice[i])) : NULL;
 
 		if (at)
-			(void)snprintf(at, sizeof verdict->why - (size_t)(at - verdict->why), "pass --known %s%s", id,
-				       rest);
+			(void)snprintf(at, sizeof verdict->why - (size_t)(at - verdict->why), "%s %s%s",
+				       *instead == '-' ? "pass" : "add", instead, rest);
 		free(rest);
 		free(advice[i]);
 	}
+	free(instead);
 }
 
 /* A program that has failed leaves properties untested and faults unused. Those warnings are no further failures. */
@@ -284,7 +286,7 @@ void finding_ids_assign(struct run_result *result)
 		(void)snprintf(verdict->id, sizeof verdict->id, "%s:", rule_of(verdict));
 		finding_place_add(result, verdict);
 		if (verdict->warning)
-			advise_known(verdict);
+			advise_known(result->known, verdict);
 		if (verdict_is_callback_deadlock(result, verdict))
 			(void)snprintf(verdict->why, sizeof verdict->why,
 				       "a deadlock: its callback waits for a lock that is never released");
