@@ -17,6 +17,10 @@ def test_the_tutorial_has_at_most_5000_words():
     assert sum(len(read(f"reports/manual/{name}.md").split()) for name in ("install", "daemon", "guide")) <= 5000
 
 
+def test_the_way_to_a_green_job_is_short():
+    assert len(read("README.md").splitlines()) <= 120 and len(read(PAGE).split()) <= 1200
+
+
 @pytest.mark.needs("a compiler, and corosync")
 def test_the_job_passes_with_the_files_that_the_reader_commits(program, tmp_path):
     need("corosync", "corosync")
