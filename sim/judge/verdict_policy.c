@@ -17,11 +17,11 @@ static bool is_named_finding(const struct scenario *scenario, const struct verdi
 	return false;
 }
 
-/* probe's steps avoid corosync's known defects, but its client may reach one, for example by resetting its node. */
+/* probe's steps avoid corosync's known defects, but the user's cluster or its client may reach one. */
 static bool is_beside_probe(const struct scenario *scenario, const struct verdict *verdict)
 {
-	return verdict->kind == VERDICT_BREACH && verdict->rule == RULE_I2 && verdict->defect && scenario &&
-	       scenario_has_effect(scenario, TAG_EFFECT_EXCUSES_KNOWN_SPLIT);
+	return verdict->kind == VERDICT_BREACH && verdict->defect && scenario &&
+	       scenario_has_effect(scenario, TAG_EFFECT_EXCUSES_COROSYNC);
 }
 
 void verdict_accept(struct verdict *verdict, enum acceptance reason)

@@ -16,9 +16,10 @@
 #define CANCEL "cancel_wait_for_all: $own"
 #define SUSPENDED(steps) "signal: {$app: STOP}; " steps "; signal: {$app: CONT}"
 #define LINK_DOWN(number) "link: {between: [[$own], [$peer]], number: " number ", up: false}"
-#define RECONFIGURED(quorum)                                                                                  \
-	STARTUP "reload: {quorum: " quorum "}" THEN "stop: $peer; wait: $grace; start: $peer" THEN "reload: " \
-		"{quorum: {}}" THEN "stop: $peer; wait: $grace; start: $peer; wait: $grace"
+#define RELOAD_AND_LEAVE(quorum) "reload: {quorum: " quorum "}" THEN "stop: $peer; wait: $grace; start: $peer"
+#define RECONFIGURED(quorum)             \
+	STARTUP RELOAD_AND_LEAVE(quorum) \
+	THEN RELOAD_AND_LEAVE("{}") "; wait: $grace"
 
 #define THREE_NODES "{nodes: 3}"
 #define TWO_NODES "{nodes: 2}"

@@ -10,6 +10,7 @@ import pytest
 from harness.mutation import operator_events
 from harness.mutation.operator_events import HABITS, ROLE, build, case
 from harness.mutation.probe_case import Driver
+from harness.support import votesim
 
 from .client_programs import build_client
 from .test_probe import PYTHON, findings, probe
@@ -99,6 +100,19 @@ def test_a_given_cluster_keeps_its_configuration(program, tmp_path, cluster):
     assert done.returncode == 0 and "4 scenarios: all passed" in done.stdout, done.stdout + done.stderr
     assert "not checked: 16 scenarios; they change the nodes or their configuration" in done.stdout
     assert not (tmp_path / "out/probe-two-node.yaml").exists()
+
+
+@pytest.mark.parametrize("tags, status", [(["probe"], 0), ([], 1)])
+def test_a_known_defect_of_corosync_is_no_finding_of_the_program(program, tmp_path, tags, status):
+    """The two reloads make corosync abort."""
+    quorum = {"auto_tie_breaker": 1, "last_man_standing": 1}
+    steps = [{"start": [1, 2]}, {"run": "app"}, {"reload": {"quorum": quorum}}, {"reload": {"quorum": {**quorum, "two_node": 1}}}]
+    app = {"node": 1, "run": build(tmp_path, "steward"), "client_rules": True}
+    (tmp_path / "s.yaml").write_text(json.dumps({"scenario": "s", "tags": ["setting", "cannot-fail", *tags], "programs": {"app": app}, "steps": steps,
+                                                 "cluster": {"nodes": 3, "quorum": {**quorum, "two_node": 1}}}))
+    done = votesim(program, "run", "--programs", "--json", "-", "s.yaml", cwd=tmp_path)
+    kinds = {verdict["kind"] for verdict in json.loads(done.stdout)["runs"][0]["verdicts"] if verdict.get("rule") == "no-abort"}
+    assert (done.returncode, kinds) == (status, {"breach" if status else "remark"}), done.stderr
 
 
 def test_a_project_with_udpu_gets_no_second_link_and_no_split_brain(program, tmp_path):
