@@ -1,6 +1,7 @@
-"""A case is a daemon with a planted defect, or a harmless one, and the result that `votesim probe` must give for it."""
+"""A case is a daemon with a planted defect, or a harmless one, and the result that `votesim probe` or `swarm` must give for it."""
 
 import json
+import re
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
@@ -23,6 +24,7 @@ class Case:
     cluster: str = ""  # as in a scenario; by default, probe's own
     baseline: "Case | None" = None  # the case whose findings are accepted
     is_exact: bool = False  # no other rule may be violated
+    search: dict[str, Any] | None = None  # a scenario, without its program's command: swarm searches it, and probe does not run
 
     def __post_init__(self) -> None:
         assert self.status in (0, 1, 2) and (self.id or self.status == 0), f"{self.name} would accept any failure"
@@ -63,6 +65,13 @@ class Outcome:
         return " ".join([f"status {self.status}", *sorted(self.findings())])
 
 
+class SearchOutcome(Outcome):
+    def findings(self) -> set[str]:
+        """Named as by probe, but only a crash has a place."""
+        return {":".join([finding["id"] or finding["title"].split()[1].rstrip(":").replace("_", "-"), *re.findall(r" in (\w+)\(\)$", finding["title"])])
+                for finding in self.results.get("findings", ())}
+
+
 def is_named(found: str, name: str) -> bool:
     return f"{found}:".startswith(f"{name}:")
 
@@ -88,9 +97,10 @@ class Driver:
             if self.is_real:
                 outcome = self._run_real(case, directory, command)
             else:
-                outcome = self._probe(case, directory, command, *options, *case.shortcut)
+                run = self._search if case.search else self._probe
+                outcome = run(case, directory, command, *options, *case.shortcut)
                 if case.shortcut and not outcome.has_crashed and not outcome.meets(case):
-                    outcome = self._probe(case, directory, command, *options)
+                    outcome = run(case, directory, command, *options)
         return outcome.meets(case), outcome
 
     def _baseline(self, case: Case) -> str | Outcome:
@@ -111,6 +121,15 @@ class Driver:
     def _probe(self, case: Case, directory: Path, command: Sequence[str], *options: str) -> Outcome:
         only = [] if case.only == "*" else ["--only", case.only]
         return self._run(directory, "probe", *case.options, *only, *options, *self._cluster_file(case, directory), "--", *command)
+
+    def _search(self, case: Case, directory: Path, command: Sequence[str], *options: str) -> Outcome:
+        assert case.search
+        programs = {name: {**keys, "run": list(command)} for name, keys in case.search["programs"].items()}
+        totem = {"totem": {"transport": self.transport}} if self.transport else {}
+        (directory / "s.yaml").write_text(json.dumps({**case.search, "programs": programs, **totem}), encoding="utf-8")
+        done = subprocess.run([self.votesim, "swarm", "--programs", "--format=json", f"--jobs={self.jobs}", *(options or case.options), "s.yaml"],
+                              cwd=directory, capture_output=True, text=True, check=False)
+        return SearchOutcome(done.returncode, done.stdout + done.stderr, json.loads(done.stdout or "{}"))
 
     def _run_real(self, case: Case, directory: Path, command: Sequence[str]) -> Outcome:
         outcome = self._probe(case, directory, command, "-o", "out")

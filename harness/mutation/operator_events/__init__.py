@@ -34,6 +34,10 @@ STEWARD = {
 # Its harmless arguments, and the scenarios in which they matter.
 HABITS = {"exits-at-hup": "sighup-*", "drains-at-usr1": "sigusr1-*", "caches-at-connections": "*-re[sp][te]a*",
           "caches-at-gains": "repeated-*"}
+# The defects of warden.c that need no configuration, and the scenario in which swarm must find them.
+SEARCHED = (2, 3, 5, 6)
+SEARCH = {"scenario": "warden", "cluster": {"nodes": 3}, "programs": {"app": {"node": 1, "boot": True, "client_rules": True}},
+          "needs_quorum": {"program": "app", "from": "serving", "until": "standby", "within": "15s"}, "steps": [{"start": "all"}, {"wait": "60s"}]}
 
 
 def build(directory: Path, name: str, *flags: str) -> str:
@@ -45,6 +49,11 @@ def build(directory: Path, name: str, *flags: str) -> str:
 def case(name: str, flags: Sequence[str] = (), arguments: Sequence[str] = (), finding: str = "", only: str = "*") -> Case:
     label = "+".join([name, *(flag.removeprefix("-D") for flag in flags), *arguments])
     return Case(label, lambda directory: [build(directory, name, *flags), *arguments], ROLE, int(bool(finding)), finding, only)
+
+
+def search_case(flag: str, finding: str = "") -> Case:
+    return Case(f"swarm/warden+{flag}", lambda directory: [build(directory, "warden", f"-D{flag}")], ["--runs=500"], int(bool(finding)), finding,
+                shortcut=["--runs=100"] * bool(finding), is_exact=True, search=SEARCH)
 
 
 def defects() -> Iterator[Case]:
@@ -60,3 +69,5 @@ def cases() -> Iterator[Case]:
     yield from defects()
     yield from (case("warden", ["-DSOUND"]), case("steward"), case("pairs"))
     yield from (case("steward", arguments=[habit]) for habit in HABITS)
+    yield from (search_case(f"ONLY={number}", WARDEN[number][0]) for number in SEARCHED)
+    yield search_case("SOUND")
