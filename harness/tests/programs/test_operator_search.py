@@ -5,6 +5,7 @@ import shlex
 
 import pytest
 
+from harness.mutation.operator_events import build
 from harness.support import votesim
 
 from .client_programs import build_client
@@ -92,6 +93,14 @@ def test_a_sound_client_passes(program, client, tmp_path, habit, boots):
     write(tmp_path, [client, habit], {"boot": boots, "check_exits": False}, needs_quorum=ROLE, steps=steps)
     report = search(program, tmp_path, "--runs=20")
     assert report["findings"] == [] and tried(report) >= OF_OPERATORS - {"cancel-wait-for-all"}
+
+
+@pytest.mark.parametrize("habit, ids", [("caches-at-connections", set()), ("leaks-at-connections", {"leak"})])
+def test_a_cache_is_no_leak(program, tmp_path, habit, ids):
+    write(tmp_path, [build(tmp_path, "steward"), habit])
+    report = search(program, tmp_path, "--runs=12")
+    assert {finding["id"] for finding in report["findings"]} == ids
+    assert any(line.startswith("not counted: leak") for line in report["warnings"]) == (not ids)
 
 
 def test_a_signal_that_is_not_caught_is_not_sent(program, tmp_path):

@@ -552,6 +552,15 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	return status;
 }
 
+static const char *why_not_counted(const struct verdict *verdict)
+{
+	if (verdict->defect)
+		return "every corosync has (defects.md)";
+	if (verdict->rule == RULE_CLIENT_LEAK)
+		return "stops when its events are repeated, as with a cache";
+	return core_default() ? "the built-in core has too" : "the simulated corosync has violated";
+}
+
 static void print_not_counted(const struct swarm_finding *finding, FILE *to)
 {
 	const struct verdict *verdict = &finding->found.verdict;
@@ -560,11 +569,8 @@ static void print_not_counted(const struct swarm_finding *finding, FILE *to)
 	run_name_text(&finding->run, run);
 	finding_slug(&finding->found, slug);
 	fprintf(to, "not counted: %s, which %s, in %" PRIu64 " run%s; ",
-		verdict->defect ? known_id_of(verdict) : slug,
-		verdict->defect  ? "every corosync has (defects.md)"
-		: core_default() ? "the built-in core has too"
-				 : "the simulated corosync has violated",
-		finding->runs, plural(finding->runs));
+		verdict->defect ? known_id_of(verdict) : slug, why_not_counted(verdict), finding->runs,
+		plural(finding->runs));
 	if (finding->is_unreproduced)
 		fputs(NOT_REPRODUCED "\n", to);
 	else
@@ -583,12 +589,15 @@ static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, c
 	for (uint32_t i = 0; i < *count; i++) {
 		const struct swarm_finding *finding = &results[i].finding;
 
-		if (!results[i].is_inherent)
+		if (!results[i].is_inherent) {
 			results[kept++] = results[i];
-		else if (finding_is_defect(&finding->found))
+			continue;
+		}
+		if (finding_is_defect(&finding->found))
 			print_not_counted(finding, to);
 		else
 			*(finding->found.kind == FINDING_HAZARD ? &hazards : &without_quorum) += finding->runs;
+		swarm_result_free(&results[i]);
 	}
 	*count = kept;
 	if (hazards || without_quorum)

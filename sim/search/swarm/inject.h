@@ -117,6 +117,7 @@ struct inject_plan {
 	struct scenario_workload workload; /* off: the scenario's own applies */
 	bool preempts;
 	bool is_of_operator;
+	uint32_t repetitions; /* of the whole of such a plan, after its first round */
 	bool awaits_reboots;  /* a killed program starts again only when the cluster has settled: see inject_run() */
 	bool is_of_version_1; /* its run is, so it is checked as that release did */
 	uint64_t seed;        /* 0: the scenario's own applies */

@@ -407,7 +407,8 @@ static void add_own_step(struct inject_builder *builder, const struct inject_pla
 void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
 			   const struct inject_plan *plan, struct inject_scenario *built)
 {
-	size_t capacity = scenario->step_count + (size_t)plan->count * (STEPS_PER_FAULT + scenario->program_count);
+	size_t capacity = scenario->step_count +
+			  (size_t)plan->count * (1 + plan->repetitions) * (STEPS_PER_FAULT + scenario->program_count);
 	struct inject_builder builder = {
 		.scenario = scenario, .baseline = baseline, .built = built, .awaits_reboots = plan->awaits_reboots};
 

@@ -206,8 +206,9 @@ static void add_action(struct inject_builder *builder, const struct operated_clu
 
 static bool adds_node(struct operated_cluster cluster, const struct inject_plan *plan)
 {
-	for (uint32_t i = 0; i < plan->count; i++)
-		if (operated_cluster_apply(&cluster, &plan->faults[i]) && cluster.listed & cluster.added)
+	for (uint32_t i = 0; i < plan->count * (1 + plan->repetitions); i++)
+		if (operated_cluster_apply(&cluster, &plan->faults[i % plan->count]) &&
+		    cluster.listed & cluster.added)
 			return true;
 	return false;
 }
@@ -227,31 +228,41 @@ static void end_own_faults(struct inject_builder *builder, const struct operated
 		(void)add_on_nodes(builder, VERB_RESUME, cluster->paused);
 }
 
-void operator_add_steps(struct inject_builder *builder, const struct inject_plan *plan)
+/* starts: where each event begins; may be NULL. */
+static void add_round(struct inject_builder *builder, const struct inject_plan *plan,
+		      struct operated_cluster *cluster, uint32_t *starts)
 {
-	struct operated_cluster cluster = operated_cluster_of(builder->scenario);
-	const uint32_t first = builder->count;
 	uint64_t wait_ns = 0;
 
-	if (adds_node(cluster, plan))
-		declare_added_node(builder);
-	end_own_faults(builder, &cluster);
 	for (uint32_t i = 0; i < plan->count; i++) {
 		const struct inject_fault *event = &plan->faults[i];
-		const uint32_t unpowered = cluster.unpowered;
-		const bool is_possible = operated_cluster_apply(&cluster, event);
+		const uint32_t unpowered = cluster->unpowered;
+		const bool is_possible = operated_cluster_apply(cluster, event);
 
 		if (is_possible && wait_ns)
 			inject_add_step(builder, VERB_WAIT)->wait_ns = wait_ns;
-		builder->built->fault_steps[i] = builder->count;
+		if (starts)
+			starts[i] = builder->count;
 		if (!is_possible)
 			continue;
 		if (event->is_repair)
 			add_repair(builder, event, unpowered);
 		else
-			add_action(builder, &cluster, event);
+			add_action(builder, cluster, event);
 		wait_ns = event->duration_ns;
 	}
 	inject_add_step(builder, VERB_WAIT)->wait_ns = operator_patience_ns(builder->scenario);
+}
+
+void operator_add_steps(struct inject_builder *builder, const struct inject_plan *plan)
+{
+	struct operated_cluster cluster = operated_cluster_of(builder->scenario);
+	const uint32_t first = builder->count;
+
+	if (adds_node(cluster, plan))
+		declare_added_node(builder);
+	end_own_faults(builder, &cluster);
+	for (uint32_t round = 0; round <= plan->repetitions; round++)
+		add_round(builder, plan, &cluster, round ? NULL : builder->built->fault_steps);
 	inject_mark_steps(builder, first);
 }

@@ -93,7 +93,8 @@ struct swarm {
 struct swarm_result {
 	struct swarm_finding finding; /* runs: of all those findings */
 	uint64_t earliest;            /* the lowest run number among them */
-	bool is_inherent; /* every corosync has it, or the built-in core in the same run; in a cluster that the search drew */
+	/* It is only counted: it says nothing about the build of corosync, or the program, that the search is about. */
+	bool is_inherent;
 	uint32_t shrink_runs; /* the budget of workload_real; with real programs 0: it is not shrunk */
 	char name[64];        /* for its file */
 	/* The rest is set by shrinking. */

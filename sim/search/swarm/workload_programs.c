@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/rules.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/swarm/client_findings.h"
@@ -12,6 +13,8 @@
 #include "sim/search/swarm/operator_events.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
+
+#define CACHE_REPETITIONS 13u /* a leak has at least three growths, so these fill a cache of 32 descriptors */
 
 static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 {
@@ -228,6 +231,19 @@ static uint32_t split_result(const struct swarm_options *options, const struct s
 	return count;
 }
 
+/* A cache of descriptors looks like a leak until it is full. */
+static bool fills_cache(const struct swarm_options *options, const struct swarm_result *result)
+{
+	struct inject_plan plan = result->plan;
+	struct real_outcome outcome = {0};
+
+	if (result->finding.found.rule != RULE_CLIENT_LEAK || !plan.is_of_operator)
+		return false;
+	plan.repetitions = CACHE_REPETITIONS;
+	inject_run(options->target, &plan, false, &outcome);
+	return outcome.is_executed && !outcome.findings.count;
+}
+
 /* Several defects of a program may fail one expectation, or one rule for clients. Other rules have their own variants. */
 static uint32_t group_by_cause(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)
 {
@@ -245,6 +261,8 @@ static uint32_t group_by_cause(const struct swarm_options *options, struct swarm
 		     (finding_is_of_client(found) && !*found->subject && !results[i].finding.run.is_of_version_1)))
 			count = split_result(options, swarm, results, count, i);
 	}
+	for (uint32_t i = 0; i < count; i++)
+		results[i].is_inherent |= fills_cache(options, &results[i]);
 	return count;
 }
 
