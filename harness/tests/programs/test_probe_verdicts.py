@@ -27,7 +27,7 @@ FAULTY = [
     ("forks gives-up", [], "corosync-killed", "deaf", "corosync exited"),
     ("drops-root", [], "corosync-killed", "deaf", "uidgid"),
     ("asks-first", [], "loss-before-votequorum-trackstart-at-start", "deaf", "lost quorum between votequorum_getinfo() and votequorum_trackstart()"),
-    ("asks-first", [], "gain-before-votequorum-trackstart-at-reconnect-alone", "deaf", "votequorum_trackstart(CS_TRACK_CHANGES_ONLY) delivers only later changes"),
+    ("asks-first", [], "gain-before-votequorum-trackstart-at-reconnect-alone", "deaf", "(CS_TRACK_CHANGES_ONLY) delivers only later changes"),
     ("quits", [], "leave-and-join", "early-exit", "a peer has left"),
     ("forks quits", [], "leave-and-join", "early-exit", "the last process of variants exited"),
     ("./variants quits; sleep 9999", [], "leave-and-join", "early-exit", "the process 'variants' of variants exited with status 0"),

@@ -4,6 +4,7 @@
  */
 #include <sys/param.h>
 
+#include "sim/judge/judge.h"
 #include "sim/search/swarm/inject_kinds.h"
 #include "sim/search/swarm/operator_events.h"
 #include "sim/world/rng.h"
