@@ -38,6 +38,8 @@ const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
 		"A tracker needs a successor only once it has lasted for 4 s."},
 	[TAG_EFFECT_CACHE] = {CACHE_TAG "N", IN_ANY_SCENARIO,
 		"A `leak` needs N more repetitions, because the program fills a cache of N descriptors."},
+	[TAG_EFFECT_MAY_EXIT_ALONE] = {MAY_EXIT_ALONE_TAG, IN_ANY_SCENARIO,
+		"A program may exit while its node is alone, even with quorum. probe's own clusters of two nodes have this tag."},
 	[TAG_EFFECT_CLIENT_RULES_WARN] = {UNLIKELY_ERROR_TAG, IN_ANY_SCENARIO,
 		"A violation of `client_rules` or `needs_quorum` is the warning `client-rule`."},
 	[TAG_EFFECT_EQUAL_PIDS] = {EQUAL_PIDS_TAG, IN_ANY_SCENARIO,

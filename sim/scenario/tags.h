@@ -14,6 +14,7 @@ struct scenario;
 #define BRIEF_TRACKER_TAG "brief-tracker"
 #define CACHE_TAG "cached-descriptors-"
 #define ENDS_AT_SIGNAL_TAG "ends-at-signal"
+#define MAY_EXIT_ALONE_TAG "may-exit-alone"
 #define UNLIKELY_ERROR_TAG "unlikely-error"
 #define EQUAL_PIDS_TAG "equal-pids"
 #define STEPWISE_TAG "votesim-session"
@@ -36,6 +37,7 @@ enum mode_effect {
 	TAG_EFFECT_ENDS_AT_SIGNAL,
 	TAG_EFFECT_BRIEF_TRACKER,
 	TAG_EFFECT_CACHE, /* its tag has a number, so ask scenario_cached_descriptors() */
+	TAG_EFFECT_MAY_EXIT_ALONE,
 	TAG_EFFECT_CLIENT_RULES_WARN,
 	TAG_EFFECT_EQUAL_PIDS,
 	TAG_EFFECT_STEPWISE,

@@ -115,6 +115,13 @@ def test_a_known_defect_of_corosync_is_no_finding_of_the_program(program, tmp_pa
     assert (done.returncode, kinds) == (status, {"breach" if status else "remark"}), done.stderr
 
 
+@pytest.mark.parametrize("options, rules", [(["--only", "two-node"], []), (["--only", "leave-and-join", "c.yaml"], ["early-exit"])])
+def test_a_program_may_demand_a_majority_unless_its_own_cluster_has_two_nodes(program, tmp_path, options, rules):
+    (tmp_path / "c.yaml").write_text("{scenario: c, cluster: {nodes: 2, quorum: {two_node: 1}}, steps: [start: all]}")
+    done = probe(program, tmp_path, [build_client(tmp_path, "variants"), "counts-members"], *options)
+    assert (done.returncode, findings(done)[0]) == (len(rules), rules), done.stderr
+
+
 def test_a_project_with_udpu_gets_no_second_link_and_no_split_brain(program, tmp_path):
     (tmp_path / "votesim.yaml").write_text("totem: {transport: udpu}\n")
     done = probe(program, tmp_path, [build(tmp_path, "steward")], *ROLE, "--only", "reload-*", "-o", "out", "votesim.yaml")

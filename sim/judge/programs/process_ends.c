@@ -268,6 +268,15 @@ static bool may_exit_at_signal(const struct judge *judge, const struct instance_
 		scenario_has_effect(judge->scenario, TAG_EFFECT_ENDS_AT_SIGNAL));
 }
 
+/* A program that is not made for two nodes may demand a majority of its own. */
+static bool may_exit_alone(const struct judge *judge, uint32_t node)
+{
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (i != node && set_has(judge_ring(judge, node), i))
+			return false;
+	return scenario_has_effect(judge->scenario, TAG_EFFECT_MAY_EXIT_ALONE);
+}
+
 enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
@@ -294,7 +303,7 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 		return END_AFTER_ERROR;
 	if (!(causes->has_connected || causes->has_connected_before) || !judge_node(judge, declared->node)->quorate ||
 	    is_recent(judge, program, causes->held_ns) || may_react_to_lack_of_quorum(judge, program) ||
-	    may_exit_at_signal(judge, record))
+	    may_exit_at_signal(judge, record) || may_exit_alone(judge, declared->node))
 		return END_OUT_OF_SERVICE;
 	return END_WITHOUT_REASON;
 }
