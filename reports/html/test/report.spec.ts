@@ -274,7 +274,7 @@ test("the quorum server has a lane, with its votes and its downtime", async ({ p
   await expect(page.locator(".diagram .mark.device").last()).toHaveAttribute("aria-label", /its device is given the vote: /);
   await nothingInaccessible(page);
   await page.goto("about:blank");
-  await open(page, "library", "#run=served-server-dies&t=1500000000&step=1");
+  await open(page, "library", "#run=served-server-dies&t=5000000000&step=1");
   await expect(page.locator(".partitions li").last()).toHaveText("downqnetd");
 });
 
@@ -331,7 +331,7 @@ test("starts, stops, crashes and pauses have distinct symbols, which the legend 
 
 test("the axis marks omitted time", async ({ page }) => {
   await open(page, "out/deep");
-  await expect(page.locator(".diagram .gap text")).toHaveText(["‹ 8 s ›"]);
+  await expect(page.locator(".diagram .gap text")).toHaveText(["‹ 8 s ›", "‹ 3.1 s ›"]);
 });
 
 test("neither the last step's label nor the last column leaves the window", async ({ page }) => {
