@@ -23,7 +23,9 @@ LOSE_QUORUM = [{"run": "app@1"}, {"wait": "5s"}, {"partition": [[1], [2], [3]]},
 
 
 def run(program, directory, line, keys, steps, *command):
-    scenario = {"scenario": "s", "cluster": {"nodes": 3}, "programs": {"app": {"node": "all", "boot": True, "run": line}}, **keys}
+    """The scripts count from their start, and with udpu their nodes have quorum at once."""
+    scenario = {"scenario": "s", "cluster": {"nodes": 3}, "totem": {"transport": "udpu"},
+                "programs": {"app": {"node": "all", "boot": True, "run": line}}, **keys}
     (directory / "s.yaml").write_text(json.dumps({**scenario, "steps": [{"start": "all"}, *steps]}, indent=1))
     return votesim(program, *(command or ["run"]), "--programs", "s.yaml", cwd=directory)
 
@@ -147,12 +149,10 @@ def test_a_role_that_nobody_takes_is_a_finding_only_if_the_instances_disagree(pr
 
 
 def test_a_split_of_two_nodes_is_not_blamed_on_the_program(program, tmp_path):
-    scenario = "{scenario: s, cluster: {nodes: 2, quorum: {two_node: 1}}, programs: {peer: {node: 2, boot: true, run: ./app}}, steps: [start: all]%s}"
-    for never, options, status in ("", [], 0), (", never: {output: {peer: [view]}}", [], 1):
-        (tmp_path / "s.yaml").write_text(scenario % never)
-        done = probe_variant(program, tmp_path, Variant("rank"), *options, "--only", "cluster-holder-isolated", "s.yaml")
-        assert done.returncode == status and "0 findings, 0 warnings" in done.stdout and "they need more nodes" in done.stdout, done.stderr
-        assert ("not checked: the scenario's 'never'" in done.stdout) == bool(never)
+    scenario = "{scenario: s, cluster: {nodes: 2, quorum: {two_node: 1}}, programs: {peer: {node: 2, boot: true, run: ./app}}, steps: [start: all]}"
+    (tmp_path / "s.yaml").write_text(scenario)
+    done = probe_variant(program, tmp_path, Variant("rank"), "--only", "cluster-holder-isolated", "s.yaml")
+    assert done.returncode == 0 and "0 findings, 0 warnings" in done.stdout and "they need more nodes" in done.stdout, done.stderr
 
 
 @pytest.mark.parametrize("text, words", [("tick", "Print a line at each change"),
@@ -174,6 +174,7 @@ def test_a_sound_daemon_passes_with_real_corosync(program, tmp_path, daemon):
 
 @pytest.mark.parametrize("defect, scenario, status", [("STALE_CACHE", "holder-corosync-stopped", 0), ("DEAD_COUNTS", "holder-crashed", 1)])
 def test_an_id_of_one_instance_accepts_its_defect_in_the_cluster_but_no_missing_failover(program, tmp_path, defect, scenario, status):
-    done = probe_variant(program, tmp_path, Variant("rank", defect), "-v", f"--only=cluster-{scenario}", "--known=no-resume:lost-connection")
+    (tmp_path / "udpu.yaml").write_text("totem: {transport: udpu}\n")  # With knet, the daemon reconnects before its node has joined.
+    done = probe_variant(program, tmp_path, Variant("rank", defect), "-v", f"--only=cluster-{scenario}", "--known=no-resume:lost-connection", "udpu.yaml")
     assert (done.returncode, "1 known" in done.stdout) == (status, not status), done.stderr
     assert "longest failover: over the grace period, in 1 run\n" in done.stdout

@@ -63,7 +63,8 @@ def test_a_digest_depends_on_the_words(graded, state, status):
 def test_a_daemon_that_keeps_some_words_in_a_reboot_owes_all_old_ones(program, tmp_path, at_start, keeps, found):
     subprocess.run(["cc", f"{ROOT}/scenarios/programs/journal.c", "-lcpg", "-o", "journal"], cwd=tmp_path, check=True)
     done = probe(program, tmp_path, ["sh", "-c", f"{at_start}\nexec ./journal"], "--request", "./journal $VOTESIM_REQUEST",
-                 "--state", f"cat {JOURNAL}", "--only=cluster-power-reboot", "--json=r.json")
+                 "--state", f"cat {JOURNAL}", "--only=cluster-power-reboot", "--json=r.json",
+                 "--known=disagree")  # It accepts writes before its node has joined, and never transfers its state.
     assert (done.returncode, ids(done)) == (len(found), found), done.stdout + done.stderr
     assert json.loads((tmp_path / "r.json").read_text())["facts"]["keeps"] == keeps
 
