@@ -24,6 +24,7 @@ within/late exit:
 within/no exit: {steps: [{stop: 3, expect: {within: 2s, exit: {app: 0}}}], fails: still not true after 62 s, debug: 2}
 within/wrong exit: {faulty: panics-slowly, steps: [{stop: 3, expect: {within: 1s, exit: {app: 0}}}], fails: exit status 134, evidence: PANIC, debug: stack}
 within/late callback:
+  with: {tags: [program-running]}
   steps: [{crash: 3, expect: {within: 2s, callbacks_include: {app: [quorum: {members: [1, 2]}]}}}]
   fails: "so 'callbacks_include' missed the deadline"
   debug: 2
