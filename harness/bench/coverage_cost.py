@@ -30,7 +30,8 @@ def gcov_seconds(directory: str) -> float:
 
 def figures(program: str, times: int) -> Iterator[Figure]:
     """Raises CalledProcessError."""
-    for name, flags in ("a plain build", []), ("a build for gcov, besides gcov", ["--coverage"]):
+    builds: dict[str, list[str]] = {"a plain build": [], "a build for gcov, besides gcov": ["--coverage"]}
+    for name, flags in builds.items():
         with tempfile.TemporaryDirectory() as directory:
             Path(directory, "s.yaml").write_text(SCENARIO, encoding="utf-8")
             subprocess.run(["gcc", "-g", *flags, os.path.join(ROOT, "scenarios/programs/leader.c"), "-lvotequorum", "-o", "client"], cwd=directory, check=True)

@@ -169,7 +169,9 @@ bool mapped_function_read(struct mapped_function *function, const struct counter
 
 		if (first > counter || counter - first >= count || first + count > layout->llvm_counter_count)
 			continue;
-		*function = (struct mapped_function){.first_counter = (uint32_t)first, .counter_count = count};
+		memset(function, 0, sizeof *function);
+		function->first_counter = (uint32_t)first;
+		function->counter_count = count;
 		if (find_mapping(elf, elf_word_at(elf, at), elf_word_at(elf, at + 8), &reader) &&
 		    parse_mapping(function, reader))
 			return true;
@@ -182,7 +184,7 @@ void mapped_function_free(struct mapped_function *function)
 {
 	free(function->regions);
 	free(function->expressions);
-	*function = (struct mapped_function){0};
+	memset(function, 0, sizeof *function);
 }
 
 /* No sound term is deeper than the number of expressions. */

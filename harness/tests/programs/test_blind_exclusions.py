@@ -34,7 +34,7 @@ def run(program, tmp_path):
     (f"{{isolate: 3, {EXCLUDE}}}, {{wait: 1m, expect: {{output: {{app@3: [MASTER]}}}}}}", ""),
     (f"{{isolate: 3, {EXCLUDE}}}, wait: 1m, expect: {{output: {{app: [MASTER]}}}}", ""),
     (f"{{isolate: 3, {EXCLUDE}}}, heal: all, wait: 1m", ""),
-    (f"{{isolate: 3, for: 15s, {EXCLUDE}}}, wait: 1m", ""),
+    (f"{{isolate: 3, for: 10s, {EXCLUDE}}}, wait: 1m", ""),
     (f"{{stop: 1, {EXCLUDE}}}, start: 1, wait: 1m", ""),
     (f"{{isolate: 3, {EXCLUDE}}}, wait: 1s", ""),
 ])
