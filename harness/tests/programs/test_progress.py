@@ -164,7 +164,7 @@ def test_the_fault_of_one_link_ends_when_that_link_is_back(program, tmp_path, re
 def test_any_text_of_any_instance_counts(program, tmp_path):
     programs = {"a": daemon("sleep 15; echo one; sleep 30; echo two; sleep 99", 1), "b": daemon("sleep 30; echo three; sleep 99", 2)}
     progress = PROGRESS | {"output": {"a": ["one", "two"], "b": ["three"]}}
-    assert blamed(check(program, tmp_path, [{"wait": "1m"}], "--strict", programs=programs, progress=progress)) is None
+    assert blamed(check(program, tmp_path, [{"wait": "55s"}], "--strict", programs=programs, progress=progress)) is None
 
 
 def test_a_violation_has_the_length_of_the_silence_and_the_last_line(program, tmp_path):

@@ -120,7 +120,7 @@ def test_never_quotes_the_first_line_with_each_text(program, tmp_path):
     done = check(program, tmp_path, [{"run": "app"}, {"wait": "3s"}], never={"output": {"app@2": ["panic", "absent"]}},
                  programs={"app": {"node": "all", "run": "sleep 1; echo '<a> panic' >&2; sleep 1; echo panic again"}})
     assert done.returncode == 1 and done.stderr.count("FAILED") == 1
-    assert "app@2 on node 2 at 1." in done.stderr and '"<a> panic"' in done.stderr
+    assert "app@2 on node 2 at 3.5 s" in done.stderr and '"<a> panic"' in done.stderr
 
 
 def test_steps_and_expectations_name_one_instance_or_all(program, tmp_path):

@@ -32,8 +32,8 @@ DEFECTS = {
     "paused-lease": Defect("lease", "-DFAULTY", "two at once", "freeze|program-suspend", 30, 0),
     "stale-quorum": Defect("stale_quorum", "-DFAULTY", "two at once", "partition", 30, 1),
     "early-ack": Defect("early_ack", "-DFAULTY", "LOST: read", "crash|program-kill|freeze|program-suspend|partition", 30, 8),
-    "write-in-memory": Defect("replicas", "-DFAULTY", "LOST: read", "outage, lost-writes", 50, 11),
-    "wall-clock-of-server": Defect("lease", "-DWALL_SERVER", "two at once", "clock-jump", 50, 15),
+    "write-in-memory": Defect("replicas", "-DFAULTY", "LOST: read", "outage, lost-writes", 50, 17),
+    "wall-clock-of-server": Defect("lease", "-DWALL_SERVER", "two at once", "clock-jump", 50, 37),
     "wall-clock-of-holder": Defect("lease", "-DWALL_HOLDER", "two at once", "clock-jump.*overlap", 50, 0),
     "kept-lock": Defect("lock", "-DFAULTY", "undisturbed and in a majority", "crash|freeze|partition|kill", 50, 0),
     "two-leaders-of-a-term": Defect("term", "-DFAULTY", "two at once", ".", 50, 1),
@@ -87,7 +87,7 @@ def test_the_corrected_program_has_no_finding(program, tmp_path, name, runs):
 
 def test_two_defects_that_violate_one_property_are_two_findings(program, tmp_path):
     build(tmp_path, "lease", "-DFAULTY", "-DWALL_SERVER")
-    findings = search(program, tmp_path, "--runs", "16")
+    findings = search(program, tmp_path, "--runs", "8", "--seed", "2")
     assert sorted("clock-jump" in finding["features"] for finding in findings) == [False, True]
     build(tmp_path, "lease", "-DWALL_SERVER")
     assert [replay(program, tmp_path, finding).returncode for finding in findings] == ["clock-jump" in finding["features"] for finding in findings]

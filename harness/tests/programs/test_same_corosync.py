@@ -25,7 +25,7 @@ def run(program, directory, steps, *options, **keys):
 
 
 @BOTH
-@pytest.mark.parametrize("totem, name", [({"token": 1000}, "udpu"), ({"transport": "knet"}, "knet")])
+@pytest.mark.parametrize("totem, name", [({"token": 1000}, "knet"), ({"transport": "udpu"}, "udpu")])
 def test_the_transport(program, tmp_path, options, totem, name):
     line = "grep transport /etc/corosync/corosync.conf; corosync-cmapctl -g totem.transport; corosync-cfgtool -s"
     done = run(program, tmp_path, [command(line, output=[f": {name}", f"= {name}", f"transport {name}"])], *options, totem=totem)

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from harness.support import ROOT, need, votesim
+from harness.support import need, votesim
 from .test_anything import BUILT, build
 from .test_escapes import probes, shell
 from .test_machines import run, write_scenario
@@ -127,11 +127,13 @@ def test_twice_finds_a_difference_at_the_end_of_a_long_line(program, tmp_path):
     assert done.returncode == 1 and "in the second run" in done.stderr
 
 
-def test_twice_changes_nothing_in_the_report_of_a_reproducible_run(program):
-    once, twice = (votesim(program, "run", "--json", "-", "-j2", "--seeds", "1..2", *option, f"{ROOT}/scenarios/clients/attaching.yaml")
+def test_twice_changes_nothing_in_the_report_of_a_reproducible_run(program, tmp_path):
+    (tmp_path / "s.yaml").write_text("{scenario: s, tags: [undecided], cluster: {nodes: 3}, steps: [start: [1, 2], "
+                                     "{start: 3, expect: {within: 3200ms, quorate: {3: true}}}]}")
+    once, twice = (votesim(program, "run", "--json", "-", "-j2", "--seeds", "1..8", *option, str(tmp_path / "s.yaml"))
                    for option in ((), ("--twice",)))
     assert (twice.returncode, twice.stdout.replace(" --twice", "")) == (once.returncode, once.stdout)
-    assert {run["failed"] for run in json.loads(once.stdout)["runs"]} == {False, True}, "its scenarios expect one order, which a seed changes"
+    assert {run["failed"] for run in json.loads(once.stdout)["runs"]} == {False, True}, "a seed changes the time of the join"
 
 
 def test_twice_keeps_the_files_of_the_first_run(program, tmp_path):

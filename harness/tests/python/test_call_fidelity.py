@@ -117,7 +117,7 @@ def test_a_module_is_found_by_its_file(directories):
 REPORTED = """
 import pathlib, votesim
 
-APP = {"app": {"node": "all", "boot": True, "run": "echo ready | tee /run/status; sleep 5; echo too$((1)) late; sleep 99"}}
+APP = {"app": {"node": "all", "boot": True, "run": "echo ready | tee /run/status; sleep 11; echo too$((1)) late; sleep 99"}}
 
 def fail(cluster):
     cluster.start()
