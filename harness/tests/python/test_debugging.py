@@ -95,11 +95,11 @@ def test_gdb_opens_on_the_daemon_behind_a_busy_wrapper(program, directory):
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGQUIT])
 def test_the_keys_of_the_terminal_belong_to_gdb_while_it_is_open(program, directory, number):
     expected = run(program, directory, "steps: [start: all, {wait: 9s, expect: {output: {app@1: [leader]}}}]").stdout
-    with subprocess.Popen([program, "run", "--programs", "it.yaml"], cwd=directory, env=os.environ | {"VOTESIM_GDB": "app@1", "VOTESIM_GDB_AT": "4s"},
+    with subprocess.Popen([program, "run", "--programs", "it.yaml"], cwd=directory, env=os.environ | {"VOTESIM_GDB": "app@1", "VOTESIM_GDB_AT": "9s"},
                           stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True) as process:
         def ask(command, answer):
             print(command, file=process.stdin, flush=True)
-            assert any(answer in line for line in process.stdout)
+            assert next(found[0] for line in process.stdout if (found := re.search(r"<\w+>$", line))) == answer
 
         ask('printf "<%s>\\n", host', "<node1>")
         os.killpg(process.pid, number)

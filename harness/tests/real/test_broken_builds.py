@@ -88,7 +88,7 @@ def test_the_daemon_refuses_calls_that_the_service_table_does_not_allow(run, exe
 
     without_quorum = "isolate: 3, getinfo: {client: a}"
     with_full_queue = "fault: {client: a, call: getinfo, error: NO_RESOURCES}, getinfo: {client: a}"
-    in_sync = "stop: 1, {getinfo: {client: a}, at: 852150us}"  # the ring forms at 852.1 ms, and its sync takes 0.2 ms
+    in_sync = "stop: 1, {getinfo: {client: a}, at: 6452150us}"  # the ring forms at 6452.1 ms, and its sync takes 0.2 ms
     broken.write_needing_quorum(executable, str(tmp_path / "corosync"))
     assert [replies(steps) for steps in (without_quorum, with_full_queue)] == [["OK", "TRY_AGAIN"], ["OK", "OK"]]
     broken.write_flow_controlled(executable, str(tmp_path / "corosync"), GETINFO)

@@ -25,7 +25,7 @@ steps:
   - wait: 3s
 """
 # Each commit token arrives twice.
-DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(40), 2)}}}\n"
+DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(120), 2)}}}\n"
 # platforms.md describes these findings.
 VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo", "ring-in-time")}
 CONF = """totem {

@@ -15,6 +15,8 @@ pytestmark = pytest.mark.needs("corosync")
 TRANSPORTS = {"udpu": "transport: udpu", "knet": "transport: knet", "encrypted": "transport: knet, crypto_cipher: aes256, crypto_hash: sha256"}
 DEVICE = ", qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}"
 HEAD = "scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nsteps:\n  - start: {nodes: all, together: true}\n"
+# SHIM changes the packets that corosync itself sends to the network, so it needs udpu.
+ON_UDPU = HEAD.replace("0ms}", "0ms, transport: udpu}")
 SHIM = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdlib.h>
@@ -159,14 +161,14 @@ def test_a_change_of_votes_is_checked_although_its_packets_are_lost(run):
 
 
 def test_a_ring_may_break_only_if_enough_tokens_are_lost(run, faulty):
-    lossy = HEAD + "  - link: {from: 1, to: 2, loss: 12%}\n  - wait: 5s\n"
+    lossy = ON_UDPU + "  - link: {from: 1, to: 2, loss: 12%}\n  - wait: 5s\n"
     assert run(lossy, "--real")[0].returncode == 0
     done, result = run(lossy, faulty("never resends"))
     assert violated(result) == {"ring-has-cause"} and "did not reach node 2 (sent 1 time)" in " ".join(done.stderr.split()), done.stderr
 
 
 def test_rings_must_become_idle(run, faulty):
-    done, result = run(HEAD, faulty("claims a backlog"))
+    done, result = run(ON_UDPU, faulty("claims a backlog"))
     assert violated(result) == {"no-storm"} and "become idle" in done.stderr, done.stderr
 
 
@@ -179,7 +181,7 @@ def test_the_table_and_the_report_show_states_and_the_lost_token(run, tmp_path):
     assert re.search(r'"totem":"gather","text":"token \d+ from node 2 did not reach node 3', (tmp_path / "report/index.html").read_text())
 
 
-ON_KNET = HEAD.replace("0ms}", "0ms, transport: knet}") + "  - crash: 3\n    expect: {members: {1: [1, 2]}}\n"
+ON_KNET = HEAD + "  - crash: 3\n    expect: {members: {1: [1, 2]}}\n"
 with_other_protocol = pytest.mark.parametrize("faulty", [OTHER_PROTOCOL], ids=[""], indirect=True)
 
 
@@ -205,7 +207,7 @@ def test_a_wrapper_may_run_corosync_as_its_child(run, faulty, tmp_path):
     for fault, rules in (("none", set()), ("never leaves", {"leave-at-once"})):
         option = faulty(fault)
         wrapper.write_text(wrapper.read_text().replace("exec ", "") + "exit $?\n")
-        done, result = run(HEAD + steps, option, "--strict")
+        done, result = run(ON_UDPU + steps, option, "--strict")
         assert (done.returncode, violated(result), result["waived"]) == (len(rules), rules, {}), done.stderr
 
 

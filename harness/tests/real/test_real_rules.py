@@ -16,6 +16,8 @@ pytestmark = pytest.mark.needs("corosync")
 
 HEAD = "scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nsteps:\n  - start: all\n"
 TOGETHER = HEAD.replace("start: all", "start: {nodes: all, together: true}")
+# These faults of SHIM act on the packets that corosync itself sends to the network.
+TOGETHER_ON_UDPU = TOGETHER.replace("0ms}", "0ms, transport: udpu}")
 SHIM = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <signal.h>
@@ -107,14 +109,14 @@ def test_a_build_with_wrong_timing(program, tmp_path, corosync, shim, fault, ste
 @pytest.mark.parametrize("steps", ["wait: 1s", "stop: 1"])
 def test_daemons_that_never_serve_clients_fail_the_run(program, tmp_path, corosync, shim, steps):
     build = wrapped_build(tmp_path, corosync, f"export FAULT=never-sends LD_PRELOAD={shim}")
-    done = run(program, tmp_path, f"{TOGETHER}  - {steps}\n", f"--real={build}")
+    done = run(program, tmp_path, f"{TOGETHER_ON_UDPU}  - {steps}\n", f"--real={build}")
     assert (done.returncode, broken_rules(done)) == (1, {"ring-in-time"}) and "no daemon accepts a connection" in done.stderr, done.stderr
     assert "already running" not in done.stderr
 
 
 def test_daemons_that_never_serve_clients_after_a_fault_are_reported(program, tmp_path, corosync, shim):
     build = wrapped_build(tmp_path, corosync, f"export FAULT=never-sends LD_PRELOAD={shim}")
-    done = run(program, tmp_path, TOGETHER.replace("steps:\n", "steps:\n  - partition: [[1], [2, 3]]\n"), f"--real={build}")
+    done = run(program, tmp_path, TOGETHER_ON_UDPU.replace("steps:\n", "steps:\n  - partition: [[1], [2, 3]]\n"), f"--real={build}")
     assert "no daemon has accepted a connection yet, so rings and quorum are not checked" in " ".join(done.stdout.split()), done.stdout
 
 
@@ -281,7 +283,7 @@ def test_a_doctored_recording(program, tmp_path, recording, pattern, replacement
     ("  - link: {from: [3, 4], to: 1, up: false}\n    expect: {quorate: {1: false}}\n", 1, "this answer is stale: rings keep forming"),
 ], ids=["slow path", "deaf node"])
 def test_a_network_that_carries_no_ring_breaks_no_rule(program, tmp_path, steps, status, words):
-    done = run(program, tmp_path, HEAD.replace("nodes: 3", "nodes: 4") + steps, "--real")
+    done = run(program, tmp_path, HEAD.replace("nodes: 3", "nodes: 4").replace("0ms}", "0ms, transport: udpu}") + steps, "--real")
     assert (done.returncode, broken_rules(done)) == (status, set()) and words in done.stdout + done.stderr, done.stdout + done.stderr
 
 
@@ -290,7 +292,7 @@ def test_against_names_a_run_whose_timing_differs(program, tmp_path, corosync):
     text = "scenario: s\ncluster: {nodes: 1}\nsteps: [start: 1]\n"
     done = run(program, tmp_path, text, "--real", f"--against={build}")
     assert done.returncode == 1
-    assert re.search(r"new behaviour: timing: in step 0 \(start\), node 1 has started after 4.5\d+ s; with the base build after 0.1", done.stdout)
+    assert re.search(r"new behaviour: timing: in step 0 \(start\), node 1 has started after 4.7\d+ s; with the base build after 0.3", done.stdout)
     done = run(program, tmp_path, text, "--real", f"--against={build}", "--margin", "5s")
     assert done.returncode == 0 and "In 1 run: no change." in done.stdout
 
@@ -371,7 +373,7 @@ def test_a_node_may_need_several_rounds_to_leave_its_ring_on_uneven_paths(progra
 
 def test_expected_votes_that_only_one_member_has_lowered_are_a_known_defect(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 2s}}\n"
-            "totem: {token: 600ms, token_coefficient: 0ms}\nsteps:\n  - start: {nodes: all, together: true}\n"
+            "totem: {transport: udpu, token: 600ms, token_coefficient: 0ms}\nsteps:\n  - start: {nodes: all, together: true}\n"
             "  - partition: [[1, 2, 3], [4]]\n  - wait: 3s\n  - partition: [[1], [2], [3, 4]]\n")
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("lms-lowered-votes", "lms-disagreement")] == [1, 0]
 
@@ -464,13 +466,13 @@ def test_a_cipher_without_a_hash_gets_one(program, tmp_path):
 
 
 def test_a_stale_process_on_the_last_node_is_seen(program, tmp_path):
-    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1, 2], [3]]\n  - heal: all\n"
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: udpu, token: 1s}\nsteps:\n  - start: all\n  - partition: [[1, 2], [3]]\n  - heal: all\n"
             "  - {crash: {node: 3, packet: 22}, after: 0s}\n  - {start: 3, after: 500ms}\n")
     assert "sees two processes on node 3" in run(program, tmp_path, text, "--real").stderr
 
 
 def test_the_process_of_a_restarted_node_may_be_in_the_group_twice(program, tmp_path):
-    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: udpu, token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
             "  - {crash: {node: 1, packet: 24}, after: 0s}\n  - {start: 1, after: 500ms}\n")
     assert "node 2 sees two processes on node 1" in run(program, tmp_path, text, "--real").stderr
     assert run(program, tmp_path, text, "--real", "--known", "cpg-ghost").returncode == 0

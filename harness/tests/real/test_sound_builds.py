@@ -198,7 +198,7 @@ KNOWN = {
         "cluster: {nodes: 2}\n" + KNET + ", knet_pong_count: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
         "  - {reload: {totem: {token: 1s, knet_pong_count: 10, knet_ping_interval: 100ms, knet_ping_timeout: 300ms}}, at: 12930ms}\n  - wait: 5s\n"),
     "cpg-old-list": (
-        "cluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nnetwork: {latency: 10ms}\n"
+        "cluster: {nodes: 3}\ntotem: {transport: udpu, token: 1s, token_coefficient: 0ms}\nnetwork: {latency: 10ms}\n"
         "steps:\n  - partition: [[1, 2], [3]]\n  - start: {nodes: [2, 3], together: true}\n  - start: 1\n"
         "  - {partition: [[1], [2, 3]], after: 335ms}\n  - {crash: {node: 2, packet: 6, from_new_ring: true}, after: 0s}\n"),
     "knet-slower-pings": (
@@ -213,12 +213,12 @@ KNOWN = {
         "steps:\n  - start: {nodes: all, together: true}\n  - {wait: 3s, at: 1637ms}\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
         "  - {crash: 2, after: 200ms}\n"),
     "split-sync": (
-        "cluster: {nodes: 4}\nnetwork: {latency: 10ms}\ntotem: {token: 1s, token_coefficient: 0ms, max_messages: 4}\n"
+        "cluster: {nodes: 4}\nnetwork: {latency: 10ms}\ntotem: {transport: udpu, token: 1s, token_coefficient: 0ms, max_messages: 4}\n"
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 100000}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - {wait: 3s, at: 990ms}\n  - stop: 4\n"
         "  - {partition: [[2], [1, 3]], after: 435ms}\n  - {crash: 3, after: 700ms}\n  - {heal: all, after: 0s}\n"),
     "short-recovery": (
-        "cluster: {nodes: 3}\nnetwork: {latency: 2ms}\ntotem: {token: 1s, token_coefficient: 0ms}\n"
+        "cluster: {nodes: 3}\nnetwork: {latency: 2ms}\ntotem: {transport: udpu, token: 1s, token_coefficient: 0ms}\n"
         "workload: {seed: 2, messages: 3, clients: 0, calls: 0, max_size: 1000}\n"
         "steps:\n  - start: {nodes: [2, 3], together: true}\n  - {link: {from: [1, 3], to: [2], mtu: 576}, at: 3466ms}\n"
         "  - {start: 1, after: 200ms}\n  - {pause: 1, after: 1s}\n  - {resume: 1, after: 1100ms}\n  - {heal: all, after: 1s}\n"),
@@ -231,7 +231,7 @@ KNOWN = {
         "steps:\n  - start: {nodes: all, together: true}\n"
         "  - {reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha256}}, at: 10215ms}\n  - wait: 2s\n"),
     "downscale-missed": (
-        "cluster: {nodes: 2, quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\ntotem: {token: 1s, max_messages: 1}\n"
+        "cluster: {nodes: 2, quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\ntotem: {transport: udpu, token: 1s, max_messages: 1}\n"
         "workload: {seed: 1, messages: 10, clients: 0, calls: 0, max_size: 20000}\n"
         "steps: [start: {nodes: all, together: true}, wait: 10s, stop: 2]\n"),
     "votes-disagreement": (

@@ -13,8 +13,10 @@ pytestmark = pytest.mark.needs("corosync")
 
 HEAD = "scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nsteps:\n  - start: {nodes: all, together: true}\n"
 KNET = HEAD.replace("totem: {", "totem: {transport: knet, ")
+UDPU = HEAD.replace("totem: {", "totem: {transport: udpu, ")
 PROGRAM = '  - {run: {node: 1, command: "true"}, expect: {exit: 0}}\n'
-HEARTBEATS = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s, heartbeat_failures_allowed: 2}\nsteps:\n  - start: {nodes: all, together: true}\n"
+HEARTBEATS = ("scenario: s\ncluster: {nodes: 2}\ntotem: {transport: udpu, token: 1s, heartbeat_failures_allowed: 2}\n"
+              "steps:\n  - start: {nodes: all, together: true}\n"
               + PROGRAM + "  - reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}\n  - {wait: 3s, expect: {quorate: true}}\n")
 RACE = "  - setexpected: {node: 1, client: a, votes: 5}\n  - {crash: 3, after: 0s}\n"
 GHOST = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
@@ -67,7 +69,7 @@ def test_the_id_of_a_waiver_as_a_tag_accepts_it_and_it_is_still_counted(run):
 
 
 def test_rules_are_still_checked_after_a_program(run):
-    done, result = run(HEAD + PROGRAM + "  - reload: {totem: {token: 2s, token_coefficient: 0ms}}\n", "--strict")
+    done, result = run(UDPU + PROGRAM + "  - reload: {totem: {token: 2s, token_coefficient: 0ms}}\n", "--strict")
     assert done.returncode == 0 and result["waived"] == {} and "waived" not in done.stdout
     assert rules(run(edits=[(r"^setting 2000", "setting 1900")])[1], "warning") == {"settings-in-force"}
 

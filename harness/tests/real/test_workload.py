@@ -181,7 +181,8 @@ def test_a_retransmitted_token_frees_messages_that_a_member_lacks(program, tmp_p
 
 @real
 def test_an_interrupted_sync_brings_back_a_process_of_a_restarted_node(program, tmp_path):
-    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nworkload: {seed: 1, messages: 1, clients: 0, calls: 0, max_size: 1000}\n"
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: udpu, token: 1s}\n"
+            "workload: {seed: 1, messages: 1, clients: 0, calls: 0, max_size: 1000}\n"
             "steps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - {wait: 1ms, at: 5196ms}\n  - heal: all\n"
             "  - {crash: {node: 1, packet: 25}, after: 0s}\n  - {start: 1, after: 500ms}\n  - stop: 3\n")
     text = find_race(program, tmp_path, text, lambda done: "although it ended before its node restarted" in words_of(done))

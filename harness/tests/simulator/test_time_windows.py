@@ -334,13 +334,13 @@ def fixture_watcher(tmp_path_factory):
 
 @pytest.mark.needs("corosync")
 @pytest.mark.parametrize("head, steps, expected", [
-    ("", f"{PAUSE}, {NO_LOSS}}}", {"rejoin"}),
-    ("", PAUSE + ", expect: {exit: {app: running}}}", {"rejoin"}),
-    ("", PAUSE + "}, {wait: 1s, expect: {exit: {app: running}}}", {"rejoin"}),
-    ("never: {output: {app: [suspended]}}", PAUSE + "}", {"rejoin"}),
-    ("", f"{PAUSE}}}, {{wait: 1s, {NO_LOSS}}}", set()),
+    (UDPU, f"{PAUSE}, {NO_LOSS}}}", {"rejoin"}),
+    (UDPU, PAUSE + ", expect: {exit: {app: running}}}", {"rejoin"}),
+    (UDPU, PAUSE + "}, {wait: 1s, expect: {exit: {app: running}}}", {"rejoin"}),
+    (UDPU + "\nnever: {output: {app: [suspended]}}", PAUSE + "}", {"rejoin"}),
+    (UDPU, f"{PAUSE}}}, {{wait: 1s, {NO_LOSS}}}", set()),
     (KNET, f"{PAUSE}, {NO_LOSS}}}", set()),
-    ("", "{pause: {node: 3, for: 20s}}, {run: app, expect: {exit: {app: running}, output: {app: [serving]}}}", set()),
+    (UDPU, "{pause: {node: 3, for: 20s}}, {run: app, expect: {exit: {app: running}, output: {app: [serving]}}}", set()),
     ("", "{run: app}, {wait: 10s}, {crash: 1, expect: {within: 7900ms, output: {app: [serving with 2]}}}", {"deadline-in-window"}),
     ("", "{run: app}, {wait: 10s}, {crash: 1, expect: {within: 8100ms, output: {app: [serving with 2]}}}", set()),
     ("", f"{{run: app}}, {{wait: 10s}}, {{crash: 1}}, {{start: 1, after: 20s, {NO_LOSS}}}", set()),
@@ -352,7 +352,7 @@ def test_a_race_counts_for_what_it_leaves_behind(run, watcher, head, steps, expe
 
 @pytest.mark.needs("corosync")
 def test_the_failure_of_a_program_names_the_choice_of_its_seed(run, watcher):
-    head, steps = f"programs: {{app: {{node: 3, run: {watcher}}}}}", f"{PAUSE}, {NO_LOSS}}}"
+    head, steps = f"{UDPU}\nprograms: {{app: {{node: 3, run: {watcher}}}}}", f"{PAUSE}, {NO_LOSS}}}"
     done = run(steps, "--programs", "--seeds", "1..8", head=head)
     assert done.failures and all("the seed made an unusual choice" in failure["why"] for failure in done.failures)
     assert run(steps, "--programs", head=f"{head}\n{choices(done)}").failures
