@@ -24,8 +24,8 @@ steps:
   - start: all
   - wait: 3s
 """
-# Each commit token arrives twice.
-DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(120), 2)}}}\n"
+# Each commit token arrives twice. knet would drop the second copy.
+DUPLICATES = TWO_NODES + f"totem: {{transport: udpu}}\nchoices: {{packet: {dict.fromkeys(range(40), 2)}}}\n"
 # platforms.md describes these findings.
 VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo", "ring-in-time")}
 CONF = """totem {

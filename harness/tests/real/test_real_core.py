@@ -276,7 +276,7 @@ def test_uninitialised_variables_are_poisoned(program, tmp_path):
 
 @pytest.mark.parametrize("clock", ["CALL(3) / 1000000000", "time(NULL)"])
 def test_a_build_may_hold_connections_and_read_the_virtual_time(program, tmp_path, clock):
-    use = f"CALL(12, last_connection); CALL(13, last_connection); if ({clock} == 103) exit(7)"  # the ring forms 3 s after node 2 starts
+    use = f"CALL(12, last_connection); CALL(13, last_connection); if ({clock} == 102) exit(7)"  # the ring forms at 102.45 s
     assert "no-abort" not in violations(program, tmp_path, [f"-DFAULT={use}"], ["start: all"])
     assert "status 7" in violations(program, tmp_path, [f"-DFAULT={use}"], ["start: 1", "{start: 2, at: 100s}"])["no-abort"]
 

@@ -260,7 +260,7 @@ def hide_that_the_others_left(recording):
         if at <= joined:
             recording.write(at, "lost")
     for at, line in enumerate(recording.lines):
-        if re.search(r"A new membership \(3\.\w\w+\)", line):
+        if re.search(r"A new membership \(3\.(?!5\))", line):  # 3.5 is the node's first ring
             recording.write(at, "lost")
 
 
