@@ -59,6 +59,7 @@ class Defaults:
     real_core: program.Real = dataclasses.field(default_factory=program.core_of_environment)
     strict: bool = False
     coverage: bool = False
+    boot_choice: int | None = None  # while a test is repeated in the other order of a boot
     on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
     on_warning: Callable[[str], None] | None = None
@@ -160,6 +161,9 @@ class Cluster(Verbs):
         if self._has_programs:
             tags: Any = merged.get("tags") or []
             head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
+            if defaults.boot_choice is not None:
+                choices: Any = merged.get("choices") or {}
+                head["choices"] = {**choices, "boot": {"all": defaults.boot_choice}}
         if head.get("programs") and merged.get("inherit_env") in (None, True, "true"):
             head["programs"] = environment.without_inherited(head["programs"])
         text = flow(head)
@@ -169,6 +173,7 @@ class Cluster(Verbs):
             raise InputError(f"{'share' if shared else 'keep'} requires programs or real daemons: other clusters write no files")
         self._options += [f"--share={os.path.abspath(directory)}" for directory in shared]
         outputs = ["--coverage"] * defaults.coverage + ([] if keep is None else [f"--keep={os.path.abspath(keep)}"])
+        self._writes_to_host = bool(shared) or keep is not None
         self._live = LiveSession(text, self._options + outputs) if self.real or self._has_programs else None
         self._session = self._live or Session(text, self.real_core)
         if defaults.on_open:

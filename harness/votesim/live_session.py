@@ -53,6 +53,7 @@ class LiveSession:
         self._accounts: list[Event] = []
         self._kept_description: str | None = None  # of the programs when the test failed
         self._debug_by_failure: dict[str, str] = {}
+        self._other_boot_choice: int | None = None
         self._last_step_ns = 0  # when it returned; the final checks may let more time pass
         try:
             self._apply(self._child.ask("open", scenario))
@@ -133,9 +134,17 @@ class LiveSession:
         """finish() has returned them."""
         return []
 
+    def other_boot_choice(self) -> int | None:
+        """The order of boot programs and their nodes' joins that the steps have left unchecked, if any: 1 is late."""
+        if self._child.close.alive:
+            with contextlib.suppress(VotesimError):
+                self._other_boot_choice = self._child.ask("boot").get("boot")
+        return self._other_boot_choice
+
     def close(self) -> None:
         try:
             self._fetch_accounts()
+            self.other_boot_choice()
             reply = self._child.ask("close") if self._child.close.alive else {}
         finally:
             self._child.close()

@@ -20,6 +20,7 @@ from . import environment, pickled_call
 from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
+from .pytest_boot_race import BootRace
 from .pytest_coverage import SuiteCoverage
 from .pytest_scenarios import ScenarioFile, record_warning
 from .session import SCENARIO_FILE, Session
@@ -31,6 +32,7 @@ WITHOUT_ASSERTION = "the saved scenario repeats the run without the failed Pytho
 REAL_CORE = "--votesim-real-core"
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
 CREATED = pytest.StashKey[list[Cluster]]()  # by the test itself
+BOOT_RACE = pytest.StashKey[BootRace]()
 CLOCK = pytest.StashKey[VirtualTime]()
 HAS_PASSED = pytest.StashKey[bool]()
 USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used last
@@ -154,9 +156,14 @@ def votesim_time(request: pytest.FixtureRequest, votesim_cluster: Callable[..., 
 
 
 @contextlib.contextmanager
-def _collecting(clusters: list[Cluster]) -> Iterator[None]:
-    """Collects the clusters that are created, so that those which nobody closes get their final checks all the same."""
+def _collecting(clusters: list[Cluster], race: BootRace | None) -> Iterator[None]:
+    """Collects the clusters that are created, so that those which nobody closes get their final checks all the same.
+
+    race: that of the test, if the clusters end with it.
+    """
     def add(cluster: Cluster) -> None:
+        if race:
+            race.own_clusters.add(cluster)
         clusters[:] = [*(other for other in clusters if not other.closed), cluster]
 
     previous, defaults.on_open = defaults.on_open, add
@@ -181,7 +188,7 @@ def pytest_fixture_setup(request: pytest.FixtureRequest) -> Iterator[None]:
     # Added first, so that it runs after the fixture's own teardown.
     request.addfinalizer(lambda: _finish_unclosed([each for each in clusters if each not in _owned(item)], item) if clusters else None)
     item = getattr(request, "_pyfuncitem", None)
-    with _collecting(clusters):
+    with _collecting(clusters, item.stash.get(BOOT_RACE, None) if item and request.scope == "function" else None):
         yield
 
 
@@ -192,6 +199,8 @@ def _owned(item: pytest.Item | None) -> list[Cluster]:
 def _note_use(item: pytest.Item, cluster: Cluster) -> None:
     used: list[Cluster] = item.stash.setdefault(USED, [])
     if not used or used[-1] is not cluster:
+        if BOOT_RACE in item.stash:
+            item.stash[BOOT_RACE].note_use(cluster)
         # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
         used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]
 
@@ -202,18 +211,26 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     item.stash[USED] = used
     previous = defaults.on_step, defaults.on_warning
     defaults.on_step, defaults.on_warning = functools.partial(_note_use, item), functools.partial(record_warning, item)
-    with _collecting(item.stash.setdefault(CREATED, [])):
+    item.stash[BOOT_RACE] = BootRace()
+    with _collecting(item.stash.setdefault(CREATED, []), item.stash[BOOT_RACE]):
         yield
+    del item.stash[BOOT_RACE]
     defaults.on_step, defaults.on_warning = previous
     used.clear()
     item.stash[CREATED].clear()
 
 
+def _finish_test(item: pytest.Item) -> None:
+    _check_all(_owned(item), item)
+    _finish_unclosed([cluster for cluster in item.stash.get(CREATED, []) if cluster not in _owned(item)], item)
+
+
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after pytest's own implementation has called the test, unless that raised an exception."""
-    _check_all(_owned(item), item)
-    _finish_unclosed([cluster for cluster in item.stash.get(CREATED, []) if cluster not in _owned(item)], item)
+    _finish_test(item)
+    if BOOT_RACE in item.stash and item.stash[BOOT_RACE].repeat(item):
+        _finish_test(item)
 
 
 def _save_directory(item: pytest.Item) -> pathlib.Path:
@@ -279,8 +296,8 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
     if report.failed:
-        for cluster in item.stash.get(USED, []):
-            text = _describe(item, cluster, str(call.excinfo.value) if call.excinfo else "")
+        texts = [_describe(item, cluster, str(call.excinfo.value) if call.excinfo else "") for cluster in item.stash.get(USED, [])]
+        for text in filter(None, [*texts, item.stash[BOOT_RACE].explanation if BOOT_RACE in item.stash else ""]):
             if hasattr(report.longrepr, "addsection"):  # unlike report.sections, this reaches JUnit files
                 report.longrepr.addsection("votesim", text)
             else:

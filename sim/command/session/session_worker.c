@@ -178,6 +178,15 @@ static bool answer_coverage(struct session_worker *worker, char *error)
 	return true;
 }
 
+static bool answer_boot(struct session_worker *worker)
+{
+	const enum boot_order order = live_session_other_boot_order(worker->session);
+
+	if (order != BOOT_ORDER_CHOSEN)
+		json_number(&worker->reply, "boot", order == BOOT_ORDER_LATE);
+	return true;
+}
+
 static bool dispatch(struct session_worker *worker, char *text, char *error)
 {
 	const char *word = strsep(&text, "\n");
@@ -196,6 +205,8 @@ static bool dispatch(struct session_worker *worker, char *text, char *error)
 		return answer_check(worker, strcmp(word, "end") == 0, error);
 	if (strcmp(word, "coverage") == 0 && worker->plan->measures_coverage)
 		return answer_coverage(worker, error);
+	if (strcmp(word, "boot") == 0)
+		return answer_boot(worker);
 	if (strcmp(word, "close") == 0)
 		return worker->backend.release_files(worker->backend.programs.outside.ctx, error, OPEN_ERROR_MAX);
 	if (strcmp(word, "explain") != 0)

@@ -6,16 +6,29 @@
 #include "sim/scenario/stepwise.h"
 #include "sim/stage/races/race_warnings.h"
 
-static bool boot_program_uses_corosync(const struct run_result *result)
+static bool boot_program_uses_corosync(const struct scenario *scenario, const struct inputs *inputs)
 {
-	for (uint32_t i = 0; i < result->inputs.count; i++) {
-		const struct incoming *input = &result->inputs.entries[i].incoming;
+	for (uint32_t i = 0; i < inputs->count; i++) {
+		const struct incoming *input = &inputs->entries[i].incoming;
 
-		if (input->kind == IN_CONNECT && input->is_of_program &&
-		    result->scenario->programs[input->program].boots)
+		if (input->kind == IN_CONNECT && input->is_of_program && scenario->programs[input->program].boots)
 			return true;
 	}
 	return false;
+}
+
+static enum boot_order unchecked_order(const struct scenario *scenario, struct boot_race race,
+				       const struct inputs *inputs)
+{
+	if (!race.step_plus_one || !boot_program_uses_corosync(scenario, inputs))
+		return BOOT_ORDER_CHOSEN;
+	return race.has_early_start ? BOOT_ORDER_LATE : BOOT_ORDER_EARLY;
+}
+
+/* A violation that `findings` lists need not occur in both orders. */
+static bool must_pass_in_both_orders(const struct scenario *scenario)
+{
+	return !scenario->finding_count && !warning_is_accepted(scenario, WARNING_UNDECIDED);
 }
 
 /* The program of `votesim exec` has the terminal, and the assertions of a test are not in its scenario. */
@@ -30,9 +43,15 @@ static bool can_run_again(const struct run_result *result)
 
 enum boot_order boot_race_other_order(const struct run_result *result)
 {
-	if (!result->boot_race.step_plus_one || !can_run_again(result) || !boot_program_uses_corosync(result))
+	if (!can_run_again(result))
 		return BOOT_ORDER_CHOSEN;
-	return result->boot_race.has_early_start ? BOOT_ORDER_LATE : BOOT_ORDER_EARLY;
+	return unchecked_order(result->scenario, result->boot_race, &result->inputs);
+}
+
+enum boot_order boot_race_order_for_test(const struct scenario *scenario, struct boot_race race,
+					 const struct inputs *inputs)
+{
+	return must_pass_in_both_orders(scenario) ? unchecked_order(scenario, race, inputs) : BOOT_ORDER_CHOSEN;
 }
 
 /* A claim need not come due in both orders. */
@@ -53,9 +72,7 @@ bool boot_race_fails(const struct run_options *options, const struct run_result 
 	struct run_result other;
 
 	scenario.boot_order = boot_race_other_order(result);
-	/* A violation that `findings` lists need not occur in both orders. */
-	if (scenario.boot_order == BOOT_ORDER_CHOSEN || scenario.finding_count ||
-	    warning_is_accepted(&scenario, WARNING_UNDECIDED))
+	if (scenario.boot_order == BOOT_ORDER_CHOSEN || !must_pass_in_both_orders(&scenario))
 		return false;
 	again.is_repetition = true;
 	again.tries_choices = again.trace = again.hash_events = false;

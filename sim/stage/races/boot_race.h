@@ -14,5 +14,8 @@
 enum boot_order boot_race_other_order(const struct run_result *result);
 /* Runs that order. If it fails, `warning` gets the warning `undecided`, and the result is true. */
 bool boot_race_fails(const struct run_options *options, const struct run_result *result, struct verdict *warning);
+/* The order in which the test of a session must run again. BOOT_ORDER_CHOSEN: there is none. */
+enum boot_order boot_race_order_for_test(const struct scenario *scenario, struct boot_race race,
+					 const struct inputs *inputs);
 
 #endif

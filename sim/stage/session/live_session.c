@@ -18,6 +18,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/concurrent_steps.h"
+#include "sim/stage/races/boot_race.h"
 #include "sim/stage/session/session_tape.h"
 #include "sim/stage/session/session_timing.h"
 #include "sim/stage/sometimes_tally.h"
@@ -385,6 +386,15 @@ struct live_session *live_session_open(const struct live_session_plan *plan)
 const struct run_result *live_session_result(const struct live_session *session)
 {
 	return &session->current->result;
+}
+
+enum boot_order live_session_other_boot_order(const struct live_session *session)
+{
+	const struct taped_run *run = session->current;
+
+	return boot_race_order_for_test(run->result.scenario,
+					run->run ? world_boot_race(world_of(run)) : run->result.boot_race,
+					&session->tape.inputs);
 }
 
 const struct world *live_session_world(const struct live_session *session)

@@ -50,6 +50,8 @@ const struct run_result *live_session_check(struct live_session *session, bool s
 
 /* The verdicts, the accounts and `stuck`, as of the last step. */
 const struct run_result *live_session_result(const struct live_session *session);
+/* The order of a boot in which the test must also pass (boot_race.h). BOOT_ORDER_CHOSEN: there is none. */
+enum boot_order live_session_other_boot_order(const struct live_session *session);
 /* As of the last step; NULL before the first. */
 const struct world *live_session_world(const struct live_session *session);
 /* Only the callbacks and replies of the steps' own clients. */

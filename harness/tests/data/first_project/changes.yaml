@@ -9,8 +9,7 @@ gate.c:
     logs-to-syslog: ["(void)fprintf(stderr,", "syslog(LOG_INFO,"]
     forks-at-its-start: ["for (;;) {", "if (daemon(1, 1)) return 1; for (;;) {"]
   defects:
-    # pytest misses it, because a test in Python runs only the usual order of a boot.
-    tracks-changes-only: {edit: ["CS_TRACK_CHANGES)", "CS_TRACK_CHANGES_ONLY)"], words: CS_TRACK_CHANGES, also: [run]}
+    tracks-changes-only: {edit: ["CS_TRACK_CHANGES)", "CS_TRACK_CHANGES_ONLY)"], words: CS_TRACK_CHANGES, also: [run, pytest]}
     crashes-without-quorum: {edit: ["serve(quorate);", "if (is_serving && !quorate) *(volatile int *)0 = 1; serve(quorate);"], words: SIGSEGV, also: [run, pytest]}
     never-starts: {edit: ["for (;;) {", "if (!fopen(\"/etc/gate.conf\", \"r\")) { perror(\"gate.conf\"); return 1; } for (;;) {"], words: gate.conf, also: [run, pytest]}
     serves-without-corosync: {edit: ["serve(false);", ""], words: paused}
