@@ -160,6 +160,11 @@ def command_of(title: str, commands: list[Command]) -> Command | None:
     return next(command for command in commands if command.name == words[2] and all(word in command.operands for word in words[3:]))
 
 
+def run_of(commands: list[Command]) -> Command:
+    """The other commands refer to its options."""
+    return next(command for command in commands if command.name == "run")
+
+
 def written(page: str) -> str:
     """The page with its generated parts updated."""
     commands, options = table()
@@ -168,7 +173,7 @@ def written(page: str) -> str:
     for i, part in enumerate(parts):
         command = command_of(part.partition("\n")[0], commands)
         if command:
-            parts[i] = section(part, command, commands[0], options)
+            parts[i] = section(part, command, run_of(commands), options)
     return "".join(parts)
 
 

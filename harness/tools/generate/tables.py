@@ -83,8 +83,7 @@ def command_sections() -> str:
     commands, options = manual.table()
     commands = [command for command in commands if command.is_listed]
     index = " · ".join(f"[{command.name}](#votesim-{command.name})" for command in commands if command.help_text)
-    run = next(command for command in commands if command.name == "run")
-    return "\n\n".join([index, *(command_section(command, run, options) for command in commands)])
+    return "\n\n".join([index, *(command_section(command, manual.run_of(commands), options) for command in commands)])
 
 
 def fill(page: str, blocks: dict[str, str]) -> str:
