@@ -34,7 +34,7 @@ CPU_LIMIT_S = 2
 WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
 # The seeds whose failure in the previous release was wrong, and is listed as corrected in upgrade.md. A seed that loses no failure fails.
-CORRECTED_SEEDS: set[int] = set()
+CORRECTED_SEEDS = {931, 3817}  # late-failover soon after the first step
 VERSION_FILE = "harness/make/release.mk"
 LOST = "loses the failure of"
 

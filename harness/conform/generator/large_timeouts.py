@@ -45,8 +45,9 @@ LARGE_PROFILE = dataclasses.replace(
 
 
 def draw_scenario(seed: int) -> dict[str, Any]:
-    """It needs no other file."""
+    """It needs no other file. It names its transport, because releases have different defaults."""
     draw = draw_cluster(random.Random(seed))
+    draw.totem.setdefault("transport", "udpu" if draw.links == 1 else "knet")
     draw.totem["token"] = draw.chance.choice(TOKENS_MS)
     if "device" in draw.quorum:
         timeout_ms = draw.chance.choice(DEVICE_TIMEOUTS_MS)
