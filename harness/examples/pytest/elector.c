@@ -1,5 +1,5 @@
 /*
- * The daemon under test. Of the nodes with quorum, the one with the lowest id leads. It first waits two seconds, so that an
+ * The daemon under test. Of the nodes with quorum, the one with the lowest id leads. It first waits five seconds, so that an
  * earlier leader can step down. It prints each new role, and writes it to a file.
  *
  * Built with -DDEFECT, it does not cancel that timer when the membership changes again.
@@ -13,7 +13,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
-#define TAKEOVER_S 2
+#define TAKEOVER_S 5
 
 static unsigned int own_id;
 static const char *role = "";

@@ -30,7 +30,7 @@ class Elections(RuleBasedStateMachine):
 
     @rule()
     def wait(self):
-        self.cluster.wait("5s")
+        self.cluster.wait("10s")
 
     @invariant()
     def at_most_one_node_leads(self):
