@@ -32,7 +32,8 @@ static void quorum_changed(votequorum_handle_t handle, uint64_t context, uint32_
 	is_first = quorate != 0;
 	for (uint32_t i = 0; i < count; i++)
 		is_first &= nodes[i].state != VOTEQUORUM_NODESTATE_MEMBER || nodes[i].nodeid >= own.node_id;
-	if (!is_first)
+	/* A candidate waits anew: after a freeze, it may have counted the seconds of an outdated ring. */
+	if (!is_first || seconds_first < DELAY_S)
 		step_down(0);
 }
 
