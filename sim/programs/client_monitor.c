@@ -40,6 +40,7 @@ struct monitored_client {
 struct client_monitor {
 	struct backend *backend;
 	struct engine *engine;
+	uint64_t spin_due_ns; /* the earliest time at which a present spin can become a violation; 0: none spins */
 	uint32_t count;
 	struct monitored_client clients[]; /* by program */
 };
@@ -156,13 +157,24 @@ static void note_outage(struct client_monitor *monitor, uint32_t node)
 		monitor->clients[i].is_reconnecting |= monitor->backend->scenario->programs[i].node == node;
 }
 
+/* Only calls begin a window. When the monitor collects depends on the host's speed (handoff.h). */
+static void count_in_window(struct monitored_client *client, uint64_t now_ns, uint32_t calls, uint32_t failures)
+{
+	ALWAYS(calls || failures);
+	if (now_ns - client->window_ns >= WINDOW_NS) {
+		client->window_ns = now_ns;
+		client->calls = client->failures = 0;
+	}
+	client->calls += calls;
+	client->failures += failures;
+}
+
 static void count_call(struct client_monitor *monitor, uint32_t program, bool has_failed, bool has_connected)
 {
 	if (!is_monitored(monitor->backend, program))
 		return;
 	monitor->clients[program].has_called = true;
-	monitor->clients[program].calls++;
-	monitor->clients[program].failures += has_failed;
+	count_in_window(&monitor->clients[program], engine_now_ns(monitor->engine), 1, has_failed);
 	monitor->clients[program].is_reconnecting |= has_failed;
 	if (has_connected)
 		report_descriptors(monitor, program, LOG_DESCRIPTORS);
@@ -247,10 +259,13 @@ bool client_monitor_kill_runaway(struct client_monitor *monitor, pid_t pid)
 	return true;
 }
 
-/* A window can last longer than WINDOW_NS, as the monitor gets no turn while all programs sleep. */
-static bool exceeds(uint32_t count, uint32_t max, uint64_t window_ns)
+/* A violation must get the first instant at which it holds, however often the monitor has collected before. */
+static void await_spin(struct client_monitor *monitor, uint64_t now_ns, uint64_t spin_ns)
 {
-	return count > max && count * (WINDOW_NS / max) > window_ns;
+	const uint64_t due_ns = now_ns + (spin_ns < SPIN_NS ? SPIN_NS - spin_ns : 0);
+
+	if (spin_ns && (!monitor->spin_due_ns || due_ns < monitor->spin_due_ns))
+		monitor->spin_due_ns = due_ns;
 }
 
 /* False: it does not loop. */
@@ -258,12 +273,12 @@ static bool report_loop(struct client_monitor *monitor, uint32_t program, uint64
 {
 	const struct monitored_client *client = &monitor->clients[program];
 	const uint64_t spin_ns = monitor->engine->programs->spin_ns(monitor->engine, program);
-	const uint64_t window_ns = now_ns - client->window_ns;
 
-	if (exceeds(client->failures, FAILURES_MAX, window_ns))
+	await_spin(monitor, now_ns, spin_ns);
+	if (client->failures > FAILURES_MAX)
 		report(monitor, program, LOG_HOT_RETRY,
 		       text_format("more than %u calls fail within 100 ms", FAILURES_MAX));
-	else if (exceeds(client->calls, CALLS_MAX, window_ns))
+	else if (client->calls > CALLS_MAX)
 		report(monitor, program, LOG_SPIN,
 		       text_format("it makes more than %u calls within 100 ms", CALLS_MAX));
 	else if (spin_ns >= (now_ns - client->starting_ns >= SPIN_NS ? SPIN_NS : STARTUP_SPIN_NS))
@@ -304,13 +319,12 @@ static bool collect_client(struct client_monitor *monitor, uint32_t program)
 		client->starting_ns = now_ns;
 	client->has_called |= refusals != client->refusals;
 	client->is_reconnecting |= refusals != client->refusals;
-	client->failures += refusals - client->refusals;
+	if (refusals != client->refusals)
+		count_in_window(client, now_ns, 0, refusals - client->refusals);
 	client->refusals = refusals;
 	loops = report_loop(monitor, program, now_ns);
-	if (loops)
+	if (loops) {
 		kill_looping(monitor, program);
-	if (loops || now_ns - client->window_ns >= WINDOW_NS) {
-		client->window_ns = now_ns;
 		client->calls = client->failures = 0;
 	}
 	return loops;
@@ -320,7 +334,10 @@ bool client_monitor_collect(struct client_monitor *monitor)
 {
 	bool has_killed = false;
 
-	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
+	if (!monitor)
+		return false;
+	monitor->spin_due_ns = 0;
+	for (uint32_t i = 0; i < monitor->backend->scenario->program_count; i++)
 		if (is_monitored(monitor->backend, i))
 			has_killed |= collect_client(monitor, i);
 	return has_killed;
@@ -328,7 +345,13 @@ bool client_monitor_collect(struct client_monitor *monitor)
 
 uint64_t client_monitor_limit_ns(const struct client_monitor *monitor)
 {
-	return monitor ? engine_now_ns(monitor->engine) + WINDOW_NS : UINT64_MAX;
+	uint64_t limit_ns;
+
+	if (!monitor)
+		return UINT64_MAX;
+	_Static_assert(WINDOW_NS < SPIN_NS, "a new spin must be seen before it is due");
+	limit_ns = engine_now_ns(monitor->engine) + WINDOW_NS;
+	return monitor->spin_due_ns && monitor->spin_due_ns < limit_ns ? monitor->spin_due_ns : limit_ns;
 }
 
 void client_monitor_report_survivors(struct client_monitor *monitor)

@@ -75,6 +75,14 @@ def occupy_the_host():
         loop.wait()
 
 
+def test_a_spin_is_reported_at_its_first_instant(program, tmp_path):
+    """At any later one, the time would depend on when a busy host lets votesim look. A spin of 250 ms advances in steps of 8 ms."""
+    probe(program, tmp_path, [build_client(tmp_path, "backoff", "IGNORES_HANGUP")], "--only", "probe-votequorum-dispatch-library-later", "--json", "r.json")
+    verdict, = json.loads((tmp_path / "r.json").read_text())["runs"][0]["verdicts"]
+    error_s = float(re.search(r"CS_ERR_LIBRARY at ([\d.]+) s", verdict["came"])[1])
+    assert verdict["rule"] == "spin" and 0.25 <= verdict["time_ns"] / 1e9 - error_s < 0.26
+
+
 @pytest.mark.full("two probes for each")
 @pytest.mark.usefixtures("busy_host")
 @pytest.mark.parametrize("client, defect", list(clients_and_defects()))
