@@ -216,6 +216,8 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 		until_ns = earlier(until_ns, disks_next_ns(backend->disks));
 	}
 	until_ns = earlier(until_ns, client_monitor_limit_ns(backend->clients));
+	if (backend->daemons && daemons_are_exiting(backend->daemons))
+		until_ns = next_ns;
 	fire_due_event(backend, earlier(next_outside_event_ns(backend), until_ns));
 	return true;
 }

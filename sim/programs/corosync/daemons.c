@@ -603,13 +603,25 @@ bool daemons_collect(struct daemons *daemons)
 
 /* ---- daemons that spin ---- */
 
+static bool is_exiting(const struct daemon *daemon)
+{
+	return daemon->process.pid && daemon->has_unloaded && !daemon->is_killed;
+}
+
+bool daemons_are_exiting(const struct daemons *daemons)
+{
+	for (uint32_t node = 0; node < daemons->plan.scenario->node_count; node++)
+		if (is_exiting(&daemons->daemons[node]))
+			return true;
+	return false;
+}
+
 /* False: the daemon has not been spinning for that long on its way to exit. */
 static bool report_exit_spin(struct daemons *daemons, uint32_t node, enum real_message_kind kind, uint64_t min_ns)
 {
-	const struct daemon *daemon = &daemons->daemons[node];
 	struct process_spin spin;
 
-	if (!daemon->process.pid || !daemon->has_unloaded || daemon->is_killed)
+	if (!is_exiting(&daemons->daemons[node]))
 		return false;
 	spin = turns_process_spin(daemons->plan.engine, daemon_packets_pid(daemons->packets, node));
 	if (spin.duration_ns < min_ns)

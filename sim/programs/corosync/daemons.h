@@ -47,6 +47,8 @@ bool daemons_collect(struct daemons *daemons);
  * kills those, or else gives the run up, once. Returns whether there was an input.
  */
 bool daemons_check_spins(struct daemons *daemons);
+/* Then that check must run at each instant, so that the time of its report does not depend on the host (handoff.h). */
+bool daemons_are_exiting(const struct daemons *daemons);
 /* When to call that next; UINT64_MAX: never. */
 uint64_t daemons_next_ns(const struct daemons *daemons);
 /* Reports a process that has computed until it was preempted, if it is a daemon. */
