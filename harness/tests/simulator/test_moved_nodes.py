@@ -85,3 +85,15 @@ def test_the_comparison_of_callbacks_notices_a_difference(program, tmp_path):
     without_quorum = ["sh", "-c", 'for path; do :; done; sed -i "s/quorate: true/quorate: false/" "$path"; exec "$@"', "-", *simulated]
     results = [callbacks.check(46, driver.Context(simulated, real, tmp_path)) for real in ([*simulated, "--real"], without_quorum)]
     assert [driver.verdict(callbacks.limits([result]))[0] for result in results] == [0, 1]
+
+
+@pytest.mark.needs("corosync")
+def test_only_a_race_that_real_daemons_show_excuses_missing_callbacks(program, tmp_path):
+    simulated = [program, "run"]
+    usual_order = ["sh", "-c", 'shift 3; exec "$0" run -q "$@"', program]  # without the seed
+    statuses = []
+    for name, real in (("real", [*simulated, "--real"]), ("usual", usual_order)):
+        result = callbacks.check(144, driver.Context(simulated, real, tmp_path / name))
+        assert "race" in result.unanswered and not result.failures
+        statuses.append(driver.verdict(callbacks.limits([result]))[0])
+    assert statuses == [0, 1]
