@@ -14,7 +14,7 @@ import xml.etree.ElementTree as xml
 
 import pytest
 
-from harness.conform import real_time as conform, causes, expanded, results as telling, timing
+from harness.conform import real_time as conform, causes, expanded, results as telling, timing, virtual_time
 from harness.conform.live import cluster, late, network, player, processes, wire
 from harness.support import ROOT, WITH_PROGRAMS, in_real_time, scenario_files, votesim
 from harness.tests.sizes import with_stride
@@ -404,11 +404,15 @@ def leaps_s(log: str) -> list[float]:
 
 @LIVE
 @pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not installed: apt-get install libfaketime")
-@pytest.mark.parametrize("clocks", [{1: "+3y", 2: "-40d"}, {1: "+0 i30", 2: "-2d i3600"}], ids=["skewed", "jumping"])
-def test_wall_clocks_do_not_matter(program, tmp_path, clocks):
+@pytest.mark.parametrize("transport, clocks", [("knet", {1: "+3y", 2: "-40d"}), ("udpu", {1: "+0 i30", 2: "-2d i3600"})], ids=["skewed", "jumping"])
+def test_wall_clocks_do_not_matter(program, tmp_path, transport, clocks):
     """Daemons whose wall clocks differ by years say the same, and so do those whose clock jumps each time that it is
-    looked at. That their clocks are so is seen in their logs."""
+    looked at. That their clocks are so is seen in their logs.
+
+    Jumps need udpu: with them, each probe of knet's MTU discovery times out, and the links never carry a ring."""
     run = next(run for run in smoke_runs(program) if run["scenario"] == "partition-minority-loses-quorum")
+    if transport == "udpu":
+        run, = virtual_time.with_udpu([run])
 
     def attempt():
         with processes.held(), player.Player(run, clocks=clocks) as cluster_player:
