@@ -67,7 +67,7 @@ def arguments_of(command, claim, backend):
         options = []
     if claim.needs in BUILDS:  # what only the base build has is gone, and passes
         words = [word.replace(CHANGED, claim.needs) for word in words]
-    if claim.needs == "daemons" and f"--against={CHANGED}" in words:  # what both builds fail, and the built-in core passes, needs this
+    if claim.needs in ON_DAEMONS and "--against" in command:  # what both builds fail, and the built-in core passes, needs this
         options.append("--strict")
     if name == "explore":
         options.append("--step=1" if backend == "real" else "--depth=1")  # a step without a fault: only the baseline runs
