@@ -692,6 +692,14 @@ uint64_t world_now_ns(const struct world *world)
 	return playback_is_on(world) ? playback_now_ns(world) : state_of(world)->now_ns;
 }
 
+uint64_t world_until_token_ns(const struct world *world, uint32_t node)
+{
+	const uint32_t ring = node_of(world, node)->ring;
+	const uint64_t age_ns = ring == NONE ? 0 : ring_token_age_ns(world, ring);
+
+	return age_ns ? ring_hold_ns(world, ring) - age_ns : 0;
+}
+
 uint32_t world_step(const struct world *world)
 {
 	return state_of(world)->script.step;

@@ -72,6 +72,8 @@ bool world_advance(struct world *world);
 
 /* With anchored inputs, on the recording's clock. */
 uint64_t world_now_ns(const struct world *world);
+/* How long the token of the node's idle ring is still held; 0: it has only just circulated, or the node has no ring. */
+uint64_t world_until_token_ns(const struct world *world, uint32_t node);
 /* UINT64_MAX: no event is queued. */
 uint64_t world_next_event_ns(const struct world *world);
 uint32_t world_step(const struct world *world);

@@ -67,6 +67,14 @@ def test_the_claims_of_the_report_are_true(program: str, tmp_path: Path, name: s
     assert {expected, "Failover time"} <= {claim.partition(":")[0] for claim, _ in results}
 
 
+def test_a_link_that_comes_up_after_the_first_ring_changes_no_limit(program: str, tmp_path: Path) -> None:
+    def limits(links: int) -> list[str]:
+        config = Config((1,) * 9, links=links, totem=("token: 20000",), interface=("knet_ping_interval: 200", "knet_ping_timeout: 5000"))
+        return re.findall(r"(?:outage of|pause of|a node crashes) up to ([\d.]+) s", Cluster(program, tmp_path, config).text())
+
+    assert limits(2) == limits(1) == ["49.3", "49.3", "54"]
+
+
 def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: Path) -> None:
     cluster = Cluster(program, tmp_path, Config((1, 1, 0, 0, 1), (LAST_MAN,)))
     report = " ".join(cluster.explore("--depth", "1").split())

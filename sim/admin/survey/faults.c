@@ -226,6 +226,8 @@ static void begin_faults(struct fault_asking *asking, const struct scenario *sce
 	trial_open(&asking->trial, scenario, device);
 	if (device)
 		asking->trial.server_node = device_server_node(scenario);
+	else /* A loss takes longest if the token has only just circulated, so the first run must meet that moment. */
+		asking->idle_ns = probe_until_token_ns(asking->trial.probe);
 	/* Devices that lose their server together with a node need differently long in each of the first rounds. */
 	if (asking->trial.server_node != SERVER_ON_NO_NODE)
 		asking->round_ns = asking->round_ns * 41 / 10;

@@ -37,7 +37,7 @@ static void watch_rings(void *ctx, const struct world_view *view, const struct o
 	watch->has_dropped |= observation->count < watch->node_count;
 }
 
-/* The highest node is cut off or paused. */
+/* The highest node is cut off or paused, idle_ns after a rotation of the token. */
 static bool is_dropped(struct limit_search *search, bool is_pause, uint64_t idle_ns, uint64_t outage_ns)
 {
 	const uint32_t last = search->scenario->node_count - 1;
@@ -49,7 +49,8 @@ static bool is_dropped(struct limit_search *search, bool is_pause, uint64_t idle
 
 	probe_restart(search->probe);
 	search->watch.has_dropped = false;
-	probe_do(search->probe, &(struct step){.verb = VERB_WAIT, .wait_ns = idle_ns});
+	probe_do(search->probe,
+		 &(struct step){.verb = VERB_WAIT, .wait_ns = probe_until_token_ns(search->probe) + idle_ns});
 	probe_do_both(search->probe, &begin, &end);
 	return search->watch.has_dropped;
 }

@@ -236,6 +236,11 @@ const struct step *probe_script(const struct probe *probe, uint32_t *count)
 	return probe->script.steps + 1;
 }
 
+uint64_t probe_until_token_ns(const struct probe *probe)
+{
+	return world_until_token_ns(probe->stage.world, 0);
+}
+
 void probe_hash(const struct probe *probe, uint64_t hash[2])
 {
 	(probe->script.scenario.device ? world_hash_served : world_hash_settled)(probe->stage.world, hash);

@@ -48,6 +48,8 @@ void probe_mark_free(struct probe_mark *mark);
 
 /* By node; valid until the next call. */
 const struct explore_node *probe_nodes(struct probe *probe);
+/* Until the token next circulates. The start ends later than its last ring if it waits for further links of knet. */
+uint64_t probe_until_token_ns(const struct probe *probe);
 /* How many components are quorate. */
 uint32_t probe_quorate(struct probe *probe);
 /* getinfo of a node that is up; false: it is down. */
