@@ -12,6 +12,8 @@ PYTHON = /usr/bin/python3
 BUILD = build
 JOBS := $(shell nproc)
 LACKING := $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -E -dM harness/make/lacking.h 2>/dev/null | sed -n 's/.* LACKING_//p')
+# The sources are also valid C17, because packages for Debian 12 and RHEL 8 are built with those systems' compilers.
+STANDARD = $(if $(filter C23,$(LACKING)),17,23)
 MACHINE_NEEDS = glibc 2.31 and the headers of Linux 5.14
 # MACHINE=0 leaves out the virtual nodes, on which real programs run.
 MACHINE = $(if $(filter MACHINE,$(LACKING)),0,1)
@@ -61,8 +63,8 @@ HOT_OPT = -O2
 COLD_OPT = $(LEAST_OPT)
 NODE_OPT = -Og
 DEBUG = -g1
-# -Werror only with the tested compilers (Debian 12 and 13): new warnings of a later one must not break the build.
-STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
+# -Werror only with the tested compilers (gcc 16, and those of Debian 12 and 13): new warnings of a later one must not break the build.
+STRICT := $(if $(filter 12 14 16,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
 endif
 # A packager's flags bring warnings of their own.
 ifneq ($(filter environment,$(origin CFLAGS) $(origin CPPFLAGS)),)
@@ -101,7 +103,7 @@ into_object = -MMD -MP -MT $@ -MF $(partial)d -c -o $(partial) $< && mv -f $(par
 
 # The same objects go into the program and into the shared library.
 PIC = -fPIC -fno-semantic-interposition
-COMPILE = $(CC) -std=c17 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE = $(CC) -std=c$(STANDARD) -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
 COMPILE_PIC = $(CC) -pipe $(PIC_FLAGS) -D_GNU_SOURCE $(NODE_OPT) -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I.
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(ALL_CFLAGS) $(LDFLAGS)
 program_in = $(if $(filter build,$1),votesim,$1/votesim)
@@ -232,7 +234,7 @@ $(BUILD)/sim/command/key_help.o: sim/scenario/language.yaml
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.
 PRELOAD_OBJECTS = $(call objects,$(PRELOAD),pic/)
-$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
+$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c$(STANDARD) -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE_PIC) $(into_object)
@@ -245,7 +247,7 @@ $(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LI
 # turns.so intercepts system calls, so it cannot use libc. It is an empty file except on x86-64.
 TURNS_OBJECTS = $(if $(ON_X86_64),$(call objects,$(TURNS),pic/))
 TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
-$(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
+$(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu$(STANDARD) -ffreestanding -fno-stack-protector \
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $(partial) $(TURNS_OBJECTS),: > $(partial)) $(finish)
@@ -263,14 +265,14 @@ $(EMBEDDING:%.c=$(BUILD)/%.o): private override CPPFLAGS += \
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h sim/programs/load/corosync_libraries.h sim/world/observe.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl $(finish)
+	$(call say,LINK)$(CC) -std=gnu$(STANDARD) -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -lpthread -ldl $(finish)
+	$(call say,LINK)$(CC) -std=gnu$(STANDARD) -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 

@@ -10,6 +10,10 @@
 #define LACKING_MACHINE
 #endif
 
+#if defined(__clang__) ? __clang_major__ < 18 : __GNUC__ < 14
+#define LACKING_C23
+#endif
+
 /* Older ones have hundreds of false warnings under -Wextra and -Wconversion. */
 #if !defined(__clang__) && __GNUC__ < 12
 #define LACKING_WARNINGS

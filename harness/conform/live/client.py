@@ -9,7 +9,7 @@ from . import processes
 from .network import Namespace
 
 SOURCES = [os.path.join(os.path.dirname(os.path.abspath(__file__)), name) for name in ("votequorum_client.c", "transport.c")]
-FLAGS = ["-std=c17", "-D_GNU_SOURCE", "-O1"]
+FLAGS = ["-D_GNU_SOURCE", "-O1"]
 LIBRARIES = ["-lvotequorum", "-lcorosync_common", "-lqb", "-lpthread", "-ldl"]
 
 

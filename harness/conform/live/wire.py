@@ -21,7 +21,7 @@ class Wire:
         for each path. Raises NetworkError, subprocess.CalledProcessError."""
         self.number = number
         self.program = os.path.join(folder, f"wire{number}")
-        subprocess.run(["gcc", "-std=c17", "-D_GNU_SOURCE", "-O1", "-o", self.program, SOURCE], check=True, env={**os.environ, "TMPDIR": folder})
+        subprocess.run(["gcc", "-D_GNU_SOURCE", "-O1", "-o", self.program, SOURCE], check=True, env={**os.environ, "TMPDIR": folder})
         self.usual = {**WHOLE, **usual}
         self.groups = {}
         self.special = {}

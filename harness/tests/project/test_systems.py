@@ -1,6 +1,7 @@
 """The build on other systems."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -13,19 +14,25 @@ from harness.tools.systems import NO_SYSTEM
 pytestmark = pytest.mark.needs("the developers' tools")
 
 
-@pytest.mark.parametrize("version, werror", [("12", True), ("14", True), ("15.2.1", False)])
+@pytest.mark.parametrize("version, werror", [("12", True), ("14", True), ("16.2.0", True), ("17.1.0", False)])
 def test_warnings_of_newer_compilers_are_not_errors(tmp_path, version, werror):
     compiler = tmp_path / "cc"
     compiler.write_text(f"#!/bin/sh\necho {version}\n")
     compiler.chmod(0o755)
     done = subprocess.run(["make", "-n", "V=1", f"CC={compiler}", f"BUILD={tmp_path}/build", f"{tmp_path}/build/core/quorum.o"], cwd=ROOT,
                           capture_output=True, text=True, check=True)
-    assert f"{compiler} -std=c17" in done.stdout and ("-Werror" in done.stdout) == werror
+    assert f"{compiler} -std=c" in done.stdout and ("-Werror" in done.stdout) == werror
 
 
 def dry_run(tmp_path, *arguments, **variables):
     return subprocess.run(["make", "-n", "V=1", f"BUILD={tmp_path}/build", *arguments], cwd=ROOT, capture_output=True, text=True, check=False,
                           env={"PATH": os.environ["PATH"], **variables})
+
+
+@pytest.mark.parametrize("version, standard", [(13, "17"), (14, "23"), (16, "23")])
+def test_the_standard_is_the_newest_that_the_compiler_has(tmp_path, version, standard):
+    commands = dry_run(tmp_path, "all", CC=f"gcc -U__GNUC__ -D__GNUC__={version}").stdout
+    assert set(re.findall(r"-std=(?:c|gnu)(\d+)", commands)) == {standard}
 
 
 def test_flags_come_from_the_environment(tmp_path):
