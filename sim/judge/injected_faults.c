@@ -87,7 +87,18 @@ bool fault_lacks_client(const struct scenario *scenario, const struct step *faul
 	       fault_sharer(scenario, call->client) != fault->client;
 }
 
-/* False: it is not meant for another client. A later call is the likelier target, but a dispatch needs no step. */
+static bool is_repeated_later(const struct scenario *scenario, const struct step *call)
+{
+	for (const struct step *later = call + 1; later < scenario->steps + scenario->step_count; later++)
+		if (later->verb == call->verb && later->client == call->client)
+			return true;
+	return false;
+}
+
+/*
+ * False: it is not meant for another client. A later call is the likelier target, but a dispatch needs no step. Only a
+ * client's last call of each kind counts, because a long session forgets the others.
+ */
 static bool warn_of_missing_client(const struct judge *judge, struct queued_fault fault)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -96,7 +107,8 @@ static bool warn_of_missing_client(const struct judge *judge, struct queued_faul
 	for (uint32_t i = 1; !fault.used && i < scenario->step_count; i++) {
 		const struct step *call = &scenario->steps[(fault.step + i) % scenario->step_count];
 
-		if (!fault_lacks_client(scenario, &scenario->steps[fault.step], call))
+		if (!fault_lacks_client(scenario, &scenario->steps[fault.step], call) ||
+		    is_repeated_later(scenario, call))
 			continue;
 		say(fix, "add 'client: %s' to the fault", scenario->clients[call->client].name);
 		warn_of_unused(judge, fault, "without that key, it waits for a call of the client named 'client'",

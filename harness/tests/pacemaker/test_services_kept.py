@@ -45,8 +45,8 @@ HARMLESS = {
     "other stickiness, monitor, description": (
         ("split", "crash-alfa"), [('interval="10s"', 'interval="45s" description="it &lt; they"'), ("</configuration>", '<rsc_defaults><meta_attributes id="d">'
                                   '<nvpair id="d1" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults></configuration>')]),
-    "another name, and a new resource": (
-        ("split", "files-fails-and-does-not-stop"), [('id="address"', 'id="shop-address"'), (
+    "a new resource": (
+        ("split", "files-fails-and-does-not-stop"), [(
             '<group id="shop">', '<primitive id="mail" class="systemd" type="postfix"/><group id="shop">')]),
 }
 
@@ -90,4 +90,13 @@ def test_a_harmless_change_does_not(program, saved, tmp_path, change):
         assert before in cib
         cib = cib.replace(before, after)
     done = run(program, saved, tmp_path, cib, sequences)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_a_renamed_resource_fails_until_the_tests_have_its_name(program, saved, tmp_path):
+    directory, sequences = saved
+    cib = CIB.replace('id="address"', 'id="shop-address"')
+    done = run(program, saved, tmp_path, cib, ["split"])
+    assert done.returncode == 1 and "away checked nothing: Pacemaker never started address" in done.stderr, done.stdout + done.stderr
+    done = run(program, (directory, {"split": sequences["split"].replace("address", "shop-address")}), tmp_path, cib, ["split"])
     assert done.returncode == 0, done.stdout + done.stderr

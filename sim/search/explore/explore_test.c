@@ -506,7 +506,8 @@ static void exact_searches_count_as_ever(void **unused)
 		uint64_t states, transitions;
 	} known[] = {
 		{"{nodes: 3}", 5, 2410, 10638},
-		{"{nodes: 4, quorum: {last_man_standing: 1}}", 4, 44727, 125284},
+		{"{nodes: 4, quorum: {last_man_standing: 1}}", 4, 44351, 124332},
+		{"{nodes: 4, quorum: {last_man_standing: 1}}\ntotem: {transport: udpu}", 4, 44727, 125284},
 		{"{nodes: 2, quorum: {two_node: 1}}", 6, 46, 265},
 		{"{nodes: 3, quorum: {two_node: 1}}", 4, 866, 2853},
 	};
