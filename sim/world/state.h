@@ -553,6 +553,8 @@ static inline bool node_active(const struct world *world, uint32_t node)
 bool is_about_links(const struct scenario *scenario, const struct step *step);
 /* Applies links_step to the current step. */
 void world_switch_links(struct world *world);
+/* Has a step changed single paths so far? links_at also depends on later steps, which must not change what happens now. */
+bool world_has_changed_links(const struct world *world);
 void world_grow(struct world *world, uint32_t events, size_t pool_bytes);
 /* Room for so many events and bytes in the pool. May move the block: hold no
  * pointer into it across this. Nothing else moves it. */

@@ -55,6 +55,11 @@ static bool has_links(const struct scenario *scenario)
 	return first_step_about_links(scenario) != NONE;
 }
 
+bool world_has_changed_links(const struct world *world)
+{
+	return world->links_at && first_step_about_links(world->scenario) <= state_of(world)->script.step;
+}
+
 static bool is_uniform(const struct world *world)
 {
 	return !world->links_at && !world->scenario->network.jitter_ns && !world->scenario->network.loss_ppm;

@@ -164,3 +164,14 @@ def test_a_seed_keeps_the_choices_of_a_scenario(run):
     assert run(steps, "--seeds=1..20", head="tags: [undecided]").failures
     assert run(steps, "--seeds=1..20", head="tags: [undecided]\nchoices: {}").returncode == 0
     assert run(steps, "--seed=1", head="tags: [undecided]\n" + choices(run(steps))).failures
+
+
+def test_a_later_link_step_does_not_move_an_earlier_ring(program, tmp_path):
+    """After the reloads, the links to node 2 come up at different times."""
+    steps = "start: all, {crash: 2, settle: false}, reload: {nodes: 5}, reload: {nodes: 3}, crash: 1, {start: all, after: 100ms}"
+    rings = []
+    for last in "wait: 1s", "link: {from: 3, to: 1, up: true}":
+        (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\nsteps: [{steps}, {last}]\n")
+        trace = votesim(program, "run", "--trace-all", "--trace", "-", "s.yaml", cwd=tmp_path).stdout
+        rings.append(sorted(line for line in trace.splitlines() if '"event":"ring"' in line))
+    assert rings[0] and rings[0] == rings[1]

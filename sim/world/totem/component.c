@@ -247,8 +247,8 @@ BY_WORDS uint32_t find_caller(const struct world *world, uint32_t words, const u
 {
 	const uint32_t lowest = set_next(words, part, 0);
 	const bool commits = lowest_commits(world, words, part);
-	uint32_t gap = world->lossy || (commits && world->links_at) ? find_gap(world, words, part) : lowest,
-		 caller = gap;
+	const bool has_gap = world->lossy || (commits && world_has_changed_links(world));
+	uint32_t gap = has_gap ? find_gap(world, words, part) : lowest, caller = gap;
 	uint64_t least =
 		world->lossy && world->links_at ? count_lost(world, words, part, gap) : 0; /* else all lose alike */
 
