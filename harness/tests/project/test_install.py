@@ -146,7 +146,7 @@ def test_a_program_finds_the_core_by_cmake(stage, tmp_path):
     need("cmake")
     (tmp_path / "host.c").write_text(HOST)
     (tmp_path / "CMakeLists.txt").write_text(
-        "cmake_minimum_required(VERSION 3.13)\nproject(host C)\nfind_package(votequorum-core 0.1 REQUIRED)\n"
+        "cmake_minimum_required(VERSION 4.4)\nproject(host C)\nfind_package(votequorum-core 0.1 REQUIRED)\n"
         "add_executable(host host.c)\ntarget_link_libraries(host votequorum-core::votequorum-core)\n")
     subprocess.run(["cmake", "-B", "build", f"-DCMAKE_PREFIX_PATH={stage}/opt/votesim"], cwd=tmp_path, check=True, capture_output=True)
     subprocess.run(["cmake", "--build", "build"], cwd=tmp_path, check=True, capture_output=True)

@@ -1,5 +1,5 @@
 # A small daemon with what real projects have: a shared library, bundled code, a log file and unit tests.
-cmake_minimum_required(VERSION 3.13)
+cmake_minimum_required(VERSION 4.4)
 project(warden C)
 add_compile_options(-g --coverage)
 add_link_options(--coverage)
