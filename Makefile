@@ -373,7 +373,7 @@ systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
 lint:  ## check new files: flake8, mypy, clang-tidy, clang-format; the HTML report: Biome, tsc; BASE=REV: a commit that has passed
-	@harness/setup.sh lint npm
+	@harness/setup.sh lint
 	@$(PYTHON) -m harness.lint
 	@harness/make/npm.sh $(REPORT)
 	@cd $(REPORT) && npm run --silent lint
@@ -384,7 +384,6 @@ manual:  ## build the manual as a site with navigation and search: build/manual/
 
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
-	@harness/setup.sh npm
 	@harness/make/npm.sh $(REPORT)
 	cd $(REPORT) && npm run --silent check && npm run --silent build
 

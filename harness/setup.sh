@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
 # usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, bench,
-# deb, wheel, corosync, systems, arm64, live, stacks, report, npm, screenshots, manual)
+# deb, wheel, corosync, systems, arm64, live, stacks, report, screenshots, manual)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
@@ -19,7 +19,7 @@ packages_of() {
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint && packages_of manual ;;
-	test-all) echo python3-venv cmake lcov valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
+	test-all) echo python3-venv lcov valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
 		packages_of stacks && packages_of wheel
 		packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
@@ -31,11 +31,9 @@ packages_of() {
 	bench) echo corosync corosync-vqsim libvotequorum-dev libquorum-dev libcpg-dev python3-yaml pacemaker linux-perf time \
 		corosync-notifyd corosync-qdevice corosync-qnetd sbd ;;
 	deb) echo build-essential debhelper lintian ;;
-	report) echo chromium fonts-dejavu-core && packages_of npm ;;
+	report) echo chromium fonts-dejavu-core ;;
 	manual) echo mkdocs mkdocs-material python3-pymdownx python3-pygments ;;
 	screenshots) echo pngquant ;;
-	npm) # a nodejs from elsewhere has npm in it
-		command -v npm >/dev/null || echo nodejs npm ;;
 	corosync) echo corosync ;;
 	systems) echo debootstrap git python3-yaml ;;
 	arm64) echo qemu-system-arm gcc-aarch64-linux-gnu libc6-dev-arm64-cross cpio corosync libvotequorum-dev libquorum-dev libcmap-dev ;;

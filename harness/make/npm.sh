@@ -22,11 +22,11 @@ for directory; do
 	made_from=$directory/node_modules/.made-from.json
 	cmp -s "$directory/package-lock.json" "$made_from" && continue
 	command -v npm >/dev/null || {
-		echo "npm: not found, so the packages of $directory were not installed; install by hand: apt-get install nodejs npm" >&2
+		echo "npm: not found, so the packages of $directory were not installed; install Node.js 26 or later" >&2
 		continue
 	}
 	echo "npm: installing the packages of $directory"
-	if (cd "$directory" && npm ci --ignore-scripts --no-audit --no-fund --fetch-retry-mintimeout=2000) >"$log" 2>&1; then
+	if (cd "$directory" && npm ci --engine-strict --ignore-scripts --no-audit --no-fund --fetch-retry-mintimeout=2000) >"$log" 2>&1; then
 		cp "$directory/package-lock.json" "$made_from"
 	elif grep -qE "$unreachable" "$log"; then
 		rm -rf "$directory/node_modules"

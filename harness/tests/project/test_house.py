@@ -240,7 +240,7 @@ def test_set_up_says_in_one_line_what_it_cannot_install(tmp_path):
 ])
 def test_packages_that_npm_does_not_give_are_told(tmp_path, lock, registry, status, words):
     """Without the registry tests are skipped; anything else fails."""
-    need("npm", "nodejs npm")
+    need("npm", "npm")
     (tmp_path / "package.json").write_text('{"private": true, "dependencies": {"preact": "11.2.0"}}')
     (tmp_path / "package-lock.json").write_text(lock)
     environment = {**os.environ, "npm_config_fetch_retries": "0", "npm_config_registry": registry, "npm_config_cache": str(tmp_path / "cache")}

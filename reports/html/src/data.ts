@@ -244,7 +244,7 @@ export function readColumn<T extends Float64Array | Uint32Array>(base64: string,
     }
     return value;
   };
-  for (let row = 0, last = 0; at < bytes.length; ) {
+  for (let row = 0, last = 0; at < bytes.length;) {
     const token = varint();
     const zigzag = Math.floor(token / 2);
     const difference = zigzag % 2 ? -(zigzag + 1) / 2 : zigzag / 2;

@@ -81,7 +81,7 @@ function follows(name: string, next: string): boolean {
 /** "1–3, 7". Names are listed individually unless there are many. */
 export function ranges(ids: number[], nodeName: NodeNamer = String): string {
   const parts: string[] = [];
-  for (let i = 0; i < ids.length; ) {
+  for (let i = 0; i < ids.length;) {
     let end = i;
     while (end + 1 < ids.length && ids[end + 1] === ids[end] + 1 && follows(nodeName(ids[end]), nodeName(ids[end + 1]))) end++;
     const long = end - i >= (nodeName(ids[i]) === String(ids[i]) ? 2 : NAMES_MIN - 1);

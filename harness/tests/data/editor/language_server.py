@@ -6,7 +6,7 @@ import select
 import subprocess
 import time
 
-SERVER = "node_modules/yaml-language-server/out/server/src/server.js"
+SERVER = "node_modules/yaml-language-server/bin/yaml-language-server"
 ANSWER_S = 60
 
 
