@@ -82,6 +82,16 @@ def test_edges_for_exceptions_are_no_gaps(program, add, tmp_path):
         assert (file["branches_covered"], file["branches"], report(tmp_path / name)["exception_edges"]) == (1, 2, throws)
 
 
+@pytest.mark.parametrize("header, is_counted", [
+    ("/usr/include/stdlib.h", False), ("/opt/rh/gcc-toolset-14/root/usr/include/c++/14/bits/move.h", False),
+    ("/opt/conda/lib/gcc/x86_64-conda-linux-gnu/16.2.0/include/c++/bits/move.h", False), ("/opt/llvm/include/c++/v1/string", False),
+    ("/opt/conda/x86_64-conda-linux-gnu/sysroot/usr/include/stdlib.h", False), ("/opt/warden/lib/include/c++/role.h", True)])
+def test_the_headers_of_a_compiler_are_left_out_under_any_prefix(add, tmp_path, header, is_counted):
+    write(tmp_path, {"unit": record(tmp_path / "a.cc", "DA:1,1") + record(header, "DA:1,0")})
+    add("unit")
+    assert len(report(tmp_path / "total")["files"]) == 1 + is_counted
+
+
 CONDITIONS = """int sink;
 void decide(int yes, int no)
 {

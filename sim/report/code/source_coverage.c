@@ -1,5 +1,6 @@
 #include "sim/report/code/source_coverage.h"
 
+#include <fnmatch.h>
 #include <sys/param.h>
 #include <unistd.h>
 
@@ -11,12 +12,16 @@
 
 #define SOURCE_BYTES_MAX (64u << 20)
 
+/* A compiler may be installed under any prefix, as conda and Red Hat's toolsets do. */
 static bool is_system_header(const char *path)
 {
-	static const char *const directories[] = {"/usr/include/", "/usr/lib/gcc/", "/usr/lib/llvm"};
+	static const char *const patterns[] = {"/usr/include/*",           "/usr/lib/gcc/*",
+					       "/usr/lib/llvm*",           "*/lib*/gcc/*/include*/*",
+					       "*/lib*/clang/*/include/*", "*/include/c++/[0-9v]*/*",
+					       "*/sysroot/usr/include/*"};
 
-	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++)
-		if (strncmp(path, directories[i], strlen(directories[i])) == 0)
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (fnmatch(patterns[i], path, 0) == 0)
 			return true;
 	return false;
 }
