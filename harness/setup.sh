@@ -47,6 +47,21 @@ if ! command -v dpkg-query >/dev/null; then
 	exit 0
 fi
 
+# Debian 12's gcovr cannot read what gcov 14 and later write.
+update_gcovr() {
+	case " $(echo $wanted) " in *" gcovr "*) ;; *) return 0 ;; esac
+	gcovr --version 2>/dev/null | grep -q '^gcovr [1-6]\.' && [ "$(gcc -dumpversion | cut -d. -f1)" -ge 14 ] || return 0
+	echo "setup: installing gcovr from conda-forge"
+	micromamba create -q -y -p /usr/local/lib/gcovr -c conda-forge gcovr >/dev/null &&
+		ln -sf /usr/local/lib/gcovr/bin/gcovr /usr/local/bin/gcovr ||
+		echo "setup: this gcc needs gcovr 7 or later; install it by hand: pipx install gcovr" >&2
+}
+
+finish() {
+	update_gcovr
+	exit 0
+}
+
 wanted=
 for task; do
 	wanted="$wanted $(packages_of "$task")"
@@ -56,7 +71,7 @@ done
 missing=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' $wanted '*t64' 2>/dev/null |
 	awk -v wanted="$wanted" '$2 == "installed" { sub(/t64$/, "", $1); have[$1] = 1 }
 		END { n = split(wanted, w, " "); for (i = 1; i <= n; i++) if (!have[w[i]]++) print w[i] }')
-[ -n "$missing" ] || exit 0
+[ -n "$missing" ] || finish
 missing=$(echo $missing)
 
 fail() {
@@ -84,13 +99,13 @@ install() {
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 echo "setup: installing $missing"
-install $missing && exit 0
+install $missing && finish
 # The lists may be old, or were never fetched.
 if ! $root apt-get update -q >"$log" 2>&1; then
 	tail -n 3 "$log" >&2
 	fail "apt-get update failed"
 fi
-install $missing && exit 0
+install $missing && finish
 # Install one by one, skipping unavailable test-only packages.
 needed=" $(packages_of run) $(packages_of test) "
 for package in $missing; do
@@ -101,3 +116,4 @@ for package in $missing; do
 	esac
 	echo "setup: package not available: $package" >&2
 done
+finish
