@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
+#include <time.h>
 #include <unistd.h>
 
 #ifndef VERSION
@@ -27,7 +28,12 @@ void qb_log_real_(void *site, ...);
 void *const *daemon_table;
 void *cmap, *last_connection;
 
-#define CALL(slot, ...) ((long (*)())daemon_table[slot])(__VA_ARGS__)
+#if __STDC_VERSION__ > 201710L /* In C23, an empty list means that there are no parameters. */
+#define ANY_PARAMETERS ...
+#else
+#define ANY_PARAMETERS
+#endif
+#define CALL(slot, ...) ((long (*)(ANY_PARAMETERS))daemon_table[slot])(__VA_ARGS__)
 #define WARN(text) qb_log_real_(qb_log_callsite_get2(NULL, __func__, __FILE__, text, 4, __LINE__, 0))
 
 #ifdef LARGE
@@ -48,7 +54,7 @@ static void check_stack(void)
 
 static void reply(void *connection, const void *request)
 {
-	const uint32_t words[80] = {0, 0, sizeof words, 0, 1};
+	static const uint32_t words[80] = {0, 0, sizeof words, 0, 1}; /* a call of memset() would use the stack */
 
 	(void)request;
 	check_stack();

@@ -46,7 +46,8 @@ def expect_in_conf(*lines):
 
 @real
 @pytest.mark.parametrize("build, totem, lines", [
-    ("--real", "{}", ["transport: udpu"]),
+    ("--real", "{}", ["transport: knet"]),
+    ("--real", "{transport: udpu}", ["transport: udpu"]),
     ("--real", "{transport: knet, window_size: 20}", ["transport: knet", "window_size: 20"]),
     ("--real=strict", "{}", ["transport: knet", "crypto_cipher: aes256", "crypto_hash: sha256"]),
     ("--real=strict", "{transport: knet, crypto_cipher: aes128}", ["crypto_cipher: aes128", "crypto_hash: sha256"]),

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/conf/conf_values.h"
+#include "sim/search/explore/probe.h"
 
 #define RUNS 80u
 #define RUNS_OF_MANY 16u /* nodes, whose runs take longer */

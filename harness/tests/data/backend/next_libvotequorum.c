@@ -18,7 +18,12 @@
 #endif
 #define INFO_MAX 4096u
 #define NODES_MAX 8u
-#define CALL(file, name, ...) ((int (*)())dlsym(dlopen(file, RTLD_NOW), name))(__VA_ARGS__)
+#if __STDC_VERSION__ > 201710L /* In C23, an empty list means that there are no parameters. */
+#define ANY_PARAMETERS ...
+#else
+#define ANY_PARAMETERS
+#endif
+#define CALL(file, name, ...) ((int (*)(ANY_PARAMETERS))dlsym(dlopen(file, RTLD_NOW), name))(__VA_ARGS__)
 #define VOTEQUORUM(name, ...) CALL(INSTALLED, "votequorum_" name, __VA_ARGS__)
 #define CPG(name, ...) CALL("libcpg.so.4", "cpg_" name, __VA_ARGS__)
 
