@@ -14,7 +14,8 @@ def instructions(program, directory, command, step, count):
     (directory / "long.yaml").write_text("scenario: long\ncluster: {nodes: 3}\nsteps:\n  - start: all\n" + f"  - {step}\n" * count)
     done = subprocess.run(["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null", program, *command.split(), "long.yaml"],
                           cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-    assert done.returncode == (command == "lint"), done.stderr
+    is_race = step.startswith("isolate")  # together, the outages reach the token timeout
+    assert (done.returncode, "FAILED [undecided]" in done.stderr) == (command == "lint" or is_race, is_race), done.stderr
     return int(re.search(r"I +refs: +([\d,]+)", done.stderr)[1].replace(",", ""))
 
 

@@ -24,7 +24,8 @@ def run(program, directory, quorum, step, pacemaker=True, policy="stop", configu
     (directory / "corosync.conf").write_text(conf(quorum))
     (directory / "cib.xml").write_text(configuration or cib({"stonith-enabled": "false", "no-quorum-policy": policy}))
     (directory / "sbd.yaml").write_text(
-        "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" +
+        # The shell that starts sbd ends only with its node.
+        "scenario: sbd\ntags: [program-killed, program-running]\ncluster: {corosync_conf: corosync.conf}\n" +
         (f"pacemaker: {{cib: cib.xml{', agents: stand-ins' * bool(configuration)}}}\n" * pacemaker) +
         f"programs:\n  one: {{node: 1, run: {json.dumps(SBD)}}}\n  two: {{node: 2, run: {json.dumps(SBD)}}}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - run: one\n  - run: two\n  - wait: 10s\n"
