@@ -198,12 +198,12 @@ def test_a_daemon_that_stops_reading_its_disk_fails_its_baseline(program, tmp_pa
 @pytest.mark.parametrize("state, status, text", [
     ("./ask list | sed p", 1, "copies is 2, and was 1"),
     ("./ask list | sed 1p", 1, "copies is any, and was 1"),
-    ("./ask list", 0, "copies: 1"),
+    ("./ask list", 0, "1 scenario: all passed"),
 ])
 def test_more_copies_fail_a_baseline(program, tmp_path, state, status, text):
     (tmp_path / "known").write_text("# votesim baseline 2\nfact copies 1\n")
     done = probe(program, tmp_path, "ledger", "SOUND", "--only", "cluster-burst", "--baseline", "known", "--state", state)
-    assert done.returncode == status and text in done.stdout, done.stdout + done.stderr
+    assert (done.returncode, "copies" in done.stdout) == (status, bool(status)) and text in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.full("time")
