@@ -142,6 +142,8 @@ static void compare_scenarios(struct baseline_option *option, struct check_accou
 		if (!baseline_entry_is_run(each) || option->source->selection->only ||
 		    baseline_option_has_scenario(option, each->scenario))
 			continue;
+		if (!*each->id && baseline_needs_no_outage(stored, each->scenario))
+			continue; /* Its pass has said nothing about such a daemon. */
 		of_cluster += is_of_cluster;
 		if (*each->id && (is_of_cluster || !is_still_tested(option, each)))
 			(void)baseline_add(&option->unrun, each->scenario, each->key, each->id);

@@ -119,15 +119,20 @@ bool baseline_lists(const struct probe_baseline *baseline, const char *scenario,
 	return false;
 }
 
-/* A daemon that no longer starts after a reboot cannot show that it forgets, and so gets the scenarios that were left out. */
-bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *scenario)
+bool baseline_needs_no_outage(const struct probe_baseline *baseline, const char *scenario)
 {
 	for (const struct baseline_entry *each = baseline->entries;
 	     each && each < baseline->entries + baseline->count; each++)
 		if (strcmp(each->scenario, BASELINE_FACT) == 0 && strcmp(each->key, "keeps") == 0 &&
 		    strcmp(each->id, keeps_name(KEEPS_NOTHING)) == 0 && baseline->cuts_all_power(scenario))
-			return false;
-	return !baseline_lists(baseline, scenario, NULL);
+			return true;
+	return false;
+}
+
+/* A daemon that no longer starts after a reboot cannot show that it forgets, and so gets the scenarios that were left out. */
+bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *scenario)
+{
+	return !baseline_needs_no_outage(baseline, scenario) && !baseline_lists(baseline, scenario, NULL);
 }
 
 /* Skips the parts of a scenario's name that select a caller: "-caller", "-all-callers", and a number. */

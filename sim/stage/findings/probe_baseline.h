@@ -53,6 +53,8 @@ int baseline_fact_strength(const char *name, const char *value);
 bool baseline_lists(const struct probe_baseline *baseline, const char *scenario, const char *key);
 /* Is the scenario new? One that is listed is not, nor one that a fact of the file has left out. */
 bool baseline_lacks_scenario(const struct probe_baseline *baseline, const char *scenario);
+/* Does the scenario cut the power of all nodes, while the baseline says that the daemon keeps nothing? */
+bool baseline_needs_no_outage(const struct probe_baseline *baseline, const char *scenario);
 /* Do the two scenarios differ at most in which call or caller of a function they hit? An added call changes that number. */
 bool baseline_are_siblings(const char *scenario, const char *other);
 /* Does it list this id in the scenario, or in one of its siblings? */
