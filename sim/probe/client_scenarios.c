@@ -456,6 +456,8 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 		error == VQ_ERR_TRY_AGAIN && request_is_flow_controlled(event)
 			? IN_SYNC
 			: program_fault_cause(event->call == VERB_NONE ? VERB_GETINFO : event->call, error);
+	/* This call is inferred from a join. A restarted node is alone at first, so the program may exit before it. */
+	const bool may_miss = event->call == VERB_DISPATCH && moment == &moments[MOMENT_RECONNECT];
 	char *keys = request_keys(request), suffix[SUFFIX_BYTES];
 	struct text_stream steps;
 
@@ -471,7 +473,7 @@ static void add_request_error(struct client_writer *writer, const struct moment 
 			    times > repeated_errors(writer) ? "-all-callers" : caller_suffix(request, suffix),
 			    vq_error_name(error), times > 1 ? "-repeatedly" : "", moment->name),
 		describe_error(request, error, times > 1, moment->words, cause), text_close(&steps),
-		(cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 ? MAY_LEAVE_FAULT : 0u));
+		(cause ? 0u : HAS_UNLIKELY_ERROR) | (times > 1 || may_miss ? MAY_LEAVE_FAULT : 0u));
 }
 
 /* A program with several connections to a library may get an answer on one that it has failed to get on another. */
