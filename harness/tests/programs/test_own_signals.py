@@ -63,7 +63,8 @@ def clients_and_defects():
     for source in sorted(CLIENTS.glob("*.c")):
         text = source.read_text()
         if not re.search(r"usage: \w+ [A-Z]|Makes each request|one habit, its argument", text[:text.index("#")]):
-            yield from ((source.stem, macro) for macro in ["SOUND", *sorted(set(re.findall(r"#ifn?def (\w+)", text)))])
+            macros = set(re.findall(r"#ifn?def (\w+)", text)) - {"LEADS", "FOLLOWS", "EXTRA"}  # these are texts
+            yield from ((source.stem, macro) for macro in ["SOUND", *sorted(macros)])
 
 
 @pytest.fixture(name="busy_host", scope="module")

@@ -171,7 +171,7 @@ def test_sound_clients(program, tmp_path, client):
     ("asks", "LEAKS_ON_ERROR", ["leak"], []),
     ("asks", "LEAKS_QUERIES", ["leak"], []),
     ("asks", "AWAITS_CHANGE", ["no-resume"] * 2, []),
-    ("asks", "DEADLOCKS", ["unread"], []),
+    ("asks", "DEADLOCKS", ["unread", "deaf"], []),  # a restarted node is alone at first, so it also hangs there
 ))
 def test_faulty_clients(program, tmp_path, client, defect, failures, warnings):
     done = probe(program, tmp_path, [build_client(tmp_path, client, defect)], *ROLES.get(client, []))

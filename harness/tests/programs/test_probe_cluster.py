@@ -169,7 +169,7 @@ def test_no_agreement_without_evidence(program, tmp_path, text, words):
 def test_a_sound_daemon_passes_with_real_corosync(program, tmp_path, daemon):
     assert probe_variant(program, tmp_path, Variant(daemon), "--strict", "--only", "cluster-*", "-o", "out").returncode == 0
     done = votesim(program, "run", "-q", "--programs", "--real", "--only", "probe-cluster-*", "out", cwd=tmp_path, timeout=900)
-    assert done.returncode == 0 and re.search(r"^32 .*all passed", done.stdout, re.M), done.stdout + done.stderr
+    assert done.returncode == 0 and re.search(r"^33 .*all passed", done.stdout, re.M), done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("defect, scenario, status", [("STALE_CACHE", "holder-corosync-stopped", 0), ("DEAD_COUNTS", "holder-crashed", 1)])
