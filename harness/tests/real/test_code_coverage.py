@@ -124,7 +124,8 @@ def build_service(tree: Path, compiler: str) -> None:
 
 
 @pytest.mark.parametrize("compiler", [GCC, CLANG, pytest.param(CONTINUOUS, marks=pytest.mark.full),
-                                      pytest.param(GCC + " -static -DSTATIC", marks=pytest.mark.full),
+                                      # conda's libgcov refers to this function weakly, and calls it after a fork.
+                                      pytest.param(GCC + " -static -DSTATIC -Wl,-u,pthread_mutex_init", marks=pytest.mark.full),
                                       pytest.param(GCC + " -no-pie -s", marks=pytest.mark.full)])
 def test_killed_programs_are_counted(program, tmp_path, compiler):
     if "clang" in compiler:

@@ -209,7 +209,7 @@ entries:
     setup: votesim run -q --programs --record service.recording service.yaml
     tier: gate
   - commands: ['^votesim exec mine\.yaml .* --speed 1 -- bash$']
-    replace: {votesim: echo 'sleep 2; corosync-quorumtool -s' | votesim}
+    replace: {votesim: echo 'sleep 8; corosync-quorumtool -s' | votesim}
     why: there is no terminal
     prints: 'Quorate: +Yes'
     tier: full
