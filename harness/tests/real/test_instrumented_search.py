@@ -32,7 +32,7 @@ int main(void)
 SERVED = """scenario: s
 cluster: {nodes: 1}
 programs: {service: {node: 1, run: [./service]}}
-steps: [start: all, run: service, wait: 1s, wait: 1s]
+steps: [start: all, run: service, wait: 1s, {wait: 1s, expect: {exit: {service: running}}}]
 """
 PROBE = """#include <stddef.h>
 static int sent;
@@ -57,7 +57,7 @@ def test_a_search_is_guided_and_groups_reports_by_place(program, tmp_path):
     assert done.returncode == 1 and ": 1 finding\n" in done.stdout, done.stdout + done.stderr
     assert f"heap-use-after-free in recover at service.c:{line}\n" in done.stdout and "\n   #1 main at service.c:" in done.stdout
     [guided] = re.findall(r"^The search was guided by code coverage, and reached \d+ of \d+ edges\.$", done.stdout, re.MULTILINE)
-    assert re.search(rf"^DA:{line_of(SERVICE, 'free(state)')},[1-9]", (tmp_path / "out/lcov.info").read_text(encoding="utf-8"), re.MULTILINE)
+    assert re.search(rf"^DA:{line_of(SERVICE, 'recover();')},[1-9]", (tmp_path / "out/lcov.info").read_text(encoding="utf-8"), re.MULTILINE)
     [found] = (tmp_path / "found").glob("*.yaml")
     assert "rule      asan" in votesim(program, "run", "--programs", str(found), cwd=tmp_path).stderr
     accepted = votesim(program, *search, "-j", "2", "--known", "asan", cwd=tmp_path, timeout=300)

@@ -420,7 +420,7 @@ def test_a_group_may_change_in_a_sync_that_never_ends(program, tmp_path):
 @pytest.mark.full
 def test_a_run_is_given_up_in_a_lasting_storm(program, tmp_path, corosync, shim):
     build = wrapped_build(tmp_path, corosync, f"export FAULT=floods LD_PRELOAD={shim}")
-    text = HEAD.replace("token: 1s", "token: 2s") + "  - {crash: 3, at: 3s}\n"
+    text = HEAD.replace("token: 1s", "transport: udpu, token: 2s") + "  - {crash: 3, at: 3s}\n"
     for done in (run(program, tmp_path, text, f"--real={build}", "--record", "r"), votesim(program, "run", "r", cwd=tmp_path)):
         assert broken_rules(done) == {"no-storm"} and "the run ends here" in done.stderr and "keep flooding" not in done.stderr, done.stderr
     done = run(program, tmp_path, text, f"--real={build}", "--known", "no-storm")
