@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <signal.h>
 #include <spawn.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -11,26 +12,40 @@
 
 #include "sim/base/ensure.h"
 
+/* A run blocks SIGCHLD. gdb would inherit that, and never learn that a thread has stopped. */
+static void unblock_child_signal(posix_spawnattr_t *attributes)
+{
+	sigset_t mask;
+
+	ALWAYS_GETS(pthread_sigmask(SIG_BLOCK, NULL, &mask) == 0 && sigdelset(&mask, SIGCHLD) == 0);
+	ALWAYS_GETS(posix_spawnattr_setsigmask(attributes, &mask) == 0);
+	ALWAYS_GETS(posix_spawnattr_setflags(attributes, POSIX_SPAWN_SETSIGMASK) == 0);
+}
+
 int subprocess_start(const struct subprocess *process, pid_t *child)
 {
 	char *const *arguments = (char *const *)(uintptr_t)process->arguments;
 	char *const *environment = process->environment ? (char *const *)(uintptr_t)process->environment : environ;
 	posix_spawn_file_actions_t actions;
+	posix_spawnattr_t attributes;
 	char path[PATH_MAX];
 	int error;
 
+	ALWAYS_GETS(posix_spawnattr_init(&attributes) == 0);
+	unblock_child_signal(&attributes);
 	ALWAYS_GETS(posix_spawn_file_actions_init(&actions) == 0);
 	for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
 		if (process->streams[fd] == SUBPROCESS_DEV_NULL)
 			ALWAYS_GETS(posix_spawn_file_actions_addopen(&actions, fd, "/dev/null", O_RDWR, 0) == 0);
 		else if (process->streams[fd] != SUBPROCESS_INHERIT)
 			ALWAYS_GETS(posix_spawn_file_actions_adddup2(&actions, process->streams[fd], fd) == 0);
-	error = posix_spawnp(child, arguments[0], &actions, NULL, arguments, environment);
+	error = posix_spawnp(child, arguments[0], &actions, &attributes, arguments, environment);
 	if (error && process->may_be_in_sbin) {
 		(void)snprintf(path, sizeof path, "/usr/sbin/%s", arguments[0]);
-		error = posix_spawn(child, path, &actions, NULL, arguments, environment);
+		error = posix_spawn(child, path, &actions, &attributes, arguments, environment);
 	}
 	(void)posix_spawn_file_actions_destroy(&actions);
+	(void)posix_spawnattr_destroy(&attributes);
 	return error;
 }
 

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import signal
 import subprocess
 
 import jsonschema
@@ -122,3 +123,12 @@ def test_the_report_has_the_roles_that_the_checker_found(directory):
 def test_a_role_without_quorum_is_red_only_if_it_fails(program, tmp_path, within, state):
     run_bug(program, build(tmp_path), "two-leaders", "--report", "report", edit=lambda text: re.sub("exclusive.*", "", text).replace("5s", within))
     assert lasting_roles(tmp_path, "two-leaders", "elect@1")[:2] == ["held", state]
+
+
+def test_gdb_gets_the_signals_of_its_children(program, directory):
+    """With SIGCHLD blocked, gdb hangs whenever a second thread stops later than it first looks."""
+    need("gdb", "gdb")
+    command = re.search(r"^  debug +(.*)", run_bug(program, directory, "thread-crashes").stderr, re.M)[1]
+    done = subprocess.run(command.replace(" votesim ", f" {program} "), shell=True, cwd=directory, input="shell grep SigBlk /proc/$PPID/status\n",
+                          capture_output=True, text=True, timeout=60)
+    assert not int(re.search(r"SigBlk:\s+(\w+)", done.stdout)[1], 16) & 1 << signal.SIGCHLD - 1
