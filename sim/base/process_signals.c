@@ -254,3 +254,12 @@ void signals_alarm(unsigned seconds)
 {
 	(void)alarm(seconds);
 }
+
+sigset_t signals_mask_for_tools(void)
+{
+	sigset_t mask;
+
+	(void)pthread_sigmask(SIG_BLOCK, NULL, &mask);
+	(void)sigdelset(&mask, SIGCHLD);
+	return mask;
+}

@@ -67,4 +67,7 @@ bool signals_is_tick(int number, const siginfo_t *info);
 /* SIGALRM after this real time. Async-signal-safe. */
 void signals_alarm(unsigned seconds);
 
+/* The current mask, without SIGCHLD. */
+sigset_t signals_mask_for_tools(void);
+
 #endif

@@ -11,13 +11,13 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/process_signals.h"
 
 /* A run blocks SIGCHLD. gdb would inherit that, and never learn that a thread has stopped. */
 static void unblock_child_signal(posix_spawnattr_t *attributes)
 {
-	sigset_t mask;
+	const sigset_t mask = signals_mask_for_tools();
 
-	ALWAYS_GETS(pthread_sigmask(SIG_BLOCK, NULL, &mask) == 0 && sigdelset(&mask, SIGCHLD) == 0);
 	ALWAYS_GETS(posix_spawnattr_setsigmask(attributes, &mask) == 0);
 	ALWAYS_GETS(posix_spawnattr_setflags(attributes, POSIX_SPAWN_SETSIGMASK) == 0);
 }
