@@ -86,6 +86,20 @@ def test_four_shards_give_the_figures_of_one_run_in_any_order(program, add, tmp_
     assert figures(tmp_path / "total") == figures(tmp_path / "whole") and report(tmp_path / "total") == report(tmp_path / "other")
 
 
+def test_a_threshold_applies_to_the_sum_of_the_shards_and_not_to_each(program, add, tmp_path):
+    def run(shard, minimum):
+        return votesim(program, "run", "-q", f"--shard={shard}", f"--coverage={tmp_path / shard[0]}", f"--coverage-min=CURRENT={minimum}",
+                       f"{ROOT}/scenarios/flags/changes.yaml", f"{ROOT}/scenarios/flags/changes-only.yaml")
+
+    whole = run("1/1", 100)
+    assert whole.returncode == 1 and "not applied" not in whole.stdout
+    for shard in "1/2", "2/2":
+        done = run(shard, 100)
+        assert done.returncode == 0 and "thresholds: not applied to a shard" in done.stdout
+        assert report(tmp_path / shard[0])["thresholds"] == []
+    add("1", "2", "--coverage-min=CURRENT=100", status=1)
+
+
 @pytest.mark.needs("time")
 def test_directories_of_1_3_0_add_up(add, tmp_path):
     with tarfile.open(f"{ROOT}/harness/tests/data/formats/coverage-6.tar.gz") as archive:

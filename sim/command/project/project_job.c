@@ -307,7 +307,7 @@ static int finish_job(struct project_job *job, int status)
 	if (stops_early(job, status)) /* Its figures would look like those of a whole job. */
 		job_outputs_drop_coverage(outputs);
 	if (job->is_partial)
-		outputs->coverage.minimum = (struct coverage_minimum){0};
+		(void)job_outputs_drop_thresholds(outputs);
 	else if (status == EXIT_HELD && !is_interrupted()) /* A failure is often why something was not checked. */
 		due_claims_check(job);
 	status = worse(status, job_outputs_check_coverage(outputs, path));

@@ -443,6 +443,7 @@ void run_command_print_findings(struct run_command *command)
 static int play_scenarios(struct run_command *command, const struct collection *collection)
 {
 	struct job_outputs *outputs = command->outputs;
+	const bool leaves_thresholds = command->shard.count > 1 && job_outputs_drop_thresholds(outputs);
 	int status = job_outputs_open(outputs);
 
 	if (status == 0 && run_command_execute(command, collection, &status)) {
@@ -460,6 +461,10 @@ static int play_scenarios(struct run_command *command, const struct collection *
 					   command->verbose ? COVERAGE_FULL
 					   : command->quiet ? COVERAGE_BRIEF
 							    : COVERAGE_NORMAL);
+		if (leaves_thresholds)
+			(void)fputs("thresholds: not applied to a shard; give each shard --coverage DIR, and apply them to the "
+				    "sum with 'votesim coverage'\n",
+				    command->verdicts.out);
 	}
 	job_outputs_free(outputs);
 	return status;

@@ -27,6 +27,16 @@ bool job_outputs_add_minimum(struct job_outputs *outputs, const char *text, char
 	return true;
 }
 
+bool job_outputs_drop_thresholds(struct job_outputs *outputs)
+{
+	bool had_any = false;
+
+	for (uint32_t i = 0; i < COVERAGE_MEASURES; i++)
+		had_any |= outputs->coverage.minimum.asked[i];
+	outputs->coverage.minimum = (struct coverage_minimum){0};
+	return had_any;
+}
+
 static struct report_file *report_of(struct job_outputs *outputs, const char *format)
 {
 	uint32_t i = 0;

@@ -47,6 +47,8 @@ struct job_outputs {         /* all zero: nothing is wanted */
 int job_outputs_option(struct job_outputs *outputs, const struct option_given *given);
 /* KIND=PERCENT, or a file of those. Returns false with the reason in `message`. */
 bool job_outputs_add_minimum(struct job_outputs *outputs, const char *text, char *message, size_t size);
+/* A threshold is about all runs, so a part of them does not apply it. Returns whether there was one. */
+bool job_outputs_drop_thresholds(struct job_outputs *outputs);
 int job_outputs_check_options(const struct job_outputs *outputs);
 bool job_outputs_use_stdout(const struct job_outputs *outputs);
 /* Makes runs keep what the reports need, and count their coverage if that is asked for. */
