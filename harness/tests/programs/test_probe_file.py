@@ -51,7 +51,18 @@ def test_a_property_fails_a_defect_and_its_command_reproduces_that(project, defe
 def test_exclusive_and_progress_are_checked_on_all_nodes(project, keys, text):
     done = project.build("-DNO_ELECTION").write(PROGRAMS + keys).run("probe", START, "votesim.yaml")
     assert done.returncode == 1 and "FAILED probe-cluster-start" in done.stderr and text in done.stderr, done.stdout + done.stderr
-    assert "accept    --known " in done.stderr
+    assert f"accept    --known {keys.split(':')[0]}:" in done.stderr
+
+
+def test_accepting_one_property_accepts_no_other(project):
+    project.build().write(PROGRAMS + EXCLUSIVE + "never: {output: {app: [leading]}}\n")
+    known = re.search(r"^  accept +--known (never:\S+)$", project.run("probe", START, "votesim.yaml").stderr, re.M)[1]
+    assert project.run("probe", START, "--baseline=b", "--update", "votesim.yaml").returncode == 0
+    for flags, status in ((), 0), (("-DNO_ELECTION",), 1):
+        project.build(*flags)
+        for option in f"--known={known}", "--baseline=b":
+            done = project.run("probe", START, option, "votesim.yaml")
+            assert (done.returncode, "--known exclusive:" in done.stderr) == (status, bool(status)), done.stdout + done.stderr
 
 
 def test_a_property_that_never_comes_due_fails(project):

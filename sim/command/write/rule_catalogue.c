@@ -85,14 +85,6 @@ static const struct id_description failures[] = {
 	{"mistake", "A scenario file or the selection has an error, so nothing was run."},
 };
 
-/* An expectation, to which probe gives an id of its own. */
-static const struct catalogue_entry needs_quorum = {
-	.kind = "failure",
-	.group = CLIENT_GROUP,
-	.description = "With `needs_quorum`, a program does not keep its role on a node without quorum.",
-	.effect = "The run fails.",
-};
-
 static void add_entry(struct rule_catalogue *catalogue, const char *id, struct catalogue_entry entry)
 {
 	ALWAYS(catalogue->count < CATALOGUE_MAX && strlen(id) < sizeof entry.id);
@@ -228,7 +220,12 @@ void rule_catalogue_init(struct rule_catalogue *catalogue)
 {
 	catalogue->count = 0;
 	add_rules(catalogue);
-	add_entry(catalogue, NEEDS_QUORUM_ID, needs_quorum);
+	for (uint32_t i = 0; i < property_id_count; i++)
+		add_entry(catalogue, property_ids[i].id,
+			  (struct catalogue_entry){.kind = "failure",
+						   .group = CLIENT_GROUP,
+						   .description = property_ids[i].description,
+						   .effect = "The run fails."});
 	add_hazards(catalogue);
 	add_defects(catalogue);
 	add_waivers(catalogue);

@@ -13,10 +13,20 @@
 
 /* ---- ids ---- */
 
+const struct property_id property_ids[] = {
+	{NEEDS_QUORUM_ID, EXPECTED_NEEDS_QUORUM,
+	 "With `needs_quorum`, a program does not keep its role on a node without quorum."},
+	{"exclusive", EXPECTED_EXCLUSIVE, "With `exclusive`, no two instances have the role at once."},
+	{"never", EXPECTED_NEVER, "With `never`, no program prints such a line."},
+	{"progress", EXPECTED_PROGRESS, "With `progress`, a program prints its line often enough."},
+};
+const uint32_t property_id_count = sizeof property_ids / sizeof *property_ids;
+
 static const char *rule_of(const struct verdict *verdict)
 {
-	if (verdict->expectation == EXPECTED_NEEDS_QUORUM)
-		return NEEDS_QUORUM_ID;
+	for (uint32_t i = 0; i < property_id_count; i++)
+		if (verdict->expectation == property_ids[i].expectation)
+			return property_ids[i].id;
 	if (verdict->rule < check_rule_count)
 		return check_rules[verdict->rule].id;
 	return verdict->warning ? warning_id((enum warning_kind)verdict->warning) : EXPECTATION_ID;
@@ -24,7 +34,10 @@ static const char *rule_of(const struct verdict *verdict)
 
 bool finding_id_is_whole_kind(const char *id)
 {
-	return warning_find(id) != WARNING_NONE || strcmp(id, NEEDS_QUORUM_ID) == 0;
+	for (uint32_t i = 0; i < property_id_count; i++)
+		if (strcmp(id, property_ids[i].id) == 0)
+			return true;
+	return warning_find(id) != WARNING_NONE;
 }
 
 bool finding_id_is_valid(const char *id)

@@ -9,6 +9,14 @@
 
 #define NEEDS_QUORUM_ID "needs-quorum"
 
+/* Each property that probe checks has its own id, so that accepting a violation of one accepts no other. */
+extern const struct property_id {
+	const char *id;
+	enum expectation_kind expectation;
+	const char *description;
+} property_ids[];
+extern const uint32_t property_id_count;
+
 /* At the end of a run: sets the ids and causes of its verdicts, and accepts those that are known. */
 void finding_ids_assign(struct run_result *result);
 /* Is it the verdict's id, that of its cause, or one of these in a simpler situation, which this run has had too? */
@@ -32,7 +40,7 @@ void finding_crashed_function(const struct run_result *result, const struct verd
 bool verdict_is_callback_deadlock(const struct run_result *result, const struct verdict *verdict);
 /* Its bit in verdict.situations, the simplest first; or NO_SITUATION. */
 uint32_t situation_number(const char *name);
-/* Is it the id of a warning, or needs_quorum? Like a rule's, it covers each finding of its kind. */
+/* Is it the id of a warning or of a property? Like a rule's, it covers each finding of its kind. */
 bool finding_id_is_whole_kind(const char *id);
 /* Outside probe: marks the failed warnings and hazards that only repeat another failure, or follow from it. */
 void failures_link_to_causes(struct run_result *result);
