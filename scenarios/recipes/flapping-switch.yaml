@@ -1,5 +1,5 @@
 scenario: flapping-switch
-description: A switch repeatedly drops one node for half a second. That is shorter than the token timeout, so the cluster does not notice. A longer outage makes that node inquorate until the network heals.
+description: A switch repeatedly drops one node for half a second. That is too short for the cluster to notice. A longer outage makes that node inquorate until the network heals.
 tags: [recipes]
 cluster: {nodes: [db1, db2, db3]}
 steps:

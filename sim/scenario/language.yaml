@@ -2363,7 +2363,7 @@ mappings:
         label: path
         description: A directory with your resource and fencing agents. `stand-ins` instead of a path replaces every agent in the CIB with a stub, so that any CIB runs.
         examples: [agents]
-        default: the agents that come with votesim
+        default: the agents that are installed on the host
       durations:
         value: "[text]"
         description: How long the actions of stub agents take. Each entry is a resource or agent type, an action, and seconds. The first match applies.
