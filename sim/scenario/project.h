@@ -41,14 +41,16 @@ enum nameless_file {
 	NAMELESS_IS_PROJECT,
 };
 
-struct texts;
-/* What the scenarios of one command extend. Most have the same base, so the last one is not parsed again. */
+#define BASES_MAX 8u
+
+/* What the scenarios of one command extend. Most have the same bases, so those of the last one are not read again. */
 struct extended_files {
 	struct texts paths; /* each with its NUL */
-	const char *last_text;
-	size_t last_size;
-	const struct tree *last_document;
-	struct arena memory; /* of the last base */
+	struct kept_base {  /* by its place in the chain */
+		const char *whole_path, *path;
+		const struct tree *document; /* NULL: none is kept */
+		struct arena memory;
+	} last[BASES_MAX];
 };
 
 void extended_files_free(struct extended_files *files);

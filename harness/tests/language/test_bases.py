@@ -85,6 +85,18 @@ def chain(length):
     return {f"b{n}.yaml": f"extends: b{n + 1}.yaml\n" for n in range(1, length)} | {f"b{length}.yaml": BASE}
 
 
+def test_equal_paths_in_two_directories_are_two_bases(files):
+    texts = {}
+    for directory, nodes in ("a", 2), ("b", 3):
+        texts[f"{directory}/root.yaml"] = f"cluster: {{nodes: {nodes}}}\n"
+        texts[f"{directory}/base.yaml"] = "extends: root.yaml\nsteps: [start: all]\n"
+        for name in "12":
+            texts[f"{directory}/{name}.yaml"] = (f"scenario: {directory}{name}\nextends: base.yaml\n"
+                                                 f"steps: [{{wait: 1s, expect: {{members: {{1: {list(range(1, nodes + 1))}}}}}}}]\n")
+    done = files(texts)("run", "-q", "a", "b")
+    assert done.returncode == 0 and done.stdout.startswith("4 runs"), done.stdout + done.stderr
+
+
 def test_a_chain_of_eight_bases(files):
     assert files(chain(8) | {"s.yaml": "scenario: s\nextends: b1.yaml\n" + CRASH})("run", "s.yaml").returncode == 0
 

@@ -86,44 +86,38 @@ static const struct tree *copy_to_file(struct arena *memory, const struct tree *
 	return copy;
 }
 
-static void keep_last_base(struct extended_files *files, const struct base_file *base)
+static const char *copy_text(struct arena *memory, const char *text)
 {
-	arena_free(files->memory.blocks);
-	files->memory = (struct arena){0};
-	files->last_text = memcpy(arena_take(&files->memory, base->size + 1, 1), base->text, base->size);
-	files->last_size = base->size;
-	files->last_document = copy_to_file(&files->memory, base->document, 0);
+	return memcpy(arena_take(memory, strlen(text) + 1, 1), text, strlen(text) + 1);
+}
+
+static void keep_base(struct kept_base *kept, const char *whole_path, const char *path, const struct tree *document)
+{
+	arena_free(kept->memory.blocks);
+	kept->memory = (struct arena){0};
+	kept->whole_path = copy_text(&kept->memory, whole_path);
+	kept->path = copy_text(&kept->memory, path);
+	kept->document = copy_to_file(&kept->memory, document, 0);
+}
+
+/* NULL: the last scenario had another base at this place of its chain. */
+static const struct kept_base *find_kept_base(const struct extended_files *files, uint32_t file,
+					      const char *whole_path)
+{
+	const struct kept_base *kept = files && file <= BASES_MAX ? &files->last[file - 1] : NULL;
+
+	return kept && kept->document && strcmp(kept->whole_path, whole_path) == 0 ? kept : NULL;
 }
 
 void extended_files_free(struct extended_files *files)
 {
 	texts_free(&files->paths);
-	arena_free(files->memory.blocks);
+	for (uint32_t i = 0; i < BASES_MAX; i++)
+		arena_free(files->last[i].memory.blocks);
 }
 
-/* False: it has an error. */
-static bool find_document(struct base_file *base, uint32_t file)
-{
-	struct reading *reading = &base->reader->reading;
-	struct extended_files *files = base->reader->extended;
-	bool is_parsed;
-
-	if (files && files->last_text && files->last_size == base->size &&
-	    memcmp(files->last_text, base->text, base->size) == 0) {
-		base->document = files->last_document;
-		return true;
-	}
-	reading->parsed_file = file;
-	is_parsed = attempt(reading, parse_base, base);
-	if (base->stream)
-		tree_close(base->stream);
-	reading->parsed_file = 0;
-	if (files && is_parsed && !reading->failed)
-		keep_last_base(files, base);
-	return is_parsed;
-}
-
-static const struct tree *read_base(struct reader *reader, const struct tree *extends, uint32_t file)
+static const struct tree *read_base(struct reader *reader, const struct tree *extends, uint32_t file,
+				    const char *whole_path)
 {
 	struct reading *reading = &reader->reading;
 	const char *path = reading->bases[file - 1], *why = "";
@@ -137,11 +131,17 @@ static const struct tree *read_base(struct reader *reader, const struct tree *ex
 	if (reader->extended)
 		(void)texts_number(&reader->extended->paths, path, strlen(path) + 1);
 	base.text = text;
-	is_parsed = find_document(&base, file);
+	reading->parsed_file = file;
+	is_parsed = attempt(reading, parse_base, &base);
+	if (base.stream)
+		tree_close(base.stream);
+	reading->parsed_file = 0;
 	free(text);
 	if (!is_parsed)
 		mistake_follows(reading);
-	return top_level_keys(reader, copy_to_file(&reading->arena, base.document, file));
+	if (reader->extended && !reading->failed)
+		keep_base(&reader->extended->last[file - 1], whole_path, path, base.document);
+	return base.document;
 }
 
 /* With its final slash; "" if the path has none. */
@@ -151,9 +151,9 @@ static const char *directory_of(struct reading *reading, const char *path)
 }
 
 /* "tests/../votesim.yaml" is shown as "votesim.yaml", unless a symbolic link makes that another file. */
-static const char *shortest_path(struct reading *reading, const char *directory, const char *path)
+static const char *shortest_path(struct reading *reading, const char *whole, const char *directory, const char *path)
 {
-	const char *whole = take_format(reading, "%s%s", *path == '/' ? "" : directory, path), *shorter;
+	const char *shorter;
 	size_t size = strlen(directory);
 
 	while (strncmp(path, "../", 3) == 0 && size > 1 && directory[size - 2] != '.') {
@@ -183,12 +183,18 @@ void bases_read(struct reader *reader, const struct tree *document, struct bases
 	reading->bases = paths;
 	for (; extends; extends = tree_get(bases->documents[bases->count], "extends")) {
 		const uint32_t last = bases->count;
-		const char *path;
+		const char *directory = directory_of(reading, last ? paths[last - 1] : reading->path);
+		const char *written, *whole, *path;
+		const struct kept_base *kept;
+		const struct tree *base;
 
 		if (extends->kind != TREE_SCALAR || tree_is_null(extends) || !extends->size || extends->reference)
 			expected(reader, extends, "extends", "the path of one file, such as ../votesim.yaml");
-		path = shortest_path(reading, directory_of(reading, last ? paths[last - 1] : reading->path),
-				     read_one_line(reader, extends, "extends"));
+		written = read_one_line(reader, extends, "extends");
+		whole = take_format(reading, "%s%s", *written == '/' ? "" : directory, written);
+		kept = find_kept_base(reader->extended, last + 1, whole);
+		path = kept ? copy_text(&reading->arena, kept->path)
+			    : shortest_path(reading, whole, directory, written);
 		if (last == BASES_MAX) {
 			refuse_cycle(reading, extends, last, path);
 			mistake(reading, extends->at, "extends: a chain of more than %u bases: merge some of them",
@@ -198,7 +204,8 @@ void bases_read(struct reader *reader, const struct tree *document, struct bases
 		bases->directories[last + 1] =
 			take_format(reading, "%s%s", *extends->text == '/' ? "" : bases->directories[last],
 				    directory_of(reading, extends->text));
-		bases->documents[last + 1] = read_base(reader, extends, last + 1);
+		base = kept ? kept->document : read_base(reader, extends, last + 1, whole);
+		bases->documents[last + 1] = top_level_keys(reader, copy_to_file(&reading->arena, base, last + 1));
 		if (tree_get(bases->documents[last + 1], "extends")) /* Each file of a cycle has that key. */
 			refuse_cycle(reading, extends, last, path);
 		bases->count++;

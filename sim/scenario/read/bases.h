@@ -6,8 +6,6 @@
 #include "sim/scenario/project.h"
 #include "sim/scenario/read/reader.h"
 
-#define BASES_MAX 8u
-
 /* The arrays are indexed by position_file(): 0 is the scenario's own file, and each further one extends the next. */
 struct bases {
 	uint32_t count; /* without the scenario's own file */
