@@ -3,6 +3,7 @@
 import os
 import pwd
 import shutil
+import signal
 import uuid
 import zlib
 from pathlib import Path
@@ -31,6 +32,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_configure(config: pytest.Config) -> None:
+    # A shell's background job ignores these signals, and so would each program that a test interrupts.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    signal.signal(signal.SIGQUIT, signal.SIG_DFL)
     config.pluginmanager.register(skips.Skips(config.getoption("--fail-on-skip")))
     config.pluginmanager.register(durations.Clock())
     if path := config.getoption("--passed-file"):

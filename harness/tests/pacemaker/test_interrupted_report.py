@@ -24,7 +24,7 @@ def test_a_late_interrupt_is_reported(program, tmp_path, progress, options):
     (tmp_path / "cib.xml").write_text(UNFENCED)
     (tmp_path / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
     terminal, stderr = pty.openpty()
-    command = ["env", "--default-signal=INT", "TERM=xterm", program, "explore", "corosync.conf", "--cib", "cib.xml", "--depth", "1", *options]
+    command = ["env", "TERM=xterm", program, "explore", "corosync.conf", "--cib", "cib.xml", "--depth", "1", *options]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=stderr, text=True) as run:
         shown = b""
         while progress not in shown:

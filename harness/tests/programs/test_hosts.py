@@ -155,7 +155,9 @@ def test_in_a_masked_proc_pids_work_and_a_listing_warns(directory, host, is_mask
 @pytest.mark.parametrize("name, noexec, status", [("a b", "", 0), ("tmp", "tmp", 0), ("tmp", "tmp /tmp /var/tmp", 2)])
 def test_a_temporary_directory_from_which_no_library_loads(directory, name, noexec, status):
     (directory / name).mkdir()
-    script = f'mount --make-rprivate /; for path in {noexec}; do mount --bind $path $path; mount -o remount,bind,noexec $path; done; exec "$@"'
+    # The mounts are recursive, so that a checkout below one of these directories stays executable.
+    script = f'mount --make-rprivate /; mount --bind "{ROOT}" "{ROOT}"; ' \
+             f'for path in {noexec}; do mount --rbind $path $path; mount -o remount,bind,noexec $path; done; exec "$@"'
     before = ["env", f"TMPDIR={directory / name}", "unshare", "-m", "sh", "-ec", script, "sh"]
     write_scenario(directory, [command("true")])
     got, text = call("docker", directory, "run", "--programs", "s.yaml", before=before)

@@ -3,7 +3,6 @@
 import importlib.util
 import re
 import shutil
-import signal
 import subprocess
 from pathlib import Path
 
@@ -42,13 +41,6 @@ def commit(tree, edited="source.c"):
     git(tree, "-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "a change", "--allow-empty")
 
 
-@pytest.fixture
-def interruptible():
-    earlier = signal.signal(signal.SIGINT, signal.default_int_handler)
-    yield
-    signal.signal(signal.SIGINT, earlier)
-
-
 def test_checks_see_only_the_commit(tree, tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("PYTEST_ADDOPTS", "-k nothing")
     assert check(tree, tmp_path / "out", {"fresh": ["sh", "-c", 'test -e .gitignore -a ! -e built -a -z "$PYTEST_ADDOPTS"']}) == 0
@@ -60,7 +52,7 @@ def test_one_failed_check_fails_the_release_and_the_others_still_run(tree, tmp_p
     assert re.search(r"FAILED  first .*\n    the reason\npassed  second .*\n\w+ must not be released; failed: first\n$", capsys.readouterr().out)
 
 
-def test_it_continues_after_an_interruption_but_not_with_other_sources(tree, tmp_path, interruptible, capsys):
+def test_it_continues_after_an_interruption_but_not_with_other_sources(tree, tmp_path, capsys):
     runs, flag = tmp_path / "runs", tmp_path / "interrupted"
     checks = {name: ["sh", "-c", f"echo {name} >>{runs}; {rest}"] for name, rest in (
         ("first", "touch built"), ("second", f"test -e {flag} || {{ touch {flag}; kill -INT $PPID; exec sleep 60; }}"), ("third", "test -e built"))}

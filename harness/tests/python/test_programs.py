@@ -324,7 +324,7 @@ def test_endless(votesim_cluster):
 @pytest.mark.parametrize("number, status", [(signal.SIGINT, pytest.ExitCode.INTERRUPTED), (signal.SIGKILL, -signal.SIGKILL)], ids=["interrupt", "kill"])
 def test_no_process_outlives_pytest_in_the_middle_of_a_step(project, number, status):
     (project / "test_endless.py").write_text(ENDLESS)
-    with subprocess.Popen(["env", "--default-signal=INT", sys.executable, "-m", "pytest", "-p", "votesim.pytest_plugin"],
+    with subprocess.Popen([sys.executable, "-m", "pytest", "-p", "votesim.pytest_plugin"],
                           env=support.CLEAN | ONLY_THIS_PLUGIN, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
         try:
             eventually((project / "ready").exists)

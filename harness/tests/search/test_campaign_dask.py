@@ -84,8 +84,7 @@ exec {os.path.abspath(program)} "$@"
     gated.chmod(0o755)
     workers = [cluster.worker(VOTESIM=str(gated)) for _ in range(4)]
     command = [os.path.abspath(program), "campaign", f"--runs={RUNS}", f"--scheduler={cluster.address}"]
-    interruptible = ["env", "--default-signal=INT", *command]  # a shell's background job ignores SIGINT
-    with subprocess.Popen(interruptible, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         wait_for_results(tmp_path / "campaign/parts", process, 2)
         workers[0].kill()
         wait_for_results(tmp_path / "campaign/parts", process, 6)
