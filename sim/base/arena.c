@@ -64,6 +64,13 @@ void *arena_take(struct arena *arena, size_t count, size_t size)
 	return memory;
 }
 
+char *arena_text(struct arena *arena, const char *text)
+{
+	const size_t size = strlen(text) + 1;
+
+	return memcpy(arena_take(arena, size, 1), text, size);
+}
+
 void arena_free(struct arena_block *blocks)
 {
 	while (blocks != NULL) {

@@ -23,6 +23,8 @@ struct arena {
 void *arena_alloc(struct arena *arena, size_t count, size_t size);
 /* The same, but never NULL: without memory it calls memory_out(). */
 void *arena_take(struct arena *arena, size_t count, size_t size);
+/* A copy of the text; never NULL. */
+char *arena_text(struct arena *arena, const char *text);
 /* Free everything; what arena->blocks held may be given instead. */
 void arena_free(struct arena_block *blocks);
 

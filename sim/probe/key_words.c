@@ -69,8 +69,7 @@ void account_use_key_words(struct check_account *account, struct arena *memory)
 		replace_owned(&entry->subject);
 		replace_owned(&entry->reason);
 		if (failure)
-			entry->failure =
-				memcpy(arena_take(memory, strlen(failure) + 1, 1), failure, strlen(failure) + 1);
+			entry->failure = arena_text(memory, failure);
 		free(failure);
 	}
 }

@@ -27,7 +27,7 @@ struct sequence_generator {
 
 static const char *copy_text(struct outcome *outcome, const char *text)
 {
-	return memcpy(arena_take(&outcome->memory, strlen(text) + 1, 1), text, strlen(text) + 1);
+	return arena_text(&outcome->memory, text);
 }
 
 /* ---- writing the scenario ---- */

@@ -31,7 +31,7 @@ char *project_job_text(struct project_job *job, const char *format, ...)
 	va_start(arguments, format);
 	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
 	va_end(arguments);
-	kept = memcpy(arena_take(&job->memory, strlen(text) + 1, 1), text, strlen(text) + 1);
+	kept = arena_text(&job->memory, text);
 	free(text);
 	return kept;
 }

@@ -86,17 +86,12 @@ static const struct tree *copy_to_file(struct arena *memory, const struct tree *
 	return copy;
 }
 
-static const char *copy_text(struct arena *memory, const char *text)
-{
-	return memcpy(arena_take(memory, strlen(text) + 1, 1), text, strlen(text) + 1);
-}
-
 static void keep_base(struct kept_base *kept, const char *whole_path, const char *path, const struct tree *document)
 {
 	arena_free(kept->memory.blocks);
 	kept->memory = (struct arena){0};
-	kept->whole_path = copy_text(&kept->memory, whole_path);
-	kept->path = copy_text(&kept->memory, path);
+	kept->whole_path = arena_text(&kept->memory, whole_path);
+	kept->path = arena_text(&kept->memory, path);
 	kept->document = copy_to_file(&kept->memory, document, 0);
 }
 
@@ -193,7 +188,7 @@ void bases_read(struct reader *reader, const struct tree *document, struct bases
 		written = read_one_line(reader, extends, "extends");
 		whole = take_format(reading, "%s%s", *written == '/' ? "" : directory, written);
 		kept = find_kept_base(reader->extended, last + 1, whole);
-		path = kept ? copy_text(&reading->arena, kept->path)
+		path = kept ? arena_text(&reading->arena, kept->path)
 			    : shortest_path(reading, whole, directory, written);
 		if (last == BASES_MAX) {
 			refuse_cycle(reading, extends, last, path);
