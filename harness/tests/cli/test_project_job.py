@@ -64,7 +64,7 @@ def test_thresholds_apply_only_to_the_whole(run, tmp_path):
     write(tmp_path, PROJECT % ", coverage_min: {flags: 100}", a="true", b="true")
     done = run("test")
     assert done.returncode == 1 and "below the required 100.0 %" in done.stderr and failures(tmp_path / "votesim-results") == ["coverage of flags"]
-    assert [run("test", selection).returncode for selection in ("tests", "--only=a", "--shard=2/2")] == [0, 0, 0]
+    assert [run("test", selection).returncode for selection in ("tests", "--only=a", "--shard=2/2", "--shard=1/1")] == [0, 0, 0, 1]
 
 
 @pytest.mark.parametrize("keys, extends, status", [("split_brain: true", True, 1), ("quorate: true", True, 0), ("quorate: true", False, 1)])

@@ -140,7 +140,8 @@ static int read_inputs(struct project_job *job)
 	const struct run_command *probe = &job->parts[PART_PROBE].command;
 	int status;
 
-	job->is_partial |= part->command.selection.name_count || part->command.shard.count || probe->shard.count;
+	job->is_partial |=
+		part->command.selection.name_count || part->command.shard.count > 1 || probe->shard.count > 1;
 	project_apply(job, &part->collection);
 	if (part->collection.mistakes)
 		return EXIT_USAGE;
