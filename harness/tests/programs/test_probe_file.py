@@ -65,6 +65,16 @@ def test_accepting_one_property_accepts_no_other(project):
             assert (done.returncode, "--known exclusive:" in done.stderr) == (status, bool(status)), done.stdout + done.stderr
 
 
+@pytest.mark.parametrize("keys", [EXCLUSIVE, "never: {output: {app: [leading]}}\n", "progress: {output: {app: [up]}, every: 20s}\n"])
+def test_deleting_a_property_does_not_fix_its_finding(project, keys):
+    rest = PROGRAMS + "agree: {program: app, output: ', ', within: 30s}\n"
+    project.build("-DNO_ELECTION").write(rest + keys)
+    assert [project.run("probe", START, "--baseline=b", *more, "votesim.yaml").returncode for more in (["--update"], [])] == [0, 0]
+    done = project.write(rest).run("probe", START, "--baseline=b", "votesim.yaml")
+    assert done.returncode != 0 and "no longer fails" not in done.stdout, done.stdout + done.stderr
+    assert f"not checked, so it may still fail: {keys.split(':')[0]}" in done.stdout
+
+
 def test_a_property_that_never_comes_due_fails(project):
     done = project.build().write(PROGRAMS + EXCLUSIVE.replace("leading", "renamed")).run("probe", "-q", "votesim.yaml")
     assert done.returncode == 1 and "not checked: 'exclusive' on line 3" in done.stdout, done.stdout + done.stderr

@@ -7,12 +7,11 @@
 
 #include "sim/stage/run.h"
 
-#define NEEDS_QUORUM_ID "needs-quorum"
-
 /* Each property that probe checks has its own id, so that accepting a violation of one accepts no other. */
 extern const struct property_id {
 	const char *id;
 	enum expectation_kind expectation;
+	bool (*is_in)(const struct scenario *scenario);
 	const char *description;
 } property_ids[];
 extern const uint32_t property_id_count;

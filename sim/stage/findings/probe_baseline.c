@@ -80,8 +80,9 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 
 	(void)snprintf(name, sizeof name, "%.*s", (int)strcspn(id, ":"), id);
 	rule = check_rule_find(name);
-	if (strcmp(name, NEEDS_QUORUM_ID) == 0)
-		return scenario->quorum_need_count > 0;
+	for (uint32_t i = 0; i < property_id_count; i++)
+		if (strcmp(name, property_ids[i].id) == 0)
+			return property_ids[i].is_in(scenario);
 	if (rule == RULE_NO_RESUME) /* to exit is a fix too, after which the rule is never due */
 		return scenario->quorum_need_count && scenario->quorum_needs->resumes;
 	if (rule == RULE_GIVES_UP || rule == RULE_EXIT_ZERO)
