@@ -185,7 +185,9 @@ const struct coverage_never coverage_nevers[] = {
 
 const uint32_t coverage_never_count = sizeof coverage_nevers / sizeof *coverage_nevers;
 
-static const struct coverage_never **never_by_cell;
+/* The table lasts as long as the process, so it is static: nothing would free it. */
+#define CELLS_MAX 16384
+static const struct coverage_never *never_by_cell[CELLS_MAX];
 
 /* An earlier row wins. */
 static void mark_cells(const struct coverage_never *never, uint32_t *place, uint32_t axis)
@@ -204,7 +206,7 @@ static void mark_cells(const struct coverage_never *never, uint32_t *place, uint
 
 void coverage_never_prepare(void)
 {
-	never_by_cell = allocate(coverage_cell_count(), sizeof *never_by_cell);
+	ALWAYS(coverage_cell_count() <= CELLS_MAX);
 	for (uint32_t i = 0; i < coverage_never_count; i++)
 		mark_cells(&coverage_nevers[i], (uint32_t[COVERAGE_AXES_MAX]){0}, 0);
 }
