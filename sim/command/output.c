@@ -26,6 +26,7 @@
 #include "sim/base/whole_file.h"
 
 static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];
+static bool has_ended;
 static const char *refusal; /* why the last file was refused, until that is printed */
 
 const char *output_path(const char *path)
@@ -174,6 +175,18 @@ int output_name_last(void)
 	return name_files();
 }
 
+/*
+ * A library that is loaded later may keep the guarded streams, and flush them at exit. libstdc++ does, which libxml2
+ * brings along. Exit handlers run in reverse order, so this one follows those of such a library.
+ */
+static void close_guarded_streams(void)
+{
+	if (!has_ended) /* after an internal error, other threads may still print */
+		return;
+	(void)fclose(guarded[0]);
+	(void)fclose(guarded[1]);
+}
+
 int output_end(int status)
 {
 	if (flush_standard() != 0)
@@ -183,10 +196,10 @@ int output_end(int status)
 	if (status >= EXIT_USAGE)
 		whole_folders_undo();
 	input_files_end();
+	(void)fflush(guarded[0]);
 	stdout = unguarded_stdout;
 	stderr = unguarded_stderr;
-	(void)fclose(guarded[0]);
-	(void)fclose(guarded[1]);
+	has_ended = true;
 	return status;
 }
 
@@ -216,6 +229,7 @@ void output_begin(void)
 	unguarded_stderr = stderr;
 	stdout = guarded[0];
 	stderr = guarded[1];
+	ALWAYS_GETS(atexit(close_guarded_streams) == 0);
 }
 
 /* ---- what was there before ---- */

@@ -161,3 +161,11 @@ def test_a_node_that_does_not_start_is_told_unless_that_is_expected(program, tmp
     run = votesim(program, "run", "s.yaml", cwd=tmp_path)
     assert run.returncode == remarks
     assert (run.stdout + run.stderr).count("node 1 does not start: ") == remarks
+
+
+def test_a_library_can_flush_the_standard_streams_at_exit(program, tmp_path):
+    """libxml2 loads libstdc++, which does that. With these tunables, glibc overwrites a stream as soon as it is closed."""
+    (tmp_path / "cib.xml").write_text("<cib>\n")
+    environment = os.environ | {"GLIBC_TUNABLES": "glibc.malloc.tcache_count=0:glibc.malloc.perturb=165"}
+    done = votesim(program, "explore", f"--cib={tmp_path}/cib.xml", "scenarios/services/corosync.conf", env=environment)
+    assert done.returncode == 2 and "malformed XML" in done.stderr, done.stderr
