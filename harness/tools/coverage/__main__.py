@@ -101,7 +101,9 @@ def measure() -> list[dict]:
     shutil.rmtree(f"{FOLDER}/html", ignore_errors=True)
     os.makedirs(f"{FOLDER}/html")
     excluded = [word for pattern in NOT_MEASURED for word in ("--exclude", pattern)]
-    subprocess.run(["gcovr", "-j", str(JOBS), "--root", ROOT, "--filter", "core/", "--filter", "sim/", *excluded,
+    # The tests execute some lines more than 2^32 times, which gcovr would take for a corrupt counter.
+    subprocess.run(["gcovr", "-j", str(JOBS), "--gcov-suspicious-hits-threshold", str(2 ** 48),
+                    "--root", ROOT, "--filter", "core/", "--filter", "sim/", *excluded,
                     "--exclude-branches-by-pattern", ASSERTIONS, "--json-summary", summary, "--html-details", f"{FOLDER}/html/index.html",
                     "--object-directory", FOLDER, FOLDER], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
     with open(summary, encoding="utf-8") as file:
