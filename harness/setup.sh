@@ -47,14 +47,14 @@ if ! command -v dpkg-query >/dev/null; then
 	exit 0
 fi
 
-# Debian 12's gcovr cannot read what gcov 14 and later write.
+# Debian's gcovr is too old: it must read what gcov 16 writes, and have an option for large counts.
 update_gcovr() {
 	case " $(echo $wanted) " in *" gcovr "*) ;; *) return 0 ;; esac
-	gcovr --version 2>/dev/null | grep -q '^gcovr [1-6]\.' && [ "$(gcc -dumpversion | cut -d. -f1)" -ge 14 ] || return 0
+	gcovr --version 2>/dev/null | grep -Eq '^gcovr ([1-7]\.|8\.[0-2]$)' && [ "$(gcc -dumpversion | cut -d. -f1)" -ge 14 ] || return 0
 	echo "setup: installing gcovr from conda-forge"
 	micromamba create -q -y -p /usr/local/lib/gcovr -c conda-forge gcovr >/dev/null &&
 		ln -sf /usr/local/lib/gcovr/bin/gcovr /usr/local/bin/gcovr ||
-		echo "setup: this gcc needs gcovr 7 or later; install it by hand: pipx install gcovr" >&2
+		echo "setup: make coverage needs gcovr 8.3 or later; install it by hand: pipx install gcovr" >&2
 }
 
 finish() {
