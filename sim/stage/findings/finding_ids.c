@@ -13,32 +13,12 @@
 
 /* ---- ids ---- */
 
-static bool has_needs_quorum(const struct scenario *scenario)
-{
-	return scenario->quorum_need_count > 0;
-}
-
-static bool has_exclusive(const struct scenario *scenario)
-{
-	return scenario->role_count > 0;
-}
-
-static bool has_never(const struct scenario *scenario)
-{
-	return scenario->never_count > 0;
-}
-
-static bool has_progress(const struct scenario *scenario)
-{
-	return scenario->progress != NULL;
-}
-
 const struct property_id property_ids[] = {
-	{"needs-quorum", EXPECTED_NEEDS_QUORUM, has_needs_quorum,
+	{"needs-quorum", EXPECTED_NEEDS_QUORUM, "needs_quorum",
 	 "With `needs_quorum`, a program does not keep its role on a node without quorum."},
-	{"exclusive", EXPECTED_EXCLUSIVE, has_exclusive, "With `exclusive`, no two instances have the role at once."},
-	{"never", EXPECTED_NEVER, has_never, "With `never`, no program prints such a line."},
-	{"progress", EXPECTED_PROGRESS, has_progress, "With `progress`, a program prints its line often enough."},
+	{"exclusive", EXPECTED_EXCLUSIVE, "exclusive", "With `exclusive`, no two instances have the role at once."},
+	{"never", EXPECTED_NEVER, "never", "With `never`, no program prints such a line."},
+	{"progress", EXPECTED_PROGRESS, "progress", "With `progress`, a program prints its line often enough."},
 };
 const uint32_t property_id_count = sizeof property_ids / sizeof *property_ids;
 

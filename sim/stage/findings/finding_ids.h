@@ -11,7 +11,7 @@
 extern const struct property_id {
 	const char *id;
 	enum expectation_kind expectation;
-	bool (*is_in)(const struct scenario *scenario);
+	const char *key; /* its row in SCENARIO_CHECKS */
 	const char *description;
 } property_ids[];
 extern const uint32_t property_id_count;

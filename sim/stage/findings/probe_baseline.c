@@ -72,6 +72,12 @@ bool baseline_entry_is_run(const struct baseline_entry *entry)
 	return strcmp(entry->scenario, BASELINE_CHECKED) != 0 && strcmp(entry->scenario, BASELINE_FACT) != 0;
 }
 
+static bool has_property(const struct scenario *scenario, const char *key)
+{
+#define HAS_PROPERTY(name, count, ...) (strcmp(key, #name) == 0 && (count)) ||
+	return SCENARIO_CHECKS(SKIP_ROW, HAS_PROPERTY) false;
+}
+
 bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 {
 	const struct scenario *scenario = result->scenario;
@@ -82,7 +88,7 @@ bool baseline_rule_was_checked(const struct run_result *result, const char *id)
 	rule = check_rule_find(name);
 	for (uint32_t i = 0; i < property_id_count; i++)
 		if (strcmp(name, property_ids[i].id) == 0)
-			return property_ids[i].is_in(scenario);
+			return has_property(scenario, property_ids[i].key);
 	if (rule == RULE_NO_RESUME) /* to exit is a fix too, after which the rule is never due */
 		return scenario->quorum_need_count && scenario->quorum_needs->resumes;
 	if (rule == RULE_GIVES_UP || rule == RULE_EXIT_ZERO)
