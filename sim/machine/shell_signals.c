@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/signal_masks.h"
@@ -94,7 +95,7 @@ static ino_t standard_pipe(pid_t pid, int fd)
 	struct stat file;
 	char path[64];
 
-	(void)snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)pid, fd);
+	(void)snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)living_thread_of(pid), fd);
 	return stat(path, &file) == 0 && S_ISFIFO(file.st_mode) ? file.st_ino : 0;
 }
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/new_file.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/turns.h"
 
@@ -51,7 +52,7 @@ uint64_t signals_of_runtime(pid_t pid)
 	} runtimes[] = {{"*/@(python*|bash|dash)", SIGINT}, {"*/java", SIGUSR2}};
 	char path[64], executable[4096] = "";
 
-	(void)snprintf(path, sizeof path, "/proc/%d/exe", (int)pid);
+	(void)snprintf(path, sizeof path, "/proc/%d/exe", (int)living_thread_of(pid));
 	if (readlink(path, executable, sizeof executable - 1) < 0)
 		return 0;
 	for (size_t i = 0; i < sizeof runtimes / sizeof *runtimes; i++)

@@ -11,6 +11,7 @@
 #include "sim/base/new_file.h"
 #include "sim/base/proc_stat.h"
 #include "sim/machine/engine.h"
+#include "sim/machine/living_thread.h"
 
 #define STALL_NS 3000000000ull
 #define FIRST_CHECK_NS 10000000u /* shorter waits are common, and not worth reading /proc */
@@ -103,7 +104,8 @@ static bool writes_to_user(const struct shared_thread *thread)
 	struct stat target, own;
 	char path[64];
 
-	(void)snprintf(path, sizeof path, "/proc/%u/fd/%u", thread->host_pid, thread->call_argument);
+	(void)snprintf(path, sizeof path, "/proc/%d/fd/%u", (int)living_thread_of((pid_t)thread->host_pid),
+		       thread->call_argument);
 	if (!strstr(syscall_name(thread->call), "write") || stat(path, &target) != 0)
 		return false;
 	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)

@@ -8,12 +8,16 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/machine/living_thread.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
 
+#define OPEN_THREAD O_EXCL /* PIDFD_THREAD of Linux 6.9, which older headers lack */
+
 static int copy_remote_fd(pid_t pid, int remote_fd)
 {
-	int pidfd = (int)syscall(SYS_pidfd_open, pid, 0);
+	const pid_t owner = living_thread_of(pid);
+	int pidfd = (int)syscall(SYS_pidfd_open, owner, owner == pid ? 0 : OPEN_THREAD);
 	int fd = pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, pidfd, remote_fd, 0);
 
 	if (pidfd >= 0)

@@ -30,6 +30,7 @@
 #include "sim/machine/cpu_pinning.h"
 #include "sim/base/embedded_file.h"
 #include "sim/machine/host_pids.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/program_ops.h"
 #include "sim/machine/program_processes.h"
@@ -292,6 +293,8 @@ static void finish_thread_exit(struct shared *shared, struct shared_thread *thre
 
 	while ((alive = atomic_load(&thread->alive)))
 		(void)syscall(SYS_futex, &thread->alive, FUTEX_WAIT, alive, NULL, NULL, 0);
+	if (thread->tid == thread->pid) /* the kernel does not clear `alive` for a main thread */
+		await_main_thread_exit(host_pid_of(shared, thread));
 	shared->exited_threads[thread->node]++;
 	atomic_store(&thread->state, THREAD_EXITED);
 	wake_all_threads(shared, thread->node);

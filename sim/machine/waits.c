@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/stalls.h"
 
@@ -87,7 +88,8 @@ static void print_descriptor(const struct shared_thread *thread, FILE *to)
 {
 	char link[64], target[PATH_MAX] = "";
 
-	(void)snprintf(link, sizeof link, "/proc/%u/fd/%u", thread->host_pid, thread->call_argument);
+	(void)snprintf(link, sizeof link, "/proc/%d/fd/%u", (int)living_thread_of((pid_t)thread->host_pid),
+		       thread->call_argument);
 	if (readlink(link, target, sizeof target - 1) <= 0)
 		return;
 	if (*target == '/')

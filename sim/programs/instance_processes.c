@@ -10,6 +10,7 @@
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/exit_status.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
 #include "sim/world/program_event.h"
@@ -244,7 +245,8 @@ static bool has_living_reader(const struct instance_activity *activity, const st
 		struct stat input;
 		char path[32];
 
-		(void)snprintf(path, sizeof path, "/proc/%u/fd/0", activity->processes[i].host_pid);
+		(void)snprintf(path, sizeof path, "/proc/%d/fd/0",
+			       (int)living_thread_of((pid_t)activity->processes[i].host_pid));
 		if (stat(path, &input) == 0 && S_ISFIFO(input.st_mode) && (uint32_t)input.st_ino == writer->output)
 			return true;
 	}

@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/engine.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_ops.h"
 
 struct open_descriptor {
@@ -36,7 +37,7 @@ static void add_descriptors_of(struct open_descriptors *list, pid_t pid, uint32_
 	char path[64];
 	DIR *entries;
 
-	(void)snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
+	(void)snprintf(path, sizeof path, "/proc/%d/fd", (int)living_thread_of(pid));
 	entries = opendir(path);
 	if (!entries)
 		return;

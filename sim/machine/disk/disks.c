@@ -10,6 +10,7 @@
 #include "sim/machine/disk/missed_faults.h"
 #include "sim/machine/disk/writeback.h"
 #include "sim/machine/host_pids.h"
+#include "sim/machine/living_thread.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/syscalls/node_clock.h"
 #include "sim/machine/turns.h"
@@ -122,6 +123,8 @@ static void serve(void *ctx)
 		return;
 	disk = &disks->nodes[node].disk;
 	pid = host_pid_of(shared, thread);
+	if (thread->tid != thread->pid)
+		pid = living_thread_of(pid);
 	disks_note_closes(disks);
 	write_back(disks, node);
 	shared->disks.answer = node_disk_serve(disk, &request, pid, disks->machines[node].init_pid);

@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/living_thread.h"
 
 #define PROC_PATH_SIZE 64u
 #define PROC_TEXT_SIZE 4096u
@@ -24,7 +25,7 @@ struct shared_usage { /* of the kernel's own tmpfs: memfd_create(), System V, an
 
 static const char *proc_path(pid_t pid, const char *name, char path[PROC_PATH_SIZE])
 {
-	(void)snprintf(path, PROC_PATH_SIZE, "/proc/%d/%s", (int)pid, name);
+	(void)snprintf(path, PROC_PATH_SIZE, "/proc/%d/%s", (int)living_thread_of(pid), name);
 	return path;
 }
 

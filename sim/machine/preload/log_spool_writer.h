@@ -45,8 +45,8 @@ static inline struct spooled_file log_spool_inspect(long fd, const char *path)
 /* For a daemon that has given up the right to search the log's directory. */
 static inline bool log_spool_has_path(long fd, const char *path)
 {
-	char link[32] = "/proc/self/fd/", target[LOG_SPOOL_PATH_BYTES] = "",
-	     *digit = link + sizeof "/proc/self/fd/" - 1;
+	char link[32] = "/proc/thread-self/fd/", target[LOG_SPOOL_PATH_BYTES] = "",
+	     *digit = link + sizeof "/proc/thread-self/fd/" - 1;
 	size_t same = 0;
 
 	for (long rest = fd; rest >= 10; rest /= 10)

@@ -116,7 +116,7 @@ EXPORT int fexecve(int fd, char *const argv[], char *const envp[])
 {
 	char path[64];
 
-	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+	snprintf(path, sizeof path, "/proc/thread-self/fd/%d", fd);
 	if (is_refused(argv[0], socket_prefix() ? preload_obstacle(path) : NULL))
 		return -1;
 	count_spawn();

@@ -136,7 +136,7 @@ static int limit_to_descriptor_table(int count)
 {
 	static const char head[] = "\nFDSize:\t";
 	char text[1024] = {0};
-	long fd = K(openat, AT_FDCWD, "/proc/self/status", O_RDONLY | O_CLOEXEC);
+	long fd = K(openat, AT_FDCWD, "/proc/thread-self/status", O_RDONLY | O_CLOEXEC);
 
 	if (fd < 0)
 		return count;

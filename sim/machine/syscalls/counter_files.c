@@ -227,7 +227,7 @@ static void inspect_line(const char *line, uint64_t *module_start)
 static void scan_mappings(void)
 {
 	static char chunk[4096], line[4096 + 128];
-	long fd = K(openat, AT_FDCWD, "/proc/self/maps", O_RDONLY | O_CLOEXEC), size;
+	long fd = K(openat, AT_FDCWD, "/proc/thread-self/maps", O_RDONLY | O_CLOEXEC), size;
 	uint64_t module_start = 0;
 	size_t length = 0;
 

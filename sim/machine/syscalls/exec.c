@@ -199,14 +199,13 @@ static long exec_program(const struct exec_request *request, char **lists)
 {
 	struct shared_thread *thread = thread_data()->spawned ? thread_data()->spawned : my_slot();
 	const bool is_descriptor = request->flags & AT_EMPTY_PATH && !*request->path;
-	char link[32] = "/proc/self/fd/", preload[PATH_MAX];
-	const char *path = is_descriptor ? link : request->path;
+	char link[DESCRIPTOR_LINK_SIZE], preload[PATH_MAX];
+	const char *path = is_descriptor ? descriptor_link(request->dirfd, link) : request->path;
 	enum program_kind kind = PROGRAM_DYNAMIC;
 	long result;
 
 	if (is_descriptor && K(fcntl, request->dirfd, F_GETFD) < 0)
 		return -EBADF;
-	text_append_number(link + text_length(link), link + sizeof link, (uint32_t)request->dirfd);
 	result = check_program(request->dirfd, path, is_descriptor ? 0 : request->flags, &kind);
 	if (result != 0)
 		return result;

@@ -39,14 +39,13 @@ static bool is_host_control(const char *path)
 static bool is_refused_file(long directory, const char *path, bool writes)
 {
 	const long fd = K(openat, directory, path, O_PATH | O_CLOEXEC);
-	char link[32], resolved[PATH_MAX] = "";
+	char link[DESCRIPTOR_LINK_SIZE], resolved[PATH_MAX] = "";
 	struct stat status = {0};
 	long size;
 
 	if (fd < 0)
 		return false;
-	text_append_number(text_append(link, link + sizeof link, "/proc/self/fd/"), link + sizeof link, (uint64_t)fd);
-	size = K(readlink, link, resolved, sizeof resolved - 1);
+	size = K(readlink, descriptor_link(fd, link), resolved, sizeof resolved - 1);
 	resolved[size > 0 ? size : 0] = '\0';
 	K(fstat, fd, &status);
 	K(close, fd);

@@ -27,7 +27,7 @@ static long pid_of_pidfd(long fd)
 	char path[64], text[512];
 	long file, size;
 
-	text_append_number(text_append(path, path + sizeof path, "/proc/self/fdinfo/"), path + sizeof path,
+	text_append_number(text_append(path, path + sizeof path, "/proc/thread-self/fdinfo/"), path + sizeof path,
 			   (uint64_t)fd);
 	file = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
 	if (file < 0)

@@ -58,6 +58,9 @@ bool text_has_prefix(const char *text, const char *prefix);
 char *text_append(char *to, const char *end, const char *text);
 char *text_append_number(char *to, const char *end, uint64_t number);
 uint64_t text_parse_number(const char *text);
+/* The descriptor's link in /proc/thread-self. /proc/self has no descriptors once the main thread has exited. */
+#define DESCRIPTOR_LINK_SIZE 32u
+const char *descriptor_link(long fd, char link[DESCRIPTOR_LINK_SIZE]);
 /* Prints the message to stderr and exits with status 126. */
 _Noreturn void die(const char *message);
 

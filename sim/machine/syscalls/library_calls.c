@@ -42,7 +42,7 @@ static void report_site(struct library_call call, const struct link_map *library
 	if (!object)
 		return;
 	*last = search.address;
-	if (!*object->l_name && K(readlink, "/proc/self/exe", executable, sizeof executable - 1) <= 0)
+	if (!*object->l_name && K(readlink, "/proc/thread-self/exe", executable, sizeof executable - 1) <= 0)
 		return;
 	if (!is_of_system(*executable ? executable : object->l_name))
 		report_call_site(library_call_encode(call), *executable ? executable : object->l_name,

@@ -14,13 +14,12 @@
 uint32_t oom_score_owner(long fd)
 {
 	static const char name[] = "/oom_score_adj";
-	char link[32] = "/proc/self/fd/", path[64] = "";
+	char link[DESCRIPTOR_LINK_SIZE], path[64] = "";
 	long size;
 
 	if ((K(fcntl, fd, F_GETFL) & O_ACCMODE) == O_RDONLY)
 		return 0;
-	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
-	size = K(readlink, link, path, sizeof path - 1);
+	size = K(readlink, descriptor_link(fd, link), path, sizeof path - 1);
 	if (size < (long)sizeof name || !text_has_prefix(path, "/proc/") ||
 	    !text_equals(path + size - (sizeof name - 1), name))
 		return 0;

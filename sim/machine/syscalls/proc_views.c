@@ -41,11 +41,10 @@ static void remember_view(long fd, const char *path)
 
 static void replace_with_view(long fd, long flags)
 {
-	char link[32] = "/proc/self/fd/", path[VIEW_PATH_BYTES] = "";
+	char link[DESCRIPTOR_LINK_SIZE], path[VIEW_PATH_BYTES] = "";
 	long view;
 
-	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
-	if (K(readlink, link, path, sizeof path - 1) <= 0 || !text_has_prefix(path, "/proc/"))
+	if (K(readlink, descriptor_link(fd, link), path, sizeof path - 1) <= 0 || !text_has_prefix(path, "/proc/"))
 		return;
 	view = K(memfd_create, path, MFD_CLOEXEC);
 	if (view < 0)

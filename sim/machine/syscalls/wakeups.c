@@ -233,7 +233,7 @@ static bool lists_socket(const char *entries, long size)
 void reset_lineage(void)
 {
 	_Alignas(8) char entries[2048] = {0};
-	long dirfd = K(openat, AT_FDCWD, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC), size;
+	long dirfd = K(openat, AT_FDCWD, "/proc/thread-self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC), size;
 
 	if (dirfd < 0)
 		return;

@@ -95,11 +95,10 @@ uint32_t journal_uses_of_open(long flags)
 /* Returns its length, or 0. */
 static size_t descriptor_path(long fd, char path[JOURNAL_PATH_SIZE])
 {
-	char link[48] = "/proc/thread-self/fd/";
+	char link[DESCRIPTOR_LINK_SIZE];
 	long size;
 
-	text_append_number(link + text_length(link), link + sizeof link, (uint32_t)fd);
-	size = K(readlinkat, AT_FDCWD, link, path, JOURNAL_PATH_SIZE);
+	size = K(readlinkat, AT_FDCWD, descriptor_link(fd, link), path, JOURNAL_PATH_SIZE);
 	if (size <= 0 || size >= (long)JOURNAL_PATH_SIZE)
 		return 0;
 	path[size] = '\0';

@@ -50,6 +50,14 @@ uint64_t text_parse_number(const char *text)
 	return number;
 }
 
+const char *descriptor_link(long fd, char link[DESCRIPTOR_LINK_SIZE])
+{
+	const char *end = link + DESCRIPTOR_LINK_SIZE;
+
+	text_append_number(text_append(link, end, "/proc/thread-self/fd/"), end, (uint32_t)fd);
+	return link;
+}
+
 _Noreturn void die(const char *message)
 {
 	static const char prefix[] = "votesim: ";

@@ -124,13 +124,12 @@ enum program_kind program_kind(long dirfd, const char *path)
 
 static long resolve_path(long dirfd, const char *path, char *to)
 {
-	char link[32] = "/proc/self/fd/";
+	char link[DESCRIPTOR_LINK_SIZE];
 	long fd = K(openat, dirfd, path, O_PATH | O_CLOEXEC), size;
 
 	if (fd < 0)
 		return fd;
-	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
-	size = K(readlinkat, AT_FDCWD, link, to, PATH_MAX - 1);
+	size = K(readlinkat, AT_FDCWD, descriptor_link(fd, link), to, PATH_MAX - 1);
 	to[size > 0 ? size : 0] = '\0';
 	if (size > 0 &&
 	    K(faccessat, AT_FDCWD, to, F_OK) != 0) { /* a memfd, or deleted: the loader inherits the descriptor */
