@@ -11,6 +11,7 @@ import pytest
 
 from harness.conform import traffic
 from harness.tests.cli.test_interrupted import heed_signals
+from harness.tests.time_limit import descendants
 
 pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 
@@ -24,10 +25,6 @@ def read_proc(path):
 
 def children(pid):
     return [int(child) for task in pathlib.Path(f"/proc/{pid}/task").glob("*") for child in read_proc(task / "children").split()]
-
-
-def descendants(pid):
-    return [found for child in children(pid) for found in (child, *descendants(child))]
 
 
 def wait_until(condition):

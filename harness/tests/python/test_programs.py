@@ -18,6 +18,7 @@ import pytest
 
 from harness import support
 from harness.tests.programs.test_containers import container
+from harness.tests.time_limit import descendants
 from harness.votesim import CheckFailed, Cluster, InputError, Line, VotesimError, VotesimWarning
 from harness.votesim.cluster import PROGRAM_KEYS
 
@@ -258,11 +259,6 @@ def test_another_version_of_the_program_is_refused(monkeypatch):
 
 
 # ---- processes ----
-
-def descendants(pid):
-    children = [int(child) for path in pathlib.Path(f"/proc/{pid}/task").glob("*/children") for child in path.read_text().split()]
-    return [each for child in children for each in (child, *descendants(child))]
-
 
 def processes_of(cluster):
     supervisor = cluster._live._child._process.pid
