@@ -38,6 +38,16 @@ def without_ipv6_where_the_host_has_none(monkeypatch):
         monkeypatch.setenv("DIFFERENTIAL_NO_IPV6", "1")
 
 
+@pytest.fixture(autouse=True)
+def urgent_data_inline_where_the_host_has_none(monkeypatch):
+    one, other = socket.socketpair()
+    with one, other:
+        try:
+            one.send(b"!", socket.MSG_OOB)
+        except OSError:
+            monkeypatch.setenv("DIFFERENTIAL_URGENT_INLINE", "1")
+
+
 @pytest.mark.parametrize("source", sorted(HERE.glob("*.c")), ids=lambda source: source.stem)
 def test_a_node_answers_as_the_kernel_does(source, tmp_path):
     program = build(source, tmp_path)

@@ -90,10 +90,23 @@ CASE(stream_flags)
 	}
 }
 
+/* On a host without CONFIG_AF_UNIX_OOB, a node leaves the urgent byte in the stream, as SO_OOBINLINE does. */
+static void show_urgent_data_inline(struct socket_pair pair)
+{
+	set_int(pair.server, SOL_SOCKET, SO_OOBINLINE, 1);
+	SHOW(send(pair.client, BYTES("ab!"), MSG_OOB));
+	for (int i = 0; i < 3; i++)
+		SHOW(recv(pair.server, buffer, 1, 0) + buffer[0]);
+}
+
 CASE(urgent_data)
 {
 	struct socket_pair pair = connected(AF_INET, SOCK_STREAM);
 
+	if (getenv("DIFFERENTIAL_URGENT_INLINE")) {
+		show_urgent_data_inline(pair);
+		return;
+	}
 	SHOW(recv(pair.server, buffer, 1, MSG_OOB));
 	SHOW(send(pair.client, BYTES("ab!"), MSG_OOB));
 	SHOW(events_of(pair.server, POLLPRI));
