@@ -1,2 +1,2 @@
 # Only a release changes this file: the last commit that did is the release (version.sh).
-VERSION = 1.6.0
+VERSION = 2.0.0
