@@ -3,7 +3,7 @@
 usage: python3 -m harness.bench.compare.release [-n COUNT] [--seed FIRST] [--previous PROGRAM] [--votesim PROGRAM] [--write DIR] [-j N]
 
 Each seed gives one scenario, which both programs run with --strict. It is a regression if this build
-  hangs, or takes over 2 CPU seconds;
+  hangs, or takes over 2 CPU seconds; the limit is 4 or 8 seconds if the previous release needs over 1 or 2 on this host;
   crashes, or refuses the scenario;
   loses a failure: an expectation or a rule that fails in the previous release, in its default run or in another outcome of a race,
   neither fails nor is `undecided` now. CORRECTED_SEEDS has the exceptions.
@@ -30,13 +30,15 @@ from harness.conform.generator.large_timeouts import draw_scenario
 from harness.conform.links import VIOLATED_RULE, write_scenario
 from harness.support import ROOT, make
 
-CPU_LIMIT_S = 2
+# The previous release gets the first limit that suffices, and this build twice as much. RLIMIT_CPU counts whole seconds.
+CPU_LIMITS_S = (1, 2, 4)
 WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
 # The seeds whose failure in the previous release was wrong, and is listed as corrected in upgrade.md. A seed that loses no failure fails.
 CORRECTED_SEEDS = {931, 3817}  # late-failover soon after the first step
 VERSION_FILE = "harness/make/release.mk"
 LOST = "loses the failure of"
+SLOW = "takes over"
 
 
 class Outcome(NamedTuple):
@@ -76,7 +78,7 @@ def previous_release(tree: str) -> str:
 
 def versions(current: str, previous: str) -> str:
     """A sentence that names both programs."""
-    new, old = (run(["prlimit", f"--cpu={CPU_LIMIT_S}", program, "--version"], ROOT).stdout.strip() or program for program in (current, previous))
+    new, old = (run(["prlimit", f"--cpu={CPU_LIMITS_S[0]}", program, "--version"], ROOT).stdout.strip() or program for program in (current, previous))
     return f"Comparing {new} with {old}"
 
 
@@ -87,17 +89,17 @@ def subject_of(verdict: dict[str, Any]) -> str:
     return f"rule {rule}" if rule else f"line {verdict['line']}"
 
 
-def outcome_of(program: str, path: Path) -> Outcome:
+def outcome_of(program: str, path: Path, cpu_limit_s: int) -> Outcome:
     """Runs a scenario within the limits."""
     results = path.with_name("results.json")
     results.unlink(missing_ok=True)
-    command = ["prlimit", f"--cpu={CPU_LIMIT_S}", program, "run", "-q", "--strict", "--json", str(results), str(path)]
+    command = ["prlimit", f"--cpu={cpu_limit_s}", program, "run", "-q", "--strict", "--json", str(results), str(path)]
     try:
         done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=WALL_LIMIT_S, check=False)
     except subprocess.TimeoutExpired:
         return Outcome("hangs", set(), set())
     if done.returncode == -9:
-        return Outcome(f"takes over {CPU_LIMIT_S} CPU seconds", set(), set())
+        return Outcome(f"{SLOW} {cpu_limit_s} CPU seconds", set(), set())
     if done.returncode not in (0, 1) or not results.exists():
         return Outcome(f"exits with status {done.returncode}: {done.stderr.strip()}", set(), set())
     result, = json.loads(results.read_text(encoding="utf-8"))["runs"]
@@ -109,12 +111,22 @@ def outcome_of(program: str, path: Path) -> Outcome:
     return outcome
 
 
+def previous_outcome(program: str, path: Path) -> tuple[Outcome, int]:
+    """Also returns the CPU limit that sufficed. If none did, it is the lowest: an endless loop in the previous release excuses nothing."""
+    for limit in CPU_LIMITS_S:
+        outcome = outcome_of(program, path, limit)
+        if not outcome.error.startswith(SLOW):
+            return outcome, limit
+    return outcome, CPU_LIMITS_S[0]
+
+
 def compare(seed: int, previous: str, current: str) -> Comparison:
     """Runs one scenario with both programs."""
     scenario = draw_scenario(seed)
     with tempfile.TemporaryDirectory() as name:
         path = write_scenario(Path(name), scenario, "")
-        old, new = outcome_of(previous, path), outcome_of(current, path)
+        old, limit = previous_outcome(previous, path)
+        new = outcome_of(current, path, 2 * limit)
     lost = sorted(old.failures - new.failures - new.doubts)
     return Comparison(seed, old, new.error or (f"{LOST} {', '.join(lost)}" if lost else ""))
 
