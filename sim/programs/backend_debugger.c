@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/program_ops.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/instrumented/debug_request.h"
@@ -78,7 +79,7 @@ static const char *executable_of(pid_t pid, char path[PATH_MAX])
 	char link[32];
 	ssize_t size;
 
-	(void)snprintf(link, sizeof link, "/proc/%d/exe", pid);
+	(void)snprintf(link, sizeof link, "/proc/%d/exe", living_thread_of(pid));
 	size = readlink(link, path, PATH_MAX - 1);
 	path[size < 0 ? 0 : size] = '\0';
 	return path;
@@ -90,7 +91,7 @@ static bool links_corosync(pid_t pid)
 	bool found = false;
 	FILE *maps;
 
-	(void)snprintf(line, sizeof line, "/proc/%d/maps", pid);
+	(void)snprintf(line, sizeof line, "/proc/%d/maps", living_thread_of(pid));
 	maps = fopen(line, "re");
 	while (maps && !found && fgets(line, sizeof line, maps))
 		found = strstr(line, "/libcorosync_common.") != NULL;
@@ -118,13 +119,15 @@ static void debug_instance(struct backend *backend, struct program_thread thread
 	char path[PATH_MAX];
 
 	for (size_t i = 0; i < count; i++)
-		if (interest_of(pids[i]) > interest_of(thread.pid))
-			thread.pid = thread.tid = pids[i];
+		if (interest_of(pids[i]) > interest_of(thread.pid)) {
+			thread.pid = pids[i];
+			thread.tid = living_thread_of(pids[i]);
+		}
 	(void)fprintf(stderr, "votesim: opening gdb on %s\n", trace_program_name(backend->scenario, thread.program));
 	for (size_t i = 0; i < count; i++)
 		if (pids[i] && pids[i] != thread.pid)
 			(void)fprintf(stderr, "votesim: for its other process '%s', type 'detach' and 'attach %d'\n",
-				      basename(executable_of(pids[i], path)), pids[i]);
+				      basename(executable_of(pids[i], path)), living_thread_of(pids[i]));
 	free(stack_report_take(thread.pid, thread.tid, "", false, true));
 }
 

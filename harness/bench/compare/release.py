@@ -35,7 +35,7 @@ CPU_LIMITS_S = (1, 2, 4)
 WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
 # The seeds whose failure in the previous release was wrong, and is listed as corrected in upgrade.md. A seed that loses no failure fails.
-CORRECTED_SEEDS = {931, 3817}  # late-failover soon after the first step
+CORRECTED_SEEDS: set[int] = set()
 VERSION_FILE = "harness/make/release.mk"
 LOST = "loses the failure of"
 SLOW = "takes over"

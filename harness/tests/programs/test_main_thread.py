@@ -3,11 +3,12 @@
 import json
 import os
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
 
-from harness.support import ROOT, votesim
+from harness.support import ROOT, need, votesim
 
 from .client_programs import CLIENTS, build_client
 from .machine_runs import command, compile_c, run, write_scenario
@@ -66,6 +67,27 @@ int main(void) {
     return expirations != 1;
 }
 """
+COUNTS = r"""
+#include <unistd.h>
+static int seconds;
+static void count(int limit) {
+    for (; seconds < limit; seconds++)
+        sleep(1);
+    *(volatile int *)0 = 1;
+}
+int main(void) {
+    count(5);
+}
+"""
+LINGERS = r"""
+#include <signal.h>
+#include <unistd.h>
+int main(void) {
+    signal(SIGTERM, SIG_IGN);
+    for (;;)
+        pause();
+}
+"""
 
 
 def test_a_crash_keeps_exactly_what_it_has_synced(program, tmp_path):
@@ -118,3 +140,24 @@ def test_a_run_repeats_if_it_exits_while_another_thread_connects(program, tmp_pa
                    tags=["program-running"])
     results = [votesim(program, "run", "--programs", "--json", "-", "s.yaml", cwd=tmp_path).stdout for _ in range(30)]
     assert len({json.loads(text)["runs"][0]["events_hash"] for text in results}) == 1
+
+
+@pytest.mark.parametrize("wrapper", [[], WRAPPER], ids=["control", "exited"])
+@pytest.mark.parametrize("time, seconds", [({}, 5), ({"VOTESIM_GDB_AT": "3.5s"}, 3)], ids=["crash", "time"])
+def test_gdb_opens_on_it(program, tmp_path, wrapper, time, seconds):
+    """gdb must prefer the program to the shell that has started it."""
+    need("gdb", "gdb")
+    compile_c(tmp_path, "counts", COUNTS, "-g", *wrapper)
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nprograms: {app: {node: 1, run: './counts; exit'}}\n"
+                                     "steps: [run: app, wait: 10s]\n")
+    done = subprocess.run([program, "run", "--programs", "s.yaml"], cwd=tmp_path, env=os.environ | {"VOTESIM_GDB": "app"} | time,
+                          input="print seconds\n", capture_output=True, text=True, timeout=60)
+    assert re.search(rf"#\d+ [^\n]*count \(limit=5\).*\$1 = {seconds}\n", done.stdout, re.S), done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("wrapper", [[], WRAPPER], ids=["control", "exited"])
+def test_the_stack_of_a_hang_begins_with_a_living_thread(program, tmp_path, wrapper):
+    compile_c(tmp_path, "lingers", LINGERS, "-g", *wrapper)
+    write_scenario(tmp_path, [{"run": "app"}, {"wait": "1s"}], programs={"app": {"node": 1, "run": "./lingers", "client_rules": True}})
+    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
+    assert re.search(r"^  stack +#0 pause .*\n +#1 main at ", done.stderr, re.M), done.stderr

@@ -5,6 +5,7 @@
 
 #include "sim/base/subprocess.h"
 #include "sim/base/text.h"
+#include "sim/machine/living_thread.h"
 #include "sim/machine/tsc_matching.h"
 #include "sim/programs/instrumented/debug_request.h"
 
@@ -42,13 +43,16 @@ void debugger_attach(pid_t process, pid_t thread, const char *function)
 					 NULL};
 	const struct subprocess gdb = {.arguments = arguments,
 				       .streams = {SUBPROCESS_INHERIT, SUBPROCESS_INHERIT, SUBPROCESS_INHERIT}};
+	/* gdb cannot attach to a process whose main thread has exited, but it can attach to one thread alone. */
+	const pid_t target = living_thread_of(process) == process ? process : thread;
 	pid_t child;
 	int error;
 
-	(void)snprintf(pid, sizeof pid, "--pid=%d", process);
-	(void)snprintf(root, sizeof root, "-iex=set sysroot /proc/%d/root", process);
-	(void)snprintf(executable, sizeof executable, "/proc/%d/exe", process);
-	(void)snprintf(select_thread, sizeof select_thread, "-ex=thread %u", gdb_thread_number(process, thread));
+	(void)snprintf(pid, sizeof pid, "--pid=%d", target);
+	(void)snprintf(root, sizeof root, "-iex=set sysroot /proc/%d/root", target);
+	(void)snprintf(executable, sizeof executable, "/proc/%d/exe", target);
+	(void)snprintf(select_thread, sizeof select_thread, "-ex=thread %u",
+		       target == process ? gdb_thread_number(process, thread) : 1);
 	if (*function) /* without a suffix such as ".cold" */
 		(void)snprintf(select_frame, sizeof select_frame, "-ex=frame function %.*s",
 			       (int)strspn(function, IDENTIFIER), function);

@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/living_thread.h"
 #include "sim/programs/instrumented/debugger.h"
 #include "sim/programs/instrumented/symbolizer.h"
 #include "sim/programs/instrumented/unwinder.h"
@@ -72,7 +73,7 @@ char *stack_report_take(pid_t process, pid_t thread, const char *what, bool adds
 	struct taken_stack stack;
 
 	(void)fputs(what, text_open(&text));
-	if (adds_main && thread != process) {
+	if (adds_main && thread != process && living_thread_of(process) == process) {
 		take_thread(&stack, text.file, process);
 		(void)fputs("\n" LOG_THREAD_PART, text.file);
 	}

@@ -9,7 +9,7 @@
 
 /*
  * In the process that runs the programs. Returns `what` the thread does, and a line "#OFFSET SYMBOL MODULE" for each
- * frame. adds_main: those of the main thread come first. The caller frees it.
+ * frame. adds_main: those of the main thread come first, unless it has exited. The caller frees it.
  */
 char *stack_report_take(pid_t process, pid_t thread, const char *what, bool adds_main, bool starts_debugger);
 /*
