@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -148,10 +147,9 @@ def test_gdb_opens_on_it(program, tmp_path, wrapper, time, seconds):
     """gdb must prefer the program to the shell that has started it."""
     need("gdb", "gdb")
     compile_c(tmp_path, "counts", COUNTS, "-g", *wrapper)
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nprograms: {app: {node: 1, run: './counts; exit'}}\n"
-                                     "steps: [run: app, wait: 10s]\n")
-    done = subprocess.run([program, "run", "--programs", "s.yaml"], cwd=tmp_path, env=os.environ | {"VOTESIM_GDB": "app"} | time,
-                          input="print seconds\n", capture_output=True, text=True, timeout=60)
+    write_scenario(tmp_path, [{"run": "app"}, {"wait": "10s"}], programs={"app": {"node": 1, "run": "./counts; exit"}})
+    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, env=os.environ | {"VOTESIM_GDB": "app"} | time,
+                   stdin=None, input="print seconds\n", timeout=60)
     assert re.search(rf"#\d+ [^\n]*count \(limit=5\).*\$1 = {seconds}\n", done.stdout, re.S), done.stdout + done.stderr
 
 
