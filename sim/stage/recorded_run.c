@@ -227,6 +227,14 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	return false;
 }
 
+/* A real qnetd has a machine even if no program runs there, and that machine reports its power losses. */
+static bool is_log_of_real_server(const struct scenario *scenario, const struct incoming *incoming)
+{
+	return incoming->kind == IN_LOG &&
+	       !(incoming->is_notable & (LOG_OF_INSTANCE | LOG_LINGERS | LOG_LAST_EXIT)) && scenario->daemons &&
+	       scenario_has_server(scenario) && incoming->node == scenario->node_count;
+}
+
 static bool is_valid(const struct recorded_run *run, uint64_t query, uint32_t steps_begun,
 		     const struct incoming *incoming)
 {
@@ -235,7 +243,7 @@ static bool is_valid(const struct recorded_run *run, uint64_t query, uint32_t st
 
 	return has_valid_indices(scenario, incoming) && incoming->time_ns < TIME_MAX_NS && query < INT64_MAX / 2 &&
 	       steps_begun <= scenario->step_count + 1 &&
-	       (incoming->node == UINT32_MAX ||
+	       (incoming->node == UINT32_MAX || is_log_of_real_server(scenario, incoming) ||
 		incoming->node < scenario->node_count + scenario_has_server_programs(scenario)) &&
 	       incoming->service < SERVICE_COUNT &&
 	       (!last || (last->query < query && last->incoming.time_ns <= incoming->time_ns));

@@ -145,6 +145,16 @@ def test_an_input_with_an_invalid_index_is_an_error(program, tmp_path, damaged):
     assert done.returncode == 2 and "r: the recording is truncated or corrupt" in done.stderr
 
 
+@pytest.mark.needs("corosync-qnetd")
+@pytest.mark.parametrize("verb", ["crash", "stop"])
+def test_a_recording_of_real_daemons_with_a_lost_server_replays(program, tmp_path, verb):
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}\n"
+                                     f"steps: [start: all, {verb}: qnetd, run: {{node: 1, command: ['true']}}]\n")
+    for arguments in (["--real", "--programs", "--record", "r", "s.yaml"], ["r"]):
+        done = votesim(program, "run", *arguments, cwd=tmp_path)
+        assert done.returncode == 0, done.stderr
+
+
 @pytest.mark.needs("virtual nodes, and Debian's shell")
 @pytest.mark.parametrize("timing", TIMINGS)
 def test_what_programs_do_after_the_last_step_does_not_count_for_it(program, tmp_path, timing):
