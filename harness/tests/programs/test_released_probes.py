@@ -31,10 +31,11 @@ def probe(program, stored, *options):
 
 @pytest.mark.parametrize("is_whole", small_and_large(False, True))
 def test_a_baseline_still_accepts_its_findings(program, stored, is_whole):
-    """On the transport of version 1. With knet, a node is alone for longer, so more scenarios reach the same defect."""
+    """On the transport of its release. With knet, a node is alone for longer, so more scenarios reach the same defect."""
     before = (stored["directory"] / "probe.baseline").read_text()
     (stored["directory"] / "udpu.yaml").write_text("totem: {transport: udpu}\n")
-    done = probe(program, stored, "udpu.yaml", "--baseline=probe.baseline", *[f"--only={stored['few']}"] * (not is_whole))
+    base = ["udpu.yaml"] * (stored["release"] in releases.VERSION_1)
+    done = probe(program, stored, *base, "--baseline=probe.baseline", *[f"--only={stored['few']}"] * (not is_whole))
     assert done.returncode == 0 and "known: " in done.stdout and "no longer fails" not in done.stdout, done.stdout + done.stderr
     assert (stored["directory"] / "probe.baseline").read_text() == before
 
@@ -46,7 +47,6 @@ def test_a_baseline_still_fails_a_new_defect(program, stored):
 
 
 @pytest.mark.parametrize("is_whole", small_and_large(False, True))
-@pytest.mark.pages
 def test_written_files_give_their_verdicts_unless_they_are_listed_as_corrected(program, stored, is_whole):
     files = sorted(str(path.relative_to(stored["directory"])) for path in stored["directory"].glob(f"written/probe-{'*' if is_whole else stored['few']}.yaml"))
     done = votesim(program, "run", "-q", "--programs", "--json", "-", *files, cwd=stored["directory"], timeout=900)

@@ -114,13 +114,14 @@ def test_directories_of_1_3_0_add_up(add, tmp_path):
 
 
 @pytest.mark.needs("time")
-def test_directories_of_1_4_0_give_its_sum(add, tmp_path):
-    with tarfile.open(f"{ROOT}/harness/tests/data/formats/coverage-7.tar.gz") as archive:
+@pytest.mark.parametrize("version", [7, 8])
+def test_directories_of_a_release_give_its_sum(add, tmp_path, version):
+    with tarfile.open(f"{ROOT}/harness/tests/data/formats/coverage-{version}.tar.gz") as archive:
         archive.extractall(tmp_path)
     add("probe", "run")
     total, released = report(tmp_path / "total"), report(tmp_path / "sum")
     assert total["files"] and all(total[key] == released[key] for key in ("runs", "files"))
-    # Its figure had the errors that corosync never sends.
+    # The figure of version 7 had the errors that corosync never sends.
     counts, stored = ([(entry.get("name"), entry.get("call"), entry.get("error"), entry["count"]) for program in each["programs"]
                        for entry in program["behaviours"] + program["errors"]] for each in (total, released))
     assert counts == stored and stored

@@ -25,8 +25,10 @@ def unpacked(tmp_path_factory):
     return found
 
 
-def verdicts_apart_from_warnings(report):
+def verdicts_as_of(release, report):
     """Up to 1.6.0, warnings and undeclared hazards did not fail a run. All other verdicts must be the stored ones."""
+    if release not in releases.VERSION_1:
+        return releases.verdicts(report)
     results = json.loads(report)
     for run in results["runs"]:
         assert run["failed"] == (fails_apart_from_warnings(run) or any(map(was_warning, run["verdicts"])))
@@ -38,9 +40,8 @@ def verdicts_apart_from_warnings(report):
 
 # The first tier has each release with its own timing, and the oldest with the others.
 @pytest.mark.parametrize("release, timing", [
-    pytest.param(release, timing, marks=[] if timing == "recorded" or release == "74fcaf2" else pytest.mark.full("time"))
+    pytest.param(release, timing, marks=[] if timing == "recorded" or release == "74fcaf2" else pytest.mark.release("stored files"))
     for release in WITH_RECORDINGS for timing in TIMINGS])
-@pytest.mark.pages
 def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp_path, release, timing):
     """The events are compared with their steps and times."""
     directory, results = unpacked[release]
@@ -50,7 +51,7 @@ def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp
         (tmp_path / "r").write_bytes(with_timing((directory / "recordings" / f"{name}.recording").read_bytes(), TIMINGS[timing]))
         done = votesim(program, "run", "-q", "--json", "-", "--trace", "trace", "r", cwd=tmp_path)
         assert done.returncode in (0, 1), (name, done.stderr)
-        [verdict] = verdicts_apart_from_warnings(done.stdout).values()
+        [verdict] = verdicts_as_of(release, done.stdout).values()
         assert done.returncode == json.loads(done.stdout)["runs"][0]["failed"]
         if (verdict != expected["verdict"]) != ((release, "recording", name) in corrected):
             different[name] = f"{verdict}, recorded as {expected['verdict']}: {done.stderr}"
@@ -81,15 +82,14 @@ def on_udpu(document):
 
 
 @pytest.mark.parametrize("release", [RELEASES[0], *(pytest.param(name, marks=pytest.mark.needs("time")) for name in RELEASES[1:])])
-@pytest.mark.pages
 def test_scenarios_give_their_verdicts_unless_they_are_listed_as_corrected(program, unpacked, release):
     directory, results = unpacked[release]
     assert votesim(program, "check", "scenarios", cwd=directory).returncode == 0
-    for path in directory.glob("scenarios/**/*.yaml"):
+    for path in directory.glob("scenarios/**/*.yaml") if release in releases.VERSION_1 else []:
         path.write_text("\n---\n".join(map(on_udpu, path.read_text().split("\n---\n"))))
     done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
     assert done.returncode in (0, 1) or "with real programs: pass --programs" in done.stderr, done.stderr
-    today = verdicts_apart_from_warnings(done.stdout)
+    today = verdicts_as_of(release, done.stdout)
     assert today.keys() == results["scenarios"].keys()
     changed = {(release, *run.removeprefix("scenarios/").split(" [")[0].split(": ")): (verdict, today[run])
                for run, verdict in results["scenarios"].items() if today[run] != verdict}

@@ -31,6 +31,7 @@ steps:
   - getinfo: {node: 1}
 """,
     "service.yaml": """scenario: service
+tags: [program-running]
 cluster: {nodes: 3}
 programs:
   service: {node: 3, run: [sh, -c, "while sleep 1; do corosync-quorumtool -s >/dev/null || exit 3; done"]}

@@ -25,6 +25,8 @@ from harness.support import ROOT
 
 STORED = Path(ROOT, "harness", "tests", "data", "recordings")
 SOURCES = STORED / "sources"
+# Their transport was udpu, and warnings and undeclared hazards did not fail their runs.
+VERSION_1 = "bf28378 74fcaf2 da89496 692dd24e aa79283a e726a623 c94c8844 10145622 92b5726b d547289c 6bca8881".split()
 VERDICT_KINDS = {"breach", "expectation", "finding", "hazard"}
 # Scenarios of the release's library that are recorded with `--programs`.
 WITH_PROGRAMS = ["programs/clients.yaml", "pacemaker/two-nodes.yaml", "pacemaker/watchdog.yaml",
@@ -117,7 +119,7 @@ def commands(tree: Path) -> Iterator[tuple[str, list[str]]]:
 
 
 def record(votesim: Path, arguments: list[str], directory: Path) -> tuple[bytes, dict[str, Any]] | None:
-    """The recording and the release's result for it; None if the release lacks an option or a key that this needs."""
+    """The recording and the release's result for it; None if the release lacks an option or a key that this needs, or cannot replay it."""
     recording, trace = directory / "recording", directory / "trace"
     shutil.copy(SOURCES / "watch.sh", directory)  # a recording has the command of exec, which must not name this checkout
     done = subprocess.run([str(votesim), arguments[0], "--record", str(recording), *arguments[1:]], cwd=directory,
@@ -129,6 +131,9 @@ def record(votesim: Path, arguments: list[str], directory: Path) -> tuple[bytes,
     recording.write_bytes(joined(before, scenario.replace(bytes(directory), b"."), after))  # exec stores its working directory
     replay = subprocess.run([str(votesim), "run", "-q", "--json", "-", "--trace", str(trace), recording.name], cwd=directory,
                             capture_output=True, text=True, check=False)
+    if replay.returncode == 2:
+        print(f"  skipped: {replay.stderr.splitlines()[0]}", file=sys.stderr)
+        return None
     [verdict] = verdicts(replay.stdout).values()
     if replay.returncode != done.returncode:
         sys.exit(f"the run ended with {done.returncode}, and the release's own replay with {replay.returncode}")
