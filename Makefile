@@ -5,15 +5,18 @@
 # make BUILD=build/debug OPT=-O0 DEBUG=-g build/debug/votesim
 
 MAKEFLAGS += --no-builtin-rules
+# The compiler's family, major version and command; empty if it is too old.
+COMPILER := $(shell harness/make/compiler.sh '$(if $(filter default,$(origin CC)),,$(CC))')
 ifeq ($(origin CC),default)
-CC = gcc
+CC := $(or $(word 3,$(COMPILER)),gcc)
 endif
+IS_GCC = $(filter gcc,$(firstword $(COMPILER)))
+COMPILER_NEEDS = votesim needs gcc 16 or clang 22, and `$(CC)` is neither: install one (Debian: apt-get install clang-22), \
+	$(if $(filter file,$(origin CC)),or let `make run` do that,and name it in CC)
 PYTHON = /usr/bin/python3
 BUILD = build
 JOBS := $(shell nproc)
 LACKING := $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -E -dM harness/make/lacking.h 2>/dev/null | sed -n 's/.* LACKING_//p')
-# The sources are also valid C17, because packages for Debian 12 and RHEL 8 are built with those systems' compilers.
-STANDARD = $(if $(filter C23,$(LACKING)),17,23)
 MACHINE_NEEDS = glibc 2.31 and the headers of Linux 5.14
 # MACHINE=0 leaves out the virtual nodes, on which real programs run.
 MACHINE = $(if $(filter MACHINE,$(LACKING)),0,1)
@@ -37,13 +40,17 @@ $(if $(filter-out release,$(CONFIG)),$(error CONFIG expects release, not '$(CONF
 endif
 # HOT has the directories and files in which searches spend their time.
 ifeq ($(CONFIG),release)
-# The build that is packaged and benchmarked: link-time optimization.
+# The build that is packaged and benchmarked: link-time optimization, and hardening.
 HOT = core sim/world sim/judge sim/stage
 NODE_OPT = -O2
 OPT = -O2
 HOT_OPT = $(if $(LTO),-O3,$(OPT))
 DEBUG = -g
-LTO := $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto)
+LTO := $(if $(filter gcc-O2,$(IS_GCC)$(OPT)),-flto=auto)
+# gcc warns about each part of -fhardened that another flag overrides, such as -fPIC or a packager's _FORTIFY_SOURCE. clang has only the parts.
+HARDEN = $(if $(IS_GCC),-fhardened -Wno-hardened,-fstack-protector-strong -fstack-clash-protection -ftrivial-auto-var-init=zero \
+	$(if $(findstring _FORTIFY_SOURCE,$(CFLAGS) $(CPPFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2))
+HARDEN_LINK = -Wl,-z,relro,-z,now
 INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
@@ -63,8 +70,8 @@ HOT_OPT = -O2
 COLD_OPT = $(LEAST_OPT)
 NODE_OPT = -Og
 DEBUG = -g1
-# -Werror only with the tested compilers (gcc 16, and those of Debian 12 and 13): new warnings of a later one must not break the build.
-STRICT := $(if $(filter 12 14 16,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
+# -Werror only with the tested compilers: new warnings of a later one must not break the build.
+STRICT := $(if $(filter gcc16 clang22,$(word 1,$(COMPILER))$(word 2,$(COMPILER))),-Werror)
 endif
 # A packager's flags bring warnings of their own.
 ifneq ($(filter environment,$(origin CFLAGS) $(origin CPPFLAGS)),)
@@ -75,8 +82,8 @@ TEST_OPT = $(LEAST_OPT)
 comma = ,
 ON_X86_64 := $(filter x86_64%,$(shell $(CC) -dumpmachine 2>/dev/null))
 # gcc clears structs of a few hundred bytes with `rep stos`, which is slower than plain stores.
-CLEAR = $(if $(and $(ON_X86_64),$(filter gcc,$(CC))),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
-WARNINGS = -Wall $(if $(filter WARNINGS,$(LACKING)),,-Wextra -Wconversion) -Wshadow
+CLEAR = $(if $(and $(ON_X86_64),$(IS_GCC)),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
+WARNINGS = -Wall -Wextra -Wconversion -Wshadow
 # CFLAGS on the command line replace ours, and those of the environment follow them. Archives and partial links depend on LTO,
 # so only CONFIG decides that.
 USER_CFLAGS = $(filter-out -flto% -ffat-lto-objects,$(CFLAGS))
@@ -90,10 +97,10 @@ XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
 MARKS =
-PASSED =
+SHARD =
 TRUTH = $(wildcard harness/conform/truth/*.jsonl)
-# make V=1 shows the commands.
-say = $(if $(V),,@echo '  $1	$@'; )
+# make V=1 shows the commands. An old compiler is refused only here, because `make run` first installs a newer one.
+say = $(if $(COMPILER),,$(error $(COMPILER_NEEDS)))$(if $(V),,@echo '  $1	$@'; )
 quiet = $(if $(V),,@)
 # A target gets its name only when it is complete: a linker can outlive an interrupted make, and even run beside the next one.
 # Only the suffix differs, because gcov's files are named after the rest.
@@ -103,9 +110,9 @@ into_object = -MMD -MP -MT $@ -MF $(partial)d -c -o $(partial) $< && mv -f $(par
 
 # The same objects go into the program and into the shared library.
 PIC = -fPIC -fno-semantic-interposition
-COMPILE = $(CC) -std=c$(STANDARD) -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE = $(CC) -std=c23 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(HARDEN) $(PIC) $(CLEAR) $(INLINE) $(ALL_CFLAGS) -I. --embed-dir=. $(XML_FLAGS) $(CPPFLAGS)
 COMPILE_PIC = $(CC) -pipe $(PIC_FLAGS) -D_GNU_SOURCE $(NODE_OPT) -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I.
-LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(ALL_CFLAGS) $(LDFLAGS)
+LINK = $(CC) $(OPT) $(LTO) $(HARDEN_LINK) $(CLEAR) $(ALL_CFLAGS) $(LDFLAGS)
 program_in = $(if $(filter build,$1),votesim,$1/votesim)
 PROGRAM = $(call program_in,$(BUILD))
 RELEASE = $(BUILD)/release
@@ -148,10 +155,8 @@ HOT_SOURCES := $(filter $(HOT:%=%/%) $(HOT:%=%.c),$(LIBRARY))
 # This code runs on a stack of its own, and is abandoned when a real core crashes: a sanitizer cannot follow that.
 UNSANITIZED := $(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))
 KNOW_RULES = sim/search/explore/version.c sim/stage/recorded_run.c
-# These files embed a template or a program.
-EMBEDDING = sim/command/key_help.c $(addprefix sim/report/,formats/html.c code/source_html.c coverage/coverage_files.c) \
-	$(addprefix sim/admin/,services_report/services_html.c document/document_html.c) \
-	$(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
+# These files embed a program that is built first.
+EMBED_PROGRAMS = $(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
 
 .DEFAULT_GOAL = all
 include harness/make/units.mk
@@ -203,7 +208,7 @@ $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))
 $(BUILD)/libsim.a: $(call objects,$(SIM))
 $(BUILD)/libfakes.a: $(call objects,$(FAKES))
 $(BUILD)/%.a: $(BUILD)/members
-	$(call say,AR)rm -f $(partial) && $(if $(LTO),gcc-ar,$(AR)) rcs $(partial) $(filter %.o,$^) $(finish)
+	$(call say,AR)rm -f $(partial) && $(AR) $(if $(LTO),--plugin "$$($(CC) -print-file-name=liblto_plugin.so)") rcs $(partial) $(filter %.o,$^) $(finish)
 
 $(BUILD)/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
@@ -212,6 +217,7 @@ $(BUILD)/%.o: %.c $(BUILD)/flags
 $(call objects,$(HOT_SOURCES)): private OPT := $(HOT_OPT)
 $(call objects,$(filter-out $(HOT_SOURCES),$(filter $(COLD:%=%/%),$(LIBRARY)))): private OPT := $(COLD_OPT)
 $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
+$(call objects,$(AGENT)): private HARDEN =
 $(call objects,$(UNSANITIZED)): private override CPPFLAGS += -fno-sanitize=all
 # Users link the core library with any compiler, so it needs object code as well as LTO bytecode.
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
@@ -224,17 +230,14 @@ $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 $(call objects,$(KNOW_RULES)): $(BUILD)/rules.h
 $(call objects,$(KNOW_RULES)): private override CPPFLAGS += -include $(BUILD)/rules.h
 
-$(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
-$(BUILD)/sim/report/code/source_html.o: reports/coverage/source.css reports/coverage/source.js
-$(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
-$(BUILD)/sim/admin/services_report/services_html.o: reports/services.html
-$(BUILD)/sim/admin/document/document_html.o: reports/document.html
-$(BUILD)/sim/command/key_help.o: sim/scenario/language.yaml
+$(EMBED_PROGRAMS:%.c=$(BUILD)/%.o): private override CPPFLAGS += --embed-dir=$(BUILD)
+# The direct mode of an older ccache does not notice that an embedded file has changed.
+export CCACHE_NODIRECT = 1
 
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.
 PRELOAD_OBJECTS = $(call objects,$(PRELOAD),pic/)
-$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c$(STANDARD) -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
+$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c23 -fexceptions -D__NO_INLINE__ -U_FORTIFY_SOURCE
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE_PIC) $(into_object)
@@ -242,39 +245,30 @@ JOURNAL_OBJECTS = $(call objects,$(JOURNAL),pic/)
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $(partial) $(PRELOAD_OBJECTS) $(JOURNAL_OBJECTS) -lpthread -ldl $(finish)
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
-$(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
 # turns.so intercepts system calls, so it cannot use libc. It is an empty file except on x86-64.
 TURNS_OBJECTS = $(if $(ON_X86_64),$(call objects,$(TURNS),pic/))
 TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
-$(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu$(STANDARD) -ffreestanding -fno-stack-protector \
-	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
+$(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu23 -ffreestanding -fno-stack-protector \
+	$(if $(IS_GCC),-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $(partial) $(TURNS_OBJECTS),: > $(partial)) $(finish)
 $(BUILD)/turns-host: sim/machine/loader/static_loader.c $(BUILD)/flags
-	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $(partial) $< $(finish)
+	$(call say,LINK)$(CC) -std=gnu23 -O2 -Wall -Wextra $(STRICT) -o $(partial) $< $(finish)
 $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
-$(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
-	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
-
-# A compiler cache does not see what .incbin reads, so the command has its checksum.
-$(EMBEDDING:%.c=$(BUILD)/%.o): private override CPPFLAGS += \
-	-DEMBEDDED_CHECKSUM=$(firstword $(shell cat $(filter-out %.h,$^) 2>/dev/null | cksum))
 
 # The client that runs next to each real corosync, as an ordinary program.
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h sim/programs/load/corosync_libraries.h sim/world/observe.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu$(STANDARD) -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl $(finish)
+	$(call say,LINK)$(CC) -std=gnu23 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -rdynamic -fvisibility=hidden -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
-$(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu$(STANDARD) -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -lpthread -ldl $(finish)
+	$(call say,LINK)$(CC) -std=gnu23 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $(partial) $(filter %.c,$^) -lpthread -ldl $(finish)
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
-$(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 
 # Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
 $(BUILD)/backend-driver: harness/tests/data/backend/driver.c $(LIBRARIES)
@@ -361,14 +355,13 @@ test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pace
 	@$(PYTEST) -n $(JOBS) -m "needs and not full" --fail-on-skip
 
 # One extra worker, because the real-time tests mostly sleep. MARKS=full leaves out the tests of the other two tiers.
-# PASSED=FILE continues an interrupted run (harness/tests/resume.py).
-test-all:  ## all tests: also valgrind, other architectures, browsers, packages, Debian 13, real time (root)
+test-all:  ## all tests: also valgrind, other architectures, browsers, packages, Debian 13, real time; SHARD=K/N: one of N parts (root)
 	@harness/setup.sh run test test-gate test-all
 	@harness/make/npm.sh
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
-	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip $(PASSED:%=--passed-file=%)
+	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip $(SHARD:%=--shard=%)
 
-systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots, on arm64 and with RHEL 8's compiler; SYSTEMS=parts (root, slow)
+systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots, on arm64 and with RHEL 8's glibc; SYSTEMS=parts (root, slow)
 	@harness/setup.sh run test systems arm64
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
@@ -437,9 +430,6 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real, and fa
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.sensitivity --check
 	$(PYTHON) -m harness.mutation.faulty_daemons
-
-release-check:  ## everything that a release must pass, in one fresh clone of HEAD; repeats only checks whose inputs have changed (root, hours)
-	@$(PYTHON) -m harness.tools.release_check
 
 conform:  ## all comparisons of the simulator with real daemons in virtual time; CONFORM=options compares only scenarios
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
@@ -572,7 +562,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint manual report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint manual report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity conform conform-live truth conf-verdicts wild clean help \
 	build-to-install unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -735,7 +735,7 @@ static void reload_bars_the_device_where_start_would_refuse(void **state)
 	reload(fake, &changed);
 	assert_int_equal(fake->log_count, 6);
 	for (int i = 0; i < 3; i++) {
-		assert_int_equal(fake->log[2 * i], VQ_NOTICE_REASON + VQ_REFUSED_DEVICE_AND_LAST_MAN + i);
+		assert_int_equal(fake->log[2 * i], VQ_NOTICE_REASON + (int)VQ_REFUSED_DEVICE_AND_LAST_MAN + i);
 		assert_int_equal(fake->log[2 * i + 1], VQ_NOTICE_DEVICE_BARRED);
 	}
 }

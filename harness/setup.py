@@ -14,6 +14,9 @@ except ImportError:  # before setuptools 70.1
     from wheel.bdist_wheel import bdist_wheel
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
+NEEDS = ("The build needs gcc 16 or clang 22, which CC can name, and make, libyaml and xxHash.\n"
+         "On Debian: apt-get install clang-22 make libyaml-dev libxxhash-dev\n"
+         "Or install the wheel of a release, which needs no compiler.")
 
 
 def make(*arguments: str) -> str:
@@ -23,7 +26,7 @@ def make(*arguments: str) -> str:
         return subprocess.run(["make", "--no-print-directory", *arguments], cwd=ROOT, env={**os.environ, "MAKEFLAGS": ""},
                               check=True, stdout=subprocess.PIPE, text=True).stdout
     except (OSError, subprocess.CalledProcessError) as error:
-        raise SystemExit(f"votesim: {error}\nThe build needs a C toolchain: apt-get install gcc make libc6-dev libyaml-dev libxxhash-dev") from None
+        raise SystemExit(f"votesim: {error}\n{NEEDS}") from None
 
 
 class BuildWithNativeCode(build_py):

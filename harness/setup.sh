@@ -3,19 +3,27 @@
 # usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, bench,
 # deb, wheel, corosync, systems, arm64, live, stacks, report, screenshots, manual)
 #
+# The tasks build and run also get a compiler, if CC names none and the machine has neither gcc 16 nor clang 22: the package clang-22,
+# or else gcc 16 from conda-forge. Neither changes what `gcc`, `cc` and `gcov` are.
+#
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
 # that are unavailable are skipped; the tests that need them then fail in CI and in `make test-all`.
 set -eu
 
+has_compiler() {
+	[ -n "${CC:-}" ] || "${0%/*}/make/compiler.sh" >/dev/null
+}
+
 packages_of() {
 	case $1 in
 	build) echo make libc6-dev libyaml-dev libxxhash-dev
-		command -v gcc >/dev/null || echo gcc ;;
+		command -v gcc >/dev/null || echo gcc
+		has_compiler || echo clang-22 ;;
 	run) echo libxml2-dev libedit2 libdw1 libqb-dev && packages_of build ;;
 	wheel) echo python3-pip python3-setuptools python3-wheel ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
-	test-gate) echo python3-hypothesis python3-cloudpickle dlm-controld libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go musl-tools postgresql
+	test-gate) echo python3-hypothesis python3-cloudpickle dlm-controld libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace gdb patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go musl-tools postgresql clang libclang-rt-dev llvm
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint && packages_of manual ;;
@@ -25,18 +33,18 @@ packages_of() {
 		packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
 	stacks) echo redis-server redis-sentinel etcd-server nats-server mariadb-server galera-4 rsync iproute2 iputils-arping \
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;
-	clang) echo clang libclang-rt-dev llvm ;;
+	clang) echo clang-22 libclang-rt-22-dev llvm-22 ;;
 	coverage) echo gcovr lcov ;;
-	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
+	lint) echo flake8 mypy clang-tidy-22 clang-format-22 libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
 	bench) echo corosync corosync-vqsim libvotequorum-dev libquorum-dev libcpg-dev python3-yaml pacemaker linux-perf time \
 		corosync-notifyd corosync-qdevice corosync-qnetd sbd ;;
-	deb) echo build-essential debhelper lintian ;;
+	deb) echo build-essential clang-22 debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core ;;
 	manual) echo mkdocs mkdocs-material python3-pymdownx python3-pygments ;;
 	screenshots) echo pngquant ;;
 	corosync) echo corosync ;;
 	systems) echo debootstrap git python3-yaml ;;
-	arm64) echo qemu-system-arm gcc-aarch64-linux-gnu libc6-dev-arm64-cross cpio corosync libvotequorum-dev libquorum-dev libcmap-dev ;;
+	arm64) echo qemu-system-arm clang-22 gcc-aarch64-linux-gnu libc6-dev-arm64-cross cpio corosync libvotequorum-dev libquorum-dev libcmap-dev ;;
 	live) echo corosync corosync-qdevice corosync-qnetd corosync-notifyd corosync-vqsim pacemaker pacemaker-cli-utils libfaketime libvotequorum-dev iproute2 ;;
 	*) echo "setup: no task named $1" >&2; exit 2 ;;
 	esac
@@ -50,7 +58,7 @@ fi
 # Debian's gcovr is too old: it must read what gcov 16 writes, and have an option for large counts.
 update_gcovr() {
 	case " $(echo $wanted) " in *" gcovr "*) ;; *) return 0 ;; esac
-	gcovr --version 2>/dev/null | grep -Eq '^gcovr ([1-7]\.|8\.[0-2]$)' && [ "$(gcc -dumpversion | cut -d. -f1)" -ge 14 ] || return 0
+	gcovr --version 2>/dev/null | grep -Eq '^gcovr ([1-7]\.|8\.[0-2]$)' || return 0
 	echo "setup: installing gcovr from conda-forge"
 	micromamba create -q -y -p /usr/local/lib/gcovr -c conda-forge gcovr >/dev/null &&
 		ln -sf /usr/local/lib/gcovr/bin/gcovr /usr/local/bin/gcovr ||
@@ -58,6 +66,7 @@ update_gcovr() {
 }
 
 finish() {
+	case " $(echo $wanted) " in *" clang-22 "*) has_compiler || "${0%/*}/make/get_gcc.sh" "${0%/*}/../build/gcc-16" ;; esac
 	update_gcovr
 	exit 0
 }
@@ -110,6 +119,7 @@ install $missing && finish
 needed=" $(packages_of run) $(packages_of test) "
 for package in $missing; do
 	install "$package" && continue
+	[ "$package" != clang-22 ] || has_compiler || continue # finish() fetches gcc 16
 	case $needed in *" $package "*)
 		grep -E '^(E|W):' "$log" >&2 || tail -n 3 "$log" >&2
 		fail "apt-get install $package failed" ;;

@@ -4,9 +4,11 @@ import contextlib
 import fcntl
 import functools
 import os
+import re
 import shutil
 import subprocess
 import warnings
+from typing import NamedTuple
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 BUILD = os.environ.get("VOTESIM_BUILD", os.path.join(ROOT, "build"))  # `make coverage` tests its own
@@ -39,6 +41,19 @@ def make(*targets: str, **variables: str) -> None:
     with lock("make"):
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, env={**os.environ, "MAKEFLAGS": ""})
     assert done.returncode == 0, f"{' '.join(command)}\n{done.stdout}\n{done.stderr}"
+
+
+class Compiler(NamedTuple):
+    command: list[str]
+    gcov: str  # the command that reads its counters
+
+
+@functools.cache
+def compiler() -> Compiler:
+    """The one that compiles votesim's own sources, which `cc` may be too old for."""
+    family, version, *command = subprocess.check_output([f"{ROOT}/harness/make/compiler.sh", os.environ.get("CC", "")], text=True).split()
+    command[0] = os.path.join(ROOT, command[0]) if "/" in command[0] else command[0]
+    return Compiler(command, f"llvm-cov-{version} gcov" if family == "clang" else re.sub(r"g?cc(-\d+)?$", r"gcov\1", command[0]))
 
 
 @functools.cache

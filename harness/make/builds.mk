@@ -12,7 +12,7 @@ NO_WARNINGS = -g1 -w
 # The disabled checks take a third of the compile time. AddressSanitizer finds the same errors, except misalignment,
 # which build-s390x checks.
 SANITIZE = -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=alignment,null,object-size -fno-sanitize-recover=all
-MAKE_SANITIZED = $(MAKE_OTHER) BUILD=$(BUILD)/fuzz CC=clang WARM_OPT=-O0 HOT_OPT=-O1 DEBUG='-g1 $(SANITIZE)'
+MAKE_SANITIZED = $(MAKE_OTHER) BUILD=$(BUILD)/fuzz CC=clang-22 WARM_OPT=-O0 HOT_OPT=-O1 DEBUG='-g1 $(SANITIZE)'
 build-sanitized:
 	+@$(MAKE_SANITIZED) $(BUILD)/fuzz/votesim unit-tests fuzz-programs
 build-fuzzers:
@@ -26,14 +26,14 @@ build-bench:
 # Only its traces are compared, so only the code that makes them is optimized. build-sanitized compiles virtual nodes with clang.
 TRACE_CODE = core $(addprefix sim/,base command conf judge report scenario stage world)
 build-clang:
-	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang MACHINE=0 HOT='$(TRACE_CODE)' HOT_OPT=-O3 WARM_OPT=-O0 \
+	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang-22 MACHINE=0 HOT='$(TRACE_CODE)' HOT_OPT=-O3 WARM_OPT=-O0 \
 		CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
 
 # i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps;
-# without virtual nodes. arm64: optimized as users build it.
-i386_FLAGS = CC=i686-linux-gnu-gcc OPT='-O0 -funsigned-char'
-s390x_FLAGS = CC=s390x-linux-gnu-gcc OPT='-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error' MACHINE=0
-arm64_FLAGS = CC=aarch64-linux-gnu-gcc
+# without virtual nodes. arm64: optimized as users build it. Debian's cross compilers are too old, and give only their libraries.
+i386_FLAGS = CC='clang-22 --target=i686-linux-gnu' OPT='-O0 -funsigned-char'
+s390x_FLAGS = CC='clang-22 --target=s390x-linux-gnu' OPT='-O1 -fsanitize=alignment -fsanitize-trap=alignment' MACHINE=0
+arm64_FLAGS = CC='clang-22 --target=aarch64-linux-gnu'
 # A static link warns about each glibc function that loads libraries, so standard error is shown only after a failure.
 $(CROSS_BUILDS): build-%: $(BUILD)/apt/%/libyaml.a
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/$* $($*_FLAGS) CFLAGS='$(NO_WARNINGS)' CPPFLAGS=-I$(<D)/usr/include LDFLAGS=-static LDLIBS=$< \

@@ -5,7 +5,7 @@ companion_files = $(foreach name,$(COMPANIONS),$1/libvotesim-$(name).so $1/libvo
 COMPANION_OBJECTS = $(call objects,$(call sources_in,$(COMPANION_CODE)),pic/)
 
 library: $(call companion_files,$(BUILD)/lib)
-$(COMPANION_OBJECTS): PIC_FLAGS = -std=c$(STANDARD) -g $(WARNINGS) -fexceptions $(USER_CFLAGS) $(CPPFLAGS)
+$(COMPANION_OBJECTS): PIC_FLAGS = -std=c23 -g $(WARNINGS) $(HARDEN) -fexceptions $(USER_CFLAGS) $(CPPFLAGS)
 $(BUILD)/lib/libvotesim-services.so.0: $(filter $(BUILD)/pic/sim/library/services/%,$(COMPANION_OBJECTS))
 $(BUILD)/lib/libvotesim-time.so.0: $(filter $(BUILD)/pic/sim/library/time/%,$(COMPANION_OBJECTS)) sim/library/time/versions.map
 $(BUILD)/lib/libvotesim-%.so.0: $(BUILD)/lib/$(SONAME)

@@ -9,9 +9,9 @@ coverage-core: export CORE_COVERAGE_OUTPUT = $(or $(value OUTPUT),$(abspath $(BU
 coverage-core: export CORE_COVERAGE_OPTIONS = $(value OPTIONS)
 coverage-core: export CORE_COVERAGE_CALLER := $(or $(value PWD),$(CURDIR))
 coverage-core:  ## gcov's lines and branches of core/ for SCENARIOS=dir, as HTML and Cobertura; OUTPUT=dir, OPTIONS=options of run
-	@harness/setup.sh run
+	@harness/setup.sh run $(if $(IS_GCC),,clang)
 	+@$(BUILD_QUIETLY) $(PROGRAM) $(BUILD)/votesim-agent
-	@$(PYTHON) -m harness.tools.coverage.core --compiler='$(CC)' --agent=$(BUILD)/votesim-agent --libraries='$(LDFLAGS) $(LDLIBS)' \
+	@$(PYTHON) -m harness.tools.coverage.core --agent=$(BUILD)/votesim-agent --libraries='$(LDFLAGS) $(LDLIBS)' \
 		$(CORE) $(CORE_COVERAGE_OBJECTS)
 
 .PHONY: coverage-core

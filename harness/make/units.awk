@@ -22,8 +22,8 @@ function last_word(text,    word, count) {
 
 # The names in `static int a[2], b = 1;`, `static void (*a)(int);` or `static int a(int b, int c)`.
 function declare_declarators(file, line,    parts, count, i) {
-	if (line ~ /__attribute__|_Alignas|\[/)
-		gsub(/__attribute__\(\(([^()]|\([^()]*\))*\)\)|_Alignas\([^()]*\)|\[[^]]*\]/, "", line)
+	if (line ~ /__attribute__|lignas|\[/)
+		gsub(/__attribute__\(\(([^()]|\([^()]*\))*\)\)|(_A|a)lignas\([^()]*\)|\[[^]]*\]/, "", line)
 	if (index(line, "(*"))
 		sub(/^[^(=]*\(\*/, "", line)
 	sub(/[({)].*/, "", line)
@@ -42,7 +42,7 @@ function scan(file,    line, in_enum, word, directory, count, included, i, rest)
 	directory = file
 	sub(/[^\/]*$/, "", directory)
 	while ((getline line < file) > 0) {
-		if (!in_enum && line !~ /^[#}A-Za-z_].|^\t(struct|union|enum) [A-Za-z0-9_]+ \{/)
+		if (!in_enum && line !~ /^[#}A-Za-z_].|^\[\[|^\t(struct|union|enum) [A-Za-z0-9_]+ [{:]/)
 			continue
 		if (line ~ /^#include "/) {
 			split(line, word, "\"")
@@ -52,10 +52,12 @@ function scan(file,    line, in_enum, word, directory, count, included, i, rest)
 			declare(file, word[2])
 			macros[file] = macros[file] "#undef " word[2] "\n"
 		} else if (line !~ /^#/) {
+			gsub(/\[\[[^]]*\]\]/, "", line)
 			sub(/\/\*.*|".*/, "", line)
+			sub(/ : [a-z0-9_ ]+ \{/, " {", line)
 			if (match(line, /(struct|union|enum) [A-Za-z0-9_]+ \{/))
 				declare(file, "tag:" last_word(substr(line, RSTART, RLENGTH)))
-			else if (!in_enum && line !~ /^(struct|union|enum) [A-Za-z0-9_]*(;| ?\{)|^(static|typedef)[a-z ]*\{|^_Static_assert/)
+			else if (!in_enum && line !~ /^(struct|union|enum) [A-Za-z0-9_]*(;| ?\{)|^(static|typedef)[a-z ]*\{|^(_S|s)tatic_assert/)
 				declare_declarators(file, line)
 			if (line ~ /enum( [A-Za-z0-9_]+)? \{/)
 				in_enum = 1

@@ -4,7 +4,7 @@
 UNIT_FILES = 12
 # These have flags or prerequisites of their own. Users link single files of the core, and the agent one of sim/cib.
 # test_house.py looks for the users of signals in each object.
-ALONE = $(CORE) $(UNSANITIZED) $(KNOW_RULES) $(EMBEDDING) $(JOURNAL) sim/base/process_signals.c sim/cib/xml.c sim/cib/fence_devices.c
+ALONE = $(CORE) $(UNSANITIZED) $(KNOW_RULES) $(EMBED_PROGRAMS) $(JOURNAL) sim/base/process_signals.c sim/cib/xml.c sim/cib/fence_devices.c
 IN_UNITS = $(filter-out $(ALONE),$(sort $(PRODUCT) $(AGENT) $(TESTS) $(PRELOAD) $(TURNS) $(call sources_in,$(COMPANION_CODE))))
 STAMP_units := $(UNIT_FILES) $(HOT) $(IN_UNITS)
 # mawk takes a third of the time of gawk.

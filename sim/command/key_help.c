@@ -2,9 +2,9 @@
 #include "sim/command/key_help.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
-#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 #include "sim/base/text.h"
@@ -13,7 +13,9 @@
 #include "sim/command/options.h"
 #include "sim/scenario/read/yaml_tree.h"
 
-EMBED_FILE(language_definition, "sim/scenario/language.yaml")
+static const unsigned char language_definition[] = {
+#embed "sim/scenario/language.yaml"
+};
 
 #define LABEL_WIDTH 12u
 #define COLUMNS 80u
@@ -35,10 +37,10 @@ static void read_language(void *context)
 	struct language *language = context;
 	const struct tree *root;
 
-	language->stream = tree_open(&language->reading, language_definition,
-				     (size_t)(language_definition_end - language_definition));
+	language->stream =
+		tree_open(&language->reading, (const char *)language_definition, sizeof language_definition);
 	root = tree_next(language->stream);
-	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+	for (size_t i = 0; i < countof(sections); i++) {
 		const struct tree *section = tree_get(root, sections[i]);
 
 		for (size_t k = 0; k < section->count; k++) {
@@ -81,7 +83,7 @@ static void print_field(const char *label, const char *text)
 /* As they are written, on one line. */
 static void print_examples(const struct tree *examples)
 {
-	const char *line = language_definition, *end;
+	const char *line = (const char *)language_definition, *end;
 
 	for (uint32_t i = 1; i < examples->at.line; i++)
 		line = strchr(line, '\n') + 1;

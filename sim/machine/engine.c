@@ -55,12 +55,12 @@ const char *engine_abort_reason(void)
 	return *abort_reason ? abort_reason : NULL;
 }
 
-bool engine_write_file(const char *name, const char *start, const char *end, mode_t mode)
+bool engine_write_file(const char *name, const void *content, size_t size, mode_t mode)
 {
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof path, "%s/%s", nodes_run_directory(), name);
-	return write_new_file(path, start, (size_t)(end - start), mode) && chmod(path, mode) == 0;
+	return write_new_file(path, content, size, mode) && chmod(path, mode) == 0;
 }
 
 void *engine_map_file(const char *name, size_t size, mode_t mode)

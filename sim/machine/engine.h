@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_ENGINE_H
 #define SIM_MACHINE_ENGINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
@@ -145,7 +144,7 @@ static inline uint64_t engine_now_ns(const struct engine *engine)
 struct engine *turns_open(const struct engine_plan *plan);
 struct engine *preload_engine_open(const struct engine_plan *plan);
 /* Both create a file in the run's directory, where programs find it. */
-bool engine_write_file(const char *name, const char *start, const char *end, mode_t mode);
+bool engine_write_file(const char *name, const void *content, size_t size, mode_t mode);
 void *engine_map_file(const char *name, size_t size, mode_t mode);
 /* CLOCK_MONOTONIC of the host. */
 uint64_t engine_real_ns(void);

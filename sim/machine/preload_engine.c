@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/embedded_file.h"
 #include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/preload_tasks.h"
@@ -29,7 +28,9 @@
 
 _Static_assert(ENGINE_SPEED_ONE == PRELOAD_SPEED_ONE, "the page takes speeds unconverted");
 
-EMBED_FILE(preload_library, PRELOAD_LIBRARY_FILE)
+static const unsigned char preload_library[] = {
+#embed "preload.so"
+};
 
 struct preload_engine {
 	struct engine engine;
@@ -343,14 +344,13 @@ static void time_out_task(struct preload_page *page, struct task *task, uint64_t
 	}
 }
 
-static bool fire_timeout(struct engine *engine, uint64_t limit_ns)
+static bool fire_timeout(struct engine *engine, uint64_t)
 {
 	struct preload_engine *preload = preload_of(engine);
 	struct preload_timer *timer = next_timer(preload->page);
 	struct task *task = next_task(&preload->tasks);
 	uint64_t time_ns = now_ns(engine);
 
-	(void)limit_ns;
 	if (timer && timer_expiry_ns(timer) <= time_ns && timer_expiry_ns(timer) <= task_timeout_ns(task))
 		fire_timer(preload, timer);
 	else if (task && task_timeout_ns(task) <= time_ns)
@@ -362,9 +362,8 @@ static bool fire_timeout(struct engine *engine, uint64_t limit_ns)
 
 /* ---- processes ---- */
 
-static void add_process(struct engine *engine, pid_t pid)
+static void add_process(struct engine *engine, pid_t)
 {
-	(void)pid;
 	preload_of(engine)->tasks.is_current = false;
 }
 
@@ -373,9 +372,8 @@ static void set_helper(struct engine *engine, pid_t pid, bool is_helper)
 	tasks_set_helper(&preload_of(engine)->tasks, pid, is_helper);
 }
 
-static void send_signal(struct engine *engine, pid_t pid, int number)
+static void send_signal(struct engine *, pid_t pid, int number)
 {
-	(void)engine;
 	kill(pid, number);
 }
 
@@ -411,19 +409,16 @@ static bool describe_blocked(struct engine *engine, char *text, size_t size)
 }
 
 /* Threads block in the kernel, which wakes them itself, and /proc shows their exits: these three have nothing to do. */
-static void ignore_pipe(struct engine *engine, int pipe)
+static void ignore_pipe(struct engine *, int)
 {
-	(void)engine, (void)pipe;
 }
 
-static void ignore_node(struct engine *engine, uint32_t node)
+static void ignore_node(struct engine *, uint32_t)
 {
-	(void)engine, (void)node;
 }
 
-static void ignore_client(struct engine *engine, uint32_t node, pid_t pid)
+static void ignore_client(struct engine *, uint32_t, pid_t)
 {
-	(void)engine, (void)node, (void)pid;
 }
 
 /* ---- setup ---- */
@@ -466,7 +461,7 @@ struct engine *preload_engine_open(const struct engine_plan *plan)
 	bool clock_runs = plan->time != TIME_MODE_STILL;
 	struct preload_engine *preload;
 
-	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, preload_library_end, 0755))
+	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, sizeof preload_library, 0755))
 		return NULL;
 	page->seed = plan->seed;
 	page->epoch_ns = plan->epoch_ns;

@@ -28,7 +28,6 @@
 #include "sim/base/new_file.h"
 #include "sim/machine/boots.h"
 #include "sim/machine/cpu_pinning.h"
-#include "sim/base/embedded_file.h"
 #include "sim/machine/host_pids.h"
 #include "sim/machine/living_thread.h"
 #include "sim/machine/node_namespaces.h"
@@ -62,8 +61,12 @@
 #define PR_SET_SYSCALL_USER_DISPATCH 59
 #endif
 
-EMBED_FILE(turns_library, TURNS_LIBRARY_FILE)
-EMBED_FILE(turns_static_loader, TURNS_HOST_FILE)
+static const unsigned char turns_library[] = {
+#embed "turns.so" if_empty(0)
+};
+static const unsigned char turns_static_loader[] = {
+#embed "turns-host"
+};
 
 struct turns {
 	struct engine engine;
@@ -855,9 +858,8 @@ void turns_attach_memory(struct engine *engine, void (*serve)(void *ctx), void (
 }
 
 /* Programs register themselves, so other children of votesim do not matter. */
-static void set_helper(struct engine *engine, pid_t pid, bool is_helper)
+static void set_helper(struct engine *, pid_t, bool)
 {
-	(void)engine, (void)pid, (void)is_helper;
 }
 
 /*
@@ -921,8 +923,8 @@ struct engine *turns_open(const struct engine_plan *plan)
 	struct turns *turns;
 	struct timespec now;
 
-	if (!shared || !engine_write_file(SHARED_LIBRARY, turns_library, turns_library_end, 0755) ||
-	    !engine_write_file(SHARED_STATIC_LOADER, turns_static_loader, turns_static_loader_end, 0755) ||
+	if (!shared || !engine_write_file(SHARED_LIBRARY, turns_library, sizeof turns_library, 0755) ||
+	    !engine_write_file(SHARED_STATIC_LOADER, turns_static_loader, sizeof turns_static_loader, 0755) ||
 	    !create_power_file(shared, SHARED_WATCHDOG, &shared->power_files.watchdog) ||
 	    !create_power_file(shared, SHARED_SYSRQ, &shared->power_files.sysrq))
 		return NULL;

@@ -20,12 +20,12 @@ import sys
 from dataclasses import dataclass, field
 
 from harness.conform.truth import to_scenario as truth
-from harness.support import BUILD, LIBRARY_WITHOUT_PROGRAMS, ROOT, is_failed_expectation, make, object_of, units
+from harness.support import BUILD, LIBRARY_WITHOUT_PROGRAMS, ROOT, compiler, is_failed_expectation, make, object_of, units
 
 PATCHES = os.path.join(ROOT, "harness", "mutation", "mutants")
 FOLDER = os.path.join(BUILD, "mutants")
 # Without names for a debugger, which most of the time of linking would go into.
-COMPILE = ["gcc", "-std=c17", "-D_GNU_SOURCE", "-O0", "-w", "-Wl,--strip-debug"]
+FLAGS = ["-std=c23", "--embed-dir=.", "-D_GNU_SOURCE", "-O0", "-w", "-Wl,--strip-debug"]
 TIMEOUT_S = 120
 
 
@@ -86,9 +86,9 @@ def build(name: str, parent: str | os.PathLike[str]) -> str:
         objects.append(os.path.join(folder, source[:-2] + ".o"))
         # Calls within a unit are bound when it is compiled, so all of it is replaced.
         whole = f"{BUILD}/{units()[source]}.c" if source in units() else os.path.join(folder, source)
-        run_compiler(name, [*COMPILE, "-iquote", os.path.dirname(source), "-I", folder, "-I", ROOT, "-c", "-o", objects[-1], whole])
+        run_compiler(name, ["-iquote", os.path.dirname(source), "-I", folder, "-I", ROOT, "-c", "-o", objects[-1], whole])
     # Otherwise the linker reads the symbols of all that the library needs.
-    run_compiler(name, [*COMPILE, "-Wl,--allow-shlib-undefined", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.so"])
+    run_compiler(name, ["-Wl,--allow-shlib-undefined", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.so"])
     return folder
 
 
@@ -96,13 +96,13 @@ def build_test(name: str, folder: str, test: str) -> str:
     """Link the C test `test` (core/NAME_test) with the mutant in `folder`; returns the program's path."""
     objects = glob.glob(f"{folder}/core/*.o")
     program = os.path.join(folder, os.path.basename(test))
-    run_compiler(name, [*COMPILE, "-o", program, "-rdynamic", f"{BUILD}/harness/make/test_main.o", object_of(f"{test}.c"), *objects,
+    run_compiler(name, ["-o", program, "-rdynamic", f"{BUILD}/harness/make/test_main.o", object_of(f"{test}.c"), *objects,
                         f"{BUILD}/libfakes.a", f"{BUILD}/libvotequorum_core.a", "-lcmocka"])
     return program
 
 
-def run_compiler(name: str, command: list[str]) -> None:
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
+def run_compiler(name: str, arguments: list[str]) -> None:
+    done = subprocess.run([*compiler().command, *FLAGS, *arguments], cwd=ROOT, capture_output=True, text=True)
     if done.returncode:
         raise DoesNotApply(f"{name} does not compile: {done.stderr[-2000:]}")
 

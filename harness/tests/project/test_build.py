@@ -15,10 +15,10 @@ import subprocess
 import pytest
 
 from harness.lint.older import older
-from harness.support import ROOT, units
+from harness.support import ROOT, compiler, units
 
 pytestmark = pytest.mark.needs("the developers' tools")
-WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": ""}
+WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": "", "REAL_CC": " ".join(compiler().command)}
 CACHE_DIRECTORIES = ["__pycache__", ".*cache", "node_modules", "*.egg-info", "test-results"]
 PRODUCTS = ["build/*", "votesim", "*.[oad]", "*.so", "*.pyc", "*.gcda", "*.gcno", "*.class", "*.deb", "*.orig", "*.rej", "*.swp", "*~",
             "compile_commands.json", "*/compile_commands.json"]
@@ -79,6 +79,14 @@ def test_only_the_release_build_has_lto(tmp_path):
     assert " -O2 -flto" in release["sim/command/main.c"] and "-ffat-lto-objects" in release["core/quorum.c"]
 
 
+def test_the_release_build_is_hardened_except_for_what_runs_on_nodes(tmp_path):
+    def hardened(target: str) -> dict[str, bool]:
+        return {source: bool(re.search(" -fhardened | -fstack-protector-strong ", line)) for source, line in compiles(f"BUILD={tmp_path}", target).items()}
+    on_nodes = ("sim/machine/preload", "sim/machine/syscalls", "sim/programs/agent")
+    assert not any(hardened("all").values())
+    assert [source for source, is_hardened in hardened("release").items() if is_hardened == os.path.dirname(source).startswith(on_nodes)] == []
+
+
 def test_opt_sets_the_level_of_every_file(tmp_path):
     lines = compiles(f"BUILD={tmp_path}", "OPT=-O1", "all")
     assert [re.findall(r" -O\w", lines[source]) for source in ("core/quorum.c", "sim/command/main.c", "sim/command/help.c")] == [[" -O1"]] * 3
@@ -134,7 +142,7 @@ def test_no_tool_writes_to_its_target(tmp_path):
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
 def test_a_linker_that_outlives_make_leaves_no_target(tmp_path, number):
     (tmp_path / "cc").write_text("""
-        case "$*" in *" -o "*) ;; *) exec gcc "$@" ;; esac
+        case "$*" in *" -o "*) ;; *) exec $REAL_CC "$@" ;; esac
         until [ "$1" = -o ]; do shift; done
         [ -n "$INTERRUPTED" ] || { echo whole >"$2"; exit; }
         (echo linking >&2; read -r _; : >"$2"); exit 1""")
@@ -177,6 +185,10 @@ def test_each_file_of_a_unit_compiles_alone(tmp_path, is_linted):
     ("static const struct {\n\tint b;\n} a[1];", "static __attribute__((unused)) char *a(void)\n{\n}", False),
     ("enum { B, A };", "enum e {\n\tA = 1,\n};", False),
     ("struct a {\n};", "enum a { B };", False),
+    ("enum a : uint8_t { A };", "enum b : uint8_t {\n\tB,\n};", True),
+    ("enum a : uint8_t { A };", "enum b : unsigned long {\n\tA,\n};", False),
+    ("[[nodiscard]] static int a(void)\n{\n}", "constexpr int a = 1;", False),
+    ("static_assert(A);", "static_assert(A);", True),
     ("typedef int a;", "#define a 1", False),
     ("static int h;", '#include "d/h.h"', False),
     ('#include "d/g.h"', '#include "h.h"', False),

@@ -1,27 +1,16 @@
 """The build on other systems."""
 
 import os
-import re
 import shutil
 import subprocess
 import sys
 
 import pytest
 
-from harness.support import ROOT
+from harness.support import ROOT, compiler
 from harness.tools.systems import NO_SYSTEM
 
 pytestmark = pytest.mark.needs("the developers' tools")
-
-
-@pytest.mark.parametrize("version, werror", [("12", True), ("14", True), ("16.2.0", True), ("17.1.0", False)])
-def test_warnings_of_newer_compilers_are_not_errors(tmp_path, version, werror):
-    compiler = tmp_path / "cc"
-    compiler.write_text(f"#!/bin/sh\necho {version}\n")
-    compiler.chmod(0o755)
-    done = subprocess.run(["make", "-n", "V=1", f"CC={compiler}", f"BUILD={tmp_path}/build", f"{tmp_path}/build/core/quorum.o"], cwd=ROOT,
-                          capture_output=True, text=True, check=True)
-    assert f"{compiler} -std=c" in done.stdout and ("-Werror" in done.stdout) == werror
 
 
 def dry_run(tmp_path, *arguments, **variables):
@@ -29,18 +18,13 @@ def dry_run(tmp_path, *arguments, **variables):
                           env={"PATH": os.environ["PATH"], **variables})
 
 
-@pytest.mark.parametrize("version, standard", [(13, "17"), (14, "23"), (16, "23")])
-def test_the_standard_is_the_newest_that_the_compiler_has(tmp_path, version, standard):
-    commands = dry_run(tmp_path, "all", CC=f"gcc -U__GNUC__ -D__GNUC__={version}").stdout
-    assert set(re.findall(r"-std=(?:c|gnu)(\d+)", commands)) == {standard}
-
-
 def test_flags_come_from_the_environment(tmp_path):
-    lines = dry_run(tmp_path, "all", CC="cc", CFLAGS="-Wp,-D_FORTIFY_SOURCE=2 -flto=auto", CPPFLAGS="-DMINE", LDFLAGS="-Wl,-z,relro").stdout.splitlines()
+    mine = " ".join(["env", *compiler().command])
+    lines = dry_run(tmp_path, "all", CC=mine, CFLAGS="-Wp,-D_FORTIFY_SOURCE=2 -flto=auto", CPPFLAGS="-DMINE", LDFLAGS="-Wl,-z,relro").stdout.splitlines()
     compiles = [line for line in lines if " -c -o " in line and "/pic/sim/machine/" not in line]
     assert len(compiles) > 50
     for line in compiles:
-        assert line.startswith("cc ") and {"-Wp,-D_FORTIFY_SOURCE=2", "-DMINE", "-Wall"} <= set(line.split())
+        assert line.startswith(mine) and {"-Wp,-D_FORTIFY_SOURCE=2", "-DMINE", "-Wall"} <= set(line.split())
         assert not {"-O0", "-Werror", "-flto=auto"} & set(line.split())
     assert ["-Wl,-z,relro" in line for line in lines if f"-o {tmp_path}/build/votesim.partial" in line] == [True]
 
@@ -57,7 +41,7 @@ def test_old_kernel_headers_leave_out_virtual_nodes(tmp_path):
 @pytest.mark.parametrize("manager, words", [("dnf", "install -y --enablerepo=crb"), ("zypper", "--non-interactive install --no-recommends")])
 def test_the_action_installs_rpms(tmp_path, manager, words):
     stubs = {manager: 'if [ "$2" = repolist ]; then printf "crb CRB\\ncrb-debug CRB\\n"; else echo "$@"; fi', "rpm": "exit 1", "id": "echo 0",
-             "make": 'echo "make:$CFLAGS"'}
+             "make": 'echo "make:$CFLAGS"', "gcc": "echo __clang_major__ 16"}
     for name, text in stubs.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{text}\n")
         (tmp_path / name).chmod(0o755)

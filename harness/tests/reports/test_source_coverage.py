@@ -122,7 +122,8 @@ int main(void) { decide(1, 0); }
 
 
 @pytest.mark.needs("a compiler", "virtual nodes")
-@pytest.mark.parametrize("compiler", ["gcc --coverage", "clang -fprofile-instr-generate -fcoverage-mapping"])
+@pytest.mark.parametrize("compiler", ["gcc --coverage", "/usr/bin/gcc --coverage", "clang -fprofile-instr-generate -fcoverage-mapping",
+                                      "clang-22 -fprofile-instr-generate -fcoverage-mapping"])
 def test_a_missed_branch_says_which_outcome_is_missing(program, tmp_path, compiler):
     write(tmp_path, {"a.c": CONDITIONS, "s.yaml": ONCE % "./a"})
     subprocess.run([*compiler.split(), "-g", "a.c", "-o", "a"], cwd=tmp_path, check=True)
@@ -197,7 +198,7 @@ def test_each_gap_has_a_link_and_each_line_names_its_inputs(page):
     assert (inputs[0], inputs[1], inputs[99]) == ("&lt;unit&gt;, probe", "probe", "")
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_page_in_a_browser(page, tmp_path):
     need("chromium", "chromium")
     subprocess.run(["node", f"{ROOT}/reports/coverage/look_source.mjs", tmp_path / "total/code/1-a.cc.html"], cwd=npm("reports/html"), check=True)

@@ -16,7 +16,7 @@ import sys
 import tempfile
 
 from harness.tools.coverage import ASSERTIONS
-from harness.support import ROOT
+from harness.support import ROOT, compiler
 
 JOBS = len(os.sched_getaffinity(0))
 
@@ -54,26 +54,24 @@ def scenario_paths(text: str, caller: pathlib.Path) -> list[str]:
 
 
 def build_program(arguments: argparse.Namespace, work: pathlib.Path) -> pathlib.Path:
-    compiler = shlex.split(arguments.compiler)
-
     def compile_source(source: str) -> str:
         target = str(work / f"{pathlib.Path(source).stem}.o")
         # Atomic counters, because runs are spread over threads.
-        subprocess.run([*compiler, "-std=c17", "-O0", "-fPIC", "--coverage", "-fprofile-update=atomic", "-c", "-o", target, os.path.join(ROOT, source)],
-                       check=True)
+        subprocess.run([*compiler().command, "-std=c23", "-O0", "-fPIC", "--coverage", "-fprofile-update=atomic", "-c", "-o", target,
+                        os.path.join(ROOT, source)], check=True)
         return target
 
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
         core = list(pool.map(compile_source, [path for path in arguments.inputs if path.endswith(".c")]))
     others = [path for path in arguments.inputs if not path.endswith(".c")]
-    subprocess.run([*compiler, "--coverage", "-o", str(work / "votesim"), *core, *others, *shlex.split(arguments.libraries)], check=True)
+    subprocess.run([*compiler().command, "--coverage", "-o", str(work / "votesim"), *core, *others, *shlex.split(arguments.libraries)], check=True)
     (work / "votesim-agent").symlink_to(os.path.abspath(arguments.agent))
     return work / "votesim"
 
 
 def write_reports(work: pathlib.Path, output: pathlib.Path) -> str:
     """Returns the figures of the summary line."""
-    subprocess.run(["gcovr", "--root", ROOT, "--filter", "core/", "--exclude-branches-by-pattern", ASSERTIONS, "--gcov-executable", "gcov",
+    subprocess.run(["gcovr", "--root", ROOT, "--filter", "core/", "--exclude-branches-by-pattern", ASSERTIONS, "--gcov-executable", compiler().gcov,
                     "--html-title", "votequorum core", f"--html-details={output / 'index.html'}", f"--xml={output / 'cobertura.xml'}",
                     f"--json-summary={work / 'summary.json'}", "--object-directory", str(work), str(work)],
                    cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
@@ -112,7 +110,6 @@ def measure(arguments: argparse.Namespace) -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--compiler", required=True)
     parser.add_argument("--agent", required=True)
     parser.add_argument("--libraries", required=True)
     parser.add_argument("inputs", nargs="+", help="the core's sources, and the objects of everything else")

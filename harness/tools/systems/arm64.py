@@ -22,7 +22,7 @@ from . import NO_SYSTEM, arm64_machine
 
 BUILT = arm64_machine.DIRECTORY / "build"
 LIBRARIES = arm64_machine.SYSTEM / "usr/lib/aarch64-linux-gnu"
-CROSS_COMPILER = "aarch64-linux-gnu-gcc"
+CROSS_COMPILER = "aarch64-linux-gnu-gcc"  # of the samples; it is too old for votesim
 CROSS_INCLUDES = f"-idirafter {arm64_machine.SYSTEM}/usr/include"
 CROSS_LINKING = f"--sysroot={arm64_machine.SYSTEM} -L{LIBRARIES} -Wl,-rpath-link,{LIBRARIES}"
 ROLE = "--active serving --inactive suspended"
@@ -79,7 +79,7 @@ def build() -> None:
     make = ["make", f"-j{os.cpu_count()}"]
     subprocess.run([*make, "all"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
     built = os.path.relpath(BUILT, ROOT)
-    subprocess.run([*make, f"BUILD={built}", f"CC={CROSS_COMPILER}", "XML_FLAGS=", f"CPPFLAGS={CROSS_INCLUDES}", f"LDFLAGS={CROSS_LINKING}",
+    subprocess.run([*make, f"BUILD={built}", "CC=clang-22 --target=aarch64-linux-gnu", "XML_FLAGS=", f"CPPFLAGS={CROSS_INCLUDES}", f"LDFLAGS={CROSS_LINKING}",
                     f"{built}/votesim"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
 
 
@@ -108,7 +108,7 @@ def main() -> int:
         print(f"arm64: the checks are {', '.join(CHECKS)}", file=sys.stderr)
         return 2
     try:
-        for tool in (CROSS_COMPILER, "qemu-system-aarch64", "cpio"):
+        for tool in (CROSS_COMPILER, "clang-22", "qemu-system-aarch64", "cpio"):
             if not shutil.which(tool):
                 raise NoPackage(f"{tool} is not installed: run harness/setup.sh arm64")
         arm64_machine.fetch_system()

@@ -5,7 +5,7 @@
 # Exit status: the command's, or 77 if the system cannot be created.
 #
 # The base system, downloaded packages and the compiler cache stay in ~/.cache/votesim, which is safe to delete. Everything
-# else is removed afterwards. The system is like Debian's container image (no recommended packages), plus ccache.
+# else is removed afterwards. The system is like Debian's container image (security updates, no recommended packages), plus ccache.
 set -eu
 
 release=$1
@@ -25,6 +25,9 @@ if [ ! -e "$base/made" ]; then
 	rm -f "$base"/var/cache/apt/archives/*.deb
 	touch "$base/made"
 fi
+case $release in bookworm | trixie) # Debian 12 has clang-22 only there
+	sed -n "s|/debian $release main|/debian-security $release-security main|p" "$base/etc/apt/sources.list" >"$base/etc/apt/sources.list.d/security.list" ;;
+esac
 
 for run_dir in "$cache"/run.*; do # left behind by killed runs
 	kill -0 "${run_dir##*.}" 2>/dev/null || rm -rf "$run_dir"

@@ -1,13 +1,13 @@
 #!/bin/bash
-# The part `rhel-8`: the main CI job and a unit test, with a votesim that gcc 8.5 has built against the headers of glibc 2.28 and
+# The part `rhel-8`: the main CI job and a unit test, with a votesim that gcc 16 has built against the headers of glibc 2.28 and
 # Linux 4.18. These come from conda-forge. Exit status 77: they cannot be fetched.
 set -euo pipefail
 unset MAKEFLAGS MFLAGS MAKEOVERRIDES # `make systems` passes on --no-builtin-rules, and the example needs those rules
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
-toolchain=$top/build/rhel-8-toolchain
+toolchain=$top/build/gcc-16
 compiler=$toolchain/bin/x86_64-conda-linux-gnu-gcc
-[ -x "$compiler" ] || micromamba create -q -y -p "$toolchain" -c conda-forge gcc_impl_linux-64=8.5 sysroot_linux-64=2.28 || exit 77
+"$top/harness/make/get_gcc.sh" "$toolchain" || exit 77
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -64,6 +64,7 @@ python3 -m venv /root/venv
 test ! -e /usr/bin/gcc
 
 apt-get install -y -q --no-install-recommends gcc make libc6-dev pkg-config libvotequorum-dev libcmocka-dev
+test -z "$(readelf -d moved/bin/* moved/lib/*.so.0 moved/libexec/votesim/votesim-agent | grep PATH | grep -vF '[$ORIGIN]')"
 mv moved /opt/votesim
 cp -r /opt/votesim/share/doc/votesim/examples/cmocka .
 PKG_CONFIG_PATH=/opt/votesim/lib/pkgconfig make -C cmocka check

@@ -104,8 +104,10 @@ build() {
 
 	checkout
 	[ "$programs" = false ] || machine=1 task=run rpms+=(libxml2-devel libqb-devel)
-	if has_rpms; then install_rpms "${rpms[@]}"; else harness/setup.sh $task; fi
 	unset CC AR CFLAGS CPPFLAGS LDFLAGS # the job has set them for its own code
+	if has_rpms; then install_rpms "${rpms[@]}"; else harness/setup.sh $task; fi
+	# Only votesim's Makefile finds this compiler, so the job keeps its own gcc and gcov.
+	harness/make/compiler.sh >/dev/null || harness/make/get_gcc.sh build/gcc-16
 	objects=$(mktemp -d)
 	trap 'rm -rf "$objects"' EXIT
 	make --no-print-directory install DEBUG= PORTABLE=1 MACHINE=$machine BUILD="$objects" prefix="$VOTESIM_PREFIX"

@@ -4,9 +4,10 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/xml_text.h"
-#include "sim/base/embedded_file.h"
 
-EMBED_FILE(document_frame, "reports/document.html")
+static const unsigned char document_frame[] = {
+#embed "reports/document.html"
+};
 
 static const char *const classes[DOC_HEADER + 1] = {
 	[DOC_BOLD] = "bold", [DOC_ADVICE] = "advice", [DOC_BAD] = "bad", [DOC_WARNING] = "warn", [DOC_GOOD] = "good"};
@@ -141,7 +142,7 @@ void doc_write_html(const struct doc_node *root, uint32_t line_count, FILE *to)
 
 void doc_html_begin(const char *title, bool scripts, FILE *to)
 {
-	fwrite(document_frame, 1, (size_t)(document_frame_end - document_frame), to);
+	fwrite(document_frame, 1, sizeof document_frame, to);
 	fprintf(to,
 		"<meta http-equiv=\"Content-Security-Policy\" "
 		"content=\"default-src 'none'; style-src 'unsafe-inline'; img-src data:%s\">\n",

@@ -6,11 +6,12 @@
 
 #include "sim/base/text.h"
 #include "sim/cib/what_if.h"
-#include "sim/base/embedded_file.h"
 #include "sim/report/formats/html.h"
 #include "sim/admin/services_report/services_report.h"
 
-EMBED_FILE(services_script, "reports/services.html")
+static const unsigned char services_script[] = {
+#embed "reports/services.html"
+};
 
 static void write_view(struct outage_analysis *analysis, const char *name, FILE *to)
 {
@@ -43,7 +44,8 @@ void services_html(struct outage_analysis *now, struct outage_analysis *changed,
 		write_view(changed, resumed ? "Without temporary states" : analysis_format(now, "With %s", changes),
 			   file);
 	fputs("</main>\n", file);
-	page_fill(file, services_script, services_script_end, stream.text, stream.size);
+	page_fill(file, (const char *)services_script, (const char *)services_script + sizeof services_script,
+		  stream.text, stream.size);
 	doc_html_end(file);
 	free(stream.text);
 }

@@ -123,7 +123,7 @@ static void refuse_twin(struct twin *twin, struct twin_acts *acts, enum vq_refus
 		*refusal = *refusal ? *refusal : why;
 		return;
 	}
-	twin_say(acts, (enum vq_notice)(VQ_NOTICE_REASON + why));
+	twin_say(acts, (enum vq_notice)(VQ_NOTICE_REASON + (int)why));
 	twin_say(acts, VQ_NOTICE_DEVICE_BARRED);
 	twin->device_barred = 1;
 }
@@ -132,7 +132,7 @@ static enum vq_refusal check_two_node(struct twin *twin, struct twin_acts *acts,
 {
 	if (starting)
 		return VQ_REFUSED_TWO_NODE_AND_DEVICE;
-	twin_say(acts, (enum vq_notice)(VQ_NOTICE_REASON + VQ_REFUSED_TWO_NODE_AND_DEVICE));
+	twin_say(acts, (enum vq_notice)(VQ_NOTICE_REASON + (int)VQ_REFUSED_TWO_NODE_AND_DEVICE));
 	if (twin_own(twin)->flags & TWIN_DEVICE_REGISTERED) {
 		twin->two_node = 0;
 		twin_say(acts, VQ_NOTICE_RELOAD_TWO_NODE_OFF);

@@ -167,7 +167,8 @@ static void say_history(char text[512], const struct watched_instance *instance)
 static uint32_t variant_of_setback(const struct client_event *setback)
 {
 	if (setback->kind != CLIENT_EVENT_FAILURE)
-		return setback->kind == CLIENT_EVENT_REFUSED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE : setback->kind;
+		return setback->kind == CLIENT_EVENT_REFUSED ? CLIENT_EVENT_SUCCESS + (int)VERB_INITIALIZE
+							     : setback->kind;
 	if (setback->error == VQ_ERR_LIBRARY && setback->verb != VERB_INITIALIZE && setback->verb != VERB_TRACKSTART)
 		return CLIENT_EVENT_DISCONNECTED;
 	return CLIENT_EVENT_SUCCESS + setback->verb;
@@ -824,8 +825,9 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 			event->is_runaway ? CLIENT_VARIANT_RUNAWAY : CLIENT_VARIANT_GENERAL, seen->text);
 	if (event->kind == PROGRAM_RETRIES_HOT)
 		violate(judge, RULE_CLIENT_HOT_RETRY, program,
-			instance->setback.kind == CLIENT_EVENT_DISCONNECTED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE
-									    : variant_of_setback(&instance->setback),
+			instance->setback.kind == CLIENT_EVENT_DISCONNECTED
+				? CLIENT_EVENT_SUCCESS + (int)VERB_INITIALIZE
+				: variant_of_setback(&instance->setback),
 			seen->text);
 	if (event->kind == PROGRAM_IS_STUCK && !instance_is_held(judge, program) &&
 	    !(node < judge->check->node_count && judge_node(judge, node)->paused))

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,11 +21,12 @@
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/workload_processes.h"
-#include "sim/base/embedded_file.h"
 #include "sim/machine/program_processes.h"
 #include "sim/machine/turns.h"
 
-EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
+static const unsigned char daemon_client[] = {
+#embed "daemon-client"
+};
 #define CLIENT "client"
 #define MONITOR_ARGUMENTS (2 + REAL_NODES_MAX)
 #define LARGE_PIPE_BYTES (1 << 20)
@@ -75,7 +77,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 
 	daemons->plan = *plan;
 	snprintf(daemons->program, sizeof daemons->program, "%s/" CLIENT, nodes_run_directory());
-	if (!engine_write_file(CLIENT, daemon_client, daemon_client_end, 0755)) {
+	if (!engine_write_file(CLIENT, daemon_client, sizeof daemon_client, 0755)) {
 		snprintf(why, why_size, "cannot write %s: %s", daemons->program, strerror(errno));
 		free(daemons);
 		return NULL;
@@ -460,7 +462,7 @@ static void note_error(struct daemon *daemon, const char *line, size_t size)
 		for (size_t end = strlen(daemon->error); end && strchr("' .", daemon->error[end - 1]);)
 			daemon->error[--end] = '\0';
 	}
-	for (size_t i = 0; i < sizeof levels / sizeof *levels && !*daemon->error; i++) {
+	for (size_t i = 0; i < countof(levels) && !*daemon->error; i++) {
 		const char *at = strstr(text, levels[i]), *end = at ? strstr(at, "] ") : NULL;
 
 		if (end)
@@ -482,12 +484,11 @@ static void note_progress(struct daemons *daemons, uint32_t node, const char *te
 	daemons->daemons[node].has_ring = true;
 }
 
-static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
+static void on_log_line(void *ctx, uint32_t, const char *line, size_t size)
 {
 	const struct daemon_source *source = ctx;
 	char text[REAL_TEXT_MAX];
 
-	(void)output;
 	snprintf(text, sizeof text, "%.*s", (int)size, line);
 	note_error(&source->daemons->daemons[source->node], line, size);
 	note_progress(source->daemons, source->node, text);

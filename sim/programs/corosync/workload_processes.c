@@ -8,11 +8,12 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/embedded_file.h"
 #include "sim/machine/turns.h"
 #include "sim/world/real/workload_protocol.h"
 
-EMBED_FILE(workload_program, WORKLOAD_PROGRAM_FILE)
+static const unsigned char workload_program[] = {
+#embed "workload"
+};
 #define PROGRAM_NAME "workload"
 
 struct workload_host {
@@ -77,7 +78,8 @@ static void start_host(struct workload_processes *workload, struct workload_host
 	int ends[2];
 
 	(void)snprintf(program, sizeof program, "%s/" PROGRAM_NAME, nodes_run_directory());
-	if (!workload->is_written && !engine_write_file(PROGRAM_NAME, workload_program, workload_program_end, 0755)) {
+	if (!workload->is_written &&
+	    !engine_write_file(PROGRAM_NAME, workload_program, sizeof workload_program, 0755)) {
 		fail_run(host, strerror(errno));
 		return;
 	}

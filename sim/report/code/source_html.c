@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/base/relative_path.h"
 #include "sim/base/text.h"
@@ -14,8 +13,12 @@
 #define OVERVIEW_LINK "../coverage.html"
 #define INPUTS_WIDTH_MAX 48u /* a longer list of the inputs that ran a line is folded */
 
-EMBED_FILE(source_page_style, "reports/coverage/source.css")
-EMBED_FILE(source_page_script, "reports/coverage/source.js")
+static const unsigned char source_page_style[] = {
+#embed "reports/coverage/source.css"
+};
+static const unsigned char source_page_script[] = {
+#embed "reports/coverage/source.js"
+};
 
 /* Lines that did not run, or one line with a branch that was not taken. */
 struct source_gap {
@@ -59,8 +62,8 @@ static void write_head(FILE *to, const char *title, struct code_tally tally)
 	      "<link rel=\"icon\" href=\"data:,\">\n<title>",
 	      to);
 	write_markup_text(to, title);
-	fprintf(to, "</title>\n<style>\n%.*s</style>\n</head>\n<body>\n<header><h1>",
-		(int)(source_page_style_end - source_page_style), source_page_style);
+	fprintf(to, "</title>\n<style>\n%.*s</style>\n</head>\n<body>\n<header><h1>", (int)sizeof source_page_style,
+		source_page_style);
 	write_markup_text(to, title);
 	fputs("</h1>\n<p>", to);
 	write_figure(to, "Lines", tally.lines_hit, tally.lines);
@@ -350,8 +353,7 @@ void source_coverage_write_page(FILE *to, const struct source_coverage *coverage
 	write_navigation(to, has_overview, has_gaps);
 	write_source_table(&page);
 	if (has_gaps)
-		fprintf(to, "<script>\n%.*s</script>\n", (int)(source_page_script_end - source_page_script),
-			source_page_script);
+		fprintf(to, "<script>\n%.*s</script>\n", (int)sizeof source_page_script, source_page_script);
 	fputs("</body>\n</html>\n", to);
 	free(page.tokens);
 	free(page.source);

@@ -7,7 +7,6 @@
 #include "sim/report/coverage/coverage_summary.h"
 #include "sim/report/coverage/flag_report.h"
 #include "sim/report/coverage/minimum.h"
-#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
@@ -17,7 +16,9 @@
 #include "sim/report/code/source_formats.h"
 
 /* The page, from reports/coverage: its script reads the same JSON. */
-EMBED_FILE(coverage_template, "reports/coverage/coverage.html")
+static const unsigned char coverage_template[] = {
+#embed "reports/coverage/coverage.html"
+};
 
 /* ---- links ---- */
 
@@ -275,7 +276,8 @@ void coverage_write_page(FILE *to, const struct coverage_total *total, const str
 
 	coverage_write_json(text_open(&data), total, places);
 	(void)text_close(&data);
-	page_fill(to, coverage_template, coverage_template_end, data.text, data.size);
+	page_fill(to, (const char *)coverage_template, (const char *)coverage_template + sizeof coverage_template, data.text,
+		  data.size);
 	free(data.text);
 }
 

@@ -11,7 +11,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/report/formats/history.h"
@@ -30,7 +29,9 @@
 #define FAILURES_AS_TEXT 100u
 
 /* The template, from reports/html/src, as built by `make report-template`. */
-EMBED_FILE(report_template, "reports/html/dist/report.html")
+static const unsigned char report_template[] = {
+#embed "reports/html/dist/report.html"
+};
 
 static const char hole[] = "<!--votesim-data-->", text_hole[] = "<!--votesim-text-->";
 
@@ -461,12 +462,12 @@ static void print_failures(FILE *to, const struct results *results)
 /* The page shows the failures as text if its script does not run, or fails. Returns the rest of the template. */
 static const char *write_page_text(FILE *file, const struct results *results)
 {
-	const char *at = memmem(report_template, (size_t)(report_template_end - report_template), text_hole,
+	const char *at = memmem(report_template, sizeof report_template, text_hole,
 				strlen(text_hole));
 	struct text_stream text;
 
 	ALWAYS(at != NULL);
-	fwrite(report_template, 1, (size_t)(at - report_template), file);
+	fwrite(report_template, 1, (size_t)(at - (const char *)report_template), file);
 	print_failures(text_open(&text), results);
 	for (const char *c = text_close(&text); *c; c++)
 		xml_write_char(file, *c);
@@ -481,6 +482,6 @@ void page_write(FILE *file, const struct results *results)
 
 	put_data(text_open(&data), results);
 	(void)text_close(&data);
-	page_fill(file, rest, report_template_end, data.text, data.size);
+	page_fill(file, rest, (const char *)report_template + sizeof report_template, data.text, data.size);
 	free(data.text);
 }

@@ -1,6 +1,7 @@
 /* The runs that are drawn for real daemons, and the faults that are injected into a scenario for them. No daemon runs. */
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -49,7 +50,7 @@ static void count_words(uint32_t features, const char *const *words, uint32_t *c
 	draw_close(draw);
 }
 
-static void each_feature_is_in_some_runs_and_not_in_all(void **state)
+static void each_feature_is_in_some_runs_and_not_in_all(void **)
 {
 	static const char *const words[] = {"transport: knet",
 					    "transport: udpu",
@@ -77,9 +78,8 @@ static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 					    "links: 1",
 					    "master_wins",
 					    NULL};
-	uint32_t counts[sizeof words / sizeof *words] = {0};
+	uint32_t counts[countof(words)] = {0};
 
-	(void)state;
 	count_words(0, words, counts);
 	for (uint32_t i = 0; words[i]; i++)
 		if (!counts[i] || counts[i] == RUNS)
@@ -87,12 +87,11 @@ static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 	assert_true(counts[0] > counts[1]);
 }
 
-static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **state)
+static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **)
 {
 	static const char *const words[] = {"model: net", "qnetd: true", "qdevice_register", NULL};
 	uint32_t counts[3] = {0}, without_server[3] = {0};
 
-	(void)state;
 	count_words(DAEMON_HAS_QNETD, words, counts);
 	assert_in_range(counts[0], RUNS / 6, RUNS / 4);
 	assert_in_range(counts[1], RUNS / 60, RUNS / 15);
@@ -101,38 +100,35 @@ static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **state
 	assert_int_equal(without_server[1], 0);
 }
 
-static void extra_information_is_set_and_read_only_on_builds_that_have_it(void **state)
+static void extra_information_is_set_and_read_only_on_builds_that_have_it(void **)
 {
 	static const char *const words[] = {"corosync: 3.2.0", "set_extra_info", "get_extra_info", NULL};
 	uint32_t counts[3] = {0}, without[3] = {0};
 
-	(void)state;
-	count_words(DAEMON_HAS_EXTRA_INFO | DAEMON_HAS_QNETD, words, counts);
+	count_words((uint32_t)DAEMON_HAS_EXTRA_INFO | DAEMON_HAS_QNETD, words, counts);
 	assert_in_range(counts[1], RUNS / 10, RUNS / 2);
 	assert_true(counts[2] == counts[1] && counts[0] > counts[1] && counts[0] < RUNS);
 	count_words(DAEMON_HAS_QNETD, words, without);
 	assert_int_equal(without[0] + without[1] + without[2], 0);
 }
 
-static void knet_gets_paths_that_carry_only_the_token(void **state)
+static void knet_gets_paths_that_carry_only_the_token(void **)
 {
 	static const char *const words[] = {"mtu: 440", "fail_recv_const", NULL};
 	uint32_t counts[2] = {0};
 
-	(void)state;
 	count_words(DAEMON_WITHOUT_UDPU, words, counts);
 	assert_in_range(counts[0], RUNS / 10, RUNS / 2);
 	assert_in_range(counts[1], RUNS / 5, RUNS / 2);
 }
 
-static void daemons_that_track_expected_votes_are_preempted_too(void **state)
+static void daemons_that_track_expected_votes_are_preempted_too(void **)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
 	uint32_t preempted = 0, tracking = 0;
 
-	(void)state;
 	for (uint64_t run = 0; run < 10 * RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
@@ -155,13 +151,12 @@ static bool has_other_cipher(const struct totem *one, const struct totem *other)
 	return one->options[TOTEM_CRYPTO_CIPHER] != other->options[TOTEM_CRYPTO_CIPHER];
 }
 
-static void a_new_cipher_comes_with_a_new_hash(void **state)
+static void a_new_cipher_comes_with_a_new_hash(void **)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
 
-	(void)state;
 	for (uint64_t run = 0; run < RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
@@ -180,14 +175,13 @@ static void a_new_cipher_comes_with_a_new_hash(void **state)
 }
 
 /* Each of these needs two or three rare choices to coincide. */
-static void a_default_search_draws_rare_combinations(void **state)
+static void a_default_search_draws_rare_combinations(void **)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
 	uint32_t new_ciphers = 0, failed_receives = 0, degraded_changes = 0, lone_stops = 0;
 
-	(void)state;
 	for (uint64_t run = 0; run < 10 * RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
@@ -209,7 +203,7 @@ static void a_default_search_draws_rare_combinations(void **state)
 	assert_in_range(lone_stops, 600, 10 * RUNS);
 }
 
-static void any_ten_runs_include_each_focus(void **state)
+static void any_ten_runs_include_each_focus(void **)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
@@ -217,7 +211,6 @@ static void any_ten_runs_include_each_focus(void **state)
 	enum { KILL, NEW_HASH, FEWER_LINKS, MANY_CALLS, FRAGMENTS, FEATURES };
 	uint64_t runs_without[FEATURES] = {0};
 
-	(void)state;
 	for (uint64_t run = 0; run < RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
@@ -241,14 +234,13 @@ static void any_ten_runs_include_each_focus(void **state)
 	draw_close(draw);
 }
 
-static void a_node_that_starts_with_an_old_file_then_gets_the_new_one(void **state)
+static void a_node_that_starts_with_an_old_file_then_gets_the_new_one(void **)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
 	uint32_t count = 0;
 
-	(void)state;
 	for (uint64_t run = 0; run < RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
@@ -272,12 +264,11 @@ static void a_node_that_starts_with_an_old_file_then_gets_the_new_one(void **sta
 	assert_in_range(count, 5, RUNS / 10);
 }
 
-static void nothing_is_drawn_that_the_build_lacks(void **state)
+static void nothing_is_drawn_that_the_build_lacks(void **)
 {
 	static const char *const words[] = {"udpu", "openssl", "zlib", "lz4", "fault: ", NULL};
-	uint32_t counts[sizeof words / sizeof *words] = {0};
+	uint32_t counts[countof(words)] = {0};
 
-	(void)state;
 	count_words(DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION, words, counts);
 	for (uint32_t i = 0; words[i]; i++)
 		assert_int_equal(counts[i], 0);
@@ -291,12 +282,11 @@ static void parse_for_daemons(const char *text, struct scenario_set *set)
 	set->scenarios->daemons = "corosync";
 }
 
-static void a_branch_keeps_the_first_faults(void **state)
+static void a_branch_keeps_the_first_faults(void **)
 {
 	struct inject_target target = {0};
 	struct scenario_set set;
 
-	(void)state;
 	parse_for_daemons("scenario: s\ncluster: {nodes: 3}\nsteps: [start: all, wait: 1s, wait: 1s, wait: 1s]\n",
 			  &set);
 	target.scenario = set.scenarios;
@@ -316,12 +306,11 @@ static void a_branch_keeps_the_first_faults(void **state)
 }
 
 /* No fault starts a node that the scenario has down, heals its link, or leaves a crash armed. */
-static void faults_leave_the_scenario_as_it_was(void **state)
+static void faults_leave_the_scenario_as_it_was(void **)
 {
 	struct inject_target target = {0};
 	struct scenario_set set;
 
-	(void)state;
 	parse_for_daemons("scenario: s\ncluster: {nodes: 3}\n"
 			  "steps: [start: [2, 3], link: {from: 2, to: 3, latency: 1ms}, wait: 1s, wait: 1s]\n",
 			  &set);

@@ -25,7 +25,7 @@ enum lint_check {
 
 static inline enum lint_check lint_check_of(enum warning_kind warning)
 {
-	return (enum lint_check)(LINT_OF_RUN + warning - 1);
+	return (enum lint_check)(LINT_OF_RUN + (int)warning - 1);
 }
 
 /* "no-description", ...: stable */
