@@ -2,7 +2,6 @@
 #ifndef VQ_TESTING_BRIEF_H
 #define VQ_TESTING_BRIEF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 

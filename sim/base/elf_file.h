@@ -3,7 +3,6 @@
 #define SIM_BASE_ELF_FILE_H
 
 #include <elf.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef SIM_BASE_INPUT_FILES_H
 #define SIM_BASE_INPUT_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 void input_files_begin(void);

@@ -2,7 +2,6 @@
 #ifndef SIM_BASE_JSON_DOCUMENT_H
 #define SIM_BASE_JSON_DOCUMENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <yaml.h>
 

@@ -1,6 +1,8 @@
 /* Thompson's construction. Jumps are relative, so a repetition can copy its operand. */
 #include "sim/base/linear_regex.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 
 #define REGEX_STATES_MAX 2000
@@ -77,7 +79,7 @@ static void parse_byte_class(struct regex *regex, uint8_t *set)
 		{"[:upper:]", "AZ"},       {"[:xdigit:]", "09AFaf"},
 	};
 
-	for (size_t i = 0; i < sizeof classes / sizeof *classes; i++) {
+	for (size_t i = 0; i < countof(classes); i++) {
 		if (!skip_text(regex, classes[i].name))
 			continue;
 		for (const char *range = classes[i].ranges; *range; range += 2)

@@ -5,7 +5,6 @@
 #ifndef SIM_BASE_LINEAR_REGEX_H
 #define SIM_BASE_LINEAR_REGEX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct text_span {

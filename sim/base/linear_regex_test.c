@@ -3,6 +3,7 @@
 #include <regex.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdint.h>
 
 #include <cmocka.h>
@@ -18,7 +19,7 @@ static void draw_pieces(char *to, uint32_t *seed, const char *const *pieces, uin
 	}
 }
 
-static void random_expressions_match_as_in_libc(void **state)
+static void random_expressions_match_as_in_libc(void **)
 {
 	static const char *const pieces[] = {
 		"a", "b", "ab", ".", "[^a]", "[]a-]", "[[:digit:]b]", "\\.",  "(a|ab)", "(b*)", "(a?|1)", "(",
@@ -26,7 +27,6 @@ static void random_expressions_match_as_in_libc(void **state)
 	static const char *const bytes[] = {"a", "aa", "b", "ab", "1", ".", "]", "\xe9", ""};
 	uint32_t seed = 1, matches = 0;
 
-	(void)state;
 	for (int i = 0; i < 3000; i++) {
 		char expression[128], text[32];
 		struct text_span span;
@@ -34,14 +34,14 @@ static void random_expressions_match_as_in_libc(void **state)
 		regex_t reference;
 		bool is_valid;
 
-		draw_pieces(expression, &seed, pieces, sizeof pieces / sizeof *pieces);
+		draw_pieces(expression, &seed, pieces, countof(pieces));
 		is_valid = regcomp(&reference, expression, REG_EXTENDED) == 0;
 		if (is_valid != !regex_check(expression, &(size_t){0}))
 			fail_msg("validity of %s", expression);
 		for (int k = 0; is_valid && k < 4; k++) {
 			bool is_found;
 
-			draw_pieces(text, &seed, bytes, sizeof bytes / sizeof *bytes);
+			draw_pieces(text, &seed, bytes, countof(bytes));
 			is_found = regexec(&reference, text, 1, &expected, 0) == 0;
 			if (regex_find(expression, text, &span) != is_found ||
 			    regex_find(expression, text, NULL) != is_found ||
@@ -56,7 +56,7 @@ static void random_expressions_match_as_in_libc(void **state)
 	assert_true(matches > 1000);
 }
 
-static void errors_have_their_position(void **state)
+static void errors_have_their_position(void **)
 {
 	static const struct {
 		const char *expression;
@@ -66,19 +66,17 @@ static void errors_have_their_position(void **state)
 		     {"[[:word:]]", 1},    {"[[.", 1},  {"a{3,2}", 1}, {"a{99999999999}", 1},
 		     {"(a{255}){255}", 12}};
 
-	(void)state;
-	for (size_t i = 0, offset; i < sizeof cases / sizeof *cases; i++) {
+	for (size_t i = 0, offset; i < countof(cases); i++) {
 		assert_non_null(regex_check(cases[i].expression, &offset));
 		assert_int_equal(offset, cases[i].offset);
 	}
 }
 
-static void nested_repetitions_end_on_a_long_line(void **state)
+static void nested_repetitions_end_on_a_long_line(void **)
 {
 	enum { LENGTH = 100000 };
 	char *line = memset(allocate(1, LENGTH + 1), 'a', LENGTH);
 
-	(void)state;
 	assert_false(regex_find("((a*)*|a+)+b", line, NULL));
 	free(line);
 }

@@ -1,7 +1,6 @@
 #include "sim/base/log_guard.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/wait.h>
@@ -63,13 +64,12 @@ static int status_of_case(const char *name, int stale_errno, char output[OUTPUT_
 	return WEXITSTATUS(status);
 }
 
-static void a_stale_errno_hides_no_assertion(void **state)
+static void a_stale_errno_hides_no_assertion(void **)
 {
 	static const int errors[] = {ENOMEM, EMFILE, ENFILE};
 	char output[OUTPUT_SIZE];
 
-	(void)state;
-	for (size_t i = 0; i < sizeof errors / sizeof *errors; i++) {
+	for (size_t i = 0; i < countof(errors); i++) {
 		assert_int_equal(status_of_case("assert", errors[i], output), EXIT_INTERNAL);
 		assert_non_null(strstr(output, "internal error at sim/base/memory_test.c:"));
 		assert_int_equal(status_of_case("get", errors[i], output), 2);
@@ -78,11 +78,10 @@ static void a_stale_errno_hides_no_assertion(void **state)
 	assert_int_equal(status_of_case("get", EINVAL, output), EXIT_INTERNAL);
 }
 
-static void a_child_does_not_return_into_its_parents_work(void **state)
+static void a_child_does_not_return_into_its_parents_work(void **)
 {
 	char output[OUTPUT_SIZE];
 
-	(void)state;
 	assert_int_equal(status_of_case("fork", 0, output), 2);
 }
 

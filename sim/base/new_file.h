@@ -3,7 +3,6 @@
 #define SIM_BASE_NEW_FILE_H
 
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <unistd.h>
 

@@ -2,7 +2,6 @@
 #ifndef SIM_BASE_PARALLEL_H
 #define SIM_BASE_PARALLEL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PARALLEL_JOBS_MAX 256u

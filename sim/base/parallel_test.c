@@ -41,9 +41,8 @@ static void note_progress(void *ctx, uint64_t finished)
 	((struct loop_log *)ctx)->finished = finished;
 }
 
-static void each_index_runs_once(void **state)
+static void each_index_runs_once(void **)
 {
-	(void)state;
 	for (uint32_t jobs = 1; jobs <= 5; jobs++) {
 		struct loop_log log = {.jobs = jobs, .stop_at = COUNT};
 
@@ -54,9 +53,8 @@ static void each_index_runs_once(void **state)
 	}
 }
 
-static void a_stopped_loop_delivers_what_it_started_in_order(void **state)
+static void a_stopped_loop_delivers_what_it_started_in_order(void **)
 {
-	(void)state;
 	for (uint32_t jobs = 1; jobs <= 5; jobs++) {
 		struct loop_log log = {.jobs = jobs, .stop_at = 700, .caller = pthread_self()};
 

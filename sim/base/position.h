@@ -2,7 +2,6 @@
 #ifndef SIM_BASE_POSITION_H
 #define SIM_BASE_POSITION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct position { /* 1-based; line 0 means no position */

@@ -6,7 +6,6 @@
 #define SIM_BASE_PROCESS_SIGNALS_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <time.h>
 

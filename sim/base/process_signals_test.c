@@ -12,23 +12,20 @@
 static volatile sig_atomic_t offers, is_first_interested;
 
 /* Each appends a decimal digit, so the number shows who was asked, and in which order. */
-static bool first_client(int number, siginfo_t *info, void *context)
+static bool first_client(int, siginfo_t *, void *)
 {
-	(void)number, (void)info, (void)context;
 	offers = offers * 10 + 1;
 	return is_first_interested;
 }
 
-static bool last_client(int number, siginfo_t *info, void *context)
+static bool last_client(int, siginfo_t *, void *)
 {
-	(void)number, (void)info, (void)context;
 	offers = offers * 10 + 2;
 	return false;
 }
 
-static void earlier_handler(int number)
+static void earlier_handler(int)
 {
-	(void)number;
 	offers = offers * 10 + 3;
 }
 
@@ -39,9 +36,8 @@ static int offers_of(int number)
 	return offers;
 }
 
-static void a_later_claim_does_not_replace_an_earlier_one(void **state)
+static void a_later_claim_does_not_replace_an_earlier_one(void **)
 {
-	(void)state;
 	(void)signal(SIGUSR1, earlier_handler);
 	signals_claim(SIGNALS_GUARD, first_client, (const int[]){SIGUSR1, 0});
 	signals_claim(SIGNALS_INTERRUPT, last_client, (const int[]){SIGUSR1, 0});
@@ -53,9 +49,8 @@ static void a_later_claim_does_not_replace_an_earlier_one(void **state)
 	assert_int_equal(offers_of(SIGUSR1), 23);
 }
 
-static void an_ignored_signal_still_reaches_its_client_each_time(void **state)
+static void an_ignored_signal_still_reaches_its_client_each_time(void **)
 {
-	(void)state;
 	(void)signal(SIGURG, SIG_IGN);
 	signals_claim(SIGNALS_GUARD, first_client, (const int[]){SIGURG, 0});
 	assert_true(signals_was_ignored(SIGURG));
@@ -63,12 +58,11 @@ static void an_ignored_signal_still_reaches_its_client_each_time(void **state)
 	assert_int_equal(offers_of(SIGURG), 1);
 }
 
-static void a_signal_that_nobody_handles_ends_the_process(void **state)
+static void a_signal_that_nobody_handles_ends_the_process(void **)
 {
 	const pid_t child = fork();
 	int status;
 
-	(void)state;
 	if (child == 0) {
 		(void)signal(SIGHUP, SIG_DFL);
 		signals_claim(SIGNALS_INTERRUPT, last_client, (const int[]){SIGHUP, 0});

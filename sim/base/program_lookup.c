@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <link.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,7 +88,7 @@ char *program_search_path(void)
 	char *directories = allocate(size, 1);
 	size_t length = (size_t)snprintf(directories, size, "%s", base);
 
-	for (size_t i = 0; i < sizeof sbin / sizeof *sbin; i++)
+	for (size_t i = 0; i < countof(sbin); i++)
 		if (!lists_directory(base, sbin[i]))
 			length += (size_t)snprintf(directories + length, size - length, ":%s", sbin[i]);
 	return directories;

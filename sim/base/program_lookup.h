@@ -6,7 +6,6 @@
 #define SIM_BASE_PROGRAM_LOOKUP_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #define EXEC_ERROR_SIZE 1024u
 

@@ -2,11 +2,12 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <cmocka.h>
 
-static void from_a_directory_to_a_path(void **state)
+static void from_a_directory_to_a_path(void **)
 {
 	static const struct {
 		const char *directory, *path, *relative;
@@ -23,8 +24,7 @@ static void from_a_directory_to_a_path(void **state)
 		{".", "missing", "missing"},
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+	for (size_t i = 0; i < countof(rows); i++) {
 		char *relative = relative_path(rows[i].directory, rows[i].path);
 
 		assert_string_equal(relative, rows[i].relative);

@@ -2,7 +2,6 @@
 #ifndef SIM_BASE_SUBPROCESS_H
 #define SIM_BASE_SUBPROCESS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 enum { SUBPROCESS_DEV_NULL = -1, SUBPROCESS_INHERIT = -2 };

@@ -6,7 +6,6 @@
 #ifndef SIM_BASE_SURROGATES_H
 #define SIM_BASE_SURROGATES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define SURROGATES_SIZE 12u   /* bytes of an escaped pair */

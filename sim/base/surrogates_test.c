@@ -3,6 +3,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -12,7 +13,7 @@
 
 #define PARTY "\xf0\x9f\x8e\x89"
 
-static void pairs_are_decoded_only_in_double_quotes(void **state)
+static void pairs_are_decoded_only_in_double_quotes(void **)
 {
 	static const struct {
 		const char *written, *read; /* read is NULL if parsing must fail */
@@ -30,8 +31,7 @@ static void pairs_are_decoded_only_in_double_quotes(void **state)
 	char text[256], message[512];
 	struct scenario_set set;
 
-	(void)state;
-	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+	for (size_t i = 0; i < countof(rows); i++) {
 		int size = snprintf(text, sizeof text,
 				    "scenario: s\ndescription: %s\ncluster: {nodes: 1}\nsteps: [start: all]\n",
 				    rows[i].written);
@@ -45,13 +45,12 @@ static void pairs_are_decoded_only_in_double_quotes(void **state)
 	}
 }
 
-static void columns_after_a_pair_are_unchanged(void **state)
+static void columns_after_a_pair_are_unchanged(void **)
 {
 	static const char text[] = "{scenario: \"\\ud83c\\udf89\", clusters: 1}";
 	char message[512];
 	struct scenario_set set;
 
-	(void)state;
 	assert_int_equal(scenario_parse(text, sizeof text - 1, "f", &set, message, sizeof message), -1);
 	assert_int_equal(strncmp(message, "f:1:28: ", 8), 0);
 }

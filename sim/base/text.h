@@ -2,7 +2,6 @@
 #ifndef SIM_BASE_TEXT_H
 #define SIM_BASE_TEXT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

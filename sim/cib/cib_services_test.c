@@ -52,9 +52,8 @@ static void check_services(struct fake_cib *fake)
 	assert_false(cib_is_multiple_active(&services.services[4], 3, 0));
 }
 
-static void services_are_listed_with_instance_limits(void **state)
+static void services_are_listed_with_instance_limits(void **)
 {
-	(void)state;
 	fake_cib_rewrite(cluster, check_services);
 }
 
@@ -81,9 +80,8 @@ static void check_links(struct fake_cib *fake)
 	assert_int_equal(system(command), 0);
 }
 
-static void nodes_get_a_link_for_each_agent(void **state)
+static void nodes_get_a_link_for_each_agent(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS(PAIR("p1", "stonith-watchdog-timeout", "20s")) NODES "<resources>" SINGLE("a", "IPaddr2")
 			    SINGLE("b",
@@ -100,12 +98,11 @@ static void list_agents(struct fake_cib *fake)
 	cib_agents(&fake->reading, &fake->cib, &agents);
 }
 
-static void agent_path_traversal_is_rejected(void **state)
+static void agent_path_traversal_is_rejected(void **)
 {
 	static const char text[] = CIB(RUNS(SINGLE("a", "../../../bin/sh"), ""));
 	struct fake_cib fake = {.check = list_agents};
 
-	(void)state;
 	fake_cib_try(&fake, text, strlen(text));
 	assert_string_equal(fake.message, "cib.xml:2: expected an agent name, got '../../../bin/sh'");
 }

@@ -1,6 +1,7 @@
 #include "sim/cib/cib_values.h"
 
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -67,7 +68,7 @@ uint32_t cib_time_ms(const char *value)
 	double number = strtod(value, &end), ms = 1e3;
 
 	end += strspn(end, " ");
-	for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++)
+	for (size_t i = 0; i < countof(units); i++)
 		if (strcasecmp(end, units[i].unit) == 0)
 			ms = units[i].ms;
 	ms = strncmp(value, "PT", 2) == 0 && strlen(value) < 32 ? iso_duration_ms(value + 2) : number * ms;

@@ -1,4 +1,5 @@
 /* Notes the constraints that seem to be missing or reversed. Stub agents start anywhere, so no run fails for them. */
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -38,7 +39,7 @@ static bool is_in_constraint(const struct cib *cib, const char *kind, const stru
 	static const char *const sides[] = {"id", "rsc", "with-rsc", "first", "then"};
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		for (size_t i = 0; i < sizeof(sides) / sizeof(*sides) && cib_is_within(at, kind); i++)
+		for (size_t i = 0; i < countof(sides) && cib_is_within(at, kind); i++)
 			if (is_reference_to(cib, at, sides[i], resource))
 				return true;
 	return false;

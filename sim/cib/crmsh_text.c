@@ -122,11 +122,8 @@ static const char *run_crm(const char *home, const char *temporary, const char *
 	return subprocess_wait(child) == 0 ? NULL : "crm on this host cannot convert it";
 }
 
-static int remove_entry(const char *path, const struct stat *info, int kind, struct FTW *position)
+static int remove_entry(const char *path, const struct stat *, int, struct FTW *)
 {
-	(void)info;
-	(void)kind;
-	(void)position;
 	return remove(path);
 }
 

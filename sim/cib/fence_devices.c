@@ -5,6 +5,7 @@
  */
 #include "sim/cib/fence_devices.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #define SWITCH (CAN_ON | CAN_OFF | CAN_REBOOT | CAN_STATUS | CAN_LIST)
@@ -63,7 +64,7 @@ struct fence_device fence_device_lookup(const char *type)
 		name = "null";
 	else if (strncmp(name, "fence_", 6) == 0)
 		name += 6;
-	for (size_t i = 0; i < sizeof(devices) / sizeof(*devices); i++)
+	for (size_t i = 0; i < countof(devices); i++)
 		if (strcmp(devices[i].type, name) == 0)
 			return devices[i];
 	return (struct fence_device){name, "own", SWITCH};

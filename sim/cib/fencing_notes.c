@@ -1,4 +1,5 @@
 /* Works out from the CIB which nodes can be fenced, and notes gaps and special devices. */
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -73,7 +74,7 @@ static const struct {
 /* The device's index in helpers[], or -1. */
 static int helper_index(const struct cib *cib, const struct cib_element *device)
 {
-	for (size_t i = 0; i < sizeof(helpers) / sizeof(*helpers); i++)
+	for (size_t i = 0; i < countof(helpers); i++)
 		if (strcmp(cib_inherited(cib, device, "type"), helpers[i].type) == 0)
 			return (int)i;
 	return -1;
@@ -149,7 +150,7 @@ static const char *describe_similar_host(struct reading *reading, const struct c
 {
 	static const char *const lists[] = {"pcmk_host_list", "pcmk_host_map"};
 
-	for (size_t i = 0; i < sizeof(lists) / sizeof(*lists); i++) {
+	for (size_t i = 0; i < countof(lists); i++) {
 		const char *host =
 			find_similar_host(reading, cib_value(cib, device, "instance_attributes", lists[i]), node);
 

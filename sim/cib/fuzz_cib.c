@@ -4,6 +4,7 @@
  * The input bytes build the tree from a CIB's vocabulary, because random text would rarely be XML. Invalid trees
  * matter too: without crm_verify, nothing rejects them.
  */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -83,7 +84,7 @@ static const char *const values[] = {"a",
 				     "9999999999999",
 				     ""};
 
-#define PICK(list, byte) (list)[(byte) % (sizeof(list) / sizeof(*(list)))]
+#define PICK(list, byte) (list)[(byte) % countof(list)]
 
 struct input {
 	struct reading reading;

@@ -1,6 +1,7 @@
 /* Tests that a note, a cause or a colocation is reported only where the CIB entails it. */
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -255,9 +256,9 @@ static void only_what_is_entailed_is_said(void **state)
 
 int main(void)
 {
-	struct CMUnitTest tests[sizeof(cases) / sizeof(*cases)];
+	struct CMUnitTest tests[countof(cases)];
 
-	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++)
+	for (size_t i = 0; i < countof(cases); i++)
 		tests[i] = (struct CMUnitTest){.name = cases[i].says != NULL ? cases[i].says : cases[i].omits,
 					       .test_func = only_what_is_entailed_is_said,
 					       .initial_state = (void *)(uintptr_t)&cases[i]};

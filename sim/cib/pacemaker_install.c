@@ -1,6 +1,7 @@
 #include "sim/cib/pacemaker_install.h"
 
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -31,14 +32,14 @@ static void find_libraries(void)
 						   "usr/lib64"};
 	static const char *const loaders[] = {"ld-linux-x86-64.so.2", "ld-linux-aarch64.so.1"};
 
-	for (size_t i = 0; i < sizeof library_dirs / sizeof *library_dirs; i++) {
+	for (size_t i = 0; i < countof(library_dirs); i++) {
 		char path[sizeof chosen.loader];
 
 		snprintf(path, sizeof path, "%s/%s", chosen.root, library_dirs[i]);
 		if (access(path, X_OK) != 0)
 			continue;
 		snprintf(chosen.libraries, sizeof chosen.libraries, "%s", path);
-		for (size_t j = 0; j < sizeof loaders / sizeof *loaders; j++) {
+		for (size_t j = 0; j < countof(loaders); j++) {
 			snprintf(path, sizeof path, "%s/%s/%s", chosen.root, library_dirs[i], loaders[j]);
 			if (access(path, X_OK) == 0)
 				memcpy(chosen.loader, path, sizeof path);

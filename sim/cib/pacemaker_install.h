@@ -2,7 +2,6 @@
 #ifndef SIM_CIB_PACEMAKER_INSTALL_H
 #define SIM_CIB_PACEMAKER_INSTALL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

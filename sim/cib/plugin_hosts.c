@@ -1,4 +1,5 @@
 /* The legacy plugins of cluster-glue name their targets in a parameter of their own, and list only these. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -34,7 +35,7 @@ static void list_hosts(struct reading *reading, const struct cib *cib, struct ci
 void cib_list_plugin_hosts(struct reading *reading, struct cib *cib)
 {
 	EACH_ELEMENT(at, cib->root, "primitive")
-		for (size_t i = 0; i < sizeof(plugins) / sizeof(*plugins); i++)
+		for (size_t i = 0; i < countof(plugins); i++)
 			if (strcmp(cib_inherited(cib, at, "type"), plugins[i].type) == 0)
 				list_hosts(reading, cib, at, plugins[i].parameter);
 }

@@ -56,9 +56,8 @@ static void expect_no_primary(struct fake_cib *fake)
 	assert_false(has(&fake->cib, "votesim_primary"));
 }
 
-static void primary_is_read_from_the_status(void **state)
+static void primary_is_read_from_the_status(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		SAVED(LAST_OP("1", "alfa", "db", "start", "0") LAST_OP("2", "bravo", "db:1", "promote", "0")),
 		expect_bravo);
@@ -71,9 +70,8 @@ static void primary_is_read_from_the_status(void **state)
 	fake_cib_rewrite(SAVED(""), expect_no_primary);
 }
 
-static void hana_remembers_its_primary_without_a_status(void **state)
+static void hana_remembers_its_primary_without_a_status(void **)
 {
-	(void)state;
 	fake_cib_rewrite(PAIR("lpa_abc_lpt", "30", "1505486195"), expect_bravo);
 	fake_cib_rewrite(PAIR("lpa_abc_lpt", "1505486194", "1505486195"), expect_bravo);
 	fake_cib_rewrite(PAIR("lpa_xyz_lpt", "30", "1505486195"), expect_no_primary);

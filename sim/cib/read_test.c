@@ -21,9 +21,8 @@ static void expect_error(const char *text, size_t size, const char *message)
 #define REFUSED(text, message) expect_error(text, sizeof(text) - 1, message)
 #define SAVE "on a cluster node, run cibadmin --query > cib.xml"
 
-static void other_formats_are_identified(void **state)
+static void other_formats_are_identified(void **)
 {
-	(void)state;
 	REFUSED("", "cib.xml: expected a CIB as XML, got an empty file; to get the XML: " SAVE);
 	REFUSED("hello\n", "cib.xml: expected a CIB as XML, got a file without <cib>; to get the XML: " SAVE);
 	REFUSED("node 1: alfa\nprimitive ip ocf:../..:IPaddr2 params ip=192.0.2.1\n",
@@ -38,9 +37,8 @@ static void other_formats_are_identified(void **state)
 		"cib.xml:1: expected a CIB as XML, got a CIB fragment; to get the XML: " SAVE);
 }
 
-static void malformed_xml_is_reported_with_its_line(void **state)
+static void malformed_xml_is_reported_with_its_line(void **)
 {
-	(void)state;
 	REFUSED("<cib>\n<configuration>\n</cib>\n",
 		"cib.xml:2: malformed XML: Opening and ending tag mismatch: configuration line 2 and cib");
 	REFUSED("<cib a='1'\n b=2/>", "cib.xml:2: malformed XML: AttValue: \" or ' expected");
@@ -60,21 +58,19 @@ static void check_ip(struct fake_cib *fake)
 	assert_string_equal(cib_get(ip, "type"), "IPaddr2");
 }
 
-static void surrounding_tool_output_is_ignored(void **state)
+static void surrounding_tool_output_is_ignored(void **)
 {
-	(void)state;
 	fake_cib_read("INFO: dropping expected-quorum-votes\n<?xml version=\"1.0\"?>\n" SMALL "[root@alfa ~]# \n",
 		      check_ip);
 	fake_cib_read("<pacemaker-result>" SMALL "</pacemaker-result>", check_ip);
 	fake_cib_read("\xef\xbb\xbf" SMALL, check_ip);
 }
 
-static void utf16_is_read(void **state)
+static void utf16_is_read(void **)
 {
 	struct fake_cib fake = {.check = check_ip};
 	char text[2 * sizeof(SMALL)] = "\xff\xfe";
 
-	(void)state;
 	for (size_t i = 0; i < sizeof(SMALL) - 1; i++)
 		text[2 + 2 * i] = SMALL[i];
 	fake_cib_try(&fake, text, sizeof(text));
@@ -86,9 +82,8 @@ static void check_accent(struct fake_cib *fake)
 	assert_non_null(cib_by_id(fake->cib.root, "caf\xc3\xa9"));
 }
 
-static void latin1_is_read(void **state)
+static void latin1_is_read(void **)
 {
-	(void)state;
 	fake_cib_read(CIB(RUNS(SINGLE("caf\xe9", "IPaddr2"), "")), check_accent);
 }
 
@@ -98,9 +93,8 @@ static void check_lines(struct fake_cib *fake)
 	assert_int_equal(cib_by_id(fake->cib.root, "b")->line, 8);
 }
 
-static void element_line_is_that_of_its_start_tag(void **state)
+static void element_line_is_that_of_its_start_tag(void **)
 {
-	(void)state;
 	fake_cib_read("tool: words\n<cib validate-with=\"pacemaker-3.0\" epoch=\"1\" num_updates=\"0\" "
 		      "admin_epoch=\"0\"><configuration>" UNFENCED
 		      "<nodes/>\n<!-- <a> -->\n<resources>\n<primitive id=\"a\" class=\"ocf\"\n provider=\"p\"\n "
@@ -120,9 +114,8 @@ static void check_passwords(struct fake_cib *fake)
 	free(text);
 }
 
-static void passwords_are_redacted_under_any_name(void **state)
+static void passwords_are_redacted_under_any_name(void **)
 {
-	(void)state;
 	fake_cib_read(
 		CIB(UNFENCED
 		    "<nodes><node id=\"1\" uname=\"alfa\"><instance_attributes id=\"n\">"
@@ -149,9 +142,8 @@ static void check_status(struct fake_cib *fake)
 	assert_int_equal(cib->durations[0].ms, 45000);
 }
 
-static void tickets_and_durations_are_taken_from_the_status(void **state)
+static void tickets_and_durations_are_taken_from_the_status(void **)
 {
-	(void)state;
 	fake_cib_read("<cib validate-with=\"pacemaker-3.0\" epoch=\"1\" num_updates=\"0\" "
 		      "admin_epoch=\"0\"><configuration>" RUNS(
 			      "", "") "</configuration><status><node_state id=\"1\" "

@@ -6,8 +6,6 @@
 #ifndef SIM_CIB_REDACT_H
 #define SIM_CIB_REDACT_H
 
-#include <stdbool.h>
-
 #include "sim/cib/element.h"
 
 /*

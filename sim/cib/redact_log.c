@@ -4,6 +4,7 @@
  * can decide.
  */
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -216,7 +217,7 @@ static struct logged_value first_value(const char *line, const char *from)
 		find_change, find_abort, find_node_attribute, find_recipient, find_argument, find_assignment};
 	struct logged_value first = {0};
 
-	for (size_t i = 0; i < sizeof finders / sizeof *finders; i++) {
+	for (size_t i = 0; i < countof(finders); i++) {
 		const struct logged_value value = finders[i](line, from);
 
 		if (value.begin && value.begin >= from && value.begin < value.end &&

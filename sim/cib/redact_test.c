@@ -3,6 +3,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,14 +20,13 @@ static void check_values(struct fake_cib *fake)
 	char *text = fake_cib_written(&fake->cib);
 
 	assert_null(strstr(text, "hunter2"));
-	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
+	for (size_t i = 0; i < countof(kept); i++)
 		assert_non_null(strstr(text, kept[i]));
 	free(text);
 }
 
-static void known_and_tested_attributes_keep_their_values(void **state)
+static void known_and_tested_attributes_keep_their_values(void **)
 {
-	(void)state;
 	/* clang-format off */
 	fake_cib_read(CIB(UNFENCED
 		"<nodes><node id=\"1\" uname=\"alfa\"><instance_attributes id=\"n\">"
@@ -44,7 +44,7 @@ static void known_and_tested_attributes_keep_their_values(void **state)
 	/* clang-format on */
 }
 
-static void log_lines_lose_their_values(void **state)
+static void log_lines_lose_their_values(void **)
 {
 	static const char *const lines[][2] = {
 		{"++ <nvpair id=\"a\" name=\"login\" value=\"a b\"/><nvpair value=\"on\" name=\"standby\"/>",
@@ -71,8 +71,7 @@ static void log_lines_lose_their_values(void **state)
 		 "COMMAND=/usr/sbin/pcs stonith update f password=(redacted) ip=y"},
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+	for (size_t i = 0; i < countof(lines); i++) {
 		char *redacted = cib_redact_log_line(lines[i][0]);
 
 		assert_string_equal(redacted ? redacted : "(unchanged)", lines[i][1]);
@@ -80,7 +79,7 @@ static void log_lines_lose_their_values(void **state)
 	}
 }
 
-static void log_lines_keep_what_explains_an_outage(void **state)
+static void log_lines_keep_what_explains_an_outage(void **)
 {
 	static const char *const lines[] = {
 		"++ <nvpair id=\"nodes-1-standby\" name=\"standby\" value=\"on\"/>",
@@ -94,8 +93,7 @@ static void log_lines_keep_what_explains_an_outage(void **state)
 		"Setting link priority: 1 -> 2",
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+	for (size_t i = 0; i < countof(lines); i++)
 		assert_null(cib_redact_log_line(lines[i]));
 }
 

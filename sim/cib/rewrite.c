@@ -1,6 +1,7 @@
 /* Rewrites a user's CIB for virtual nodes. */
 #include "sim/cib/rewrite.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -12,7 +13,7 @@ static bool became_empty(const struct cib_element *element, const struct cib_ele
 
 	if (cib_is(removed, "resource_set")) /* the element is a constraint */
 		return cib_child(element, "resource_set") == NULL;
-	for (size_t i = 0; i < sizeof(containers) / sizeof(*containers); i++)
+	for (size_t i = 0; i < countof(containers); i++)
 		if (cib_is(element, containers[i]))
 			return cib_child(element, "primitive") == NULL && cib_child(element, "group") == NULL &&
 			       cib_child(element, "resource_ref") == NULL && cib_child(element, "obj_ref") == NULL;
@@ -23,7 +24,7 @@ static bool refers_to(const struct cib_element *element, const char *id)
 {
 	static const char *const references[] = {"rsc", "with-rsc", "first", "then", "template", "reference"};
 
-	for (size_t i = 0; i < sizeof(references) / sizeof(*references); i++)
+	for (size_t i = 0; i < countof(references); i++)
 		if (strcmp(cib_get(element, references[i]), id) == 0)
 			return true;
 	return (cib_is(element, "resource_ref") || cib_is(element, "obj_ref")) &&
@@ -57,7 +58,7 @@ static void drop_provenance(struct cib *cib)
 						 "update-client", "update-user",      "crm_feature_set"};
 	struct cib_element *refresh;
 
-	for (size_t i = 0; i < sizeof(attributes) / sizeof(*attributes); i++)
+	for (size_t i = 0; i < countof(attributes); i++)
 		cib_unset(cib->root, attributes[i]);
 	while ((refresh = (struct cib_element *)cib_property(cib, "last-lrm-refresh")) != NULL)
 		cib_remove(refresh);

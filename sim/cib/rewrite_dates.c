@@ -2,6 +2,7 @@
  * Removes what depends on the user's calendar or acts on the host. A date rule is evaluated once, for the day on
  * which the file was last written. A rule for particular hours never applies.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,7 +61,7 @@ static int64_t add_duration(int64_t from, const struct cib_element *duration)
 	} units[] = {{"years", 31557600}, {"months", 2629800}, {"weeks", 604800}, {"days", 86400},
 		     {"hours", 3600},     {"minutes", 60},     {"seconds", 1}};
 
-	for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++)
+	for (size_t i = 0; i < countof(units); i++)
 		from += atoll(cib_get(duration, units[i].name)) * units[i].seconds;
 	return from;
 }

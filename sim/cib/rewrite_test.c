@@ -51,12 +51,11 @@ static void check_ids(struct fake_cib *fake)
 	assert_string_equal(fake->nodes[1].name, "bravo");
 }
 
-static void nodes_get_the_ids_of_corosync(void **state)
+static void nodes_get_the_ids_of_corosync(void **)
 {
 	struct fake_cib fake = {.check = check_ids};
 	struct cib_node alfa = {5, "alfa"}, bravo = {7, "bravo"};
 
-	(void)state;
 	expect_nodes(&fake, alfa, bravo,
 		     "<nodes><node id=\"bravo\" uname=\"bravo\"/><node id=\"alfa\" uname=\"alfa\"/></nodes>", "");
 	expect_nodes(&fake, alfa, bravo, "<nodes/>", "");
@@ -69,12 +68,11 @@ static void nodes_get_the_ids_of_corosync(void **state)
 		"");
 }
 
-static void nodes_in_only_one_file_are_rejected(void **state)
+static void nodes_in_only_one_file_are_rejected(void **)
 {
 	struct fake_cib fake = {0};
 	struct cib_node alfa = {1, "alfa"}, bravo = {2, "bravo"};
 
-	(void)state;
 	expect_nodes(&fake, alfa, bravo,
 		     "\n<nodes>\n<node id=\"1\" uname=\"alfa\"/><node id=\"2\" uname=\"brava\"/></nodes>",
 		     "cib.xml:4: node 'brava' is not in corosync.conf: did you mean 'bravo'?");
@@ -96,9 +94,8 @@ static void check_agents(struct fake_cib *fake)
 	assert_int_equal(fake_cib_note(&fake->cib, "class")->kind, CIB_CHANGED);
 }
 
-static void units_and_scripts_become_agents(void **state)
+static void units_and_scripts_become_agents(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(RUNS("<primitive id=\"web\" class=\"systemd\" type=\"nginx@a\"/><primitive id=\"old\" "
 				  "class=\"lsb\" type=\"nfs\"/>",
 				  "")),
@@ -117,9 +114,8 @@ static void check_clones(struct fake_cib *fake)
 			    "Bundle db-bundle runs as a clone with clone-max=3, without its IP addresses.");
 }
 
-static void bundles_become_clones(void **state)
+static void bundles_become_clones(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(RUNS("<bundle id=\"db-bundle\"><docker image=\"i\" replicas=\"3\" "
 				  "masters=\"1\"/><network ip-range-start=\"192.0.2.1\"/>"
 				  "<primitive id=\"db\" class=\"ocf\" provider=\"heartbeat\" "
@@ -144,9 +140,8 @@ static void check_remotes(struct fake_cib *fake)
 		"vm runs as a resource but not as a guest node: resources that can run only on inner count as down.");
 }
 
-static void remote_nodes_are_removed_with_their_references(void **state)
+static void remote_nodes_are_removed_with_their_references(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(UNFENCED "<nodes><node id=\"1\" uname=\"alfa\"/><node id=\"2\" uname=\"bravo\"/>"
 				      "<node id=\"far\" uname=\"far\" type=\"remote\"/></nodes><resources>"
 				      "<group id=\"far-group\"><primitive id=\"far\" class=\"ocf\" "
@@ -170,9 +165,8 @@ static void check_ip(struct fake_cib *fake)
 	expect_part(&fake->cib, "<primitive id=\"ip\"");
 }
 
-static void unnamed_guest_node_removes_nothing_else(void **state)
+static void unnamed_guest_node_removes_nothing_else(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(RUNS(SINGLE("ip", "IPaddr2") "<primitive id=\"vm\" class=\"ocf\" provider=\"heartbeat\" "
 						 "type=\"VirtualDomain\">"
@@ -206,18 +200,16 @@ static void check_provenance(struct fake_cib *fake)
 }
 
 /* A Pacemaker older than the one that wrote the file would otherwise reject it. */
-static void provenance_is_dropped(void **state)
+static void provenance_is_dropped(void **)
 {
-	(void)state;
 	fake_cib_rewrite("<cib validate-with=\"pacemaker-3.7\" epoch=\"1\" num_updates=\"0\" admin_epoch=\"0\" "
 			 "crm_feature_set=\"3.99.0\" dc-uuid=\"1\">\n<configuration>" RUNS(
 				 SINGLE("ip", "IPaddr2"), "") "</configuration><status/></cib>\n",
 			 check_provenance);
 }
 
-static void dates_are_frozen_and_alerts_dropped(void **state)
+static void dates_are_frozen_and_alerts_dropped(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS("<nvpair id=\"o1\" name=\"stonith-enabled\" value=\"false\"/>"
 			    "<nvpair id=\"o2\" name=\"last-lrm-refresh\" value=\"1403015518\"/>") NODES
@@ -277,9 +269,8 @@ static void check_deferred(struct fake_cib *fake)
 			    "crm_attribute --type crm_config --name maintenance-mode --update true");
 }
 
-static void temporary_states_are_cleared_or_deferred(void **state)
+static void temporary_states_are_cleared_or_deferred(void **)
 {
-	(void)state;
 	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_bans);
 	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_cleared);
 	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_deferred);
@@ -312,9 +303,8 @@ static void check_a_missing_ticket(struct fake_cib *fake)
 }
 
 /* Nothing would grant the ticket again after a power loss, so its constraint is removed. */
-static void a_ticket_stays_granted(void **state)
+static void a_ticket_stays_granted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(TICKET(STATUS("<ticket_state id=\"north\" granted=\"true\"/>")), check_a_granted_ticket);
 	fake_cib_rewrite(TICKET("<status/>"), check_a_granted_ticket); /* as crmsh saves it */
 	fake_cib_rewrite(TICKET(STATUS("")), check_a_missing_ticket);

@@ -1,4 +1,5 @@
 /* Notes the settings that affect every result. */
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -220,7 +221,7 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 {
 	const struct cib_element *set = pair->parent;
 
-	for (const struct setting_row *row = rows; row < rows + sizeof(rows) / sizeof(*rows); row++) {
+	for (const struct setting_row *row = rows; row < rows + countof(rows); row++) {
 		if (strcmp(row->name, cib_get(pair, "name")) != 0 || !row->matches(cib_get(pair, "value")) ||
 		    !cib_is_certain(cib, pair))
 			continue;

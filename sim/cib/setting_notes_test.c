@@ -32,9 +32,8 @@ static void check_orders(struct fake_cib *fake)
 
 #define ORDER(id, rest) "\n<rsc_order id=\"" id "\" first=\"a\" then=\"b\" " rest "/>"
 
-static void symmetrical_start_stop_order_is_noted(void **state)
+static void symmetrical_start_stop_order_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS("") NODES "<resources>" SINGLE("a", "x") SINGLE(
 			"b", "x") "</resources>"
@@ -58,9 +57,8 @@ static void check_monitors(struct fake_cib *fake)
 									  "type=\"y\"><operations>" monitors \
 									  "</operations></primitive></clone>"
 
-static void missing_promoted_monitor_is_noted(void **state)
+static void missing_promoted_monitor_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS("") NODES "<resources>" PROMOTABLE(
 			"whole", "<op id=\"w\" name=\"monitor\" interval=\"9s\" role=\"Master\"/>")
@@ -79,9 +77,8 @@ static void check_options(struct fake_cib *fake)
 	assert_int_equal(fake->cib.note_count, 2);
 }
 
-static void cluster_properties_are_noted(void **state)
+static void cluster_properties_are_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS(PAIR("p1", "stonith-enabled", "Off") PAIR("p2", "no-quorum-policy", "ignore")
 				    PAIR("p3", "maintenance-mode", "false")) NODES "<resources/><constraints/>"),
@@ -101,9 +98,8 @@ static void check_new_names(struct fake_cib *fake)
 	free(text);
 }
 
-static void fencing_properties_have_two_names(void **state)
+static void fencing_properties_have_two_names(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(OPTIONS(PAIR("p1", "stonith-enabled", "true") PAIR("p2", "fencing-enabled", "false"))
 				     NODES "<resources/><constraints/>"),
 			 check_new_names);
@@ -120,9 +116,8 @@ static void check_resources(struct fake_cib *fake)
 	expect(&fake->cib, "no-monitor", 3, "No monitor with an interval, so failures go undetected: ip.");
 }
 
-static void resource_and_node_settings_are_noted(void **state)
+static void resource_and_node_settings_are_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB(UNFENCED "<nodes><node id=\"1\" uname=\"alfa\"><instance_attributes id=\"n\">" PAIR(
 			"n1", "standby",
@@ -144,9 +139,8 @@ static void check_utilization(struct fake_cib *fake)
 	expect(&fake->cib, "utilization", 3, "ip never runs on alfa, which has no utilization attribute cpu.");
 }
 
-static void missing_utilization_is_noted(void **state)
+static void missing_utilization_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(OPTIONS("<nvpair id=\"p1\" name=\"stonith-enabled\" value=\"false\"/>"
 				     "<nvpair id=\"p2\" name=\"placement-strategy\" value=\"balanced\"/>") NODES
 			     "<resources><primitive id=\"ip\" class=\"ocf\" provider=\"heartbeat\" "
@@ -163,9 +157,8 @@ static void check_crash(struct fake_cib *fake)
 	assert_int_equal(fake->cib.note_count, 3); /* with stonith-enabled, and no monitor */
 }
 
-static void bundle_attribute_outside_a_bundle_is_noted(void **state)
+static void bundle_attribute_outside_a_bundle_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(RUNS("<primitive id=\"ip\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\">" META(
 					  "m", PAIR("m1", "container-attribute-target", "host")) "</primitive>",
 				  "")),
@@ -191,9 +184,8 @@ static void check_nothing(struct fake_cib *fake)
 	assert_int_equal(fake->cib.note_count, 0);
 }
 
-static void unfenced_nodes_are_noted(void **state)
+static void unfenced_nodes_are_noted(void **)
 {
-	(void)state;
 	/* sbd needs no host list. */
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"external/sbd\"/></resources><constraints/>"),
@@ -214,9 +206,8 @@ static void check_helper(struct fake_cib *fake)
 	assert_string_equal(fake_cib_note(&fake->cib, "not-fenced")->id, "alfa");
 }
 
-static void helper_device_does_not_count_as_fencing(void **state)
+static void helper_device_does_not_count_as_fencing(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"fence_kdump\"/></resources><constraints/>"),
 			 check_helper);
@@ -229,9 +220,8 @@ static void check_dummy(struct fake_cib *fake)
 			    "Where Pacemaker relies on it, services can run twice.");
 }
 
-static void dummy_device_is_noted(void **state)
+static void dummy_device_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"fence_dummy\"/></resources><constraints/>"),
 			 check_dummy);
@@ -246,9 +236,8 @@ static void check_each_device(struct fake_cib *fake)
 	assert_null(cib_next_fence_device(&fake->cib, "g", "alfa"));
 }
 
-static void each_device_of_a_node_is_found(void **state)
+static void each_device_of_a_node_is_found(void **)
 {
-	(void)state;
 	fake_cib_rewrite(
 		CIB("<crm_config/>" NODES
 		    "<resources><primitive id=\"f\" class=\"stonith\" type=\"fence_apc\"/><primitive id=\"k\" "
@@ -273,9 +262,8 @@ static void check_locations(struct fake_cib *fake)
 	"><rule id=\"" id "-r\" score=\"-INFINITY\"><expression id=\"" id "-e\" attribute=\"" attribute \
 	"\" operation=\"ne\" value=\"alfa\"/></rule>"
 
-static void resource_without_another_node_is_noted(void **state)
+static void resource_without_another_node_is_noted(void **)
 {
-	(void)state;
 	fake_cib_rewrite(CIB(RUNS(SINGLE("a", "x") SINGLE("b", "x") SINGLE("c", "x") SINGLE("d", "x"),
 				  LOCATION("only", "a", BAN_UNLESS("only", "#uname"))
 					  LOCATION("never", "b", "node=\"alfa\" score=\"-INFINITY\">")

@@ -39,9 +39,8 @@ static void assert_has(const char *expected)
 		fail_msg("expected %s in %s", expected, result);
 }
 
-static void fencing_adds_a_device_for_all_nodes(void **state)
+static void fencing_adds_a_device_for_all_nodes(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(SINGLE("ip", "IPaddr2"), "")), "fencing");
 	assert_has("name=\"stonith-enabled\" value=\"true\"");
 	assert_null(strstr(result, "value=\"false\""));
@@ -50,9 +49,8 @@ static void fencing_adds_a_device_for_all_nodes(void **state)
 	free(result);
 }
 
-static void fencing_device_runs_in_an_opt_in_cluster(void **state)
+static void fencing_device_runs_in_an_opt_in_cluster(void **)
 {
-	(void)state;
 	APPLY(CIB(OPTIONS("<nvpair id=\"s\" name=\"symmetric-cluster\" value=\"false\"/>") NODES
 		  "<resources/><constraints/>"),
 	      "fencing");
@@ -61,9 +59,8 @@ static void fencing_device_runs_in_an_opt_in_cluster(void **state)
 	free(result);
 }
 
-static void properties_are_set(void **state)
+static void properties_are_set(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(SINGLE("ip", "IPaddr2"), "")), "property no-quorum-policy=stop",
 	      "property stonith-enabled=true");
 	assert_has("name=\"no-quorum-policy\" value=\"stop\"");
@@ -71,9 +68,8 @@ static void properties_are_set(void **state)
 	free(result);
 }
 
-static void clear_removes_cli_constraints(void **state)
+static void clear_removes_cli_constraints(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(SINGLE("ip", "IPaddr2") SINGLE("web", "nginx"),
 		       "<rsc_location id=\"cli-prefer-ip\" rsc=\"ip\" node=\"alfa\" score=\"INFINITY\"/>"
 		       "<rsc_location id=\"cli-ban-web\" rsc=\"web\" node=\"alfa\" score=\"-INFINITY\"/>"
@@ -85,17 +81,15 @@ static void clear_removes_cli_constraints(void **state)
 	free(result);
 }
 
-static void a_property_may_have_its_new_name(void **state)
+static void a_property_may_have_its_new_name(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS("", "")), "property fencing-timeout=99");
 	assert_has("name=\"stonith-timeout\" value=\"99\"");
 	free(result);
 }
 
-static void delay_replaces_a_random_delay(void **state)
+static void delay_replaces_a_random_delay(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS("<primitive id=\"f\" class=\"stonith\" type=\"fence_sbd\"><instance_attributes id=\"p\">"
 		       "<nvpair id=\"p1\" name=\"pcmk_delay_max\" value=\"15\"/></instance_attributes></primitive>",
 		       "")),
@@ -105,9 +99,8 @@ static void delay_replaces_a_random_delay(void **state)
 	free(result);
 }
 
-static void delay_reaches_a_device_from_a_template(void **state)
+static void delay_reaches_a_device_from_a_template(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(
 		      "<template id=\"t\" class=\"stonith\" type=\"fence_sbd\"/><primitive id=\"f\" template=\"t\"/>",
 		      "")),
@@ -116,9 +109,8 @@ static void delay_reaches_a_device_from_a_template(void **state)
 	free(result);
 }
 
-static void an_order_is_made_one_way(void **state)
+static void an_order_is_made_one_way(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(SINGLE("a", "x") SINGLE("b", "x"),
 		       "<rsc_order id=\"back\" first=\"a\" then=\"b\" then-action=\"stop\"/>")),
 	      "one-way back");
@@ -126,9 +118,8 @@ static void an_order_is_made_one_way(void **state)
 	free(result);
 }
 
-static void without_removes_a_resource(void **state)
+static void without_removes_a_resource(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS(SINGLE("ip", "IPaddr2") SINGLE("web", "nginx"),
 		       "<rsc_colocation id=\"c\" rsc=\"ip\" with-rsc=\"web\" score=\"INFINITY\"/>")),
 	      "without web");
@@ -137,9 +128,8 @@ static void without_removes_a_resource(void **state)
 	free(result);
 }
 
-static void promotable_resource_gets_a_promoted_monitor(void **state)
+static void promotable_resource_gets_a_promoted_monitor(void **)
 {
-	(void)state;
 	APPLY(CIB(RUNS("<master id=\"m\">" SINGLE("disk", "drbd") "</master>", "")), "monitor disk=9");
 	assert_has("interval=\"9s\" role=\"Promoted\"");
 	free(result);
@@ -156,9 +146,8 @@ static void expect_error(const char *change, const char *expected)
 		fail_msg("expected %s, got %s", expected, fake.message);
 }
 
-static void invalid_changes_are_rejected(void **state)
+static void invalid_changes_are_rejected(void **)
 {
-	(void)state;
 	expect_error("fence", "expected a change to try, such as fencing");
 	expect_error("property no-quorum-policy", "expected a change to try, such as fencing");
 	expect_error("clear ip", "no \"move\" or \"ban\" has left a constraint for it");

@@ -1,6 +1,7 @@
 /* Identifies a file that is not a CIB by how its lines start. */
 #include "sim/cib/cib.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #define SAVE "on a cluster node, run cibadmin --query > cib.xml"
@@ -68,11 +69,11 @@ void cib_reject_wrong_format(struct reading *reading, const char *text, size_t s
 {
 	const char *end = text + size;
 
-	for (size_t i = 0; i < sizeof(compressed) / sizeof(*compressed); i++)
+	for (size_t i = 0; i < countof(compressed); i++)
 		if (starts_with(text, end, compressed[i].prefix))
 			mistake(reading, (struct position){0, 0}, "this file is %s: unpack it first with %s",
 				compressed[i].what, compressed[i].command);
-	for (size_t i = 0; i < sizeof(signatures) / sizeof(*signatures); i++) {
+	for (size_t i = 0; i < countof(signatures); i++) {
 		uint32_t line = find_line(text, end, signatures[i].prefix);
 
 		if (line != 0)

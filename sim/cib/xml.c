@@ -5,9 +5,8 @@
 
 #ifndef WITH_LIBXML2
 
-struct cib_element *xml_read(struct reading *reading, const char *text, size_t size)
+struct cib_element *xml_read(struct reading *reading, const char *, size_t)
 {
-	(void)text, (void)size;
 	mistake(reading, (struct position){0, 0}, INSTALL "libxml2-dev, then rebuild votesim");
 }
 
@@ -17,6 +16,7 @@ struct cib_element *xml_read(struct reading *reading, const char *text, size_t s
 #include <libxml/parser.h>
 #include <libxml/xmlreader.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -61,7 +61,7 @@ static bool load_libxml(struct xml_library *library)
 {
 	static const char *const names[] = {"libxml2.so.2", "libxml2.so.16"};
 
-	for (size_t i = 0; i < sizeof(names) / sizeof(*names) && library->handle == NULL; i++)
+	for (size_t i = 0; i < countof(names) && library->handle == NULL; i++)
 		library->handle = dlopen(names[i], RTLD_NOW | RTLD_LOCAL);
 	if (library->handle == NULL)
 		return false;
@@ -73,12 +73,10 @@ static bool load_libxml(struct xml_library *library)
 	return true;
 }
 
-static void on_parse_error(void *context, const char *message, xmlParserSeverities severity,
-			   xmlTextReaderLocatorPtr where)
+static void on_parse_error(void *context, const char *message, xmlParserSeverities, xmlTextReaderLocatorPtr where)
 {
 	struct xml_document *document = context;
 
-	(void)severity;
 	if (document->error_line != 0)
 		return;
 	document->error_line = (uint32_t)document->library.xmlTextReaderLocatorLineNumber(where);
@@ -166,7 +164,7 @@ static const char *lookalike_hint(const struct xml_document *document)
 	struct source_line line = line_number(
 		(struct source_text){document->text, (size_t)(document->end - document->text)}, document->error_line);
 
-	for (size_t i = 0; i < sizeof(lookalikes) / sizeof(*lookalikes) && line.number != 0; i++)
+	for (size_t i = 0; i < countof(lookalikes) && line.number != 0; i++)
 		if (memmem(line.text, line.size, lookalikes[i], strlen(lookalikes[i])) != NULL)
 			return i < 3 ? "; the line contains a typographic quotation mark, perhaps copied from a web "
 				       "page"

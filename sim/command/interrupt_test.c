@@ -49,12 +49,11 @@ static void signal_from_other_process(pid_t to, int number)
 	assert_int_equal(waitpid(sender, NULL, 0), sender);
 }
 
-static void a_second_interrupt_exits_at_once(void **state)
+static void a_second_interrupt_exits_at_once(void **)
 {
 	pid_t search = start_endless_search();
 	int status;
 
-	(void)state;
 	assert_int_equal(kill(search, SIGTERM), 0);
 	pause_ms(20);
 	assert_int_equal(kill(search, SIGTERM), 0); /* as timeout(1) does */

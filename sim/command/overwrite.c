@@ -1,6 +1,7 @@
 #include "sim/command/overwrite.h"
 
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -39,7 +40,7 @@ static const struct {
 	{OPTION_SUM_OUTPUT, CONTENT_OTHER, "coverage.json"},
 	{OPTION_SUM_OUTPUT, CONTENT_OTHER, "lcov.info"},
 };
-#define OUTPUT_COUNT (sizeof outputs / sizeof *outputs)
+#define OUTPUT_COUNT countof(outputs)
 
 /* Read by commands that open their output only after the work. */
 static const enum option_id inputs[] = {OPTION_LEARN, OPTION_LOAD, OPTION_AROUND_CIB, OPTION_CONF};
@@ -49,7 +50,7 @@ static const char *values[OPTION_COUNT]; /* the last one given */
 void overwrite_note_option(enum option_id option, const char *value)
 {
 	values[option] = value;
-	for (size_t i = 0; value && i < sizeof inputs / sizeof *inputs; i++)
+	for (size_t i = 0; value && i < countof(inputs); i++)
 		if (inputs[i] == option)
 			input_files_add(value);
 }

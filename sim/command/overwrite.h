@@ -7,8 +7,6 @@
 #ifndef SIM_COMMAND_OVERWRITE_H
 #define SIM_COMMAND_OVERWRITE_H
 
-#include <stdbool.h>
-
 #include "sim/command/options.h"
 
 /* Notes the files that an option reads or writes, if any. `value` must stay valid. */

@@ -5,7 +5,6 @@
 #ifndef SIM_COMMAND_RESULT_ORIGIN_H
 #define SIM_COMMAND_RESULT_ORIGIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -1,4 +1,5 @@
 /* Hints for lines of corosync.conf that look correct but are not: invisible characters, and text after a value. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -32,7 +33,7 @@ static const char *hidden_in_line(const char *line, size_t size)
 		{"\xa0", "this line contains a no-break space: replace it with a plain space"},
 	};
 
-	for (size_t i = 0; i < sizeof(sequences) / sizeof(*sequences); i++)
+	for (size_t i = 0; i < countof(sequences); i++)
 		for (size_t at = 0; at + strlen(sequences[i].bytes) <= size; at++)
 			if (memcmp(line + at, sequences[i].bytes, strlen(sequences[i].bytes)) == 0)
 				return sequences[i].cause;
@@ -84,7 +85,7 @@ static const char *comment_in(const char *value)
 	static const char *const markers[] = {"#", "//", ";"};
 
 	for (const char *at = value; *at != '\0'; at++)
-		for (size_t i = 0; i < sizeof(markers) / sizeof(*markers); i++)
+		for (size_t i = 0; i < countof(markers); i++)
 			if ((at == value || is_blank(at[-1])) && strncmp(at, markers[i], strlen(markers[i])) == 0)
 				return at;
 	return NULL;

@@ -1,4 +1,5 @@
 /* Files of corosync 2: how to recognise them, and which of corosync 3's objections do not apply to them. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/conf/conf_file.h"
@@ -57,7 +58,7 @@ static const struct {
 	{"Knet requires", NULL},
 };
 
-#define OBJECTION_COUNT (sizeof objections / sizeof *objections)
+#define OBJECTION_COUNT countof(objections)
 
 bool conf_is_advised_knet(const struct conf_file *file)
 {

@@ -1,4 +1,5 @@
 /* Guesses which tool (pcs, pvecm or crmsh) generated a corosync.conf. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/conf/conf_file.h"
@@ -20,7 +21,7 @@ static bool is_by_pvecm(const struct conf_file *file)
 	const struct conf_map *map = &file->map;
 	uint32_t signs = 0;
 
-	for (size_t i = 0; i < sizeof(never_written) / sizeof(*never_written); i++)
+	for (size_t i = 0; i < countof(never_written); i++)
 		if (conf_map_get(map, never_written[i]) != NULL)
 			return false;
 	signs += strcmp(conf_map_text(map, "totem.secauth", ""), "on") == 0;

@@ -1,5 +1,6 @@
 #include "sim/conf/conf_peers.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -47,7 +48,7 @@ uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting setting
 	};
 	uint32_t count = 0;
 
-	for (; count < sizeof texts / sizeof *texts; count++) {
+	for (; count < countof(texts); count++) {
 		settings[count] = (struct peer_setting){0};
 		snprintf(settings[count].key, sizeof settings->key, "%s", texts[count][0]);
 		snprintf(settings[count].value, sizeof settings->value, "%s", texts[count][1]);

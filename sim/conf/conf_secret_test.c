@@ -3,6 +3,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,7 +26,7 @@ static uint64_t check_replaced(const char *original, const char *expected)
 	return digest;
 }
 
-static void a_key_is_replaced_however_it_is_written(void **state)
+static void a_key_is_replaced_however_it_is_written(void **)
 {
 	static const char *const texts[][2] = {
 		{"totem {\r\n\tkey: hunter2 hunter2 \r\n}", "totem {\r\n\tkey: (redacted)xxxxx \r\n}"},
@@ -39,25 +40,22 @@ static void a_key_is_replaced_however_it_is_written(void **state)
 		{"key: " ROW "\nhunter2==\nversion: 2", "key: " MADE_UP_ROW "\n(redacted\nversion: 2"},
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+	for (size_t i = 0; i < countof(texts); i++)
 		(void)check_replaced(texts[i][0], texts[i][1]);
 }
 
-static void other_values_stay(void **state)
+static void other_values_stay(void **)
 {
 	static const char text[] = "app {\nkey: 7\n}\ntotem {\nkeyfile: /etc/key\n}\n# the key is in that file\n"
 				   "quorum {\nexec_check: /bin/test key=1\n}\n";
 
-	(void)state;
 	assert_int_equal(check_replaced(text, text), 0);
 }
 
-static void only_the_digest_tells_two_keys_apart(void **state)
+static void only_the_digest_tells_two_keys_apart(void **)
 {
 	const uint64_t digest = check_replaced("key: one", "key: (re");
 
-	(void)state;
 	assert_int_not_equal(check_replaced("key: two", "key: (re"), digest);
 	assert_int_equal(check_replaced("key: one\n# key: two", "key: (re\n# key: (re"), digest);
 }

@@ -107,11 +107,10 @@ static void check_key(const struct conf_key *key)
 	scenario_free(&set);
 }
 
-static void every_key_survives_round_trips(void **state)
+static void every_key_survives_round_trips(void **)
 {
 	uint32_t bits = 0;
 
-	(void)state;
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		assert_false(bits & (uint32_t)key->bit);
 		bits |= (uint32_t)key->bit;
@@ -122,7 +121,7 @@ static void every_key_survives_round_trips(void **state)
 		check_key(key);
 }
 
-static void unset_copy_and_compare_keys(void **state)
+static void unset_copy_and_compare_keys(void **)
 {
 	const struct vq_config given = {
 		.given = VQ_KEY_TWO_NODE | VQ_KEY_DEVICE_MODEL | VQ_KEY_VOTES,
@@ -133,7 +132,6 @@ static void unset_copy_and_compare_keys(void **state)
 	};
 	struct vq_config config = given;
 
-	(void)state;
 	conf_unset(&config, VQ_KEY_TWO_NODE | VQ_KEY_DEVICE_MODEL | VQ_KEY_WAIT_FOR_ALL);
 	assert_int_equal(config.given, VQ_KEY_VOTES);
 	assert_int_equal(config.two_node, 0);
@@ -149,9 +147,8 @@ static void unset_copy_and_compare_keys(void **state)
 	assert_int_equal(conf_equal_keys(&config, &given), VQ_KEY_DEVICE_MODEL);
 }
 
-static void keys_are_found_by_path(void **state)
+static void keys_are_found_by_path(void **)
 {
-	(void)state;
 	assert_ptr_equal(conf_key_at("totem.token"), conf_totem.first);
 	assert_string_equal(conf_key_at("quorum.device.votes")->path, "quorum.device.votes");
 	assert_string_equal(conf_key_at("quorum.votes")->path, "quorum.votes");

@@ -2,7 +2,6 @@
 #ifndef SIM_CONF_COROSYNC_RELEASE_H
 #define SIM_CONF_COROSYNC_RELEASE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define COROSYNC_RELEASE_MAX 64u

@@ -5,8 +5,6 @@
 #ifndef SIM_CONF_KNET_SETTINGS_H
 #define SIM_CONF_KNET_SETTINGS_H
 
-#include <stdbool.h>
-
 #include "sim/conf/conf_map.h"
 #include "sim/conf/totem.h"
 

@@ -2,6 +2,7 @@
  * What the message of a daemon that refuses a file leaves out: the line, or the valid values. Nothing here picks a
  * setting, because only a simulation shows whether the cluster is safe with it.
  */
+#include <stdcountof.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -44,7 +45,7 @@ enum vq_refusal start_refusal(const char *message)
 
 const char *start_note(const char *message)
 {
-	for (size_t i = 0; i < sizeof(start_notes) / sizeof(*start_notes); i++)
+	for (size_t i = 0; i < countof(start_notes); i++)
 		if (strstr(message, start_notes[i].substring) != NULL)
 			return start_notes[i].note;
 	return NULL;

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-enum totem_transport { TRANSPORT_UNNAMED, TRANSPORT_KNET, TRANSPORT_UDPU };
+enum totem_transport : uint32_t { TRANSPORT_UNNAMED, TRANSPORT_KNET, TRANSPORT_UDPU };
 
 enum totem_option { /* totem_options.h */
 		    TOTEM_CONFIG_VERSION,
@@ -48,7 +48,7 @@ struct totem {                         /* as configured */
 	uint32_t hold_ms;
 	uint32_t no_heartbeats; /* 1: transport udp or udpu, which lack knet's link heartbeats */
 	/* The rest is set by a scenario's `totem`, never by a corosync.conf. */
-	uint32_t transport;     /* enum totem_transport */
+	enum totem_transport transport;
 	uint32_t given_options; /* a bit for each enum totem_option */
 	uint32_t options[TOTEM_OPTION_COUNT];
 };

@@ -2,8 +2,6 @@
 #ifndef SIM_CONF_TOTEM_OPTIONS_H
 #define SIM_CONF_TOTEM_OPTIONS_H
 
-#include <stdbool.h>
-
 #include "sim/conf/totem.h"
 
 struct totem_option_key {

@@ -4,7 +4,6 @@
 
 #include <limits.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -47,7 +46,7 @@ struct code_counters { /* initialize with CODE_COUNTERS_EMPTY */
 	struct held_counters {
 		const void *run;
 		struct module_counters *module; /* owned */
-	} * held;
+	} *held;
 	uint32_t held_count;
 };
 #define CODE_COUNTERS_EMPTY ((struct code_counters){.lock = PTHREAD_MUTEX_INITIALIZER})

@@ -2,7 +2,6 @@
 #ifndef SIM_COUNTERS_FLOW_GRAPH_H
 #define SIM_COUNTERS_FLOW_GRAPH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

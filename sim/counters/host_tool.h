@@ -3,7 +3,6 @@
 #define SIM_COUNTERS_HOST_TOOL_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

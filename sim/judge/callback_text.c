@@ -1,5 +1,6 @@
 #include "sim/judge/callback_text.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #define LISTED_MAX 16u /* more would not leave room for the other callbacks */
@@ -190,7 +191,7 @@ void say_differences(char text[512], uint32_t fields)
 		     {PATTERN_CONTEXT, "context"}};
 	const char *separator = "   <- different ";
 
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		if (fields & names[i].fields) {
 			say(text, "%s%s", separator, names[i].name);
 			separator = ", ";

@@ -4,6 +4,8 @@
  */
 #include "sim/judge/checkers.h"
 
+#include <stdcountof.h>
+
 #include "sim/judge/cluster_state.h"
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/injected_faults.h"
@@ -117,6 +119,6 @@ const struct checker checkers[] = {
 
 	{ON_DAEMONS, real_checks_after, STATE(real)},
 };
-const uint32_t checker_count = sizeof checkers / sizeof *checkers;
+const uint32_t checker_count = countof(checkers);
 
-_Static_assert(sizeof checkers / sizeof *checkers <= 64, "a set of rows is a uint64_t");
+_Static_assert(countof(checkers) <= 64, "a set of rows is a uint64_t");

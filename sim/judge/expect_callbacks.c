@@ -4,6 +4,7 @@
  * Callbacks are matched as they come, so that nothing has to be kept of a long
  * stream but how far it matched; the first few are kept for the words.
  */
+#include <stdcountof.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -380,7 +381,7 @@ static void identify_pattern(struct verdict *verdict, const struct callback_patt
 				   pattern->ring.nodeid, pattern->ring.seq,     pattern->quorate,
 				   pattern->count,       pattern->joined_count, pattern->expected_votes};
 
-	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+	for (size_t i = 0; i < countof(values); i++)
 		verdict_add_value(verdict, values[i]);
 	for (uint32_t i = 0; i < pattern->count; i++)
 		verdict_add_value(verdict, (uint64_t)pattern->entries[i].nodeid << 32 | pattern->entries[i].state);

@@ -15,15 +15,15 @@
 #define RESERVED_REPEAT_WATCHES 4u
 
 enum { WATCH_RUN, WATCH_STEP, WATCH_REPEAT /* the outermost */ };
-enum watch_phase { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
+enum watch_phase : uint32_t { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
 enum timed_mode { UNDER_ALWAYS, NEVER_TRUE_WITHIN, FALSE_AGAIN_WITHIN };
 
 struct always_watch {
 	struct verdict verdict; /* of the first violation, as it was at its first moment */
 	uint64_t recovered_ns;
-	uint32_t owner;     /* the step that has this `always` */
-	uint32_t after;     /* the first step that it does not cover */
-	uint32_t phase;     /* enum watch_phase */
+	uint32_t owner; /* the step that has this `always` */
+	uint32_t after; /* the first step that it does not cover */
+	enum watch_phase phase;
 	uint32_t condition; /* index of the condition that was violated first */
 	uint32_t repeats;   /* number of later violations of that condition */
 	uint32_t is_false;  /* that condition is false now */

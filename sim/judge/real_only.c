@@ -1,5 +1,6 @@
 #include "sim/judge/real_only.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -26,7 +27,7 @@ static const struct {
 
 enum real_only real_only_mentioned(const struct scenario *scenario, const char *text)
 {
-	for (size_t i = 0; !scenario->daemons && i < sizeof real_only_features / sizeof *real_only_features; i++)
+	for (size_t i = 0; !scenario->daemons && i < countof(real_only_features); i++)
 		for (const char *const *sign = real_only_features[i].signs; *sign; sign++)
 			if (strstr(text, *sign) && (i != REAL_ONLY_DEVICE_TOOL || scenario_is_served(scenario)))
 				return (enum real_only)i;

@@ -4,7 +4,7 @@
 
 #include "sim/judge/judge.h"
 
-enum real_only {
+enum real_only : uint16_t {
 	REAL_ONLY_NOTHING,
 	REAL_ONLY_LOG,
 	REAL_ONLY_DEVICE_TOOL,

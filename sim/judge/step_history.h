@@ -2,7 +2,6 @@
 #ifndef SIM_JUDGE_STEP_HISTORY_H
 #define SIM_JUDGE_STEP_HISTORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum node_action {

@@ -1,5 +1,6 @@
 #include "sim/judge/warn_settings.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/conf/conf.h"
@@ -124,7 +125,7 @@ static bool expects_notices(const struct scenario *scenario)
 
 void warn_of_notice(const struct judge *judge)
 {
-	for (size_t i = 0; i < sizeof idle_notices / sizeof *idle_notices; i++) {
+	for (size_t i = 0; i < countof(idle_notices); i++) {
 		struct verdict verdict;
 		char fix[512] = "";
 

@@ -5,8 +5,6 @@
 #ifndef SIM_JUDGE_WARNINGS_H
 #define SIM_JUDGE_WARNINGS_H
 
-#include <stdbool.h>
-
 #include "sim/scenario/tags.h"
 
 enum warning_kind {

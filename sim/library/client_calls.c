@@ -76,12 +76,11 @@ static void choose_name(struct client_handle *client)
 
 /* ---- calls ---- */
 
-void clients_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+void clients_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct votesim *sim = ctx;
 	const struct vq_notification *notification = observation->notification;
 
-	(void)view;
 	if (sim->call.verb == VERB_NONE ||
 	    (observation->kind != OBSERVE_REPLY && observation->kind != OBSERVE_CALLBACK) ||
 	    !is_client_of(session_scenario(sim->session), observation->client, sim->call.caller))

@@ -2,8 +2,6 @@
 #ifndef SIM_LIBRARY_LIBRARY_LOCK_H
 #define SIM_LIBRARY_LIBRARY_LOCK_H
 
-#include <stdbool.h>
-
 void library_lock(void);
 void library_unlock(void);
 /* Unlocks, and returns its argument. */

@@ -2,6 +2,7 @@
 #include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,15 +44,13 @@ static void on_quorum(uint64_t called, uint64_t context, uint32_t quorate, uint3
 		in_callback(called);
 }
 
-static void on_nodelist(uint64_t called, uint64_t context, struct abi_ring_id ring, uint32_t count, uint32_t *members)
+static void on_nodelist(uint64_t, uint64_t, struct abi_ring_id ring, uint32_t count, uint32_t *members)
 {
-	(void)called, (void)context;
 	record("nodelist(%u %u..%u) ", ring.nodeid, members[0], members[count - 1]);
 }
 
-static void on_votes(uint64_t called, uint64_t context, uint32_t votes)
+static void on_votes(uint64_t, uint64_t, uint32_t votes)
 {
-	(void)called, (void)context;
 	record("votes(%u) ", votes);
 }
 
@@ -92,12 +91,11 @@ static int events_of(int fd)
 	return watched.revents;
 }
 
-static void each_flag_delivers_its_callbacks(void **state)
+static void each_flag_delivers_its_callbacks(void **)
 {
 	static const char snapshot[] = "nodelist(1 1..3) quorum(7 1 3) ",
 			  change[] = "nodelist(3 3..3) quorum(7 0 1) ";
 
-	(void)state;
 	for (unsigned flags = 0; flags < 8; flags++) {
 		connect_to("cluster: {nodes: 3}", 3, flags);
 		OK(votequorum_dispatch(handle, VQ_DISPATCH_ALL));
@@ -110,11 +108,10 @@ static void each_flag_delivers_its_callbacks(void **state)
 	}
 }
 
-static void the_descriptor_is_readable_while_callbacks_are_queued(void **state)
+static void the_descriptor_is_readable_while_callbacks_are_queued(void **)
 {
 	int fd;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	OK(votequorum_fd_get(handle, &fd));
 	assert_int_equal(events_of(fd), 0);
@@ -132,12 +129,11 @@ static void the_descriptor_is_readable_while_callbacks_are_queued(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void a_blocking_dispatch_advances_time_until_nothing_can_wake_it(void **state)
+static void a_blocking_dispatch_advances_time_until_nothing_can_wake_it(void **)
 {
 	struct abi_info info;
 	uint64_t crash_ns;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	crash_ns = votesim_now_ns(sim);
 	assert_int_equal(votesim_begin(sim, "crash: 3"), VOTESIM_OK);
@@ -153,9 +149,8 @@ static void a_blocking_dispatch_advances_time_until_nothing_can_wake_it(void **s
 	close_with(VOTESIM_OK);
 }
 
-static void a_call_to_a_paused_daemon_times_out(void **state)
+static void a_call_to_a_paused_daemon_times_out(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("pause: 1");
 	assert_int_equal(votequorum_setexpected(handle, 3), VQ_ERR_TIMEOUT);
@@ -175,15 +170,13 @@ static void call_and_finalize(uint64_t called)
 	OK(votequorum_finalize(called));
 }
 
-static void jump_out(uint64_t called)
+static void jump_out(uint64_t)
 {
-	(void)called;
 	longjmp(escape, 1);
 }
 
-static void a_callback_may_call_the_library_or_jump_out(void **state)
+static void a_callback_may_call_the_library_or_jump_out(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES);
 	STEP("[crash: 3, start: 3]");
 	in_callback = jump_out;
@@ -202,12 +195,11 @@ static void *dispatch_until_finalized(void *error)
 	return NULL;
 }
 
-static void another_thread_blocks_until_the_test_acts(void **state)
+static void another_thread_blocks_until_the_test_acts(void **)
 {
 	pthread_t thread;
 	int error = 0;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	in_callback = call_and_finalize;
 	assert_int_equal(pthread_create(&thread, NULL, dispatch_until_finalized, &error), 0);
@@ -218,11 +210,10 @@ static void another_thread_blocks_until_the_test_acts(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void a_rejected_step_changes_nothing(void **state)
+static void a_rejected_step_changes_nothing(void **)
 {
 	char before[1024];
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	STEP("crash: 3");
 	(void)snprintf(before, sizeof before, "%s", votesim_scenario(sim));
@@ -241,9 +232,8 @@ static void a_rejected_step_changes_nothing(void **state)
 	assert_non_null(strstr(votesim_error(NULL), "did you mean 'partition'?"));
 }
 
-static void a_failed_expectation_fails_its_step_and_the_close(void **state)
+static void a_failed_expectation_fails_its_step_and_the_close(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	assert_int_equal(votesim_step(sim, "crash: [2, 3]\nexpect: {quorate: {1: true}}"), VOTESIM_FAILED);
 	assert_error("expected  node 1 is quorate");
@@ -253,9 +243,8 @@ static void a_failed_expectation_fails_its_step_and_the_close(void **state)
 	assert_non_null(strstr(votesim_error(NULL), "expected  node 1 is quorate"));
 }
 
-static void expectations_cover_earlier_steps_as_in_a_file(void **state)
+static void expectations_cover_earlier_steps_as_in_a_file(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}\nalways: {quorate: {1: true}}", 1, 0);
 	STEP("trackstart: {node: 2, client: app, flags: [CHANGES_ONLY]}");
 	for (int i = 0; i < 3; i++) {
@@ -267,9 +256,8 @@ static void expectations_cover_earlier_steps_as_in_a_file(void **state)
 	assert_non_null(strstr(votesim_error(NULL), "always: node 1 is quorate"));
 }
 
-static void excluded_and_latest_callbacks_are_checked(void **state)
+static void excluded_and_latest_callbacks_are_checked(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("trackstart: {node: 2, client: app}");
 	STEP("restart: 3\nexpect: {always: {quorate: {others: true}}, callbacks_exclude: {app: [quorum: {quorate: "
@@ -281,7 +269,7 @@ static void excluded_and_latest_callbacks_are_checked(void **state)
 	close_with(VOTESIM_FAILED);
 }
 
-static void a_bad_scenario_opens_nothing(void **state)
+static void a_bad_scenario_opens_nothing(void **)
 {
 	static const char *const texts[] = {"",
 					    "cluster",
@@ -290,8 +278,7 @@ static void a_bad_scenario_opens_nothing(void **state)
 					    "cluster: {nodes: 3}\nsteps: [crash: 4]",
 					    "cluster: {nodes: 3}\nmatrix: {a: [1]}"};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+	for (size_t i = 0; i < countof(texts); i++) {
 		assert_null(votesim_open_flags(texts[i], VOTESIM_QUIET));
 		assert_string_not_equal(votesim_error(NULL), "");
 	}
@@ -299,9 +286,8 @@ static void a_bad_scenario_opens_nothing(void **state)
 	assert_int_equal(votesim_close(NULL), VOTESIM_INVALID);
 }
 
-static void a_handle_outlives_its_simulation(void **state)
+static void a_handle_outlives_its_simulation(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 1}", 1, VQ_TRACK_CHANGES);
 	assert_int_equal(votesim_close(sim), VOTESIM_OK);
 	assert_int_equal(votequorum_dispatch(handle, VQ_DISPATCH_BLOCKING), VQ_ERR_LIBRARY);
@@ -310,12 +296,11 @@ static void a_handle_outlives_its_simulation(void **state)
 	assert_int_equal(votequorum_finalize(handle), VQ_ERR_BAD_HANDLE);
 }
 
-static void a_quorum_device_votes(void **state)
+static void a_quorum_device_votes(void **)
 {
 	char long_name[300] = "";
 	struct abi_info info;
 
-	(void)state;
 	connect_to("cluster: {nodes: 2, quorum: {device: {model: net, votes: 1}}}", 1, 0);
 	assert_int_equal(votequorum_qdevice_register(handle, NULL), VQ_ERR_INVALID_PARAM);
 	assert_int_equal(votequorum_qdevice_register(handle, memset(long_name, 'x', 299)), VQ_ERR_INVALID_PARAM);
@@ -332,21 +317,18 @@ static void a_quorum_device_votes(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void on_quorum_v1(uint64_t called, uint32_t quorate, struct abi_ring_id ring, uint32_t count,
-			 const uint32_t *members)
+static void on_quorum_v1(uint64_t, uint32_t quorate, struct abi_ring_id ring, uint32_t count, const uint32_t *members)
 {
-	(void)called;
 	record("quorum(%u %u ..%u) ", quorate, ring.nodeid, members[count - 1]);
 }
 
-static void on_nodelist_v1(uint64_t called, struct abi_ring_id ring, uint32_t count, const uint32_t *members,
-			   uint32_t joined_count, const uint32_t *joined, uint32_t left_count, const uint32_t *left)
+static void on_nodelist_v1(uint64_t, struct abi_ring_id, uint32_t count, const uint32_t *, uint32_t joined_count,
+			   const uint32_t *joined, uint32_t left_count, const uint32_t *left)
 {
-	(void)called, (void)ring, (void)members;
 	record("nodelist(%u +%u -%u) ", count, joined_count ? joined[0] : 0, left_count ? left[0] : 0);
 }
 
-static void libquorum_reports_who_joined_and_left(void **state)
+static void libquorum_reports_who_joined_and_left(void **)
 {
 	const struct quorum_model_data data = {.model = 1, .v1 = {on_quorum_v1, on_nodelist_v1}};
 	uint32_t type = 0;
@@ -354,7 +336,6 @@ static void libquorum_reports_who_joined_and_left(void **state)
 	void *context;
 	int quorate = 0;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	OK(quorum_model_initialize(&quorum, 1, &data, &type, calls));
 	OK(quorum_context_get(quorum, &context));
@@ -368,13 +349,12 @@ static void libquorum_reports_who_joined_and_left(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void faults_queue_repeat_and_reach_both_libraries(void **state)
+static void faults_queue_repeat_and_reach_both_libraries(void **)
 {
 	struct abi_info info;
 	uint64_t quorum;
 	int value;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("fault: {node: 1, call: getinfo, error: TRY_AGAIN, times: 2}");
 	STEP("fault: {node: 1, call: initialize, error: ACCESS}");
@@ -394,9 +374,8 @@ static void faults_queue_repeat_and_reach_both_libraries(void **state)
 }
 
 /* The errors that it gets meanwhile are no warnings. */
-static void a_fault_waits_for_a_client_that_reconnects(void **state)
+static void a_fault_waits_for_a_client_that_reconnects(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	STEP("[kill: 1, fault: {node: 1, call: trackstart, error: TRY_AGAIN}]");
 	OK(votequorum_finalize(handle));
@@ -407,7 +386,7 @@ static void a_fault_waits_for_a_client_that_reconnects(void **state)
 	close_with(VOTESIM_OK);
 }
 
-static void a_session_fails_on_a_rejected_step_or_a_warning(void **state)
+static void a_session_fails_on_a_rejected_step_or_a_warning(void **)
 {
 	static const char *const cases[][2] = {
 		{"{crash: 2, expect: {qourate: {1: true}}}", "did you mean 'quorate'?"},
@@ -415,8 +394,7 @@ static void a_session_fails_on_a_rejected_step_or_a_warning(void **state)
 		{"fault: {node: 1, call: finalize, error: TRY_AGAIN}", "does not use the transport"},
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+	for (size_t i = 0; i < countof(cases); i++) {
 		connect_to("cluster: {nodes: 3}", 1, 0);
 		(void)votesim_step(sim, cases[i][0]);
 		close_with(VOTESIM_FAILED);
@@ -432,7 +410,7 @@ static uint64_t seconds_since(uint64_t start_ns)
 	return (votesim_now_ns(sim) - start_ns) / SECOND_NS;
 }
 
-static void calls_happen_in_the_middle_of_a_long_step(void **state)
+static void calls_happen_in_the_middle_of_a_long_step(void **)
 {
 	static const char *const steps[] = {
 		"reboot: {node: 3, down: 2m}",
@@ -443,8 +421,7 @@ static void calls_happen_in_the_middle_of_a_long_step(void **state)
 	};
 	struct abi_info info;
 
-	(void)state;
-	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+	for (size_t i = 0; i < countof(steps); i++) {
 		uint64_t start_ns;
 
 		connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
@@ -462,9 +439,8 @@ static void calls_happen_in_the_middle_of_a_long_step(void **state)
 	}
 }
 
-static void a_scheduled_step_starts_at_its_time(void **state)
+static void a_scheduled_step_starts_at_its_time(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	assert_int_equal(votesim_begin(sim, "{crash: 3, at: 10s}"), VOTESIM_OK);
 	assert_int_equal(votesim_begin(sim, "{crash: 2, at: 5s}"), VOTESIM_INVALID);
@@ -477,9 +453,8 @@ static void a_scheduled_step_starts_at_its_time(void **state)
 	close_with(VOTESIM_FAILED); /* the last step still runs */
 }
 
-static void a_null_pointer_fails_the_session(void **state)
+static void a_null_pointer_fails_the_session(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, 0);
 	assert_string_equal(votesim_trace(sim, NULL), "");
 	assert_int_equal(votesim_save(sim, NULL), VOTESIM_INVALID);
@@ -491,9 +466,8 @@ static void a_null_pointer_fails_the_session(void **state)
 	close_with(VOTESIM_FAILED);
 }
 
-static void finalize_in_the_only_callback_ends_the_dispatch(void **state)
+static void finalize_in_the_only_callback_ends_the_dispatch(void **)
 {
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CURRENT);
 	in_callback = call_and_finalize;
 	OK(votequorum_dispatch(handle, VQ_DISPATCH_ONE));
@@ -519,12 +493,11 @@ static pthread_t start_blocked_dispatch(int *error)
 	return thread;
 }
 
-static void finalize_leaves_a_dispatch_blocked_until_the_next_event(void **state)
+static void finalize_leaves_a_dispatch_blocked_until_the_next_event(void **)
 {
 	pthread_t thread;
 	int error = 0;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	thread = start_blocked_dispatch(&error);
 	OK(votequorum_finalize(handle));
@@ -536,13 +509,12 @@ static void finalize_leaves_a_dispatch_blocked_until_the_next_event(void **state
 	close_with(VOTESIM_OK);
 }
 
-static void a_blocked_dispatch_can_be_cancelled(void **state)
+static void a_blocked_dispatch_can_be_cancelled(void **)
 {
 	pthread_t thread;
 	void *result;
 	int error;
 
-	(void)state;
 	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
 	thread = start_blocked_dispatch(&error);
 	assert_int_equal(pthread_cancel(thread), 0);

@@ -136,9 +136,8 @@ static int request(struct service_handle *ipc, const char *action, const char *f
 	return ipc->error;
 }
 
-static bool never(void *ctx)
+static bool never(void *)
 {
-	(void)ctx;
 	return false;
 }
 

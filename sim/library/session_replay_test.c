@@ -1,6 +1,7 @@
 /* A saved session reproduces it: random sessions give the same trace and verdict when they are run as a file. */
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +16,6 @@
 #include "sim/stage/run.h"
 
 #define HANDLES 3u
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static uint64_t random_state;
 
@@ -157,7 +157,7 @@ static void log_verdicts(const struct run_result *result, FILE *log)
 /* Writes the session and its verdicts to `log`. True: it has forgotten steps. `interval` 0: the usual one. */
 static bool run_random_session(uint32_t seed, uint32_t length, uint32_t interval, uint32_t counts[3], FILE *log)
 {
-	struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
+	struct votesim *sim = votesim_open_flags(clusters[seed % countof(clusters)], VOTESIM_QUIET);
 	uint64_t handles[HANDLES] = {0};
 	char step[256];
 	bool has_forgotten;
@@ -172,7 +172,7 @@ static bool run_random_session(uint32_t seed, uint32_t length, uint32_t interval
 			call_library(sim, &handles[below(HANDLES)]);
 			continue;
 		}
-		const char *format = steps[below(COUNT(steps))];
+		const char *format = steps[below(countof(steps))];
 
 		(void)snprintf(step, sizeof step, format, 1 + below(3));
 		counts[below(seed % 2 ? 4 : 2) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
@@ -188,13 +188,12 @@ static bool run_random_session(uint32_t seed, uint32_t length, uint32_t interval
 	return has_forgotten;
 }
 
-static void a_saved_session_gives_the_same_trace(void **state)
+static void a_saved_session_gives_the_same_trace(void **)
 {
 	uint32_t counts[3] = {0};
 	struct text_stream log;
 	FILE *to = text_open(&log);
 
-	(void)state;
 	for (uint32_t seed = 0; seed < 210; seed += one_in(8))
 		(void)run_random_session(seed, 30, 0, counts, to);
 	free(text_close(&log));
@@ -224,11 +223,10 @@ static char *close_sorted(struct text_stream *log)
 	return text_close(&sorted);
 }
 
-static void forgetting_old_steps_changes_no_result_and_no_message(void **state)
+static void forgetting_old_steps_changes_no_result_and_no_message(void **)
 {
 	uint32_t counts[3] = {0}, forgetful = 0;
 
-	(void)state;
 	for (uint32_t seed = 1000; seed < 1140; seed += one_in(23)) {
 		struct text_stream whole, tidied;
 		char *expected, *got;

@@ -81,10 +81,8 @@ static int fail_too_long(struct votesim *sim, const char *function, const char *
 	return VOTESIM_INVALID;
 }
 
-static void ignore_output(void *ctx, const struct outgoing *output)
+static void ignore_output(void *, const struct outgoing *)
 {
-	(void)ctx;
-	(void)output;
 }
 
 /* After the session has advanced. Returns VOTESIM_FAILED if it has new failures. */

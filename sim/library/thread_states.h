@@ -2,7 +2,6 @@
 #ifndef SIM_LIBRARY_THREAD_STATES_H
 #define SIM_LIBRARY_THREAD_STATES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

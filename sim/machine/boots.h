@@ -2,8 +2,6 @@
 #ifndef SIM_MACHINE_BOOTS_H
 #define SIM_MACHINE_BOOTS_H
 
-#include <stdbool.h>
-
 #include "sim/machine/syscalls/shared_state.h"
 
 /* At virtual time 0, every node has been up for about an hour. */

@@ -6,7 +6,6 @@
 #define SIM_MACHINE_CPU_PINNING_H
 
 #include <sched.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cpu_pinning {

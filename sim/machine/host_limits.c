@@ -2,7 +2,7 @@
 
 #include <fcntl.h>
 #include <sched.h>
-#include <stdbool.h>
+#include <stdcountof.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,7 +62,7 @@ static const char *zero_limit_advice(void)
 	static const char *const kinds[] = {"user", "mnt", "net", "ipc", "pid", "uts"};
 	static char line[64];
 
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+	for (size_t i = 0; i < countof(kinds); i++) {
 		char path[64];
 
 		(void)snprintf(path, sizeof path, "/proc/sys/user/max_%s_namespaces", kinds[i]);

@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_HOST_LIMITS_H
 #define SIM_MACHINE_HOST_LIMITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

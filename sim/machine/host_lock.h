@@ -9,7 +9,6 @@
 #ifndef SIM_MACHINE_HOST_LOCK_H
 #define SIM_MACHINE_HOST_LOCK_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Before host_lock_acquire(). */

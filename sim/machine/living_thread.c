@@ -2,7 +2,6 @@
 
 #include <dirent.h>
 #include <sched.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>

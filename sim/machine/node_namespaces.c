@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,7 +79,7 @@ static bool map_ids(pid_t pid)
 	static const char *const kinds[] = {"uid", "gid"};
 	char path[64], map[ID_MAP_SIZE];
 
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+	for (size_t i = 0; i < countof(kinds); i++) {
 		snprintf(path, sizeof path, "/proc/%d/%s_map", (int)pid, kinds[i]);
 		if (!host_identity_map(kinds[i], map) || !write_text(path, map))
 			return false;
@@ -314,9 +315,8 @@ static bool set_host_name(const char *name)
 		mount("/etc/hostname", HOST_NAME_FILE, NULL, MS_BIND, NULL) == 0);
 }
 
-static int exit_at_once(void *ctx)
+static int exit_at_once(void *)
 {
-	(void)ctx;
 	return 0;
 }
 

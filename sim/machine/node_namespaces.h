@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_NODE_NAMESPACES_H
 #define SIM_MACHINE_NODE_NAMESPACES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

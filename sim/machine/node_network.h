@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_NODE_NETWORK_H
 #define SIM_MACHINE_NODE_NETWORK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/machine/engine.h"

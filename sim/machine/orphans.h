@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_ORPHANS_H
 #define SIM_MACHINE_ORPHANS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

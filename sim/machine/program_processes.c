@@ -201,9 +201,8 @@ static char *describe_program_waits(struct engine *engine, uint32_t program)
 }
 
 /* stalls.c ends a run in which any process leaves the simulation. */
-static char *find_no_obstacle(struct engine *engine, uint32_t program)
+static char *find_no_obstacle(struct engine *, uint32_t)
 {
-	(void)engine, (void)program;
 	return NULL;
 }
 

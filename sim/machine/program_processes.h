@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_PROGRAM_PROCESSES_H
 #define SIM_MACHINE_PROGRAM_PROCESSES_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "sim/machine/syscalls/shared_state.h"

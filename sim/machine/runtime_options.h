@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_RUNTIME_OPTIONS_H
 #define SIM_MACHINE_RUNTIME_OPTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* In the run directory. A sanitizer writes to the file NODE-ORIGIN-SANITIZER.PROGRAM.PID there. */

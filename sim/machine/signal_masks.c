@@ -2,6 +2,7 @@
 
 #include <fnmatch.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,7 +56,7 @@ uint64_t signals_of_runtime(pid_t pid)
 	(void)snprintf(path, sizeof path, "/proc/%d/exe", (int)living_thread_of(pid));
 	if (readlink(path, executable, sizeof executable - 1) < 0)
 		return 0;
-	for (size_t i = 0; i < sizeof runtimes / sizeof *runtimes; i++)
+	for (size_t i = 0; i < countof(runtimes); i++)
 		if (fnmatch(runtimes[i].executables, strrchr(executable, '/'), FNM_EXTMATCH) == 0)
 			return SIGNAL_MASK_OF(runtimes[i].number);
 	return 0;

@@ -1,6 +1,7 @@
 #include "sim/machine/stalls.h"
 
 #include <dirent.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,7 +30,7 @@ const char *syscall_name(uint32_t number)
 #include "sim/machine/syscalls/syscall_table.h"
 	};
 
-	return number < sizeof names / sizeof *names && names[number] ? names[number] : "syscall";
+	return number < countof(names) && names[number] ? names[number] : "syscall";
 }
 
 /* ---- what /proc shows ---- */

@@ -6,7 +6,6 @@
 #ifndef SIM_MACHINE_STALLS_H
 #define SIM_MACHINE_STALLS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "sim/machine/syscalls/shared_state.h"

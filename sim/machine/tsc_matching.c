@@ -25,9 +25,8 @@ void tsc_stop_matching(void)
 }
 
 /* The instruction runs again. If it was a real fault, that now reaches the next client. */
-static bool on_sigsegv(int number, siginfo_t *info, void *context)
+static bool on_sigsegv(int, siginfo_t *, void *)
 {
-	(void)number, (void)info, (void)context;
 	tsc_stop_matching();
 	return true;
 }

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <linux/capability.h>
 #include <linux/landlock.h>
+#include <stdcountof.h>
 #include <stdint.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -72,7 +73,7 @@ static bool restrict_files(bool intercepts_calls)
 	closedir(top);
 	if (may_allow_proc(intercepts_calls))
 		allow_writing(ruleset, AT_FDCWD, "/proc");
-	for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
+	for (size_t i = 0; i < countof(devices); i++)
 		allow_writing(ruleset, AT_FDCWD, devices[i]);
 	for (size_t i = 0; i < HARMLESS_DEVICE_COUNT; i++)
 		allow_writing(ruleset, AT_FDCWD, harmless_devices[i].path);

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -157,7 +158,7 @@ static bool create_run_directory(char *why, size_t why_size)
 	const char *given = getenv("TMPDIR");
 	const char *const bases[] = {given && *given == '/' ? given : "/tmp", "/tmp", "/var/tmp", "/dev/shm"};
 
-	for (size_t i = 0; i < sizeof bases / sizeof *bases; i++)
+	for (size_t i = 0; i < countof(bases); i++)
 		if (!base_obstacle(bases[i]))
 			return create_directory_in(bases[i]) || fail_with_errno(why, why_size, "%s", outer_directory);
 	return fail_with(why, why_size,

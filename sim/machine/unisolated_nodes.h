@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_UNISOLATED_NODES_H
 #define SIM_MACHINE_UNISOLATED_NODES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -18,19 +18,17 @@ const char *live_programs_left_out(void)
 	return "this votesim was built with MACHINE=0, so it has no virtual nodes: build it again without that";
 }
 
-static void *open_nothing(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
-			  struct outside *outside, char *why, size_t why_size)
+static void *open_nothing(const struct scenario *, const struct run_options *, struct inputs *, struct outside *,
+			  char *why, size_t why_size)
 {
-	(void)scenario, (void)options, (void)inputs, (void)outside;
 	(void)fail_with(why, why_size, "%s", live_programs_left_out());
 	return NULL;
 }
 
 const struct run_programs live_programs = {.open = open_nothing};
 
-void live_programs_deliver_log(const char *log)
+void live_programs_deliver_log(const char *)
 {
-	(void)log;
 }
 
 bool live_programs_finish(void)
@@ -43,32 +41,27 @@ bool debug_request_read(void)
 	return true;
 }
 
-void debug_request_suspend(bool is_suspended)
+void debug_request_suspend(bool)
 {
-	(void)is_suspended;
 }
 
 void debug_request_report(void)
 {
 }
 
-char *symbolizer_source_at(const char *module, uint64_t offset)
+char *symbolizer_source_at(const char *, uint64_t)
 {
-	(void)module, (void)offset;
 	return NULL;
 }
 
-char *symbolizer_full_source(const char *short_source)
+char *symbolizer_full_source(const char *)
 {
-	(void)short_source;
 	return NULL;
 }
 
-bool session_backend_open(struct session_backend *opened, const struct scenario *first,
-			  const struct live_settings *settings, const char *namespace_error, char *why,
-			  size_t why_size)
+bool session_backend_open(struct session_backend *, const struct scenario *, const struct live_settings *,
+			  const char *, char *why, size_t why_size)
 {
-	(void)opened, (void)first, (void)settings, (void)namespace_error;
 	return fail_with(why, why_size, "%s", live_programs_left_out());
 }
 
@@ -77,41 +70,35 @@ const char *turns_unavailable(void)
 	return live_programs_left_out();
 }
 
-const char *shared_directories_add(const char *directory)
+const char *shared_directories_add(const char *)
 {
-	(void)directory;
 	return live_programs_left_out();
 }
 
-const char *shared_directories_given(uint32_t index)
+const char *shared_directories_given(uint32_t)
 {
-	(void)index;
 	return NULL;
 }
 
 /* ---- for runs that are about to start: open_nothing() then refuses them ---- */
 
-bool live_will_intercept(const struct scenario *scenario, const struct live_settings *settings)
+bool live_will_intercept(const struct scenario *, const struct live_settings *)
 {
-	(void)scenario, (void)settings;
 	return false;
 }
 
-char *live_keep_path(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
+char *live_keep_path(const struct live_keep *keep, const struct scenario *, uint32_t)
 {
-	(void)scenario, (void)node;
 	return text_copy(keep->directory);
 }
 
-bool node_user_exists(const char *name)
+bool node_user_exists(const char *)
 {
-	(void)name;
 	return true;
 }
 
-char *node_user_suggestion(const char *name)
+char *node_user_suggestion(const char *)
 {
-	(void)name;
 	return NULL;
 }
 
@@ -120,21 +107,18 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	build->plan = plan;
 }
 
-bool daemon_build_has_client_libraries(const struct daemon_build *build)
+bool daemon_build_has_client_libraries(const struct daemon_build *)
 {
-	(void)build;
 	return false;
 }
 
-bool daemon_build_open_library(const struct daemon_build *build, const char *name, struct elf_file *library)
+bool daemon_build_open_library(const struct daemon_build *, const char *, struct elf_file *)
 {
-	(void)build, (void)name, (void)library;
 	return false;
 }
 
-bool daemon_build_has_extra_info(const struct daemon_build *build)
+bool daemon_build_has_extra_info(const struct daemon_build *)
 {
-	(void)build;
 	return false;
 }
 

@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -94,7 +95,7 @@ static char *survey_cache(struct client_probe *probe, enum repeated_event event,
 	bool is_decided = !probe->survey.processes.opens_files_at[event] || probe->survey.has_runaway ||
 			  probe->survey.polls_with_tools;
 
-	for (size_t i = 0; i < sizeof rounds / sizeof *rounds && !is_decided; i++) {
+	for (size_t i = 0; i < countof(rounds) && !is_decided; i++) {
 		struct scenario_set set;
 		char *reason = parse_survey(
 			probe, client_scenarios_repeat(&probe->client, &probe->survey, event, rounds[i]), &set);
@@ -340,7 +341,7 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 	put_repeated_option(to, " --log ", probe->given.program.logs);
 	put_repeated_option(to, " --active ", probe->given.active);
 	put_repeated_option(to, " --inactive ", probe->given.inactive);
-	for (size_t i = 0; i < sizeof given / sizeof *given; i++)
+	for (size_t i = 0; i < countof(given); i++)
 		if (given[i][1]) {
 			fputs(given[i][0], to);
 			put_shell_word(to, given[i][1]);

@@ -6,14 +6,13 @@
 #include "sim/probe/client_scenarios.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/programs/roles.h"
 #include "sim/probe/instance_steps.h"
 #include "sim/probe/scenario_template.h"
-
-#define COUNT_OF(array) (sizeof(array) / sizeof *(array))
 
 #define FLAP "stop: $others; start: $others; "
 #define JOIN(nodes) "start: {nodes: " nodes ", together: true}"
@@ -236,8 +235,8 @@ static void add_timer_changes(struct client_writer *writer, enum survey_moment n
 
 	if (!moment->has_quorum || seen->role_ns < seen->informed_ns + ROLE_TIMER_MIN_NS)
 		return;
-	for (size_t i = 0; i < COUNT_OF(changes); i++)
-		for (size_t k = 0; k < COUNT_OF(points); k++) {
+	for (size_t i = 0; i < countof(changes); i++)
+		for (size_t k = 0; k < countof(points); k++) {
 			const unsigned long long ms =
 				(seen->informed_ns + (seen->role_ns - seen->informed_ns) * points[k].percent / 100) /
 				SCENARIO_MS;
@@ -605,7 +604,7 @@ static void add_further_callers(struct client_writer *writer)
 
 	if (uses_only_corosync_tools(writer))
 		return;
-	for (const struct injection *each = injections; each < injections + COUNT_OF(injections); each++)
+	for (const struct injection *each = injections; each < injections + countof(injections); each++)
 		if ((each->moment < end || (each->moment == MOMENT_RETURN && end == MOMENT_RETURN)) &&
 		    (writer->client->active || !each->is_about_role))
 			add_injections_of_callers(writer, each);
@@ -705,7 +704,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	situation_add(&writer, situations);
 	if (survey->is_broken)
 		return writer.scenarios;
-	for (size_t i = 1; i < COUNT_OF(situations); i++)
+	for (size_t i = 1; i < countof(situations); i++)
 		if (situation_applies(&writer, &situations[i]))
 			situation_add(&writer, &situations[i]);
 	operator_scenarios_add(&writer);
@@ -714,7 +713,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
 		add_timer_changes(&writer, moment);
 	add_gaps(&writer, 1);
-	for (size_t i = 0; i < COUNT_OF(injections); i++)
+	for (size_t i = 0; i < countof(injections); i++)
 		if (injections[i].is_about_role ? client->active != NULL
 						: !client->is_repeated || injections[i].phase == SURVEY_STARTUP)
 			add_injections(&writer, &injections[i]);

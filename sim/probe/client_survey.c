@@ -384,15 +384,13 @@ bool run_has_runaway(const struct run_result *result)
 	return false;
 }
 
-static void *pass_context(const struct scenario *scenario, const void *settings)
+static void *pass_context(const struct scenario *, const void *settings)
 {
-	(void)scenario;
 	return *(void *const *)settings;
 }
 
-static void *leave_nothing(void *ctx)
+static void *leave_nothing(void *)
 {
-	(void)ctx;
 	return NULL;
 }
 

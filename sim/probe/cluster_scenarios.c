@@ -2,6 +2,8 @@
  * The situations of a program that runs on every node. The cluster is checked after a fault and after its repair, because
  * the next merge often hides the damage. Rows that look alike find different defects: `make sensitivity` measures that.
  */
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/probe/scenario_template.h"
@@ -286,7 +288,7 @@ static void add_for_cluster(struct client_writer *writer, struct situation situa
 {
 	char *name = text_format("cluster-%s", situation.name);
 
-	for (size_t i = 0; i < sizeof steps_of_two / sizeof *steps_of_two; i++)
+	for (size_t i = 0; i < countof(steps_of_two); i++)
 		if (probed_node_count(writer->client->cluster) == 2 &&
 		    strcmp(situation.name, steps_of_two[i][0]) == 0)
 			situation.steps = steps_of_two[i][1];
@@ -341,8 +343,7 @@ static bool is_left_out(const struct client_writer *writer, const struct situati
 void cluster_scenarios_add(struct client_writer *writer)
 {
 	const uint32_t nodes = probed_node_count(writer->client->cluster);
-	const size_t count =
-		writer->survey->cluster.is_broken ? 1 : sizeof cluster_situations / sizeof *cluster_situations;
+	const size_t count = writer->survey->cluster.is_broken ? 1 : countof(cluster_situations);
 	struct situation start = cluster_situations->situation;
 
 	if (writer->client->request &&
@@ -369,7 +370,7 @@ static bool selects_row_without(const char *only, uint32_t flags)
 {
 	bool is_selected = false;
 
-	for (size_t i = 0; i < sizeof cluster_situations / sizeof *cluster_situations && !is_selected; i++) {
+	for (size_t i = 0; i < countof(cluster_situations) && !is_selected; i++) {
 		char *name = text_format(PROBE_PREFIX "cluster-%s", cluster_situations[i].situation.name);
 
 		is_selected = !(cluster_situations[i].situation.flags & flags) && probe_selects(only, name);

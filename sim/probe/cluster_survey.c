@@ -70,13 +70,12 @@ static uint32_t find_holder(const struct cluster_surveyor *surveyor, uint32_t ex
 	return excluded == 0;
 }
 
-static void observe_cluster(void *ctx, const struct world_view *view, const struct observation *seen)
+static void observe_cluster(void *ctx, const struct world_view *, const struct observation *seen)
 {
 	struct cluster_surveyor *surveyor = ctx;
 	const enum verb verb =
 		seen->kind == OBSERVE_STEP_BEGIN ? surveyor->scenario->steps[seen->step].verb : VERB_NONE;
 
-	(void)view;
 	surveyor->is_over |= surveyor->phase == CLUSTER_REBOOTS || is_end_of_steps(surveyor->scenario, seen);
 	if (surveyor->is_over)
 		return;

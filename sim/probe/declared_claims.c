@@ -1,5 +1,6 @@
 #include "sim/probe/declared_claims.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -50,7 +51,7 @@ struct program_range declared_default_program(const struct scenario *scenario)
 	static bool (*const tests[])(const struct scenario *, uint32_t) = {has_role, is_named_by_property, is_any};
 	struct program_range found = {0, 0};
 
-	for (size_t k = 0; k < sizeof tests / sizeof *tests && !found.count; k++)
+	for (size_t k = 0; k < countof(tests) && !found.count; k++)
 		for (uint32_t i = 0; i < scenario->program_count; i++) {
 			if (range_has_program(found, i) || !tests[k](scenario, i))
 				continue;

@@ -1,6 +1,7 @@
 #include "sim/probe/key_words.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/arena.h"
@@ -37,12 +38,12 @@ char *with_key_words(const char *text)
 	while (*text) {
 		size_t row = 0, length = 0;
 
-		for (; row < sizeof rows / sizeof *rows; row++) {
+		for (; row < countof(rows); row++) {
 			length = strlen(rows[row].option);
 			if (strncmp(text, rows[row].option, length) == 0 && !isalpha((unsigned char)text[length]))
 				break;
 		}
-		if (row == sizeof rows / sizeof *rows) {
+		if (row == countof(rows)) {
 			(void)fputc(*text++, to);
 			continue;
 		}

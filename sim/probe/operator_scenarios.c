@@ -4,6 +4,8 @@
  *
  * No row leaves two partitions with quorum: votes are lowered, and a wait is cancelled, only while the others are down.
  */
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/probe/instance_steps.h"
@@ -163,12 +165,12 @@ void operator_scenarios_add(struct client_writer *writer)
 {
 	const uint32_t traits = traits_of(writer);
 
-	for (size_t i = 0; i < sizeof operator_situations / sizeof *operator_situations; i++)
+	for (size_t i = 0; i < countof(operator_situations); i++)
 		if (!(operator_situations[i].traits & ~traits) &&
 		    situation_applies(writer, &operator_situations[i].situation))
 			situation_add(writer, &operator_situations[i].situation);
 	for (int number = 1; number < 32; number++)
-		for (size_t i = 0; i < sizeof signal_situations / sizeof *signal_situations; i++)
+		for (size_t i = 0; i < countof(signal_situations); i++)
 			if (writer->survey->processes.caught_signals >> number & 1 &&
 			    !(signal_situations[i].traits & ~traits))
 				add_signal(writer, &signal_situations[i], signal_name(number));

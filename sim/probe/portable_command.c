@@ -1,5 +1,6 @@
 #include "sim/probe/portable_command.h"
 
+#include <stdcountof.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -42,7 +43,7 @@ void portable_command_repeat(struct scenario_program *program)
 {
 	static const char *const loop[] = {"/bin/sh", "-c",
 					   "while :; do \"$0\" \"$@\"; sleep " TOOL_PAUSE_S "; done"};
-	const size_t added = sizeof loop / sizeof *loop;
+	const size_t added = countof(loop);
 	size_t count = 1;
 	char **arguments;
 

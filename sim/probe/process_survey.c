@@ -72,12 +72,11 @@ struct cache_surveyor {
 	bool has_survived;
 };
 
-static void observe_cache(void *ctx, const struct world_view *view, const struct observation *seen)
+static void observe_cache(void *ctx, const struct world_view *, const struct observation *seen)
 {
 	struct cache_surveyor *surveyor = ctx;
 	struct program_sample sample;
 
-	(void)view;
 	if (!program_sample_parse(seen, PROBED_PROGRAM, &sample) || !is_long_wait(surveyor->scenario, sample.step))
 		return;
 	if (!surveyor->first)

@@ -1,5 +1,7 @@
 #include "sim/probe/request_survey.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/requests/request_evidence.h"
@@ -83,7 +85,7 @@ char *request_survey_obstacle(const struct run_result *result, const struct clus
 		return text_copy(result->stuck);
 	if (cast->fails_without_fault) /* the scenarios report that */
 		return NULL;
-	for (size_t i = 0; i < sizeof violations / sizeof *violations; i++)
+	for (size_t i = 0; i < countof(violations); i++)
 		if ((verdict = find_violation(result, violations[i].rule)))
 			return describe_violation(verdict, violations[i].advice);
 	if (!evidence->checks_made)
@@ -161,7 +163,7 @@ static bool awaits_snapshot(const struct request_evidence *evidence, struct clus
 
 	if (evidence->shown_words && evidence->surviving_words == evidence->shown_words)
 		return false;
-	for (size_t i = 0; i < sizeof waits_s / sizeof *waits_s; i++)
+	for (size_t i = 0; i < countof(waits_s); i++)
 		if (waits_s[i] > survey->snapshot_s && evidence->surviving_words &&
 		    !evidence->has_gap_after_power_loss) {
 			survey->snapshot_s = waits_s[i];

@@ -7,6 +7,7 @@
 #include "sim/probe/role_lines.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -33,10 +34,7 @@ struct line_window {
 };
 
 /* `run` starts an instance that has exited, as its supervisor would. */
-#define GAIN(step)                                          \
-	{                                                   \
-		AFTER_GAIN, step ", {wait: 5s}, {run: app}" \
-	}
+#define GAIN(step) {AFTER_GAIN, step ", {wait: 5s}, {run: app}"}
 
 static const struct line_window lone_windows[] = {
 	{AFTER_START, "{start: all}, {run: app}"},
@@ -63,17 +61,16 @@ struct observed_lines {
 	struct observed_line {
 		uint32_t window, program;
 		char *text;
-	} * list;
+	} *list;
 };
 
 /* ---- observing ---- */
 
 /* Each window ends with a named step. */
-static void observe_lines(void *ctx, const struct world_view *view, const struct observation *seen)
+static void observe_lines(void *ctx, const struct world_view *, const struct observation *seen)
 {
 	struct observed_lines *lines = ctx;
 
-	(void)view;
 	if (lines->window == lines->window_count)
 		return;
 	if (seen->kind == OBSERVE_PROGRAM_LINE && lines->count < LINES_MAX) {
@@ -316,9 +313,9 @@ static struct role_lines find_role(const struct observed_lines *lines, uint32_t 
 static void observe_lone_instance(struct role_lines *role, const char *command, uint32_t node,
 				  const struct run_options *options)
 {
-	struct observed_lines lines = {lone_windows, .window_count = sizeof lone_windows / sizeof *lone_windows};
+	struct observed_lines lines = {lone_windows, .window_count = countof(lone_windows)};
 
-	_Static_assert(sizeof lone_windows / sizeof *lone_windows <= WINDOWS_MAX, "fits() counts in each");
+	_Static_assert(countof(lone_windows) <= WINDOWS_MAX, "fits() counts in each");
 	observe(&lines, command, node, options);
 	*role = find_role(&lines, node, 0);
 	/* A program that misses the state at its start, as with CS_TRACK_CHANGES_ONLY, shows its role only from the first
@@ -360,8 +357,7 @@ static enum role_holders count_holders(const struct observed_lines *lines, const
 
 void role_lines_observe(struct role_lines *role, const char *command, const struct run_options *options)
 {
-	struct observed_lines lines = {cluster_windows,
-				       .window_count = sizeof cluster_windows / sizeof *cluster_windows};
+	struct observed_lines lines = {cluster_windows, .window_count = countof(cluster_windows)};
 	struct role_lines on_last;
 
 	observe_lone_instance(role, command, 1, options);

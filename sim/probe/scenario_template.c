@@ -1,6 +1,7 @@
 #include "sim/probe/scenario_template.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
@@ -190,7 +191,7 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		{"handback", during_ms(cast->handback_ns), "ms"},
 	};
 
-	for (size_t i = 0; i < sizeof variables / sizeof *variables; i++)
+	for (size_t i = 0; i < countof(variables); i++)
 		if (strcmp(name, variables[i].name) == 0)
 			return fprintf(to, "%llu%s", (unsigned long long)variables[i].value, variables[i].unit) > 0;
 	return false;
@@ -381,8 +382,8 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 	};
 	uint32_t count = 0;
 
-	_Static_assert(sizeof all / sizeof *all <= TAGS_MAX, "all may apply");
-	for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+	_Static_assert(countof(all) <= TAGS_MAX, "all may apply");
+	for (size_t i = 0; i < countof(all); i++)
 		if (all[i].applies)
 			tags[count++] = all[i].tag;
 	return count;

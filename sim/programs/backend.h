@@ -7,7 +7,6 @@
 #ifndef SIM_PROGRAMS_BACKEND_H
 #define SIM_PROGRAMS_BACKEND_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

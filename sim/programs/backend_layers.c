@@ -60,9 +60,8 @@ static void serve_within_turn(void *ctx)
 }
 
 /* Without libqb, programs still run, but cannot reach corosync. */
-static bool open_simulated(struct backend *backend, char *why, size_t why_size)
+static bool open_simulated(struct backend *backend, char *, size_t)
 {
-	(void)why, (void)why_size;
 	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
 	if (!nodes_isolation_warning()) /* in the host's /dev/shm, the names must differ between runs */
 		ipc_names_install(backend->plan.seed);

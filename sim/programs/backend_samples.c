@@ -1,5 +1,6 @@
 /* Takes the samples of sim/world/program_sample.h. */
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/machine/program_ops.h"
@@ -39,7 +40,7 @@ static void sample_program(struct backend *backend, uint32_t program, uint32_t s
 	open_descriptors_update(&descriptors, engine, program, 0);
 	sample.descriptors = descriptors.count;
 	free(descriptors.all);
-	for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
+	for (size_t i = 0; i < countof(signals); i++)
 		sample.caught_signals |= (uint32_t)catches_signal(backend, program, signals[i]) << signals[i];
 	text = program_sample_text(&sample);
 	backend_emit_log(&backend->programs[program], LOG_SAMPLE, text);

@@ -107,11 +107,10 @@ static void send_output(void *ctx, const struct outgoing *outgoing)
 	backend_send(child->backend, outgoing);
 }
 
-static void count_steps(void *ctx, const struct world_view *view, const struct observation *observation)
+static void count_steps(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct live_child *child = ctx;
 
-	(void)view;
 	if (observation->kind != OBSERVE_STEP_BEGIN)
 		return;
 	if (backend_counters(child->backend))
@@ -119,9 +118,8 @@ static void count_steps(void *ctx, const struct world_view *view, const struct o
 	child->steps_begun++;
 }
 
-static bool interrupt_programs(int number, siginfo_t *info, void *context)
+static bool interrupt_programs(int number, siginfo_t *, void *)
 {
-	(void)info, (void)context;
 	if (number == SIGTERM)
 		engine_interrupt();
 	return true;
@@ -374,14 +372,13 @@ static void receive_message(struct live *live, uint64_t query, uint64_t now_ns)
 	free(data);
 }
 
-static bool replay_next(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
+static bool replay_next(void *ctx, uint64_t query, uint64_t, struct incoming *incoming)
 {
 	struct live *live = ctx;
 	const struct inputs *inputs = live->inputs;
 	const struct incoming *found;
 	uint64_t now_ns = inputs->count ? inputs->entries[inputs->count - 1].incoming.time_ns : 0;
 
-	(void)until_ns;
 	while (!live->ended && live->child_pid &&
 	       (!inputs->count || inputs->entries[inputs->count - 1].query < query))
 		receive_message(live, query, now_ns);

@@ -112,11 +112,10 @@ static void follow(void *ctx, const struct scenario *scenario, struct world_view
 	node_users_load(scenario);
 }
 
-static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
+static bool next_input(void *ctx, uint64_t, uint64_t until_ns, struct incoming *input)
 {
 	struct growing_backend *growing = ctx;
 
-	(void)query;
 	if (!backend_next(growing->backend, until_ns, input))
 		return false;
 	free(growing->rewritten);

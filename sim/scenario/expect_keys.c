@@ -1,5 +1,7 @@
 #include "sim/scenario/expect_keys.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 
 enum storage { STORED_LIST, STORED_SHARED, STORED_ONE };
@@ -47,7 +49,7 @@ bool expect_key_is(enum expect_key key, uint32_t traits)
 	static const uint32_t columns[] = {SPAN_MOMENT,  ABOUT_NODE,  COMPARES_QUORUM,
 					   WITHIN_WAITS, RACE_AT_END, RACE_NEVER << 1};
 
-	for (size_t i = 1; i < sizeof columns / sizeof *columns; i++) {
+	for (size_t i = 1; i < countof(columns); i++) {
 		const uint32_t mentioned = traits & (columns[i] - columns[i - 1]);
 
 		if (mentioned && !(mentioned & expect_rows[key].traits))

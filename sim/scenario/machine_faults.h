@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_MACHINE_FAULTS_H
 #define SIM_SCENARIO_MACHINE_FAULTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* What a power loss does to the changes that were not flushed to disk. */

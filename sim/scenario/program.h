@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_PROGRAM_H
 #define SIM_SCENARIO_PROGRAM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/base/position.h"

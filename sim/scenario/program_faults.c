@@ -1,5 +1,6 @@
 #include "sim/scenario/program_faults.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/scenario/fault_queue.h"
@@ -73,7 +74,7 @@ static const struct {
 
 const char *program_fault_cause(enum verb call, int error)
 {
-	for (size_t i = 0; i < sizeof causes / sizeof *causes && program_fault_is_possible(call, error); i++)
+	for (size_t i = 0; i < countof(causes) && program_fault_is_possible(call, error); i++)
 		if (call >= causes[i].first && call <= causes[i].last && error == causes[i].error)
 			return causes[i].cause;
 	return NULL;

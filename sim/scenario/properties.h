@@ -62,7 +62,7 @@ static inline bool patterns_have_program(const struct line_pattern *patterns, ui
 #define AT_ONCE_MAX 100u
 
 /* Which words survive an exit of all instances. Each value includes the earlier ones. */
-enum kept_words { KEEPS_NOTHING, KEEPS_CHECKED, KEEPS_ACKNOWLEDGED, KEEPS_COUNT };
+enum kept_words : uint32_t { KEEPS_NOTHING, KEEPS_CHECKED, KEEPS_ACKNOWLEDGED, KEEPS_COUNT };
 
 static inline const char *keeps_name(enum kept_words keeps)
 {

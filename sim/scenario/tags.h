@@ -5,7 +5,6 @@
 #ifndef SIM_SCENARIO_TAGS_H
 #define SIM_SCENARIO_TAGS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct scenario;

@@ -1,5 +1,6 @@
 #include "sim/scenario/version_1.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/conf/totem_options.h"
@@ -65,7 +66,7 @@ void version_1_migrate_generated(struct scenario *scenario, const char *text, si
 	next_document = text ? memmem(text, size, "\n---", strlen("\n---")) : NULL;
 	if (next_document)
 		size = (size_t)(next_document - text);
-	for (size_t i = 0; i < sizeof generated_marks / sizeof *generated_marks; i++)
+	for (size_t i = 0; i < countof(generated_marks); i++)
 		if (has_mark(scenario, text, size, &generated_marks[i]))
 			version_1_pin(scenario);
 }

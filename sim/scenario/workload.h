@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_WORKLOAD_H
 #define SIM_SCENARIO_WORKLOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define WORKLOAD_INTENSITY_MAX 10u

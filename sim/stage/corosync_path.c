@@ -1,5 +1,6 @@
 #include "sim/stage/corosync_path.h"
 
+#include <stdcountof.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -33,7 +34,7 @@ const char *corosync_path_find(const char *given, char path[PATH_MAX])
 
 	if (!is_directory(given))
 		return try_program(text_copy(given), path) ? NULL : "not an executable file";
-	for (size_t i = 0; i < sizeof subdirectories / sizeof *subdirectories; i++)
+	for (size_t i = 0; i < countof(subdirectories); i++)
 		if (try_program(text_format("%s/%s/corosync", given, subdirectories[i]), path))
 			return NULL;
 	return "no corosync found in this directory: specify the path of the executable";

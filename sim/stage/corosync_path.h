@@ -3,7 +3,6 @@
 #define SIM_STAGE_COROSYNC_PATH_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /*
  * `given` is the program, or a directory: an unpacked package, an installation, or a built source tree. Writes the

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <regex.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -14,7 +15,6 @@
 #include "sim/scenario/read/hints/file_kind.h"
 
 #define HEAD_BYTES (256u << 10)
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /*
  * The first match decides. Reports quote scenarios, configurations and logs, so they are recognized here, before
@@ -86,7 +86,7 @@ static enum file_content content_by_name(const char *path)
 	char *target = realpath(path, NULL);
 	enum file_content content = CONTENT_OTHER;
 
-	for (size_t i = 0; target && i < COUNT(names); i++)
+	for (size_t i = 0; target && i < countof(names); i++)
 		if (fnmatch(names[i].pattern, target, 0) == 0)
 			content = names[i].content;
 	free(target);
@@ -96,7 +96,7 @@ static enum file_content content_by_name(const char *path)
 /* `text` is NUL-terminated, and is changed. */
 static enum file_content classify(const char *path, char *text, size_t size)
 {
-	for (size_t i = 0; i < COUNT(prefixes); i++)
+	for (size_t i = 0; i < countof(prefixes); i++)
 		if (strncmp(text, prefixes[i].prefix, strlen(prefixes[i].prefix)) == 0)
 			return prefixes[i].content;
 	if (looks_like_corosync_conf(text, size))
@@ -104,7 +104,7 @@ static enum file_content classify(const char *path, char *text, size_t size)
 	for (size_t i = 0; i < size; i++)
 		if (text[i] == '\0' || text[i] == '\r') /* a crash leaves NULs in a log */
 			text[i] = '\n';
-	for (size_t i = 0; i < COUNT(lines); i++)
+	for (size_t i = 0; i < countof(lines); i++)
 		if (has_line(text + utf8_mark(text, size), lines[i].pattern))
 			return lines[i].content;
 	return content_by_name(path);

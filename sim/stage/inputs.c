@@ -52,22 +52,17 @@ void inputs_free(struct inputs *inputs)
 	memset(inputs, 0, sizeof *inputs);
 }
 
-static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
+static bool next_input(void *ctx, uint64_t query, uint64_t, struct incoming *incoming)
 {
 	const struct incoming *found = inputs_find(ctx, query);
 
-	(void)until_ns;
 	if (found)
 		*incoming = *found;
 	return found != NULL;
 }
 
-static bool no_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
+static bool no_input(void *, uint64_t, uint64_t, struct incoming *)
 {
-	(void)ctx;
-	(void)query;
-	(void)until_ns;
-	(void)incoming;
 	return false;
 }
 

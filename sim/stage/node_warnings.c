@@ -1,5 +1,6 @@
 #include "sim/stage/node_warnings.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -39,7 +40,7 @@ static struct verdict verdict_at(const struct scenario *scenario, const struct i
 void node_warnings_report(const struct scenario *scenario, const struct inputs *inputs, check_report *report,
 			  void *ctx)
 {
-	for (size_t w = 0; w < sizeof warnings / sizeof *warnings; w++) {
+	for (size_t w = 0; w < countof(warnings); w++) {
 		char *prefix = node_warning_line(warnings[w].kind, "");
 		const size_t size = strlen(prefix);
 		const uint32_t count = warning_is_accepted(scenario, warnings[w].kind) ? 0 : inputs->count;

@@ -30,11 +30,10 @@ struct exact_trial {
 	uint32_t in_steps; /* delivered before the last step ended */
 };
 
-static void count_steps(void *ctx, const struct world_view *view, const struct observation *observation)
+static void count_steps(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct exact_trial *trial = ctx;
 
-	(void)view;
 	trial->steps_begun += observation->kind == OBSERVE_STEP_BEGIN;
 }
 

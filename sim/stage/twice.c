@@ -26,11 +26,10 @@ struct event_log {
 	size_t count;
 };
 
-static void *begin_log(const struct scenario *scenario, const void *settings)
+static void *begin_log(const struct scenario *scenario, const void *)
 {
 	struct event_log *log = allocate(1, sizeof *log);
 
-	(void)settings;
 	trace_init(&log->trace, scenario, true, true, false);
 	return log;
 }

@@ -18,9 +18,8 @@ static void leave(struct core_here *here)
 	vq_leave(CALL(here));
 }
 
-static void reload(struct core_here *here, const struct vq_config *config, bool cancels)
+static void reload(struct core_here *here, const struct vq_config *config, bool)
 {
-	(void)cancels;
 	vq_reload(CALL(here), config);
 }
 

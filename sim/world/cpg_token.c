@@ -34,9 +34,8 @@ struct cpg_token_node {
 		buffered_generation; /* the last message that reached it while it was paused, and its ring */
 };
 
-size_t cpg_token_bytes(const struct world *world)
+size_t cpg_token_bytes(const struct world *)
 {
-	(void)world;
 	return sizeof(struct cpg_token_node);
 }
 

@@ -5,7 +5,6 @@
 #ifndef SIM_WORLD_LIBRARY_CALL_H
 #define SIM_WORLD_LIBRARY_CALL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Lower values are the ids of requests on the wire. */

@@ -5,7 +5,6 @@
 #ifndef SIM_WORLD_OUTSIDE_H
 #define SIM_WORLD_OUTSIDE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

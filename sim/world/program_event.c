@@ -1,5 +1,6 @@
 #include "sim/world/program_event.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,7 +47,7 @@ static struct program_event decode_logged(uint64_t flags, const char *text)
 				      .is_exact = strncmp(text, EXACT_END_TEXT, strlen(EXACT_END_TEXT)) == 0,
 				      .is_runaway = flags & LOG_RUNAWAY && flags & LOG_SPIN};
 
-	for (size_t i = 0; i < sizeof logged_events / sizeof *logged_events; i++)
+	for (size_t i = 0; i < countof(logged_events); i++)
 		if ((flags & logged_events[i].flags) == logged_events[i].flags)
 			event.kind = logged_events[i].kind;
 	if (name && name != end)

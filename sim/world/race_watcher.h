@@ -5,7 +5,6 @@
 #ifndef SIM_WORLD_RACE_WATCHER_H
 #define SIM_WORLD_RACE_WATCHER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/scenario/choice_kind.h"
@@ -79,7 +78,7 @@ struct boot_race {              /* of boot programs and the join of their node *
 struct boot_race world_boot_race(const struct world *world);
 
 /* The events whose time is a window: see time_windows.h. */
-enum window_kind {
+enum window_kind : uint16_t {
 	WINDOW_LOSS,
 	WINDOW_LEAVE,
 	WINDOW_MERGE,
@@ -95,7 +94,7 @@ struct window_note {                /* the window that a step or a deadline has 
 	uint64_t from_ns, until_ns; /* since `step` began */
 	uint64_t safe_ns;           /* the shortest safe `within`, or wait since `step` began; 0: there is no note */
 	uint32_t step;
-	uint16_t kind; /* enum window_kind */
+	enum window_kind kind;
 	uint16_t is_deadline;
 };
 

@@ -36,7 +36,7 @@ enum sender_action {
 	SENDER_ACTION_COUNT
 };
 
-enum sent_kind { SENT_SETUP, SENT_IN_ROUND, SENT_IN_CHECK, SENT_FOR_STATE, SENT_KIND_COUNT };
+enum sent_kind : uint8_t { SENT_SETUP, SENT_IN_ROUND, SENT_IN_CHECK, SENT_FOR_STATE, SENT_KIND_COUNT };
 
 struct sender_event {
 	enum sender_action action;

@@ -1,5 +1,6 @@
 /* The corosync.conf, with the effect of each setting next to its line. Long stretches without notes are folded. */
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -51,7 +52,7 @@ static void note_totem(struct line_notes *notes, const struct page *page)
 	static const char *const times[] = {"totem.token", "totem.token_coefficient", "totem.consensus"};
 	const struct conf *conf = page->scenario->conf;
 
-	for (size_t i = 0; i < sizeof times / sizeof *times; i++) {
+	for (size_t i = 0; i < countof(times); i++) {
 		bool consensus = i == 2;
 		uint64_t ms = consensus ? scenario_consensus_ms(page->scenario) : scenario_token_ms(page->scenario);
 
@@ -107,7 +108,7 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 	};
 	const uint32_t simulated = page->conclusions.split_hazards, not_ruled_out = page->conclusions.open_hazards;
 
-	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
+	for (size_t i = 0; i < countof(causes); i++) {
 		const uint32_t line = line_of(page->scenario->conf, causes[i].path);
 
 		if (simulated >> causes[i].hazard & 1)

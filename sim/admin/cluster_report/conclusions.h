@@ -2,7 +2,6 @@
 #ifndef SIM_ADMIN_CLUSTER_REPORT_CONCLUSIONS_H
 #define SIM_ADMIN_CLUSTER_REPORT_CONCLUSIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum tolerance_class {

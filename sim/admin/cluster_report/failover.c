@@ -1,5 +1,7 @@
 #include "sim/admin/cluster_report/failover.h"
 
+#include <stdcountof.h>
+
 #include "sim/admin/cluster_report/page_words.h"
 
 #define AT_ONCE_NS (100 * SCENARIO_MS)
@@ -76,7 +78,7 @@ bool failover_find_shorter(const struct page *page, struct totem *shorter)
 	static const uint32_t tokens_ms[] = {UINT32_MAX, 10000, 5000, TOTEM_TOKEN_MS};
 	const struct totem *now = &page->scenario->totem;
 
-	for (size_t i = 0; i < 2 * sizeof tokens_ms / sizeof *tokens_ms; i++) {
+	for (size_t i = 0; i < 2 * countof(tokens_ms); i++) {
 		*shorter = *now;
 		shorter->consensus_ms = 0;
 		if (tokens_ms[i / 2] < now->token_ms)

@@ -1,5 +1,6 @@
 #include "sim/admin/cluster_report/printer.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/conf/knet_settings.h"
@@ -215,7 +216,7 @@ void outages_add_not_simulated(const struct page *page, struct doc_node *section
 	if (!page->limits.is_known)
 		return;
 	to = text_open(&stream);
-	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
+	for (size_t i = 0; i < countof(not_simulated); i++)
 		fprintf(to, "%s%s", i ? "; " : "", not_simulated[i]);
 	page_close(page, &stream);
 	doc_paragraph(section, DOC_PLAIN, "Not simulated: %s. votesim diagnose looks for these.", stream.text);
@@ -285,7 +286,7 @@ void outages_write_json(struct json *json, const struct page *page)
 	json_text(json, "advice", link_advice(page));
 	json_close(json, '}');
 	json_open(json, "not_simulated", '[');
-	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
+	for (size_t i = 0; i < countof(not_simulated); i++)
 		json_text(json, NULL, not_simulated[i]);
 	json_close(json, ']');
 }

@@ -1,6 +1,7 @@
 /* Each candidate is applied to the text of the file, which is then parsed and analyzed like the user's own. */
 #include "sim/admin/cluster_report/recommendations.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -281,7 +282,7 @@ void recommendations_find(struct page *page, const struct explore_options *optio
 {
 	struct recommender recommender = {.page = page, .options = *options};
 	const uint32_t n = page->scenario->node_count;
-	uint32_t tried[sizeof candidates / sizeof *candidates], possible;
+	uint32_t tried[countof(candidates)], possible;
 	struct conf_change timeouts = {.edits = SET_TIMEOUTS};
 
 	if (is_in_doubt(page) || !is_conclusive(page, &page->answer.ways))
@@ -294,7 +295,7 @@ void recommendations_find(struct page *page, const struct explore_options *optio
 	if (recommender.uncured & RISKS_WATCHDOG && failover_find_shorter(page, &timeouts.totem))
 		try_change(&recommender, &timeouts);
 	possible = conf_possible_edits(page->scenario);
-	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
+	for (size_t i = 0; i < countof(candidates); i++) {
 		size_t first = 0;
 
 		tried[i] = candidates[i] & SET_FFSPLIT && (n % 2 || n > MANY_NODES) ? 0 : candidates[i] & possible;

@@ -2,7 +2,6 @@
 #ifndef SIM_ADMIN_CLUSTER_REPORT_RECOMMENDATIONS_H
 #define SIM_ADMIN_CLUSTER_REPORT_RECOMMENDATIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum cluster_measure {

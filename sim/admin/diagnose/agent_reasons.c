@@ -1,4 +1,5 @@
 /* Why a resource failed, in the exit reason of its agent. The agent's own errors are among the quotes. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/diagnose/incident.h"
@@ -12,7 +13,7 @@ static const char *exit_reason(struct reading *reading, const char *words)
 		     {"exitreason=", "'", "',"},
 		     {" returned '", "' (", ") at "}};
 
-	for (const struct exit_reason_form *form = forms; form < forms + sizeof forms / sizeof *form; form++) {
+	for (const struct exit_reason_form *form = forms; form < forms + countof(forms); form++) {
 		const char *mark = strstr(words, form->mark), *begin = mark ? strstr(mark, form->begin) : NULL, *end;
 
 		if (!begin)

@@ -1,4 +1,6 @@
 /* What else happened at the time of an incident, and can have contributed. It is listed, but not taken for the cause. */
+#include <stdcountof.h>
+
 #include "sim/admin/diagnose/incident.h"
 
 #define LASTING_MS (10 * MINUTE_MS)    /* such as a backup */
@@ -62,8 +64,7 @@ void note_circumstances(struct incident *incident)
 	end_ms = end_ms > incident->event->ms ? end_ms : incident->event->ms;
 	if (incident->event->fact->kind == FACT_RETRANSMIT && !incident->repeats && incident->end_ms != NO_TIME)
 		end_ms = incident->end_ms;
-	for (size_t i = 0;
-	     !incident_has(incident, NOTE_OLD_FAILURE) && i < sizeof circumstances / sizeof *circumstances; i++) {
+	for (size_t i = 0; !incident_has(incident, NOTE_OLD_FAILURE) && i < countof(circumstances); i++) {
 		const struct circumstance *circumstance = &circumstances[i];
 		struct event_query query = {KIND(circumstance->kind), incident->event->node,
 					    incident->begin_ms - circumstance->before_ms,

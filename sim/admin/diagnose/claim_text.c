@@ -1,4 +1,5 @@
 /* Renders the claims of an incident from the templates of claim_table.h. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -67,7 +68,7 @@ static bool condition_holds(const struct rendering *r, const char *field)
 	size_t i = 0;
 
 	while (!is_field(field, conditions[i].name))
-		ALWAYS(++i < sizeof conditions / sizeof *conditions);
+		ALWAYS(++i < countof(conditions));
 	return conditions[i].holds;
 }
 

@@ -1,4 +1,5 @@
 /* Excerpts that show trouble, but lack the lines from which its cause would follow. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/diagnose/incident.h"
@@ -252,7 +253,7 @@ static void explain_weak_sign(struct diagnosis *diagnosis, struct log_event *eve
 {
 	const struct fact *fact = event->fact;
 
-	for (const struct weak_sign *sign = weak_signs; sign < weak_signs + sizeof weak_signs / sizeof *sign; sign++)
+	for (const struct weak_sign *sign = weak_signs; sign < weak_signs + countof(weak_signs); sign++)
 		if ((sign->detail ? fact->detail == sign->detail : fact->kind == sign->kind) &&
 		    (!sign->holds || sign->holds(&diagnosis->timeline, event)))
 			CLAIM(incident_open_at(diagnosis, event), sign->variant, .node = event->node,

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -17,7 +18,7 @@ static bool is_log_name(const char *name)
 					       "daemon.log*",    "kern.log*", "pacemaker*.log*", "ha-log*",
 					       "cluster-log*",   "*.log",     "*.log.gz"};
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (size_t i = 0; i < countof(patterns); i++)
 		if (fnmatch(patterns[i], name, 0) == 0)
 			return fnmatch("*.conf", name, 0) != 0;
 	return false;
@@ -29,7 +30,7 @@ static uint32_t cib_rank(const char *name)
 	static const char *const patterns[] = {"pcs_config*", "crm_configure_show", "cib.txt", "cibadmin_-*",
 					       "cib.xml"};
 
-	for (uint32_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (uint32_t i = 0; i < countof(patterns); i++)
 		if (fnmatch(patterns[i], name, 0) == 0)
 			return i + 1;
 	return 0;

@@ -1,4 +1,6 @@
 /* Which incidents come first in a report, and which local cause replaces a remote symptom. */
+#include <stdcountof.h>
+
 #include "sim/admin/diagnose/incident.h"
 
 #define CAUSES_RESET \
@@ -50,7 +52,7 @@ enum severity severity_of(const struct incident *incident)
 {
 	if (CAUSE(incident->cause) & CAUSES_RESET && !is_stated(incident))
 		return SEVERITY_RESET;
-	for (size_t i = 0; i < sizeof precedences / sizeof *precedences; i++)
+	for (size_t i = 0; i < countof(precedences); i++)
 		if (fits(&precedences[i], incident))
 			return precedences[i].severity;
 	if (incident->cause == CAUSE_CLEAN_STOP && !incident->cost_quorum)

@@ -1,4 +1,5 @@
 /* What would have prevented an incident. Each piece of advice is the result of a simulated run. */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -95,11 +96,10 @@ static char *scenario_text(const struct what_if *what_if)
 	return text_close(&stream);
 }
 
-static void watch_first_node(void *ctx, const struct world_view *view, const struct observation *observation)
+static void watch_first_node(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct what_if_result *result = ctx;
 
-	(void)view;
 	if (observation->step < FAULT_STEP)
 		return;
 	result->stops_victims |= observation->node + 1 == result->nodes && observation->kind == OBSERVE_PRIMARY &&
@@ -158,7 +158,7 @@ static void advise_token(struct incident *incident, struct what_if what_if, enum
 
 	uint32_t current_ms = what_if.token_ms, tried_ms = current_ms;
 
-	for (size_t i = 0; i < sizeof tokens_ms / sizeof *tokens_ms; i++) {
+	for (size_t i = 0; i < countof(tokens_ms); i++) {
 		if (tokens_ms[i] <= current_ms ||
 		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
 			continue;
@@ -228,7 +228,7 @@ static const char *options_to_replace(const struct log_timeline *timeline)
 				    config.allow_downscale ? "allow_downscale" : NULL};
 	const char *text = NULL;
 
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+	for (size_t i = 0; i < countof(keys); i++)
 		if (keys[i])
 			text = text ? take_format(&timeline->record->reading, "%s and %s", text, keys[i]) : keys[i];
 	return text;

@@ -2,6 +2,7 @@
  * One fault often leaves several kinds of message, and each finder makes an incident of its own kind. relations[] says
  * when such a part belongs to another incident, and how that then shows it.
  */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -646,7 +647,7 @@ static bool join(const struct relation *relation, struct incident *whole, const 
 
 void join_related(struct incident **all, uint32_t count)
 {
-	for (const struct relation *row = relations; row < relations + sizeof relations / sizeof *row; row++)
+	for (const struct relation *row = relations; row < relations + countof(relations); row++)
 		for (uint32_t i = 0; i < count; i++) {
 			uint32_t k = i > RECENT_INCIDENTS ? i - RECENT_INCIDENTS : 0;
 

@@ -1,4 +1,5 @@
 /* Problems that one message states: a node that cannot start, and the reasons for which a resource does not run. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/diagnose/incident.h"
@@ -16,7 +17,7 @@ static const char *find_failure_time(const char *words)
 	static const char *const marks[][2] = {
 		{" was recorded for ", " at "}, {"last-rc-change=", "'"}, {" returned '", " at "}};
 
-	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+	for (size_t i = 0; i < countof(marks); i++) {
 		const char *at = strstr(words, marks[i][0]);
 
 		if (at && (at = strstr(at, marks[i][1])))

@@ -1,3 +1,4 @@
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/diagnose/diagnosis_report.h"
@@ -17,9 +18,8 @@ static bool is_only_boot(const struct log_timeline *timeline, const struct log_e
 		 next_event(timeline, mark, KIND(FACT_MACHINE_BOOT), mark->node, mark->ms + BOOT_MS));
 }
 
-static bool ends_failure(const struct log_timeline *timeline, const struct log_event *up)
+static bool ends_failure(const struct log_timeline *, const struct log_event *up)
 {
-	(void)timeline;
 	return up->is_explained && up->links_down & LINK_BIT(up);
 }
 
@@ -28,9 +28,8 @@ static bool follows_lost_lock(const struct log_timeline *timeline, const struct 
 	return node_state(timeline, STATE_HA_LOCK_LOST, event->node, event->ms - MINUTE_MS, event->ms);
 }
 
-static bool is_by_hand(const struct log_timeline *timeline, const struct log_event *event)
+static bool is_by_hand(const struct log_timeline *, const struct log_event *event)
 {
-	(void)timeline;
 	return is_manual_fencing(event);
 }
 
@@ -118,8 +117,8 @@ static struct log_timeline_entry describe(const struct log_timeline *timeline, c
 
 	if (fact->kind == FACT_RING)
 		describe_ring(timeline, &entry);
-	for (const struct entry_row *row = entry_rows;
-	     !entry.template && row < entry_rows + sizeof entry_rows / sizeof *row; row++)
+	for (const struct entry_row *row = entry_rows; !entry.template && row < entry_rows + countof(entry_rows);
+	     row++)
 		if (KIND(fact->kind) & row->kinds && (!row->detail || row->detail == fact->detail) &&
 		    (!row->holds || row->holds(timeline, event)))
 			entry.template = row->template;

@@ -7,7 +7,6 @@
 #ifndef SIM_ADMIN_DOCUMENT_DOCUMENT_H
 #define SIM_ADMIN_DOCUMENT_DOCUMENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -30,11 +30,10 @@ static void assert_written(const struct doc_node *doc, enum format format, const
 	free(text);
 }
 
-static void lines_break_between_words(void **unused)
+static void lines_break_between_words(void **)
 {
 	struct doc_node *doc = doc_create("%s", "");
 
-	(void)unused;
 	doc_item(doc, DOC_PLAIN, "", X70 "xxxxxxxx y z"); /* exactly full */
 	doc_item(doc, DOC_PLAIN, "", X70 "xxxx 3 | 2 | 1, and");
 	doc_item(doc, DOC_PLAIN, "", X70 "xxxx 12" DOC_NBSP "alpha");
@@ -45,33 +44,30 @@ static void lines_break_between_words(void **unused)
 	doc_free(doc);
 }
 
-static void colours_are_optional(void **unused)
+static void colours_are_optional(void **)
 {
 	struct doc_node *doc = doc_create("a");
 
-	(void)unused;
 	doc_paragraph(doc, DOC_PLAIN, "b");
 	assert_written(doc, COLOURED, "\033[1ma\033[0m\n\nb\n");
 	assert_written(doc, TEXT, "a\n\nb\n");
 	doc_free(doc);
 }
 
-static void fixed_columns_count_characters_not_bytes(void **unused)
+static void fixed_columns_count_characters_not_bytes(void **)
 {
 	struct doc_node *doc = doc_create("%s", ""), *table = doc_table(doc, 8, 6, 0);
 
-	(void)unused;
 	doc_row(table, DOC_PLAIN, "k\xc3\xb6ln", "a", "b", NULL);
 	doc_row(table, DOC_PLAIN, "ab-cdefg", "takes the rest", NULL);
 	assert_written(doc, TEXT, "  k\xc3\xb6ln    a     b\n  ab-     takes the rest\n    cdefg\n");
 	doc_free(doc);
 }
 
-static void columns_that_do_not_fit_form_another_block(void **unused)
+static void columns_that_do_not_fit_form_another_block(void **)
 {
 	struct doc_node *doc = doc_create("%s", ""), *table = doc_table(doc, 0, 0, 0);
 
-	(void)unused;
 	doc_row(table, DOC_HEADER, X10 X10 X10 "xxxxxxxx", "a", "b", "c", NULL);
 	doc_row(table, DOC_PLAIN, "row", "down 9 s, then on bravo", "up", "-", NULL);
 	assert_written(doc, TEXT,
@@ -82,11 +78,10 @@ static void columns_that_do_not_fit_form_another_block(void **unused)
 	doc_free(doc);
 }
 
-static void html_is_escaped_and_alone_has_figures(void **unused)
+static void html_is_escaped_and_alone_has_figures(void **)
 {
 	struct doc_node *doc = doc_create("%s", "");
 
-	(void)unused;
 	doc_section(doc, NULL, "empty");
 	doc_markup(doc_section(doc, "c", "figure"), "<svg></svg>");
 	doc_paragraph(doc, DOC_BAD, "<a>&\" line 7, line 21");

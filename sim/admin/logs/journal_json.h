@@ -2,8 +2,6 @@
 #ifndef SIM_ADMIN_LOGS_JOURNAL_JSON_H
 #define SIM_ADMIN_LOGS_JOURNAL_JSON_H
 
-#include <stdbool.h>
-
 #define JOURNAL_TIME_KEY "\"__REALTIME_TIMESTAMP\""
 
 struct journal_entry {

@@ -1,6 +1,7 @@
 #include "sim/admin/logs/log_entry.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -140,7 +141,7 @@ bool log_entry_is_unit_status(const char *line)
 	const char *unit = strstr(line, ".service - ");
 
 	line += strspn(line, " \t");
-	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+	for (size_t i = 0; i < countof(starts); i++)
 		if (strncmp(line, starts[i], strlen(starts[i])) == 0)
 			return true;
 	return unit && !(*line >= 'A' && *line <= 'Z'); /* behind a bullet, and not as in "Starting x.service - X" */
@@ -346,7 +347,7 @@ static bool is_priority(const char *word, size_t size)
 	if (dot && strncmp(word, "daemon.", 7) != 0 && strncmp(word, "kern.", 5) != 0 &&
 	    strncmp(word, "user.", 5) != 0 && strncmp(word, "local", 5) != 0)
 		return false;
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		if (strlen(names[i]) == last_size && memcmp(names[i], last, last_size) == 0)
 			return true;
 	return false;

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -34,7 +35,7 @@ static bool begins_with(const char *text, size_t size, const char *magic)
 
 static const struct compression *compression_of(const char *text, size_t size)
 {
-	for (size_t i = 0; i < sizeof compressions / sizeof *compressions; i++)
+	for (size_t i = 0; i < countof(compressions); i++)
 		if (begins_with(text, size, compressions[i].magic))
 			return &compressions[i];
 	return NULL;

@@ -2,7 +2,6 @@
 #ifndef SIM_ADMIN_LOGS_LOG_FILE_H
 #define SIM_ADMIN_LOGS_LOG_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define LOG_LINE_MAX 65536u /* bytes; the rest of a line is ignored */

@@ -1,5 +1,6 @@
 #include "sim/admin/logs/pasted_conf.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/logs/stamp.h"
@@ -15,7 +16,7 @@ static uint32_t section_of(const char *line)
 
 	if (*brace != '{' || brace[1 + strspn(brace + 1, " \r")])
 		return 0;
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		if (strlen(names[i]) == size && memcmp(names[i], line, size) == 0)
 			return 1u << i;
 	return 0;

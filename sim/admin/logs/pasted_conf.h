@@ -2,7 +2,6 @@
 #ifndef SIM_ADMIN_LOGS_PASTED_CONF_H
 #define SIM_ADMIN_LOGS_PASTED_CONF_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,7 +1,6 @@
 #include "sim/admin/logs/pasted_lines.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "sim/admin/logs/log_entry.h"

@@ -1,7 +1,7 @@
 #include "sim/admin/logs/pasted_markup.h"
 
 #include <ctype.h>
-#include <stdbool.h>
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -34,7 +34,7 @@ static size_t opening_size(const char *text)
 		return 0;
 	if (strncasecmp(text, "[code", 5) == 0 && strchr(text, ']'))
 		return strcspn(text, "]") + 1;
-	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+	for (size_t i = 0; i < countof(marks); i++)
 		if (strncasecmp(text, marks[i], strlen(marks[i])) == 0)
 			return strlen(marks[i]);
 	return 0;
@@ -45,7 +45,7 @@ static size_t closing_size(const char *text, size_t size)
 	static const char *const marks[] = {"[/code]", "[/quote]",  "[/icode]", "</code>", "</pre>", "</p>",
 					    "</b>",    "</strong>", "<br>",     "<br/>",   "<br />", "```"};
 
-	for (size_t i = 0; size && strchr("]>`", text[size - 1]) && i < sizeof marks / sizeof *marks; i++)
+	for (size_t i = 0; size && strchr("]>`", text[size - 1]) && i < countof(marks); i++)
 		if (size >= strlen(marks[i]) && strcasecmp(text + size - strlen(marks[i]), marks[i]) == 0)
 			return strlen(marks[i]);
 	return 0;
@@ -81,7 +81,7 @@ static size_t bbcode_size(const char *text)
 	const char *name = text + 1 + (text[1] == '/');
 	const size_t size = isalpha((unsigned char)*name) ? strcspn(name, "=] ") : 0;
 
-	for (size_t i = 0; size && i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; size && i < countof(names); i++)
 		if (strlen(names[i]) == size && strncasecmp(name, names[i], size) == 0 &&
 		    (name[size] == ']' || (size > 1 && name[size] == '=' && strchr(name, ']'))))
 			return strcspn(text, "]") + 1;
@@ -112,7 +112,7 @@ static size_t read_escape(const char *text, char *character)
 		       {"&lt;", '<'},   {"&amp;", '&'},   {"&quot;", '"'},  {"&#39;", '\''}, {"&#x27;", '\''},
 		       {"&nbsp;", ' '}, {"\u2018", '\''}, {"\u2019", '\''}, {"\u201c", '"'}, {"\u201d", '"'}};
 
-	for (size_t i = 0; *text != '[' && i < sizeof escapes / sizeof *escapes; i++)
+	for (size_t i = 0; *text != '[' && i < countof(escapes); i++)
 		if (strncmp(text, escapes[i].text, strlen(escapes[i].text)) == 0) {
 			*character = escapes[i].character;
 			return strlen(escapes[i].text);

@@ -1,6 +1,7 @@
 #include "sim/admin/logs/pattern.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -17,7 +18,7 @@ static const char *match_action(const char *text, struct fact *fact)
 	static const char *const actions[] = {"stop ",    "start ",   "promote ", "demote ",
 					      "migrate_", "monitor ", "probe "};
 
-	for (uint32_t i = 0; i < sizeof actions / sizeof *actions; i++)
+	for (uint32_t i = 0; i < countof(actions); i++)
 		if (strncmp(text, actions[i], strlen(actions[i])) == 0) {
 			fact->detail = STATEMENT_STOP_FAILED + i;
 			return text + strcspn(text, " ");
@@ -33,7 +34,7 @@ static const char *match_failure(const char *text)
 					      "master (failed", "promoted (failed"};
 
 	text += strspn(text, "0123456789 (");
-	for (size_t i = 0; i < sizeof results / sizeof *results; i++)
+	for (size_t i = 0; i < countof(results); i++)
 		if (strncasecmp(text, results[i], strlen(results[i])) == 0)
 			return text;
 	return NULL;

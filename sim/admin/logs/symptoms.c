@@ -2,12 +2,13 @@
 #include "sim/admin/logs/symptoms.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/logs/pattern.h"
 #include "sim/admin/logs/statement.h"
 
-#define PATTERN_COUNT (sizeof patterns / sizeof *patterns)
+#define PATTERN_COUNT countof(patterns)
 
 enum symptom_source {
 	FROM_KNET = 1,
@@ -525,7 +526,7 @@ static const struct symptom_pattern {
 
 static enum symptom_source source_of(const char *name)
 {
-	for (size_t i = 0; i < sizeof sources / sizeof *sources; i++)
+	for (size_t i = 0; i < countof(sources); i++)
 		if (*name == *sources[i].prefix && strncmp(name, sources[i].prefix, strlen(sources[i].prefix)) == 0)
 			return sources[i].source;
 	return 0;
@@ -557,7 +558,7 @@ static bool is_other_interface(const char *text)
 					    "lxc%n", "cni%n",  "virbr%n", "qla2xxx", "lpfc",   "pciehp"};
 	struct fact fact;
 
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		if (pattern_matches(names[i], text, NULL, &fact))
 			return true;
 	return false;

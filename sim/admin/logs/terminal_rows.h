@@ -2,7 +2,6 @@
 #ifndef SIM_ADMIN_LOGS_TERMINAL_ROWS_H
 #define SIM_ADMIN_LOGS_TERMINAL_ROWS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -73,23 +73,20 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 	arena_free(fixture.reading.arena.blocks);
 }
 
-static void durations_come_from_the_cib(void **state)
+static void durations_come_from_the_cib(void **)
 {
-	(void)state;
 	expect(NULL, "ip start 1.500\n", 1, NULL);
 }
 
-static void the_users_list_takes_precedence(void **state)
+static void the_users_list_takes_precedence(void **)
 {
-	(void)state;
 	expect("# ours\n db start 45 # seconds\n\nheartbeat:pgsqlms * 3\n",
 	       " db start 45 \nheartbeat:pgsqlms * 3\nip start 1.500\n", 51,
 	       "db takes 45 s to start, but the operation times out after 20 s.");
 }
 
-static void invalid_lines_are_reported(void **state)
+static void invalid_lines_are_reported(void **)
 {
-	(void)state;
 	expect("db start 45\nweb start\n",
 	       ":2:1: expected RESOURCE ACTION SECONDS, as in \"db start 45\" or \"heartbeat:pgsqlms * 2.5\", "
 	       "or a "
@@ -101,9 +98,8 @@ static void invalid_lines_are_reported(void **state)
 
 #define NOW "Dec 23 03:00:00.123 alfa pacemaker-execd     [28] (log_finished) \tinfo: "
 
-static void durations_come_from_a_log(void **state)
+static void durations_come_from_a_log(void **)
 {
-	(void)state;
 	expect("Set r/w permissions for uid=189, gid=189 on /var/log/pacemaker/pacemaker.log\n" NOW
 	       "db:0 start (call 6, PID 34) exited with status 0 (execution time 2m3.500s)\n" NOW
 	       "db start (call 9, PID 34) exited with status 0 (OK) (execution time 68ms)\n" NOW

@@ -374,14 +374,12 @@ static bool cannot_start(struct outage_runner *runner, uint32_t sequence)
 }
 
 /* One iteration of parallel_for(). It takes its index under the lock, so that redundancy is decided in order. */
-static bool run_next(void *ctx, uint64_t index, uint32_t thread)
+static bool run_next(void *ctx, uint64_t, uint32_t)
 {
 	struct outage_runner *runner = ctx;
 	uint32_t sequence, round;
 	bool stopping;
 
-	(void)index;
-	(void)thread;
 	pthread_mutex_lock(&runner->lock);
 	sequence = runner->next % runner->outcome->sequence_count;
 	round = runner->next++ / runner->outcome->sequence_count;

@@ -1,6 +1,7 @@
 #include "sim/admin/outage/outage_sequences.h"
 
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -374,8 +375,7 @@ __attribute__((format(printf, 5, 6))) static uint32_t add(struct sequence_genera
 	return outcome->sequence_count++;
 }
 
-#define ADD(generator, first, events, ...) \
-	add(generator, events, sizeof(events) / sizeof *(events), first, __VA_ARGS__)
+#define ADD(generator, first, events, ...) add(generator, events, countof(events), first, __VA_ARGS__)
 
 static void add_network(struct sequence_generator *generator, uint32_t *cuts)
 {

@@ -39,7 +39,7 @@ static enum verb verb_of(enum outage_kind kind)
 	return verbs[kind];
 }
 
-static void sequences_are_scenarios(void **state)
+static void sequences_are_scenarios(void **)
 {
 	struct scenario_set nodes, set;
 	char message[1024];
@@ -51,7 +51,6 @@ static void sequences_are_scenarios(void **state)
 	struct outage_plan plan = {.events = 2, .seeds = 1};
 	const struct sequence_script *scripts;
 
-	(void)state;
 	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
 	plan.cluster = nodes.scenarios;
 	scripts = sequences_generate(&outcome, &plan);
@@ -71,7 +70,7 @@ static void sequences_are_scenarios(void **state)
 }
 
 /* For a large cluster, quick mode omits the rarer failures and counts them. */
-static void quick_mode_omits_rare_failures(void **state)
+static void quick_mode_omits_rare_failures(void **)
 {
 	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1}};
 	struct outcome all = {.node_count = 3,
@@ -84,7 +83,6 @@ static void quick_mode_omits_rare_failures(void **state)
 	struct scenario_set nodes;
 	char message[1024];
 
-	(void)state;
 	for (uint32_t i = 1; i < 40; i++)
 		many[i] = many[0];
 	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
@@ -129,15 +127,13 @@ static uint32_t count_quick(uint32_t monitor_s, uint32_t extra_wait_s, const cha
 	return count;
 }
 
-static void only_the_first_failure_waits_for_the_monitor_interval(void **state)
+static void only_the_first_failure_waits_for_the_monitor_interval(void **)
 {
-	(void)state;
 	(void)count_quick(120, 0, "wait: 290s");
 }
 
-static void long_waits_count_against_the_budget(void **state)
+static void long_waits_count_against_the_budget(void **)
 {
-	(void)state;
 	assert_true(count_quick(10, 90, "wait: 270s") < count_quick(10, 0, "wait: 180s"));
 }
 

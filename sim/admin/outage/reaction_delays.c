@@ -1,5 +1,6 @@
 #include "sim/admin/outage/reaction_delays.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -82,7 +83,7 @@ uint32_t reaction_extra_s(const struct outcome *outcome, const struct scenario *
 						 "transition-delay", "dc-deadtime"};
 	uint64_t ms = outcome->fences ? longest_fencing_delay_ms(outcome) : 0;
 
-	for (size_t i = 0; i < sizeof properties / sizeof *properties; i++)
+	for (size_t i = 0; i < countof(properties); i++)
 		ms += property_ms(&outcome->cib, properties[i]);
 	ms += scenario_token_ms(cluster) + scenario_consensus_ms(cluster);
 	ms = ms > ORDINARY_MS ? ms - ORDINARY_MS : 0;

@@ -25,9 +25,8 @@ static const struct record_settings settings = {&outcome, &sequence, &script, &i
 
 static bool is_cut;
 
-static bool reaches(const void *world, uint32_t node, uint32_t other)
+static bool reaches(const void *, uint32_t node, uint32_t other)
 {
-	(void)world;
 	return node == other || !is_cut;
 }
 
@@ -60,9 +59,8 @@ static void network(uint64_t second, bool cut)
 }
 
 /* db and ip run on alfa, with a replica on bravo. The sequence starts at 10 s. */
-static int begin(void **state)
+static int begin(void **)
 {
-	(void)state;
 	watching = record_watcher.begin(&scenario, &settings);
 	network(0, false);
 	for (uint32_t node = ALFA; node <= BRAVO; node++)
@@ -80,11 +78,10 @@ static struct outcome_run *finish(uint64_t second)
 	return record_watcher.end(watching);
 }
 
-static void a_split_causes_an_overlap(void **state)
+static void a_split_causes_an_overlap(void **)
 {
 	struct outcome_run *run;
 
-	(void)state;
 	network(10, true);
 	operation(18, BRAVO, "db", RESOURCE_PROMOTES);
 	operation(19, BRAVO, "db", RESOURCE_PROMOTED);
@@ -109,7 +106,7 @@ static void a_split_causes_an_overlap(void **state)
 	record_watcher.free(run);
 }
 
-static void the_restart_of_a_node_that_is_up_has_no_effect(void **state)
+static void the_restart_of_a_node_that_is_up_has_no_effect(void **)
 {
 	static const struct outage_event returns[] = {{.kind = OUTAGE_RETURN, .node = ALFA},
 						      {.kind = OUTAGE_RETURN, .node = BRAVO}};
@@ -118,7 +115,6 @@ static void the_restart_of_a_node_that_is_up_has_no_effect(void **state)
 	const struct record_settings with_returns = {&outcome, &both, &in_turn, &is_over};
 	struct outcome_run *run;
 
-	(void)state;
 	watching = record_watcher.begin(&scenario, &with_returns);
 	for (uint32_t node = ALFA; node <= BRAVO; node++)
 		observe(1, (struct observation){.kind = OBSERVE_POWER_LOST, .node = node});
@@ -131,11 +127,10 @@ static void the_restart_of_a_node_that_is_up_has_no_effect(void **state)
 	record_watcher.free(run);
 }
 
-static void failover_to_a_current_replica_is_not_stale(void **state)
+static void failover_to_a_current_replica_is_not_stale(void **)
 {
 	struct outcome_run *run;
 
-	(void)state;
 	is_cut = true; /* a node that is down is unreachable */
 	observe(20, (struct observation){.kind = OBSERVE_NODE_DOWN, .node = ALFA});
 	observe(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
@@ -154,11 +149,10 @@ static void failover_to_a_current_replica_is_not_stale(void **state)
 	record_watcher.free(run);
 }
 
-static void fencing_ends_all_placements(void **state)
+static void fencing_ends_all_placements(void **)
 {
 	struct outcome_run *run;
 
-	(void)state;
 	observe(20, (struct observation){
 			    .kind = OBSERVE_FENCED, .node = ALFA, .number = POWER_CYCLE, .context = 1 + BRAVO});
 	observe(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
@@ -183,11 +177,10 @@ static void pacemaker_logs(const char *text)
 	observe(30, (struct observation){.kind = OBSERVE_LOG, .node = BRAVO, .text = text});
 }
 
-static void the_last_reason_of_the_scheduler_is_kept(void **state)
+static void the_last_reason_of_the_scheduler_is_kept(void **)
 {
 	struct outcome_run *run;
 
-	(void)state;
 	pacemaker_logs("pacemaker-schedulerd info: Resource db:1 cannot run anywhere");
 	pacemaker_logs("pacemaker-schedulerd info: Resource ip cannot run anywhere");
 	pacemaker_logs("pacemaker-schedulerd notice: Actions: Stop       ip     (  alfa )  due to node availability");
@@ -202,11 +195,10 @@ static void the_last_reason_of_the_scheduler_is_kept(void **state)
 	record_watcher.free(run);
 }
 
-static void a_fencing_is_confirmed_once(void **state)
+static void a_fencing_is_confirmed_once(void **)
 {
 	struct outcome_run *run;
 
-	(void)state;
 	pacemaker_logs("pacemaker-controld notice: Peer alfa was not terminated (reboot) by alfa2: Timer expired");
 	for (uint32_t i = 0; i < 2; i++)
 		pacemaker_logs("pacemaker-controld notice: Peer alfa2 was terminated (reboot) by alfa: OK");
@@ -217,12 +209,11 @@ static void a_fencing_is_confirmed_once(void **state)
 	record_watcher.free(run);
 }
 
-static void runs_are_sorted_by_seed(void **state)
+static void runs_are_sorted_by_seed(void **)
 {
 	struct outcome_run finished[] = {{.seed = 1}, {.seed = 3, .end_ns = 30}, {.seed = 2}};
 	struct outcome_sequence both[] = {{.runs = NULL}, {.runs = finished, .run_count = 3}};
 
-	(void)state;
 	outcome_sort_runs(&(struct outcome){.sequences = both, .sequence_count = 2});
 	for (uint32_t i = 0; i < 3; i++)
 		assert_int_equal(finished[i].seed, i + 1);

@@ -44,13 +44,12 @@ static void write_run(const struct outcome *outcome, const struct outcome_run *r
 		       outcome->nodes[run->stales[i].newer]);
 }
 
-static bool print_progress(void *ctx, const struct outcome *outcome, uint32_t sequence, uint32_t finished,
+static bool print_progress(void *, const struct outcome *outcome, uint32_t sequence, uint32_t finished,
 			   uint32_t total)
 {
 	const struct outcome_sequence *current = sequence == OUTAGE_NONE ? NULL : &outcome->sequences[sequence];
 	const struct outcome_run *run = current && current->run_count ? &current->runs[current->run_count - 1] : NULL;
 
-	(void)ctx;
 	printf("%u of %u", finished, total);
 	if (run) {
 		printf(" %s seed %llu%s%s\n", current->name, (unsigned long long)run->seed, run->error ? ": " : "",

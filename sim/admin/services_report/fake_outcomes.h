@@ -5,10 +5,12 @@
 #ifndef SIM_ADMIN_SERVICES_REPORT_FAKE_OUTCOMES_H
 #define SIM_ADMIN_SERVICES_REPORT_FAKE_OUTCOMES_H
 
+#include <stdcountof.h>
+
 #include "sim/admin/outage/outcome.h"
 
-#define S(seconds) ((seconds)*1000000000ull)
-#define COUNT(list) (sizeof(list) / sizeof(*(list)))
+#define S(seconds) ((seconds) * 1000000000ull)
+#define COUNT(list) countof(list)
 
 enum { ALFA, BRAVO };
 enum { DISK, FS, EXPORT };

@@ -54,12 +54,11 @@ static bool report_has(const struct outcome *outcome, const char *phrase)
 	return says;
 }
 
-static void colocated_services_form_one_group(void **unused)
+static void colocated_services_form_one_group(void **)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.group_count, 2);
 	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk (promoted role) and fs");
@@ -69,12 +68,11 @@ static void colocated_services_form_one_group(void **unused)
 	analysis_free(&analysis);
 }
 
-static void the_table_shows_downtime_overlap_and_outage(void **unused)
+static void the_table_shows_downtime_overlap_and_outage(void **)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "crash", "disk"), "down 9 s, then on bravo");
 	assert_string_equal(cell(&analysis, "crash-ends", "disk"), "down 7 s, then on alfa");
@@ -84,7 +82,7 @@ static void the_table_shows_downtime_overlap_and_outage(void **unused)
 	analysis_free(&analysis);
 }
 
-static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
+static void a_recovery_on_the_rebooted_node_is_no_failover(void **)
 {
 	/* The disk of the same group does move. */
 	struct outcome_placement placements[] = {{DISK, ALFA, S(12), S(60), true},
@@ -109,7 +107,6 @@ static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 	const struct summary_line *lines;
 	uint32_t count;
 
-	(void)unused;
 	explained[EXPORT].confinement = "Other.";
 	explained[FS].confinement = "The reason.";
 	outcome.services.services = explained;
@@ -121,7 +118,7 @@ static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 	analysis_free(&analysis);
 }
 
-static void a_move_to_the_rebooted_node_is_no_missing_failover(void **unused)
+static void a_move_to_the_rebooted_node_is_no_missing_failover(void **)
 {
 	struct outcome_placement placements[] = {{FS, BRAVO, S(14), S(95), false}, {FS, ALFA, S(95), S(200), false}};
 	struct outcome_downtime downtime = {FS, S(95), S(96), false};
@@ -138,7 +135,6 @@ static void a_move_to_the_rebooted_node_is_no_missing_failover(void **unused)
 	const struct outcome outcome = outcome_of(&sequence, 1, true);
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "other-crash", "fs"), "down 1 s, then on alfa");
 	analysis_free(&analysis);
@@ -165,7 +161,7 @@ static bool report_says(const struct outage_event *event, struct outcome_placeme
 	return report_has(&outcome, phrase);
 }
 
-static void a_finding_names_the_nodes_whose_crash_shows_it(void **unused)
+static void a_finding_names_the_nodes_whose_crash_shows_it(void **)
 {
 	static const struct outage_event events[] = {{OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0},
 						     {OUTAGE_CRASH, BRAVO, OUTAGE_NONE, 0, 0}};
@@ -182,7 +178,6 @@ static void a_finding_names_the_nodes_whose_crash_shows_it(void **unused)
 					   {"bravo", 1, &events[1], "", 1, &up, OUTAGE_NONE}};
 	struct outcome outcome = outcome_of(input, COUNT(input), false);
 
-	(void)unused;
 	assert_true(report_has(&outcome, "when alfa crashes,"));
 	input[1].runs = &down;
 	assert_true(report_has(&outcome, "when a node crashes,"));
@@ -190,7 +185,7 @@ static void a_finding_names_the_nodes_whose_crash_shows_it(void **unused)
 	assert_true(report_has(&outcome, "when alfa or bravo crashes,"));
 }
 
-static void failback_and_restart_in_place_are_explained(void **unused)
+static void failback_and_restart_in_place_are_explained(void **)
 {
 	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, FS, 3, 0};
 	struct outcome_placement moves[] = {{FS, ALFA, S(14), S(60), false}, {FS, BRAVO, S(70), S(200), false}};
@@ -199,7 +194,6 @@ static void failback_and_restart_in_place_are_explained(void **unused)
 					      {FS, BRAVO, S(70), S(100), false},
 					      {FS, ALFA, S(100), S(200), false}};
 
-	(void)unused;
 	assert_true(report_says(crash, returns, 3, "Moves back when the crashed node has rebooted: fs."));
 	assert_false(report_says(crash, moves, 2, "Moves back"));
 	assert_false(report_says(crash, stays, 2, "Moves back"));
@@ -207,14 +201,13 @@ static void failback_and_restart_in_place_are_explained(void **unused)
 	assert_false(report_says(&fails, moves, 2, "migration-threshold"));
 }
 
-static void a_move_from_a_healthy_node_is_explained(void **unused)
+static void a_move_from_a_healthy_node_is_explained(void **)
 {
 	static const struct outage_event other = {OUTAGE_CRASH, BRAVO, OUTAGE_NONE, 0, 0};
 	struct outcome_placement moves[] = {{FS, ALFA, S(14), S(60), false}, {FS, BRAVO, S(70), S(200), false}};
 	struct outcome_placement stays[] = {{FS, ALFA, S(14), S(60), false}, {FS, ALFA, S(70), S(200), false}};
 	struct outcome outcome = outcome_without_fencing();
 
-	(void)unused;
 	assert_true(report_has(&outcome, "Moves off a healthy node when another node crashes or returns: disk."));
 	assert_true(report_says(&other, moves, 2, "Moves off"));
 	assert_false(report_says(&other, stays, 2, "Moves off"));
@@ -222,24 +215,22 @@ static void a_move_from_a_healthy_node_is_explained(void **unused)
 }
 
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
-static void rounding_hides_differences_between_versions(void **unused)
+static void rounding_hides_differences_between_versions(void **)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(describe_seconds(&analysis, 10485000000, 10500000000), "11 s");
 	assert_string_equal(describe_seconds(&analysis, 3987000000, 4002000000), "4 s");
 	analysis_free(&analysis);
 }
 
-static void runs_that_differ_are_counted(void **unused)
+static void runs_that_differ_are_counted(void **)
 {
 	const struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "split", "disk"), "STAYS DOWN in 1 of 2 runs");
 	assert_int_equal(analysis.split_count, 2);
@@ -255,12 +246,11 @@ static void runs_that_differ_are_counted(void **unused)
 }
 
 /* That nothing runs while both nodes are off is not a separate finding. */
-static void each_problem_is_reported_once(void **unused)
+static void each_problem_is_reported_once(void **)
 {
 	const struct outcome now = outcome_without_fencing(), fenced = outcome_with_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &now);
 	assert_int_equal(analysis.finding_count, 2);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_MULTIPLE_ACTIVE);
@@ -291,13 +281,12 @@ static struct outage_advice first_candidate(struct outage_analysis *analysis, co
 }
 
 /* A fencing delay alone would not stop it. */
-static void a_fence_race_needs_quorum_before_a_delay(void **unused)
+static void a_fence_race_needs_quorum_before_a_delay(void **)
 {
 	struct cib_note note = {.code = "no-quorum-policy"};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_RACE);
 	assert_string_equal(first_candidate(&analysis, &analysis.findings[0]).changes[0],
@@ -315,12 +304,11 @@ static void a_fence_race_needs_quorum_before_a_delay(void **unused)
 	analysis_free(&analysis);
 }
 
-static void only_a_change_that_helped_is_recommended(void **unused)
+static void only_a_change_that_helped_is_recommended(void **)
 {
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_true(document_has(&analysis, "no trial of one was completed"));
 	assert_false(document_has(&analysis, "pcmk_delay_base") || document_has(&analysis, "Caution"));
@@ -332,7 +320,7 @@ static void only_a_change_that_helped_is_recommended(void **unused)
 	analysis_free(&analysis);
 }
 
-static void dependent_changes_are_combined(void **unused)
+static void dependent_changes_are_combined(void **)
 {
 	static const char *const in_place[] = {"resume"};
 	struct cib_note note = {.code = "no-quorum-policy"};
@@ -341,7 +329,6 @@ static void dependent_changes_are_combined(void **unused)
 	struct outage_advice advice;
 	struct outage_analysis analysis;
 
-	(void)unused;
 	outcome.cib.notes = &note;
 	outcome.cib.note_count = 1;
 	outcome.pair_quorum = PAIR_NEEDS_BOTH;
@@ -366,7 +353,7 @@ static void dependent_changes_are_combined(void **unused)
 	analysis_free(&analysis);
 }
 
-static void the_timeline_lists_faults_and_starts(void **unused)
+static void the_timeline_lists_faults_and_starts(void **)
 {
 	static const struct timeline_entry expected[] = {{S(60), "the network splits: alfa | bravo"},
 							 {S(68), "bravo promotes disk, mounts fs"},
@@ -376,7 +363,6 @@ static void the_timeline_lists_faults_and_starts(void **unused)
 	struct outage_analysis analysis;
 	uint32_t count;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	entries = services_timeline(&analysis, &analysis.findings[0], &count);
 	assert_int_equal(count, COUNT(expected));
@@ -410,7 +396,7 @@ static void assert_saved(struct outage_analysis *analysis, uint32_t finding, con
 #define EXPECTED \
 	"    expect: {never_twice: {disk: 1, fs: 1}, away: {disk: {max: 1m}, fs: {max: 1m}, export: {max: 1m}}}\n"
 
-static void stale_data_is_saved_as_a_scenario(void **unused)
+static void stale_data_is_saved_as_a_scenario(void **)
 {
 	static struct outcome_stale stale = {DISK, BRAVO, ALFA, S(68)};
 	const struct outcome outcome = outcome_without_fencing();
@@ -419,7 +405,6 @@ static void stale_data_is_saved_as_a_scenario(void **unused)
 	struct outcome with = outcome;
 	struct outage_analysis analysis;
 
-	(void)unused;
 	run.overlap_count = 0;
 	run.stales = &stale;
 	run.stale_count = 1;
@@ -438,7 +423,7 @@ static void stale_data_is_saved_as_a_scenario(void **unused)
 }
 
 /* The remaining nodes lack the capacity for the service. */
-static void advice_for_insufficient_capacity(void **unused)
+static void advice_for_insufficient_capacity(void **)
 {
 	struct reading reading = {0};
 	struct cib_element root = {.name = "cib"};
@@ -451,7 +436,6 @@ static void advice_for_insufficient_capacity(void **unused)
 	const struct summary_line *lines;
 	uint32_t count;
 
-	(void)unused;
 	cib_set_pair(&reading, options, "cluster_property_set", "placement-strategy", "balanced");
 	cib_set(&reading, disk, "id", "disk");
 	outcome.cib.root = &root;
@@ -478,7 +462,7 @@ static void advice_for_insufficient_capacity(void **unused)
 }
 
 /* on-fail is the administrator's choice, not a failure limit that was reached. */
-static void advice_for_on_fail_block(void **unused)
+static void advice_for_on_fail_block(void **)
 {
 	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, FS, 1, 0};
 	static uint64_t event_ns = S(60);
@@ -503,7 +487,6 @@ static void advice_for_on_fail_block(void **unused)
 	struct cib_service monitored[COUNT(services)];
 	struct outage_analysis analysis;
 
-	(void)unused;
 	memcpy(monitored, services, sizeof services);
 	monitored[FS].monitor_ms = 10000;
 	outcome.services.services = monitored;
@@ -530,7 +513,7 @@ static void advice_for_on_fail_block(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void advice_for_a_pinned_service(void **unused)
+static void advice_for_a_pinned_service(void **)
 {
 	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
 	static uint64_t event_ns = S(60);
@@ -551,7 +534,6 @@ static void advice_for_a_pinned_service(void **unused)
 	const struct summary_line *lines;
 	uint32_t count;
 
-	(void)unused;
 	outcome.services.services = explained;
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
@@ -598,7 +580,7 @@ static bool advises(struct outage_analysis *analysis, const struct outage_findin
 /*
  * Both nodes are fenced in turn. A node that was off while the other wrote lacks those writes with any replication.
  */
-static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
+static void stale_data_is_fixable_only_if_writes_were_missed(void **)
 {
 	static struct outcome_stale stale = {DISK, BRAVO, ALFA, S(110)};
 	static struct outcome_power_off power_offs[] = {{BRAVO, S(69), S(89), true, ALFA, false},
@@ -608,7 +590,6 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	struct outcome_sequence input = fenced_sequences[0];
 	struct outage_analysis analysis;
 
-	(void)unused;
 	run.power_offs = power_offs;
 	run.power_off_count = 2;
 	run.stales = &stale;
@@ -636,12 +617,11 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	analysis_free(&analysis);
 }
 
-static void findings_are_saved_as_scenarios(void **unused)
+static void findings_are_saved_as_scenarios(void **)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_saved(&analysis, 0, "found-twice-split",
 		     "# When the network between the two nodes fails: disk is promoted, and fs runs, on alfa and "
@@ -653,7 +633,7 @@ static void findings_are_saved_as_scenarios(void **unused)
 	analysis_free(&analysis);
 }
 
-static void survived_failures_are_saved(void **unused)
+static void survived_failures_are_saved(void **)
 {
 	struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
@@ -661,7 +641,6 @@ static void survived_failures_are_saved(void **unused)
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	(void)unused;
 	assert_non_null(file);
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(services_count_survived(&analysis), 1);
@@ -697,7 +676,7 @@ static struct outcome outcome_of_three(struct outcome_sequence *input, uint32_t 
 				.sequences = input};
 }
 
-static void rows_distinguish_own_node_from_others(void **unused)
+static void rows_distinguish_own_node_from_others(void **)
 {
 	static const struct outage_event cut_alfa[] = {{OUTAGE_ISOLATE, ALFA, OUTAGE_NONE, 0, 0}},
 					 cut_charlie[] = {{OUTAGE_ISOLATE, CHARLIE, OUTAGE_NONE, 0, 0}};
@@ -716,7 +695,6 @@ static void rows_distinguish_own_node_from_others(void **unused)
 	const struct outcome outcome = outcome_of_three(input, COUNT(input));
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.failure_count, 2);
 	assert_string_equal(analysis.nodes[ALFA], "10.0.0.1"); /* an address has no domain */
@@ -730,7 +708,7 @@ static void rows_distinguish_own_node_from_others(void **unused)
 }
 
 /* What happens after the network heals is attributed to the brief split. */
-static void a_brief_split_includes_its_healing(void **unused)
+static void a_brief_split_includes_its_healing(void **)
 {
 	static const struct outage_event cut[] = {{OUTAGE_BRIEF_SPLIT, ALFA, OUTAGE_NONE, 0, 1},
 						  {OUTAGE_HEAL, OUTAGE_NONE, OUTAGE_NONE, 0, 0}};
@@ -747,7 +725,6 @@ static void a_brief_split_includes_its_healing(void **unused)
 	const struct outcome outcome = outcome_of_three(&input, 1);
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.failure_count, 1);
 	assert_string_equal(cell(&analysis, "short-split", "web"), "down 12 s, then on 10.0.0.2");
@@ -756,7 +733,7 @@ static void a_brief_split_includes_its_healing(void **unused)
 }
 
 /* A pair of failures has no row but can have a finding; duplicates are reported once. */
-static void pairs_of_failures_have_findings(void **unused)
+static void pairs_of_failures_have_findings(void **)
 {
 	static const struct outage_event both[] = {{OUTAGE_FENCING_SILENT, OUTAGE_NONE, OUTAGE_NONE, 0, 0},
 						   {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0}},
@@ -774,7 +751,6 @@ static void pairs_of_failures_have_findings(void **unused)
 	const struct outcome outcome = outcome_of_three(input, COUNT(input));
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "no-fencing-crash", "web"), "STAYS DOWN");
 	assert_int_equal(analysis.finding_count, 2);
@@ -807,7 +783,7 @@ static bool json_has_reset(const struct outcome *outcome)
 	return has_node;
 }
 
-static void a_watchdog_reset_is_not_called_fencing(void **unused)
+static void a_watchdog_reset_is_not_called_fencing(void **)
 {
 	static const struct outage_event cut = {OUTAGE_ISOLATE, ALFA, OUTAGE_NONE, 0, 0};
 	struct outcome_power_off off = {ALFA, S(68), S(88), true, OUTAGE_NONE, false};
@@ -820,7 +796,6 @@ static void a_watchdog_reset_is_not_called_fencing(void **unused)
 	struct outcome_sequence input = {"cut-off-1", 1, &cut, "", 1, &run, OUTAGE_NONE};
 	const struct outcome outcome = outcome_of_three(&input, 1);
 
-	(void)unused;
 	assert_true(report_has(&outcome, "10.0.0.1 is reset by the watchdog"));
 	assert_true(json_has_reset(&outcome));
 	off.by = BRAVO;
@@ -828,7 +803,7 @@ static void a_watchdog_reset_is_not_called_fencing(void **unused)
 	assert_true(report_has(&outcome, "10.0.0.1 is fenced"));
 }
 
-static void dlm_blocks_until_fencing(void **unused)
+static void dlm_blocks_until_fencing(void **)
 {
 	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
 	struct cib_service dlm = {
@@ -845,7 +820,6 @@ static void dlm_blocks_until_fencing(void **unused)
 	struct outcome outcome = outcome_of_three(&input, 1);
 	struct outage_analysis analysis;
 
-	(void)unused;
 	outcome.services.services = &dlm;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "crash", "everywhere"), "blocked until fencing succeeds");
@@ -855,14 +829,13 @@ static void dlm_blocks_until_fencing(void **unused)
 	assert_false(report_has(&outcome, "DLM"));
 }
 
-static void a_random_delay_matters_only_in_a_race(void **unused)
+static void a_random_delay_matters_only_in_a_race(void **)
 {
 	struct reading reading = {0};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 	struct cib_element *device;
 
-	(void)unused;
 	outcome.cib.root = cib_add(&reading, NULL, "cib", 0);
 	device = cib_add(&reading, cib_add(&reading, outcome.cib.root, "configuration", 0), "primitive", 0);
 	cib_set(&reading, device, "id", "pdu");
@@ -885,14 +858,13 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_fixed_delay_explains_the_survivor(void **unused)
+static void a_fixed_delay_explains_the_survivor(void **)
 {
 	struct reading reading = {0};
 	struct outcome_sequence won = {"split", 2, split, scenario, 1, fence_race_runs, OUTAGE_NONE};
 	struct outcome outcome = outcome_of(&won, 1, true);
 	struct cib_element *device;
 
-	(void)unused;
 	outcome.cib.root = cib_add(&reading, NULL, "cib", 0);
 	device = cib_add(&reading, outcome.cib.root, "primitive", 0);
 	cib_set(&reading, device, "id", "pdu");
@@ -909,32 +881,30 @@ static void a_fixed_delay_explains_the_survivor(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void advice_to_fence_two_nodes_includes_a_delay(void **unused)
+static void advice_to_fence_two_nodes_includes_a_delay(void **)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_non_null(strstr(first_candidate(&analysis, &analysis.findings[0]).setting,
 			       "pcmk_delay_base=5s for one of the two"));
 	analysis_free(&analysis);
 }
 
-static void surplus_votes_are_named_if_nothing_starts(void **unused)
+static void surplus_votes_are_named_if_nothing_starts(void **)
 {
 	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
 	struct outcome_run run = {.end_ns = S(200), .event_ns = minute_ns};
 	struct outcome_sequence input = {"crash-1", 1, &crashes, "", 1, &run, OUTAGE_NONE};
 	struct outcome outcome = outcome_of_three(&input, 1);
 
-	(void)unused;
 	assert_false(report_has(&outcome, "expected_votes"));
 	outcome.surplus_votes = 3;
 	assert_true(report_has(&outcome, "before any failure. expected_votes in corosync.conf counts"));
 }
 
-static void a_fixable_finding_is_the_headline(void **unused)
+static void a_fixable_finding_is_the_headline(void **)
 {
 	static const struct outage_event silent[] = {{OUTAGE_FENCING_SILENT, OUTAGE_NONE, OUTAGE_NONE, 0, 0},
 						     {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0}};
@@ -949,11 +919,10 @@ static void a_fixable_finding_is_the_headline(void **unused)
 					   {"web-fails", 1, &fails, "", 1, &run, OUTAGE_NONE}};
 	const struct outcome outcome = outcome_of_three(input, COUNT(input));
 
-	(void)unused;
 	assert_true(report_has(&outcome, "RESOURCES CAN STAY DOWN: when web fails"));
 }
 
-static void a_fence_loop_is_a_finding(void **unused)
+static void a_fence_loop_is_a_finding(void **)
 {
 	static const struct outage_event fails[] = {{OUTAGE_SERVICE_FAILS, OUTAGE_NONE, 0, 0, 0}};
 	static struct outcome_power_off power_offs[] = {{ALFA, S(70), S(90), true, BRAVO, false},
@@ -971,7 +940,6 @@ static void a_fence_loop_is_a_finding(void **unused)
 	const struct outcome outcome = outcome_of_three(&input, 1);
 	struct outage_analysis analysis;
 
-	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.finding_count, 1); /* that web is down follows from it */
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_LOOP);
@@ -981,7 +949,7 @@ static void a_fence_loop_is_a_finding(void **unused)
 }
 
 /* The clone restarts on bravo when alfa rejoins. */
-static void clone_restarts_are_reported(void **unused)
+static void clone_restarts_are_reported(void **)
 {
 	static struct cib_service clone = {.id = "lock",
 					   .agent = "ocf:pacemaker:controld",
@@ -999,7 +967,6 @@ static void clone_restarts_are_reported(void **unused)
 	struct outcome outcome = outcome_of_three(&input, 1);
 	struct outage_analysis analysis;
 
-	(void)unused;
 	outcome.services.services = &clone;
 	outcome.cib.root = &root;
 	analysis_make(&analysis, &outcome);
@@ -1037,9 +1004,8 @@ static uint32_t findings_of_a_brief_split(uint32_t node_count, enum pair_quorum 
 	return count;
 }
 
-static void a_stop_without_quorum_is_no_clone_restart(void **unused)
+static void a_stop_without_quorum_is_no_clone_restart(void **)
 {
-	(void)unused;
 	assert_int_equal(findings_of_a_brief_split(2, PAIR_TWO_NODE, 0), 1);
 	assert_int_equal(findings_of_a_brief_split(2, PAIR_NEEDS_BOTH, 1), 0);
 	assert_int_equal(findings_of_a_brief_split(2, PAIR_TIE_BREAKER, 0), 0);
@@ -1048,14 +1014,13 @@ static void a_stop_without_quorum_is_no_clone_restart(void **unused)
 }
 
 /* With symmetric-cluster=false a service without a constraint runs nowhere: no failure is to blame for that. */
-static void a_service_that_never_ran_is_reported_once(void **unused)
+static void a_service_that_never_ran_is_reported_once(void **)
 {
 	struct cib_service more[COUNT(services) + 1];
 	struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 	uint32_t count;
 
-	(void)unused;
 	memcpy(more, services, sizeof(services));
 	more[COUNT(services)] = (struct cib_service){.id = "mail",
 						     .agent = "ocf:x:y",
@@ -1071,14 +1036,13 @@ static void a_service_that_never_ran_is_reported_once(void **unused)
 	analysis_free(&analysis);
 }
 
-static void a_fence_race_persists_without_services(void **unused)
+static void a_fence_race_persists_without_services(void **)
 {
 	struct outcome_run run = fence_race_runs[1];
 	struct outcome_sequence input = {"split", 2, split, scenario, 1, &run, OUTAGE_NONE};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 
-	(void)unused;
 	run.placement_count = run.downtime_count = 0;
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
@@ -1089,7 +1053,7 @@ static void a_fence_race_persists_without_services(void **unused)
 	analysis_free(&analysis);
 }
 
-static void a_crash_looping_pacemaker_is_reported(void **unused)
+static void a_crash_looping_pacemaker_is_reported(void **)
 {
 	uint64_t none[2] = {0, 0};
 	struct outcome_run run = {.seed = 1, .error = "its fencer keeps exiting", .end_ns = S(1)};
@@ -1098,7 +1062,6 @@ static void a_crash_looping_pacemaker_is_reported(void **unused)
 	struct outage_analysis analysis;
 	uint32_t count;
 
-	(void)unused;
 	run.event_ns = none;
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
@@ -1115,7 +1078,7 @@ static void a_crash_looping_pacemaker_is_reported(void **unused)
 	analysis_free(&analysis);
 }
 
-static void long_lists_of_services_are_shortened(void **unused)
+static void long_lists_of_services_are_shortened(void **)
 {
 	static const char *const ids[] = {"a", "b", "c", "d", "e", "f", "g"};
 	struct cib_service many[COUNT(ids)];
@@ -1126,7 +1089,6 @@ static void long_lists_of_services_are_shortened(void **unused)
 	struct outcome_placement placements[COUNT(ids)];
 	struct outage_analysis analysis;
 
-	(void)unused;
 	for (uint32_t i = 0; i < COUNT(ids); i++) {
 		many[i] = (struct cib_service){
 			.id = ids[i], .agent = "ocf:x:y", .top = ids[i], .instances_max = 1, .colocation = i};
@@ -1146,7 +1108,7 @@ static void long_lists_of_services_are_shortened(void **unused)
 	analysis_free(&analysis);
 }
 
-static void groups_with_identical_results_share_a_column(void **unused)
+static void groups_with_identical_results_share_a_column(void **)
 {
 	struct cib_service separate[COUNT(services)];
 	struct outcome outcome = outcome_without_fencing();
@@ -1156,7 +1118,6 @@ static void groups_with_identical_results_share_a_column(void **unused)
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	(void)unused;
 	memcpy(separate, services, sizeof services);
 	separate[FS].colocation = 2;
 	outcome.services = (struct cib_services){COUNT(separate), 3, separate};
@@ -1174,7 +1135,7 @@ static void groups_with_identical_results_share_a_column(void **unused)
 }
 
 /* --try 'without disk' shifts the indices of the other services. */
-static void a_comparison_matches_clones_by_name(void **unused)
+static void a_comparison_matches_clones_by_name(void **)
 {
 	struct outage_event events[2] = {{OUTAGE_SERVICE_FAILS, ALFA, EXPORT, 3, 0},
 					 {OUTAGE_SERVICE_FAILS, ALFA, EXPORT - 1, 3, 0}};
@@ -1185,7 +1146,6 @@ static void a_comparison_matches_clones_by_name(void **unused)
 	struct outcome outcomes[2];
 	struct outage_analysis analyses[2];
 
-	(void)unused;
 	for (uint32_t i = 0; i < 2; i++) {
 		runs[i] = (struct outcome_run){
 			.end_ns = S(200), .event_ns = minute_ns, .placement_count = 1, .placements = &placements[i]};

@@ -10,7 +10,7 @@
 
 #include "sim/admin/services_report/services_report.h"
 
-#define S(seconds) ((seconds)*1000000000ull)
+#define S(seconds) ((seconds) * 1000000000ull)
 #define NONE OUTAGE_NONE
 #define END S(200)
 
@@ -133,28 +133,26 @@ static struct cib_element *add_primitive(struct reading *reading, struct sample 
 	return primitive;
 }
 
-static void a_downtime_ends_with_its_fault_or_outlasts_it(void **unused)
+static void a_downtime_ends_with_its_fault_or_outlasts_it(void **)
 {
 	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), S(65), false}, {IP, A, S(124), END, false}},
 				.downtimes = {{IP, S(65), S(125), false}}};
 
-	(void)unused;
 	expect(&sample, true, "ip is down until the network heals");
 	expect(&sample, true, "and the network heals back after 5 s");
 	sample.downtimes[0] = (struct outcome_downtime){IP, S(65), END, true};
 	expect(&sample, true, "ip is down and does not recover automatically, even after the network heals");
 }
 
-static void an_overlap_can_outlast_the_split(void **unused)
+static void an_overlap_can_outlast_the_split(void **)
 {
 	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
 				.overlaps = {{IP, 3, S(70), END, true}}};
 
-	(void)unused;
 	expect(&sample, true, "ip runs on a and b at the same time, even after the network heals");
 }
 
-static void the_node_after_an_overlap_is_chance(void **unused)
+static void the_node_after_an_overlap_is_chance(void **)
 {
 	struct sample sample = {SPLIT,
 				.placements = {{IP, A, S(10), S(122), false},
@@ -163,12 +161,11 @@ static void the_node_after_an_overlap_is_chance(void **unused)
 				.overlaps = {{IP, 3, S(70), S(122), false}},
 				.downtimes = {{IP, S(122), S(127), false}}};
 
-	(void)unused;
 	expect(&sample, true, "and the network heals down 5 s");
 	expect(&sample, false, "then on b");
 }
 
-static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
+static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **)
 {
 	struct sample sample = {CRASH, .nodes = 3,
 				.placements = {{IP, A, S(10), S(60), false}, {IP, A, S(130), END, false}},
@@ -177,11 +174,10 @@ static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
 					       {B, S(70), S(90), true, NONE, false},
 					       {C, S(70), S(90), true, NONE, false}}};
 
-	(void)unused;
 	expect(&sample, true, "sbd resets b and c, and nothing runs until the crashed node is restarted");
 }
 
-static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
+static void a_node_that_fencing_has_rebooted_is_not_restarted(void **)
 {
 	struct sample sample = {
 		.nodes = 3,
@@ -194,7 +190,6 @@ static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
 		.downtimes = {{IP, S(120), END, true}},
 		.power_offs = {{A, S(60), S(90), false, NONE, false}, {C, S(120), END, false, NONE, true}}};
 
-	(void)unused;
 	expect(&sample, true, "ip is down and does not recover automatically");
 	expect(&sample, false, "a is restarted");
 	sample.power_offs[0].until_ns = S(160);
@@ -202,54 +197,49 @@ static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
 	expect(&sample, true, "even after a is restarted");
 }
 
-static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)
+static void three_nodes_that_are_fenced_once_are_no_loop(void **)
 {
 	struct sample sample = {SPLIT, .nodes = 6, .placements = {{IP, A, S(10), END, false}},
 				.power_offs = {{D, S(70), S(90), true, A, false},
 					       {E, S(72), S(92), true, A, false},
 					       {F, S(74), S(94), true, A, false}}};
 
-	(void)unused;
 	expect(&sample, true, "d, e and f are fenced");
 	expect(&sample, false, "REPEATEDLY");
 }
 
-static void an_odd_number_of_nodes_does_not_split_evenly(void **unused)
+static void an_odd_number_of_nodes_does_not_split_evenly(void **)
 {
 	struct sample sample = {SPLIT, .nodes = 5, .placements = {{IP, A, S(10), END, false}}};
 
-	(void)unused;
 	expect(&sample, true, "the network splits into 2 and 3 nodes");
 }
 
-static void an_idle_node_that_cannot_be_fenced_is_in_the_summary(void **unused)
+static void an_idle_node_that_cannot_be_fenced_is_in_the_summary(void **)
 {
 	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}},
 				.note = {.code = "not-fenced", .id = "a", .text = "", .cause = ""}};
 
-	(void)unused;
 	expect(&sample, true, "Summary CANNOT BE FENCED: a.");
 }
 
-static void a_fence_loop_has_no_single_downtime(void **unused)
+static void a_fence_loop_has_no_single_downtime(void **)
 {
 	struct sample sample = {
 		SPLIT, .placements = {{IP, A, S(10), S(100), false}, {IP, B, S(101), END, false}},
 		.downtimes = {{IP, S(100), S(102), false}},
 		.power_offs = {{B, S(70), S(90), true, A, false}, {A, S(100), S(120), true, B, false}}};
 
-	(void)unused;
 	expect(&sample, true, "the network splits FENCE LOOP");
 	expect(&sample, true, "ALL NODES are fenced in turn");
 	expect(&sample, true, "10 s a fences b 30 s b boots 40 s b fences a");
 }
 
-static void fencing_that_leaves_a_node_up_is_listed(void **unused)
+static void fencing_that_leaves_a_node_up_is_listed(void **)
 {
 	struct sample sample = {SPLIT, .placements = {{IP, B, S(10), S(125), false}, {IP, A, S(71), END, false}},
 				.overlaps = {{IP, 3, S(71), S(125), false}}, .confirmations = {{B, S(70)}}};
 
-	(void)unused;
 	expect(&sample, true, "a | b: b is counted as fenced, but not powered off No fencing delay favors either");
 	expect(&sample, true, "10 s b counts as fenced, but is not powered off");
 	sample.note = (struct cib_note){.kind = CIB_CHANGED, .code = "fabric-fencing", .id = "scsi", .text = ""};
@@ -258,20 +248,19 @@ static void fencing_that_leaves_a_node_up_is_listed(void **unused)
 	expect(&sample, true, "a | b: no node is fenced");
 }
 
-static void fencing_is_blamed_only_if_it_failed(void **unused)
+static void fencing_is_blamed_only_if_it_failed(void **)
 {
 	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}},
 				.downtimes = {{IP, S(60), END, true}},
 				.power_offs = {{A, S(60), S(120), false, NONE, false}}};
 
-	(void)unused;
 	expect(&sample, true, "no device did so");
 	sample.confirmations[0] = (struct outcome_confirmation){A, S(70)};
 	expect(&sample, false, "no device did so");
 	expect(&sample, true, "10 s a counts as fenced");
 }
 
-static void a_bmc_loses_power_with_its_node(void **unused)
+static void a_bmc_loses_power_with_its_node(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {.event_count = 2,
@@ -281,7 +270,6 @@ static void a_bmc_loses_power_with_its_node(void **unused)
 				.root = cib_add(&reading, NULL, "cib", 0)};
 	struct cib_element *device = cib_add(&reading, sample.root, "primitive", 0);
 
-	(void)unused;
 	cib_set(&reading, device, "id", "fence");
 	cib_set(&reading, device, "class", "stonith");
 	cib_set(&reading, device, "type", "fence_idrac");
@@ -292,28 +280,26 @@ static void a_bmc_loses_power_with_its_node(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_lone_node_that_has_fenced_does_not_wait(void **unused)
+static void a_lone_node_that_has_fenced_does_not_wait(void **)
 {
 	struct sample sample = {ONE_BACK};
 
-	(void)unused;
 	expect(&sample, true, "b waits until it has fenced the other node");
 	expect(&sample, true, "After a power outage, b alone does not restore");
 	sample.confirmations[0] = (struct outcome_confirmation){A, S(150)};
 	expect(&sample, false, "stonith_admin");
 }
 
-static void only_the_clone_that_restarts_is_named(void **unused)
+static void only_the_clone_that_restarts_is_named(void **)
 {
 	struct sample sample = {CRASH, .placements = {{WEB, B, S(10), S(70), false},
 						      {DNS, B, S(10), END, false},
 						      {WEB, B, S(72), END, false}}};
 
-	(void)unused;
 	expect(&sample, true, "when a crashes, web restarts on b, which is healthy.");
 }
 
-static void the_downtime_of_a_crash_omits_nothing_silently(void **unused)
+static void the_downtime_of_a_crash_omits_nothing_silently(void **)
 {
 	struct sample sample = {CRASH,
 				.placements = {{IP, A, S(10), S(60), false},
@@ -321,11 +307,10 @@ static void the_downtime_of_a_crash_omits_nothing_silently(void **unused)
 					       {IP, B, S(67), END, false}},
 				.downtimes = {{IP, S(60), S(68), false}, {DB, S(60), END, true}}};
 
-	(void)unused;
 	expect(&sample, true, "What does fail over after a crash is down for 8 s.");
 }
 
-static void a_recovery_that_waits_for_the_reboot_is_no_failover(void **unused)
+static void a_recovery_that_waits_for_the_reboot_is_no_failover(void **)
 {
 	struct sample sample = {CRASH,
 				.placements = {{IP, A, S(10), S(60), false},
@@ -335,13 +320,12 @@ static void a_recovery_that_waits_for_the_reboot_is_no_failover(void **unused)
 				.downtimes = {{IP, S(60), S(96), false}, {DB, S(94), S(96), false}},
 				.power_offs = {{A, S(60), S(90), false, NONE, false}}, .confirmations = {{A, S(70)}}};
 
-	(void)unused;
 	expect(&sample, true, "NO FAILOVER for ip:");
 	sample.placements[1].until_ns = S(89); /* the reaction was still under way */
 	expect(&sample, false, "NO FAILOVER for ip");
 }
 
-static void a_resource_that_moves_and_returns_did_not_restart_in_place(void **unused)
+static void a_resource_that_moves_and_returns_did_not_restart_in_place(void **)
 {
 	struct sample sample = {FAILS(NONE, IP),
 				.placements = {{IP, A, S(10), S(60), false},
@@ -349,19 +333,17 @@ static void a_resource_that_moves_and_returns_did_not_restart_in_place(void **un
 					       {IP, A, S(131), END, false}},
 				.downtimes = {{IP, S(60), S(71), false}, {IP, S(130), S(132), false}}};
 
-	(void)unused;
 	expect(&sample, true, "a resource fails 3 times down 13 s in total");
 	expect(&sample, false, "still on the same node");
 }
 
-static void a_failure_timeout_may_still_bring_recovery(void **unused)
+static void a_failure_timeout_may_still_bring_recovery(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {FAILS(NONE, IP), .placements = {{IP, A, S(10), S(60), false}},
 				.downtimes = {{IP, S(60), END, true}}, .root = cib_add(&reading, NULL, "cib", 0)};
 	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
 
-	(void)unused;
 	cib_set(&reading, cib_add(&reading, cib_add(&reading, configuration, "resources", 0), "primitive", 0), "id",
 		"ip");
 	expect(&sample, true, "ip is down and does not recover automatically");
@@ -378,23 +360,21 @@ static void a_failure_timeout_may_still_bring_recovery(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_resource_that_starts_only_after_a_failure_is_named(void **unused)
+static void a_resource_that_starts_only_after_a_failure_is_named(void **)
 {
 	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}, {DB, B, S(70), S(130), false}},
 				.downtimes = {{DB, S(60), S(71), false}, {DB, S(130), END, true}}};
 
-	(void)unused;
 	expect(&sample, true, "NOT RUNNING until some failure occurs: db.");
 	expect(&sample, false, "CAN STAY DOWN");
 }
 
-static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **unused)
+static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **)
 {
 	struct sample sample = {FAILS(A, WEB), .placements = {{IP, A, S(10), END, false},
 							      {WEB, A, S(10), S(60), false},
 							      {WEB, B, S(10), END, false}}};
 
-	(void)unused;
 	expect(&sample, true, "web fails 3 times on its node does not move -");
 	sample.events[0].kind = OUTAGE_DISCONNECT;
 	expect(&sample, true, "Does not leave a node that loses connectivity: ip.");
@@ -409,14 +389,13 @@ static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **unused)
 	expect(&sample, false, "on its node");
 }
 
-static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **unused)
+static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **)
 {
 	struct sample sample = {.event_count = 1,
 				.events = {{OUTAGE_SHUTDOWN, A, NONE, 0, 0}},
 				.placements = {{IP, A, S(10), S(61), false}},
 				.downtimes = {{IP, S(60), END, true}}};
 
-	(void)unused;
 	expect(&sample, true, "its node is shut down STAYS DOWN");
 	expect(&sample, true, "A clean shutdown of a node can leave ip down.");
 	expect(&sample, false, "All resources recovered");
@@ -428,14 +407,13 @@ static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **unused)
 	expect(&sample, false, "can leave");
 }
 
-static void frozen_halves_are_named(void **unused)
+static void frozen_halves_are_named(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {SPLIT, .nodes = 4, .placements = {{IP, A, S(10), END, false}},
 				.root = cib_add(&reading, NULL, "cib", 0)};
 	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
 
-	(void)unused;
 	cib_set_pair(&reading, cib_add(&reading, configuration, "crm_config", 0), "cluster_property_set",
 		     "no-quorum-policy", "freeze");
 	expect(&sample, false, "neither side has quorum");
@@ -446,19 +424,18 @@ static void frozen_halves_are_named(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_recovery_after_a_needless_restart_is_not_owed_to_it(void **unused)
+static void a_recovery_after_a_needless_restart_is_not_owed_to_it(void **)
 {
 	struct sample sample = {
 		CRASH, .void_events = 2, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
 		.downtimes = {{IP, S(60), S(140), false}}, .power_offs = {{A, S(60), S(90), false, NONE, false}}};
 
-	(void)unused;
 	expect(&sample, true, "its node crashes down 80 s, then on b");
 	expect(&sample, false, "that node returns");
 	expect(&sample, false, "is restarted");
 }
 
-static void a_slow_takeover_that_the_reboot_interrupts_is_a_failover(void **unused)
+static void a_slow_takeover_that_the_reboot_interrupts_is_a_failover(void **)
 {
 	struct sample sample = {
 		CRASH, .void_events = 2,
@@ -470,7 +447,6 @@ static void a_slow_takeover_that_the_reboot_interrupts_is_a_failover(void **unus
 		.downtimes = {{IP, S(60), S(110), false}, {DB, S(60), S(152), false}, {IP, S(111), S(151), false}},
 		.power_offs = {{A, S(60), S(90), false, NONE, false}}};
 
-	(void)unused;
 	services[DB].colocation = 0;
 	expect(&sample, false, "NO FAILOVER");
 	expect(&sample, true, "Moves back");
@@ -480,7 +456,7 @@ static void a_slow_takeover_that_the_reboot_interrupts_is_a_failover(void **unus
 	services[DB].colocation = 1;
 }
 
-static void a_crash_of_another_node_counts_in_the_summary(void **unused)
+static void a_crash_of_another_node_counts_in_the_summary(void **)
 {
 	struct sample sample = {CRASH,
 				.placements = {{IP, A, S(10), S(60), false},
@@ -488,16 +464,14 @@ static void a_crash_of_another_node_counts_in_the_summary(void **unused)
 					       {IP, B, S(70), END, false}},
 				.downtimes = {{IP, S(60), S(71), false}, {DB, S(70), END, true}}};
 
-	(void)unused;
 	expect(&sample, false, "A node crash causes");
 	expect(&sample, true, "What does fail over after a crash is down for 11 s.");
 }
 
-static void a_lone_node_waits_for_the_right_reason(void **unused)
+static void a_lone_node_waits_for_the_right_reason(void **)
 {
 	struct sample sample = {ONE_BACK};
 
-	(void)unused;
 	expect(&sample, false, "BMC");
 	expect(&sample, false, "IPMI");
 	sample.note = (struct cib_note){.code = "startup-fencing", .id = "", .text = ""};
@@ -509,13 +483,12 @@ static void a_lone_node_waits_for_the_right_reason(void **unused)
 	expect(&sample, true, "One node out of 3 has no quorum");
 }
 
-static void a_race_without_a_reboot_is_not_blamed_on_one(void **unused)
+static void a_race_without_a_reboot_is_not_blamed_on_one(void **)
 {
 	struct sample sample = {SPLIT, .lone_node = LONE_QUORATE, .placements = {{IP, A, S(10), S(70), false}},
 				.downtimes = {{IP, S(70), END, true}},
 				.power_offs = {{A, S(70), END, true, B, true}, {B, S(70), END, true, A, true}}};
 
-	(void)unused;
 	expect(&sample, true, "Cause: Each node fences the other");
 	sample.has_trial = true;
 	sample.pair_quorum = PAIR_NEEDS_BOTH;
@@ -523,31 +496,29 @@ static void a_race_without_a_reboot_is_not_blamed_on_one(void **unused)
 	expect(&sample, true, "a node without quorum fences too");
 }
 
-static void only_a_state_that_holds_resources_is_blamed(void **unused)
+static void only_a_state_that_holds_resources_is_blamed(void **)
 {
 	struct cib_element state = {.name = "nvpair"};
 	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}},
 				.downtimes = {{IP, S(60), END, true}}, .confirmations = {{A, S(70)}},
 				.note = {.code = "target-role", .id = "db", .text = "Held.", .temporary = &state}};
 
-	(void)unused;
 	expect(&sample, true, "Cause: votesim does not know the cause.");
 	sample.note.code = "is-managed";
 	expect(&sample, true, "A temporary state may be the cause (is-managed): Held.");
 }
 
-static void an_uneven_split_needs_no_tie_breaker(void **unused)
+static void an_uneven_split_needs_no_tie_breaker(void **)
 {
 	struct sample sample = {SPLIT, .nodes = 5, .inquorate_events = 1,
 				.placements = {{IP, A, S(10), S(70), false}}, .downtimes = {{IP, S(70), END, true}}};
 
-	(void)unused;
 	expect(&sample, false, "Neither partition has quorum");
 	sample.nodes = 4;
 	expect(&sample, true, "Neither partition has quorum");
 }
 
-static void the_on_fail_of_a_stop_is_named(void **unused)
+static void the_on_fail_of_a_stop_is_named(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {
@@ -558,7 +529,6 @@ static void the_on_fail_of_a_stop_is_named(void **unused)
 	struct cib_element *op = cib_add(
 		&reading, cib_add(&reading, add_primitive(&reading, &sample, "ip"), "operations", 0), "op", 0);
 
-	(void)unused;
 	cib_set(&reading, op, "name", "stop");
 	cib_set(&reading, op, "on-fail", "block");
 	expect(&sample, true, "Its stop operation has on-fail=block");
@@ -570,13 +540,12 @@ static void the_on_fail_of_a_stop_is_named(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void an_undetected_failure_does_not_expire(void **unused)
+static void an_undetected_failure_does_not_expire(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {FAILS(NONE, DB), .placements = {{DB, A, S(10), S(60), false}},
 				.downtimes = {{DB, S(60), END, true}}};
 
-	(void)unused;
 	cib_set_pair(&reading, add_primitive(&reading, &sample, "db"), "meta_attributes", "failure-timeout", "10min");
 	expect(&sample, false, "failure-timeout");
 	services[DB].new_monitor.is_second = true;
@@ -585,7 +554,7 @@ static void an_undetected_failure_does_not_expire(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_move_at_the_threshold_is_explained(void **unused)
+static void a_move_at_the_threshold_is_explained(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {FAILS(NONE, IP),
@@ -593,7 +562,6 @@ static void a_move_at_the_threshold_is_explained(void **unused)
 				.downtimes = {{IP, S(60), S(71), false}}};
 	struct cib_element *ip = add_primitive(&reading, &sample, "ip"), *op;
 
-	(void)unused;
 	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "4");
 	expect(&sample, false, "ip leaves a node");
 	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "3");
@@ -609,14 +577,13 @@ static void a_move_at_the_threshold_is_explained(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_resource_that_is_not_critical_stays_down(void **unused)
+static void a_resource_that_is_not_critical_stays_down(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {FAILS(NONE, IP), .placements = {{IP, A, S(10), S(60), false}},
 				.downtimes = {{IP, S(60), END, true}}};
 	struct cib_element *ip = add_primitive(&reading, &sample, "ip");
 
-	(void)unused;
 	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "3");
 	expect(&sample, true, "votesim does not know why.");
 	cib_set_pair(&reading, ip, "meta_attributes", "critical", "false");
@@ -624,14 +591,13 @@ static void a_resource_that_is_not_critical_stays_down(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_resource_that_does_not_wait_for_fencing_is_named(void **unused)
+static void a_resource_that_does_not_wait_for_fencing_is_named(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), S(72), false}},
 				.overlaps = {{IP, 3, S(70), S(72), false}}};
 	struct cib_element *ip = add_primitive(&reading, &sample, "ip");
 
-	(void)unused;
 	cib_set_pair(&reading, ip, "meta_attributes", "requires", "fencing");
 	expect(&sample, false, "With requires");
 	cib_set_pair(&reading, ip, "meta_attributes", "requires", "quorum");
@@ -639,14 +605,13 @@ static void a_resource_that_does_not_wait_for_fencing_is_named(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_move_for_capacity_is_not_blamed_on_stickiness(void **unused)
+static void a_move_for_capacity_is_not_blamed_on_stickiness(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {CRASH, .nodes = 3,
 				.placements = {{IP, B, S(10), S(70), false}, {IP, C, S(70), END, false}},
 				.downtimes = {{IP, S(70), S(71), false}}};
 
-	(void)unused;
 	cib_set_pair(&reading, add_primitive(&reading, &sample, "ip"), "utilization", "cpu", "1");
 	expect(&sample, false, "Whatever its stickiness");
 	cib_set_pair(&reading, cib_add(&reading, sample.root->first, "crm_config", 0), "cluster_property_set",
@@ -655,7 +620,7 @@ static void a_move_for_capacity_is_not_blamed_on_stickiness(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void existing_devices_are_enabled_with_a_warning_if_they_unfence(void **unused)
+static void existing_devices_are_enabled_with_a_warning_if_they_unfence(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {SPLIT,
@@ -666,7 +631,6 @@ static void existing_devices_are_enabled_with_a_warning_if_they_unfence(void **u
 				.has_trial = true};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
-	(void)unused;
 	expect(&sample, true, "--try fencing");
 	cib_set(&reading, device, "class", "stonith");
 	expect(&sample, true,
@@ -682,7 +646,7 @@ static void existing_devices_are_enabled_with_a_warning_if_they_unfence(void **u
 	arena_free(reading.arena.blocks);
 }
 
-static void fencing_settings_without_effect_are_not_quoted(void **unused)
+static void fencing_settings_without_effect_are_not_quoted(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}},
@@ -690,7 +654,6 @@ static void fencing_settings_without_effect_are_not_quoted(void **unused)
 				.note = {.code = "priority-fencing-delay", .id = "", .text = ""}};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
-	(void)unused;
 	cib_set(&reading, device, "class", "stonith");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "0");
 	expect(&sample, false, "has a random delay");
@@ -703,28 +666,26 @@ static void fencing_settings_without_effect_are_not_quoted(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_standby_that_leaves_a_group_down_is_no_finding(void **unused)
+static void a_standby_that_leaves_a_group_down_is_no_finding(void **)
 {
 	struct sample sample = {.event_count = 1,
 				.events = {{OUTAGE_STANDBY, A, NONE, 0, 0}},
 				.placements = {{IP, A, S(10), S(61), false}},
 				.downtimes = {{IP, S(60), END, true}}};
 
-	(void)unused;
 	expect(&sample, true, "its node is put in standby STAYS DOWN");
 	expect(&sample, true, "Putting a node in standby can leave ip down.");
 	expect(&sample, false, "All resources recovered");
 	expect(&sample, false, "Findings");
 }
 
-static void one_draw_of_a_random_delay_is_not_the_downtime(void **unused)
+static void one_draw_of_a_random_delay_is_not_the_downtime(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
 				.downtimes = {{IP, S(60), S(71), false}}};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
-	(void)unused;
 	cib_set(&reading, device, "class", "stonith");
 	expect(&sample, false, "That varies");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "30");
@@ -734,11 +695,10 @@ static void one_draw_of_a_random_delay_is_not_the_downtime(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_promotion_after_a_power_outage_is_not_promised(void **unused)
+static void a_promotion_after_a_power_outage_is_not_promised(void **)
 {
 	struct sample sample = {ONE_BACK};
 
-	(void)unused;
 	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(150), false};
 	expect(&sample, false, "A real agent");
 	services[DB].kind = CIB_PROMOTABLE;
@@ -748,39 +708,36 @@ static void a_promotion_after_a_power_outage_is_not_promised(void **unused)
 
 #define TWICE(service)                                                                           \
 	SPLIT, .placements = {{service, A, S(10), END, false}, {service, B, S(70), END, false}}, \
-	       .overlaps = {{service, 3, S(70), END, true}}
+		.overlaps = {{service, 3, S(70), END, true}}
 
-static void a_promotable_clone_is_promoted_twice_or_not_at_all(void **unused)
+static void a_promotable_clone_is_promoted_twice_or_not_at_all(void **)
 {
 	struct sample twice = {SPLIT, .placements = {{DB, A, S(10), END, true}, {DB, B, S(70), END, true}},
 			       .overlaps = {{DB, 3, S(70), END, true}}};
 	struct sample never = {CRASH, .placements = {{DB, A, S(10), S(60), false}, {DB, B, S(10), END, false}}};
 
-	(void)unused;
 	services[DB].kind = CIB_PROMOTABLE;
 	expect(&twice, true, "db is promoted on a and b at the same time");
 	expect(&never, true, "NOT RUNNING: ip, db (promoted role), web and dns are down");
 	services[DB].kind = CIB_SINGLE;
 }
 
-static void a_doubt_about_the_constraints_is_in_the_summary(void **unused)
+static void a_doubt_about_the_constraints_is_in_the_summary(void **)
 {
 	struct sample sample = {
 		TWICE(IP),
 		.note = {.kind = CIB_CHANGED, .code = "x", .id = "", .text = "Loose.", .doubts_constraints = true}};
 
-	(void)unused;
 	expect(&sample, true, "Check the constraints: Loose.");
 }
 
-static void a_frozen_partition_explains_resources_that_run_twice(void **unused)
+static void a_frozen_partition_explains_resources_that_run_twice(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {TWICE(IP), .nodes = 3, .is_unfenced = true,
 				.root = cib_add(&reading, NULL, "cib", 0)};
 	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
 
-	(void)unused;
 	expect(&sample, false, "freeze");
 	cib_set_pair(&reading, cib_add(&reading, configuration, "crm_config", 0), "cluster_property_set",
 		     "no-quorum-policy", "freeze");
@@ -791,12 +748,11 @@ static void a_frozen_partition_explains_resources_that_run_twice(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void the_quorum_policy_suits_the_cluster(void **unused)
+static void the_quorum_policy_suits_the_cluster(void **)
 {
 	struct sample sample = {TWICE(IP), .has_trial = true,
 				.note = {.code = "no-quorum-policy", .id = "", .text = ""}};
 
-	(void)unused;
 	expect(&sample, true, "Set the cluster property no-quorum-policy=stop.");
 	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
 	sample.pair_quorum = PAIR_TWO_NODE;
@@ -805,29 +761,27 @@ static void the_quorum_policy_suits_the_cluster(void **unused)
 	services[DNS].agent = "ocf:x:y";
 }
 
-static void a_downtime_that_ends_with_the_split_needs_no_manual_recovery(void **unused)
+static void a_downtime_that_ends_with_the_split_needs_no_manual_recovery(void **)
 {
 	struct sample sample = {SPLIT, .nodes = 4, .inquorate_events = 1,
 				.placements = {{IP, A, S(10), S(65), false}, {IP, A, S(124), END, false}},
 				.downtimes = {{IP, S(65), S(125), false}}};
 
-	(void)unused;
 	sample.events[0].partition = 3;
 	sample.power_offs[0] = (struct outcome_power_off){C, S(70), S(122), true, NONE, false};
 	sample.power_offs[1] = (struct outcome_power_off){D, S(70), S(122), true, NONE, false};
 	expect(&sample, true, "No node takes over: when the network splits evenly, ip is down until");
 }
 
-static void what_never_ran_is_not_restored(void **unused)
+static void what_never_ran_is_not_restored(void **)
 {
 	struct sample sample = {ONE_BACK};
 
-	(void)unused;
 	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(150), false};
 	expect(&sample, true, "b alone restores what ran before");
 }
 
-static void no_change_is_said_to_be_tried_if_there_is_none(void **unused)
+static void no_change_is_said_to_be_tried_if_there_is_none(void **)
 {
 	struct sample sample = {SPLIT, .nodes = 3, .placements = {{IP, A, S(10), S(70), false}},
 				.downtimes = {{IP, S(70), END, true}},
@@ -835,30 +789,27 @@ static void no_change_is_said_to_be_tried_if_there_is_none(void **unused)
 					       {B, S(70), S(90), true, A, false},
 					       {C, S(70), S(90), true, A, false}}};
 
-	(void)unused;
 	expect(&sample, true, "votesim does not know the cause. The timeline");
 }
 
-static void repeated_failures_are_detected_at_once(void **unused)
+static void repeated_failures_are_detected_at_once(void **)
 {
 	struct sample sample = {FAILS(NONE, IP),
 				.placements = {{IP, A, S(10), S(60), false}, {IP, A, S(65), END, false}},
 				.downtimes = {{IP, S(60), S(66), false}}};
 
-	(void)unused;
 	expect(&sample, true, "so they are detected at once");
 	sample.events[0].times = 1;
 	expect(&sample, false, "so they are detected at once");
 }
 
-static void a_maximum_that_the_base_uses_up_is_no_random_delay(void **unused)
+static void a_maximum_that_the_base_uses_up_is_no_random_delay(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
 				.downtimes = {{IP, S(60), S(71), false}}};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
-	(void)unused;
 	cib_set(&reading, device, "class", "stonith");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "10");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_base", "10s");
@@ -866,18 +817,17 @@ static void a_maximum_that_the_base_uses_up_is_no_random_delay(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_ping_alone_is_no_running_service(void **unused)
+static void a_ping_alone_is_no_running_service(void **)
 {
 	struct sample sample = {CRASH, .placements = {{WEB, B, S(10), END, false}}};
 
-	(void)unused;
 	expect(&sample, true, "No resource ran twice");
 	services[WEB].tests_connectivity = true;
 	expect(&sample, false, "No resource ran twice");
 	services[WEB].tests_connectivity = false;
 }
 
-static void a_failback_comes_with_its_cause(void **unused)
+static void a_failback_comes_with_its_cause(void **)
 {
 	struct reading reading = {0};
 	struct sample sample = {CRASH, .is_unfenced = true,
@@ -890,7 +840,6 @@ static void a_failback_comes_with_its_cause(void **unused)
 	struct cib_element *location =
 		cib_add(&reading, cib_add(&reading, primitive->parent->parent, "constraints", 0), "rsc_location", 0);
 
-	(void)unused;
 	expect(&sample, true, "ip has no resource-stickiness.");
 	cib_set(&reading, location, "id", "home");
 	cib_set(&reading, location, "rsc", "ip");

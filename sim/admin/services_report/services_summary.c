@@ -1,4 +1,5 @@
 /* The summary: the worst findings, the downtime after a crash, and whether one node alone restores the services. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -490,7 +491,7 @@ static void add_unsimulated_faults(struct summary_lines *lines)
 {
 	static const char *const codes[] = {CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
 
-	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++) {
+	for (size_t i = 0; i < countof(codes); i++) {
 		const struct cib_note *note = cib_find_note(&lines->analysis->outcome->cib, codes[i]);
 
 		if (note != NULL)

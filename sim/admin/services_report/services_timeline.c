@@ -1,4 +1,5 @@
 /* The timeline of a finding: the injected faults, the fencing, and the starts of services. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/admin/services_report/services_report.h"
@@ -105,7 +106,7 @@ static const char *describe_start(struct outage_analysis *analysis, const struct
 	const struct cib_service *service = &analysis->outcome->services.services[placement->service];
 	const char *type = strrchr(service->agent, ':'), *verb = placement->promoted ? "promotes" : "starts";
 
-	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++)
+	for (size_t i = 0; i < countof(verbs); i++)
 		if (type != NULL && strcmp(type, verbs[i].agent) == 0)
 			verb = verbs[i].verb;
 	return analysis_format(analysis, "%s %s", verb, service->id);

@@ -1,5 +1,6 @@
 #include "sim/admin/survey/outage_limits.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -26,11 +27,10 @@ struct limit_search {
 	uint32_t *nodes; /* all indices, ascending */
 };
 
-static void watch_rings(void *ctx, const struct world_view *view, const struct observation *observation)
+static void watch_rings(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct ring_watch *watch = ctx;
 
-	(void)view;
 	if (observation->kind != OBSERVE_RING || observation->step < FAULT_STEP)
 		return;
 	watch->has_reformed = true;
@@ -107,7 +107,7 @@ static enum link_loss lose_link(const struct limit_search *search, struct scenar
 	for (uint32_t node = 0; node < count; node++)
 		groups[node] = (struct index_list){1, search->nodes + node};
 	scenario.steps = steps;
-	scenario.step_count = sizeof steps / sizeof *steps;
+	scenario.step_count = countof(steps);
 	scenario.client_count = 0;
 	scenario.device = NULL;
 	stage_open(&stage, &(struct stage_plan){.scenario = &scenario,

@@ -3,7 +3,6 @@
 #define SIM_COMMAND_ADMIN_COMMAND_SERVICES_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "sim/command/options.h"
 #include "sim/admin/outage/outcome.h"

@@ -1,6 +1,7 @@
 #include "sim/command/backend/corosync_features.h"
 
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -40,7 +41,7 @@ static uint32_t parse_features(const char *line, size_t size)
 	};
 	uint32_t features = 0;
 
-	for (size_t i = 0; i < sizeof listed / sizeof *listed; i++)
+	for (size_t i = 0; i < countof(listed); i++)
 		if (memmem(line, size, listed[i].heading, strlen(listed[i].heading)) &&
 		    memmem(line, size, listed[i].word, strlen(listed[i].word)))
 			features |= listed[i].feature;

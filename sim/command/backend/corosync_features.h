@@ -2,7 +2,6 @@
 #ifndef SIM_COMMAND_BACKEND_COROSYNC_FEATURES_H
 #define SIM_COMMAND_BACKEND_COROSYNC_FEATURES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

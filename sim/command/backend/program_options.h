@@ -6,7 +6,6 @@
 #ifndef SIM_COMMAND_BACKEND_PROGRAM_OPTIONS_H
 #define SIM_COMMAND_BACKEND_PROGRAM_OPTIONS_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "sim/command/backend/code_coverage.h"

@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -41,7 +42,7 @@ static void remove_code_files(const char *directory)
 			remove_unless_current(code, entry->d_name);
 	if (pages)
 		closedir(pages);
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		remove_unless_current(directory, names[i]);
 	if (!has_coverage_file(directory, SOURCE_MANIFEST))
 		(void)rmdir(code);

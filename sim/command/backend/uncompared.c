@@ -1,5 +1,6 @@
 #include "sim/command/backend/uncompared.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -81,7 +82,7 @@ static void print_surplus(FILE *to, const struct build_offer *own, const struct 
 	};
 	uint32_t items = 0, calls = 0;
 
-	for (size_t i = 0; i < sizeof features / sizeof *features; i++)
+	for (size_t i = 0; i < countof(features); i++)
 		if (own->features & ~other->features & features[i].bit)
 			fprintf(to, "%s%s", item_separator(to, &items), features[i].name);
 	for (uint32_t i = 0; with_calls && i < own->calls.count; i++) {
@@ -121,7 +122,7 @@ static uint64_t digest_code(const struct daemon_build *build, const char *name)
 
 	if (!daemon_build_open_library(build, name, &library))
 		return 0;
-	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+	for (size_t i = 0; i < countof(sections); i++) {
 		const Elf64_Shdr *section = elf_section(&library, sections[i]);
 		const char *bytes = section ? elf_section_bytes(&library, section) : NULL;
 

@@ -1,4 +1,6 @@
 /* votesim coverage. Nothing is written until every input has been read and checked. */
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/command/backend/stale_coverage.h"
@@ -21,7 +23,7 @@ static const struct {
 	{OPTION_GITHUB, report_github},
 	{OPTION_GITLAB, report_gitlab},
 };
-#define SUM_FORMAT_COUNT (sizeof sum_formats / sizeof *sum_formats)
+#define SUM_FORMAT_COUNT countof(sum_formats)
 
 struct coverage_command {
 	const char *report_paths[SUM_FORMAT_COUNT];

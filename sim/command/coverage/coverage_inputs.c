@@ -104,9 +104,8 @@ static int use_overview(struct input_reading *reading, struct json_document *jso
 	return 0;
 }
 
-static int use_manifest(struct input_reading *reading, struct json_document *json, const char *path)
+static int use_manifest(struct input_reading *reading, struct json_document *json, const char *)
 {
-	(void)path;
 	source_manifest_read(json, find_traced_file, reading);
 	expect_lines(reading, json);
 	return 0;

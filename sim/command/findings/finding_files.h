@@ -10,8 +10,6 @@
 #ifndef SIM_COMMAND_FINDINGS_FINDING_FILES_H
 #define SIM_COMMAND_FINDINGS_FINDING_FILES_H
 
-#include <stdbool.h>
-
 /* Would writing `text` to this path destroy the user's data, or another finding? */
 bool finding_file_would_lose(const char *path, const char *text);
 /* Would it destroy the user's data, or is the path a symbolic link? For generated files that are no findings. */

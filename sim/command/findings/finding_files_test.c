@@ -8,11 +8,10 @@
 
 #include <cmocka.h>
 
-static void a_name_stays_in_its_directory(void **state)
+static void a_name_stays_in_its_directory(void **)
 {
 	char *path = finding_file_path("no/such/directory", "found-twice-crash-../../x", "");
 
-	(void)state;
 	assert_string_equal(path, "no/such/directory/found-twice-crash-.._.._x.yaml");
 	free(path);
 }

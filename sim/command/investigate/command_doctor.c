@@ -2,6 +2,7 @@
  * votesim doctor: reports what works on this host. It runs a small scenario for each feature, so the result and the
  * error message are those that a user of the feature would get.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -145,7 +146,7 @@ int command_doctor(int argc, char **argv)
 	puts("What works on this host:\n");
 	print_status("scenarios, explore, swarm and everything else without real programs", true, NULL);
 	all_work &= check_real_core();
-	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
+	for (size_t i = 0; i < countof(checks); i++)
 		all_work &= run_check(&checks[i]);
 	all_work &= print_status("deterministic runs with real programs (system call interception)", !why,
 				 why ? why : live_programs.why_runs_differ());

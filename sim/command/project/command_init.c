@@ -1,4 +1,5 @@
 /* votesim init. Nothing is written until the program has been observed. */
+#include <stdcountof.h>
 #include <sys/stat.h>
 
 #include "sim/base/ensure.h"
@@ -11,9 +12,8 @@
 #include "sim/command/write/new_file_text.h"
 #include "sim/probe/portable_command.h"
 
-static int take_no_option(void *ctx, const struct option_given *given)
+static int take_no_option(void *, const struct option_given *given)
 {
-	(void)ctx;
 	option_without_code(given);
 }
 
@@ -22,7 +22,7 @@ static int refuse_existing(void)
 	static const char *const paths[] = {PROJECT_FILE, STARTER_SCENARIO};
 	struct stat status;
 
-	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+	for (size_t i = 0; i < countof(paths); i++)
 		if (lstat(paths[i], &status) == 0)
 			return input_error(
 				"votesim: %s exists, and init overwrites nothing: edit it, or remove it first",

@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 #include <glob.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -43,7 +44,7 @@ void project_job_use_directory(struct project_job *job, const char *directory)
 		{.option = OPTION_REPORT, .text = directory},
 		{.option = OPTION_COVERAGE, .text = project_job_text(job, "%s/coverage", directory)}};
 
-	for (size_t i = 0; i < sizeof outputs / sizeof *outputs; i++)
+	for (size_t i = 0; i < countof(outputs); i++)
 		ALWAYS_GETS(job_outputs_option(&job->outputs, &outputs[i]) == 0);
 }
 
@@ -123,7 +124,7 @@ static void find_coverage_inputs(struct project_job *job)
 
 	if (strpbrk(job->directory, "*?[\\"))
 		return;
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (size_t i = 0; i < countof(patterns); i++)
 		(void)glob(project_job_text(job, "%s/%s", job->directory, patterns[i]), i ? GLOB_APPEND : 0, NULL,
 			   &found);
 	files->inputs = (char **)arena_take(&job->memory, found.gl_pathc, sizeof *files->inputs);
@@ -172,7 +173,7 @@ static void remove_earlier_results(struct project_job *job)
 					    ("coverage/" SOURCE_MANIFEST),
 					    ("coverage/" CODE_COVERAGE_PAGE)};
 
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+	for (size_t i = 0; i < countof(names); i++) {
 		const char *path = project_job_text(job, "%s/%s", job->directory, names[i]);
 
 		if (!overwrite_refusal(path))

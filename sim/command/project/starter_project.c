@@ -181,9 +181,8 @@ char *starter_scenario_text(const struct starter_project *starter)
 
 /* ---- observing ---- */
 
-static bool has_failed(void *ctx, const struct run_result *result)
+static bool has_failed(void *, const struct run_result *result)
 {
-	(void)ctx;
 	return result->failures > 0;
 }
 
@@ -192,10 +191,8 @@ static void count_pass(void *ctx, struct run_result *result)
 	*(uint32_t *)ctx += !result->failures;
 }
 
-static void skip_trial(void *ctx, const struct scenario *scenario)
+static void skip_trial(void *, const struct scenario *)
 {
-	(void)ctx;
-	(void)scenario;
 }
 
 /* Which instance leads may depend on a race, so the lines are expected only if no seed changes that. */

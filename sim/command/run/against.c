@@ -274,9 +274,8 @@ static void compare_results(struct build_comparison *comparison, uint32_t index)
 
 /* ---- running ---- */
 
-static void skip_run(void *ctx, const struct scenario *scenario)
+static void skip_run(void *ctx, const struct scenario *)
 {
-	(void)scenario;
 	seed_tally_skip(&((struct comparison_side *)ctx)->tally);
 }
 

@@ -1,6 +1,7 @@
 #include "sim/command/run/baseline_changes.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -280,7 +281,7 @@ void baseline_print_changes(const struct baseline_option *option, FILE *to)
 	const bool loses_checks = option->weaker || option->unchecked.count || option->unrun.count;
 	uint32_t changes = unlisted;
 
-	for (size_t i = 0; i < sizeof differences / sizeof *differences; i++)
+	for (size_t i = 0; i < countof(differences); i++)
 		changes += print_baseline_difference(to, differences[i]);
 	if (option->weaker)
 		print_escaped_line(to, "  %s", option->weaker);

@@ -181,21 +181,19 @@ struct program_exit {
 	uint32_t status;
 };
 
-static void *watch_begin(const struct scenario *scenario, const void *settings)
+static void *watch_begin(const struct scenario *scenario, const void *)
 {
 	struct program_exit *end = allocate(1, sizeof *end);
 
-	(void)settings;
 	end->program = scenario->program_count - 1;
 	end->last_step = scenario->step_count - 1;
 	return end;
 }
 
-static void watch_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void watch_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct program_exit *end = ctx;
 
-	(void)view;
 	if (observation->kind == OBSERVE_PROGRAM_ENDED && observation->context == end->program &&
 	    !end->scenario_ended)
 		end->status = (uint32_t)observation->number;

@@ -44,27 +44,27 @@ struct job_outputs {         /* all zero: nothing is wanted */
 };
 
 /* Or OPTION_IS_OF_RUN, for an option that is not about these. */
-int job_outputs_option(struct job_outputs *outputs, const struct option_given *given);
+[[nodiscard]] int job_outputs_option(struct job_outputs *outputs, const struct option_given *given);
 /* KIND=PERCENT, or a file of those. Returns false with the reason in `message`. */
-bool job_outputs_add_minimum(struct job_outputs *outputs, const char *text, char *message, size_t size);
+[[nodiscard]] bool job_outputs_add_minimum(struct job_outputs *outputs, const char *text, char *message, size_t size);
 /* A threshold is about all runs, so a part of them does not apply it. Returns whether there was one. */
 bool job_outputs_drop_thresholds(struct job_outputs *outputs);
-int job_outputs_check_options(const struct job_outputs *outputs);
+[[nodiscard]] int job_outputs_check_options(const struct job_outputs *outputs);
 bool job_outputs_use_stdout(const struct job_outputs *outputs);
 /* Makes runs keep what the reports need, and count their coverage if that is asked for. */
 void job_outputs_watch(const struct job_outputs *outputs, struct run_options *options, bool counts_coverage);
 
 /* Before anything runs. */
-int job_outputs_open(struct job_outputs *outputs);
+[[nodiscard]] int job_outputs_open(struct job_outputs *outputs);
 /* Adds what fails the job without being the failure of a run. `summary` is as `failure` above. */
 void job_outputs_fail(struct job_outputs *outputs, struct job_failure failure, const char *summary);
 /* After the runs. A figure that is too low is a failure of the job, and one that is missing is an error. */
-int job_outputs_check_coverage(struct job_outputs *outputs, const char *path);
+[[nodiscard]] int job_outputs_check_coverage(struct job_outputs *outputs, const char *path);
 /* Gives up the files of the coverage, and its figures. */
 void job_outputs_drop_coverage(struct job_outputs *outputs);
-int job_outputs_close(struct job_outputs *outputs);
+[[nodiscard]] int job_outputs_close(struct job_outputs *outputs);
 /* Instead of any run: a server that reads the reports must not find those of an earlier job. Returns EXIT_USAGE. */
-int job_outputs_write_mistakes(struct job_outputs *outputs, const struct collection *collection);
+[[nodiscard]] int job_outputs_write_mistakes(struct job_outputs *outputs, const struct collection *collection);
 /* The figures on `to`, and each missed threshold on standard error. */
 void job_outputs_print_coverage(struct job_outputs *outputs, FILE *to, enum coverage_detail detail);
 void job_outputs_print_missed(const struct job_outputs *outputs);

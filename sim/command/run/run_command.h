@@ -51,16 +51,17 @@ struct run_command {
 void run_command_init(struct run_command *command, const struct scenario_source *source, struct job_outputs *outputs);
 take_option run_command_option;
 /* Leaves optind at the first operand. */
-int run_command_parse(struct run_command *command, int argc, char **argv);
+[[nodiscard]] int run_command_parse(struct run_command *command, int argc, char **argv);
 /* After the options. */
 void run_command_begin(struct run_command *command);
 /* Turns collected files into the runs that the options ask for. The collection may get errors for the reports. */
-int run_command_select(struct run_command *command, char **paths, int count, bool updates,
-		       struct collection *collection);
+[[nodiscard]] int run_command_select(struct run_command *command, char **paths, int count, bool updates,
+				     struct collection *collection);
 /* The same for a source, which fills the collection. */
-int run_command_generate(struct run_command *command, char **operands, int count, struct collection *collection);
+[[nodiscard]] int run_command_generate(struct run_command *command, char **operands, int count,
+				       struct collection *collection);
 /* The outputs must be open, and hold no runs if there is a source. False: an error kept it from starting. */
-bool run_command_execute(struct run_command *command, const struct collection *collection, int *status);
+[[nodiscard]] bool run_command_execute(struct run_command *command, const struct collection *collection, int *status);
 /* Before further runs are added to the outputs. */
 void run_command_print_findings(struct run_command *command);
 void run_command_free(struct run_command *command);

@@ -23,11 +23,10 @@ struct run_timing {
 	char **members;     /* of each node's ring, in words; owned */
 };
 
-static void *timing_begin(const struct scenario *scenario, const void *settings)
+static void *timing_begin(const struct scenario *scenario, const void *)
 {
 	struct run_timing *timing = allocate(1, sizeof *timing);
 
-	(void)settings;
 	timing->scenario = scenario;
 	timing->began_ns = allocate(scenario->step_count + 1, sizeof *timing->began_ns);
 	timing->members = allocate(scenario->node_count, sizeof *timing->members);
@@ -94,13 +93,12 @@ static char *describe_event(const struct run_timing *timing, const struct observ
 	}
 }
 
-static void timing_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void timing_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct run_timing *timing = ctx;
 	const struct timed_event *earlier;
 	char *words;
 
-	(void)view;
 	if (observation->kind == OBSERVE_STEP_BEGIN && timing->steps_begun < timing->scenario->step_count)
 		timing->began_ns[timing->steps_begun++] = observation->time_ns;
 	if (observation->kind == OBSERVE_RING)

@@ -1,6 +1,7 @@
 #include "sim/command/search/search_against.h"
 
 #include <inttypes.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -17,7 +18,7 @@
 #define REAL_SHRINK_RUNS 8u /* for each new finding */
 
 static const enum compared_build order[] = {CHANGED_BUILD, BASE_BUILD};
-#define BUILDS (sizeof order / sizeof *order)
+#define BUILDS countof(order)
 
 static char *run_command(void)
 {

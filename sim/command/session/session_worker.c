@@ -40,11 +40,10 @@ static bool admit(void *ctx, struct scenario *scenario, char error[OPEN_ERROR_MA
 	       real_core_option_require(scenario) == 0 && check_users(&(const struct scenario *){scenario}, 1) == 0;
 }
 
-static void observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct session_worker *worker = ctx;
 
-	(void)view;
 	reply_event(&worker->events, open_scenario_get(worker->source), observation);
 }
 

@@ -1,5 +1,6 @@
 #include "sim/command/write/rule_catalogue.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -104,7 +105,7 @@ static void add_rules(struct rule_catalogue *catalogue)
 	for (uint32_t i = 0; i < check_rule_count; i++) {
 		const struct rule *rule = &check_rules[i];
 
-		if (group + 1 < sizeof rule_groups / sizeof *rule_groups && rule_groups[group + 1].first == i)
+		if (group + 1 < countof(rule_groups) && rule_groups[group + 1].first == i)
 			group++;
 		add_entry(catalogue, rule->id,
 			  (struct catalogue_entry){
@@ -210,7 +211,7 @@ static void add_warning(struct rule_catalogue *catalogue, enum lint_check check)
 				  "warning, and --known accepts it.",
 	};
 
-	for (size_t i = 0; i < sizeof warnings / sizeof *warnings; i++)
+	for (size_t i = 0; i < countof(warnings); i++)
 		if (strcmp(warnings[i].id, lint_id(check)) == 0)
 			entry.description = warnings[i].description;
 	add_entry(catalogue, lint_id(check), entry);
@@ -231,7 +232,7 @@ void rule_catalogue_init(struct rule_catalogue *catalogue)
 	add_waivers(catalogue);
 	for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++) /* those of run first */
 		add_warning(catalogue, (enum lint_check)((LINT_OF_RUN + i) % LINT_CHECK_COUNT));
-	for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)
+	for (size_t i = 0; i < countof(failures); i++)
 		add_entry(catalogue, failures[i].id,
 			  (struct catalogue_entry){.kind = "failure",
 						   .group = "Other failures, as JUnit, TAP and GitLab name them",

@@ -2,7 +2,6 @@
 #ifndef SIM_COMMAND_WRITE_RULE_CATALOGUE_H
 #define SIM_COMMAND_WRITE_RULE_CATALOGUE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CATALOGUE_MAX 256u

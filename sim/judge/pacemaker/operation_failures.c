@@ -1,5 +1,6 @@
 #include "sim/judge/pacemaker/operation_failures.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -19,7 +20,7 @@ static bool is_normal(const char *result)
 	static const char *const results[] = {"ok", "not running", "promoted", "master", "cancelled"};
 	const size_t length = strcspn(result, "(|");
 
-	for (size_t i = 0; i < sizeof results / sizeof *results; i++)
+	for (size_t i = 0; i < countof(results); i++)
 		if (strncasecmp(result, results[i], strlen(results[i])) == 0 && length <= strlen(results[i]) + 1)
 			return true;
 	return false;

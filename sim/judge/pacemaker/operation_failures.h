@@ -2,7 +2,6 @@
 #ifndef SIM_JUDGE_OPERATION_FAILURES_H
 #define SIM_JUDGE_OPERATION_FAILURES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define FAILURE_TEXT_SIZE 192u

@@ -2,7 +2,6 @@
 #ifndef SIM_JUDGE_PROGRAMS_DESCRIPTOR_TREND_H
 #define SIM_JUDGE_PROGRAMS_DESCRIPTOR_TREND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LEAK_GROWTHS 3u /* fewer may be one-time allocations */

@@ -1,6 +1,7 @@
 #include "sim/judge/programs/lifecycle.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -128,7 +129,7 @@ const char *crash_signal_name(uint32_t signal)
 	static const char *const names[] = {[SIGILL] = "SIGILL", [SIGABRT] = "SIGABRT", [SIGBUS] = "SIGBUS",
 					    [SIGFPE] = "SIGFPE", [SIGSEGV] = "SIGSEGV", [SIGTRAP] = "SIGTRAP"};
 
-	return signal < sizeof names / sizeof *names ? names[signal] : NULL;
+	return signal < countof(names) ? names[signal] : NULL;
 }
 
 static bool has_just_failed(const struct judge *judge, const struct process_end *end)

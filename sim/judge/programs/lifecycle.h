@@ -10,7 +10,7 @@
 #include "sim/judge/programs/process_tree.h"
 #include "sim/world/request_event.h"
 
-enum instance_phase {
+enum instance_phase : uint32_t {
 	INSTANCE_NOT_STARTED,
 	INSTANCE_RUNNING,
 	INSTANCE_DETACHED, /* its first process has exited, but not its last */
@@ -39,11 +39,11 @@ enum lasting_fault {
 };
 #define FAULTS_OF_DISK (FAULT_SLOW_DISK | FAULT_FULL_DISK | FAULT_DISK_ERROR)
 
-enum gap_change { GAP_EMPTY, GAP_MEMBERSHIP, GAP_QUORUM_GAINED, GAP_QUORUM_LOST, GAP_OUTAGE };
+enum gap_change : uint32_t { GAP_EMPTY, GAP_MEMBERSHIP, GAP_QUORUM_GAINED, GAP_QUORUM_LOST, GAP_OUTAGE };
 
 struct call_gap { /* between a delayed request and the one before it */
 	char before[FUNCTION_NAME_BYTES], after[FUNCTION_NAME_BYTES];
-	uint32_t change; /* enum gap_change */
+	enum gap_change change;
 	uint32_t reserved;
 };
 
@@ -59,7 +59,7 @@ struct instance_record {
 	uint32_t throttle_step; /* of the first fault since it could multicast */
 	char longer_word[64];   /* the first inside which a text of a role has matched */
 
-	uint32_t phase; /* enum instance_phase */
+	enum instance_phase phase;
 	uint64_t started_ns, ended_ns;
 	uint64_t process_ended_ns;    /* the latest exit of any of its processes */
 	uint64_t blocked_until_ns;    /* in a delayed call, after corosync has exited */

@@ -12,6 +12,8 @@
  */
 #include "sim/judge/programs/listeners.h"
 
+#include <stdcountof.h>
+
 #define REACTION_NS (1000 * SCENARIO_MS) /* a query so soon after a change, or after another query, is no poll */
 
 /* NULL: it is no listener's connection. */
@@ -67,7 +69,7 @@ static struct client_listener *place_asker(struct listeners *listeners, struct l
 	static const enum listener_kind order[] = {LISTENER_BRIEF, LISTENER_POLLS, LISTENER_ASKS, LISTENER_TRACKS,
 						   LISTENER_UNUSED};
 
-	for (size_t i = 0; i < sizeof order / sizeof *order; i++)
+	for (size_t i = 0; i < countof(order); i++)
 		for (struct client_listener *each = listeners->all; each < listeners->all + LISTENERS_MAX; each++)
 			if (is_vacant(each, order[i], call.library) && may_stand_in(each, call)) {
 				take_place(each, call);

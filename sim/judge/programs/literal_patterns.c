@@ -4,6 +4,7 @@
  */
 #include "sim/judge/programs/literal_patterns.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -31,7 +32,7 @@ static bool has_idiom(const char *text, const char *line)
 	if (strchr(text, '*') && !strchr(line, '*') && !strstr(text, "**") &&
 	    !regex_find("^ *\\* |^\\*$", text, NULL))
 		return true;
-	for (size_t i = 0; i < sizeof idioms / sizeof *idioms; i++)
+	for (size_t i = 0; i < countof(idioms); i++)
 		if (regex_find(idioms[i], text, NULL))
 			return true;
 	return false;

@@ -31,7 +31,7 @@ struct seen_program {
 	uint32_t output_step, reserved;    /* see current_output_step() */
 	uint32_t cannot_execute;           /* that was reported, and explains all else that it fails */
 	uint32_t was_explained;            /* the same, of any of its starts */
-	uint16_t real_only;                /* enum real_only: the last that it has used */
+	enum real_only real_only;          /* the last that it has used */
 	uint16_t is_in_go_stack;           /* whose lines are neither counted nor kept */
 	char denied[28];                   /* UID:GID of a connection that its node's corosync denied while it ran */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
@@ -234,7 +234,7 @@ static void append_waits(struct verdict *verdict, const struct judge *judge, uin
 static enum real_only find_real_only(const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
-	enum real_only found = (enum real_only)seen->real_only;
+	enum real_only found = seen->real_only;
 
 	for (const char *const *argument = judge->scenario->programs[program].arguments; *argument && !found;
 	     argument++)

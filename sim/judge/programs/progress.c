@@ -17,7 +17,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/run_properties.h"
 
-enum exit_verdict {
+enum exit_verdict : uint32_t {
 	EXIT_FINISHED, /* also before its first exit */
 	EXIT_FAILED,   /* without a cause, which is no excuse */
 	EXIT_EXCUSED,  /* by a fault */
@@ -26,8 +26,8 @@ enum exit_verdict {
 enum path_state { PATH_SOUND, PATH_CUT, PATH_IMPAIRED };
 
 struct progress_instance {
-	uint64_t calm_ns;      /* `every` after the last fault that has touched it; 0: none has since its start */
-	uint32_t exit;         /* enum exit_verdict */
+	uint64_t calm_ns; /* `every` after the last fault that has touched it; 0: none has since its start */
+	enum exit_verdict exit;
 	uint16_t is_disturbed; /* by a fault that lasts */
 	uint16_t is_counted;   /* the clock is set, and it is in the partition */
 };

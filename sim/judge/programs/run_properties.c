@@ -23,7 +23,7 @@
 
 #define KEYED_HOLDERS_MAX 4096u
 
-enum role_phase { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
+enum role_phase : uint32_t { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
 
 /* A role has one for each program, with the empty key. Those for other keys follow, and are reused. */
 struct role_holder {
@@ -39,9 +39,9 @@ struct role_holder {
 
 struct role_watch {
 	struct verdict verdict; /* of the first violation; `came` has the quotes */
-	uint32_t phase;         /* enum role_phase */
-	uint32_t pair[2];       /* the holders in that violation */
-	uint32_t holder_count;  /* that have been used */
+	enum role_phase phase;
+	uint32_t pair[2];      /* the holders in that violation */
+	uint32_t holder_count; /* that have been used */
 	uint64_t evictions;
 };
 

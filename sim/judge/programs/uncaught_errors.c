@@ -1,6 +1,7 @@
 #include "sim/judge/programs/uncaught_errors.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/world/program_event.h"
@@ -36,7 +37,7 @@ static void read_error_line(struct uncaught_error *error, const struct observati
 		continue_error(error, line->text);
 		return;
 	}
-	for (uint32_t i = 0; i < sizeof error_forms / sizeof *error_forms; i++)
+	for (uint32_t i = 0; i < countof(error_forms); i++)
 		if (error_forms[i].is_traceback == error->follows_header &&
 		    fnmatch(error_forms[i].pattern, line->text, 0) == 0) {
 			*error = (struct uncaught_error){line->time_ns, error->exit_ns, error->exit_status,
@@ -75,7 +76,7 @@ bool is_go_stack_line(const char *line, bool follows_stack)
 {
 	static const char *const frames[] = {"", "*(*)", "created by *", "*/*:[0-9]*"};
 
-	for (size_t i = 0; follows_stack && i < sizeof frames / sizeof *frames; i++)
+	for (size_t i = 0; follows_stack && i < countof(frames); i++)
 		if (fnmatch(frames[i], line, 0) == 0)
 			return true;
 	return *line == 'g' && fnmatch("goroutine [0-9]*]:", line, 0) == 0;

@@ -2,6 +2,7 @@
  * The known defects of corosync (reports/manual/defects.md), and how each is recognized. A function returns whether
  * its defect explains the violation, and then writes one sentence to the verdict's `why`.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -260,9 +261,8 @@ static bool waits_while_quorate(const struct judge *judge, struct verdict *verdi
 	       blame(verdict, "wait_for_all was activated while it was quorate");
 }
 
-static bool info_is_overwritten(const struct judge *judge, struct verdict *verdict)
+static bool info_is_overwritten(const struct judge *, struct verdict *verdict)
 {
-	(void)judge;
 	return verdict->check != CHECK_REFERENCE_MODEL && verdict->variant == INFO_SET_AMID_MESSAGES &&
 	       blame(verdict, "it was set during a sync or another change, and an older message has overwritten it");
 }
@@ -383,9 +383,8 @@ static bool old_list_leaves_ghost(const struct judge *judge, struct verdict *ver
 			      "delivered in the second");
 }
 
-static bool message_is_freed_early(const struct judge *judge, struct verdict *verdict)
+static bool message_is_freed_early(const struct judge *, struct verdict *verdict)
 {
-	(void)judge;
 	return verdict->variant == MISSED_WHILE_CUT_OFF &&
 	       blame(verdict, "a retransmitted token has freed the message while one member was cut off, and its "
 			      "sender has left");
@@ -515,7 +514,7 @@ const struct corosync_defect corosync_defects[] = {
 	 .condition = "A client with 'callbacks: []' crashes in that call.", .is_regression = true},
 };
 
-const uint32_t corosync_defect_count = sizeof corosync_defects / sizeof *corosync_defects;
+const uint32_t corosync_defect_count = countof(corosync_defects);
 
 uint32_t corosync_defect_find(const char *id)
 {

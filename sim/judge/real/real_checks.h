@@ -73,8 +73,8 @@ struct totem_state {
 	struct vq_ring_id ring; /* for which it has last recovered */
 	uint64_t members;
 	uint64_t token_start_ns; /* when it last started that ring's token; 0: it has not */
-	uint32_t state;          /* enum srp_event */
-	uint32_t lost_recovery;  /* it has gathered again before its last recovery ended */
+	enum srp_event state;
+	uint32_t lost_recovery; /* it has gathered again before its last recovery ended */
 };
 
 struct real_check_node {
@@ -157,7 +157,7 @@ struct ring_timeouts {
 	uint64_t rotation_ns;
 };
 
-enum change_kind {
+enum change_kind : uint32_t {
 	CHANGE_LEAVE, /* one node of a stable cluster stops cleanly */
 	CHANGE_LOSS,  /* a stable cluster loses nodes or paths */
 	CHANGE_GAIN,  /* a stable cluster gains nodes or paths */
@@ -165,7 +165,7 @@ enum change_kind {
 	CHANGE_MIXED, /* anything else, such as a change or a packet fault while a ring forms */
 };
 
-enum network_state {
+enum network_state : uint32_t {
 	NETWORK_SOUND,
 	NETWORK_UNEVEN, /* its paths do not form separate, fully connected partitions */
 	NETWORK_SLOW,   /* the token cannot rotate within the timeouts */
@@ -185,8 +185,8 @@ struct ring_clock {
 	uint64_t reload_cut_ns;  /* when a link last went down just after a reload; 0: never */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
-	uint32_t change;         /* enum change_kind */
-	uint32_t network;        /* enum network_state */
+	enum change_kind change;
+	enum network_state network;
 	uint8_t is_reported;     /* the deadline of this change has been missed */
 	uint8_t limits_size;     /* a path has an MTU */
 	uint8_t has_timed_out;   /* the world's last wait for the delivery of all messages */

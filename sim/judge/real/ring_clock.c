@@ -6,6 +6,8 @@
  * nothing that has happened can still cause a ring. A single change of a stable cluster has a tight limit; overlapping
  * changes have a wide one.
  */
+#include <stdcountof.h>
+
 #include "sim/conf/knet_settings.h"
 #include "sim/judge/model/twin_comparison.h"
 #include "sim/judge/real/real_checks.h"
@@ -168,7 +170,7 @@ static struct node_settings scaled(const struct node_settings *settings, uint64_
 {
 	struct node_settings result = *settings;
 
-	for (size_t i = 0; i < sizeof result.in_force / sizeof *result.in_force; i++)
+	for (size_t i = 0; i < countof(result.in_force); i++)
 		result.in_force[i] = (uint32_t)(result.in_force[i] * millisecond_ns / SCENARIO_MS);
 	return result;
 }

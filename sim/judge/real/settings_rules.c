@@ -1,4 +1,5 @@
 /* Compares the settings that a real daemon has in force with the text of the corosync.conf that it has read. */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -59,8 +60,8 @@ static void parse_settings(void *ctx)
 	uint32_t *due = settings->due;
 
 	settings->config_version = version ? strtoull(version->text, NULL, 10) : 0;
-	settings->checked = (1u << sizeof keys / sizeof *keys) - 1;
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+	settings->checked = (1u << countof(keys)) - 1;
+	for (size_t i = 0; i < countof(keys); i++) {
 		due[i] = conf_map_number(&map, keys[i].path, keys[i].usual);
 		if (!due[i] && i != SETTING_TOKEN_WARNING)
 			due[i] = keys[i].usual;

@@ -1,5 +1,7 @@
 #include "sim/judge/real/waivers.h"
 
+#include <stdcountof.h>
+
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/real/workload/workload_checks.h"
 
@@ -235,7 +237,7 @@ const struct waiver check_waivers[] = {
 	 "One of them may still be forming its next ring."},
 };
 
-const uint32_t check_waiver_count = sizeof check_waivers / sizeof *check_waivers;
+const uint32_t check_waiver_count = countof(check_waivers);
 
-_Static_assert(sizeof check_waivers / sizeof *check_waivers <= WAIVERS_MAX, "results count each waiver");
+_Static_assert(countof(check_waivers) <= WAIVERS_MAX, "results count each waiver");
 _Static_assert(CHECK_COUNT <= 64, "a waiver has a bit for each check");

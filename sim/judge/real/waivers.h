@@ -6,7 +6,6 @@
 #ifndef SIM_JUDGE_WAIVERS_H
 #define SIM_JUDGE_WAIVERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/votequorum.h"

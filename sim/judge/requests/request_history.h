@@ -15,7 +15,7 @@
 
 #define WRITTEN_BACK_NS (60000 * SCENARIO_MS) /* by then Linux has written data that nobody has flushed */
 
-enum command_result { RESULT_OPEN, RESULT_SUCCEEDED, RESULT_FAILED };
+enum command_result : uint8_t { RESULT_OPEN, RESULT_SUCCEEDED, RESULT_FAILED };
 
 struct command_record { /* its index is the number in its word */
 	uint64_t started_ns, ended_ns;
@@ -23,8 +23,8 @@ struct command_record { /* its index is the number in its word */
 	uint64_t keepers;
 	uint64_t shown_ns;  /* when all states of a reading last had the word; 0: never */
 	uint32_t safe_step; /* the faults before this step cannot explain its failure */
-	uint8_t kind;       /* enum sent_kind */
-	uint8_t result;     /* enum command_result */
+	enum sent_kind kind;
+	enum command_result result;
 	uint8_t instance, status;
 	uint8_t is_orphan;     /* its instance has exited while it was open */
 	uint8_t is_in_doubt;   /* it was open while its node could not know of a fault */
@@ -43,7 +43,7 @@ struct request_history {
 	uint64_t established;   /* they have lived with quorum since the first request, or since a reading */
 	uint64_t restarted;     /* they have exited since a check last had them */
 	uint64_t power_lost_ns; /* the latest time at which any node did; 0: none has */
-	uint32_t keeps;         /* enum kept_words */
+	enum kept_words keeps;
 	uint32_t is_forked; /* a quorate ring has lacked all keepers of a word, and no reading of all has followed */
 	uint32_t cluster_size;
 	uint32_t checked_step; /* of the last trusted reading of all instances */

@@ -17,18 +17,16 @@
 static struct request_history history;
 static struct checked_reading reading;
 
-static int form_cluster(void **state)
+static int form_cluster(void **)
 {
-	(void)state;
 	history = (struct request_history){.living = ALL, .quorate = ALL, .cluster_size = 3};
 	reading = (struct checked_reading){
 		.now_ns = 100, .request_within_ns = GRACE, .state_within_ns = GRACE, .is_served_by_all = true};
 	return 0;
 }
 
-static int free_reading(void **state)
+static int free_reading(void **)
 {
-	(void)state;
 	state_reading_free(&reading.states);
 	return 0;
 }
@@ -61,9 +59,8 @@ static uint32_t count_lost(enum loss_kind kind)
 	return count;
 }
 
-static void an_open_request_hangs_until_its_instance_exits(void **state)
+static void an_open_request_hangs_until_its_instance_exits(void **)
 {
-	(void)state;
 	history_start_command(&history, SENT_IN_ROUND, 2, 50);
 	READ(ALL, "");
 	assert_null(rule_request_hangs(&history, &reading));
@@ -76,9 +73,8 @@ static void an_open_request_hangs_until_its_instance_exits(void **state)
 	assert_null(rule_request_hangs(&history, &reading));
 }
 
-static void a_late_answer_counts_only_in_a_check(void **state)
+static void a_late_answer_counts_only_in_a_check(void **)
 {
-	(void)state;
 	history_start_command(&history, SENT_IN_CHECK, 0, 1);
 	history_end_command(&history, 0, 0, ALL, 70);
 	READ(ALL, "");
@@ -87,11 +83,10 @@ static void a_late_answer_counts_only_in_a_check(void **state)
 	assert_null(rule_request_hangs(&history, &reading));
 }
 
-static void three_failures_count_on_the_nodes_that_must_serve(void **state)
+static void three_failures_count_on_the_nodes_that_must_serve(void **)
 {
 	uint64_t failing;
 
-	(void)state;
 	READ(3, "");
 	for (uint32_t instance = 0; instance < 2; instance++) {
 		run_command(SENT_IN_ROUND, instance, 1);
@@ -105,17 +100,15 @@ static void three_failures_count_on_the_nodes_that_must_serve(void **state)
 	}
 }
 
-static void a_state_command_has_one_try(void **state)
+static void a_state_command_has_one_try(void **)
 {
-	(void)state;
 	run_command(SENT_FOR_STATE, 1, 1);
 	READ(ALL, "");
 	assert_non_null(rule_request_fails(&history, &reading, &(uint64_t){0}));
 }
 
-static void a_lost_setup_excuses_the_service_until_it_shows_otherwise(void **state)
+static void a_lost_setup_excuses_the_service_until_it_shows_otherwise(void **)
 {
-	(void)state;
 	run_command(SENT_SETUP, 0, 0);
 	run_command(SENT_IN_ROUND, 0, 0);
 	READ(ALL, "7\n");
@@ -130,11 +123,10 @@ static void a_lost_setup_excuses_the_service_until_it_shows_otherwise(void **sta
 	assert_true(rules_expect_service(&history, &reading));
 }
 
-static void states_are_sorted_lines(void **state)
+static void states_are_sorted_lines(void **)
 {
 	static const char stamped[] = "1\nat 1\nvsq0000" AND "6\nat 2\nvsq0000";
 
-	(void)state;
 	READ(ALL, "1\na\nb" AND "6\nb\na");
 	assert_null(rule_disagree(&reading));
 	READ(ALL, "1\na\na\nb" AND "6\nb\nb\na");
@@ -147,9 +139,8 @@ static void states_are_sorted_lines(void **state)
 	assert_null(rule_disagree(&reading));
 }
 
-static void states_count_a_grace_period_after_the_last_acknowledgement(void **state)
+static void states_count_a_grace_period_after_the_last_acknowledgement(void **)
 {
-	(void)state;
 	run_command(SENT_IN_ROUND, 0, 0);
 	READ(ALL, "");
 	assert_true(rules_trust_states(&history, &reading));
@@ -157,9 +148,8 @@ static void states_count_a_grace_period_after_the_last_acknowledgement(void **st
 	assert_false(rules_trust_states(&history, &reading));
 }
 
-static void only_an_acknowledged_word_is_owed(void **state)
+static void only_an_acknowledged_word_is_owed(void **)
 {
-	(void)state;
 	run_command(SENT_IN_ROUND, 0, 0);
 	run_command(SENT_IN_ROUND, 0, 1);
 	history_start_command(&history, SENT_IN_ROUND, 0, 3);
@@ -169,9 +159,8 @@ static void only_an_acknowledged_word_is_owed(void **state)
 	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 }
 
-static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **state)
+static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **)
 {
-	(void)state;
 	history_start_command(&history, SENT_IN_ROUND, 0, 1);
 	history_set_doubting(&history, ALL);
 	history_set_doubting(&history, 0);
@@ -184,9 +173,8 @@ static void a_word_in_doubt_is_owed_once_a_reading_has_shown_it(void **state)
 	assert_int_equal(count_lost(LOST_BY_WITNESSES), 1);
 }
 
-static void a_word_needs_witnesses(void **state)
+static void a_word_needs_witnesses(void **)
 {
-	(void)state;
 	READ(ALL, "7\n");
 	run_command(SENT_IN_ROUND, 0, 0);
 	restart_instance(0);
@@ -199,9 +187,8 @@ static void a_word_needs_witnesses(void **state)
 	assert_int_equal(count_lost(LOST_BY_WITNESSES), 0);
 }
 
-static void without_quorum_only_the_word_of_a_check_counts(void **state)
+static void without_quorum_only_the_word_of_a_check_counts(void **)
 {
-	(void)state;
 	history_set_quorate(&history, 3);
 	run_command(SENT_IN_ROUND, 2, 0);
 	run_command(SENT_IN_CHECK, 2, 0);
@@ -233,9 +220,8 @@ static void show_one_word_of_two(enum kept_words keeps)
 	run_command(SENT_IN_ROUND, 0, 0);
 }
 
-static void each_kept_word_has_one_kind_of_loss(void **state)
+static void each_kept_word_has_one_kind_of_loss(void **)
 {
-	(void)state;
 	show_one_word_of_two(KEEPS_ACKNOWLEDGED);
 	lose_all_power(2 + WRITTEN_BACK_NS);
 	history_start_command(&history, SENT_IN_ROUND, 0, 3 + WRITTEN_BACK_NS);
@@ -247,18 +233,16 @@ static void each_kept_word_has_one_kind_of_loss(void **state)
 	assert_int_equal(count_lost(LOST_UNFLUSHED), 0);
 }
 
-static void a_word_that_was_too_young_for_one_power_loss_is_not_owed_after_the_next(void **state)
+static void a_word_that_was_too_young_for_one_power_loss_is_not_owed_after_the_next(void **)
 {
-	(void)state;
 	show_one_word_of_two(KEEPS_CHECKED);
 	lose_all_power(1 + WRITTEN_BACK_NS);
 	lose_all_power(2 * WRITTEN_BACK_NS);
 	assert_int_equal(count_lost(LOST_IN_POWER_LOSS), 0);
 }
 
-static void a_split_brain_owes_the_words_of_neither_side(void **state)
+static void a_split_brain_owes_the_words_of_neither_side(void **)
 {
-	(void)state;
 	history.keeps = KEEPS_ACKNOWLEDGED;
 	for (uint32_t side = 0; side < 2; side++) {
 		history_note_partition(&history, side ? 6 : 1);
@@ -269,11 +253,10 @@ static void a_split_brain_owes_the_words_of_neither_side(void **state)
 	assert_int_equal(count_lost(LOST_UNFLUSHED), 0);
 }
 
-static void a_failed_request_may_take_effect_once(void **state)
+static void a_failed_request_may_take_effect_once(void **)
 {
 	uint32_t count;
 
-	(void)state;
 	run_command(SENT_IN_ROUND, 0, 1);
 	READ(ALL, "3\nvsq0000" AND "4\nvsq0000");
 	assert_null(rule_applied_twice(&history, &reading, 1, &count));

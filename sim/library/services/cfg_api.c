@@ -20,9 +20,8 @@ static struct library_handle handle_of(uint64_t handle)
 	return (struct library_handle){handle, API_CFG};
 }
 
-static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t)
 {
-	(void)size;
 	if (callbacks->functions[0])
 		((shutdown_function *)callbacks->functions[0])(handle, (int)wire_u32(event, 24));
 	return VQ_OK;
@@ -31,7 +30,7 @@ static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsig
 int corosync_cfg_initialize(uint64_t *handle, shutdown_function *const *callbacks)
 {
 	const struct ipc_callbacks all = {.deliver = deliver,
-					  .functions = {callbacks ? (void (*)(void)) * callbacks : NULL}};
+					  .functions = {callbacks ? (void (*)(void))*callbacks : NULL}};
 
 	return votesim_private_connect(API_CFG, &all, handle);
 }

@@ -51,7 +51,7 @@ static int put_key(unsigned char *request, const char *key)
 
 /* ---- tracking ---- */
 
-static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *, uint64_t handle, unsigned char *event, size_t)
 {
 	const struct notify_value new_value = {event[304], (size_t)wire_u64(event, 320), event + EVENT_VALUES_AT};
 	const struct notify_value old_value = {event[312], (size_t)wire_u64(event, 328),
@@ -59,8 +59,6 @@ static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsig
 	struct key_track found = {0};
 	char key[WIRE_KEY_SIZE];
 
-	(void)callbacks;
-	(void)size;
 	pthread_mutex_lock(&tracks_lock);
 	for (const struct key_track *track = tracks; track; track = track->next)
 		if (track->handle == handle && track->number == wire_u64(event, 24))

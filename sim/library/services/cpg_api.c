@@ -94,11 +94,10 @@ static void deliver_change(change_function *on_change, uint64_t handle, const un
 	on_change(handle, &group, members, count, members + count, left, members + count + left, joined);
 }
 
-static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t)
 {
 	const uint32_t id = wire_u32(event, 0);
 
-	(void)size;
 	if (id == EVENT_MESSAGE && callbacks->functions[ON_MESSAGE]) {
 		const struct cpg_api_name group = read_group(event);
 
@@ -298,9 +297,8 @@ static int multicast(uint64_t handle, bool is_zero_copy, const struct iovec *par
 	return error;
 }
 
-int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned int count)
+int cpg_mcast_joined(uint64_t handle, int, const struct iovec *parts, unsigned int count)
 {
-	(void)guarantee;
 	return multicast(handle, false, parts, count);
 }
 
@@ -324,9 +322,8 @@ int cpg_zcb_free(uint64_t handle, void *buffer)
 	return error;
 }
 
-int cpg_zcb_mcast_joined(uint64_t handle, int guarantee, void *message, size_t size)
+int cpg_zcb_mcast_joined(uint64_t handle, int, void *message, size_t size)
 {
-	(void)guarantee;
 	return multicast(handle, true, &(struct iovec){message, size}, 1);
 }
 

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/syscall.h>
@@ -34,7 +35,7 @@ static atomic_uint counts[1024];
 
 static atomic_uint *count_of(int fd)
 {
-	return &counts[(unsigned)fd % (sizeof counts / sizeof *counts)];
+	return &counts[(unsigned)fd % countof(counts)];
 }
 
 static struct virtual_timer **find(int fd)

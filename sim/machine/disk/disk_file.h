@@ -7,7 +7,6 @@
 #ifndef SIM_MACHINE_DISK_DISK_FILE_H
 #define SIM_MACHINE_DISK_DISK_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/stat.h>

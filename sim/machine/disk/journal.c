@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -13,7 +14,7 @@ static void count_references(const struct metadata_change *entry, int change)
 {
 	struct disk_file *const files[] = {entry->at.directory, entry->to.directory, entry->file};
 
-	for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+	for (size_t i = 0; i < countof(files); i++)
 		if (files[i])
 			files[i]->journal_entries += (uint32_t)change;
 }

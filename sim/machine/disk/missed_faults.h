@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_DISK_MISSED_FAULTS_H
 #define SIM_MACHINE_DISK_MISSED_FAULTS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "sim/machine/syscalls/disk_protocol.h"

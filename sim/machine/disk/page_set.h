@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_DISK_PAGE_SET_H
 #define SIM_MACHINE_DISK_PAGE_SET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -110,7 +111,7 @@ struct host_memory memory_of_host(void)
 		return (struct host_memory){0};
 	host = (struct host_memory){field_bytes(text, "MemTotal:"), field_bytes(text, "MemAvailable:")};
 	read_file_once("/proc/self/cgroup", text, sizeof text);
-	for (size_t i = 0; i < sizeof cgroup_versions / sizeof *cgroup_versions; i++)
+	for (size_t i = 0; i < countof(cgroup_versions); i++)
 		apply_cgroups(&host, &cgroup_versions[i], text);
 	return host;
 }

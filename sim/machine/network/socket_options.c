@@ -4,6 +4,7 @@
  */
 #include <errno.h>
 #include <netinet/udp.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -60,7 +61,7 @@ static const struct option_range refused_options[] = {
 	{IPPROTO_UDP, UDP_SEGMENT, UDP_GRO},
 };
 
-#define IS_AMONG(ranges, level, name) is_among(ranges, sizeof(ranges) / sizeof *(ranges), level, name)
+#define IS_AMONG(ranges, level, name) is_among(ranges, countof(ranges), level, name)
 
 static bool is_among(const struct option_range *ranges, size_t count, int level, int name)
 {

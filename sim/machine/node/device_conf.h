@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_NODE_DEVICE_CONF_H
 #define SIM_MACHINE_NODE_DEVICE_CONF_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/scenario/scenario.h"

@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_NODE_EDITED_CONF_H
 #define SIM_MACHINE_NODE_EDITED_CONF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -2,8 +2,6 @@
 #ifndef SIM_MACHINE_NODE_HOST_MOUNTS_H
 #define SIM_MACHINE_NODE_HOST_MOUNTS_H
 
-#include <stdbool.h>
-
 enum host_mount_kind {
 	HOST_MOUNT_NONE, /* not a mount point */
 	HOST_MOUNT_FILES,

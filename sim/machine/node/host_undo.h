@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_NODE_HOST_UNDO_H
 #define SIM_MACHINE_NODE_HOST_UNDO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

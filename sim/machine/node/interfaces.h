@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_NODE_INTERFACES_H
 #define SIM_MACHINE_NODE_INTERFACES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/scenario/scenario.h"

@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdcountof.h>
 #include <sys/mount.h>
 #include <unistd.h>
 
@@ -155,7 +156,7 @@ static bool populate_dev(const char *root)
 	for (size_t i = 0; i < HARMLESS_DEVICE_COUNT; i++)
 		if (!bind_device(harmless_devices[i].path, root, harmless_devices[i].path) && errno != ENOENT)
 			return false;
-	for (size_t i = 0; i < sizeof links / sizeof *links; i++)
+	for (size_t i = 0; i < countof(links); i++)
 		if (!link_device(links[i][0], root, links[i][1]))
 			return false;
 	return link_watchdog(root, "/dev/watchdog") && link_watchdog(root, "/dev/watchdog0") && mount_terminals(root);

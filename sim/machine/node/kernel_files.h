@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_NODE_KERNEL_FILES_H
 #define SIM_MACHINE_NODE_KERNEL_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/scenario/scenario.h"

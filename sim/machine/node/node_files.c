@@ -7,6 +7,7 @@
 #include "sim/machine/node/node_files.h"
 
 #include <fcntl.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mount.h>
@@ -42,7 +43,7 @@ static struct {
 		bool is_conf_pending; /* that version is written when the next step starts */
 		bool wipes_disk;      /* at its next boot */
 		bool has_lost_memory;
-	} * nodes;
+	} *nodes;
 	const char **private_directories;
 	size_t private_count;
 	int keep_fd;   /* the directory of --keep; -1: none */
@@ -177,7 +178,7 @@ static bool create_log_sockets(uint32_t node)
 	if (!tree_make_parents(path) || symlink(SYSLOG_PATH, path) != 0)
 		return false;
 	keep_mark_generated(path);
-	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+	for (size_t i = 0; i < countof(directories); i++) {
 		store_path(node, "memory", directories[i], path);
 		keep_mark_generated(path);
 	}
@@ -195,7 +196,7 @@ static bool create_memory_store(uint32_t node)
 
 	if (files.scenario->program_count && !create_log_sockets(node))
 		return false;
-	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+	for (size_t i = 0; i < countof(directories); i++) {
 		store_path(node, "memory", directories[i].path, path);
 		if (!tree_make_directories(path, 0755) || chmod(path, directories[i].mode) != 0)
 			return false;
@@ -393,7 +394,7 @@ void node_files_lose_memory(uint32_t node)
 static bool keep_node(uint32_t node)
 {
 	static const char *const stores[] = {"disk", "apart", "work", "memory"};
-	const size_t count = sizeof stores / sizeof *stores - files.nodes[node].has_lost_memory;
+	const size_t count = countof(stores) - files.nodes[node].has_lost_memory;
 	char path[NODE_PATH_MAX], to[NODE_PATH_MAX], partial[NODE_PATH_MAX], name[NODE_NAME_SIZE];
 	char *directory = keep_file_name(name_of_node(files.scenario, node, name));
 

@@ -6,7 +6,6 @@
 #ifndef SIM_MACHINE_NODE_NODE_FILES_H
 #define SIM_MACHINE_NODE_NODE_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

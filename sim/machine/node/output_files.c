@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdcountof.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <sys/uio.h>
@@ -32,7 +33,7 @@ static struct run_outcomes {     /* in memory that the runs share */
 	_Atomic int spool_error; /* an errno */
 	_Atomic bool has_error;
 	char error[PATH_MAX];
-} * outcomes;
+} *outcomes;
 
 void output_files_want_log(const char *log)
 {
@@ -85,7 +86,7 @@ void output_files_add(const char *run, const char *path, const struct stat *like
 				       {(void *)(uintptr_t)path, header.path_size},
 				       {(void *)(uintptr_t)run, header.run_size},
 				       {(void *)(uintptr_t)bytes, size}};
-	const ssize_t written = writev(spool, pieces, sizeof pieces / sizeof *pieces);
+	const ssize_t written = writev(spool, pieces, countof(pieces));
 
 	ALWAYS(spool >= 0);
 	if (written != (ssize_t)(sizeof header + header.path_size + header.run_size + size))

@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_NODE_OUTPUT_FILES_H
 #define SIM_MACHINE_NODE_OUTPUT_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/stat.h>
 

@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_NODE_OVERLAY_TREE_H
 #define SIM_MACHINE_NODE_OVERLAY_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/stat.h>
 

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <sys/stat.h>
 
 #include "sim/base/ensure.h"
@@ -75,7 +76,7 @@ bool private_files_find_obstacle(char *why, size_t why_size)
 
 	if (obstacle == FILES_ARE_PRIVATE)
 		return false;
-	ALWAYS(obstacle < sizeof problems / sizeof *problems);
+	ALWAYS(obstacle < countof(problems));
 	if (nodes_isolation_warning())
 		(void)snprintf(why, why_size,
 			       "%.200s %s, and without namespaces all nodes and runs share the host's files; to "

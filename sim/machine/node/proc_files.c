@@ -5,6 +5,7 @@
 #include "sim/machine/node/kernel_files.h"
 
 #include <fcntl.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mount.h>
@@ -39,7 +40,7 @@ static void print_stat(FILE *to)
 {
 	static const char *const names[1 + NODE_CPU_COUNT] = {"cpu", "cpu0", "cpu1"};
 
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; i < countof(names); i++)
 		fprintf(to, "%-4s 0 0 0 %llu 0 0 0 0 0 0\n", names[i], VIRTUAL_UPTIME_NS / HUNDREDTH_NS);
 	fprintf(to, "intr 0\nctxt 0\nbtime %llu\nprocesses 1\nprocs_running 1\nprocs_blocked 0\nsoftirq 0\n",
 		(epoch_ns - VIRTUAL_UPTIME_NS) / 1000000000u);
@@ -106,7 +107,7 @@ static const struct {
 	{"present", "/sys/devices/system/cpu/present", print_cpu_range},
 	{"possible", "/sys/devices/system/cpu/possible", print_cpu_range},
 };
-#define FILE_COUNT (sizeof files / sizeof *files)
+#define FILE_COUNT countof(files)
 
 bool proc_files_prepare(const char *new_directory, const struct scenario *scenario)
 {

@@ -1,5 +1,6 @@
 #include "sim/machine/node/resource_limits.h"
 
+#include <stdcountof.h>
 #include <stddef.h>
 #include <sys/resource.h>
 
@@ -21,7 +22,7 @@ static const struct {
 
 void resource_limits_set(void)
 {
-	for (size_t i = 0; i < sizeof node_limits / sizeof *node_limits; i++) {
+	for (size_t i = 0; i < countof(node_limits); i++) {
 		struct rlimit limit;
 
 		if (getrlimit(node_limits[i].resource, &limit) != 0)

@@ -1,6 +1,7 @@
 #include "sim/machine/node/service_unit.h"
 
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -25,7 +26,7 @@ void service_unit_create_directories(const char *executable, uid_t uid, gid_t gi
 	char path[PATH_MAX], unit[16384] = "";
 	struct stat status;
 
-	for (size_t i = 0; i < sizeof places / sizeof *places && !*unit; i++) {
+	for (size_t i = 0; i < countof(places) && !*unit; i++) {
 		(void)snprintf(path, sizeof path, "%s/systemd/system/%s.service", places[i], basename(executable));
 		if (stat(path, &status) == 0 && S_ISREG(status.st_mode))
 			read_file_once(path, unit, sizeof unit);

@@ -5,8 +5,6 @@
 #ifndef SIM_MACHINE_NODE_SHARED_DIRECTORIES_H
 #define SIM_MACHINE_NODE_SHARED_DIRECTORIES_H
 
-#include <stdbool.h>
-
 #include "sim/scenario/scenario.h"
 
 /* Adds a directory of --share, for all later runs of this process. Returns NULL, or why it cannot be shared. */

@@ -5,8 +5,6 @@
 #ifndef SIM_MACHINE_NODE_USERS_H
 #define SIM_MACHINE_NODE_USERS_H
 
-#include <stdbool.h>
-
 #include "sim/scenario/scenario.h"
 
 /* Accepts a name or a numeric uid. */

@@ -6,7 +6,6 @@
 #ifndef SIM_MACHINE_PRELOAD_LOG_ADDRESS_H
 #define SIM_MACHINE_PRELOAD_LOG_ADDRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/socket.h>
 #include <sys/un.h>

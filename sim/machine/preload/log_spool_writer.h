@@ -3,7 +3,6 @@
 #define SIM_MACHINE_PRELOAD_LOG_SPOOL_WRITER_H
 
 #include <fcntl.h>
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <spawn.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +26,7 @@
 /* Passed on even if the program supplies a different environment. */
 static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX, ENV_LOG_SOCKET, ENV_PROGRAM_INDEX,
 				    ENV_NODE_INDEX};
-#define SAVED_COUNT (sizeof names / sizeof *names)
+#define SAVED_COUNT countof(names)
 static char *saved[SAVED_COUNT]; /* NAME=VALUE at program start; NULL: unset */
 
 static char *find_variable(char *const envp[], const char *name)

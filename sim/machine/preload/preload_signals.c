@@ -47,9 +47,8 @@ static void report_crash(int number, bool was_handled)
 	report_process(was_handled ? ACTION_EXITS_IN_HANDLER : ACTION_CRASHES, (uint32_t)number);
 }
 
-static void report_exit(int status, void *unused)
+static void report_exit(int status, void *)
 {
-	(void)unused;
 	if (crash_frame && (uintptr_t)crash_frame - (uintptr_t)&status <= CRASH_HANDLER_STACK_MAX &&
 	    *crash_frame - CRASH_FRAME_MARK < NSIG)
 		report_crash((int)(*crash_frame - CRASH_FRAME_MARK), true);

@@ -2,8 +2,6 @@
 #ifndef SIM_MACHINE_PRELOAD_PRELOAD_SIGNALS_H
 #define SIM_MACHINE_PRELOAD_PRELOAD_SIGNALS_H
 
-#include <stdbool.h>
-
 /* Called at program start. */
 void watch_process(void);
 /* A stack overflow can only be handled on another stack. */

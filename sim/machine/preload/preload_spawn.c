@@ -19,9 +19,8 @@ struct thread_start {
 static pthread_key_t exit_key;
 static pthread_once_t key_once = PTHREAD_ONCE_INIT;
 
-static void on_thread_exit(void *thread)
+static void on_thread_exit(void *)
 {
-	(void)thread;
 	remove_signal_stack();
 	detach_thread();
 }

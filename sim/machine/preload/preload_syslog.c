@@ -157,9 +157,8 @@ EXPORT void fortified_vsyslog(int priority, int level, const char *format,
 			      va_list arguments) __asm__("__vsyslog_chk");
 EXPORT void fortified_syslog(int priority, int level, const char *format, ...) __asm__("__syslog_chk");
 
-void fortified_vsyslog(int priority, int level, const char *format, va_list arguments)
+void fortified_vsyslog(int priority, int, const char *format, va_list arguments)
 {
-	(void)level;
 	vsyslog(priority, format, arguments);
 }
 

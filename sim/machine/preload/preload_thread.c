@@ -342,9 +342,8 @@ void offer_stack(int number)
 
 /* ---- program start ---- */
 
-static void on_signal(int number)
+static void on_signal(int)
 {
-	(void)number;
 	if (own_slot)
 		atomic_store(&own_slot->was_signalled, 1);
 }

@@ -3,7 +3,6 @@
 #define SIM_MACHINE_PRELOAD_PRELOAD_THREAD_H
 
 #include <dlfcn.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

@@ -3,7 +3,6 @@
 #define SIM_MACHINE_PRELOAD_PROGRAM_REPORTS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/machine/preload/report_ring.h"

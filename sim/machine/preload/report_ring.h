@@ -6,7 +6,6 @@
 #define SIM_MACHINE_PRELOAD_REPORT_RING_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RING_REPORTS 16384u

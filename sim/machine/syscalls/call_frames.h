@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_CALL_FRAMES_H
 #define SIM_MACHINE_SYSCALLS_CALL_FRAMES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct call_frame {

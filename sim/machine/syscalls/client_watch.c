@@ -5,6 +5,7 @@
 #include "sim/machine/syscalls/client_watch.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 #include <sys/prctl.h>
 
 #include "sim/machine/preload/own_sanitizers.h"
@@ -14,7 +15,7 @@
 #include "sim/machine/syscalls/user_memory.h"
 
 static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
-#define CRASH_SIGNAL_COUNT (sizeof crash_signals / sizeof *crash_signals)
+#define CRASH_SIGNAL_COUNT countof(crash_signals)
 
 static void *own_handlers[32],
 	*replaced_handler; /* of the program, by signal; what its latest sigaction() found there */

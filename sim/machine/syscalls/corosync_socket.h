@@ -6,8 +6,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_COROSYNC_SOCKET_H
 #define SIM_MACHINE_SYSCALLS_COROSYNC_SOCKET_H
 
-#include <stdbool.h>
-
 /* Each is for a transfer of one byte, and ignores other sockets. */
 void corosync_socket_after_send(long fd);
 void corosync_socket_after_receive(long fd);

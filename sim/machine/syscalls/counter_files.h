@@ -9,7 +9,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_COUNTER_FILES_H
 #define SIM_MACHINE_SYSCALLS_COUNTER_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define COUNTER_DIRECTORY "counters"

@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_DISK_PROTOCOL_H
 #define SIM_MACHINE_SYSCALLS_DISK_PROTOCOL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/machine/preload/power_state.h"
@@ -12,7 +11,7 @@
 #define DISK_MEMORY_MOUNTS 8u
 
 /* Each comment lists the members of struct disk_request that the kind uses. */
-enum disk_request_kind {
+enum disk_request_kind : uint32_t {
 	DISK_LOCATE,         /* fd, flags: only answers whether it is on the node's disk */
 	DISK_LOCATE_MAPPING, /* offset, size: the same for any file that is mapped at these addresses */
 	DISK_NEEDS_SPACE,    /* fd, offset, size: answers whether writing them would allocate a block */
@@ -43,7 +42,7 @@ enum disk_request_flag {
 };
 
 struct disk_request {
-	uint32_t kind; /* enum disk_request_kind */
+	enum disk_request_kind kind;
 	uint32_t flags;
 	int32_t fd, to_fd; /* of the caller */
 	uint64_t offset, size;

@@ -75,36 +75,31 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 
 /* ---- handlers that need no file of their own ---- */
 
-long pass_to_kernel(ucontext_t *context, long number, const long args[6])
+long pass_to_kernel(ucontext_t *, long number, const long args[6])
 {
-	(void)context;
 	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
 /* For mlockall() and sync(): a node does not swap, and its files are in memory. */
-long sys_do_nothing(ucontext_t *context, long number, const long args[6])
+long sys_do_nothing(ucontext_t *, long, const long[6])
 {
-	(void)context, (void)number, (void)args;
 	return 0;
 }
 
-long sys_reboot(ucontext_t *context, long number, const long args[6])
+long sys_reboot(ucontext_t *, long, const long args[6])
 {
-	(void)context, (void)number;
 	return handle_reboot(args);
 }
 
 /* ---- files ---- */
 
-long sys_stat(ucontext_t *context, long number, const long args[6])
+long sys_stat(ucontext_t *, long number, const long args[6])
 {
-	(void)context;
 	return handle_stat(number, args);
 }
 
-long sys_utimensat(ucontext_t *context, long number, const long args[6])
+long sys_utimensat(ucontext_t *, long, const long args[6])
 {
-	(void)context, (void)number;
 	wake_file_watchers();
 	return handle_utimensat(args);
 }
@@ -136,11 +131,10 @@ long sys_change_path(ucontext_t *context, long number, const long args[6])
 
 /* ---- waits ---- */
 
-long sys_epoll(ucontext_t *context, long number, const long args[6])
+long sys_epoll(ucontext_t *, long number, const long args[6])
 {
 	long result = -ENOSYS;
 
-	(void)context;
 	handle_epoll_call(number, args, &result);
 	return result;
 }

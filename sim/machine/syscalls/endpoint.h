@@ -2,7 +2,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_ENDPOINT_H
 #define SIM_MACHINE_SYSCALLS_ENDPOINT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct socket_endpoint {

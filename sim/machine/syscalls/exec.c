@@ -1,6 +1,7 @@
 /* exec(): makes sure that the new program loads this library, whatever its environment, ids and way of linking. */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdcountof.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -244,7 +245,7 @@ static char **large_lists(size_t count)
 	return memory = (char **)address;
 }
 
-long sys_exec(ucontext_t *context, long number, const long args[6])
+long sys_exec(ucontext_t *, long number, const long args[6])
 {
 	const long *rest = args + (number == SYS_execveat);
 	struct exec_request request = {
@@ -259,14 +260,13 @@ long sys_exec(ucontext_t *context, long number, const long args[6])
 	const size_t count = (size_t)(request.argument_count + request.variable_count) + 4 + STATIC_ARGUMENTS;
 	char *small_lists[512], **lists = small_lists;
 
-	(void)context;
 	if (request.flags & ~(AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW))
 		return -EINVAL;
 	if (!can_read(request.path, 1) || request.argument_count < 0 || request.variable_count < 0)
 		return -EFAULT;
 	if (static_program_path() && text_equals(request.path, "/proc/self/exe"))
 		request.path = static_program_path();
-	if (count > sizeof small_lists / sizeof *small_lists)
+	if (count > countof(small_lists))
 		lists = large_lists(count);
 	return lists ? exec_program(&request, lists) : -ENOMEM;
 }

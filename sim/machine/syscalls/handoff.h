@@ -5,8 +5,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_HANDOFF_H
 #define SIM_MACHINE_SYSCALLS_HANDOFF_H
 
-#include <stdbool.h>
-
 /* After each system call. After any but a wait, votesim must look for output before the clock moves. */
 void handoff_note_call(void);
 /* Blocks the calling thread, and gives the turn to the next, which may be itself. False: the scheduler must do that. */

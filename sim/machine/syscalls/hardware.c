@@ -53,12 +53,11 @@ struct shared_thread *find_thread(uint32_t tid)
 	return NULL;
 }
 
-long sys_sched_getaffinity(ucontext_t *context, long number, const long args[6])
+long sys_sched_getaffinity(ucontext_t *, long, const long args[6])
 {
 	const struct shared_thread *thread = find_thread((uint32_t)args[0]);
 	uint64_t *mask = (uint64_t *)args[2];
 
-	(void)context, (void)number;
 	if (!(uint32_t)args[1] || args[1] % sizeof *mask)
 		return -EINVAL;
 	if (!thread && K(sched_getscheduler, args[0]) < 0)
@@ -70,12 +69,11 @@ long sys_sched_getaffinity(ucontext_t *context, long number, const long args[6])
 }
 
 /* Only the mask changes: votesim decides where threads really run. */
-long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
+long sys_sched_setaffinity(ucontext_t *, long, const long args[6])
 {
 	struct shared_thread *thread = find_thread((uint32_t)args[0]);
 	const uint8_t *mask = (const uint8_t *)args[2];
 
-	(void)context, (void)number;
 	if (K(sched_setaffinity, -1, args[1], mask) == -EFAULT) /* it reads the mask before it looks for the thread */
 		return -EFAULT;
 	if (!thread && K(sched_getscheduler, args[0]) < 0)

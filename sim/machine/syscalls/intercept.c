@@ -153,9 +153,8 @@ __asm__(".text\n"
 	"ret\n"
 	".cfi_endproc\n");
 
-static void on_sigsys(int number, siginfo_t *info, void *context)
+static void on_sigsys(int, siginfo_t *info, void *context)
 {
-	(void)number;
 	if (info->si_code <= 0) { /* it was sent */
 		receive_sigsys(info, context);
 		return;
@@ -245,14 +244,13 @@ static bool is_static_loader(const uint64_t *auxv)
 	return false;
 }
 
-__attribute__((constructor)) static void init_process(int count, char **argv, char **envp)
+__attribute__((constructor)) static void init_process(int, char **argv, char **envp)
 {
 	uint32_t pid = (uint32_t)K(getpid);
 	uint64_t *auxv, linker = 0, blocked;
 	struct shared_thread *previous;
 	bool has_turn;
 
-	(void)count;
 	if (!find_variable(envp, ENV_NODE_INDEX))
 		return;
 	save_environment(envp);

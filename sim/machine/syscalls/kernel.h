@@ -5,7 +5,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_KERNEL_H
 #define SIM_MACHINE_SYSCALLS_KERNEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/syscall.h>

@@ -10,7 +10,7 @@
 /* More than programs can touch between two of votesim's samples. */
 #define MEMORY_MARGIN_BYTES (512ll << 20)
 
-enum memory_request_kind {
+enum memory_request_kind : uint32_t {
 	MEMORY_TOUCH,     /* the caller has touched more than was spare; the answer may be SIGKILL */
 	MEMORY_ALLOCATE,  /* before it maps `size` bytes */
 	MEMORY_WRITE,     /* before it adds them to a file */
@@ -30,8 +30,8 @@ struct shared_memory {
 	uint64_t store_blocks;       /* f_blocks of each node's tmpfs; 0: nodes have none */
 	_Atomic uint32_t is_pending; /* a futex */
 	uint32_t slot;               /* of the caller */
-	uint32_t kind;               /* enum memory_request_kind */
-	uint32_t is_granted;         /* the answer */
+	enum memory_request_kind kind;
+	uint32_t is_granted; /* the answer */
 	uint64_t size;
 	uint64_t segment_bytes; /* the node's System V shared memory, which votesim sees only while it is attached */
 	struct shared_node_memory nodes[POWER_NODES];

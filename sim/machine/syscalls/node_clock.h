@@ -7,7 +7,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_NODE_CLOCK_H
 #define SIM_MACHINE_SYSCALLS_NODE_CLOCK_H
 
-#include <stdbool.h>
 #include <time.h>
 
 #include "sim/machine/syscalls/shared_state.h"

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/limits.h>
+#include <stdcountof.h>
 #include <sys/file.h>
 #include <sys/mman.h>
 
@@ -170,7 +171,7 @@ long path_call(syscall_handler *next, ucontext_t *context, long number, const lo
 {
 	if (file_journal && !note_descriptor_call(number, args))
 		return -EPERM;
-	if ((unsigned long)number < sizeof path_arguments / sizeof *path_arguments && path_arguments[number]->uses)
+	if ((unsigned long)number < countof(path_arguments) && path_arguments[number]->uses)
 		return call_with_paths(next, context, number, args);
 	if (shared->has_masked_proc && number == SYS_getdents64)
 		masked_proc_check_listing(args[0]);

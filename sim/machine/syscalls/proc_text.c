@@ -1,5 +1,7 @@
 #include "sim/machine/syscalls/proc_text.h"
 
+#include <stdcountof.h>
+
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/handlers.h"
@@ -231,7 +233,7 @@ static bool put_stat_field(struct proc_text *text, unsigned index, const char *i
 		put_number(text, start_ticks(text->thread), "");
 	else if (!text->thread && ((index >= 26 && index <= 28) || (index >= 45 && index <= 51)))
 		put_string(text, "0"); /* the node's init has votesim's addresses, which are random */
-	else if (index < sizeof fixed / sizeof *fixed && *fixed[index])
+	else if (index < countof(fixed) && *fixed[index])
 		put_string(text, fixed[index]);
 	else
 		return false;
@@ -287,7 +289,7 @@ static bool put_fixed_status(struct proc_text *text, const char *line)
 		"nonvoluntary_ctxt_switches:\t0",
 	};
 
-	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
+	for (size_t i = 0; i < countof(fixed); i++) {
 		size_t at = 0;
 
 		while (line[at] == fixed[i][at] && line[at] != ':')
@@ -391,7 +393,7 @@ static const struct proc_view {
 	{NULL, "io", NULL,
 	 "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n"},
 };
-#define VIEW_COUNT (sizeof views / sizeof *views)
+#define VIEW_COUNT countof(views)
 
 bool proc_text_may_apply(const char *name)
 {

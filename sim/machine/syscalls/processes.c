@@ -8,6 +8,7 @@
 #include <linux/futex.h>
 #include <linux/sched.h>
 #include <sched.h>
+#include <stdcountof.h>
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
@@ -93,7 +94,7 @@ static struct child_frame *push_child_frame(long stack, const greg_t *registers,
 				    REG_RSI, REG_RDX, REG_R8,  REG_R9,  REG_R10, REG_RSP, REG_RIP};
 	struct child_frame *child = (struct child_frame *)((stack - 256 - (long)sizeof *child) & ~63l);
 
-	for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+	for (size_t i = 0; i < countof(saved); i++)
 		child->registers[i] = registers[saved[i]];
 	child->registers[12] = stack;
 	child->blocked = thread_data()->blocked;

@@ -2,8 +2,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_RUNNABLE_H
 #define SIM_MACHINE_SYSCALLS_RUNNABLE_H
 
-#include <stdbool.h>
-
 #include "sim/machine/syscalls/shared_state.h"
 
 #define PASSED_OVER_MAX 256u /* then a thread's false alarms no longer delay it */

@@ -3,6 +3,7 @@
 #include <elf.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <stdcountof.h>
 #include <sys/prctl.h>
 
 #include "sim/machine/syscalls/dispatch.h"
@@ -20,7 +21,7 @@ static void allow_address_range(struct sock_filter *filter, unsigned *count, uin
 	};
 
 	memcpy(filter + *count, range, sizeof range);
-	*count += sizeof range / sizeof *range;
+	*count += countof(range);
 }
 
 /* From the dynamic linker's base to the end of its text. */

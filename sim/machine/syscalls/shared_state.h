@@ -59,7 +59,7 @@ enum thread_stop {
 	STOP_CONTINUING, /* SIGCONT was sent */
 };
 
-enum wait_kind {
+enum wait_kind : uint32_t {
 	WAIT_TIME,         /* only the deadline */
 	WAIT_CHILD,        /* also rechecks when a process exits or is signalled */
 	WAIT_PIPE,         /* also when a pipe may have become readable */
@@ -69,7 +69,7 @@ enum wait_kind {
 	WAIT_SHARED_FUTEX, /* also rechecks after IPC: votesim's corosync wakes it through the kernel */
 };
 
-enum spin_kind {
+enum spin_kind : uint32_t {
 	SPIN_NONE,
 	SPIN_IDLE,     /* it makes calls without ever blocking, and no input is waiting */
 	SPIN_ON_INPUT, /* it polls a ready descriptor, and does not read it */
@@ -86,20 +86,20 @@ struct thread_priority { /* see priorities.c */
 
 struct shared_thread {
 	_Atomic uint32_t state;
-	_Atomic uint32_t has_turn;             /* a futex */
-	_Atomic uint32_t alive;                /* the kernel clears it when the thread exits */
-	uint32_t node, pid, tid;               /* pid and tid in the node's namespace */
-	uint32_t host_pid;                     /* pid in votesim's namespace */
-	uint32_t program_plus_one;             /* see ../program_processes.h */
-	uint32_t command_plus_one;             /* see command_work.h */
-	uint32_t is_flushing;                  /* it waits for a slow disk */
-	uint32_t kind;                         /* enum wait_kind */
+	_Atomic uint32_t has_turn; /* a futex */
+	_Atomic uint32_t alive;    /* the kernel clears it when the thread exits */
+	uint32_t node, pid, tid;   /* pid and tid in the node's namespace */
+	uint32_t host_pid;         /* pid in votesim's namespace */
+	uint32_t program_plus_one; /* see ../program_processes.h */
+	uint32_t command_plus_one; /* see command_work.h */
+	uint32_t is_flushing;      /* it waits for a slow disk */
+	enum wait_kind kind;
 	uint64_t until_ns;                     /* in virtual time; the other times here are node times */
 	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */
 	uint64_t spin_served_ns;               /* the part of that spin in which it was serving requests */
-	uint32_t spin;                         /* enum spin_kind */
-	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
-	uint32_t must_recheck;                 /* woken individually */
+	enum spin_kind spin;
+	uint32_t seen_wakeups;      /* the node's wake-up count when the thread last checked */
+	uint32_t must_recheck;      /* woken individually */
 	uint32_t may_have_input;    /* woken by I/O of its process or a peer, which may be for another thread */
 	uint32_t epoll;             /* 1 + the epoll instance that it waits on; 0: none */
 	uint32_t false_alarms;      /* consecutive turns without a system call */
@@ -150,13 +150,13 @@ static inline int is_process_or_descendant(const struct shared_thread *thread, u
 	return thread->node == node && thread->lineage & process_bit;
 }
 
-enum timer_kind { TIMER_INTERVAL, TIMER_POSIX, TIMER_DESCRIPTOR };
+enum timer_kind : uint32_t { TIMER_INTERVAL, TIMER_POSIX, TIMER_DESCRIPTOR };
 
 enum timer_flag { TIMER_IS_ABSOLUTE = 1, TIMER_CANCELS_ON_SET = 2, TIMER_IS_CANCELLED = 4 };
 
-struct shared_timer {              /* see timers.h */
-	uint32_t pid, node;        /* pid 0: the slot is free */
-	uint32_t kind;             /* enum timer_kind */
+struct shared_timer {       /* see timers.h */
+	uint32_t pid, node; /* pid 0: the slot is free */
+	enum timer_kind kind;
 	int32_t id;                /* ITIMER_REAL or the like, a timer id, or a file descriptor */
 	uint32_t serial;           /* of a timerfd's open file; else 0 */
 	uint32_t may_be_in_flight; /* in a socket: its state is still needed when the slot is free */

@@ -10,6 +10,7 @@
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <poll.h>
+#include <stdcountof.h>
 #include <sys/ioctl.h>
 #include <sys/vfs.h>
 
@@ -263,7 +264,7 @@ static bool is_corosync_socket(const struct sockaddr_un *address, uint32_t size)
 		return false;
 	memcpy(&copy, address, size);
 	copy.sun_path[sizeof copy.sun_path - 1] = '\0';
-	for (size_t i = 0; i < sizeof services / sizeof *services; i++)
+	for (size_t i = 0; i < countof(services); i++)
 		if (text_equals(copy.sun_path + 1, services[i]))
 			return true;
 	return false;

@@ -90,13 +90,12 @@ static void note_fault(const siginfo_t *info, greg_t *registers)
 	registers[REG_RSP] = rsp;
 }
 
-static void on_sigsegv(int number, siginfo_t *info, void *context)
+static void on_sigsegv(int, siginfo_t *info, void *context)
 {
 	static const struct kernel_sigaction default_action;
 	void *const handler = program_action.handler;
 	const bool was_sent = info->si_code <= 0;
 
-	(void)number;
 	if (info->si_code == SI_KERNEL && emulate_instruction(((ucontext_t *)context)->uc_mcontext.gregs))
 		return;
 	if (was_sent && thread_data()->blocked & SIGNAL_BIT(SIGSEGV)) {
@@ -159,7 +158,7 @@ static long set_program_action(const struct kernel_sigaction *action, struct ker
 }
 
 /* Also keeps SIGSEGV unblocked while the handlers of other signals run. */
-long sys_sigaction(ucontext_t *context, long number, const long args[6])
+long sys_sigaction(ucontext_t *, long, const long args[6])
 {
 	static uint64_t blocks_segv; /* the signals whose sa_mask has it */
 	const int signal = (int)args[0];
@@ -168,7 +167,6 @@ long sys_sigaction(ucontext_t *context, long number, const long args[6])
 	bool has_segv;
 	long result;
 
-	(void)context, (void)number;
 	if (signal == SIGSEGV)
 		return set_program_action(action, old, (size_t)args[3]);
 	has_segv = action && can_read(action, sizeof *action) && action->blocked & SIGNAL_BIT(SIGSEGV);

@@ -1,5 +1,6 @@
 /* Redirects the vDSO's functions, which read clocks without a system call. */
 #include <elf.h>
+#include <stdcountof.h>
 #include <sys/mman.h>
 
 #include "sim/machine/syscalls/clocks.h"
@@ -7,9 +8,8 @@
 #include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/loaded_objects.h"
 
-static long vdso_getcpu(unsigned *cpu, unsigned *numa_node, void *unused)
+static long vdso_getcpu(unsigned *cpu, unsigned *numa_node, void *)
 {
-	(void)unused;
 	if (cpu)
 		*cpu = current_cpu();
 	if (numa_node)
@@ -17,10 +17,8 @@ static long vdso_getcpu(unsigned *cpu, unsigned *numa_node, void *unused)
 	return 0;
 }
 
-static long vdso_getrandom(void *to, size_t size, unsigned flags, void *state, size_t state_size)
+static long vdso_getrandom(void *to, size_t size, unsigned, void *, size_t state_size)
 {
-	(void)flags;
-	(void)state;
 	return state_size == ~0ul ? -38 /* ENOSYS, to the query for the state's size */ : handle_getrandom(to, size);
 }
 
@@ -35,7 +33,7 @@ static const struct {
 	{"__vdso_getcpu", vdso_getcpu},
 	{"__vdso_getrandom", vdso_getrandom},
 };
-#define REPLACED_COUNT (sizeof replaced / sizeof *replaced)
+#define REPLACED_COUNT countof(replaced)
 
 static const uint64_t *find_auxv(const uint64_t *auxv, uint64_t type)
 {

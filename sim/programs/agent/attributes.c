@@ -1,5 +1,6 @@
 /* Promotion scores, and node attributes that rules depend on. Without them, services would never start. */
 #include <spawn.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -147,7 +148,7 @@ void attributes_update(const char *agent, const char *resource, bool running)
 		attribute_set(parameter("name", name),
 			      running ? parameter("active_value", "1") : parameter("inactive_value", "0"), NULL);
 	}
-	for (size_t i = 0; i < sizeof(health) / sizeof(*health); i++)
+	for (size_t i = 0; i < countof(health); i++)
 		if (strcmp(agent, health[i][0]) == 0)
 			attribute_set(health[i][1], running ? "green" : NULL, NULL);
 }

@@ -1,4 +1,5 @@
 /* A stub for any fence agent. Options come from the command line, or as "key=value" lines on standard input. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,7 +88,7 @@ static int print_metadata(const struct fence_device *device)
 	if ((device->can & CAN_ON) != 0)
 		(void)printf("<action name=\"on\"%s automatic=\"%d\"/>\n",
 			     (device->can & ON_TARGET) != 0 ? " on_target=\"1\"" : "", (device->can & UNFENCES) != 0);
-	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
+	for (size_t i = 0; i < countof(actions); i++)
 		if ((device->can & actions[i].can) != 0)
 			(void)printf("<action name=\"%s\"/>\n", actions[i].name);
 	(void)printf("<action name=\"monitor\"/>\n<action name=\"metadata\"/>\n<action "
@@ -185,7 +186,7 @@ int fence_agent_main(const char *type, int count, char **arguments)
 		return FENCE_OK;
 	if ((device.can & CAN_LIST) != 0 && strncmp(options.action, "list", 4) == 0)
 		return list_nodes(strcmp(options.action, "list-status") == 0);
-	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
+	for (size_t i = 0; i < countof(actions); i++)
 		if (strcmp(options.action, actions[i].name) == 0 && (device.can & actions[i].can) != 0)
 			return fence_node(type, &device, &options);
 	return fail_fencing("the fence device does not support this action");

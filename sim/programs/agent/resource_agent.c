@@ -1,4 +1,5 @@
 /* A stub for any resource agent. A running resource is just a state file that contains one word. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -225,7 +226,7 @@ static int print_metadata(void)
 		     "<longdesc lang=\"en\">A votesim stub agent, which starts no real service.</longdesc>\n"
 		     "<shortdesc lang=\"en\">stub agent</shortdesc>\n<parameters/>\n<actions>\n",
 		     env("OCF_RESOURCE_TYPE"));
-	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
+	for (size_t i = 0; i < countof(actions); i++)
 		(void)printf("<action name=\"%s\" timeout=\"20s\"/>\n", actions[i]);
 	(void)printf("</actions>\n</resource-agent>\n");
 	return OCF_SUCCESS;

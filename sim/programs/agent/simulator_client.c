@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -108,7 +109,7 @@ static int instances_max(const char *action)
 	static const char *const promoted[] = {"OCF_RESKEY_CRM_meta_promoted_max", "OCF_RESKEY_CRM_meta_master_max"};
 	const char *limit = getenv("OCF_RESKEY_CRM_meta_clone_max");
 
-	for (size_t i = 0; strcmp(action, "promote") == 0 && i < sizeof(promoted) / sizeof(*promoted); i++)
+	for (size_t i = 0; strcmp(action, "promote") == 0 && i < countof(promoted); i++)
 		if (getenv(promoted[i]) != NULL)
 			limit = getenv(promoted[i]);
 	return limit != NULL && atoi(limit) > 0 ? atoi(limit) : 1;

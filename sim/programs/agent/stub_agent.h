@@ -3,7 +3,6 @@
 #define SIM_PROGRAMS_AGENT_STUB_AGENT_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* OCF exit codes. */

@@ -18,9 +18,8 @@ static uint32_t lasts_ms(bool drops, uint32_t explained)
 	return ms;
 }
 
-static void only_retransmissions_on_a_lossy_network_are_free_and_not_for_ever(void **state)
+static void only_retransmissions_on_a_lossy_network_are_free_and_not_for_ever(void **)
 {
-	(void)state;
 	assert_in_range(lasts_ms(false, 200), 1800, 1900);
 	assert_in_range(lasts_ms(true, 0), 1800, 1900);
 	assert_in_range(lasts_ms(true, 200), 51000, 53000);

@@ -2,6 +2,7 @@
 
 #include <gnu/libc-version.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -67,7 +68,7 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	build->plan = plan;
 	if (!slash)
 		return;
-	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
+	for (size_t i = 0; i < countof(candidates); i++) {
 		char resolved[PATH_MAX];
 
 		snprintf(directory, sizeof directory, "%.*s/%s", (int)(slash - program), program, candidates[i]);

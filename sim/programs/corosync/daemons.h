@@ -5,7 +5,6 @@
 #ifndef SIM_PROGRAMS_COROSYNC_DAEMONS_H
 #define SIM_PROGRAMS_COROSYNC_DAEMONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/machine/engine.h"

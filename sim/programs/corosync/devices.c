@@ -1,6 +1,7 @@
 #include "sim/programs/corosync/devices.h"
 
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -247,7 +248,7 @@ static void parse_debug_line(struct devices *devices, uint32_t node, const char 
 		{"Sleeping for ", "", REAL_MSG_DEVICE_DISCONNECTED},
 	};
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+	for (size_t i = 0; i < countof(patterns); i++) {
 		const char *at = strstr(text, patterns[i].first);
 
 		if (!at || !strstr(at, patterns[i].later))
@@ -259,7 +260,7 @@ static void parse_debug_line(struct devices *devices, uint32_t node, const char 
 }
 
 /* "Jan 01 00:00:07 debug   Received vote info" */
-static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
+static void on_log_line(void *ctx, uint32_t, const char *line, size_t size)
 {
 	const struct device_source *source = ctx;
 	const struct daemons_plan *plan = source->devices->build->plan;
@@ -268,7 +269,6 @@ static void on_log_line(void *ctx, uint32_t output, const char *line, size_t siz
 	char text[PROCESS_LINE_MAX + 1];
 	const char *error;
 
-	(void)output;
 	snprintf(text, sizeof text, "%.*s", (int)size, line);
 	if (strstr(text, " debug ") && !is_server) {
 		parse_debug_line(source->devices, source->node, text);

@@ -9,12 +9,11 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static void check_report(void *ctx, uint32_t node, const struct real_message *message)
+static void check_report(void *, uint32_t node, const struct real_message *message)
 {
 	char line[REAL_LINE_MAX];
 	struct real_message parsed;
 
-	(void)ctx;
 	real_message_parse(&parsed, line, real_message_format(message, line));
 	ALWAYS(node < NODES && parsed.kind == message->kind && parsed.count == message->count);
 }

@@ -274,7 +274,7 @@ static uint32_t events_of(const struct watch *watch)
 	uint32_t events = (uint32_t)watch->events & (POLLIN | POLLPRI | POLLOUT);
 
 	if (watch->connection && (watch->connection->held || watch->connection->phase == PHASE_PENDING))
-		events &= (uint32_t) ~(POLLIN | POLLPRI);
+		events &= (uint32_t)~(POLLIN | POLLPRI);
 	return events | (watch->kind == WATCH_CONNECTION ? POLLRDHUP : 0u);
 }
 
@@ -285,14 +285,12 @@ static void update_epoll(struct ipc *ipc, const struct watch *watch, int operati
 	ALWAYS_GETS(epoll_ctl(ipc->epoll, operation, watch->polled_fd, &event) == 0);
 }
 
-static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t events, void *data,
-			 qb_ipcs_dispatch_fn_t call)
+static int32_t add_watch(enum qb_loop_priority, int32_t fd, int32_t events, void *data, qb_ipcs_dispatch_fn_t call)
 {
 	struct ipc *ipc = active;
 	struct watch *watch;
 	int polled_fd = fd;
 
-	(void)priority;
 	if (ipc->new_watch_kind == WATCH_CONNECTION)
 		polled_fd = ipc->current_connection->socket.fd = fcntl(fd, F_DUPFD_CLOEXEC, 0);
 	if (polled_fd < 0)
@@ -315,12 +313,10 @@ static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t eve
 	return 0;
 }
 
-static int32_t change_watch(enum qb_loop_priority priority, int32_t fd, int32_t events, void *data,
-			    qb_ipcs_dispatch_fn_t call)
+static int32_t change_watch(enum qb_loop_priority, int32_t fd, int32_t events, void *data, qb_ipcs_dispatch_fn_t call)
 {
 	struct watch *watch = watch_of(active, fd);
 
-	(void)priority;
 	if (!watch)
 		return -ENOENT;
 	watch->events = events;
@@ -345,11 +341,10 @@ static int32_t drop_watch(int32_t fd)
 	return 0;
 }
 
-static int32_t add_job(enum qb_loop_priority priority, void *data, qb_loop_job_dispatch_fn call)
+static int32_t add_job(enum qb_loop_priority, void *data, qb_loop_job_dispatch_fn call)
 {
 	struct ipc *ipc = active;
 
-	(void)priority;
 	ipc->jobs = reallocate(ipc->jobs, ipc->job_count + 1, sizeof *ipc->jobs);
 	ipc->jobs[ipc->job_count++] = (struct loop_job){data, call};
 	return 0;
@@ -389,12 +384,10 @@ static void leave_node(struct ipc *ipc)
 	ipc->is_on_node = false;
 }
 
-static int32_t accept_or_refuse(qb_ipcs_connection_t *qb, uid_t uid, gid_t gid)
+static int32_t accept_or_refuse(qb_ipcs_connection_t *qb, uid_t, gid_t)
 {
 	struct ipc_connection *connection = active->current_connection;
 
-	(void)uid;
-	(void)gid;
 	if (connection->phase != PHASE_DECIDED)
 		return -ECONNREFUSED;
 	if (connection->refusal)
@@ -425,9 +418,8 @@ static int32_t on_request(qb_ipcs_connection_t *qb, void *data, size_t size)
 }
 
 /* libqb deletes the channel files next, and they are in the node's /dev/shm. */
-static int32_t on_closed(qb_ipcs_connection_t *qb)
+static int32_t on_closed(qb_ipcs_connection_t *)
 {
-	(void)qb;
 	if (active->dispatching && !active->is_on_node)
 		enter_node(active, active->dispatching->node);
 	return 0;
@@ -938,44 +930,30 @@ struct ipc *ipc_create(char *error, size_t error_size)
 	return NULL;
 }
 
-void ipc_destroy(struct ipc *ipc)
+void ipc_destroy(struct ipc *)
 {
-	(void)ipc;
 }
 
-bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, size_t error_size)
+bool ipc_open(struct ipc *, uint32_t, const char *, char *, size_t)
 {
-	(void)ipc;
-	(void)node;
-	(void)prefix;
-	(void)error;
-	(void)error_size;
 	return false;
 }
 
-void ipc_close(struct ipc *ipc, uint32_t node)
+void ipc_close(struct ipc *, uint32_t)
 {
-	(void)ipc;
-	(void)node;
 }
 
-bool ipc_next(struct ipc *ipc, struct incoming *incoming)
+bool ipc_next(struct ipc *, struct incoming *)
 {
-	(void)ipc;
-	(void)incoming;
 	return false;
 }
 
-void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
+void ipc_send(struct ipc *, const struct outgoing *)
 {
-	(void)ipc;
-	(void)outgoing;
 }
 
-pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
+pid_t ipc_client_pid(const struct ipc *, const struct outgoing *)
 {
-	(void)ipc;
-	(void)outgoing;
 	return 0;
 }
 
@@ -984,10 +962,8 @@ bool ipc_next_read(struct ipc *ipc, struct incoming *incoming)
 	return ipc_next(ipc, incoming);
 }
 
-void ipc_report_reads(struct ipc *ipc, uint32_t connection)
+void ipc_report_reads(struct ipc *, uint32_t)
 {
-	(void)ipc;
-	(void)connection;
 }
 
 bool ipc_flush(struct ipc *ipc)
@@ -995,20 +971,17 @@ bool ipc_flush(struct ipc *ipc)
 	return ipc_has_backlog(ipc);
 }
 
-void ipc_drain_sockets(struct ipc *ipc)
+void ipc_drain_sockets(struct ipc *)
 {
-	(void)ipc;
 }
 
-int ipc_fd(const struct ipc *ipc)
+int ipc_fd(const struct ipc *)
 {
-	(void)ipc;
 	return -1;
 }
 
-bool ipc_has_backlog(const struct ipc *ipc)
+bool ipc_has_backlog(const struct ipc *)
 {
-	(void)ipc;
 	return false;
 }
 

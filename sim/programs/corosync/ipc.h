@@ -8,7 +8,6 @@
 #ifndef SIM_PROGRAMS_COROSYNC_IPC_H
 #define SIM_PROGRAMS_COROSYNC_IPC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

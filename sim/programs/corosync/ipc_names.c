@@ -38,13 +38,12 @@ __attribute__((format(printf, 3, 4))) static int plain_snprintf(char *text, size
 	return length;
 }
 
-__attribute__((format(printf, 5, 6))) static int fortified_snprintf(char *text, size_t size, int flag,
-								    size_t capacity, const char *format, ...)
+__attribute__((format(printf, 5, 6))) static int fortified_snprintf(char *text, size_t size, int, size_t capacity,
+								    const char *format, ...)
 {
 	va_list arguments;
 	int length;
 
-	(void)flag;
 	va_start(arguments, format);
 	length = format_text(text, size < capacity ? size : capacity, format, arguments);
 	va_end(arguments);

@@ -9,7 +9,6 @@
 #ifndef SIM_PROGRAMS_COROSYNC_IPC_WAKEUPS_H
 #define SIM_PROGRAMS_COROSYNC_IPC_WAKEUPS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct stub_socket { /* one for all connections */

@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_COROSYNC_TOTEM_PACKET_H
 #define SIM_PROGRAMS_COROSYNC_TOTEM_PACKET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,5 +1,6 @@
 #include "sim/programs/corosync/totem_tracker.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -18,7 +19,7 @@ struct sent_token { /* the last token or commit token of a node */
 
 struct totem_node {
 	uint32_t nodeid;
-	uint32_t state;             /* enum srp_event; 0: it has sent nothing */
+	enum srp_event state;       /* 0: it has sent nothing */
 	struct vq_ring_id ring;     /* of its last commit token */
 	struct totem_packet commit; /* that token */
 	struct sent_token sent;
@@ -159,7 +160,7 @@ static void report_ring(struct totem_tracker *tracker, struct totem_node *node, 
 {
 	struct real_message message = {.kind = kind, .count = node->commit.count};
 
-	ALWAYS(message.count <= sizeof message.entries / sizeof *message.entries);
+	ALWAYS(message.count <= countof(message.entries));
 	for (uint32_t i = 0; i < message.count; i++)
 		message.entries[i].nodeid = node->commit.list[i];
 	report_event(tracker, node, &message);

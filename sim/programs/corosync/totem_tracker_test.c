@@ -2,6 +2,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -18,9 +19,8 @@ static char last_report[REAL_LINE_MAX];
 static uint32_t token_number, highest;
 static uint64_t now_ns;
 
-static void keep_report(void *ctx, uint32_t node, const struct real_message *message)
+static void keep_report(void *, uint32_t, const struct real_message *message)
 {
-	(void)ctx, (void)node;
 	real_message_format(message, last_report);
 }
 
@@ -74,9 +74,8 @@ static void rotate(uint32_t times, uint32_t all_received)
 		pass(1 + hop % 2, next_token(1 + hop % 2, all_received));
 }
 
-static int form_ring(void **state)
+static int form_ring(void **)
 {
-	(void)state;
 	tracker = totem_tracker_open((const uint32_t[]){1, 2}, 2, keep_report, NULL);
 	token_number = highest = 0;
 	for (uint32_t hop = 0; hop < 4; hop++)
@@ -88,16 +87,14 @@ static int form_ring(void **state)
 	return 0;
 }
 
-static int close_tracker(void **state)
+static int close_tracker(void **)
 {
-	(void)state;
 	totem_tracker_close(tracker);
 	return 0;
 }
 
-static void a_message_is_delivered_when_all_have_it(void **state)
+static void a_message_is_delivered_when_all_have_it(void **)
 {
-	(void)state;
 	totem_tracker_mark(tracker);
 	highest = 1;
 	assert_true(send_packet(1, PACKET(PACKET_MESSAGE, 1, 1, highest, 0, RING)));
@@ -109,9 +106,8 @@ static void a_message_is_delivered_when_all_have_it(void **state)
 	assert_true(totem_tracker_has_delivered(tracker, BOTH_NODES, false));
 }
 
-static void a_held_token_counts_until_a_node_cancels_the_hold(void **state)
+static void a_held_token_counts_until_a_node_cancels_the_hold(void **)
 {
-	(void)state;
 	rotate(2, 0);
 	totem_tracker_mark(tracker);
 	assert_true(totem_tracker_has_delivered(tracker, BOTH_NODES, false));
@@ -120,11 +116,10 @@ static void a_held_token_counts_until_a_node_cancels_the_hold(void **state)
 	assert_false(totem_tracker_has_delivered(tracker, BOTH_NODES, false));
 }
 
-static void a_gather_names_the_lost_token_and_counts_its_copies(void **state)
+static void a_gather_names_the_lost_token_and_counts_its_copies(void **)
 {
 	const struct raw_packet token = next_token(1, 0);
 
-	(void)state;
 	for (int copy = 0; copy < 3; copy++)
 		send_packet(1, token);
 	assert_false(totem_tracker_has_delivered(tracker, BOTH_NODES, false));
@@ -132,12 +127,11 @@ static void a_gather_names_the_lost_token_and_counts_its_copies(void **state)
 	assert_string_equal(last_report, "gather 3 token 10 from node 1 did not reach node 2 (sent 3 times)");
 }
 
-static void only_an_answer_to_the_commit_token_starts_a_token(void **state)
+static void only_an_answer_to_the_commit_token_starts_a_token(void **)
 {
 	const struct raw_packet commit = PACKET(PACKET_COMMIT_TOKEN, 2, 3, RING, 0, 0, 2, 1, 2);
 	const struct raw_packet first = PACKET(PACKET_TOKEN, 1, 0, 0, 0, 0, RING, 0, 0, 0, 0);
 
-	(void)state;
 	receive_packet(1, commit);
 	send_packet(1, first);
 	assert_string_equal(last_report, "token start 1 9 5");
@@ -148,9 +142,8 @@ static void only_an_answer_to_the_commit_token_starts_a_token(void **state)
 	assert_string_equal(last_report, "");
 }
 
-static void only_new_and_requested_messages_are_called_for(void **state)
+static void only_new_and_requested_messages_are_called_for(void **)
 {
-	(void)state;
 	highest = 5;
 	pass(1, PACKET(PACKET_TOKEN, 1, highest, token_number, 2, 0, RING, 0, 0, 0, 1, RING, 3));
 	assert_true(send_packet(2, PACKET(PACKET_MESSAGE, 2, 2, 3, 0, RING)));
@@ -159,14 +152,13 @@ static void only_new_and_requested_messages_are_called_for(void **state)
 	assert_false(send_packet(1, PACKET(PACKET_MESSAGE, 1, 1, 7, 0, RING)));
 }
 
-static void a_packet_that_is_cut_short_is_ignored(void **state)
+static void a_packet_that_is_cut_short_is_ignored(void **)
 {
 	const struct raw_packet whole[] = {PACKET(PACKET_TOKEN, 1, 5, 1, 2, 0, RING, 0, 0, 0, 1, RING, 3),
 					   PACKET(PACKET_COMMIT_TOKEN, 1, 0, RING, 0, 0, 2, 1, 2)};
 	struct totem_packet packet;
 
-	(void)state;
-	for (size_t i = 0; i < sizeof whole / sizeof *whole; i++)
+	for (size_t i = 0; i < countof(whole); i++)
 		for (size_t size = 0; size <= whole[i].size; size++)
 			assert_int_equal(totem_packet_decode(&packet, whole[i].bytes, size), size == whole[i].size);
 }

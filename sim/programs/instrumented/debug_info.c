@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <pthread.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -48,7 +49,7 @@ char *debug_file_find(const struct elf_file *elf, const char *module)
 	const char *name = link ? elf_section_bytes(elf, link) : NULL;
 	char *path = find_by_build_id(elf);
 
-	for (size_t i = 0; i < sizeof places / sizeof *places && name && !path; i++)
+	for (size_t i = 0; i < countof(places) && name && !path; i++)
 		path = if_debug_file(text_format("%s%.*s%s%.*s", places[i].root, (int)(basename(module) - module),
 						 module, places[i].subdirectory, (int)link->sh_size, name));
 	return path;

@@ -43,9 +43,8 @@ static bool read_debug_time(const char *text, bool has_name)
 }
 
 /* The terminal signals gdb and all of votesim's processes. As with system(3), only gdb reacts. */
-static bool leave_to_debugger(int number, siginfo_t *info, void *context)
+static bool leave_to_debugger(int, siginfo_t *, void *)
 {
-	(void)number, (void)info, (void)context;
 	return atomic_load(&outcomes[DEBUG_OPENED].open_debuggers) > 0;
 }
 

@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_INSTRUMENTED_STACK_REPORT_H
 #define SIM_PROGRAMS_INSTRUMENTED_STACK_REPORT_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "sim/machine/program_ops.h"

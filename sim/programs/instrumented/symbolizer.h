@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
 #define SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /*

@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_INSTRUMENTED_UNWINDER_H
 #define SIM_PROGRAMS_INSTRUMENTED_UNWINDER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -26,9 +26,8 @@ static void reply_to_shutdown(library_handle handle, int answer)
 }
 
 /* A step or a program may ask the daemon to shut down, which then asks its trackers. */
-static void on_shutdown(library_handle handle, int flags)
+static void on_shutdown(library_handle handle, int)
 {
-	(void)flags;
 	has_replied = true;
 	reply_to_shutdown(handle, SHUTDOWN_YES);
 }

@@ -1,4 +1,5 @@
 /* Calls of libcmap. The client compares the daemon's answers about its own keys with its copy of them. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -54,10 +55,9 @@ static bool is_value_of(const struct own_key *key, int type, const void *value, 
 
 /* ---- tracking ---- */
 
-static void on_own_change(library_handle handle, library_handle track, int32_t event, const char *name,
+static void on_own_change(library_handle, library_handle track, int32_t event, const char *name,
 			  struct libcmap_value new_value, struct libcmap_value old_value, void *context)
 {
-	(void)handle;
 	if (event != due_event || strcmp(name, own_name(due_key)) != 0 || track != own_track || context != own_keys)
 		report_wrong("notifies a tracker once of each change that it asked for",
 			     "another notification: event %d", event);
@@ -68,10 +68,9 @@ static void on_own_change(library_handle handle, library_handle track, int32_t e
 	due_event = 0;
 }
 
-static void on_other_change(library_handle handle, library_handle track, int32_t event, const char *name,
-			    struct libcmap_value new_value, struct libcmap_value old_value, void *prefix)
+static void on_other_change(library_handle, library_handle, int32_t, const char *name, struct libcmap_value,
+			    struct libcmap_value, void *prefix)
 {
-	(void)handle, (void)track, (void)event, (void)new_value, (void)old_value;
 	if (strncmp(name, prefix, strlen(prefix)) != 0)
 		report_wrong("notifies a tracker only of keys with its prefix", "another key");
 }
@@ -224,7 +223,7 @@ static const char *const daemon_prefixes[] = {
 
 static const char *draw_daemon_prefix(void)
 {
-	return daemon_prefixes[draw(sizeof daemon_prefixes / sizeof *daemon_prefixes)];
+	return daemon_prefixes[draw(countof(daemon_prefixes))];
 }
 
 static void connect_to_map(struct client_connection *connection, int map)
@@ -260,7 +259,7 @@ static void set_and_delete_setting(void)
 		int type;
 	} settings[] = {{"totem.knet_compression_threshold", &threshold, sizeof threshold, TYPE_UINT32},
 			{"logging.syslog_facility", "daemon", sizeof "daemon" - 1, TYPE_STRING}};
-	const __typeof__(*settings) *setting = &settings[draw(sizeof settings / sizeof *settings)];
+	const __typeof__(*settings) *setting = &settings[draw(countof(settings))];
 	size_t size = 0;
 	int type, error;
 
@@ -340,7 +339,7 @@ static void clear_stats(void)
 {
 	static const char *const keys[] = {"stats.clear.totem", "stats.clear.all", "stats.clear.knet",
 					   "stats.clear.ipc", "stats.clear.schedmiss"};
-	const uint32_t key = draw(sizeof keys / sizeof *keys), one = 1;
+	const uint32_t key = draw(countof(keys)), one = 1;
 	const uint64_t before = count_tokens();
 	const bool clears_totem = key < 2; /* the manual does not promise that the others keep them */
 	uint64_t after;
@@ -373,7 +372,7 @@ void use_stats(void)
 	static const char *const prefixes[] = {"stats.srp.",      "stats.pg.",   "stats.knet.",
 					       "stats.knet.node", "stats.ipcs.", "stats.ipcs.service",
 					       "stats.schedmiss."};
-	const char *prefix = prefixes[draw(sizeof prefixes / sizeof *prefixes)];
+	const char *prefix = prefixes[draw(countof(prefixes))];
 
 	if (!stats.is_open) {
 		connect_to_map(&stats, MAP_STATS);

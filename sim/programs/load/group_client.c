@@ -63,10 +63,9 @@ static void check_callback_group(const struct libcpg_name *name)
 		report_wrong("passes only events of the group that the handle has joined", "another group's name");
 }
 
-static void on_deliver(library_handle handle, const struct libcpg_name *name, uint32_t nodeid, uint32_t pid,
-		       void *message, size_t size)
+static void on_deliver(library_handle, const struct libcpg_name *name, uint32_t nodeid, uint32_t pid, void *message,
+		       size_t size)
 {
-	(void)handle;
 	check_callback_group(name);
 	report_delivery(nodeid, pid, message, size);
 }
@@ -78,13 +77,12 @@ static void copy_list(struct workload_list *list, const struct workload_address 
 		memcpy(list->entries, entries, list->count * sizeof *entries);
 }
 
-static void on_confchg(library_handle handle, const struct libcpg_name *name, const struct workload_address *members,
+static void on_confchg(library_handle, const struct libcpg_name *name, const struct workload_address *members,
 		       size_t member_count, const struct workload_address *left, size_t left_count,
 		       const struct workload_address *joined, size_t joined_count)
 {
 	struct workload_report *report;
 
-	(void)handle;
 	check_callback_group(name);
 	report = new_report(WORKLOAD_CONFCHG);
 	copy_list(&report->members, members, member_count);
@@ -100,11 +98,10 @@ static void on_confchg(library_handle handle, const struct libcpg_name *name, co
 	changes++;
 }
 
-static void on_ring(library_handle handle, struct library_ring ring, uint32_t count, const uint32_t *nodes)
+static void on_ring(library_handle, struct library_ring ring, uint32_t count, const uint32_t *nodes)
 {
 	struct workload_report *report = new_report(WORKLOAD_RING);
 
-	(void)handle;
 	report->ring_nodeid = ring.nodeid;
 	report->ring_seq = (uint32_t)ring.seq;
 	list_nodes(&report->members, nodes, count);

@@ -99,9 +99,9 @@ static enum size_class draw_size_class(void)
 
 	for (uint32_t i = 0; i < SIZE_CLASSES; i++)
 		total += self.mix.size_weights[i];
-	for (drawn = draw(total); drawn >= self.mix.size_weights[class]; class ++)
+	for (drawn = draw(total); drawn >= self.mix.size_weights[class]; class++)
 		drawn -= self.mix.size_weights[class];
-	return (enum size_class) class;
+	return (enum size_class)class;
 }
 
 /* How much of a frame is left for a message depends on the transport, the cipher and the path MTU. */
@@ -228,9 +228,8 @@ void send_huge_message(struct group_sender *sender)
 	report_sent(sender, 0, false);
 }
 
-static void exit_at_fault(int number)
+static void exit_at_fault(int)
 {
-	(void)number;
 	send_report(new_report(WORKLOAD_GONE));
 	_exit(0);
 }

@@ -38,58 +38,51 @@ static void check_context(uint64_t passed)
 		report_wrong("passes the context of votequorum_trackstart to each callback", "another context");
 }
 
-static void on_votequorum_quorum(library_handle handle, uint64_t passed, uint32_t quorate, uint32_t count,
-				 struct vq_entry *nodes)
+static void on_votequorum_quorum(library_handle, uint64_t passed, uint32_t quorate, uint32_t, struct vq_entry *)
 {
 	struct workload_report *report;
 
-	(void)handle, (void)count, (void)nodes;
 	check_context(passed);
 	report = tracker_report(WORKLOAD_QUORUM, TRACKER_VOTEQUORUM);
 	report->flags = quorate;
 	send_report(report);
 }
 
-static void on_expected_votes(library_handle handle, uint64_t passed, uint32_t votes)
+static void on_expected_votes(library_handle, uint64_t passed, uint32_t)
 {
-	(void)handle, (void)votes;
 	check_context(passed);
 }
 
-static void on_votequorum_nodelist(library_handle handle, uint64_t passed, struct library_ring ring, uint32_t count,
+static void on_votequorum_nodelist(library_handle, uint64_t passed, struct library_ring ring, uint32_t count,
 				   uint32_t *nodes)
 {
-	(void)handle;
 	check_context(passed);
 	send_report(ring_report(WORKLOAD_NODELIST, TRACKER_VOTEQUORUM, ring, nodes, count));
 }
 
-static void on_quorum_v0(library_handle handle, uint32_t quorate, uint64_t ring_seq, uint32_t count, uint32_t *nodes)
+static void on_quorum_v0(library_handle, uint32_t quorate, uint64_t ring_seq, uint32_t count, uint32_t *nodes)
 {
 	struct workload_report *report =
 		ring_report(WORKLOAD_QUORUM, TRACKER_QUORUM_V0, (struct library_ring){0, ring_seq}, nodes, count);
 
-	(void)handle;
 	report->flags = quorate;
 	send_report(report);
 }
 
-static void on_quorum_v1(library_handle handle, uint32_t quorate, struct library_ring ring, uint32_t count,
+static void on_quorum_v1(library_handle, uint32_t quorate, struct library_ring ring, uint32_t count,
 			 const uint32_t *nodes)
 {
 	struct workload_report *report = ring_report(WORKLOAD_QUORUM, TRACKER_QUORUM_V1, ring, nodes, count);
 
-	(void)handle;
 	report->flags = quorate;
 	send_report(report);
 }
 
-static void on_nodelist_v1(library_handle handle, struct library_ring ring, uint32_t count, const uint32_t *nodes,
+static void on_nodelist_v1(library_handle, struct library_ring ring, uint32_t count, const uint32_t *nodes,
 			   uint32_t joined_count, const uint32_t *joined, uint32_t left_count, const uint32_t *left)
 {
 	struct workload_report *report = ring_report(WORKLOAD_NODELIST, TRACKER_QUORUM_V1, ring, nodes, count);
 
-	(void)handle;
 	list_nodes(&report->joined, joined, joined_count);
 	list_nodes(&report->left, left, left_count);
 	send_report(report);

@@ -14,7 +14,6 @@
 #include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -375,20 +374,17 @@ static void on_extra_info(handle from, uint64_t context, uint32_t nodeid, uint32
 }
 
 /* The next corosync sends this whenever a device unregisters. A scenario for 3.1.7 does not expect it. */
-static void skip_extra_info(handle from, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes)
+static void skip_extra_info(handle, uint64_t, uint32_t, uint32_t, void *)
 {
-	(void)from, (void)context, (void)nodeid, (void)size, (void)bytes;
 	has_skipped = true;
 	dispatched -= has_null_callback();
 }
 
-static void on_group(handle from, const struct group_name *name, const struct group_member *members, size_t count,
-		     const struct group_member *left, size_t left_count, const struct group_member *joined,
-		     size_t joined_count)
+static void on_group(handle, const struct group_name *, const struct group_member *members, size_t count,
+		     const struct group_member *, size_t, const struct group_member *, size_t)
 {
 	struct real_message message = {.kind = REAL_MSG_GROUP};
 
-	(void)from, (void)name, (void)left, (void)left_count, (void)joined, (void)joined_count;
 	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
 		message.entries[message.count].nodeid = members[message.count].nodeid;
 	send_message(&message);

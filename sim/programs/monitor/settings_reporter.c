@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <pthread.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -36,10 +37,9 @@ static void report(const char *key, const void *data, size_t size)
 	(void)puts(line);
 }
 
-static void on_change(uint64_t cmap, uint64_t track, int32_t event, const char *key, struct cmap_value value,
-		      struct cmap_value old_value, void *user_data)
+static void on_change(uint64_t, uint64_t, int32_t, const char *key, struct cmap_value value, struct cmap_value,
+		      void *)
 {
-	(void)cmap, (void)track, (void)event, (void)old_value, (void)user_data;
 	report(key, value.data, value.size);
 }
 
@@ -63,7 +63,7 @@ static void *report_settings(void *library)
 		return NULL;
 	while (waited_to_retry(error = initialize(&cmap)))
 		continue;
-	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes && error == VQ_OK; i++)
+	for (size_t i = 0; i < countof(prefixes) && error == VQ_OK; i++)
 		while (waited_to_retry(
 			error = track_add(cmap, prefixes[i], TRACK_ADD_MODIFY_PREFIX, on_change, NULL, &track)))
 			continue;

@@ -1,6 +1,7 @@
 #include "sim/programs/pacemaker/agent_requests.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -129,7 +130,7 @@ static void handle_log(const struct agent_requests *requests, uint32_t node, uin
 		emit_resource(requests, node, RESOURCE_FAILS, instances, failure);
 		return;
 	}
-	for (size_t i = 0; i < sizeof transitions / sizeof *transitions; i++)
+	for (size_t i = 0; i < countof(transitions); i++)
 		if (strcmp(transitions[i].action, action) == 0 &&
 		    (!begins || transitions[i].begins != RESOURCE_FAILS))
 			emit_resource(requests, node, begins ? transitions[i].begins : transitions[i].ends, instances,
@@ -313,7 +314,7 @@ static const struct {
 
 static bool is_request(const struct request_fields *fields, const char *name)
 {
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+	for (size_t i = 0; i < countof(kinds); i++)
 		if (strcmp(kinds[i].name, name) == 0)
 			return fields->count == kinds[i].fields && strcmp(fields->field[0], name) == 0;
 	return false;

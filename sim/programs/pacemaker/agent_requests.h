@@ -5,7 +5,6 @@
 #ifndef SIM_PROGRAMS_PACEMAKER_AGENT_REQUESTS_H
 #define SIM_PROGRAMS_PACEMAKER_AGENT_REQUESTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/programs/pacemaker/cluster_facts.h"

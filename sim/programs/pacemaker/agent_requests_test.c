@@ -160,9 +160,8 @@ static void bmc_fails_during_a_power_outage(void **state)
 	assert_string_equal(request(fixture, "nodes node1\n", 0), "node1 bravo\n");
 }
 
-static bool reaches(const void *world, uint32_t node, uint32_t other)
+static bool reaches(const void *, uint32_t node, uint32_t other)
 {
-	(void)world;
 	return node != other;
 }
 

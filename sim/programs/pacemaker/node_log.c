@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -70,7 +71,7 @@ static bool is_important(const char *message)
 		"terminated with signal", "crit: ",         "emerg: ",
 	};
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (size_t i = 0; i < countof(patterns); i++)
 		if (strstr(message, patterns[i]))
 			return true;
 	return false;

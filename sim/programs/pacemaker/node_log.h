@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_PACEMAKER_NODE_LOG_H
 #define SIM_PROGRAMS_PACEMAKER_NODE_LOG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

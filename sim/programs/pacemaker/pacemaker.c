@@ -152,10 +152,8 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 	return process_start(&state->process, machine, &plan, &status, error, error_size);
 }
 
-bool pacemaker_mount(void *ctx, uint32_t node, char *error, size_t error_size)
+bool pacemaker_mount(void *, uint32_t, char *error, size_t error_size)
 {
-	(void)ctx;
-	(void)node;
 	return pacemaker_files_mount(error, error_size);
 }
 
@@ -186,11 +184,10 @@ struct pacemaker_output {
 	uint32_t node;
 };
 
-static void emit_line(void *ctx, uint32_t output, const char *line, size_t size)
+static void emit_line(void *ctx, uint32_t, const char *line, size_t size)
 {
 	const struct pacemaker_output *source = ctx;
 
-	(void)output;
 	emit_input(source->pacemaker,
 		   (struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});
 }

@@ -7,7 +7,6 @@
 #ifndef SIM_PROGRAMS_PACEMAKER_PACEMAKER_H
 #define SIM_PROGRAMS_PACEMAKER_PACEMAKER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

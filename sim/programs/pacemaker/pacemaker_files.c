@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -211,7 +212,7 @@ static bool make_disk(uint32_t node, const struct initial_cib *cib)
 						  LOGS};
 	char path[NODE_PATH_MAX];
 
-	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+	for (size_t i = 0; i < countof(directories); i++) {
 		node_private_path(node, directories[i], path);
 		if (!tree_make_directories(path, 0755) || chmod(path, 0750) != 0)
 			return false;

@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_PACEMAKER_PACEMAKER_FILES_H
 #define SIM_PROGRAMS_PACEMAKER_PACEMAKER_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef SIM_PROGRAMS_PACEMAKER_RESPAWN_LOOP_H
 #define SIM_PROGRAMS_PACEMAKER_RESPAWN_LOOP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,5 +1,6 @@
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -19,12 +20,11 @@ static void log_exits(struct daemon_exits *exits, const char *daemon, uint32_t c
 	}
 }
 
-static void respawn_loop_is_reported_with_the_last_error(void **unused)
+static void respawn_loop_is_reported_with_the_last_error(void **)
 {
 	struct daemon_exits exits = {0};
 	char error[512];
 
-	(void)unused;
 	respawn_parse_line(&exits, "pacemaker-fenced error: Ignoring the device without a timeout.");
 	respawn_parse_line(&exits, "pacemaker-fenced error: update: Triggered fatal assertion at x.c:1 : rc");
 	log_exits(&exits, "pacemaker-fenced", RESPAWN_LIMIT - 1);
@@ -35,15 +35,14 @@ static void respawn_loop_is_reported_with_the_last_error(void **unused)
 				   "error: Ignoring the device without a timeout");
 }
 
-static void exits_are_counted_per_daemon(void **unused)
+static void exits_are_counted_per_daemon(void **)
 {
 	static const char *const daemons[] = {"pacemaker-based", "pacemaker-fenced",     "pacemaker-execd",
 					      "pacemaker-attrd", "pacemaker-schedulerd", "pacemaker-controld"};
 	struct daemon_exits exits = {0};
 	char error[512];
 
-	(void)unused;
-	for (size_t i = 0; i < sizeof daemons / sizeof *daemons; i++)
+	for (size_t i = 0; i < countof(daemons); i++)
 		log_exits(&exits, daemons[i], RESPAWN_LIMIT / 2);
 	respawn_parse_line(&exits, "pacemakerd info: pacemaker-execd[5] exited with status 0 (OK)");
 	assert_false(respawn_loop_found(&exits, "alfa", error, sizeof error));

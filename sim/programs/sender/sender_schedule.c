@@ -457,13 +457,12 @@ static bool update_target(const struct scenario *scenario, struct sender_target 
 	}
 }
 
-static void observe_for_sender(struct backend *backend, const struct world_view *view, const struct observation *seen)
+static void observe_for_sender(struct backend *backend, const struct world_view *, const struct observation *seen)
 {
 	const uint32_t instance = sender_instance_on(backend->scenario, seen->node);
 	struct sender *sender = backend->sender;
 	struct sender_target none = {0};
 
-	(void)view;
 	if (!sender->commands.is_over &&
 	    update_target(backend->scenario, instance < sender->count ? &sender->targets[instance] : &none, seen))
 		restart_calm(sender_at_present(backend));
@@ -471,9 +470,8 @@ static void observe_for_sender(struct backend *backend, const struct world_view 
 
 /* ---- the layer ---- */
 
-static bool open_sender(struct backend *backend, char *why, size_t why_size)
+static bool open_sender(struct backend *backend, char *, size_t)
 {
-	(void)why, (void)why_size;
 	backend->sender = allocate(1, sizeof *backend->sender);
 	*backend->sender = (struct sender){.commands = {backend, .on_end = note_command_end},
 					   .count = sender_instances(backend->scenario).count,

@@ -26,11 +26,10 @@ static uint32_t choose_as_explained(void *ctx, uint64_t *streams, uint32_t n, en
 	return explanation->choices[run->applied++].picked;
 }
 
-static void follow_recording(void *ctx, const struct world_view *view, const struct observation *observation)
+static void follow_recording(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	const struct explained_run *run = ctx;
 
-	(void)view;
 	recording_follow(run->recording, run->progress, observation);
 }
 

@@ -23,11 +23,10 @@ struct follower {
 	struct recording_progress *progress;
 };
 
-static void follow(void *ctx, const struct world_view *view, const struct observation *observation)
+static void follow(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	const struct follower *follower = ctx;
 
-	(void)view;
 	recording_follow(follower->recording, follower->progress, observation);
 }
 

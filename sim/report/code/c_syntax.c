@@ -1,7 +1,6 @@
 #include "sim/report/code/c_syntax.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 
 #include "sim/base/ensure.h"
 

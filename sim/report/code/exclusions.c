@@ -1,6 +1,7 @@
 #include "sim/report/code/exclusions.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -13,7 +14,7 @@ static const struct marker_words {
 	{MARKER_BRANCHES, "_EXCL_BR_LINE", "_EXCL_BR_START", "_EXCL_BR_STOP"},
 	{MARKER_LINE, "_EXCL_LINE", "_EXCL_START", "_EXCL_STOP"},
 };
-#define MARKER_KINDS (sizeof marker_words / sizeof *marker_words)
+#define MARKER_KINDS countof(marker_words)
 
 /* Frees the text. */
 static void warn_about_exclusion(FILE *warnings, char *text)

@@ -1,6 +1,7 @@
 #include "sim/report/code/source_coverage.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <sys/param.h>
 #include <unistd.h>
 
@@ -20,7 +21,7 @@ static bool is_system_header(const char *path)
 					       "*/lib*/clang/*/include/*", "*/include/c++/[0-9v]*/*",
 					       "*/sysroot/usr/include/*"};
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (size_t i = 0; i < countof(patterns); i++)
 		if (fnmatch(patterns[i], path, 0) == 0)
 			return true;
 	return false;

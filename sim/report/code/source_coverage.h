@@ -2,21 +2,20 @@
 #ifndef SIM_REPORT_CODE_SOURCE_COVERAGE_H
 #define SIM_REPORT_CODE_SOURCE_COVERAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/base/text_set.h"
 
 #define LINE_NUMBER_MAX 10000000u /* #line can claim any */
 
-enum line_marker { MARKER_NONE, MARKER_BRANCHES, MARKER_LINE }; /* each excludes more than the one before */
+enum line_marker : uint8_t { MARKER_NONE, MARKER_BRANCHES, MARKER_LINE }; /* each excludes more than the one before */
 
 /* A call that may throw has two edges, and the compiler adds conditions of its own. No scenario decides these. */
 enum edge_kind { EDGE_OF_SOURCE = 'b', EDGE_OF_EXCEPTION = 'x', EDGE_OF_COMPILER = '-' };
 
 struct covered_line {
 	bool is_code;
-	uint8_t marker;    /* enum line_marker */
+	enum line_marker marker;
 	uint16_t checksum; /* a hash of the checksum in a tracefile; 0: none */
 	uint32_t branch_count;
 	uint64_t hits;

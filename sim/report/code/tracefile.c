@@ -1,6 +1,7 @@
 #include "sim/report/code/tracefile.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
@@ -197,7 +198,7 @@ static const char *parse_entry(struct tracefile_record *record, char *line, trac
 	}
 	if (!record->is_open && strcmp(line, "TN") != 0)
 		return "expected SF:PATH";
-	for (size_t i = 0; i < sizeof tracefile_tags / sizeof *tracefile_tags; i++)
+	for (size_t i = 0; i < countof(tracefile_tags); i++)
 		if (strcmp(line, tracefile_tags[i].tag) == 0)
 			return tracefile_tags[i].parse(record, fields) ? NULL : tracefile_tags[i].error;
 	return NULL;

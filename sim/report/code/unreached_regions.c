@@ -2,6 +2,7 @@
 #include "sim/report/code/unreached_regions.h"
 
 #include <inttypes.h>
+#include <stdcountof.h>
 #include <sys/param.h>
 
 #include "sim/base/ensure.h"
@@ -17,7 +18,7 @@ struct stop_reading {
 		struct stopped_function stopped;
 		const char *name; /* NULL: not known */
 		bool is_in_frame; /* of the current stop: it is that function, or was inlined into it */
-	} * functions;
+	} *functions;
 	uint32_t function_count;
 };
 
@@ -26,7 +27,7 @@ static char *symbolize_stops(const struct stop_reading *reading)
 {
 	const struct module_counters *module = reading->module;
 	char tool[PATH_MAX], why[8], *answer = NULL;
-	char(*addresses)[24] = allocate(module->stop_count, sizeof *addresses);
+	char (*addresses)[24] = allocate(module->stop_count, sizeof *addresses);
 	const char *const options[] = {tool, "--no-demangle", "--obj", module->path};
 	const char **arguments =
 		(const char **)allocate(1, sizeof options + (module->stop_count + 1) * sizeof *options);
@@ -34,7 +35,7 @@ static char *symbolize_stops(const struct stop_reading *reading)
 	memcpy((void *)arguments, (const void *)options, sizeof options);
 	for (uint64_t i = 0; i < module->stop_count; i++) {
 		(void)snprintf(addresses[i], sizeof addresses[i], "0x%" PRIx64, module_stops(module)[i].address);
-		arguments[sizeof options / sizeof *options + i] = addresses[i];
+		arguments[countof(options) + i] = addresses[i];
 	}
 	if (host_tool_find(NULL, "llvm-symbolizer", reading->llvm_major, tool))
 		answer = host_tool_run(arguments, why, sizeof why);

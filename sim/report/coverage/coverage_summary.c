@@ -1,6 +1,8 @@
 /* Only features that some scenario uses are listed: users test their own configuration, not every possible one. */
 #include "sim/report/coverage/coverage_summary.h"
 
+#include <stdcountof.h>
+
 #include "sim/report/coverage/cells_words.h"
 #include "sim/base/shell_word.h"
 
@@ -45,7 +47,7 @@ static const struct {
 	{MET_OWN_CRASH, "their corosync crashed"}, {MET_OWN_STOP, "their corosync stopped"},
 	{MET_CRASHED, "another node crashed"},     {MET_RELOAD, "the configuration reloaded"},
 };
-#define CLIENT_EVENTS (sizeof client_events / sizeof *client_events)
+#define CLIENT_EVENTS countof(client_events)
 
 struct client_coverage {
 	bool any, uses_libquorum, events[COVERAGE_EVENT_COUNT];

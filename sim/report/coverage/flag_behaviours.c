@@ -4,6 +4,8 @@
  */
 #include "sim/report/coverage/flag_behaviours.h"
 
+#include <stdcountof.h>
+
 #include "core/votequorum.h"
 
 #define CURRENT VQ_TRACK_CURRENT
@@ -113,7 +115,7 @@ const struct flag_behaviour flag_behaviours[] = {
 	{"none-no-membership", 0, OUTCOME_NO_MEMBERSHIP,
 	 "Without a flag, nothing is delivered at a membership change.", ALL_VALUES},
 };
-_Static_assert(sizeof flag_behaviours / sizeof *flag_behaviours == FLAG_BEHAVIOUR_COUNT, "the count is up to date");
+_Static_assert(countof(flag_behaviours) == FLAG_BEHAVIOUR_COUNT, "the count is up to date");
 
 #define NEXT "corosync 3.2.0"
 
@@ -135,7 +137,7 @@ const struct flag_behaviour next_behaviours[] = {
 	{"changes-only-extra-info-cleared", CHANGES_ONLY, OUTCOME_EXTRA_CLEARED,
 	 "CHANGES_ONLY delivers size 0 when extra information is cleared.", NEXT},
 };
-_Static_assert(sizeof next_behaviours / sizeof *next_behaviours == NEXT_BEHAVIOUR_COUNT, "the count is up to date");
+_Static_assert(countof(next_behaviours) == NEXT_BEHAVIOUR_COUNT, "the count is up to date");
 
 const char *flag_value_name(uint32_t flags)
 {

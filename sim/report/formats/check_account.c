@@ -1,6 +1,7 @@
 #include "sim/report/formats/check_account.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -201,7 +202,7 @@ bool check_entry_is_violated_by(const struct check_account *account, const struc
 	if (strcmp(entry->id, "requests") == 0 && !check_account_find(account, "lost-write") &&
 	    verdict->rule >= RULE_LOST_WRITE && verdict->rule <= RULE_NO_RESTART)
 		return true;
-	for (size_t i = 0; i < sizeof checked_rules / sizeof *checked_rules; i++)
+	for (size_t i = 0; i < countof(checked_rules); i++)
 		if (fnmatch(checked_rules[i].ids, entry->id, 0) == 0 &&
 		    ((verdict->rule >= checked_rules[i].first_rule && verdict->rule <= checked_rules[i].last_rule) ||
 		     (checked_rules[i].expectation && verdict->expectation == checked_rules[i].expectation)))

@@ -2,6 +2,7 @@
  * GitHub workflow commands. GitHub shows ten annotations per level and job step, so the most severe come first and
  * the last one counts the rest.
  */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -196,8 +197,8 @@ static void write_job_failures(FILE *file, const struct results *results)
 
 void report_github(FILE *file, const struct results *results)
 {
-	struct annotation_counts counts[sizeof levels / sizeof *levels] = {
-		{.written = results->failure_count > 0}, {.written = results->unrun_count && !results->mistaken}};
+	struct annotation_counts counts[countof(levels)] = {{.written = results->failure_count > 0},
+							    {.written = results->unrun_count && !results->mistaken}};
 	struct report_notes notes;
 	const struct report_note *next;
 
@@ -215,7 +216,7 @@ void report_github(FILE *file, const struct results *results)
 		write_not_run(file, results);
 	notes_sort_worst_first(&notes);
 	next = notes.all;
-	for (size_t i = 0; notes.count && i < sizeof levels / sizeof *levels; i++)
+	for (size_t i = 0; notes.count && i < countof(levels); i++)
 		next = write_level(file, &levels[i], counts[i], next, notes.all + notes.count);
 	notes_free(&notes);
 }

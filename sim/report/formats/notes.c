@@ -1,6 +1,7 @@
 /* Collects annotations, and sorts them so that the most severe survive a CI server's limits. */
 #include "sim/report/formats/notes.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -134,7 +135,7 @@ struct failure_details note_details(const struct report_note *note)
 	struct failure_details details = failure_details(note->run, note->verdict, NULL);
 	const uint32_t more = note->cause ? note->cause->more_runs : 0;
 
-	ALWAYS(details.count < sizeof details.all / sizeof *details.all);
+	ALWAYS(details.count < countof(details.all));
 	if (more)
 		details.all[details.count++] =
 			(struct failure_detail){"also", text_format("in %u more run%s", more, more == 1 ? "" : "s")};

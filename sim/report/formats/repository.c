@@ -4,7 +4,6 @@
  */
 #include "sim/report/formats/repository.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -8,6 +8,7 @@
  */
 #include "sim/report/words/failure_details.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -332,7 +333,7 @@ static char *events_text(const struct quotation *quotation)
 /* Takes the text. */
 static void add_detail(struct failure_details *details, const char *label, char *text)
 {
-	ALWAYS(details->count < sizeof details->all / sizeof *details->all);
+	ALWAYS(details->count < countof(details->all));
 	if (*text)
 		details->all[details->count++] = (struct failure_detail){label, text};
 	else

@@ -1,5 +1,6 @@
 #include "sim/report/words/repeated_failures.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -182,7 +183,7 @@ char *failure_repeats_text(const struct run_result *result, const struct verdict
 		}
 	}
 	free(repeats);
-	for (uint32_t i = 0; i < sizeof groups / sizeof *groups; i++)
+	for (uint32_t i = 0; i < countof(groups); i++)
 		if (groups[i].node_count) {
 			fputs(ftell(to) ? "\n" : "", to);
 			print_group(to, scenario, &groups[i], i);

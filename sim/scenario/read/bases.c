@@ -4,6 +4,7 @@
  */
 #include "sim/scenario/read/bases.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -238,7 +239,7 @@ static const struct vocabulary *words_under(const struct vocabulary *outer, cons
 		{&words_scenario, "sometimes", &words_sometimes},
 	};
 
-	for (size_t i = 0; i < sizeof nested / sizeof *nested; i++)
+	for (size_t i = 0; i < countof(nested); i++)
 		if (nested[i].outer == outer && same_key(nested[i].key, key))
 			return nested[i].words;
 	return outer == &program_names ? &words_program : NULL;
@@ -392,7 +393,7 @@ static bool inherits_client_rules(const struct tree *programs)
 	bool has_any = false;
 
 	for (size_t i = 0; programs && programs->kind == TREE_MAP && i < programs->count; i++)
-		for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
+		for (size_t k = 0; k < countof(keys); k++) {
 			const struct tree *value = tree_get(programs->items[2 * i + 1], keys[k]);
 
 			if (value && !position_file(value->at))
@@ -404,7 +405,7 @@ static bool inherits_client_rules(const struct tree *programs)
 
 #define PROPERTY_KEY(name, ...) #name,
 static const char *const property_keys[] = {"always", SCENARIO_CHECKS(SKIP_ROW, PROPERTY_KEY)};
-#define PROPERTY_KEY_COUNT (sizeof property_keys / sizeof *property_keys)
+#define PROPERTY_KEY_COUNT countof(property_keys)
 
 struct text_list inherited_tags(struct reader *reader, const struct tree *document)
 {

@@ -1,5 +1,6 @@
 #include "sim/scenario/read/short_forms.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 const struct tree *new_scalar(struct reader *reader, struct position at, const char *text)
@@ -126,7 +127,7 @@ static const struct tree *lift_duration(struct reader *reader, const struct tree
 		{"split", "groups", &words_partition},
 	};
 
-	for (size_t i = 0; step->kind == TREE_MAP && i < sizeof forms / sizeof *forms; i++) {
+	for (size_t i = 0; step->kind == TREE_MAP && i < countof(forms); i++) {
 		const struct tree *value = tree_get(step, forms[i].verb);
 		struct fields fields;
 

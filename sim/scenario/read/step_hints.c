@@ -1,11 +1,12 @@
 #include "sim/scenario/read/step_hints.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/amount.h"
 #include "sim/scenario/read/keys/read_network.h"
 #include "sim/scenario/read/node_names.h"
 #include "sim/scenario/read/short_forms.h"
 
-#define COUNT(array) (sizeof(array) / sizeof(*(array)))
 #define TEXT_WORDS_MAX 32u
 
 /* What other tools call the parts of a step. */
@@ -43,7 +44,7 @@ const char *meant_verb(const char *text)
 		{"setexpected", "setexpectedvotes"},
 	};
 
-	for (size_t i = 0; i < COUNT(verbs); i++)
+	for (size_t i = 0; i < countof(verbs); i++)
 		if (is_among(text, verbs[i][1]))
 			return verbs[i][0];
 	return NULL;
@@ -62,7 +63,7 @@ const char *example_value(const char *verb)
 
 	if (strcmp(verb, "isolate") == 0)
 		return "1";
-	for (size_t i = 0; i < COUNT(values); i++)
+	for (size_t i = 0; i < countof(values); i++)
 		if (is_among(canonical_key(&words_step, verb), values[i][0]))
 			return values[i][1];
 	return NULL;

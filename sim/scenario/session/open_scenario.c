@@ -1,5 +1,7 @@
 #include "sim/scenario/session/open_scenario.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/conf/totem_options.h"
@@ -126,7 +128,7 @@ static void refuse_properties(struct reader *reader, const struct tree *document
 	static const char *const keys[] = {SCENARIO_CHECKS(SKIP_ROW, PROPERTY_NAME)};
 #undef PROPERTY_NAME
 
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+	for (size_t i = 0; i < countof(keys); i++)
 		if (tree_get(document, keys[i]))
 			mistake(&reader->reading, tree_get(document, keys[i])->at,
 				"%s: a session cannot check it: use a scenario file with 'votesim run'", keys[i]);
@@ -330,7 +332,7 @@ static bool is_plain_step(const struct tree *step)
 	bool has_verb = (run && tree_get(run, "command") && !tree_get(run, "program")) || tree_get(step, "getinfo") ||
 			tree_get(step, "getquorate");
 
-	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+	for (size_t i = 0; i < countof(verbs); i++)
 		has_verb = has_verb || (tree_get(step, verbs[i]) && tree_get(step, verbs[i])->kind != TREE_MAP);
 	return has_verb && step->count == 1u + expects_status + (tree_get(step, "name") != NULL) +
 						  (tree_get(step, "during") != NULL);

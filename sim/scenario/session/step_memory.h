@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_STEP_MEMORY_H
 #define SIM_SCENARIO_STEP_MEMORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/base/arena.h"

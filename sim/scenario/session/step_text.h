@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_STEP_TEXT_H
 #define SIM_SCENARIO_STEP_TEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -2,7 +2,6 @@
 #ifndef SIM_SCENARIO_VALUE_TREE_H
 #define SIM_SCENARIO_VALUE_TREE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -1,4 +1,5 @@
 /* Writes single steps as YAML: the verb, its arguments and the timing. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/scenario/read/keys/ipc_step.h"
@@ -247,7 +248,7 @@ static void write_argument(struct scenario_writer *writer, const struct step *st
 		{"allow", request->allow, 1},
 	};
 
-	for (uint32_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
+	for (uint32_t i = 0; i < countof(numbers); i++)
 		if (strcmp(word->name, numbers[i].name) == 0 &&
 		    (word->need == REQUIRED || numbers[i].value != numbers[i].default_value))
 			yaml_number(&writer->yaml, word->name, numbers[i].value);

@@ -25,11 +25,10 @@ struct times {
 	uint64_t down_ns; /* of the last crash */
 };
 
-static void *times_begin(const struct scenario *scenario, const void *settings)
+static void *times_begin(const struct scenario *scenario, const void *)
 {
 	struct times *times = allocate(1, sizeof *times);
 
-	(void)settings;
 	times->scenario = scenario;
 	times->started_ns = allocate(scenario->step_count, sizeof *times->started_ns);
 	times->ended_ns = allocate(scenario->step_count, sizeof *times->ended_ns);
@@ -38,11 +37,10 @@ static void *times_begin(const struct scenario *scenario, const void *settings)
 	return times;
 }
 
-static void times_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void times_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct times *times = ctx;
 
-	(void)view;
 	if (observation->kind == OBSERVE_NODE_UP || observation->kind == OBSERVE_NODE_DOWN)
 		times->is_up[observation->node] = observation->kind == OBSERVE_NODE_UP;
 	if (observation->kind == OBSERVE_NODE_DOWN && observation->number == DOWN_CRASH)
@@ -191,11 +189,10 @@ static void run_finished(void *ctx, struct run_result *result)
 	trial->is_over = result->stuck || times->down_ns > times->started_ns[trial->step] + trial->duration_ns;
 }
 
-static void run_skipped(void *ctx, const struct scenario *scenario)
+static void run_skipped(void *ctx, const struct scenario *)
 {
 	const struct packet_trial *trial = ctx;
 
-	(void)scenario;
 	trial->search->interrupted = true;
 }
 

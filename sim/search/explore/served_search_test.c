@@ -6,6 +6,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -108,10 +109,9 @@ static void run_and_compare(struct probe *probe, uint32_t nodes, const char *tex
 	arena_free(arena.blocks);
 }
 
-static void simulated_clusters_match_the_recordings(void **state)
+static void simulated_clusters_match_the_recordings(void **)
 {
-	(void)state;
-	for (size_t i = 0; i < sizeof recordings / sizeof *recordings; i++) {
+	for (size_t i = 0; i < countof(recordings); i++) {
 		struct probe_service service = {0};
 		struct scenario_set set;
 		struct probe *probe;
@@ -134,7 +134,7 @@ static void simulated_clusters_match_the_recordings(void **state)
 }
 
 /* Four of five votes remain when the server is lost; two are not enough. */
-static void a_lost_server_costs_its_vote(void **state)
+static void a_lost_server_costs_its_vote(void **)
 {
 	static const char text[] =
 		"scenario: s\ncluster: {nodes: 4, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, votes: "
@@ -144,7 +144,6 @@ static void a_lost_server_costs_its_vote(void **state)
 	struct probe *probe;
 	char message[512];
 
-	(void)state;
 	assert_int_equal(scenario_parse(text, sizeof text - 1, "t.yaml", &set, message, sizeof message), 0);
 	service.device = set.scenarios[0].device;
 	probe = probe_create_with_device(&set.scenarios[0], &service, STEPS);
@@ -162,11 +161,10 @@ static uint64_t first_steps(const struct exploration *exploration, uint32_t rule
 }
 
 /* lms leaves the vote with nodes that qnetd decided on before the others had merged; ffsplit does not. */
-static void server_failures_are_among_the_events(void **state)
+static void server_failures_are_among_the_events(void **)
 {
 	static const uint64_t steps[] = {0, 2};
 
-	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		struct probe_service service = {0};
 		const struct explore_options options = {.depth = 2, .states_max = 100000, .service = &service};

@@ -36,9 +36,8 @@ static void assert_named(const struct search_finding *finding, const char *name,
 	free(text);
 }
 
-static void findings_have_names_and_titles(void **state)
+static void findings_have_names_and_titles(void **)
 {
-	(void)state;
 	assert_named(&(struct search_finding){.kind = FINDING_VIOLATION, .rule = RULE_I1}, "I1",
 		     "DEFECT, violated rule: At most one");
 	assert_named(&(struct search_finding){.kind = FINDING_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE},
@@ -47,13 +46,12 @@ static void findings_have_names_and_titles(void **state)
 		     "DEFECT: The cluster did not settle");
 }
 
-static void expectations_differ_by_their_variant(void **state)
+static void expectations_differ_by_their_variant(void **)
 {
 	const struct search_finding one = expectation(1, 10, "2 votes of 4"),
 				    other = expectation(1, 11, "one vote is too few"),
 				    another = expectation(2, 10, "2 votes of 4");
 
-	(void)state;
 	assert_true(findings_match(&one, &other, SAME_CAUSE | BY_SYMPTOM));
 	assert_false(findings_match(&one, &other, BY_VALUES));
 	assert_true(findings_match(&one, &another, BY_RULE | BY_VALUES));
@@ -61,11 +59,10 @@ static void expectations_differ_by_their_variant(void **state)
 	assert_false(findings_match(&one, &another, SAME_CAUSE));
 }
 
-static void findings_differ_by_their_subject(void **state)
+static void findings_differ_by_their_subject(void **)
 {
 	struct search_finding one = expectation(1, 10, "a"), other = expectation(2, 11, "b");
 
-	(void)state;
 	strcpy(one.subject, "line 8, column 5");
 	assert_false(findings_match(&one, &other, BY_RULE));
 	strcpy(other.subject, "line 8, column 5");
@@ -77,23 +74,21 @@ static void findings_differ_by_their_subject(void **state)
 	assert_false(findings_match(&one, &other, BY_RULE));
 }
 
-static void hazards_differ_from_violations(void **state)
+static void hazards_differ_from_violations(void **)
 {
 	const struct verdict violation = {.kind = VERDICT_BREACH, .rule = RULE_I1},
 			     hazard = {.kind = VERDICT_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE};
 
-	(void)state;
 	assert_true(verdicts_match(&hazard, &hazard, SAME_VIOLATION));
 	assert_false(verdicts_match(&violation, &hazard, SAME_VIOLATION));
 	assert_true(finding_is_defect(&(struct search_finding){.kind = FINDING_VIOLATION}));
 	assert_false(finding_is_defect(&(struct search_finding){.kind = FINDING_HAZARD}));
 }
 
-static void known_defects_differ_between_two_builds_and_in_a_random_search(void **state)
+static void known_defects_differ_between_two_builds_and_in_a_random_search(void **)
 {
 	struct verdict one = {.kind = VERDICT_BREACH, .rule = RULE_I1, .defect = 1}, other = one;
 
-	(void)state;
 	other.defect = 2;
 	assert_true(verdicts_match(&one, &other, SAME_VIOLATION | BY_PLACE));
 	assert_false(verdicts_match(&one, &other, SAME_CAUSE));
@@ -102,7 +97,7 @@ static void known_defects_differ_between_two_builds_and_in_a_random_search(void 
 	assert_true(verdicts_match(&one, &other, BY_RULE));
 }
 
-static void an_accepted_or_explained_violation_does_not_hide_another(void **state)
+static void an_accepted_or_explained_violation_does_not_hide_another(void **)
 {
 	const struct verdict verdicts[] = {{.kind = VERDICT_EXPECTATION, .rule = UINT32_MAX},
 					   {.kind = VERDICT_BREACH, .rule = RULE_I1, .defect = 1},
@@ -110,7 +105,6 @@ static void an_accepted_or_explained_violation_does_not_hide_another(void **stat
 					   {.kind = VERDICT_BREACH, .rule = RULE_I3}};
 	const struct known_ids known = {.rules = {[RULE_I3] = true}, .defects = 1u << 1};
 
-	(void)state;
 	assert_null(worst_violation(NULL, verdicts, 1));
 	assert_ptr_equal(worst_violation(NULL, verdicts, 3), &verdicts[1]);
 	assert_ptr_equal(worst_violation(NULL, verdicts, 4), &verdicts[3]);

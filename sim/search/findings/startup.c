@@ -37,11 +37,10 @@ struct startup {
 
 /* ---- observing ---- */
 
-static void *startup_begin(const struct scenario *scenario, const void *settings)
+static void *startup_begin(const struct scenario *scenario, const void *)
 {
 	struct startup *startup = allocate(1, sizeof *startup);
 
-	(void)settings;
 	startup->scenario = scenario;
 	startup->nodes = allocate(scenario->node_count, sizeof *startup->nodes);
 	startup->programs = allocate(scenario->program_count + 1, sizeof *startup->programs);
@@ -83,13 +82,12 @@ static void observe_log(struct startup *startup, const struct observation *obser
 	keep_line(node->output, observation->text);
 }
 
-static void startup_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void startup_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct startup *startup = ctx;
 	struct startup_node *node =
 		observation->node < startup->scenario->node_count ? &startup->nodes[observation->node] : NULL;
 
-	(void)view;
 	switch (observation->kind) {
 	case OBSERVE_STEP_BEGIN:
 		startup->step = observation->step;

@@ -96,9 +96,8 @@ bool edit_part_groups(struct draft *draft, struct step *step)
 }
 
 /* One direction between two nodes instead of whole groups. */
-bool edit_one_path(struct draft *draft, struct step *step)
+bool edit_one_path(struct draft *, struct step *step)
 {
-	(void)draft;
 	if (step->verb != VERB_LINK || !step->group_count || !step->groups[0].count || !step->groups[1].count ||
 	    step->groups[0].index[0] == step->groups[1].index[0])
 		return false;

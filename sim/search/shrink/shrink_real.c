@@ -213,11 +213,10 @@ static bool edit_fault_first(struct draft *draft, uint32_t step)
 	return true;
 }
 
-static bool edit_preemption(struct draft *draft, uint32_t n)
+static bool edit_preemption(struct draft *draft, uint32_t)
 {
 	const bool preempts = scenario_preempts(&draft->scenario);
 
-	(void)n;
 	draft->scenario.preemption = PREEMPT_NOT_GIVEN;
 	return preempts;
 }
@@ -270,9 +269,8 @@ static bool edit_without_node(struct draft *draft, uint32_t n)
 	return n < draft->scenario.node_count && edit_drop_node(draft, draft->scenario.node_count - 1 - n);
 }
 
-static bool edit_ids(struct draft *draft, uint32_t n)
+static bool edit_ids(struct draft *draft, uint32_t)
 {
-	(void)n;
 	return edit_renumber(draft);
 }
 

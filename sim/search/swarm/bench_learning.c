@@ -2,6 +2,7 @@
  * Measures how many runs it takes to find known defects of corosync, with and without --learn: the median over many
  * seeds. Prints a line of JSON for each defect.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,7 +105,7 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: bench_learning [SEEDS [RUNS]], SEEDS up to %u\n", SEEDS_MAX);
 		return 2;
 	}
-	for (size_t i = 0; i < sizeof known_defects / sizeof *known_defects; i++) {
+	for (size_t i = 0; i < countof(known_defects); i++) {
 		const struct known_defect *defect = &known_defects[i];
 		struct scenario_set set;
 		char text[256], message[1024];

@@ -4,6 +4,7 @@
  *
  * They have random numbers of their own, so a run keeps its faults when one of them is added here.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -19,7 +20,7 @@ enum rare_trait {
 	RARE_COUNT
 };
 
-#define PICK(draw, list) (list)[draw_below(draw, sizeof(list) / sizeof *(list))]
+#define PICK(draw, list) (list)[draw_below(draw, countof(list))]
 
 static bool has_trait(const struct draw *draw, enum rare_trait trait)
 {
@@ -161,9 +162,9 @@ static void draw_unusual_file(struct draw *draw)
 
 static void draw_cluster_traits(struct draw *draw)
 {
-	static const uint32_t one_in[RARE_COUNT] = {
-		[RARE_LIBQUORUM] = 5, [RARE_REFUSED_RELOAD] = 12, [RARE_FULL_QUEUE] = 10,
-		[RARE_DEVICES] = 8,   [RARE_FILE] = 10,           [RARE_MASTER_WINS] = 2};
+	static const uint32_t one_in[RARE_COUNT] = {[RARE_LIBQUORUM] = 5,   [RARE_REFUSED_RELOAD] = 12,
+						    [RARE_FULL_QUEUE] = 10, [RARE_DEVICES] = 8,
+						    [RARE_FILE] = 10,       [RARE_MASTER_WINS] = 2};
 	struct scenario *scenario = &draw->drawn.scenario;
 
 	for (uint32_t trait = 0; trait < RARE_COUNT; trait++)

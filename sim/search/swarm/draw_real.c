@@ -2,6 +2,8 @@
  * Events for real daemons, besides those of draw.c. Each is a short episode that leads up to one hard moment, since a
  * run is too expensive to wait until single faults happen to line up.
  */
+#include <stdcountof.h>
+
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/write_conf.h"
@@ -478,7 +480,7 @@ static const struct {
 	{remove_and_add_node, 1, true},  {administer_without_node, 3, true}, {crash_amid_lost_fragments, 2, false},
 };
 
-#define EPISODE_COUNT ((uint32_t)(sizeof episodes / sizeof *episodes))
+#define EPISODE_COUNT ((uint32_t)countof(episodes))
 
 void draw_episode_traits(struct draw *draw)
 {
@@ -579,7 +581,7 @@ enum run_focus focus_of_run(uint64_t run)
 	static const enum run_focus turns[] = {FOCUS_NONE, FOCUS_KILL,     FOCUS_CALLS, FOCUS_CIPHER,   FOCUS_NONE,
 					       FOCUS_LINK, FOCUS_MESSAGES, FOCUS_NONE,  FOCUS_NODELIST, FOCUS_NONE};
 
-	return turns[run % (sizeof turns / sizeof *turns)];
+	return turns[run % countof(turns)];
 }
 
 static void (*const focus_episodes[FOCUS_COUNT])(struct draw *draw) = {

@@ -1,4 +1,6 @@
 /* The totem settings, network and workload of a run with real daemons. */
+#include <stdcountof.h>
+
 #include "sim/conf/conf.h"
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/write_conf.h"
@@ -71,7 +73,7 @@ static void draw_tunables(struct draw *draw, struct totem *totem, uint32_t one_i
 {
 	bool has_knet = draw->drawn.scenario.totem.transport == TRANSPORT_KNET;
 
-	for (size_t i = 0; i < sizeof tunables / sizeof *tunables; i++)
+	for (size_t i = 0; i < countof(tunables); i++)
 		if (draw_one_in(draw, one_in) && (has_knet || !totem_option_keys[tunables[i].option].needs_knet))
 			totem_set_option(totem, tunables[i].option, draw_listed(draw, tunables[i].values));
 	if (has_knet && draw_one_in(draw, one_in))
@@ -156,7 +158,7 @@ const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *b
 		totem->consensus_ms = totem->token_retransmit_ms = totem->hold_ms = 0;
 	}
 	if (draw_one_in(draw, 2)) {
-		for (size_t i = 0; i < sizeof tunables / sizeof *tunables; i++)
+		for (size_t i = 0; i < countof(tunables); i++)
 			totem_unset_option(totem, tunables[i].option);
 		totem_unset_option(totem, TOTEM_COMPRESSION_MODEL);
 		totem_unset_option(totem, TOTEM_PING_INTERVAL);

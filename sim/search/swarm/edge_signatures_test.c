@@ -7,13 +7,12 @@
 
 #include <cmocka.h>
 
-static void an_edge_belongs_to_the_event_that_reached_it(void **state)
+static void an_edge_belongs_to_the_event_that_reached_it(void **)
 {
 	static const uint32_t steps_after[] = {1, 3, 4}, expected[] = {0, 1, 1, 2, 2};
 	struct code_edge list[] = {{10, 1}, {11, 2}, {12, 3}, {13, 4}, {SIGNATURE_COUNT + 14, 9}};
 	struct discoveries seen = {0};
 
-	(void)state;
 	edge_signatures_add(&(struct code_edges){list, 5}, steps_after, 2, &seen);
 	assert_int_equal(seen.count, 5);
 	for (uint32_t i = 0; i < 5; i++) {
@@ -23,13 +22,12 @@ static void an_edge_belongs_to_the_event_that_reached_it(void **state)
 	free(seen.list);
 }
 
-static void one_rare_edge_weighs_as_much_as_a_whole_boot(void **state)
+static void one_rare_edge_weighs_as_much_as_a_whole_boot(void **)
 {
 	static struct learning learning;
 	struct discoveries seen = {0};
 	uint32_t from_rare = 0;
 
-	(void)state;
 	for (uint32_t i = 0; i < 5000; i++)
 		discoveries_add(&seen, (struct discovery){i, 0, 0});
 	discoveries_add(&seen, (struct discovery){5000, 3, 7});

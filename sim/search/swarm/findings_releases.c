@@ -2,6 +2,7 @@
 #include "sim/search/swarm/findings_releases.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -52,7 +53,7 @@ static const struct findings_release releases[] = {
 
 const struct findings_release *findings_release_find(const char *digest)
 {
-	for (size_t i = 0; i < sizeof releases / sizeof *releases; i++)
+	for (size_t i = 0; i < countof(releases); i++)
 		if (strcmp(releases[i].digest, digest) == 0)
 			return &releases[i];
 	return NULL;

@@ -1,6 +1,7 @@
 #include "sim/search/swarm/inject.h"
 
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -249,11 +250,10 @@ static void scenario_ended(struct inject_observer *observer, const struct observ
 	       observer->resource_count * sizeof *observer->resources);
 }
 
-static void watch_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+static void watch_observe(void *ctx, const struct world_view *, const struct observation *observation)
 {
 	struct inject_observer *observer = ctx;
 
-	(void)view;
 	if (!observer->baseline && !observer->is_over)
 		inject_timeline_observe(&observer->recorded.timeline, observer->scenario, observation);
 	if (!observer->baseline) /* the sample of a step arrives after its end */
@@ -529,7 +529,7 @@ static bool simplify_moment(struct plan_shrinking *shrinking, uint32_t index)
 	static const uint64_t units_ns[] = {UINT64_MAX, 1000 * SCENARIO_MS, SCENARIO_MS};
 	const struct inject_fault fault = shrinking->plan->faults[index];
 
-	for (size_t i = 0; i < sizeof units_ns / sizeof *units_ns && fault.offset_ns % units_ns[i]; i++) {
+	for (size_t i = 0; i < countof(units_ns) && fault.offset_ns % units_ns[i]; i++) {
 		struct inject_plan simpler = *shrinking->plan;
 		const uint64_t rounded_ns = i ? (fault.offset_ns / units_ns[i] + 1) * units_ns[i] : 0;
 
@@ -547,8 +547,7 @@ static bool shorten_fault(struct plan_shrinking *shrinking, uint32_t index)
 	struct inject_plan simpler = *shrinking->plan;
 	const uint64_t duration_ns = simpler.faults[index].duration_ns;
 
-	for (size_t i = 0;
-	     i < sizeof durations_ms / sizeof *durations_ms && durations_ms[i] * SCENARIO_MS < duration_ns; i++) {
+	for (size_t i = 0; i < countof(durations_ms) && durations_ms[i] * SCENARIO_MS < duration_ns; i++) {
 		simpler.faults[index].duration_ns = durations_ms[i] * SCENARIO_MS;
 		if (try_plan(shrinking, &simpler))
 			return true;

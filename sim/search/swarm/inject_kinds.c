@@ -1,5 +1,6 @@
 #include "sim/search/swarm/inject_kinds.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/text.h"
@@ -113,7 +114,7 @@ const char *inject_obstacle(const struct inject_target *target, enum inject_kind
 
 	if (inject_is_of_operator(kind))
 		return operator_obstacle(target, kind);
-	return inject_first_obstacle(obstacles, sizeof obstacles / sizeof *obstacles, kind);
+	return inject_first_obstacle(obstacles, countof(obstacles), kind);
 }
 
 uint32_t inject_plan_kinds(const struct inject_target *target, const struct inject_plan *plan, uint32_t count)
@@ -151,7 +152,7 @@ uint32_t inject_causes(uint32_t kinds)
 		{KIND_BIT(OVERLAP) | KIND_BIT(RELAPSE) | KIND_BIT(LOST_WRITES), 0},
 	};
 
-	for (size_t i = 0; i < sizeof alike / sizeof *alike; i++)
+	for (size_t i = 0; i < countof(alike); i++)
 		if (kinds & alike[i].kinds)
 			kinds = (kinds & ~alike[i].kinds) | alike[i].causes;
 	return kinds;

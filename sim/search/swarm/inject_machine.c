@@ -1,5 +1,6 @@
 #include "sim/search/swarm/inject_machine.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/search/swarm/inject_kinds.h"
@@ -8,7 +9,7 @@
 #define SECOND_NS (1000 * SCENARIO_MS)
 #define SEED_MAX 1000000u
 
-#define DRAW_FROM(random, list) ((list)[rng_below(random, sizeof(list) / sizeof *(list))])
+#define DRAW_FROM(random, list) ((list)[rng_below(random, countof(list))])
 
 /* ---- drawing ---- */
 

@@ -1,4 +1,5 @@
 /* Draws the faults of a run. */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/scenario/choice_kind.h"
@@ -92,8 +93,7 @@ static struct inject_fault draw_fault(const struct scenario *scenario, uint32_t 
 	struct inject_fault fault = {
 		.kind = (enum inject_kind)random_below(random, kind_count(scenario, before)),
 		.before = before,
-		.duration_ns =
-			durations_ms[random_below(random, sizeof durations_ms / sizeof *durations_ms)] * SCENARIO_MS,
+		.duration_ns = durations_ms[random_below(random, countof(durations_ms))] * SCENARIO_MS,
 	};
 
 	if (scenario->daemons && random_below(random, 2))

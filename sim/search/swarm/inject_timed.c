@@ -1,6 +1,7 @@
 #include "sim/search/swarm/inject_timed.h"
 
 #include <signal.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/scenario/expect_keys.h"
@@ -470,7 +471,7 @@ static uint32_t add_rolling_outage(struct timed_draw *draw, struct inject_fault 
 	uint32_t count = 1 + one_in(draw, 2);
 
 	for (uint32_t i = 0; i < draw->scenario->role_count; i++) /* boots are slow, but terms need many elections */
-		count = draw->scenario->roles[i].is_keyed ? sizeof rounds / sizeof *rounds : count;
+		count = draw->scenario->roles[i].is_keyed ? countof(rounds) : count;
 	fault.nodes = fault.nodes & peers ? fault.nodes : inject_random_node(&draw->random, peers);
 	fault.kind = rounds[0];
 	fault.duration_ns = draw_duration(draw, &fault);
@@ -575,7 +576,7 @@ void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64
 		INJECT_SUSPEND,        INJECT_JUMP,      INJECT_PARTITION, INJECT_KILL_PROGRAM,
 		INJECT_ISOLATED_CRASH, INJECT_PAUSE,     INJECT_PAIR_CUT,  INJECT_ONE_WAY,
 	};
-	const uint64_t first_count = sizeof first_kinds / sizeof *first_kinds;
+	const uint64_t first_count = countof(first_kinds);
 	struct timed_draw draw = {
 		target, target->scenario, &target->baseline.timeline, rng_stream(seed + 8, (uint32_t)run), plan,
 		NONE};
@@ -585,9 +586,8 @@ void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64
 		return;
 	for (uint32_t tries = 0, added = 0; added < wanted && tries < TRIES && plan->count < INJECT_FAULTS_MAX;
 	     tries++)
-		added += add_fault(
-			&draw, added ? later_kinds[rng_below(&draw.random, sizeof later_kinds / sizeof *later_kinds)]
-				     : first_kinds[(seed % first_count + run) % first_count]);
+		added += add_fault(&draw, added ? later_kinds[rng_below(&draw.random, countof(later_kinds))]
+						: first_kinds[(seed % first_count + run) % first_count]);
 }
 
 static bool is_named_first_instance(const struct scenario *scenario, uint32_t program)

@@ -2,6 +2,7 @@
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -104,30 +105,28 @@ static uint32_t check_plans(const struct inject_target *target)
 	return kinds;
 }
 
-static void each_fault_ends_and_none_undoes_another(void **state)
+static void each_fault_ends_and_none_undoes_another(void **)
 {
 	const uint32_t wanted = KIND_BIT(OUTAGE) | KIND_BIT(RELAPSE) | KIND_BIT(OVERLAP) | KIND_BIT(JUMP) |
 				KIND_BIT(DRIFT) | KIND_BIT(PAIR_CUT) | KIND_BIT(ONE_WAY) | KIND_BIT(LOST_WRITES);
 	struct fixture fixture;
 
-	(void)state;
 	fixture_init(&fixture, "", "");
 	assert_int_equal(check_plans(&fixture.target) & wanted, wanted);
 	fixture_free(&fixture);
 }
 
-static void what_a_scenario_rules_out_is_not_drawn(void **state)
+static void what_a_scenario_rules_out_is_not_drawn(void **)
 {
 	struct fixture fixture;
 
-	(void)state;
 	fixture_init(&fixture, ", unsynced: kept", "tags: [steady-clocks]\n");
 	assert_int_equal(check_plans(&fixture.target) & (KIND_BIT(JUMP) | KIND_BIT(DRIFT) | KIND_BIT(LOST_WRITES)),
 			 0);
 	fixture_free(&fixture);
 }
 
-static void steps_that_overlap_keep_their_times(void **state)
+static void steps_that_overlap_keep_their_times(void **)
 {
 	static const struct {
 		enum verb verb;
@@ -149,7 +148,6 @@ static void steps_that_overlap_keep_their_times(void **state)
 	struct inject_scenario built;
 	struct fixture fixture;
 
-	(void)state;
 	fixture_init(&fixture, "", "");
 	for (struct inject_fault *fault = plan.faults; fault < plan.faults + plan.count; fault++) {
 		fault->before = 1;
@@ -157,8 +155,8 @@ static void steps_that_overlap_keep_their_times(void **state)
 		fault->duration_ns *= SECOND_NS;
 	}
 	inject_scenario_build(fixture.target.scenario, &fixture.target.baseline, &plan, &built);
-	assert_int_equal(built.scenario.step_count, 2 + sizeof expected / sizeof *expected);
-	for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
+	assert_int_equal(built.scenario.step_count, 2 + countof(expected));
+	for (size_t i = 0; i < countof(expected); i++) {
 		assert_int_equal(built.steps[i + 1].verb, expected[i].verb);
 		assert_int_equal(built.steps[i + 1].after_ns, expected[i].after_s * SECOND_NS);
 		assert_int_equal(built.steps[i + 1].settle, i == 0);

@@ -7,6 +7,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,7 +17,7 @@
 
 static const struct draw_options small = {.nodes_min = 2, .nodes_max = 5, .events_max = 8};
 
-static void names_survive_a_round_trip(void **state)
+static void names_survive_a_round_trip(void **)
 {
 	static const char *const good[] = {"0", "24", "24:3.9013", "24:0.9013:200.1000000000000"};
 	static const char *const bad[] = {"",        ".",     "1.2",     "1:2",       "1:2.",          ".1",
@@ -24,23 +25,21 @@ static void names_survive_a_round_trip(void **state)
 	struct run_name name;
 	char text[RUN_NAME_SIZE];
 
-	(void)state;
-	for (uint32_t i = 0; i < sizeof good / sizeof *good; i++) {
+	for (uint32_t i = 0; i < countof(good); i++) {
 		assert_true(run_name_parse(good[i], &name));
 		run_name_text(&name, text);
 		assert_string_equal(text, good[i]);
 	}
-	for (uint32_t i = 0; i < sizeof bad / sizeof *bad; i++)
+	for (uint32_t i = 0; i < countof(bad); i++)
 		if (run_name_parse(bad[i], &name))
 			fail_msg("'%s' is accepted as a name", bad[i]);
 }
 
-static void branching_drops_unused_parts_of_a_name(void **state)
+static void branching_drops_unused_parts_of_a_name(void **)
 {
 	struct run_name name = run_name_random(24);
 	char text[RUN_NAME_SIZE];
 
-	(void)state;
 	assert_true(run_name_branch(&name, 3, 100, &name) && run_name_branch(&name, 5, 200, &name));
 	run_name_text(&name, text);
 	assert_string_equal(text, "24:3.100:5.200");
@@ -59,12 +58,11 @@ static void branching_drops_unused_parts_of_a_name(void **state)
  * A run and its branch are the same up to the branch point, and a name gives the same scenario whatever was generated
  * before.
  */
-static void a_branch_shares_its_first_events(void **state)
+static void a_branch_shares_its_first_events(void **)
 {
 	struct draw *draw = draw_open(&small);
 	uint32_t same = 0;
 
-	(void)state;
 	for (uint64_t run = 0; run < 200; run++) {
 		struct run_name name = run_name_random(run), branch;
 		const struct drawn *drawn = draw_run(draw, 5, &name);
@@ -109,9 +107,8 @@ static void follow_generations(enum learning_kind kind)
 	assert_true(run > 10000000);
 }
 
-static void generations_follow_each_other(void **state)
+static void generations_follow_each_other(void **)
 {
-	(void)state;
 	follow_generations(LEARNING_SIMULATED);
 	follow_generations(LEARNING_DAEMONS);
 }
@@ -143,12 +140,11 @@ static void assert_same(const struct swarm *swarm, const struct swarm *other)
 }
 
 /* One thread or three; one range, or two that meet in the middle of a generation. */
-static void results_do_not_depend_on_threads_or_ranges(void **state)
+static void results_do_not_depend_on_threads_or_ranges(void **)
 {
 	const uint32_t runs = 600 / one_in(6);
 	struct swarm whole, threads, first_half, rest;
 
-	(void)state;
 	learn(0, runs, 1, &(struct discoveries){0}, &whole);
 	learn(0, runs, 3, &(struct discoveries){0}, &threads);
 	assert_same(&whole, &threads);

@@ -1,4 +1,5 @@
 /* Which of the operators' events a scenario allows, and the state that they leave its cluster in. */
+#include <stdcountof.h>
 #include <sys/param.h>
 
 #include "sim/judge/programs/client_rules.h"
@@ -60,7 +61,7 @@ const char *operator_obstacle(const struct inject_target *target, enum inject_ki
 		{KIND_BIT(SIGNAL), !has_any_signal(target), "no client catches HUP, INT, USR1 or USR2"},
 	};
 
-	return inject_first_obstacle(obstacles, sizeof obstacles / sizeof *obstacles, kind);
+	return inject_first_obstacle(obstacles, countof(obstacles), kind);
 }
 
 /* With other settings, corosync might refuse the new file, or the files would differ in more than their nodelists. */

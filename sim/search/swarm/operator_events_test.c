@@ -2,6 +2,7 @@
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -141,7 +142,7 @@ static uint32_t check_plans(const struct inject_target *target)
 	return kinds & (ADMINISTRATIVE | OF_CLIENT);
 }
 
-static void each_plan_is_a_valid_and_careful_scenario(void **state)
+static void each_plan_is_a_valid_and_careful_scenario(void **)
 {
 	static const struct {
 		const char *cluster, *steps;
@@ -158,8 +159,7 @@ static void each_plan_is_a_valid_and_careful_scenario(void **state)
 		 "start: all", KIND_BIT(SET_EXPECTED) | KIND_BIT(CANCEL_WAIT)},
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+	for (size_t i = 0; i < countof(rows); i++) {
 		struct fixture fixture;
 
 		fixture_init(&fixture, rows[i].cluster, rows[i].steps);
@@ -168,24 +168,22 @@ static void each_plan_is_a_valid_and_careful_scenario(void **state)
 	}
 }
 
-static void no_administrator_leaves_out_reloads_and_votes(void **state)
+static void no_administrator_leaves_out_reloads_and_votes(void **)
 {
 	struct fixture fixture;
 
-	(void)state;
 	fixture_init(&fixture, "nodes: 2, quorum: {two_node: 1}", "start: all");
 	fixture.target.has_no_administrator = true;
 	assert_int_equal(check_plans(&fixture.target), OF_CLIENT);
 	fixture_free(&fixture);
 }
 
-static void a_branch_keeps_the_first_events(void **state)
+static void a_branch_keeps_the_first_events(void **)
 {
 	struct run_name name = run_name_random(3), branch;
 	struct inject_plan plan, other;
 	struct fixture fixture;
 
-	(void)state;
 	fixture_init(&fixture, "nodes: 3", "start: all");
 	assert_true(operator_draw(&fixture.target, 5, &name, &plan) && run_name_branch(&name, 2, 900, &branch));
 	assert_true(operator_draw(&fixture.target, 5, &branch, &other) && other.count > 2);

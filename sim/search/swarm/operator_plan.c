@@ -2,6 +2,7 @@
  * Draws an operator's plan as a few episodes, such as "force quorum, and let a node return". Each run is about one client,
  * and uses a random subset of the kinds of episodes. An episode often repeats, because programs count failures.
  */
+#include <stdcountof.h>
 #include <sys/param.h>
 
 #include "sim/judge/judge.h"
@@ -16,7 +17,7 @@
 #define ERROR_TIMES_MAX 4u
 #define EPISODE_EVENTS (INJECT_PLAN_MAX * 2 / 3) /* no episode begins after so many; the rest is for the end */
 
-#define DRAW_FROM(draw, list) ((list)[rng_below(&(draw)->random, sizeof(list) / sizeof *(list))])
+#define DRAW_FROM(draw, list) ((list)[rng_below(&(draw)->random, countof(list))])
 
 struct operator_draw {
 	const struct inject_target *target;
@@ -276,7 +277,7 @@ static const struct {
 	{signal_client, INJECT_SIGNAL},
 	{fail_call, INJECT_LIBRARY_ERROR},
 };
-#define EPISODE_COUNT ((uint32_t)(sizeof episodes / sizeof *episodes))
+#define EPISODE_COUNT ((uint32_t)countof(episodes))
 
 /* ---- plans ---- */
 

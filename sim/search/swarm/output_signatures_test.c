@@ -18,9 +18,8 @@ static uint32_t kinds_among(const char *one, const char *other)
 	return seen.count;
 }
 
-static void numbers_and_paths_make_no_new_kind(void **state)
+static void numbers_and_paths_make_no_new_kind(void **)
 {
-	(void)state;
 	assert_int_equal(kinds_among("Retransmit List: 1e", "Retransmit List: 22 2f"), 1);
 	assert_int_equal(kinds_among("not ready (/dev/shm/qb-1-WnqGC2/qb)", "not ready (/dev/shm/qb-1-MAQgk5/qb)"),
 			 1);

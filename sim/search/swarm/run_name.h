@@ -11,7 +11,6 @@
 #ifndef SIM_SEARCH_SWARM_RUN_NAME_H
 #define SIM_SEARCH_SWARM_RUN_NAME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RUN_PARTS_MAX 16u

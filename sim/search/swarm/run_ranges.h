@@ -2,14 +2,13 @@
 #ifndef SIM_SEARCH_SWARM_RUN_RANGES_H
 #define SIM_SEARCH_SWARM_RUN_RANGES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct run_ranges {
 	uint32_t count, capacity;
 	struct run_range {
 		uint64_t first, end;
-	} * list; /* owned */
+	} *list; /* owned */
 };
 
 /* Afterwards, adding does not allocate as long as there are at most `capacity` ranges. */

@@ -27,11 +27,10 @@ static uint64_t add_random(struct run_ranges *ranges, uint64_t *random)
 	return bits;
 }
 
-static void missing_runs_are_wanted_and_not_done(void **state)
+static void missing_runs_are_wanted_and_not_done(void **)
 {
 	uint64_t random = rng_stream(1, 0);
 
-	(void)state;
 	for (uint32_t i = 0; i < 1000; i++) {
 		struct run_ranges wanted = {0}, done = {0};
 		uint64_t missing = add_random(&wanted, &random), first = 0;

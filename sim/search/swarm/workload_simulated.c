@@ -1,5 +1,6 @@
 /* The workload of plain votesim swarm: random fault sequences on a simulated cluster. */
 #include <inttypes.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -156,7 +157,7 @@ static int by_importance(const void *x, const void *y)
 		{run_number(&a->run), run_number(&b->run)},
 	};
 
-	for (uint32_t i = 0; i < sizeof keys / sizeof *keys; i++)
+	for (uint32_t i = 0; i < countof(keys); i++)
 		if (keys[i][0] != keys[i][1])
 			return keys[i][0] < keys[i][1] ? -1 : 1;
 	return 0;
@@ -310,9 +311,8 @@ static uint32_t group(const struct swarm_options *options, struct swarm *swarm, 
 	return count;
 }
 
-static void write_scenario(const struct swarm_options *options, const struct swarm_result *result, FILE *to)
+static void write_scenario(const struct swarm_options *, const struct swarm_result *result, FILE *to)
 {
-	(void)options;
 	story_write(result->shrunk.set.scenarios, &result->shrunk.found, to);
 }
 

@@ -1,5 +1,6 @@
 #include "sim/stage/findings/finding_ids.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,7 +21,7 @@ const struct property_id property_ids[] = {
 	{"never", EXPECTED_NEVER, "never", "With `never`, no program prints such a line."},
 	{"progress", EXPECTED_PROGRESS, "progress", "With `progress`, a program prints its line often enough."},
 };
-const uint32_t property_id_count = sizeof property_ids / sizeof *property_ids;
+const uint32_t property_id_count = countof(property_ids);
 
 static const char *rule_of(const struct verdict *verdict)
 {
@@ -65,7 +66,7 @@ static const char *last_part(const char *id)
 /* A program that violates one of these also violates the later ones, in a scenario that tests them. */
 static const enum rule_number implying_rules[] = {RULE_CLIENT_UNREAD, RULE_CLIENT_DEAF, RULE_NO_RESUME,
 						  RULE_NO_HOLDER};
-#define OTHER_RULE ((uint32_t)(sizeof implying_rules / sizeof *implying_rules))
+#define OTHER_RULE ((uint32_t)countof(implying_rules))
 
 /* Its index in implying_rules, or OTHER_RULE. */
 static uint32_t rule_order(const char *id)
@@ -225,7 +226,7 @@ static void advise_known(const struct known_ids *known, struct verdict *verdict)
 	char *advice[] = {text_format("add the tag %s", id), text_format("add 'tags: [%s]' to the scenario", id)};
 	char *instead = known_ids_advice(known, id);
 
-	for (size_t i = 0; i < sizeof advice / sizeof *advice; i++) {
+	for (size_t i = 0; i < countof(advice); i++) {
 		char *at = strstr(verdict->why, advice[i]);
 		char *rest = at ? text_copy(at + strlen(advice[i])) : NULL;
 

@@ -1,5 +1,6 @@
 /* The PLACE of an id: the function that has crashed or loops; else the call that has failed or waited; else the situation. */
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/judge/known_ids.h"
@@ -44,7 +45,7 @@ static const struct {
 	{"two-links", "probe-two-links"},
 	{"downscale", "*-downscale"},
 };
-#define SITUATION_COUNT ((uint32_t)(sizeof place_situations / sizeof *place_situations))
+#define SITUATION_COUNT ((uint32_t)countof(place_situations))
 
 _Static_assert(SITUATION_COUNT <= NO_SITUATION, "they are the bits of a mask");
 

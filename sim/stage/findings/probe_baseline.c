@@ -1,6 +1,7 @@
 #include "sim/stage/findings/probe_baseline.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -110,8 +111,8 @@ int baseline_fact_strength(const char *name, const char *value)
 	const unsigned long number = value[strspn(value, "0123456789")] ? 0 : strtoul(value, NULL, 10);
 
 	if (strcmp(name, "copies") == 0 && number && number <= COPIES_MAX) /* the fewer, the stronger */
-		return (int)(sizeof facts / sizeof *facts + COPIES_MAX - number);
-	for (int i = 0; i < (int)(sizeof facts / sizeof *facts); i++)
+		return (int)(countof(facts) + COPIES_MAX - number);
+	for (int i = 0; i < (int)countof(facts); i++)
 		if (strcmp(facts[i][0], name) == 0 && strcmp(facts[i][1], value) == 0)
 			return i;
 	return -1;

@@ -5,6 +5,7 @@
  */
 #include "sim/stage/findings/tracking_advice.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -461,7 +462,7 @@ static bool may_follow_from_miss(const struct verdict *verdict)
 		EXPECTED_OUTPUT,    EXPECTED_NO_OUTPUT, EXPECTED_EXIT,         EXPECTED_CALLBACKS,
 		EXPECTED_EXCLUSIVE, EXPECTED_NEVER,     EXPECTED_NEEDS_QUORUM, EXPECTED_PROGRESS};
 
-	for (size_t i = 0; i < sizeof expectations / sizeof *expectations; i++)
+	for (size_t i = 0; i < countof(expectations); i++)
 		if (verdict->expectation == expectations[i])
 			return true;
 	return rule_is_listed(

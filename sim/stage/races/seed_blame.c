@@ -1,5 +1,7 @@
 #include "sim/stage/races/seed_blame.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
@@ -84,7 +86,7 @@ static uint32_t most_unusual_kind(struct mark_list list)
 	static const enum choice_kind kinds[] = {CHOOSE_OUTAGE, CHOOSE_CALLER, CHOOSE_ONE_WAY, CHOOSE_PING,
 						 CHOOSE_MOVE,   CHOOSE_JOIN,   CHOOSE_CONTACT};
 
-	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+	for (size_t k = 0; k < countof(kinds); k++)
 		for (uint32_t i = 0; i < list.count; i++)
 			if (list.marks[i].kind == kinds[k])
 				return kinds[k];

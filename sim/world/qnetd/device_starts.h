@@ -2,7 +2,6 @@
 #ifndef SIM_WORLD_QNETD_DEVICE_STARTS_H
 #define SIM_WORLD_QNETD_DEVICE_STARTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/scenario/scenario.h"

@@ -2,6 +2,7 @@
 #include "sim/world/real/client_protocol.h"
 
 #include <inttypes.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -170,7 +171,7 @@ static void parse_info(char **at, struct vq_info *info)
 		&info->qdevice_votes,
 	};
 
-	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
+	for (size_t i = 0; i < countof(numbers); i++)
 		*numbers[i] = (uint32_t)parse_number(at);
 	(void)parse_hex(at, info->qdevice_name, sizeof info->qdevice_name - 1);
 }

@@ -16,7 +16,7 @@ static struct real_message parsed(const char *line)
 	return message;
 }
 
-static void each_kind_keeps_its_recorded_form(void **state)
+static void each_kind_keeps_its_recorded_form(void **)
 {
 	static const char *const lines[REAL_MSG_KIND_COUNT] = {
 		[REAL_MSG_NODELIST] = "nodelist 18446744073709551615 1 9 2 1 2",
@@ -65,7 +65,6 @@ static void each_kind_keeps_its_recorded_form(void **state)
 	};
 	char line[REAL_LINE_MAX];
 
-	(void)state;
 	for (uint32_t kind = REAL_MSG_UNKNOWN + 1; kind < REAL_MSG_KIND_COUNT; kind++) {
 		const struct real_message message = parsed(lines[kind]);
 
@@ -75,18 +74,17 @@ static void each_kind_keeps_its_recorded_form(void **state)
 	}
 }
 
-static void fields_reach_their_members(void **state)
+static void fields_reach_their_members(void **)
 {
 	struct real_message message = parsed("reply i 12 getinfo 1 0 0 4 1 1 3 3 3 2 2 0 5144-");
 
-	(void)state;
 	assert_true(message.origin == CALL_IN_CALLBACK && message.step == 12 && message.verb == VERB_GETINFO);
 	assert_true(message.info.node_id == 4 && message.info.quorum == 2);
 	assert_string_equal(message.info.qdevice_name, "QD");
 	assert_int_equal(parsed("sent 2 80 17 128 4").kind, REAL_MSG_UNKNOWN); /* old recordings have it */
 }
 
-static void the_largest_extra_information_fits_a_line(void **state)
+static void the_largest_extra_information_fits_a_line(void **)
 {
 	struct real_message message = {.kind = REAL_MSG_REPLY,
 				       .origin = CALL_BY_STEP,
@@ -96,7 +94,6 @@ static void the_largest_extra_information_fits_a_line(void **state)
 			    received;
 	char line[REAL_LINE_MAX];
 
-	(void)state;
 	for (uint32_t i = 0; i < message.count; i++)
 		message.extra[i] = (unsigned char)(i % 251);
 	real_message_parse(&received, line, real_message_format(&message, line));
@@ -105,9 +102,8 @@ static void the_largest_extra_information_fits_a_line(void **state)
 	assert_int_equal(parsed("reply s 1 get_extra_info 12 0 0 00ff-").count, 0);
 }
 
-static void malformed_lines_are_unknown_or_cut_short(void **state)
+static void malformed_lines_are_unknown_or_cut_short(void **)
 {
-	(void)state;
 	assert_int_equal(parsed("").kind, REAL_MSG_UNKNOWN);
 	assert_int_equal(parsed("hereby").kind, REAL_MSG_UNKNOWN);
 	assert_int_equal(parsed("reply").kind, REAL_MSG_UNKNOWN);

@@ -1,5 +1,6 @@
 #include "sim/world/real/daemon_log.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -71,7 +72,7 @@ struct daemon_log_line daemon_log_parse(const char *line)
 	struct daemon_log_line parsed = {.kind = DAEMON_LOG_OTHER, .is_from_totem = strstr(line, "[TOTEM ] ")};
 	const char *rest = NULL;
 
-	for (size_t i = 0; i < sizeof messages / sizeof *messages && parsed.kind == DAEMON_LOG_OTHER; i++) {
+	for (size_t i = 0; i < countof(messages) && parsed.kind == DAEMON_LOG_OTHER; i++) {
 		rest = text_after(line, messages[i].text);
 		if (rest && strstr(rest, messages[i].later_text))
 			parsed.kind = messages[i].kind;

@@ -2,7 +2,6 @@
 #ifndef SIM_WORLD_REAL_DAEMON_LOG_H
 #define SIM_WORLD_REAL_DAEMON_LOG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/votequorum.h"

@@ -6,13 +6,12 @@
 
 #include <cmocka.h>
 
-static void a_ring_has_its_id_and_its_changes(void **state)
+static void a_ring_has_its_id_and_its_changes(void **)
 {
 	struct daemon_log_line line =
 		daemon_log_parse("[TOTEM ] A new membership (a.2f) was formed. Members joined: 2 13 left: 2");
 	uint32_t nodeid;
 
-	(void)state;
 	assert_int_equal(line.kind, DAEMON_LOG_NEW_RING);
 	assert_true(line.has_ring_id && line.ring.nodeid == 10 && line.ring.seq == 47);
 	assert_true(daemon_log_next_id(&line.joined, &nodeid) && nodeid == 2);
@@ -22,21 +21,19 @@ static void a_ring_has_its_id_and_its_changes(void **state)
 	assert_false(daemon_log_next_id(&line.left, &nodeid));
 }
 
-static void a_ring_of_corosync_2_has_no_id(void **state)
+static void a_ring_of_corosync_2_has_no_id(void **)
 {
 	struct daemon_log_line line = daemon_log_parse("[TOTEM ] A new membership (10.0.0.1:8) was formed. Members");
 	uint32_t nodeid;
 
-	(void)state;
 	assert_int_equal(line.kind, DAEMON_LOG_NEW_RING);
 	assert_false(line.has_ring_id);
 	assert_false(daemon_log_next_id(&line.joined, &nodeid));
 	assert_false(daemon_log_parse("[TOTEM ] A new membership (").has_ring_id);
 }
 
-static void a_start_has_its_version(void **state)
+static void a_start_has_its_version(void **)
 {
-	(void)state;
 	assert_memory_equal(daemon_log_parse("[MAIN  ] Corosync Cluster Engine 3.1.10.45-2ab8 starting up").version,
 			    ((const uint32_t[]){3, 1, 10, 45}), 4 * sizeof(uint32_t));
 	assert_int_equal(daemon_log_parse("[MAIN  ] Corosync Cluster Engine  starting up").version[0], 0);
@@ -44,9 +41,8 @@ static void a_start_has_its_version(void **state)
 			 DAEMON_LOG_OTHER);
 }
 
-static void lines_about_links_have_their_kinds(void **state)
+static void lines_about_links_have_their_kinds(void **)
 {
-	(void)state;
 	assert_int_equal(daemon_log_parse("[KNET  ] rx: host: 2 link: 0 is up").kind, DAEMON_LOG_LINK_UP);
 	assert_int_equal(daemon_log_parse("[KNET  ] link: host: 2 link: 0 is down").kind, DAEMON_LOG_LINK_DOWN);
 	assert_int_equal(daemon_log_parse("[KNET  ] host: host: 12 has no active links").peer, 12);

@@ -19,7 +19,13 @@ struct programs_layout { /* offsets in the block */
 };
 
 /* Boot programs start when corosync is ready, and Pacemaker when they are. */
-enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS, BOOT_AWAITS_DEPENDENTS, BOOT_AWAITS_JOIN };
+enum boot_phase : uint8_t {
+	BOOT_OVER,
+	BOOT_AWAITS_COROSYNC,
+	BOOT_AWAITS_PROGRAMS,
+	BOOT_AWAITS_DEPENDENTS,
+	BOOT_AWAITS_JOIN
+};
 
 enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY, EVENT_JOIN_IS_OVERDUE };
 
@@ -31,10 +37,10 @@ struct program_state {
 
 struct node_programs {
 	uint8_t busy;         /* the next step has to wait for its Pacemaker */
-	uint8_t stop;         /* enum node_stop */
+	uint8_t stop;         /* bits of enum node_stop */
 	uint8_t is_off;       /* its machine has no power */
 	uint8_t is_rebooting; /* it was fenced with a reboot, and has not booted yet */
-	uint8_t boot;         /* enum boot_phase */
+	enum boot_phase boot;
 	uint8_t is_frozen;
 };
 

@@ -15,11 +15,10 @@ struct scripted_inputs {
 	uint32_t count, next;
 };
 
-static bool next_scripted(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
+static bool next_scripted(void *ctx, uint64_t, uint64_t until_ns, struct incoming *input)
 {
 	struct scripted_inputs *script = ctx;
 
-	(void)query;
 	if (script->next == script->count || script->inputs[script->next].time_ns > until_ns)
 		return false;
 	*input = script->inputs[script->next++];
@@ -45,15 +44,13 @@ static bool is_up_at_the_end(const char *text)
 	return is_up;
 }
 
-static void a_fenced_node_comes_back(void **state)
+static void a_fenced_node_comes_back(void **)
 {
-	(void)state;
 	assert_true(is_up_at_the_end(TWO_NODES STEPS STEP("start: all") STEP("{wait: 60s, at: 5s}")));
 }
 
-static void a_power_loss_cancels_its_reboot(void **state)
+static void a_power_loss_cancels_its_reboot(void **)
 {
-	(void)state;
 	assert_false(is_up_at_the_end(TWO_NODES STEPS STEP("start: all") STEP("{crash: all, at: 20s}")
 					      STEP("{wait: 60s, settle: false}")));
 	assert_false(is_up_at_the_end(TWO_NODES STEPS STEP("start: all") STEP("{crash: 2, at: 20s}")

@@ -265,10 +265,8 @@ static void admin_on_node_event(struct world *world, enum node_news event, uint3
 }
 
 /* The event exists only to wake the script at done_ns. */
-static void admin_event(struct world *world, struct event event)
+static void admin_event(struct world *, struct event)
 {
-	(void)world;
-	(void)event;
 }
 
 const struct participant real_admin = {

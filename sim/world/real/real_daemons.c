@@ -45,8 +45,8 @@
 
 #define NO_ANSWER_TEXT "a daemon has answered no call for 120 s, on paths that carry no stable ring"
 
-enum settle_phase { UNSETTLED, DELIVERING, QUERYING, SETTLED };
-enum armed_crash { NOT_ARMED, ARMED_BY_PACKET, ARMED_BY_REQUEST /* of corosync-cfgtool -k */ };
+enum settle_phase : uint8_t { UNSETTLED, DELIVERING, QUERYING, SETTLED };
+enum armed_crash : uint8_t { NOT_ARMED, ARMED_BY_PACKET, ARMED_BY_REQUEST /* of corosync-cfgtool -k */ };
 enum real_event { CHECK_SETTLED, RECHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
 
 struct real_cluster {
@@ -61,8 +61,8 @@ struct real_cluster {
 	uint32_t round;           /* of the last query; answers to earlier ones are ignored */
 	uint32_t unanswered;      /* monitors that have yet to answer it */
 	uint32_t recorded_round;  /* with anchored inputs: the last that was answered in this step; 0: none */
-	uint8_t phase;            /* enum settle_phase */
-	uint8_t is_queued[2];     /* CHECK_SETTLED, RECHECK_SETTLED */
+	enum settle_phase phase;
+	uint8_t is_queued[2]; /* CHECK_SETTLED, RECHECK_SETTLED */
 	uint8_t has_packets;
 	uint8_t lacks_packets; /* a daemon is up without any, as in recordings of earlier releases */
 	uint8_t has_delivered; /* the last wait has ended with that, and not with the timeout */
@@ -80,10 +80,10 @@ struct real_node {
 	uint8_t is_up;            /* it has accepted its corosync.conf, and serves clients */
 	uint8_t in_sync;
 	uint8_t quorate;
-	uint8_t is_held;        /* a device holds its sync */
-	uint8_t is_exiting;     /* in a clean stop it has disconnected its clients, and counts as down */
-	uint8_t crash_is_armed; /* enum armed_crash: its next exit is the crash that a step has ordered */
-	uint8_t is_queried;     /* and has not answered */
+	uint8_t is_held;                 /* a device holds its sync */
+	uint8_t is_exiting;              /* in a clean stop it has disconnected its clients, and counts as down */
+	enum armed_crash crash_is_armed; /* its next exit is the crash that a step has ordered */
+	uint8_t is_queried;              /* and has not answered */
 	uint8_t reserved[5];
 };
 
@@ -875,9 +875,8 @@ static void daemons_step(struct world *world, const struct step *step)
 		note_change(world, false);
 }
 
-static void daemons_network(struct world *world, const struct step *step)
+static void daemons_network(struct world *world, const struct step *)
 {
-	(void)step;
 	cluster_of(world)->changes += 2; /* the paths of several nodes */
 	note_change(world, true);
 }

@@ -29,7 +29,7 @@
 #define RING_CUES_PER_STEP 8u
 #define DRAIN_MAX_NS (10000 * SCENARIO_MS)
 
-enum workload_phase { WORKLOAD_RUNS, WORKLOAD_DRAINS, WORKLOAD_AUDITS, WORKLOAD_IS_OVER };
+enum workload_phase : uint32_t { WORKLOAD_RUNS, WORKLOAD_DRAINS, WORKLOAD_AUDITS, WORKLOAD_IS_OVER };
 enum workload_event { EVENT_LEAD_BEGINS, EVENT_LEAD_ENDS, EVENT_DRAIN_CHECK, EVENT_AUDIT_ENDS };
 
 struct workload_node {
@@ -45,7 +45,7 @@ struct workload_state {
 	uint64_t drain_end_ns; /* at the latest */
 	uint32_t led_steps;    /* 1 + the last step that got a lead-in */
 	uint32_t cues;
-	uint32_t phase; /* enum workload_phase */
+	enum workload_phase phase;
 	struct workload_node nodes[];
 };
 
@@ -331,9 +331,8 @@ static void workload_event(struct world *world, struct event event)
 	}
 }
 
-static bool never_stale(const struct world *world, struct event event)
+static bool never_stale(const struct world *, struct event)
 {
-	(void)world, (void)event;
 	return false;
 }
 

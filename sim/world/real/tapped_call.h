@@ -2,8 +2,6 @@
 #ifndef SIM_WORLD_REAL_TAPPED_CALL_H
 #define SIM_WORLD_REAL_TAPPED_CALL_H
 
-#include <stdbool.h>
-
 #define TAPPED_BYTES_MAX 1024u /* of a message; enough for any event about 64 nodes, except a confchg */
 
 /* Recordings store these values. */

@@ -3,7 +3,7 @@
 #define SIM_WORLD_REAL_TOTEM_EVENT_H
 
 /* Each comment lists the other members of struct observation that the event uses. */
-enum srp_event {
+enum srp_event : uint32_t {
 	/* a node's states */
 	SRP_GATHER = 1,  /* text: why, or ""; context: tokens that its ring has lost since the node last had one */
 	SRP_RECOVERY,    /* ring, nodes; it has sent the commit token */

@@ -1,6 +1,7 @@
 #include "sim/world/real/workload_protocol.h"
 
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -17,10 +18,8 @@ static const char *const kind_names[WORKLOAD_KIND_COUNT] = {
 
 enum report_key_type { KEY_NUMBER, KEY_LIST, KEY_WORD, KEY_REST_OF_LINE };
 
-#define KEY(name, type)                                                                                        \
-	{                                                                                                      \
-#name, type, offsetof(struct workload_report, name), sizeof((struct workload_report *)0)->name \
-	}
+#define KEY(name, type) \
+	{#name, type, offsetof(struct workload_report, name), sizeof((struct workload_report *)0)->name}
 
 static const struct report_key {
 	const char *name;
@@ -34,7 +33,7 @@ static const struct report_key {
 	KEY(error, KEY_NUMBER),  KEY(text, KEY_REST_OF_LINE),
 };
 
-#define KEY_COUNT (sizeof keys / sizeof *keys)
+#define KEY_COUNT countof(keys)
 
 /* ---- formatting ---- */
 

@@ -80,7 +80,7 @@ enum workload_report_kind {
 enum workload_tracker { TRACKER_VOTEQUORUM, TRACKER_QUORUM_V0, TRACKER_QUORUM_V1, TRACKER_COUNT };
 
 /* cpg_reason_t */
-enum workload_reason { CPG_JOIN = 1, CPG_LEAVE, CPG_NODEDOWN, CPG_NODEUP, CPG_PROCDOWN };
+enum workload_reason : uint8_t { CPG_JOIN = 1, CPG_LEAVE, CPG_NODEDOWN, CPG_NODEUP, CPG_PROCDOWN };
 
 /* CS_TRACK_* */
 enum workload_track_flag { TRACKS_CURRENT = 1, TRACKS_CHANGES = 2, TRACKS_CHANGES_ONLY = 4 };

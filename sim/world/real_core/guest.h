@@ -101,7 +101,7 @@ struct guest_timer {
 struct guest_connection { /* in the guest's heap */
 	uint64_t magic;
 	uint32_t number, references;
-	uint8_t service; /* enum real_core_service */
+	enum real_core_service service;
 	bool is_open, awaits_answer;
 	_Alignas(16) unsigned char data[];
 };

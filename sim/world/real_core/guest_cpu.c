@@ -151,9 +151,8 @@ uint16_t guest_cpu_machine(void)
 	return 0;
 }
 
-enum guest_relocation guest_cpu_relocation(uint32_t elf_type)
+enum guest_relocation guest_cpu_relocation(uint32_t)
 {
-	(void)elf_type;
 	abort();
 }
 
@@ -162,21 +161,19 @@ uint32_t guest_cpu_base_relocation(void)
 	abort();
 }
 
-bool guest_cpu_call(void (*function)(void *), void *argument, void *stack_top, void **return_stack)
+bool guest_cpu_call(void (*function)(void *), void *, void *, void **)
 {
-	(void)function, (void)argument, (void)stack_top, (void)return_stack;
+	(void)function;
 	abort();
 }
 
-void guest_cpu_escape(void *return_stack)
+void guest_cpu_escape(void *)
 {
-	(void)return_stack;
 	abort();
 }
 
-uintptr_t guest_cpu_escape_after_signal(void *signal_context, void *return_stack)
+uintptr_t guest_cpu_escape_after_signal(void *, void *)
 {
-	(void)signal_context, (void)return_stack;
 	abort();
 }
 

@@ -2,7 +2,6 @@
 #ifndef SIM_WORLD_REAL_CORE_GUEST_CPU_H
 #define SIM_WORLD_REAL_CORE_GUEST_CPU_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <unistd.h>
 

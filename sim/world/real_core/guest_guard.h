@@ -2,7 +2,6 @@
 #ifndef SIM_WORLD_REAL_CORE_GUEST_GUARD_H
 #define SIM_WORLD_REAL_CORE_GUEST_GUARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum guard_ending { GUARD_RETURNED, GUARD_STOPPED, GUARD_CRASHED, GUARD_STACK_OVERFLOW, GUARD_ENDLESS };

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -96,9 +97,8 @@ static char *read_line(char *line, int size)
 	return length ? line : NULL;
 }
 
-static char *read_line_checked(char *line, size_t capacity, int size)
+static char *read_line_checked(char *line, size_t, int size)
 {
-	(void)capacity;
 	return read_line(line, size);
 }
 
@@ -195,9 +195,8 @@ static time_t read_seconds(time_t *seconds)
 	return now;
 }
 
-static int read_clock(clockid_t clock, struct timespec *now)
+static int read_clock(clockid_t, struct timespec *now)
 {
-	(void)clock;
 	*now = (struct timespec){read_seconds(NULL), (long)(guest_now_ns() % 1000000000)};
 	return 0;
 }
@@ -224,10 +223,9 @@ static const char *log_site(const char *function, const char *file, const char *
 	return priority <= LOG_WARNING ? format : NULL;
 }
 
-static const char *log_site_with_id(const char *id, const char *function, const char *file, const char *format,
+static const char *log_site_with_id(const char *, const char *function, const char *file, const char *format,
 				    uint8_t priority, uint32_t line)
 {
-	(void)id;
 	return log_site(function, file, format, priority, line);
 }
 
@@ -264,11 +262,10 @@ static int print(const char *format, ...)
 	return 0;
 }
 
-static int print_checked(int flag, const char *format, ...)
+static int print_checked(int, const char *format, ...)
 {
 	va_list arguments;
 
-	(void)flag;
 	va_start(arguments, format);
 	(void)print_list(format, arguments);
 	va_end(arguments);
@@ -288,12 +285,11 @@ static void check_fits(size_t size, size_t capacity)
 		guest_fail("buffer overflow detected");
 }
 
-static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, const char *format, ...)
+static int snprintf_checked(char *to, size_t size, int, size_t capacity, const char *format, ...)
 {
 	va_list arguments;
 	int length;
 
-	(void)flag;
 	check_fits(size, capacity);
 	va_start(arguments, format);
 	length = guest_vsnprintf(to, size, format, arguments);
@@ -301,12 +297,11 @@ static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, co
 	return length;
 }
 
-static int sprintf_checked(char *to, int flag, size_t capacity, const char *format, ...)
+static int sprintf_checked(char *to, int, size_t capacity, const char *format, ...)
 {
 	va_list arguments;
 	int length;
 
-	(void)flag;
 	va_start(arguments, format);
 	length = vsnprintf(to, capacity < GUEST_HEAP_BYTES ? capacity : GUEST_HEAP_BYTES, format, arguments);
 	va_end(arguments);
@@ -447,7 +442,7 @@ static const struct {
 
 void *guest_import(const char *name)
 {
-	for (size_t i = 0; i < sizeof imports / sizeof *imports; i++) {
+	for (size_t i = 0; i < countof(imports); i++) {
 		const size_t length = strcspn(imports[i].name, "*");
 
 		if (strncmp(name, imports[i].name, length) == 0 && (imports[i].name[length] || !name[length]))

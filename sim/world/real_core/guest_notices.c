@@ -1,6 +1,7 @@
 #include "sim/world/real_core/guest_notices.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stddef.h>
 
 /* Where lines are joined, the notice has other punctuation. */
@@ -49,7 +50,7 @@ bool guest_notice_is_routine(const char *line)
 		"Unable to send qdevice registration request to cluster*",
 	};
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+	for (size_t i = 0; i < countof(patterns); i++)
 		if (fnmatch(patterns[i], line, 0) == 0)
 			return true;
 	return false;

@@ -1,6 +1,5 @@
 #include "sim/world/real_core/guest_text.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

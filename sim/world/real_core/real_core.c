@@ -223,9 +223,8 @@ void real_core_connect(const struct real_core_call *call, uint32_t connection, e
 	give(call, &(struct guest_input){"a new connection", run_connect, connection, model, service, .size = 0});
 }
 
-static void run_disconnect(struct real_core *guest, const struct guest_input *input)
+static void run_disconnect(struct real_core *, const struct guest_input *input)
 {
-	(void)guest;
 	guest_disconnect(input->number);
 }
 
@@ -345,9 +344,8 @@ bool guest_start_quietly(struct real_core *guest, const struct vq_config *config
 	return guest->state.has_started && !real_core_fault(guest);
 }
 
-static void run_leave(struct real_core *guest, const struct guest_input *input)
+static void run_leave(struct real_core *guest, const struct guest_input *)
 {
-	(void)input;
 	guest->state.is_sync_waived = true;
 	(void)votequorum(guest)->leave();
 }
@@ -357,9 +355,8 @@ void real_core_leave(const struct real_core_call *call)
 	give(call, &(struct guest_input){"a clean stop", run_leave, .size = 0});
 }
 
-static void run_reload(struct real_core *guest, const struct guest_input *input)
+static void run_reload(struct real_core *, const struct guest_input *input)
 {
-	(void)guest;
 	(input->cancels ? guest_keys_cancel_wait_for_all : guest_keys_reload)(input->config);
 }
 
@@ -369,9 +366,8 @@ void real_core_reload(const struct real_core_call *call, const struct vq_config 
 					 .config = config});
 }
 
-static void run_failed_reload(struct real_core *guest, const struct guest_input *input)
+static void run_failed_reload(struct real_core *, const struct guest_input *input)
 {
-	(void)guest;
 	guest_keys_fail_reload(input->number);
 }
 
@@ -452,9 +448,8 @@ void real_core_sync_begin(const struct real_core_call *call, const struct real_c
 	give(call, &(struct guest_input){"a new ring", run_sync_begin, .ring = ring});
 }
 
-static void run_sync_quorum(struct real_core *guest, const struct guest_input *input)
+static void run_sync_quorum(struct real_core *guest, const struct guest_input *)
 {
-	(void)input;
 	if (guest_service(guest, REAL_CORE_QUORUM)->sync_work() != 0)
 		guest_fail("the quorum service holds the sync, which is not simulated");
 	guest_service(guest, REAL_CORE_QUORUM)->sync_end();
@@ -465,9 +460,8 @@ void real_core_sync_quorum(const struct real_core_call *call)
 	give(call, &(struct guest_input){"the quorum service's turn in a sync", run_sync_quorum, .size = 0});
 }
 
-static void run_sync_process(struct real_core *guest, const struct guest_input *input)
+static void run_sync_process(struct real_core *guest, const struct guest_input *)
 {
-	(void)input;
 	guest->state.has_had_turn = guest->state.is_sync_working = true;
 }
 
@@ -476,9 +470,8 @@ void real_core_sync_process(const struct real_core_call *call)
 	give(call, &(struct guest_input){"its turn in a sync", run_sync_process, .size = 0});
 }
 
-static void run_sync_activate(struct real_core *guest, const struct guest_input *input)
+static void run_sync_activate(struct real_core *guest, const struct guest_input *)
 {
-	(void)input;
 	votequorum(guest)->sync_end();
 	guest->state.is_in_sync = false;
 }

@@ -64,7 +64,7 @@ void real_core_release(struct real_core *core);
 
 /* ---- real_core.c: one node's services ---- */
 
-enum real_core_service { REAL_CORE_QUORUM, REAL_CORE_VOTEQUORUM, REAL_CORE_SERVICES };
+enum real_core_service : uint8_t { REAL_CORE_QUORUM, REAL_CORE_VOTEQUORUM, REAL_CORE_SERVICES };
 
 /* A fault of any kind arrives at host->abort(). After that, calls do nothing until the next start. */
 struct real_core_call {

@@ -32,58 +32,48 @@ struct real_cores {
 
 /* ---- hosts ---- */
 
-static bool drop_message(void *ctx, const void *message, size_t size)
+static bool drop_message(void *ctx, const void *, size_t)
 {
 	const struct core_here *here = ctx;
 
-	(void)message, (void)size;
 	return !node_of(here->world, here->node)->queue_full;
 }
 
-static void drop_timer_start(void *ctx, enum vq_timer timer, uint32_t delay_ms)
+static void drop_timer_start(void *, enum vq_timer, uint32_t)
 {
-	(void)ctx, (void)timer, (void)delay_ms;
 }
 
-static void drop_timer_cancel(void *ctx, enum vq_timer timer)
+static void drop_timer_cancel(void *, enum vq_timer)
 {
-	(void)ctx, (void)timer;
 }
 
-static void drop_notification(void *ctx, uint32_t connection, const struct vq_notification *notification)
+static void drop_notification(void *, uint32_t, const struct vq_notification *)
 {
-	(void)ctx, (void)connection, (void)notification;
 }
 
-static void drop_answer(void *ctx, uint32_t connection, const struct vq_reply *reply)
+static void drop_answer(void *, uint32_t, const struct vq_reply *)
 {
-	(void)ctx, (void)connection, (void)reply;
 }
 
-static void drop_barrier(void *ctx)
+static void drop_barrier(void *)
 {
-	(void)ctx;
 }
 
-static void drop_primary(void *ctx, bool quorate)
+static void drop_primary(void *, bool)
 {
-	(void)ctx, (void)quorate;
 }
 
-static bool drop_stored_votes(void *ctx, uint32_t expected_votes)
+static bool drop_stored_votes(void *, uint32_t)
 {
-	(void)ctx, (void)expected_votes;
 	return true;
 }
 
-static void drop_notice(void *ctx, enum vq_notice notice)
+static void drop_notice(void *, enum vq_notice)
 {
-	(void)ctx, (void)notice;
 }
 
-static void drop_text(void *ctx, const char *text)
+static void drop_text(void *, const char *)
 {
-	(void)ctx, (void)text;
 }
 
 static const struct vq_host silent_host = {

@@ -317,11 +317,10 @@ static void cfg_event(struct world *world, uint32_t node, uint32_t code)
 
 /* ---- requests ---- */
 
-static void cfg_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
+static void cfg_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t)
 {
 	enum cfg_request_id id = (enum cfg_request_id)wire_u32(bytes, 0);
 
-	(void)size;
 	switch (id) {
 	case RING_STATUS:
 		respond_ring_status(world, connection);
@@ -359,9 +358,8 @@ static void cfg_request(struct world *world, uint32_t connection, const unsigned
 	}
 }
 
-static size_t node_bytes(const struct world *world)
+static size_t node_bytes(const struct world *)
 {
-	(void)world;
 	return sizeof(struct cfg_node);
 }
 

@@ -365,9 +365,8 @@ static void cmap_sync(struct world *world, enum sync_news change, uint32_t node)
 	schedule_refresh(world, node);
 }
 
-static void cmap_primary(struct world *world, uint32_t node, bool quorate)
+static void cmap_primary(struct world *world, uint32_t node, bool)
 {
-	(void)quorate;
 	schedule_refresh(world, node);
 }
 

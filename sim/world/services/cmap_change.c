@@ -1,4 +1,5 @@
 /* Changes to keys by clients, and how the daemon reacts to them. */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -92,7 +93,7 @@ bool cmap_is_read_only(const char *key)
 					       "uidgid.config."};
 	const struct conf_key *known = conf_key_at(key);
 
-	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+	for (size_t i = 0; i < countof(prefixes); i++)
 		if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0)
 			return true;
 	return (known && known->fixed) || strcmp(key, "config.reload_in_progress") == 0 ||

@@ -2,14 +2,13 @@
 #ifndef SIM_WORLD_SERVICES_CMAP_LIST_H
 #define SIM_WORLD_SERVICES_CMAP_LIST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define KEY_MAX 255u /* length of a name */
 #define KEY_SIZE 256u
 #define KEY_VALUE_SIZE 512u /* longer than any line of corosync.conf */
 
-enum value_type {
+enum value_type : uint32_t {
 	VALUE_I8 = 1,
 	VALUE_U8,
 	VALUE_I16,

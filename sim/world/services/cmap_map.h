@@ -11,7 +11,7 @@
 #include "sim/world/services/services.h"
 
 struct value {
-	uint32_t type; /* enum value_type; 0: none */
+	enum value_type type; /* 0: none */
 	uint32_t size;
 	const void *bytes;
 };

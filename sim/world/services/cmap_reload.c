@@ -1,4 +1,5 @@
 /* The keys that a daemon sets from its file, at startup and at each reload. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,7 @@ static void add_services(struct key_list *list)
 	static const char *const names[] = {"cmap", "cfg", "cpg", "quorum", "pload", "votequorum", "mon", "wd"};
 	char text[KEY_SIZE];
 
-	for (uint32_t i = 0; i < sizeof names / sizeof *names; i++) {
+	for (uint32_t i = 0; i < countof(names); i++) {
 		snprintf(text, sizeof text, "corosync_%s", names[i]);
 		list_text(list, key_name("internal_configuration.service.", i, ".name"), text);
 		list_u32(list, key_name("internal_configuration.service.", i, ".ver"), 0);
@@ -124,7 +125,7 @@ static void delete_stale_keys(struct world *world, uint32_t node, const struct k
 	char key[KEY_SIZE];
 	struct value value;
 
-	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+	for (size_t i = 0; i < countof(sections); i++) {
 		char after[KEY_SIZE] = "";
 
 		while (map_next(world, node, after, sections[i], key, &value)) {

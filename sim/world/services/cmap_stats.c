@@ -2,6 +2,7 @@
  * The stats map, as far as a simulated daemon has the data: IPC connections, links and rings. The keys are generated
  * on each request. Token and packet counters are missing, because the simulator has neither.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -69,8 +70,8 @@ static void consider(struct stats_search *search, const char *stem, const struct
 	memcpy(search->found->bytes, value.bytes, value.size);
 }
 
-#define CONSIDER_ALL(search, stem, list)                           \
-	for (size_t i = 0; i < sizeof(list) / sizeof *(list); i++) \
+#define CONSIDER_ALL(search, stem, list)           \
+	for (size_t i = 0; i < countof(list); i++) \
 	consider(search, stem, &(list)[i])
 
 static void notify_all(struct world *world, uint32_t node, const char *stem, const struct statistic *list,

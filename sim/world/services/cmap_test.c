@@ -50,13 +50,12 @@ static void open_one(struct programs *programs, const char *steps)
 	play_until_step(&programs->play, 1);
 }
 
-static void keys_are_set_and_read(void **state)
+static void keys_are_set_and_read(void **)
 {
 	struct programs programs;
 	const struct client_output *response;
 	uint32_t map;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("wait: 1s"));
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	assert_response(send_request(&programs, map, CHOOSE, NULL, 24, 0), 10, 24, VQ_OK);
@@ -77,14 +76,13 @@ static void keys_are_set_and_read(void **state)
 	programs_close(&programs);
 }
 
-static void iterations_go_by_name(void **state)
+static void iterations_go_by_name(void **)
 {
 	struct programs programs;
 	const struct client_output *response;
 	uint64_t number;
 	uint32_t map;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("wait: 1s"));
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	response = send_request(&programs, map, ITERATE, "quorum.", 280, 0);
@@ -102,14 +100,13 @@ static void iterations_go_by_name(void **state)
 	programs_close(&programs);
 }
 
-static void tracker_gets_changes(void **state)
+static void tracker_gets_changes(void **)
 {
 	struct programs programs;
 	const struct client_output *response, *event;
 	uint64_t number;
 	uint32_t map;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("crash: 3"));
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	response = send_request(&programs, map, TRACK, "runtime.members.3.status", 296, CHANGE_MODIFY);
@@ -132,13 +129,12 @@ static void tracker_gets_changes(void **state)
 }
 
 /* The link goes down before the membership changes, and the next poll of the statistics reports it. */
-static void tracker_sees_a_link_go_down(void **state)
+static void tracker_sees_a_link_go_down(void **)
 {
 	struct programs programs;
 	const struct client_output *event;
 	uint32_t map;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("crash: 3") STEP("wait: 2s") "totem: {transport: knet}\n");
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	assert_response(send_request(&programs, map, CHOOSE, NULL, 24, 1), 10, 24, VQ_OK);
@@ -155,14 +151,13 @@ static void tracker_sees_a_link_go_down(void **state)
 	programs_close(&programs);
 }
 
-static void deleted_tracker_gets_nothing(void **state)
+static void deleted_tracker_gets_nothing(void **)
 {
 	struct programs programs;
 	const struct client_output *response;
 	uint64_t number;
 	uint32_t map;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("wait: 1s"));
 	map = programs_connect(&programs, 0, SERVICE_CMAP);
 	number = wire_u64(send_request(&programs, map, TRACK, "my.key", 296, CHANGE_ADD)->bytes, 24);
@@ -190,13 +185,12 @@ static const struct client_output *send_cfg_request(struct programs *programs, u
 	return programs_read(programs, connection, OUT_REPLY);
 }
 
-static void cfg_reports_addresses_and_links(void **state)
+static void cfg_reports_addresses_and_links(void **)
 {
 	struct programs programs;
 	const struct client_output *response;
 	uint32_t cfg;
 
-	(void)state;
 	open_one(&programs, STEP("start: all") STEP("wait: 1s") "totem: {transport: knet}\n");
 	cfg = programs_connect(&programs, 1, SERVICE_CFG);
 	response = send_cfg_request(&programs, cfg, 6, 0);

@@ -1,4 +1,5 @@
 /* Totem's effective settings: from the file's totem.* keys, or the map's once a client has changed one. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -110,7 +111,7 @@ void totem_ping_keys(const struct world *world, uint32_t node, const struct key_
 			continue;
 		snprintf(name, sizeof name, "interface.%u.knet_pong_count", link);
 		pongs = nonzero_number(file, name, 2);
-		for (size_t i = 0; i < sizeof pings / sizeof *pings; i++) {
+		for (size_t i = 0; i < countof(pings); i++) {
 			snprintf(name, sizeof name, "interface.%u.%s", link, pings[i].name);
 			add_u32(list, name,
 				nonzero_number(file, name, (uint32_t)(token_ms / pongs / pings[i].divisor)));

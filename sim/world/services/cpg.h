@@ -11,12 +11,12 @@ struct cpg_group { /* the name is zero-padded, not terminated */
 	char name[CPG_NAME_MAX];
 };
 
-enum cpg_reason { /* cpg_reason_t */
-		  CPG_JOIN = 1,
-		  CPG_LEAVE,
-		  CPG_NODE_DOWN,
-		  CPG_NODE_UP,
-		  CPG_PROCESS_DOWN,
+enum cpg_reason : uint32_t { /* cpg_reason_t */
+			     CPG_JOIN = 1,
+			     CPG_LEAVE,
+			     CPG_NODE_DOWN,
+			     CPG_NODE_UP,
+			     CPG_PROCESS_DOWN,
 };
 
 struct cpg_process { /* a group member, as one node knows it; in the pool */
@@ -26,10 +26,10 @@ struct cpg_process { /* a group member, as one node knows it; in the pool */
 	struct cpg_group group;
 };
 
-enum cpg_phase { CPG_OUT, CPG_JOINING, CPG_JOINED, CPG_LEFT };
+enum cpg_phase : uint32_t { CPG_OUT, CPG_JOINING, CPG_JOINED, CPG_LEFT };
 
 struct cpg_connection { /* in the pool */
-	uint32_t phase; /* enum cpg_phase */
+	enum cpg_phase phase;
 	uint32_t pid;
 	struct cpg_group group;
 	uint32_t serial; /* orders a node's connections by age */

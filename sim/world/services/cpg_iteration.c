@@ -8,14 +8,14 @@
 #define ITERATIONS_MAX 1000u /* per connection */
 #define NO_MORE 27           /* CS_ERR_NO_SECTIONS */
 
-enum iteration_type { NAMES = 1, ONE_GROUP, ALL };
+enum iteration_type : uint32_t { NAMES = 1, ONE_GROUP, ALL };
 
 enum cpg_iteration_response { INITIALIZED = 9, NEXT = 10, FINALIZED = 11 };
 
 struct cpg_iteration { /* in the pool */
 	uint32_t next;
 	uint32_t number;
-	uint32_t type; /* enum iteration_type */
+	enum iteration_type type;
 	uint32_t count, at;
 	/* followed by `count` processes */
 };

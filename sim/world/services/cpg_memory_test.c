@@ -88,13 +88,12 @@ static void write_message(const struct sharing *sharing, uint32_t size)
 	assert_int_equal(pwrite(sharing->file, message, sizeof message, 16), sizeof message);
 }
 
-static void a_message_is_fetched(void **state)
+static void a_message_is_fetched(void **)
 {
 	struct sharing sharing;
 	const unsigned char *request;
 	uint64_t address;
 
-	(void)state;
 	begin(&sharing, "/dev/shm/votesim-test-XXXXXX");
 	assert_int_equal(share(&sharing, SIZE), VQ_OK);
 	assert_int_equal(access(sharing.path, F_OK), -1); /* unlinked */
@@ -120,12 +119,11 @@ static void a_message_is_fetched(void **state)
 	end(&sharing);
 }
 
-static void release_closes_the_buffers(void **state)
+static void release_closes_the_buffers(void **)
 {
 	struct sharing sharing;
 	uint64_t address;
 
-	(void)state;
 	begin(&sharing, "/dev/shm/votesim-test-XXXXXX");
 	assert_int_equal(share(&sharing, SIZE), VQ_OK);
 	address = address_of(&sharing);
@@ -136,11 +134,10 @@ static void release_closes_the_buffers(void **state)
 	end(&sharing);
 }
 
-static void other_files_are_left_alone(void **state)
+static void other_files_are_left_alone(void **)
 {
 	struct sharing sharing;
 
-	(void)state;
 	begin(&sharing, "/tmp/votesim-test-XXXXXX");
 	assert_int_equal(share(&sharing, SIZE), VQ_ERR_NO_MEMORY);
 	assert_int_equal(access(sharing.path, F_OK), 0);

@@ -6,8 +6,8 @@
 #include "sim/world/services/cpg.h"
 #include "sim/world/cpg_token.h"
 
-struct cpg_ring_header { /* followed by the payload */
-	uint32_t reason; /* enum cpg_reason of a join or leave; 0: a multicast */
+struct cpg_ring_header {        /* followed by the payload */
+	enum cpg_reason reason; /* of a join or leave; 0: a multicast */
 	uint32_t pid;
 	uint32_t total_size, type; /* struct cpg_fragment */
 	struct cpg_group group;

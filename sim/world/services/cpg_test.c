@@ -11,6 +11,7 @@
  */
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -279,9 +280,8 @@ static void check_transcript(uint32_t nodes, const char *steps, const char *line
 
 #define WAIT STEP("wait: 1s")
 
-static void joins_leaves_and_messages(void **state)
+static void joins_leaves_and_messages(void **)
 {
-	(void)state;
 	check_transcript(
 		3, STEP("start: all") WAIT STEP("crash: 3") WAIT STEP("start: 3") WAIT STEP("stop: 2") WAIT,
 		"> 1 a\n"
@@ -314,9 +314,8 @@ static void joins_leaves_and_messages(void **state)
 		"> next\na: ring 1 3\n");
 }
 
-static void new_rings_change_groups(void **state)
+static void new_rings_change_groups(void **)
 {
-	(void)state;
 	check_transcript(
 		3,
 		STEP("start: all") WAIT STEP("crash: 2") WAIT STEP("start: 2") WAIT STEP("partition: [[1, 3], [2]]")
@@ -358,9 +357,8 @@ static void new_rings_change_groups(void **state)
 		"> next\na: z 1/a -2/b:5\na: ring 1 3\ne: z 1/a -2/b:5\ne: ring 1 3\nf: b 1/f -2/c:5\nf: ring 1 3\n");
 }
 
-static void order_of_several_members_on_one_node(void **state)
+static void order_of_several_members_on_one_node(void **)
 {
-	(void)state;
 	check_transcript(
 		3,
 		STEP("start: all") WAIT STEP("partition: [[1], [2, 3]]") WAIT STEP("heal: all") WAIT STEP("stop: 2")
@@ -389,9 +387,8 @@ static void order_of_several_members_on_one_node(void **state)
 		"e: g 1/a 3/d 3/e -2/b:5\ne: ring 1 3\n");
 }
 
-static void leaving_the_wrong_group_keeps_the_membership(void **state)
+static void leaving_the_wrong_group_keeps_the_membership(void **)
 {
-	(void)state;
 	check_transcript(3, STEP("start: all") WAIT,
 			 "> 1 a\n"
 			 "> 2 b\n"
@@ -417,9 +414,8 @@ static void leaving_the_wrong_group_keeps_the_membership(void **state)
 }
 
 /* Seen on real daemons one fragment at a time; a change between fragments was seen only with unmodified programs. */
-static void membership_change_aborts_a_fragmented_message(void **state)
+static void membership_change_aborts_a_fragmented_message(void **)
 {
-	(void)state;
 	check_transcript(2, STEP("start: all") WAIT,
 			 "> 1 a\n"
 			 "> 2 b\n"
@@ -438,9 +434,8 @@ static void membership_change_aborts_a_fragmented_message(void **state)
 			 "> a say 1one\na: 1\na: g 1/a says 1 of 30: one\nb: g 1/a says 1 of 30: one\n");
 }
 
-static void a_connection_joins_once(void **state)
+static void a_connection_joins_once(void **)
 {
-	(void)state;
 	check_transcript(1, STEP("start: all") WAIT,
 			 "> 1 a\n"
 			 "> a join g;a leave g\na: 1\na: 10\na: g 1/a +1/a:1\n"
@@ -465,13 +460,12 @@ static void assert_status(struct programs *programs, uint32_t connection, unsign
 	assert_int_equal(wire_u32(output->bytes, 16), error);
 }
 
-static void malformed_requests_are_rejected(void **state)
+static void malformed_requests_are_rejected(void **)
 {
 	struct programs programs;
 	unsigned char request[168] = {0};
 	uint32_t connection;
 
-	(void)state;
 	programs_open(&programs, 1, STEP("start: all") WAIT);
 	play_until_step(&programs.play, 1);
 	connection = programs_connect(&programs, 0, SERVICE_CPG);
@@ -499,13 +493,12 @@ static void malformed_requests_are_rejected(void **state)
 }
 
 /* libcpg leaves the group uninitialized unless it iterates over one group. */
-static void iterating_all_groups_needs_no_name(void **state)
+static void iterating_all_groups_needs_no_name(void **)
 {
 	struct programs programs;
 	unsigned char request[160] = {0};
 	uint32_t connection;
 
-	(void)state;
 	programs_open(&programs, 1, STEP("start: all") WAIT);
 	play_until_step(&programs.play, 1);
 	connection = programs_connect(&programs, 0, SERVICE_CPG);
@@ -519,14 +512,13 @@ static void iterating_all_groups_needs_no_name(void **state)
 	programs_close(&programs);
 }
 
-static void flow_control_holds_a_fast_sender(void **state)
+static void flow_control_holds_a_fast_sender(void **)
 {
 	static unsigned char request[(1u << 20) - 1024];
 	const size_t text = sizeof request - 40;
 	struct programs programs;
 	uint32_t connection, delivered = 0;
 
-	(void)state;
 	programs_open(&programs, 2, STEP("start: all") WAIT WAIT);
 	play_until_step(&programs.play, 1);
 	connection = programs_connect(&programs, 0, SERVICE_CPG);
@@ -549,15 +541,14 @@ static void flow_control_holds_a_fast_sender(void **state)
 #define PAUSE_STEPS STEP("start: all") STEP("pause: 2") STEP("{resume: 2, after: 2s}")
 
 /* A new connection waits for the ring to deliver a join, and the ring waits for a paused node. */
-static void connections_wait_for_a_halted_ring_with_few_events(void **state)
+static void connections_wait_for_a_halted_ring_with_few_events(void **)
 {
 	static const char *const steps[] = {
 		PAUSE_STEPS,
 		PAUSE_STEPS "network: {latency: 0s}\n",
 	};
 
-	(void)state;
-	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+	for (size_t i = 0; i < countof(steps); i++) {
 		unsigned char join[168] = {0};
 		struct programs programs;
 		uint32_t last = 0, events = 0;

@@ -19,12 +19,10 @@ static void queue_input(struct programs *programs, struct incoming incoming)
 	programs->inputs[programs->input_count++] = incoming;
 }
 
-static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
+static bool next_input(void *ctx, uint64_t, uint64_t, struct incoming *input)
 {
 	struct programs *programs = ctx;
 
-	(void)query;
-	(void)until_ns;
 	if (programs->next_input == programs->input_count)
 		return false;
 	*input = programs->inputs[programs->next_input++];

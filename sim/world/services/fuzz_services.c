@@ -109,13 +109,11 @@ static void connect(struct programs *programs, struct incoming *input)
 	programs->pending[input->connection] = 0;
 }
 
-static bool next(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
+static bool next(void *ctx, uint64_t, uint64_t, struct incoming *input)
 {
 	struct programs *programs = ctx;
 	uint8_t choice;
 
-	(void)query;
-	(void)until_ns;
 	if (!stopped(programs, input)) {
 		choice = next_byte(programs);
 		if (choice % 4 == 0)

@@ -165,9 +165,8 @@ static void quorum_requests_sync(struct world *world, enum sync_news change, uin
 			send_nodelist(world, i, true);
 }
 
-static void quorum_requests_primary(struct world *world, uint32_t node, bool quorate)
+static void quorum_requests_primary(struct world *world, uint32_t node, bool)
 {
-	(void)quorate;
 	for (uint32_t i = tracker_before(world, node, NONE); i != NONE;
 	     i = tracker_before(world, node, track_order(world, i)))
 		send_quorum(world, i);

@@ -86,12 +86,11 @@ static const char *events(struct programs *programs, uint32_t connection)
 	return text;
 }
 
-static void requests_are_answered(void **state)
+static void requests_are_answered(void **)
 {
 	struct programs programs;
 	uint32_t old, new;
 
-	(void)state;
 	programs_open(&programs, 3, STEP("start: all") STEP("wait: 1s"));
 	play_until_step(&programs.play, 1);
 	old = programs_connect(&programs, 0, SERVICE_QUORUM);
@@ -132,9 +131,8 @@ static void assert_tracked(const char *steps, const char *model_0_events, const 
 	programs_close(&programs);
 }
 
-static void ring_changes_are_reported(void **state)
+static void ring_changes_are_reported(void **)
 {
-	(void)state;
 	assert_tracked(STEP("start: 1") STEP("start: 2"), "quorum 1 ring 9: 12, ",
 		       "nodelist ring 1.9: 12 +2 -, quorum 1 ring 1.9: 12, ");
 	assert_tracked(
@@ -147,16 +145,14 @@ static void ring_changes_are_reported(void **state)
 		       "nodelist ring 1.21: 123 +3 -, quorum 1 ring 1.21: 123, ");
 }
 
-static void a_quick_restart_is_seen(void **state)
+static void a_quick_restart_is_seen(void **)
 {
-	(void)state;
 	assert_tracked(STEP("start: all") STEP("crash: {node: 3, unsynced: kept}") STEP("{start: 3, after: 100ms}"),
 		       "quorum 1 ring 22: 123, ", "nodelist ring 1.22: 123 +3 -3, quorum 1 ring 1.22: 123, ");
 }
 
-static void a_change_of_votes_is_no_new_ring(void **state)
+static void a_change_of_votes_is_no_new_ring(void **)
 {
-	(void)state;
 	assert_tracked(STEP("start: all") STEP("crash: [2, 3]") STEP("setexpected: {node: 1, votes: 1}"),
 		       "quorum 0 ring 17: 1, quorum 1 ring 17: 1, ",
 		       "nodelist ring 1.17: 1 + -23, quorum 0 ring 1.17: 1, quorum 1 ring 1.17: 1, ");

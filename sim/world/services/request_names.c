@@ -1,4 +1,5 @@
 /* Which function of corosync's libraries sends which request. */
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -28,8 +29,7 @@ static enum verb call_of_request_id(enum client_library library, uint32_t id)
 
 	if (library == LIBRARY_VOTEQUORUM && id < service_votequorum.request_count)
 		return (enum verb)(VERB_GETINFO + id);
-	return library == LIBRARY_QUORUM && id < sizeof quorum_calls / sizeof *quorum_calls ? quorum_calls[id]
-											    : VERB_NONE;
+	return library == LIBRARY_QUORUM && id < countof(quorum_calls) ? quorum_calls[id] : VERB_NONE;
 }
 
 enum verb verb_of_library_call(const struct library_call *call)

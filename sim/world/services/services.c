@@ -808,17 +808,12 @@ static void services_reach(struct world *world)
 
 /* ---- the scenario clients that represent connections have no callbacks ---- */
 
-static void ignore_callback(struct world *world, uint32_t client, const struct vq_notification *notification)
+static void ignore_callback(struct world *, uint32_t, const struct vq_notification *)
 {
-	(void)world;
-	(void)client;
-	(void)notification;
 }
 
-static void ignore_wakeup(struct world *world, uint32_t client)
+static void ignore_wakeup(struct world *, uint32_t)
 {
-	(void)world;
-	(void)client;
 }
 
 const struct participant corosync_services = {

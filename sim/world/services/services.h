@@ -10,7 +10,7 @@
 #include "sim/world/participant.h"
 #include "sim/world/request_event.h"
 
-enum connection_phase {
+enum connection_phase : uint8_t {
 	CONNECTION_FREE,
 	CONNECTION_PENDING, /* not accepted yet, e.g. because the daemon is paused */
 	CONNECTION_OPEN,
@@ -32,12 +32,12 @@ struct connection {                       /* in the world's block, indexed by co
 	uint32_t state;                   /* private to the service: flags or a pool reference */
 	uint32_t queue_first, queue_last; /* queued requests, as pool references; 0: none */
 	uint32_t counts;                  /* pool reference of its struct connection_counts */
-	uint8_t phase;                    /* enum connection_phase */
-	uint8_t service;                  /* enum corosync_service */
-	uint8_t held;                     /* enum hold: why its requests are not served */
-	uint8_t response_pending;         /* see connection_defer_response() */
-	uint8_t is_dropped;               /* see connection_drop() */
-	uint8_t process;                  /* of that program */
+	enum connection_phase phase;
+	uint8_t service;          /* enum corosync_service */
+	uint8_t held;             /* bits of enum hold: why its requests are not served */
+	uint8_t response_pending; /* see connection_defer_response() */
+	uint8_t is_dropped;       /* see connection_drop() */
+	uint8_t process;          /* of that program */
 	uint8_t reserved[2];
 	uint32_t events_read;
 	uint64_t queued_bytes;

@@ -59,14 +59,13 @@ static uint32_t open_one(struct programs *programs, const char *steps)
 	return programs_connect(programs, 0, SERVICE_VOTEQUORUM);
 }
 
-static void getinfo_is_answered(void **state)
+static void getinfo_is_answered(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_GETINFO, 24);
 	const struct client_output *response;
 
-	(void)state;
 	wire_set_u32(request.bytes, 16, 2);
 	response = send_request(&programs, connection, &request);
 	assert_int_equal(response->size, 320);
@@ -89,14 +88,13 @@ static void assert_before(const struct client_output *one, const struct client_o
 	assert_true(one < other);
 }
 
-static void snapshot_precedes_the_response(void **state)
+static void snapshot_precedes_the_response(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_TRACKSTART, 32);
 	const struct client_output *response, *nodelist, *quorum;
 
-	(void)state;
 	wire_set_u64(request.bytes, 16, UINT64_C(0x123456789a));
 	wire_set_u32(request.bytes, 24, VQ_TRACK_CHANGES);
 	response = send_request(&programs, connection, &request);
@@ -130,14 +128,13 @@ static void snapshot_precedes_the_response(void **state)
 	programs_close(&programs);
 }
 
-static void expected_votes_event_is_sent(void **state)
+static void expected_votes_event_is_sent(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_TRACKSTART, 32);
 	const struct client_output *event;
 
-	(void)state;
 	wire_set_u64(request.bytes, 16, 7);
 	wire_set_u32(request.bytes, 24, VQ_TRACK_CHANGES_ONLY);
 	assert_status(send_request(&programs, connection, &request), VQ_OK);
@@ -155,7 +152,7 @@ static void expected_votes_event_is_sent(void **state)
 }
 
 /* A request that follows a registration waits until the registration has gone round the ring. */
-static void a_registration_is_answered_late(void **state)
+static void a_registration_is_answered_late(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
@@ -163,7 +160,6 @@ static void a_registration_is_answered_late(void **state)
 	const struct client_output *response;
 	char zeros[VQ_NAME_MAX - 6] = "";
 
-	(void)state;
 	write_name(&name, 16, "device");
 	programs_request(&programs, connection, name.bytes, name.size);
 	programs_request(&programs, connection, info.bytes, info.size);
@@ -178,13 +174,12 @@ static void a_registration_is_answered_late(void **state)
 	programs_close(&programs);
 }
 
-static void device_requests_check_the_name(void **state)
+static void device_requests_check_the_name(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_QDEVICE_UPDATE, 528);
 
-	(void)state;
 	write_name(&request, 16, "old");
 	write_name(&request, 271, "new");
 	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
@@ -201,13 +196,12 @@ static void device_requests_check_the_name(void **state)
 }
 
 /* An unknown request id, and an unterminated name. */
-static void malformed_requests_are_harmless(void **state)
+static void malformed_requests_are_harmless(void **)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_QDEVICE_MASTER_WINS + 1, 16);
 
-	(void)state;
 	assert_status(send_request(&programs, connection, &request), VQ_ERR_INVALID_PARAM);
 	request = request_of(VQ_OP_QDEVICE_UNREGISTER, 272);
 	memset(request.bytes + 16, 'x', 256);

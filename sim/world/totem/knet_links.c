@@ -32,23 +32,23 @@ struct knet_pair {
 	struct knet_link links[];
 };
 
-enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
+enum knet_presence : uint32_t { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
 
 struct knet_node {
 	uint64_t started_ns; /* of its daemon */
 	uint64_t resumed_ns;
 	uint64_t met_ns;
-	uint64_t joined_ns;       /* of its daemon's first contact; 0: it has had none */
-	uint64_t last_joined_ns;  /* the same of its previous daemon */
-	uint64_t unnoticed_ns;    /* until then, peers would ignore a new daemon: the defect knet-quick-restart */
-	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
-	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
-	uint32_t presence;        /* enum knet_presence, at the last update */
-	uint8_t gathers_alone;    /* it was paused then */
-	uint8_t was_gathering;    /* when it was last paused */
-	uint8_t is_frozen;        /* its socket has not queued the others' pings */
-	uint8_t heard_drop;       /* see knet_may_have_heard_drop() */
-	uint8_t had_links;        /* a new link may have outlasted its pause, so it may have heard the others */
+	uint64_t joined_ns;          /* of its daemon's first contact; 0: it has had none */
+	uint64_t last_joined_ns;     /* the same of its previous daemon */
+	uint64_t unnoticed_ns;       /* until then, peers would ignore a new daemon: the defect knet-quick-restart */
+	uint64_t steady_ns;          /* the end of its links' backoff since it started or resumed */
+	uint64_t timers_token_ms;    /* see knet_links_reload(); 0: it has had no reload */
+	enum knet_presence presence; /* at the last update */
+	uint8_t gathers_alone;       /* it was paused then */
+	uint8_t was_gathering;       /* when it was last paused */
+	uint8_t is_frozen;           /* its socket has not queued the others' pings */
+	uint8_t heard_drop;          /* see knet_may_have_heard_drop() */
+	uint8_t had_links;           /* a new link may have outlasted its pause, so it may have heard the others */
 };
 
 struct knet_state {
@@ -1117,16 +1117,13 @@ static void knet_network(struct world *world, const struct step *step)
 		find_failover_race(world);
 }
 
-static void knet_event(struct world *world, struct event event)
+static void knet_event(struct world *world, struct event)
 {
-	(void)event;
 	membership_changed(world);
 }
 
-static bool knet_is_stale(const struct world *world, struct event event)
+static bool knet_is_stale(const struct world *, struct event)
 {
-	(void)world;
-	(void)event;
 	return false;
 }
 

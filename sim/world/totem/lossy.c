@@ -73,16 +73,13 @@ static void watch_links(struct world *world)
 	tokens_watch(world);
 }
 
-static void lossy_on_node_event(struct world *world, enum node_news event, uint32_t node)
+static void lossy_on_node_event(struct world *world, enum node_news, uint32_t)
 {
-	(void)event;
-	(void)node;
 	watch_links(world);
 }
 
-static void lossy_network_step(struct world *world, const struct step *step)
+static void lossy_network_step(struct world *world, const struct step *)
 {
-	(void)step;
 	watch_links(world);
 }
 

@@ -7,6 +7,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -21,9 +22,8 @@ struct samples {
 	uint32_t rings;        /* that it installed */
 };
 
-static void count_ring(void *ctx, const struct world_view *view, const struct observation *observation)
+static void count_ring(void *ctx, const struct world_view *, const struct observation *observation)
 {
-	(void)view;
 	((struct samples *)ctx)->rings +=
 		observation->kind == OBSERVE_RING && observation->node == 0 && observation->step > 0;
 }
@@ -110,10 +110,9 @@ static const struct {
 	{5, "token: 1s", "20%", true, 6, 6},
 };
 
-static void packets_are_lost(void **state)
+static void packets_are_lost(void **)
 {
-	(void)state;
-	for (uint32_t i = 0; i < sizeof measured / sizeof *measured; i += one_in(6)) {
+	for (uint32_t i = 0; i < countof(measured); i += one_in(6)) {
 		char network[64] = "", link[128] = "";
 		struct samples samples;
 		uint32_t quorate, rings;
@@ -140,11 +139,10 @@ static void packets_are_lost(void **state)
  * Real nodes with a token of 1 s tolerate a latency of 0.2 s. At 0.3 and 0.7 s the affected node is alone after a few
  * seconds.
  */
-static void paths_are_slow(void **state)
+static void paths_are_slow(void **)
 {
 	static const char totem[] = "token: 1s, token_coefficient: 0ms";
 
-	(void)state;
 	for (uint32_t i = 0; i < 4; i++) {
 		static const char *const latency[] = {"100ms", "200ms", "300ms", "700ms"};
 		char link[128];
@@ -163,12 +161,11 @@ static void paths_are_slow(void **state)
  * Eight nodes, a token timeout of 1 s, a rotation of 0.88 s: the ring holds until it is idle and holds the token
  * back.
  */
-static void the_token_is_slow(void **state)
+static void the_token_is_slow(void **)
 {
 	static const char totem[] = "token: 1s, token_coefficient: 0ms";
 	struct samples samples = run_lossy(8, totem, "latency: 90ms", "");
 
-	(void)state;
 	assert_int_equal(samples.rings, 0);
 	samples = run_lossy(8, totem, "latency: 110ms", "");
 	assert_in_range(60 * samples.rings / samples.all, 1, 4);
@@ -176,12 +173,11 @@ static void the_token_is_slow(void **state)
 }
 
 /* Without heartbeats a ring breaks only when its token is lost several times in a row. */
-static void udpu_tolerates_more_loss(void **state)
+static void udpu_tolerates_more_loss(void **)
 {
 	struct samples samples = {0};
 	struct play play = {0};
 
-	(void)state;
 	play_read(&play, CLUSTER(3) "totem: {transport: udpu, token: 1s, token_coefficient: 0ms}\n"
 				    "network: {loss: 20%}\n" STEPS STEP("start: all") STEP("wait: 1500s"));
 	sample_run(play.scenario, 0, &samples);
@@ -195,11 +191,10 @@ static void udpu_tolerates_more_loss(void **state)
 /*
  * A step ends once the cluster has settled after it. A wait ends on time, whatever random loss does at that moment.
  */
-static void steps_end(void **state)
+static void steps_end(void **)
 {
 	struct play play;
 
-	(void)state;
 	play_run(&play, "scenario: t\nseed: 3\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1s}\nnetwork: "
 			"{loss: 5%}\n" STEPS STEP("start: all") STEP("partition: [[1, 2], [3]]") STEP("heal: all")
 				STEP("wait: 10s") STEP("wait: 10s") STEP("wait: 10s"));
@@ -210,21 +205,19 @@ static void steps_end(void **state)
 	play_close(&play);
 }
 
-static void a_node_that_loses_almost_all_packets_stays_alone(void **state)
+static void a_node_that_loses_almost_all_packets_stays_alone(void **)
 {
 	struct samples samples = run_lossy(3, "token: 1s", "", "{between: [[1], [2, 3]], loss: 99%}\n");
 
-	(void)state;
 	assert_in_range(samples.quorate, 1, 6 * SEEDS);
 	assert_in_range(samples.rings, SEEDS, 2 * SEEDS);
 }
 
 /* A link that is down when the network heals, or when one end is paused, comes up again. */
-static void links_come_back(void **state)
+static void links_come_back(void **)
 {
 	struct play play;
 
-	(void)state;
 	for (uint64_t seed = 0; seed < 20; seed++) {
 		play_open(&play,
 			  CLUSTER(2) "totem: {transport: knet, token: 1s}\n" STEPS STEP("start: all")
@@ -242,13 +235,12 @@ static void links_come_back(void **state)
 /* ---- snapshots ---- */
 
 /* All state of a lossy network is in the block. */
-static void a_run_continues_from_a_snapshot(void **state)
+static void a_run_continues_from_a_snapshot(void **)
 {
 	struct stage_copy copy = {0};
 	uint64_t first[2], second[2];
 	struct play play;
 
-	(void)state;
 	play_open(&play,
 		  CLUSTER(3) "totem: {transport: knet, token: 1s}\nnetwork: {loss: 15%}\n" STEPS STEP("start: all")
 			  STEP("wait: 60s"),

@@ -1,6 +1,7 @@
 /* Each scenario expects all nodes to be quorate after each step, which is then corrected as by `run --update`. */
 #include "sim/writing/new/starter.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "core/votequorum.h"
@@ -114,7 +115,7 @@ char *starter_write(const struct starter_request *request, char *message, size_t
 	      to);
 	fprintf(to, "# The transport is %s, as the corosync.conf selects.\n",
 		totem_transport_names[scenario_transport(request->cluster)]);
-	for (size_t i = 0; i < sizeof starters / sizeof *starters; i++) {
+	for (size_t i = 0; i < countof(starters); i++) {
 		if (!starters[i].applies)
 			continue;
 		fputs(i ? "---\n" : "", to);

@@ -18,13 +18,12 @@ static bool is_unintended_signal(uint64_t status)
 	       !signal_name((int)(status - KILLED_BY));
 }
 
-static void observe_exit(void *ctx, const struct world_view *view, const struct observation *seen)
+static void observe_exit(void *ctx, const struct world_view *, const struct observation *seen)
 {
 	struct crash_watch *watch = ctx;
 	const uint32_t program = (uint32_t)seen->context;
 	const struct process_end *failure;
 
-	(void)view;
 	if (watch->status || !is_about_instance(seen) ||
 	    !(observed_life_changes(watch->judge) & (LIFE_CRASHES | LIFE_FAILS)))
 		return;

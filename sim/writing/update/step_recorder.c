@@ -1,5 +1,7 @@
 #include "sim/writing/update/step_recorder.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/xxhash.h"
@@ -223,7 +225,7 @@ static void see_substitutes(const struct step_recorder *recorder, const struct c
 	fact->some->items = fact->seen->items;
 	fact->some->count = fact->seen->count;
 	fact->last = value_new(recorder->maker.arena, VALUE_SOME);
-	for (size_t i = 0; recorder->judge->check->latest_at && i < sizeof kinds / sizeof *kinds; i++) {
+	for (size_t i = 0; recorder->judge->check->latest_at && i < countof(kinds); i++) {
 		const struct vq_notification latest = latest_callback(recorder->judge, expected->client, kinds[i]);
 		struct callback_pattern fields = {.kind = kinds[i], .given = usual_fields(kinds[i])};
 

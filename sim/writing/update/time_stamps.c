@@ -1,5 +1,7 @@
 #include "sim/writing/update/time_stamps.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/linear_regex.h"
 
 /* What loggers put before the time: brackets, a level, a process id, a key, and the date in any order. */
@@ -20,7 +22,7 @@ const char *after_time_stamp(const char *line)
 	};
 	struct text_span stamp;
 
-	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
+	for (size_t i = 0; i < countof(forms); i++)
 		if (regex_find(forms[i], line, &stamp))
 			return line + stamp.end;
 	return line;

@@ -86,13 +86,13 @@ struct group_event {
 	uint64_t cut_off;  /* nodes that its packets may not have reached */
 	uint32_t previous; /* 1 + the number of the one before it in its segment; 0: none */
 	uint32_t nodeid, pid;
-	uint32_t client, seq, size; /* client 0: a message without a header, or a confchg */
-	uint8_t reason;             /* enum workload_reason; 0: a message */
-	uint8_t is_late;            /* the receiver's daemon had begun to recover for another ring */
+	uint32_t client, seq, size;  /* client 0: a message without a header, or a confchg */
+	enum workload_reason reason; /* 0: a message */
+	uint8_t is_late;             /* the receiver's daemon had begun to recover for another ring */
 	uint8_t reserved[2];
 };
 
-enum segment_end { SEGMENT_OPEN, SEGMENT_CUT, SEGMENT_AT_RING, SEGMENT_AT_AUDIT };
+enum segment_end : uint8_t { SEGMENT_OPEN, SEGMENT_CUT, SEGMENT_AT_RING, SEGMENT_AT_AUDIT };
 
 /* What one receiver got between two ring callbacks. */
 struct group_segment {
@@ -100,8 +100,8 @@ struct group_segment {
 	uint32_t node, pid, group;
 	uint32_t last;     /* 1 + the number of its last event; 0: it has none */
 	uint8_t has_start; /* false: the receiver joined during this ring */
-	uint8_t end;       /* enum segment_end */
-	uint8_t is_void;   /* a wiped disk has made its ring id ambiguous */
+	enum segment_end end;
+	uint8_t is_void; /* a wiped disk has made its ring id ambiguous */
 	uint8_t reserved;
 };
 

@@ -5,8 +5,6 @@
 #ifndef SIM_MACHINE_PRELOAD_COMMON_PRELOADABLE_H
 #define SIM_MACHINE_PRELOAD_COMMON_PRELOADABLE_H
 
-#include <stdbool.h>
-
 /* Why it does not, as a phrase that follows the program's name. NULL: it works, or the program cannot run at all. */
 const char *preload_obstacle(const char *path);
 /* The same, but a name without a slash is looked up in PATH. */

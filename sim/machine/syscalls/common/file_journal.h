@@ -6,7 +6,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_COMMON_FILE_JOURNAL_H
 #define SIM_MACHINE_SYSCALLS_COMMON_FILE_JOURNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -39,7 +38,7 @@ enum file_use {
 #define USES_OF_NEW_NAME (USE_UNLINK | USE_WRITE)
 #define USES_THAT_CHANGE (USE_CLAIM | USE_APPEND | USE_WRITE | USE_UNLINK | USE_ATTRIBUTES)
 
-enum root_kind {
+enum root_kind : uint32_t {
 	ROOT_UNWATCHED, /* a node's own files, those of the kernel, and the directories of --share */
 	ROOT_LAYERED,   /* a working directory of which each node has an overlay */
 	ROOT_UNDONE,    /* programs change the host's files, and votesim undoes that */
@@ -65,8 +64,8 @@ struct file_journal {
 	_Atomic uint32_t change_count;
 	_Atomic uint32_t obstacle; /* enum file_obstacle; the first one */
 	struct journal_root {
-		uint32_t kind;    /* enum root_kind; the longest matching path decides */
-		uint32_t is_disk; /* on a real node, a power loss would discard unsynced data there */
+		enum root_kind kind; /* the longest matching path decides */
+		uint32_t is_disk;    /* on a real node, a power loss would discard unsynced data there */
 		char path[JOURNAL_PATH_SIZE];
 	} roots[JOURNAL_ROOTS];
 	char obstacle_path[JOURNAL_PATH_SIZE];

@@ -2,8 +2,6 @@
 #ifndef SIM_MACHINE_SYSCALLS_COMMON_FILE_NAMES_H
 #define SIM_MACHINE_SYSCALLS_COMMON_FILE_NAMES_H
 
-#include <stdbool.h>
-
 /* With any slashes that follow it. */
 const char *last_component(const char *path);
 bool name_contains(const char *name, const char *part);

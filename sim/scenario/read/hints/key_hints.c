@@ -1,5 +1,6 @@
 #include "sim/scenario/read/hints/key_hints.h"
 
+#include <stdcountof.h>
 #include <string.h>
 #include <strings.h>
 
@@ -13,7 +14,6 @@
 #include "sim/scenario/read/step_hints.h"
 #include "sim/scenario/tree_text.h"
 
-#define COUNT(array) (sizeof(array) / sizeof(*(array)))
 #define VALUE_SHOWN 200u /* bytes */
 
 bool is_among(const char *text, const char *words)
@@ -265,7 +265,7 @@ static const char *top_key_by_value(const struct tree *value)
 		return value_among(value->items[0], "start") != NULL ? "steps" : NULL;
 	if (value_among(value->items[1], "run command cmd") != NULL)
 		return "programs";
-	for (size_t i = 0; i < COUNT(sections); i++)
+	for (size_t i = 0; i < countof(sections); i++)
 		if (fits_vocabulary(sections[i], value))
 			return sections[i]->name;
 	return value->count == 1 && tree_get(value, "nodes") != NULL ? "cluster" : NULL;
@@ -299,7 +299,7 @@ static bool negates(const char *text, const char *key)
 {
 	static const char *const prefixes[] = {"not", "non", "no", "un"};
 
-	for (size_t i = 0; i < COUNT(prefixes); i++) {
+	for (size_t i = 0; i < countof(prefixes); i++) {
 		const size_t size = strlen(prefixes[i]);
 
 		if (strncasecmp(text, prefixes[i], size) == 0 &&
@@ -410,7 +410,7 @@ const char *mapping_meant(struct reader *reader, const struct vocabulary *words,
 		{&words_repeat, is_number, "{times: $v, steps: [...]}"},
 	};
 
-	for (size_t i = 0; i < COUNT(forms); i++)
+	for (size_t i = 0; i < countof(forms); i++)
 		if (forms[i].words == words && forms[i].applies)
 			return fill(&(struct unknown){.reader = reader, .value = value}, forms[i].yaml);
 	return NULL;

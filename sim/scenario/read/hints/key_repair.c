@@ -1,5 +1,7 @@
 #include "sim/scenario/read/hints/key_repair.h"
 
+#include <stdcountof.h>
+
 #include "sim/scenario/program_clients.h"
 #include "sim/scenario/read/hints/advice.h"
 #include "sim/scenario/read/node_names.h"
@@ -204,7 +206,7 @@ static const char *usual_value(struct reader *reader, const struct vocabulary *w
 		return words == &words_program ? "all" : example_node(reader);
 	if (is_among(key, "program") && reader->scenario->program_count > 0)
 		return program_declared_name(reader->scenario->programs);
-	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+	for (size_t i = 0; i < countof(values); i++)
 		if (is_among(key, values[i][0]))
 			return values[i][1];
 	return NULL;

@@ -1,5 +1,7 @@
 #include "sim/scenario/read/hints/key_synonyms.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 #define RENAME(name) {"did you mean '" name "'?", .key = (name)}
 #define WRITE(pairs) {"write '" pairs "'", .yaml = (pairs)}
@@ -187,7 +189,7 @@ bool is_call_vocabulary(const struct vocabulary *words)
 
 struct key_hint synonym_hint(const struct vocabulary *words, const char *key)
 {
-	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++)
+	for (size_t i = 0; i < countof(synonyms); i++)
 		if ((synonyms[i].words != NULL ? synonyms[i].words == words : is_call_vocabulary(words)) &&
 		    is_among(key, synonyms[i].keys))
 			return synonyms[i].hint;

@@ -1,6 +1,7 @@
 #include "sim/scenario/read/keys/ipc_step.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 
 #include "sim/base/ensure.h"
 
@@ -9,7 +10,7 @@
 #define ZERO_RUN_MIN 3u /* shorter runs are no shorter as (N) */
 
 static const char *const services[] = {"cmap", "cfg", "cpg"}; /* by corosync's service id */
-#define SERVICE_NAMES (sizeof services / sizeof *services)
+#define SERVICE_NAMES countof(services)
 
 const char *ipc_service_name(uint32_t service)
 {

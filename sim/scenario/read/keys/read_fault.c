@@ -1,5 +1,6 @@
 #include "sim/scenario/read/keys/read_fault.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/scenario/program_faults.h"
@@ -138,7 +139,7 @@ static void read_fault_programs(struct reader *reader, const struct fields *fiel
 	if (node != NULL)
 		mistake(&reader->reading, node->tree->at,
 			"'node' and 'program' in one fault: for a single instance, write 'program: NAME@NODE'");
-	for (size_t i = 0; i < sizeof client_keys / sizeof *client_keys; i++)
+	for (size_t i = 0; i < countof(client_keys); i++)
 		if (field(fields, client_keys[i]) != NULL)
 			mistake(&reader->reading, field(fields, client_keys[i])->tree->at,
 				"%s: a fault for a program does not take it: remove it", client_keys[i]);

@@ -154,9 +154,8 @@ void read_partition(struct reader *reader, const struct tree *value, struct step
 	step->groups = groups;
 }
 
-void read_heal(struct reader *reader, const struct tree *value, struct step *step)
+void read_heal(struct reader *reader, const struct tree *value, struct step *)
 {
-	(void)step;
 	if (!tree_is_null(value) && (value->kind != TREE_SCALAR || strcmp(value->text, "all") != 0))
 		mistake(&reader->reading, value->at,
 			"heal: restores the whole network: write 'heal: all', or a new 'partition' to keep some "

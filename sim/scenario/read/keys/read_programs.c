@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -365,7 +366,7 @@ static void reject_command_line(struct reader *reader, const struct tree *text)
 					       "pcs quorum expected-votes "};
 	const char *node = example_node(reader);
 
-	for (size_t i = 0; i < sizeof(expected) / sizeof(*expected); i++)
+	for (size_t i = 0; i < countof(expected); i++)
 		if (strncmp(text->text, expected[i], strlen(expected[i])) == 0)
 			mistake(&reader->reading, text->at,
 				"run: to set expected votes, write 'setexpected: {node: %s, votes: %s}' with a node "
@@ -569,8 +570,7 @@ static const char *read_failing_action(struct reader *reader, const struct field
 	static const char *const words[][2] = {
 		{"monitor", "monitor"}, {"hang", "check"}, {"stop", "stop"}, {"start", "start"}};
 
-	for (size_t i = 0; action != NULL && action->tree->kind == TREE_SCALAR && i < sizeof(words) / sizeof(*words);
-	     i++)
+	for (size_t i = 0; action != NULL && action->tree->kind == TREE_SCALAR && i < countof(words); i++)
 		if (strcmp(action->tree->text, words[i][0]) == 0)
 			return words[i][1];
 	if (action != NULL)
@@ -618,7 +618,7 @@ static const struct name signals[] = {
 	{"HUP", SIGHUP},   {"INT", SIGINT},   {"QUIT", SIGQUIT}, {"KILL", SIGKILL}, {"USR1", SIGUSR1},
 	{"USR2", SIGUSR2}, {"TERM", SIGTERM}, {"CONT", SIGCONT}, {"STOP", SIGSTOP},
 };
-static const struct names names_signals = {"signal", "SIG", signals, sizeof(signals) / sizeof(*signals)};
+static const struct names names_signals = {"signal", "SIG", signals, countof(signals)};
 
 const char *signal_name(int number)
 {
