@@ -36,7 +36,7 @@ jobs:
         run: |
           git config --global --add safe.directory '*'
           echo "SCENARIOS=$VOTESIM_PREFIX/share/votesim/scenarios" >> "$GITHUB_ENV"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the version comes from the tags
       - name: build corosync
@@ -73,7 +73,7 @@ jobs:
         run: |
           # shellcheck disable=SC2086
           votesim explore -j auto --real=. --step 6 $KNOWN -o votesim-out/found "$SCENARIOS/partitions/minority-loses-quorum.yaml"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: votesim-${{ matrix.build }}

@@ -27,7 +27,7 @@ jobs:
         run: |
           git config --global --add safe.directory '*'
           echo "SCENARIOS=$VOTESIM_PREFIX/share/votesim/scenarios" >> "$GITHUB_ENV"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the version comes from the tags
       # In a pull request the parent is the target branch.
@@ -75,7 +75,7 @@ jobs:
           END
           # shellcheck disable=SC2086
           votesim run --real=../previous --against=. $KNOWN reloaded-links.yaml
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: votesim

@@ -10,7 +10,7 @@ jobs:
       image: debian:12
       options: --privileged # for Pacemaker, isolated nodes and parallel runs; probe works without it
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: install # libdw1 gives a crash its stack; the last three are for scenarios with their tools
         run: |
           apt-get update -q

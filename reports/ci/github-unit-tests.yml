@@ -7,7 +7,7 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       # pkg-config, CMake and Python find votesim in the steps that follow.
       - uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
@@ -21,7 +21,7 @@ jobs:
       - name: pytest
         if: ${{ !cancelled() }}
         run: python3 -m pytest --junitxml votesim-results/pytest.xml tests/pytest
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: votesim-unit-tests

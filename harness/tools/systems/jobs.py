@@ -37,10 +37,10 @@ end_step() {
 """
 # Stubs of GitHub's own actions, whose inputs are variables.
 GITHUB_ACTIONS = {
-    "actions/checkout@v5": "true",
-    "actions/cache/restore@v5": '[ ! -e "$SERVICE/cache/$key" ] || { cp -a "$SERVICE/cache/$key" "$path"; echo cache-hit=true >>"$GITHUB_OUTPUT"; }',
-    "actions/cache/save@v5": 'cp -a "$path" "$SERVICE/cache/$key"',
-    "actions/upload-artifact@v6": 'cp -a "$path" "$SERVICE/artifacts/$name"',
+    "actions/checkout@v7": "true",
+    "actions/cache/restore@v6": '[ ! -e "$SERVICE/cache/$key" ] || { cp -a "$SERVICE/cache/$key" "$path"; echo cache-hit=true >>"$GITHUB_OUTPUT"; }',
+    "actions/cache/save@v6": 'cp -a "$path" "$SERVICE/cache/$key"',
+    "actions/upload-artifact@v7": 'cp -a "$path" "$SERVICE/artifacts/$name"',
 }
 
 

@@ -49,7 +49,7 @@ runs:
         echo "key=$key" >> "$GITHUB_OUTPUT"
         echo "prefix=$RUNNER_TEMP/$key" >> "$GITHUB_OUTPUT"
     - name: restore votesim from the cache
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       id: cache
       with:
         path: ${{ steps.build.outputs.prefix }}
@@ -65,7 +65,7 @@ runs:
     # Saved at once, so that a failing scenario does not cost the build.
     - name: save votesim to the cache
       if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ${{ steps.build.outputs.prefix }}
         key: ${{ steps.build.outputs.key }}
@@ -91,7 +91,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/steps.sh" run
     - name: keep the reports
       if: always() && steps.run.outcome != 'skipped'
-      uses: actions/upload-artifact@v6
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: votesim-results
