@@ -9,8 +9,7 @@ import sys
 import time
 from collections.abc import Callable
 
-from harness.bench.compare.release import previous_release, versions
-from harness.bench.compare.revisions import build_revision
+from harness.bench.compare.release import previous_program, versions
 from harness.support import ROOT
 
 PAIRS_MAX = 101
@@ -19,8 +18,7 @@ PAIRS_MAX = 101
 @functools.cache
 def baseline_program() -> str:
     """The optimized votesim of the previous release, or $VOTESIM_BASELINE. Raises RevisionError."""
-    program = os.environ.get("VOTESIM_BASELINE") or f"{build_revision(previous_release(ROOT), ('build-bench',))}/build/release/votesim"
-    program = os.path.abspath(program)
+    program = os.path.abspath(os.environ.get("VOTESIM_BASELINE") or previous_program())
     print(versions(f"{ROOT}/build/release/votesim", program), file=sys.stderr)
     return program
 

@@ -1,6 +1,6 @@
 """Compares the simulator with real daemons. Without a name, it runs every comparison, as `make conform` does.
 
-The module of each comparison describes it. A whole run that has passed is repeated only if its inputs have changed.
+The module of each comparison describes it.
 Exit status: 0; 1 if a limit is exceeded; 2 if a run could not be made, or no limit could be exceeded.
 """
 
@@ -13,7 +13,6 @@ from harness.conform import (calibration, callbacks, driver, excerpts, incidents
 from harness.conform.generator import operation_claims
 from harness.conform.traffic import comparison as traffic
 from harness.support import make
-from harness.tools.check_records import RECORDS
 
 COMPARISONS = {
     "library": virtual_time.LIBRARY,
@@ -51,7 +50,6 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--corosync", type=absolute, metavar="PATH", help="another build of the daemon")
     parser.add_argument("--votesim", type=absolute, metavar="PATH", help="another build of the simulator")
     parser.add_argument("--update", action="store_true", help="write the figures into reports/results")
-    parser.add_argument("--records", type=Path, default=RECORDS, metavar="DIR", help="where passes are recorded (default: those of make release-check)")
     options = parser.parse_intermixed_args(arguments)
     if unknown := [name for name in options.names if name not in COMPARISONS]:
         parser.error(f"no comparison is named {unknown[0]}; expected one of {', '.join(COMPARISONS)}")

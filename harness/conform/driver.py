@@ -1,7 +1,7 @@
 """Runs a comparison with real daemons. A comparison is a `Comparison`, and __main__.py lists them all.
 
 The driver draws the cases, checks them in parallel, and prints their notes in order. It then prints the summary, and applies the limits.
-A whole run, with all its cases and this tree's votesim, is recorded if it passes, and is the only kind whose figures reach reports/results.
+A whole run, with all its cases and this tree's votesim, is the only kind whose figures reach reports/results.
 """
 
 import argparse
@@ -13,7 +13,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -22,7 +21,6 @@ from typing import Any, NamedTuple, TypeVar
 
 from harness.conform import results
 from harness.support import ROOT
-from harness.tools.check_records import NOT_READ_BY_MEASUREMENTS, Record, files_digest
 
 PAGES = Path(ROOT, "reports", "results")
 Value = TypeVar("Value")
@@ -132,20 +130,11 @@ def measure(name: str, row: Comparison, options: argparse.Namespace, seed: int) 
 
 
 def measure_whole(name: str, row: Comparison, options: argparse.Namespace, seed: int) -> tuple[int, str]:
-    """The same with the command and the versions, or from the record of an earlier pass."""
+    """The same with the command and the versions."""
     command = f"python3 -m harness.conform {name}" + f" --seed {seed}" * (seed != row.seed)
-    sources = files_digest(Path(ROOT), NOT_READ_BY_MEASUREMENTS)
-    record = Record(options.records / f"conform-{name}", [sources, command])
-    if record.passed.exists():
-        print(f"It passed {record.earlier()}. To repeat it, delete {record.directory}.")
-        return 0, record.passed.read_text(encoding="utf-8")
     versions = [results.plain_version(results.first_line(program, option)) for program, option in ((f"{ROOT}/votesim", "--version"), (installed(), "-v"))]
-    begin = time.monotonic()
     status, figures = measure(name, row, options, seed)
-    figures = figures and f"{figures}\n\nMeasured with votesim {versions[0]} and corosync {versions[1]}: `{command}`."
-    if status == 0 and files_digest(Path(ROOT), NOT_READ_BY_MEASUREMENTS) == sources:
-        record.add_pass(time.monotonic() - begin, figures)
-    return status, figures
+    return status, figures and f"{figures}\n\nMeasured with votesim {versions[0]} and corosync {versions[1]}: `{command}`."
 
 
 def installed() -> str:

@@ -20,7 +20,7 @@ def known_base(root: str) -> str:
     if "BASE" in os.environ:
         return commit("rev-parse", "--verify", "--end-of-options", os.environ["BASE"] + "^{commit}")
     head, upstream = commit("rev-parse", "HEAD"), commit("merge-base", "HEAD", "@{upstream}")
-    release = commit("rev-list", "-1", "HEAD", "--", "harness/make/release.mk")
+    release = commit("log", "-1", "--format=%H", "-G^VERSION", "HEAD", "--", "harness/make/release.mk")
     if not commit("rev-parse", "--verify", f"{release}^"):  # the first commit of a shallow clone adds every file
         release = ""
     if git(root, "diff", "--name-only", "HEAD"):

@@ -9,7 +9,7 @@ short() {
 
 # Without .git, git would answer for a repository that merely contains this tree.
 if [ -e .git ] && head=$(git rev-parse HEAD 2>/dev/null); then
-	release=$(git rev-list -1 HEAD -- harness/make/release.mk)
+	release=$(git log -1 --format=%H -G'^VERSION' HEAD -- harness/make/release.mk)
 	if ! git rev-parse -q --verify "$release^" >/dev/null; then
 		echo "$1+$(short "$head")"
 	elif [ "$release" = "$head" ]; then

@@ -6,11 +6,10 @@ import shutil
 import signal
 import uuid
 import zlib
-from pathlib import Path
 
 import pytest
 
-from . import durations, resume, skips
+from . import durations, shards, skips
 from harness import support
 from .time_limit import Limit
 
@@ -26,7 +25,7 @@ COMPUTE_NICE = 10
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--durations-file", metavar="FILE", help="write each test's duration to FILE, longest first")
-    parser.addoption("--passed-file", metavar="FILE", help="leave out the tests that FILE lists, and append each that passes")
+    parser.addoption("--shard", metavar="K/N", help="run only the Kth of N disjoint parts of the tests")
     parser.addoption("--fail-on-skip", action="store_true", help=f"fail a test that is skipped, unless {skips.LIST} allows it")
 
 
@@ -37,8 +36,8 @@ def pytest_configure(config: pytest.Config) -> None:
     signal.signal(signal.SIGQUIT, signal.SIG_DFL)
     config.pluginmanager.register(skips.Skips(config.getoption("--fail-on-skip")))
     config.pluginmanager.register(durations.Clock())
-    if path := config.getoption("--passed-file"):
-        config.pluginmanager.register(resume.Resume(config, Path(path)))
+    if shard := config.getoption("--shard"):
+        config.pluginmanager.register(shards.Shard(shard))
     if hasattr(config, "workerinput"):
         return
     if path := config.getoption("--durations-file"):
@@ -102,6 +101,8 @@ def when(item: pytest.Item) -> tuple:
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
     """Completes the marks, and keeps on one worker what belongs together."""
     for item in items:
+        if item.get_closest_marker("release"):
+            item.add_marker(pytest.mark.full("a release needs it"))
         if item.get_closest_marker("real_time"):
             item.add_marker(pytest.mark.full("real time"))
             item.add_marker(pytest.mark.xdist_group("real_time"))

@@ -7,7 +7,7 @@ Each seed gives one scenario, which both programs run with --strict. It is a reg
   crashes, or refuses the scenario;
   loses a failure: an expectation or a rule that fails in the previous release, in its default run or in another outcome of a race,
   neither fails nor is `undecided` now. CORRECTED_SEEDS has the exceptions.
-The previous release is built from its commit, unless --previous names a program.
+Both are optimized builds, unless --previous or --votesim names a program. harness/make/release.mk names the previous release.
 --write DIR saves the scenarios with a regression.
 Exit status: 0; 1 if there is a regression or an unused exception;
 2 if the previous release cannot be built, or ran less than 90 % of the scenarios.
@@ -36,7 +36,7 @@ WALL_LIMIT_S = 120  # for a hang that uses no CPU
 COMPARED_PERCENT_MIN = 90
 # The seeds whose failure in the previous release was wrong, and is listed as corrected in upgrade.md. A seed that loses no failure fails.
 CORRECTED_SEEDS: set[int] = set()
-VERSION_FILE = "harness/make/release.mk"
+OPTIMIZED = "build/release/votesim"
 LOST = "loses the failure of"
 SLOW = "takes over"
 
@@ -55,25 +55,10 @@ class Comparison(NamedTuple):
     regression: str
 
 
-def previous_release(tree: str) -> str:
-    """The commit of the last release that is worth comparing with.
-
-    A candidate whose version a later commit took back is no release. The previous release of a release commit has a lower version.
-    A release with the C code of the working tree would be compared with itself.
-    """
-    head = run(["git", "rev-parse", "HEAD"], tree).stdout.strip()
-    later: list[list[int]] = []
-    own = None
-    for line in run(["git", "log", "--format=%H %s", "--", VERSION_FILE], tree).stdout.splitlines():
-        commit, _, subject = line.partition(" ")
-        version = [int(number) for number in re.findall(r"\d+", run(["git", "show", f"{commit}:{VERSION_FILE}"], tree).stdout.partition("VERSION =")[2])]
-        if re.fullmatch(r"release: (version )?\d+\.\d+\.\d+", subject):
-            if commit == head:
-                own = version
-            elif version != own and all(version <= each for each in later) and run(["git", "diff", "--name-only", commit, "--", "core", "sim"], tree).stdout:
-                return commit
-        later.append(version)
-    raise RevisionError("no earlier commit has a subject such as 'release: 1.1.0': fetch the whole history, or use --previous")
+def previous_program() -> str:
+    """Builds the optimized votesim of the commit that release.mk names. Raises RevisionError."""
+    commit, = re.findall(r"(?m)^PREVIOUS_RELEASE = (\w+)$", Path(ROOT, "harness/make/release.mk").read_text(encoding="utf-8"))
+    return os.path.join(build_revision(commit, ("build-bench",)), OPTIMIZED)
 
 
 def versions(current: str, previous: str) -> str:
@@ -159,13 +144,13 @@ def main(arguments: list[str]) -> int:
     if min(options.n, options.j) < 1:
         parser.error("-n and -j must be at least 1")
     try:
-        previous = options.previous or os.path.join(build_revision(previous_release(ROOT), ("votesim",)), "votesim")
+        previous = options.previous or previous_program()
     except RevisionError as error:
         print(f"compare: {error}", file=sys.stderr)
         return 2
     if not options.votesim:
-        make("votesim")
-    current = options.votesim or os.path.join(ROOT, "votesim")
+        make("build-bench")
+    current = options.votesim or os.path.join(ROOT, OPTIMIZED)
     print(versions(current, previous), flush=True)
     compare_seed = partial(compare, previous=previous, current=current)
     comparisons = []

@@ -504,7 +504,6 @@ def test_all_mistakes_of_a_file_are_told_at_once(program, tmp_path):
 
 
 
-@pytest.mark.pages
 def test_no_scenario_of_the_library_is_left_out(program, tmp_path):
     """Every file under scenarios/ is a scenario that `votesim run scenarios/` runs, or something that a scenario or a page names."""
     junit = tmp_path / "out.xml"

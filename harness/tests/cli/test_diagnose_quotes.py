@@ -165,7 +165,7 @@ def test_a_state_that_has_ended_comes_last(diagnose):
     assert report.index("finds no node") < report.index("fencing was enabled")
 
 
-@pytest.mark.full("valgrind")
+@pytest.mark.release("valgrind")
 def test_the_work_grows_linearly_with_the_incidents(program, tmp_path):
     need("valgrind", "valgrind")
     counts = []

@@ -156,7 +156,6 @@ def first_of_the_guides() -> dict[str, str]:
     ("one that fails", FIRST | {"fails": FIRST["rolling"].replace("[1, 3]", "[1]")}, 1),
     ("a file with an error", FIRST | {"typo": FIRST["rolling"].replace("stop:", "stopp:")}, 2),
 ])
-@pytest.mark.pages
 def test_the_ci_action_publishes_its_reports_whatever_the_result(program, tmp_path, what, texts, status):
     write(tmp_path / "scenarios", texts)
     done = ci_step("run", program, tmp_path, REAL_CORE="false")

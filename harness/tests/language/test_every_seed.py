@@ -57,7 +57,6 @@ def test_the_library_passes_with_every_seed(program, seeds):
     assert len(runs) > 1000 and [(run["scenario"], run["variant"]) for run in failed] == []
 
 
-@pytest.mark.pages
 @pytest.mark.parametrize("seeds", small_and_large(20, 100))
 def test_the_scenarios_of_the_guide(program, tmp_path, seeds):
     files = dict(re.findall(r"^```yaml (\S+)\n(.*?)^```", pathlib.Path(ROOT, "reports/manual/guide.md").read_text(), re.M | re.S))

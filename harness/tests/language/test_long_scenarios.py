@@ -7,7 +7,7 @@ import pytest
 
 from harness.support import need
 
-pytestmark = pytest.mark.full("valgrind")
+pytestmark = pytest.mark.release("valgrind")
 
 
 def instructions(program, directory, command, step, count):

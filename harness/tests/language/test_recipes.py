@@ -10,7 +10,6 @@ from harness.support import ROOT, votesim
 FILES = sorted(glob.glob(f"{ROOT}/scenarios/recipes/*.yaml"))
 
 
-@pytest.mark.pages
 def test_the_guide_links_to_each_file():
     with open(f"{ROOT}/reports/manual/guide.md", encoding="utf-8") as file:
         page = file.read()

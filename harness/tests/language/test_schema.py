@@ -366,13 +366,11 @@ def test_the_library_is_right_to_the_schema(validator, stride):
 # ---- what is made ------------------------------------------------------------------------
 
 @pytest.mark.parametrize("path", language.GENERATED if language else [])
-@pytest.mark.pages
 def test_lists_of_words_are_made_of_language_yaml(path):
     assert language.regenerate(path) is None, "`python3 -m harness.tools.generate.language` regenerates the file"
 
 
 
-@pytest.mark.pages
 def test_the_reference_has_every_key_and_no_link_into_nothing(vocabulary):
     with open(f"{ROOT}/reports/manual/reference.md", encoding="utf-8") as file:
         text = file.read()

@@ -53,7 +53,7 @@ def write_cib(directory, change=lambda text: text):
         (directory / "cib.xml").write_text(change(file.read()))
 
 
-@pytest.mark.parametrize("time_mode", ["running", pytest.param("still", marks=pytest.mark.full("the examples again"))])
+@pytest.mark.parametrize("time_mode", ["running", pytest.param("still", marks=pytest.mark.release("the examples again"))])
 def test_the_examples_pass(program, time_mode):
     done = votesim(program, "run", "--programs", "--time", time_mode, EXAMPLES, timeout=500)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -75,7 +75,6 @@ def probe_cases(column, options, defect, words, scenario, gate_hosts):
     *probe_cases("`probe` and programs", [], "keeps-role", "it keeps the role", "corosync-stopped", ROWS),
     *probe_cases("`probe --holders`", ["--holders", "one"], "never-yields", "two-holders", "cluster-holder-starts-last", ["rootless", "docker"]),
 ])
-@pytest.mark.pages
 def test_probe_does_what_the_manual_promises(directory, host, column, options, defect, words):
     arguments = ["probe", "-qv", "--strict", *ROLE, *options, "--log", "classic.log", "s.yaml", "--", "../classic"]
     status, text = call(host, directory, *arguments)
@@ -96,7 +95,6 @@ def test_instances_without_files_need_no_namespaces(directory):
 
 
 @pytest.mark.parametrize("host", ROWS)
-@pytest.mark.pages
 def test_real_daemons_run_where_the_manual_promises(directory, host):
     need("corosync", "corosync")
     write_scenario(directory, [{"wait": "1s", "expect": {"quorate": {"all": True}}}])

@@ -11,7 +11,7 @@ from harness.support import ROOT, need, npm, votesim
 from harness.tests.project.test_jobs import ci_step
 from harness.tests.reports.test_coverage_sum import counts
 
-pytestmark = pytest.mark.full("CMake, lcov and a browser")
+pytestmark = pytest.mark.release("CMake, lcov and a browser")
 
 LCOV = "lcov -q --rc lcov_branch_coverage=1"
 PROBE = "--log /var/log/warden.log --active active --inactive inactive -- ../build/warden"

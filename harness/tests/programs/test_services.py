@@ -68,7 +68,6 @@ def test_the_examples_print_what_they_print_on_real_daemons(program):
     assert examples.on_virtual_nodes(program) == examples.read()
 
 
-@pytest.mark.pages
 def test_the_manual_states_what_is_compared_with_real_daemons():
     calls = sum(not line.startswith("  ") for transcript in transcripts.NAMES for line in transcripts.read(transcript))
     with open(os.path.join(ROOT, "reports", "manual", "virtual-node.md"), encoding="utf-8") as file:

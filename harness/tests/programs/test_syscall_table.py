@@ -34,7 +34,6 @@ def test_the_rows_are_sorted_and_have_no_gaps():
     assert numbers == [*range(337), *range(424, numbers[-1] + 1)]
 
 
-@pytest.mark.pages
 def test_the_manual_says_which_of_its_refused_calls_warn():
     page = Path(ROOT, "reports/manual/virtual-node.md").read_text(encoding="utf-8")
     warned, silent = re.search(r"Some, such as (.*) give the warning .* fail without one, (.*)", page).groups()

@@ -9,7 +9,6 @@ import pytest
 
 from harness.support import ROOT, votesim
 
-pytestmark = pytest.mark.pages
 
 PAGES = sorted(str(path.relative_to(ROOT)) for top in (".github", "core", "harness", "reports", "scenarios", "sim")
                for path in pathlib.Path(ROOT, top).rglob("*.md")

@@ -8,7 +8,6 @@ import pytest
 from harness.tools.generate import tables
 from harness.support import ROOT, votesim
 
-pytestmark = pytest.mark.pages
 
 
 def test_the_pages_are_up_to_date(program):

@@ -8,7 +8,7 @@ from harness.support import CLEAN
 
 from .test_install import make, need
 
-pytestmark = pytest.mark.full("an installation")
+pytestmark = pytest.mark.release("an installation")
 
 TEST = """
 #include <unistd.h>

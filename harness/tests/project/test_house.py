@@ -128,7 +128,6 @@ def uses_between_modules(dependencies) -> list[tuple[str, str, str, str]]:
     return [(path.split("/")[1], used.split("/")[1], path, how) for path, used, how in dependencies if path.split("/")[1] != used.split("/")[1]]
 
 
-@pytest.mark.pages
 def test_modules_use_only_those_with_a_lower_level(dependencies):
     level = modules()
     assert [name for name in level if not os.path.exists(f"{ROOT}/sim/{name}/README.md")] == []
@@ -167,7 +166,6 @@ def test_type_names_are_unique():
     assert {name: files for name, files in names.items() if len(files) > 1} == {}
 
 
-@pytest.mark.pages
 def test_readmes_name_files_that_are_there():
     missing = []
     for path in glob.glob(f"{ROOT}/sim/**/README.md", recursive=True):
@@ -178,7 +176,6 @@ def test_readmes_name_files_that_are_there():
     assert missing == []
 
 
-@pytest.mark.pages
 def test_every_source_file_is_in_a_readme():
     """In that of its directory, or of one above. A file and its header count as one."""
     named: dict[str, list[str]] = {}
@@ -203,7 +200,6 @@ def test_worlds_are_made_and_judges_wired_on_the_stage_alone():
     assert [path for path in callers("check_observe") if not path.startswith("sim/judge/")] == ["sim/stage/stage.c"]
 
 
-@pytest.mark.pages
 def test_every_folder_says_what_lives_there():
     folders = ["core", "sim", "scenarios", "harness", "reports"]
     assert [name for name in folders if not os.path.exists(os.path.join(ROOT, name, "README.md"))] == []

@@ -16,7 +16,7 @@ from harness.support import BUILD, ROOT, votesim
 from harness.tests.simulator.test_c_companions import EXAMPLES, need_header
 from harness.tests.simulator.test_c_library import exported, public_names
 
-pytestmark = pytest.mark.full("an installation")
+pytestmark = pytest.mark.release("an installation")
 
 HOST = """
 #include <stdio.h>
@@ -59,6 +59,12 @@ def test_install_writes_below_destdir_and_uninstall_takes_all_of_it(stage, tmp_p
     shutil.copytree(stage, copy)
     make("uninstall", f"DESTDIR={copy}", "prefix=/opt/votesim")
     assert [path for path in copy.rglob("*") if path.is_file()] == []
+
+
+def test_no_installed_file_has_a_foreign_rpath(stage):
+    binaries = [path for path in stage.rglob("*") if path.is_file() and path.read_bytes().startswith(b"\x7fELF")]
+    paths = re.findall(r"R(?:UN)?PATH.*\[(.*)\]", subprocess.check_output(["readelf", "-d", *binaries], text=True))
+    assert set(paths) == {"$ORIGIN"}
 
 
 def test_the_installed_program_runs_the_installed_scenarios(stage):
@@ -109,7 +115,6 @@ def dead_links(folder: pathlib.Path) -> list[tuple[str, str]]:
     return [(str(page), link) for page in sorted(folder.rglob("*.md")) for link in links(page) if not (page.parent / link).exists()]
 
 
-@pytest.mark.pages
 def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
     wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.startswith("reports/")}
@@ -120,7 +125,6 @@ def test_only_the_users_documentation_is_installed_and_no_link_is_dead(stage):
     assert "Yann Collet" in (folder / "licenses/libxxhash").read_text() and "==== preact" in (folder / "licenses/html-report").read_text()
 
 
-@pytest.mark.pages
 def test_a_tree_behind_a_symbolic_link_installs_the_same_pages(tmp_path):
     def installed(tree, target):
         subprocess.run(["harness/packaging/install-pages", target, "README.md"], cwd=tree, env=os.environ | {"PWD": str(tree)}, check=True)
@@ -215,7 +219,6 @@ def test_the_installed_library_exports_only_public_names(stage, name):
     assert exported(stage / "opt/votesim/lib" / name) == public_names()
 
 
-@pytest.mark.pages
 def test_one_version_is_everywhere(stage, program):
     full_version = votesim(program, "--version").stdout.split()[1]
     version = full_version.partition("+")[0]
@@ -347,7 +350,6 @@ def test_zsh_completes_values(zsh_completes, tmp_path):
     assert zsh_completes("votesim new -o fi") == ["first.yaml"]
 
 
-@pytest.mark.pages
 def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     """With less optimization than `make dist` has, which takes most of the time. Other tests run the release build."""
     need("lintian")

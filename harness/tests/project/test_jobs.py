@@ -211,7 +211,6 @@ def test_the_threshold_applies_to_the_sum_which_is_published_once(program, tmp_p
     assert summary.count("### Coverage") == summary.count("| flags |") == 1 and f"threshold 80.0 %: {'missed' if status else 'met'}" in summary
 
 
-@pytest.mark.pages
 def test_the_last_job_of_the_shards_applies_the_threshold_to_their_sum(program, tmp_path):
     text, = (text for _, name, text in blocks("reports/manual/ci.md") if name == "shards.yml")
     shards, total = yaml.safe_load(text)["jobs"].values()

@@ -48,7 +48,7 @@ def test_only_what_a_change_reaches_is_due(tree, path, text, due):
 
 def test_the_base_is_never_the_commit_to_check(tree, tmp_path, monkeypatch):
     assert known_base(tree) == ""
-    release = commit(tree, {"harness/make/release.mk": "1"})
+    release = commit(tree, {"harness/make/release.mk": "VERSION = 1"})
     assert known_base(tree) == ""
     commit(tree, {"a": ""})
     landed = commit(tree, {"b": ""})

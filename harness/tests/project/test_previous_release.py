@@ -1,7 +1,6 @@
 """The comparison with the previous release (harness/bench/compare/release.py)."""
 
 import re
-import subprocess
 
 import pytest
 
@@ -15,11 +14,6 @@ def wrapper(tmp_path, script, name="faulty"):
     path.write_text(f"#!/bin/sh\n{script}\n")
     path.chmod(0o755)
     return str(path)
-
-
-@pytest.mark.full("builds the previous release")
-def test_no_scenario_hangs_is_slow_or_loses_a_failure(program):
-    assert release.main(["--votesim", program]) == 0
 
 
 def test_a_build_has_no_regression_against_itself(program, capsys):
@@ -54,18 +48,3 @@ def test_a_previous_release_that_runs_nothing_is_no_pass(program, tmp_path):
 @pytest.mark.parametrize("regression, left", [(f"{release.LOST} line 7", ""), ("hangs", "hangs"), ("", "loses no failure")])
 def test_an_exception_excuses_only_a_lost_failure_and_must_be_used(regression, left):
     assert release.with_exception(release.Comparison(1, None, regression)).regression.partition(":")[0] == left
-
-
-@pytest.mark.parametrize("history, previous", [
-    ("1.9.0 fix 1.10.0", 0), ("1.0.0 fix 1.1.0 fix", 2), ("1.0.0 fix 1.1.0 page", 0), ("1.0.0 fix 1.1.0 fix 1.1.0", 0),
-    ("1.0.0 fix 1.1.0 back fix 1.1.0", 0), ("1.0.0 fix 1.1.0 back fix", 0), ("1.0.0 fix 1.1.0 back fix 1.2.0", 0), ("1.0.0 fix 1.1.0 back fix 1.1.0 fix", 5)])
-def test_the_previous_release_is_neither_this_one_nor_a_withdrawn_candidate(tmp_path, history, previous):
-    git = ["git", "-C", tmp_path, "-c", "user.name=test", "-c", "user.email=test@example.invalid"]
-    subprocess.run([*git, "init", "-q"], check=True)
-    for number, word in enumerate(history.split()):
-        path = tmp_path / {"fix": "sim/a.c", "page": "README.md"}.get(word, release.VERSION_FILE)
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(f"# {number}\nVERSION = {word.replace('back', '1.0.0')}\n")
-        subprocess.run([*git, "add", "-A"], check=True)
-        subprocess.run([*git, "commit", "-qm", f"release: {word}"], check=True)
-    assert release.previous_release(str(tmp_path)) == subprocess.check_output([*git, "rev-list", "--reverse", "HEAD"], text=True).split()[previous]

@@ -18,7 +18,6 @@ from harness.tools.documented.run import check_outputs, input_names, run
 from harness.tools.generate.documents import DOCUMENTS, blocks, console_commands, console_shell, needs_corosync, needs_pacemaker, prepare_directory, read
 from harness.support import ROOT, missing, need
 
-pytestmark = pytest.mark.pages
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
 
@@ -97,7 +96,7 @@ def test_what_a_document_shows_is_what_comes(document, desk):
 
 
 @pytest.mark.needs("corosync's tools")
-@pytest.mark.parametrize("document", [pytest.param(name, marks=[pytest.mark.full("whole searches with real daemons")] * searches(name))
+@pytest.mark.parametrize("document", [pytest.param(name, marks=[pytest.mark.release("whole searches with real daemons")] * searches(name))
                                       for name in DOCUMENTS if any(needs_corosync(command) for command, _ in console(name))],
                          indirect=True, scope="module")
 def test_what_real_programs_show_is_what_comes(document, desk):

@@ -15,7 +15,7 @@ from markdown_it import MarkdownIt
 
 from harness.support import ROOT, need, npm
 
-pytestmark = [pytest.mark.pages, pytest.mark.needs("mkdocs")]
+pytestmark = pytest.mark.needs("mkdocs")
 
 SOURCES = ["README.md", *(str(path.relative_to(ROOT)) for name in ("manual", "results") for path in Path(ROOT, "reports", name).glob("*.md"))]
 SEARCHES = {"--agree-until": "commands.html#votesim-probe", "long-cut": "checks.html#warnings"}
@@ -95,18 +95,18 @@ def found(site):
             server.shutdown()
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_search_finds_an_option_and_an_id_as_they_are_typed(found):
     for query, section in SEARCHES.items():
         assert f"/reports/manual/{section}" in found[query]
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_definition_of_a_term_is_among_the_first_two_hits(found):
     assert {query: found[query][:2] for query, section in DEFINITIONS.items() if f"/reports/manual/{section}" not in found[query][:2]} == {}
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_notes_on_releases_rank_last(found):
     for query in "knet", "CS_TRACK_CHANGES_ONLY":
         is_note = [bool(re.search("/(upgrade|changelog).html", link)) for link in found[query]]

@@ -86,7 +86,7 @@ def test_each_test_is_in_one_tier(suite):
     with open(f"{ROOT}/Makefile", encoding="utf-8") as file:
         first, gate = re.findall(r'\$\(PYTEST\).* -m "(.*)"', file.read())
     marks = {"plain": "", "needs": NEEDS, "builds": '@pytest.mark.builds("build-x")\n', "full": '@pytest.mark.full("why")\n',
-             "real_time": "@pytest.mark.real_time\n"}
+             "real_time": "@pytest.mark.real_time\n", "release": '@pytest.mark.release("why")\n'}
     text = "".join(f"{mark}def test_{name}():\n    pass\n" for name, mark in marks.items())
     selected = [re.findall(r"::test_(\w+)", suite(text, "--collect-only", "-m", tier).stdout) for tier in (first, gate)]
     assert selected == [["plain"], ["needs", "builds"]]
@@ -113,32 +113,6 @@ def test_no_test_builds_what_it_runs():
     assert found == []
 
 
-UNFINISHED = f"""
-import os
-
-@pytest.fixture
-def teardown():
-    yield
-    assert os.path.exists("fixed")
-
-@pytest.mark.xdist_group("group")
-def test_sound():
-    open("ran", "x").close()
-
-def test_failing():
-    assert os.path.exists("fixed")
-
-def test_failing_teardown(teardown):
-    pass
-
-{NEEDS}def test_skipped():
-    os.path.exists("fixed") or pytest.skip("no tool")
-
-def test_interrupted():
-    os.path.exists("fixed") or os._exit(1)
-"""
-
-
 SHARED = r"""
 @pytest.fixture(scope="module", params=["two\nlines", ["a list"]])
 def shared(request):
@@ -151,18 +125,19 @@ def test_it(shared, number):
 
 
 def test_a_shared_fixture_with_any_parameter_is_made_once_and_leaves_ids_on_one_line(suite, tmp_path):
-    done = suite(SHARED, "--passed-file=passed", "--dist=loadgroup", "-n", "2")
+    done = suite(SHARED, "--durations-file=./table", "--dist=loadgroup", "-n", "2")
     assert done.returncode == 0, done.stdout
-    assert len((tmp_path / "passed").read_text().splitlines()) == 8
+    assert len((tmp_path / "table").read_text().splitlines()) == 1 + 8
 
 
-@pytest.mark.parametrize("workers", ["0", "1"])
-def test_a_run_continues_with_the_tests_that_have_not_passed(suite, tmp_path, workers):
-    options = "--passed-file=passed", "--dist=loadgroup", "--max-worker-restart=0", "-n", workers
-    assert suite(UNFINISHED, *options).returncode == 1
-    (tmp_path / "fixed").touch()
-    done = suite(UNFINISHED, *options)
-    assert done.returncode == 0 and "4 passed" in done.stdout and "Passed earlier: 1," in done.stdout, done.stdout
-    done = suite(UNFINISHED, *options)
-    assert done.returncode == 0 and "Passed earlier: 5," in done.stdout, done.stdout
-    assert "::test_failing\n" in (tmp_path / "passed.failed").read_text()
+def test_the_shards_run_each_test_once_and_keep_a_shared_fixture_together(suite):
+    text = SHARED + '@pytest.mark.parametrize("number", range(20))\ndef test_alone(number):\n    pass\n'
+    runs = [suite(text, "-rp", f"--shard={number}/3") for number in (1, 2, 3)]
+    passed = [re.findall(r"^PASSED (.*)", done.stdout, re.M) for done in runs]
+    assert [done.returncode for done in runs] == [0, 0, 0] and len(sum(passed, [])) == len(set(sum(passed, []))) == 28
+
+
+@pytest.mark.parametrize("shard", ["0/2", "3/2", "2"])
+def test_an_impossible_shard_is_refused(suite, shard):
+    done = suite(SHARED, f"--shard={shard}")
+    assert done.returncode == pytest.ExitCode.USAGE_ERROR and "--shard expects K/N" in done.stderr

@@ -46,6 +46,14 @@ def test_only_the_release_has_the_plain_version(release):
     assert version(release) == f"7.0.0+2.g{commit}"
 
 
+def test_naming_another_previous_release_makes_no_release(release):
+    path = release / "harness/make/release.mk"
+    path.write_text(path.read_text().replace("PREVIOUS_RELEASE = ", "PREVIOUS_RELEASE = 0"))
+    git(release, "add", ".")
+    commit = add_commit(release)
+    assert version(release) == f"7.0.0+1.g{commit}"
+
+
 def test_a_shallow_clone_names_its_commit(release, tmp_path):
     commit = add_commit(release)
     git(tmp_path, "clone", "-q", "--depth=1", f"file://{release}", "shallow")
@@ -60,7 +68,6 @@ def test_an_archive_names_its_own_commit_inside_another_repository(release):
     assert version(release / "vendored") == f"7.0.0+g{commit}"
 
 
-@pytest.mark.pages
 def test_the_program_has_the_version_of_its_build(program):
     printed = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
     with open(f"{ROOT}/build/version", encoding="utf-8") as stamp:

@@ -151,7 +151,6 @@ def test_coverage_counts_the_clusters_and_runs_that_were_tests_and_applies_a_thr
 
 
 @pytest.mark.parametrize("programs", [False, pytest.param(True, marks=pytest.mark.needs("virtual nodes"))], ids=["simulated", "programs"])
-@pytest.mark.pages
 def test_the_examples_of_the_manual_pass(tmp_path, programs):
     examples = [text for language, _, text in blocks("reports/manual/pytest.md") if language == "python" and ("programs=" in text) == programs]
     (tmp_path / "test_manual.py").write_text("\n".join(examples))
@@ -203,7 +202,7 @@ def check_installation(directory, environment, python=sys.executable):
     assert [path.startswith(str(directory.parent)) for path in found] == [True, True]
 
 
-@pytest.mark.full("an installation")
+@pytest.mark.release("an installation")
 def test_make_install_with_destdir_and_a_multiarch_libdir(tmp_path):
     subprocess.run(["make", "install", f"DESTDIR={tmp_path}", "prefix=/usr", "libdir=/usr/lib/multiarch"], cwd=support.ROOT,
                    env={**os.environ, "MAKEFLAGS": ""}, check=True, capture_output=True)

@@ -31,15 +31,13 @@ def conform(tmp_path, monkeypatch, capsys):
     def run(*arguments, **changes):
         seeds.clear()
         monkeypatch.setattr(command, "COMPARISONS", {"odd": dataclasses.replace(row, **changes)})
-        return command.main([*arguments, "-j1", f"--records={tmp_path}/records"]), "".join(capsys.readouterr()), list(seeds)
+        return command.main([*arguments, "-j1"]), "".join(capsys.readouterr()), list(seeds)
 
     seeds = []
     row = Comparison(check, lambda found: f"results: {found}", lambda found: [Limit("sevens", found.count(True), len(found))], count=3, page="page.md")
     (tmp_path / "page.md").write_text(PAGE)
-    (tmp_path / "sources").write_text("1")
     monkeypatch.setattr(driver, "PAGES", tmp_path)
     monkeypatch.setattr(driver, "installed", lambda: "echo")
-    monkeypatch.setattr(driver, "files_digest", lambda *_: (tmp_path / "sources").read_text())
     return run
 
 
@@ -68,14 +66,6 @@ def test_bad_options_and_figures_of_a_partial_run_are_refused(options):
         command.parse_options(options.split())
 
 
-def test_only_a_whole_pass_is_recorded_and_only_for_its_sources(conform, tmp_path):
-    assert conform("-n", "3")[2] and conform()[2] and conform("-n", "3")[2] and conform("--seed=6")[2] and conform("--seed=6")[2]
-    status, output, seeds = conform()
-    assert (status, seeds) == (0, []) and "It passed earlier, in " in output and "results: [False, False, False]" in output
-    (tmp_path / "sources").write_text("2")
-    assert conform()[2]
-
-
 def test_stored_results_of_real_daemons_are_reused(conform, tmp_path):
     assert [conform("--seed=7", "-n1", f"--store={tmp_path}/store")[::2] for _ in range(2)] == [(1, [7, "real"]), (1, [7])]
 
@@ -87,7 +77,6 @@ def test_a_limit_that_cannot_be_exceeded_says_so_and_is_no_pass_alone(conform):
     assert conform("-n3", limits=lambda _: [idle])[0] == conform("-k", "no such case")[0] == 2
 
 
-@pytest.mark.pages
 def test_each_comparison_with_figures_has_its_place_in_a_page():
     pages = {path.name: path.read_text() for path in Path(ROOT, "reports/results").glob("*.md")}
     found = {(name, page) for page, text in pages.items() for name in re.findall(r"^<!-- (\S+) -->$(?s:.*)^<!-- /\1 -->$", text, re.M)}

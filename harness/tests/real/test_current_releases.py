@@ -158,7 +158,6 @@ def test_a_release_that_cannot_be_fetched_is_reported(tmp_path):
     assert os.listdir(tmp_path / "build/releases") == []
 
 
-@pytest.mark.pages
 def test_the_manual_lists_each_release():
     with open(f"{ROOT}/reports/results/platforms.md", encoding="utf-8") as file:
         manual = file.read()

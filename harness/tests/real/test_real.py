@@ -83,7 +83,6 @@ def wrapped_build(directory, corosync: str, before: str = "") -> str:
     return str(path)
 
 
-@pytest.mark.pages
 def test_a_scenario_of_the_guide_passes_and_is_deterministic(run):
     text = next(text for language, _, text in blocks("reports/manual/guide.md") if language == "yaml" and "callbacks:" in text)
     traces = [run(text, "--real", "--trace", "-", "--trace-all") for _ in range(2)]

@@ -120,7 +120,7 @@ def test_invalid_uses_of_report(program, tmp_path):
     assert re.search("works only with --cib", votesim(program, "explore", "corosync.conf", "--seeds", "3", "--report", "out", cwd=tmp_path).stderr)
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 @pytest.mark.parametrize("name", ["proxmox", "largest", "device", "two_node"])
 def test_the_report_in_a_browser(program, tmp_path, name):
     directory = npm("reports/html")

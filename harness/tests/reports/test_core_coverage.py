@@ -8,6 +8,7 @@ import xml.etree.ElementTree as ElementTree
 import pytest
 
 from harness.support import ROOT, need
+from harness.tools.coverage.__main__ import table
 
 pytestmark = pytest.mark.needs("gcovr")
 
@@ -53,3 +54,11 @@ def test_each_measurement_starts_from_zero_and_a_failure_still_has_a_report(tmp_
 def test_bad_usage_measures_nothing(tmp_path, variables, message):
     done = coverage_core(tmp_path, "OUTPUT=out", *variables)
     assert done.returncode != 0 and message in done.stderr and not (tmp_path / "out").exists()
+
+
+@pytest.mark.parametrize("uncovered, passes", [("sim/machine/a.c", True), ("sim/world/a.c", False), ("core/a.c", False)])
+def test_coverage_thresholds_apply_to_code_that_writes_counters(uncovered, passes):
+    files = [{"filename": name, "line_total": 100, "branch_total": 100, **dict.fromkeys(("line_covered", "branch_covered"), 100 * (name != uncovered))}
+             for name in ("core/a.c", "sim/machine/a.c", "sim/world/a.c")]
+    text, is_met = table(files)
+    assert is_met == passes and "sim/machine/a.c" in text

@@ -214,7 +214,7 @@ def test_a_warning_of_probe_advises_an_option_that_accepts_it(program, directory
     assert probe(*advice.groups()).returncode == 0 and probe("--known", "preempted").returncode == 1
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 @pytest.mark.usefixtures("probed_journal")
 def test_in_a_browser(program, directory):
     npm("reports/html")

@@ -163,7 +163,6 @@ def test_the_flag_scenarios_of_the_library_exercise_every_behaviour(program, tmp
     assert cover(program, tmp_path, f"{ROOT}/scenarios/flags")[1]["flags"]["permille"] == 1000
 
 
-@pytest.mark.pages
 def test_every_recording_that_is_cited_exists(cases):
     sources = " ".join(behaviour["source"] for behaviour in cases["flags"]["behaviours"])
     recordings = "".join(pathlib.Path(ROOT, "harness/conform/truth", name).read_text() for name in ("shown.jsonl", "clients.jsonl"))

@@ -348,7 +348,7 @@ def test_the_template_is_what_its_source_builds(tmp_path):
         assert (tmp_path / name).read_bytes() == open(f"{HTML}/{name}", "rb").read(), "make report-template"
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_page_in_a_browser(program, folder, page):
     npm("reports/html")
     if not os.path.exists("/usr/bin/chromium"):

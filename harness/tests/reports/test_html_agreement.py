@@ -77,7 +77,7 @@ def test_a_run_that_loses_nothing_has_no_mark_and_no_violated_check(program, jou
     assert any(check["label"] == "checked" for check in data["account"]) and not any("violated_in" in check for check in data["account"])
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_pages_in_a_browser(program, journal):
     npm("reports/html")
     need("chromium", "chromium")

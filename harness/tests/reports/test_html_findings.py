@@ -62,7 +62,7 @@ def watched_library(directory):
     (directory / "scenarios/moving-cut.yaml").write_text(MOVING_CUT)
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_library_and_planted_bugs_in_a_browser(program, tmp_path):
     npm("reports/html")
     need("chromium", "chromium")

@@ -134,7 +134,7 @@ def test_every_configuration_gets_a_page(pages, name):
     assert ("DEFECT in corosync" in page.stdout) == (name in DEFECTS)
 
 
-@pytest.mark.full("the release build")
+@pytest.mark.release("the release build")
 @pytest.mark.builds("build-release")
 @pytest.mark.parametrize("name", ["two", "five", "thirty-two", "two-device"])
 def test_the_default_search_ends_with_a_page(tmp_path, name):

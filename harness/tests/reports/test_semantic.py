@@ -242,7 +242,7 @@ def test_new_writes_what_lint_finds_nothing_in(program, tmp_path):
     assert (lint.returncode, lint.stdout) == (0, "")
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_page_in_a_browser(library):
     folder = npm("reports/html")
     need("chromium", "chromium")

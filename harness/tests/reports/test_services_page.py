@@ -70,7 +70,7 @@ def test_html_has_both_reports_without_its_script(fake_report):
     assert body.index("RESOURCES CAN RUN TWICE") < body.index("With fencing") < body.index("ALL NODES CAN GO DOWN")
 
 
-@pytest.mark.full("a browser")
+@pytest.mark.release("a browser")
 def test_the_report_in_a_browser(fake_report, tmp_path):
     directory = npm("reports/html")
     need("chromium", "chromium")
@@ -156,7 +156,6 @@ def test_a_cib_alone_is_answered_with_the_command(program, arguments, words):
     assert done.returncode == 2 and words in done.stderr and "explore corosync.conf --cib FILE" in done.stderr
 
 
-@pytest.mark.pages
 def test_the_links_of_the_manual_page_exist():
     with open(f"{ROOT}/reports/manual/services.md", encoding="utf-8") as file:
         links = re.findall(r"\]\(([^)#]+)\)", file.read())

@@ -228,7 +228,6 @@ def test_coverage_of_a_program_that_is_sent_to_workers(program: str, tmp_path: P
     assert (tmp_path / "remote/coverage/lcov.info").read_text() == (tmp_path / "local/coverage/lcov.info").read_text()
 
 
-@pytest.mark.pages
 def test_the_manuals_configuration_admits_only_its_certificate(program, tmp_path, monkeypatch):
     """The worker's votesim is a script that keeps what the worker has received."""
     [configuration] = [text for _, name, text in blocks("reports/manual/properties.md") if name == "dask.yaml"]

@@ -14,7 +14,7 @@ from harness.support import need, votesim
 RELEASES = sorted(path.name.partition(".")[0] for path in STORED.glob("*.tar.xz"))
 NOT_REPRODUCED = "not reproduced: this build of votesim does not find it in the stored run"
 WITH_COROSYNC = pytest.mark.needs("corosync")
-ON_DAEMONS = [WITH_COROSYNC, pytest.mark.full("a search on real daemons for each release")]
+ON_DAEMONS = [WITH_COROSYNC, pytest.mark.release("a search on real daemons for each release")]
 SEARCHES = [*((release, name) for release in RELEASES for name in ("random", "conf", "scenario")),
             *(pytest.param(release, "programs", marks=WITH_COROSYNC) for release in RELEASES),
             *(pytest.param(release, "real", marks=ON_DAEMONS) for release in RELEASES),

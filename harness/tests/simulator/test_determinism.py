@@ -72,7 +72,7 @@ def test_twice_in_a_row(program, corpus, reference):
 @pytest.mark.parametrize("build", [
     pytest.param("fuzz", marks=pytest.mark.builds("build-sanitized"), id="sanitizers"),
     pytest.param("clang", marks=[pytest.mark.builds("build-clang"), pytest.mark.full("another compiler")]),
-    pytest.param("release", marks=[pytest.mark.builds("build-release"), pytest.mark.full("the release build")]),
+    pytest.param("release", marks=[pytest.mark.builds("build-release"), pytest.mark.release("the release build")]),
 ])
 @with_whole_library
 def test_other_builds(build, corpus, reference):
@@ -87,8 +87,8 @@ def is_native(program: str) -> bool:
         return False
 
 
-@pytest.mark.full("other machines")
-@pytest.mark.parametrize("architecture", [pytest.param(name, marks=pytest.mark.builds(f"build-{name}")) for name in ("i386", "s390x", "arm64")])
+@pytest.mark.parametrize("architecture", [pytest.param(name, marks=[pytest.mark.builds(f"build-{name}"), tier("other machines")])
+                                          for name, tier in (("i386", pytest.mark.release), ("s390x", pytest.mark.release), ("arm64", pytest.mark.full))])
 @with_whole_library
 def test_other_machines(architecture, corpus, reference):
     program, emulator = f"{BUILD}/{architecture}/votesim", "qemu-" + architecture.replace("arm64", "aarch64")

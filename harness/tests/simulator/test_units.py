@@ -44,7 +44,7 @@ def test_c_with_sanitizers(test):
     execute([*BRIEF, f"build/fuzz/{test}"])
 
 
-@pytest.mark.full("valgrind")
+@pytest.mark.release("valgrind")
 @pytest.mark.parametrize("test", TESTS)
 def test_c_under_valgrind(test):
     need("valgrind", "valgrind libc6-dbg")
@@ -53,7 +53,7 @@ def test_c_under_valgrind(test):
     execute([*BRIEF, *preload, *VALGRIND, f"build/{test}"], timeout=600)
 
 
-@pytest.mark.full("valgrind")
+@pytest.mark.release("valgrind")
 def test_scenarios_under_valgrind(program):
     """Some of the library, spread over its folders, and a recording: nothing leaks, nothing uninitialised is read."""
     need("valgrind", "valgrind libc6-dbg")

@@ -5,7 +5,6 @@ usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13
 
 A sample job runs on the release that it names, twice: without a cache, and on another fresh system with the cache that it left.
 `dist` needs build/dist. debian-12/make-test runs in a source archive.
-A part that has passed is repeated only if its inputs have changed. To repeat all, as for newer packages of Debian, delete build/systems.
 The results of real programs, of Pacemaker and of the services report must be the same on all systems. The last lines of a failed part are
 printed. Exit status: 1 if a part fails; 77 if none fails but a system could not be created, which needs root and Debian's packages.
 """
@@ -17,10 +16,8 @@ import subprocess
 import sys
 import tempfile
 import time
-from pathlib import Path
 
 from harness.support import BUILD, ROOT
-from harness.tools.check_records import PAGES, TEST_MODULES, Record, duration, files_digest
 
 from . import scripts
 
@@ -74,14 +71,14 @@ make run
 make test"""
 
 
-def commands(part: str, only_pages: bool = False) -> list[list[str]]:
+def commands(part: str) -> list[list[str]]:
     """Each runs on a fresh system."""
     system, _, name = part.partition("/")
     if part in OTHER_SYSTEMS:
         return [OTHER_SYSTEMS[part]]
     if part == HERE:
         return [["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]]
-    make_test = (MAKE_TEST_IN_ARCHIVE if system == "debian-12" else MAKE_TEST) + " MARKS=pages" * only_pages
+    make_test = MAKE_TEST_IN_ARCHIVE if system == "debian-12" else MAKE_TEST
     texts = {"": [FULL_CHECK], "make-test": [make_test], "dist": [scripts.DOWNLOADS]}.get(name) or [scripts.job(name, False), scripts.job(name, True)]
     return [[f"{ROOT}/harness/tools/systems/debian.sh", RELEASES[system], text] for text in texts]
 
@@ -97,38 +94,19 @@ def execute(command: list[str], exchange_dir: str) -> tuple[int, str]:
     return process.returncode, output
 
 
-def inputs(part: str) -> list[list[str]]:
-    """Without pages, and with those that the part reads."""
-    sources = [files_digest(Path(ROOT), (*PAGES, TEST_MODULES) if os.path.basename(part) in scripts.USERS else PAGES), repr(commands(part))]
-    if part.endswith("/dist"):
-        sources.append(Path(BUILD, "dist/SHA256SUMS").read_text(encoding="utf-8"))
-    pages = {"make-test": ["*.md"], "arm64": ["README.md"]}.get(os.path.basename(part), [])
-    return [sources, sources + [files_digest(Path(ROOT), (), pattern) for pattern in pages]]
-
-
 def run(part: str) -> tuple[int, str]:
     """Runs a part. Returns its exit status and the output that must be the same on all systems."""
-    before = inputs(part)
-    without_pages, whole = (Record(Path(BUILD, "systems", part), each) for each in before)
-    if whole.passed.exists():
-        print(f"passed   {part}  ({whole.earlier()})", flush=True)
-        return 0, whole.passed.read_text(encoding="utf-8")
     begin = time.monotonic()
     with tempfile.TemporaryDirectory() as scratch:
-        for command in commands(part, only_pages=without_pages.passed.exists()):
+        for command in commands(part):
             status, output = execute(command, f"{BUILD}/dist" if part.endswith("/dist") else scratch)
             if status:
                 break
     word = {0: "passed ", NO_SYSTEM: "skipped"}.get(status, "FAILED ")
-    seconds = time.monotonic() - begin
-    print(f"{word}  {part}  ({duration(seconds)})", flush=True)
+    print(f"{word}  {part}  ({time.monotonic() - begin:.0f} s)", flush=True)
     if status:
         print("\n".join("    " + line for line in output.splitlines()[-30:]), flush=True)
-    compared = output.partition(f"{MARKER}\n")[2]
-    if status == 0 and inputs(part) == before:  # it uses the working tree, which may have been edited meanwhile
-        without_pages.add_pass(seconds, compared)
-        whole.add_pass(seconds, compared)
-    return status, compared
+    return status, output.partition(f"{MARKER}\n")[2]
 
 
 def within_a_second(line: str, other: str) -> bool:
