@@ -13,7 +13,6 @@
 #include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/text_file.h"
-#include "sim/conf/conf_upgrade.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
 
@@ -388,7 +387,8 @@ static void note_switches(struct conf_file *file)
 
 static void note_encryption(struct conf_file *file)
 {
-	if (file->version == COROSYNC_3_2_0 && conf_omits_encryption(&file->map))
+	if (file->version == COROSYNC_3_2_0 && !conf_map_get(&file->map, "totem.secauth") &&
+	    !conf_map_get(&file->map, "totem.crypto_cipher") && !conf_map_get(&file->map, "totem.crypto_hash"))
 		conf_note(file, 0,
 			  "This version encrypts by default: it does not start without the same "
 			  "/etc/corosync/authkey on every node.");
@@ -719,6 +719,12 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 	if (!done)
 		mistake_follows(reading);
 	conf->path = take_format(reading, "%s", path);
+}
+
+void conf_choose_simulated(struct conf *conf, enum vq_version version)
+{
+	conf->versions = version == VQ_VERSION_NEXT ? 1u << COROSYNC_3_2_0 : COROSYNC_SIMULATED;
+	conf->is_simulated = true;
 }
 
 uint32_t conf_starting_versions(const struct conf *conf)

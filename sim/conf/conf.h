@@ -93,6 +93,7 @@ struct conf {
 	bool test_algorithm; /* corosync-qdevice is started with -S net_test_algorithm_enabled=on */
 	const char *given;   /* the text of the file, which is then not opened; NULL: it is */
 	bool allows_paste;   /* a file that is refused only for how it was pasted is read as a cleaned copy */
+	bool is_simulated;   /* 3.2.0 stands for any build of it, also one with udpu or without encryption */
 
 	/* Whoever refuses it, the earliest version first. Refused files have nodes, too, as far as they could be
 	 * read: each with an id of its own. */
@@ -164,6 +165,8 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf);
 /* conf_ask() of text in memory. */
 void conf_ask_text(struct reading *reading, const char *original, size_t size, struct conf *conf);
+/* Before the file is read: only the simulated corosync of this version is asked. */
+void conf_choose_simulated(struct conf *conf, enum vq_version version);
 /* Those of the versions asked that start with the file. */
 uint32_t conf_starting_versions(const struct conf *conf);
 /* Some version starts with it, and so do the others unless their libknet is too new. */

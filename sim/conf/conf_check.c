@@ -13,6 +13,7 @@
 
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
+#include "sim/conf/conf_peers.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/conf/conf_times.h"
 #include "sim/conf/knet_settings.h"
@@ -284,6 +285,11 @@ static void check_loggers(struct conf_check *check)
 
 /* ---- transport and crypto ---- */
 
+static bool is_default_3_2_0(const struct conf_file *file)
+{
+	return file->version == COROSYNC_3_2_0 && !file->conf->is_simulated;
+}
+
 static void check_transport(struct conf_check *check)
 {
 	static const char *const transports[] = {"knet", "udpu", "udp", NULL};
@@ -292,7 +298,7 @@ static void check_transport(struct conf_check *check)
 		conf_refuse(check->file, CONF_MAIN, line_of(checked_value(check, "totem.transport")),
 			    "remove the line, or write 'transport: knet'",
 			    "Invalid transport type. Should be udpu, udp or knet");
-	else if (check->file->version == COROSYNC_3_2_0 && !is_knet(check))
+	else if (is_default_3_2_0(check->file) && !is_knet(check))
 		conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, "totem.transport")),
 			    "write 'transport: knet'", "its default build does not include the %s transport",
 			    check->transport);
@@ -315,10 +321,8 @@ static void check_encrypted(struct conf_check *check)
 /* Is there a cipher or a hash in force? */
 static bool check_crypto(struct conf_check *check)
 {
-	bool secure = strcmp(checked_text(check, "totem.secauth", "off"), "on") == 0;
-	const char *cipher = checked_text(check, "totem.crypto_cipher", secure ? "aes256" : "none");
-	const char *hash = checked_text(check, "totem.crypto_hash", secure ? "sha256" : "none");
-	bool encrypts = strcmp(cipher, "none") != 0, signs = strcmp(hash, "none") != 0;
+	const struct conf_crypto crypto = conf_crypto(&check->file->map, 1u << check->file->version);
+	bool encrypts = strcmp(crypto.cipher, "none") != 0, signs = strcmp(crypto.hash, "none") != 0;
 	const struct conf_value *key = checked_value(check, "totem.key");
 
 	if (encrypts && !signs)
@@ -843,7 +847,7 @@ static void check_with_transport(struct conf_file *file, const char *transport)
 		conf_refuse(file, CONF_MAIN, folder->line, "remove the line",
 			    "Cannot chdir to state directory . No such file or directory");
 	check_transport(&check);
-	if (file->version == COROSYNC_3_2_0)
+	if (is_default_3_2_0(file))
 		check_encrypted(&check);
 	crypto = check_crypto(&check);
 	check_dscp(&check);

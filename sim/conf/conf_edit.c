@@ -21,12 +21,15 @@ static void run_parse_job(void *context)
 	conf_ask_text(&job->reading, job->text, strlen(job->text), job->conf);
 }
 
-struct parsed_conf *conf_parse(const char *text, uint32_t capacity)
+struct parsed_conf *conf_parse(const char *text, uint32_t capacity, enum vq_version version)
 {
-	return conf_parse_as(text, capacity, COROSYNC_3_1_7);
+	struct conf question = {.capacity = capacity};
+
+	conf_choose_simulated(&question, version);
+	return conf_parse_as(text, &question);
 }
 
-struct parsed_conf *conf_parse_as(const char *text, uint32_t capacity, enum corosync version)
+struct parsed_conf *conf_parse_as(const char *text, const struct conf *question)
 {
 	struct parsed_conf *parsed = allocate(1, sizeof *parsed);
 	char message[256];
@@ -38,7 +41,8 @@ struct parsed_conf *conf_parse_as(const char *text, uint32_t capacity, enum coro
 				     .text = text};
 	bool is_parsed;
 
-	parsed->conf = (struct conf){.capacity = capacity, .versions = 1u << version, .totem = TOTEM_DEFAULTS};
+	parsed->conf = *question;
+	parsed->conf.totem = TOTEM_DEFAULTS;
 	is_parsed = attempt(&job.reading, run_parse_job, &job);
 	parsed->arena = job.reading.arena;
 	if (is_parsed)

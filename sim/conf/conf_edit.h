@@ -10,8 +10,9 @@ struct parsed_conf {
 };
 
 /* As the simulated corosync parses it. NULL: it has too many nodes. */
-struct parsed_conf *conf_parse(const char *text, uint32_t capacity);
-struct parsed_conf *conf_parse_as(const char *text, uint32_t capacity, enum corosync version);
+struct parsed_conf *conf_parse(const char *text, uint32_t capacity, enum vq_version version);
+/* `question` has the capacity and the versions to ask. */
+struct parsed_conf *conf_parse_as(const char *text, const struct conf *question);
 void conf_parsed_free(struct parsed_conf *parsed);
 
 bool conf_has_syntax_error(const struct conf *conf);

@@ -8,16 +8,25 @@
 
 #define DEFAULT_PORT 5405u
 
-static const char *crypto_of(const struct conf *conf, const char *key, const char *with_secauth, bool as_corosync2)
+static struct conf_crypto crypto_of(const struct conf_map *map, bool is_on_by_default)
 {
-	bool has_secauth = strcmp(conf_map_text(&conf->map, "totem.secauth", as_corosync2 ? "on" : "off"), "on") == 0;
+	const bool has_secauth =
+		strcmp(conf_map_text(map, "totem.secauth", is_on_by_default ? "on" : "off"), "on") == 0;
 
-	return conf_map_text(&conf->map, key, has_secauth ? with_secauth : "none");
+	return (struct conf_crypto){conf_map_text(map, "totem.crypto_cipher", has_secauth ? "aes256" : "none"),
+				    conf_map_text(map, "totem.crypto_hash", has_secauth ? "sha256" : "none")};
+}
+
+struct conf_crypto conf_crypto(const struct conf_map *map, uint32_t versions)
+{
+	return crypto_of(map, versions == 1u << COROSYNC_3_2_0 &&
+				      strcmp(conf_map_text(map, "totem.transport", "knet"), "knet") == 0);
 }
 
 bool conf_uses_key(const struct conf *conf, bool as_corosync2)
 {
-	return strcmp(crypto_of(conf, "totem.crypto_hash", "any", as_corosync2), "none") != 0;
+	return strcmp((as_corosync2 ? crypto_of(&conf->map, true) : conf_crypto(&conf->map, conf->versions)).hash,
+		      "none") != 0;
 }
 
 static const char *transport_of(const struct conf *conf)
@@ -43,8 +52,8 @@ uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting setting
 {
 	const char *const texts[][2] = {
 		{"transport", transport_of(conf)},
-		{"crypto_cipher", crypto_of(conf, "totem.crypto_cipher", "aes256", false)},
-		{"crypto_hash", crypto_of(conf, "totem.crypto_hash", "sha256", false)},
+		{"crypto_cipher", conf_crypto(&conf->map, conf->versions).cipher},
+		{"crypto_hash", conf_crypto(&conf->map, conf->versions).hash},
 	};
 	uint32_t count = 0;
 

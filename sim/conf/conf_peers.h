@@ -11,9 +11,15 @@ struct peer_setting {
 	bool is_of_link; /* a difference affects only that link */
 };
 
+struct conf_crypto {
+	const char *cipher, *hash; /* either may be "none" */
+};
+
+/* What is in force with the earliest of these versions. From 3.2.0 on, knet is encrypted unless the file says no. */
+struct conf_crypto conf_crypto(const struct conf_map *map, uint32_t versions);
 /* With corosync 3's defaults, in an order that is the same for all files. Returns their number. */
 uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX]);
-/* Does corosync need its authkey? corosync 2 does unless the file says otherwise, corosync 3 only if it says so. */
+/* Does corosync need its authkey? corosync 2 does unless the file says otherwise. */
 bool conf_uses_key(const struct conf *conf, bool as_corosync2);
 /* As it is written; NULL: the file has none for that node and link. */
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link);

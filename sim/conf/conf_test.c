@@ -303,6 +303,9 @@ static void versions_differ(void **state)
 		{UDPU("") NODES, 1u << COROSYNC_3_2_0},
 		{TOTEM NODES "totem {\nsecauth: off\n}\n", 1u << COROSYNC_3_2_0},
 		{TOTEM NODES "totem {\ncrypto_hash: none\n}\n", 1u << COROSYNC_3_2_0},
+		{TOTEM NODES "totem {\ncrypto_cipher: aes128\n}\n", COROSYNC_ALL_3_1},
+		{TOTEM NODES "totem {\ncrypto_cipher: aes128\ncrypto_hash: none\n}\n", ALL_VERSIONS},
+		{TOTEM NODES "totem {\nkey: short\n}\n", 1u << COROSYNC_3_2_0},
 	};
 	struct input input;
 

@@ -4,8 +4,6 @@
 
 #include "sim/conf/conf.h"
 
-/* Such a cluster is unencrypted up to 3.1.10, and encrypted from 3.2.0 on. */
-bool conf_omits_encryption(const struct conf_map *map);
 /* Whole sentences, which the caller frees. NULL: the file keeps its meaning. */
 char *conf_upgrade_warning(const struct conf *conf);
 

@@ -89,7 +89,8 @@ static char *report_ids(struct backend *backend, uint32_t node, const struct con
 			bool is_initial)
 {
 	struct node_conf *known = &backend->confs[node];
-	struct parsed_conf *drop_ins = conf_parse(known->drop_ins ? known->drop_ins : "", VQ_PROCESSORS_MAX);
+	struct parsed_conf *drop_ins =
+		conf_parse(known->drop_ins ? known->drop_ins : "", VQ_PROCESSORS_MAX, backend->cluster->version);
 	struct text_stream ids;
 	const char *unknown = print_ids(text_open(&ids), conf, original);
 	char *obstacle = NULL;
@@ -134,7 +135,7 @@ static struct parsed_conf *parse_original(const struct backend *backend, uint32_
 {
 	size_t size;
 	char *text = conf_write(backend->cluster, node, node_files_conf_version(node), &size);
-	struct parsed_conf *parsed = conf_parse(text, NODES_MAX);
+	struct parsed_conf *parsed = conf_parse(text, NODES_MAX, backend->cluster->version);
 
 	ALWAYS(parsed != NULL);
 	free(text);
@@ -157,7 +158,9 @@ static void report_conf(struct backend *backend, uint32_t node)
 	const enum conf_state before = known->state;
 	struct parsed_conf *original = parse_original(backend, node);
 	const bool is_edited = known->is_touched && !texts_equal(known->text, original->conf.text);
-	struct parsed_conf *edited = is_edited && known->text ? conf_parse(known->text, VQ_PROCESSORS_MAX) : NULL;
+	struct parsed_conf *edited = is_edited && known->text
+					     ? conf_parse(known->text, VQ_PROCESSORS_MAX, backend->cluster->version)
+					     : NULL;
 	char *obstacle = report_ids(backend, node, &(edited ? edited : original)->conf, &original->conf, false);
 
 	if (!obstacle && edited)

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/conf/conf.h"
+#include "sim/conf/conf_peers.h"
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/read/node_names.h"
 #include "sim/scenario/read/reader.h"
@@ -45,14 +45,9 @@ void read_overrides(struct reader *reader, const struct tree *tree)
 /* A cipher requires a hash, so the hash decides. */
 static bool uses_key(const struct scenario *scenario)
 {
-	const struct conf_map *map = scenario->conf ? &scenario->conf->map : NULL;
-	bool is_secure = map && strcmp(conf_map_text(map, "totem.secauth", "off"), "on") == 0;
-
 	if (totem_has_option(&scenario->totem, TOTEM_CRYPTO_HASH))
 		return strcmp(totem_option_word(&scenario->totem, TOTEM_CRYPTO_HASH), "none") != 0;
-	if (map == NULL)
-		return totem_has_cipher(&scenario->totem);
-	return strcmp(conf_map_text(map, "totem.crypto_hash", is_secure ? "sha256" : "none"), "none") != 0;
+	return scenario->conf ? conf_uses_key(scenario->conf, false) : totem_has_cipher(&scenario->totem);
 }
 
 /* corosync.conf(5): the multicast address is derived from the name, unless the file gives one. */

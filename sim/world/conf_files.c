@@ -82,7 +82,7 @@ static uint32_t intern_file(struct world *world, uint32_t node, uint32_t origin,
 		    (parsed ? text && strcmp(parsed->conf.text, text) == 0 : !text))
 			return FIRST_EDITED_FILE + i;
 	}
-	parsed = text ? conf_parse(text, VQ_PROCESSORS_MAX) : NULL;
+	parsed = text ? conf_parse(text, VQ_PROCESSORS_MAX, world->scenario->version) : NULL;
 	if (parsed)
 		keep_totem_options(&parsed->conf.totem, *scenario_conf(world->scenario, node, origin).totem);
 	world->edited_files = doubled(world->edited_files, world->edited_file_count, sizeof *world->edited_files);

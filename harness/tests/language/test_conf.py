@@ -100,11 +100,33 @@ def test_the_rejecting_versions_are_named(program, tmp_path):
     ("transport: udpu", "does not start: its default build does not include the udpu transport (line 3)"),
     ("secauth: off", "does not start: its default build does not support unencrypted clusters (line 3)"),
     ("token: 3000", "an upgraded node needs an authkey, and cannot join the older nodes"),
+    ("crypto_hash: sha256", "turns encryption on"),
     ("secauth: on", ""),
 ])
 def test_what_an_upgrade_does(program, tmp_path, totem, words):
     for done in check(program, tmp_path, conf(totem)), votesim(program, "explore", "--depth", "1", tmp_path / "corosync.conf"):
         assert done.returncode == 0 and words in " ".join(done.stdout.split()) and ("3.2.0" in done.stdout) == bool(words), done.stdout
+
+
+@pytest.mark.parametrize("version, totem, starts", [
+    ("3.2.0", "crypto_cipher: aes256", True), ("3.1.7", "crypto_cipher: aes256", False), ("3.2.0", "crypto_cipher: aes256;crypto_hash: none", False),
+    ("3.2.0", "transport: udpu", True), ("3.2.0", "secauth: off", True),  # as a build with these features does
+])
+def test_simulated_nodes_read_the_file_as_their_version(program, tmp_path, version, totem, starts):
+    (tmp_path / "c.conf").write_text(conf(totem))
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{corosync: {version}, corosync_conf: c.conf}}\n"
+                                     "steps: [{start: all, expect: {quorate: {all: true}}}]\n")
+    done = votesim(program, "run", tmp_path / "s.yaml")
+    assert (done.returncode == 0, "requires crypto_hash" in done.stderr) == (starts, not starts), done.stderr
+
+
+def test_the_default_hash_counts_in_a_comparison_and_for_the_key(program, tmp_path):
+    (tmp_path / "a.conf").write_text(conf("crypto_cipher: aes256"))
+    (tmp_path / "b.conf").write_text(conf("secauth: on"))
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync: 3.2.0, corosync_conf: a.conf, overrides: {2: {authkey: other}}}\n"
+                                     "steps: [{start: all, expect: {members: {1: [1], 2: [2]}}}]\n")
+    assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == 0
+    assert "No differences" in votesim(program, "explore", "--depth=1", "--corosync=3.2.0", "a.conf", "--compare=b.conf", cwd=tmp_path).stdout
 
 
 def test_votequorum_errors_are_reported_too(program, tmp_path):

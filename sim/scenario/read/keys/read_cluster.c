@@ -523,7 +523,7 @@ static struct node_listing from_conf(struct reader *reader, const struct fields 
 				instead[i]);
 	conf->totem = reader->scenario->totem;
 	conf->capacity = reader->scenario->capacity;
-	conf->versions = COROSYNC_SIMULATED;
+	conf_choose_simulated(conf, reader->scenario->version);
 	conf_ask(&reader->reading, path_beside(reader, path->text), path->tree->at, conf);
 	reader->scenario->conf = conf;
 	reader->scenario->refusal = conf->refusal_count > 0 ? conf->refusals[0].logged : NULL;
