@@ -43,13 +43,14 @@ struct corosync_defect {
 	const char *expiry;    /* NULL: it tests only the present state */
 	uint32_t last_version; /* that has the defect; 0: no fix is known */
 	bool is_simulated;     /* the simulated daemons have it too */
-	bool is_regression;    /* older releases do not have it */
 };
 /* A verdict names one by index; the first entry is empty. */
 extern const struct corosync_defect corosync_defects[];
 extern const uint32_t corosync_defect_count;
 /* The index of the defect with this id; 0: there is none. */
 uint32_t corosync_defect_find(const char *id);
+/* No release of corosync has this defect. The jobs and findings files of votesim 2.0 name it, so the id is ignored. */
+#define WITHDRAWN_DEFECT_ID "null-callbacks"
 
 enum verdict_kind {
 	VERDICT_BREACH = 1,  /* a rule was broken: a defect */

@@ -108,8 +108,7 @@ struct seen_client {
 	uint8_t lost;              /* a notification's place in the stream is not known any more */
 	uint8_t lingers;           /* finalized: a dispatch that waits has the connection still */
 	uint8_t given_up;          /* a call met LIBRARY: the next connection ends this one */
-	uint8_t has_known_crash;   /* a known defect has killed it, which explains its failed expectations */
-	uint8_t reserved[6];
+	uint8_t reserved[7];
 };
 
 struct seen_callback { /* for the words of a failed expectation */

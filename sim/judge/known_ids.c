@@ -70,7 +70,7 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 		known->hazards |= 1u << hazard;
 	else
 		*nearest = known_ids_nearest(id, false);
-	return rule < check_rule_count || defect || hazard;
+	return rule < check_rule_count || defect || hazard || strcmp(id, WITHDRAWN_DEFECT_ID) == 0;
 }
 
 uint32_t known_ids_find(const struct known_ids *known, const char *id)
@@ -147,8 +147,7 @@ struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint6
 
 bool verdict_is_in_every_corosync(const struct verdict *verdict)
 {
-	return verdict->defect && !corosync_defects[verdict->defect].last_version &&
-	       !corosync_defects[verdict->defect].is_regression;
+	return verdict->defect && !corosync_defects[verdict->defect].last_version;
 }
 
 char *known_ids_advice(const struct known_ids *known, const char *id)

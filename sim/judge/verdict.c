@@ -317,25 +317,17 @@ static bool violation_is_waived(const struct judge *judge, struct verdict *verdi
 	return true;
 }
 
-static bool follows_known_crash(const struct judge *judge, const struct verdict *verdict)
-{
-	return verdict->kind == VERDICT_EXPECTATION && verdict->client < judge->scenario->client_count &&
-	       judge_client(judge, verdict->client)->has_known_crash;
-}
-
 bool judge_tell(const struct judge *judge, struct verdict *verdict)
 {
 	const bool is_waived = (verdict->kind == VERDICT_BREACH || verdict->kind == VERDICT_HAZARD) &&
 			       violation_is_waived(judge, verdict);
 
-	if (judge->report && verdict->kind && !follows_known_crash(judge, verdict)) {
+	if (judge->report && verdict->kind) {
 		take_marks_out(verdict->expected, verdict->expected_ids);
 		take_marks_out(verdict->came, verdict->came_ids);
 		take_marks_out(verdict->why, verdict->why_ids);
 		judge->report(judge->ctx, verdict);
 	}
-	if (verdict->rule == RULE_CLIENT_CRASH && verdict->defect)
-		judge_client(judge, verdict->client)->has_known_crash = 1;
 	return !is_waived;
 }
 

@@ -141,22 +141,15 @@ def test_a_faulty_client_library_fails_and_its_call_is_named(program, tmp_path, 
     assert f"Libraries that differ: {libraries.FILES[libraries.DEFECTS[name].library]}.\n" in done.stdout
 
 
-def test_the_crash_with_null_callbacks_has_its_own_id(program, tmp_path, executable):
+def test_no_known_defect_accepts_a_crash_with_null_callbacks(program, tmp_path, executable):
     tree = Job(program, tmp_path, executable, unchanged, libraries.DEFECTS["null-callbacks-crash"].write).tree
     path = f"{LIBRARY}/clients/null-callbacks.yaml"
-    done = votesim(program, "run", f"--real={tree}", *jobs.job_file("github-corosync-nightly.yml")["env"]["KNOWN"].split(), path)
-    assert done.returncode == 0, done.stderr
+    done = votesim(program, "run", f"--real={tree}", "--known=null-callbacks", path)  # as the nightly job of 2.0 has it
+    assert done.returncode == 1 and "crashed in initialize" in done.stderr, done.stderr
+    assert votesim(program, "rules", "null-callbacks").returncode == 2
     assert f"  crash in {path}\n" in votesim(program, "run", f"--real={tree}", f"--against={tree}", path).stdout
     done = votesim(program, "run", f"--real-core={COROSYNC}", f"--against={tree}", path)
     assert "libvotequorum.so.8. Only --real runs them." in done.stdout and "rebuilt" not in done.stdout
-
-
-def test_that_id_accepts_no_other_crash(program, tmp_path, executable):
-    crash = libraries.Defect("votequorum", "", "cs_error_t votequorum_trackstop(uint64_t h) { __builtin_trap(); }")
-    tree = Job(program, tmp_path, executable, unchanged, crash.write).tree
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, trackstop: {node: 1, callbacks: []}]\n")
-    done = votesim(program, "run", f"--real={tree}", "--known", "null-callbacks", tmp_path / "s.yaml")
-    assert done.returncode == 1 and "crashed in trackstop" in done.stderr, done.stderr
 
 
 @pytest.mark.parametrize("parent, status, words", [

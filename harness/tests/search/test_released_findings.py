@@ -191,6 +191,12 @@ def test_a_file_that_cannot_be_read_gets_one_error(program, tmp_path, written, p
     assert (done.returncode, done.stdout) == (2, "") and done.stderr.count("bad:") == 1 and message in done.stderr
 
 
+def test_a_finding_of_a_withdrawn_defect_still_loads(program, tmp_path, written):
+    (tmp_path / "old").write_text(written.replace(" atb-two-tie-breakers ", " null-callbacks "))
+    done = votesim(program, "swarm", "--load=old", "fault.yaml", cwd=tmp_path)
+    assert done.returncode == 1 and "null-callbacks" not in done.stdout + done.stderr
+
+
 @pytest.mark.parametrize("name", ["random", "conf", "scenario", pytest.param("programs", marks=WITH_COROSYNC)])
 def test_the_findings_of_the_last_release_with_udpu_as_its_default_all_reproduce(program, tmp_path, name):
     arguments = unpack("6bca8881", tmp_path)["searches"][name]["arguments"]

@@ -409,17 +409,6 @@ static bool recovery_was_short(const struct judge *judge, struct verdict *verdic
 	       blame(verdict, "a recovery has followed an interrupted one, and has not waited for lost packets");
 }
 
-/* ---- the client library ---- */
-
-static bool callbacks_were_null(const struct judge *judge, struct verdict *verdict)
-{
-	if (judge->seen->kind != OBSERVE_CLIENT_DIED || verdict->variant != VERB_INITIALIZE ||
-	    is_of_libquorum(judge, verdict->client) || judge->scenario->clients[verdict->client].callbacks)
-		return false;
-	return blame(verdict,
-		     "its later expectations are not checked; the callbacks of votequorum_initialize() were NULL");
-}
-
 /* ---- the table ---- */
 
 #define LATE_RING RULE_RING_IN_TIME, RULE_LEAVE_AT_ONCE, RULE_ONE_RING
@@ -509,9 +498,6 @@ const struct corosync_defect corosync_defects[] = {
 	{"extra-info-lost", "In 3.2.0, extra information that is set during a sync can be lost.",
 	 RULE_LIST(RULE_EXTRA_INFO), info_is_overwritten,
 	 .condition = "The call overlapped with a sync or another step.", "it is set again", .is_simulated = true},
-	{"null-callbacks", "In 3.2.0, votequorum_initialize() crashes its caller if the callbacks are NULL.",
-	 RULE_LIST(RULE_CLIENT_CRASH), callbacks_were_null,
-	 .condition = "A client with 'callbacks: []' crashes in that call.", .is_regression = true},
 };
 
 const uint32_t corosync_defect_count = countof(corosync_defects);

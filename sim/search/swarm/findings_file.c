@@ -297,7 +297,7 @@ static bool find_rule(struct findings_reader *reader, const char *id, uint32_t *
 static bool find_defect(struct findings_reader *reader, const char *id, uint32_t *defect)
 {
 	*defect = corosync_defect_find(id);
-	return *defect || refuse_unknown(reader, "the known defect", id);
+	return *defect || strcmp(id, WITHDRAWN_DEFECT_ID) == 0 || refuse_unknown(reader, "the known defect", id);
 }
 
 /* Another build's number must not be taken for the one check that has a meaning in reports. */
