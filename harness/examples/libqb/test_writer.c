@@ -10,7 +10,7 @@
 
 static struct writer writer;
 
-static int start(void **state)
+static int setup(void **state)
 {
 	*state = votesim_open("{cluster: {nodes: 3}, steps: [start: all]}");
 	if (votesim_on_node(*state, 3) != VOTESIM_OK)
@@ -19,7 +19,7 @@ static int start(void **state)
 	return 0;
 }
 
-static int stop(void **state)
+static int teardown(void **state)
 {
 	writer_stop(&writer);
 	qb_loop_destroy(writer.loop);
@@ -31,30 +31,31 @@ static void stop_loop(void *loop)
 	qb_loop_stop(loop);
 }
 
-/* Returns the number of writes meanwhile. */
-static unsigned int run_for(unsigned int seconds)
+/* Runs the loop for that time, and checks the number of writes meanwhile. */
+static void assert_writes(unsigned int seconds, unsigned int least, unsigned int most)
 {
 	const unsigned int before = writer.writes;
 
 	qb_loop_timer_add(writer.loop, QB_LOOP_LOW, seconds * QB_TIME_NS_IN_SEC, writer.loop, stop_loop, NULL);
 	qb_loop_run(writer.loop);
-	return writer.writes - before;
+	if (writer.writes < before + least || writer.writes > before + most)
+		fail_msg("%u writes in %u s, not %u to %u", writer.writes - before, seconds, least, most);
 }
 
 static void stops_writing_in_a_minority(void **state)
 {
 	assert_int_equal(votesim_begin(*state, "{isolate: {node: 3, for: 1m}, after: 20s}"), VOTESIM_OK);
-	assert_in_range(run_for(30), 20, 29); /* until the node notices */
-	assert_int_equal(run_for(50), 0);
-	assert_in_range(run_for(60), 55, 60);
+	assert_writes(30, 20, 29); /* until the node notices */
+	assert_writes(50, 0, 0);
+	assert_writes(60, 55, 60);
 }
 
 static void reconnects_after_its_daemon_dies(void **state)
 {
 	assert_int_equal(votesim_begin(*state, "[{kill: 3, after: 10s}, {start: 3, after: 30s}]"), VOTESIM_OK);
-	assert_in_range(run_for(11), 9, 10);
-	assert_int_equal(run_for(29), 0);
-	assert_in_range(run_for(20), 15, 20);
+	assert_writes(11, 9, 10);
+	assert_writes(29, 0, 0);
+	assert_writes(20, 15, 20);
 	assert_int_equal(writer.connections, 2);
 }
 
@@ -63,16 +64,16 @@ static void retries_while_corosync_is_busy(void **state)
 	assert_int_equal(votesim_step(*state, "restart: 3"), VOTESIM_OK);
 	assert_int_equal(votesim_step(*state, "fault: {node: 3, call: initialize, error: TRY_AGAIN, times: 5}"),
 			 VOTESIM_OK);
-	assert_int_equal(run_for(4), 0);
-	assert_in_range(run_for(10), 7, 9);
+	assert_writes(4, 0, 0);
+	assert_writes(10, 7, 9);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(stops_writing_in_a_minority, start, stop),
-		cmocka_unit_test_setup_teardown(reconnects_after_its_daemon_dies, start, stop),
-		cmocka_unit_test_setup_teardown(retries_while_corosync_is_busy, start, stop),
+		cmocka_unit_test_setup_teardown(stops_writing_in_a_minority, setup, teardown),
+		cmocka_unit_test_setup_teardown(reconnects_after_its_daemon_dies, setup, teardown),
+		cmocka_unit_test_setup_teardown(retries_while_corosync_is_busy, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -13,7 +13,7 @@
 
 static struct elector electors[1 + NODES]; /* by node id */
 
-static int start(void **state)
+static int setup(void **state)
 {
 	*state = votesim_open("{cluster: {nodes: 3}, steps: [start: all]}");
 	/* Each service's thread inherits the node, and keeps it when it reconnects. */
@@ -24,7 +24,7 @@ static int start(void **state)
 	return 0;
 }
 
-static int stop(void **state)
+static int teardown(void **state)
 {
 	for (unsigned int node = 1; node <= NODES; node++)
 		elector_stop(&electors[node]);
@@ -73,9 +73,9 @@ static void has_no_leader_in_a_minority(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(recovers_after_its_daemon_restarts, start, stop),
-		cmocka_unit_test_setup_teardown(recovers_after_a_rolling_restart, start, stop),
-		cmocka_unit_test_setup_teardown(has_no_leader_in_a_minority, start, stop),
+		cmocka_unit_test_setup_teardown(recovers_after_its_daemon_restarts, setup, teardown),
+		cmocka_unit_test_setup_teardown(recovers_after_a_rolling_restart, setup, teardown),
+		cmocka_unit_test_setup_teardown(has_no_leader_in_a_minority, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -165,6 +165,12 @@ def test_an_example_passes_as_an_ordinary_user_and_fails_if_it_ignores_a_loss_of
     assert "1 FAILED TEST(S)" in check().stderr
 
 
+@pytest.mark.parametrize("path", sorted(pathlib.Path(ROOT, "harness/examples").glob("*/test_*.c")), ids=lambda path: path.parent.name)
+def test_an_example_uses_no_name_that_cmocka_2_has_taken_or_deprecated(path):
+    names = r"stop|assert_(not_)?in_(range|set)|check_expected|expect_(not_)?(value|in_range|in_set|check)\w*|will_return_(always|count|maybe)"
+    assert not re.search(rf"\b({names})\(", path.read_text())
+
+
 @pytest.mark.needs("time")
 @pytest.mark.parametrize("strict, spins", [(1, 0), (1, 1), pytest.param(0, 1, marks=pytest.mark.full("time"))])
 def test_a_step_waits_for_a_thread_by_its_cpu_time_and_reports_giving_up(tmp_path, strict, spins):
