@@ -31,6 +31,18 @@ def test_branches_add_up_only_between_lists_of_one_length(add, tmp_path, names):
     assert counts(tmp_path / "total/lcov.info") == {"/p/a.c": {"DA:1,3", *(f"BRDA:1,0,{rank},{rank % 2}" for rank in range(4))}}
 
 
+@pytest.mark.parametrize("entries, covered, branches, excluded", [
+    ("0,0,1 0,1,0", 1, 2, 0), ("0,0,1 U0,1,0", 1, 1, 1), ("fU0,0,0 0,1,1", 1, 1, 1), ("U0,!a,5 0,a,0", 0, 1, 1), ("U0,0,0 0,0,0 0,1,1", 1, 1, 1),
+    ("0,0,0 0,1,1 eU0,2,0", 0, 1, 0), ("fU0,0,0 e0,1,0 0,2,0", 0, 1, 1),
+])
+def test_a_branch_that_lcov_flags_as_unreachable_is_left_out(add, tmp_path, entries, covered, branches, excluded):
+    write(tmp_path, {"a": record("/p/a.c", "DA:1,1 " + " ".join(f"BRDA:1,{entry}" for entry in entries.split()))})
+    add("a", output="part")
+    add("part")
+    file, = report(tmp_path / "total")["files"]
+    assert (file["branches_covered"], file["branches"], report(tmp_path / "total")["excluded"]["branches"]) == (covered, branches, excluded)
+
+
 @pytest.mark.needs("a compiler", "virtual nodes")
 def test_two_builds_in_one_run(program, tmp_path):
     write(tmp_path, {"a.c": "int main(int count, char **words)\n{\nif (TEST)\nreturn 1;\nreturn 0;\n}\n", "s.yaml": ONCE % "./one; ./two; true"})

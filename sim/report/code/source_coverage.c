@@ -121,7 +121,8 @@ void covered_file_add_edges(struct covered_file *file, uint64_t number, const ui
 
 	/* The other edge of a call is its normal return, which comes first. */
 	for (uint32_t i = 0; i < count; i++) {
-		const uint32_t other = i && kinds[i - 1] == EDGE_OF_SOURCE ? i - 1 : i + 1;
+		const uint32_t other =
+			i && (kinds[i - 1] == EDGE_OF_SOURCE || kinds[i - 1] == EDGE_UNREACHABLE) ? i - 1 : i + 1;
 
 		if (kinds[i] == EDGE_OF_EXCEPTION && other < count && kinds[other] == EDGE_OF_SOURCE)
 			kinds[other] = EDGE_OF_COMPILER;
@@ -461,7 +462,7 @@ struct code_tally source_coverage_tally(const struct source_coverage *coverage)
 
 struct code_tally source_coverage_excluded(const struct source_coverage *coverage)
 {
-	struct code_tally sum = {0};
+	struct code_tally sum = {.branches = source_coverage_edges(coverage, EDGE_UNREACHABLE)};
 
 	for (uint32_t i = 0; i < source_coverage_all_files(coverage); i++) {
 		const struct covered_file *file = &coverage->files[i];
@@ -473,7 +474,7 @@ struct code_tally source_coverage_excluded(const struct source_coverage *coverag
 	return sum;
 }
 
-uint64_t source_coverage_exception_edges(const struct source_coverage *coverage)
+uint64_t source_coverage_edges(const struct source_coverage *coverage, enum edge_kind kind)
 {
 	uint64_t count = 0;
 
@@ -481,7 +482,7 @@ uint64_t source_coverage_exception_edges(const struct source_coverage *coverage)
 	     file++)
 		for (uint32_t i = 0; i < file->line_end; i++)
 			for (const char *edge = file->lines[i].edges; edge && *edge; edge++)
-				count += *edge == EDGE_OF_EXCEPTION;
+				count += *edge == (char)kind;
 	return count;
 }
 

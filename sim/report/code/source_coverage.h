@@ -10,8 +10,11 @@
 
 enum line_marker : uint8_t { MARKER_NONE, MARKER_BRANCHES, MARKER_LINE }; /* each excludes more than the one before */
 
-/* A call that may throw has two edges, and the compiler adds conditions of its own. No scenario decides these. */
-enum edge_kind { EDGE_OF_SOURCE = 'b', EDGE_OF_EXCEPTION = 'x', EDGE_OF_COMPILER = '-' };
+/*
+ * A call that may throw has two edges, the compiler adds conditions of its own, and a tracefile can flag a branch as
+ * unreachable. No scenario decides these.
+ */
+enum edge_kind { EDGE_OF_SOURCE = 'b', EDGE_OF_EXCEPTION = 'x', EDGE_OF_COMPILER = '-', EDGE_UNREACHABLE = 'u' };
 
 struct covered_line {
 	bool is_code;
@@ -123,7 +126,7 @@ uint32_t covered_line_branches_hit(const struct covered_line *line);
 void covered_file_tally(const struct covered_file *file, struct code_tally *sum);
 struct code_tally source_coverage_tally(const struct source_coverage *coverage);
 struct code_tally source_coverage_excluded(const struct source_coverage *coverage);
-uint64_t source_coverage_exception_edges(const struct source_coverage *coverage);
+uint64_t source_coverage_edges(const struct source_coverage *coverage, enum edge_kind kind);
 /* Raises the numbers of lines, branches and functions to at least those of `other`. */
 void code_tally_raise(struct code_tally *tally, struct code_tally other);
 

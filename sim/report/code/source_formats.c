@@ -73,7 +73,7 @@ void source_coverage_write_json(struct json *json, const struct source_coverage 
 	json_close(json, ']');
 	code_tally_write_json(json, "excluded", source_coverage_excluded(coverage));
 	json_number(json, "excluded_files", coverage->excluded_count);
-	json_number(json, "exception_edges", source_coverage_exception_edges(coverage));
+	json_number(json, "exception_edges", source_coverage_edges(coverage, EDGE_OF_EXCEPTION));
 	json_text(json, "excluded_text", excluded);
 	free(excluded);
 }
@@ -81,7 +81,7 @@ void source_coverage_write_json(struct json *json, const struct source_coverage 
 char *source_coverage_describe_excluded(const struct source_coverage *coverage)
 {
 	const struct code_tally tally = source_coverage_excluded(coverage);
-	const uint64_t exceptions = source_coverage_exception_edges(coverage);
+	const uint64_t exceptions = source_coverage_edges(coverage, EDGE_OF_EXCEPTION);
 	struct text_stream text;
 
 	if (!tally.lines && !tally.branches && !exceptions)

@@ -8,7 +8,7 @@
 
 struct traced_branch {
 	uint64_t line, block, id, hits;
-	bool is_exception;
+	enum edge_kind kind;
 };
 
 struct tracefile_record { /* from SF to end_of_record */
@@ -63,7 +63,10 @@ static bool parse_branch_hits(struct tracefile_record *record, char *fields)
 
 	if (!pop_line_number(&fields, &branch.line))
 		return false;
-	branch.is_exception = *fields == 'e';
+	/* An unreachable edge for an exception keeps its kind, so that the other edge of its call is left out too. */
+	branch.kind = *fields == 'e'                  ? EDGE_OF_EXCEPTION
+		      : fields[*fields == 'f'] == 'U' ? EDGE_UNREACHABLE
+						      : EDGE_OF_SOURCE;
 	fields += strspn(fields, "efU");
 	if (!pop_number(&fields, &branch.block) || !(hits = strrchr(fields, ',')))
 		return false;
@@ -163,9 +166,12 @@ static void close_record(struct tracefile_record *record)
 	if (branches)
 		qsort(record->branches, record->branch_count, sizeof *branches, by_branch_place);
 	for (uint32_t i = 0, count = 0; i < record->branch_count; i++) {
-		if (!count || by_branch_place(&branches[i - 1], &branches[i]) != 0)
+		const bool is_new = !count || by_branch_place(&branches[i - 1], &branches[i]) != 0;
+
+		if (is_new)
 			hits[count++] = 0;
-		edges[count - 1] = branches[i].is_exception ? EDGE_OF_EXCEPTION : EDGE_OF_SOURCE;
+		if (is_new || branches[i].kind != EDGE_OF_SOURCE)
+			edges[count - 1] = (char)branches[i].kind;
 		edges[count] = '\0';
 		coverage_add_hits(&hits[count - 1], (int64_t)branches[i].hits);
 		if (i + 1 == record->branch_count || branches[i + 1].line != branches[i].line) {
