@@ -136,15 +136,15 @@ const char *elf_find_text(const struct elf_file *elf, const char *section_name, 
 	return found && memchr(found, '\0', section->sh_size - (size_t)(found - bytes)) ? found : NULL;
 }
 
-/* The name of the next function that this table of symbols defines, or NULL. */
-static const char *next_function(const struct elf_file *elf, const Elf64_Shdr *table, const Elf64_Shdr *names,
-				 size_t *cursor, Elf64_Sym *symbol)
+/* The name of the next symbol of this type that the table defines, or NULL. */
+static const char *next_symbol(const struct elf_file *elf, const Elf64_Shdr *table, const Elf64_Shdr *names, int type,
+			       size_t *cursor, Elf64_Sym *symbol)
 {
 	const char *symbols = elf_section_bytes(elf, table), *text = elf_section_bytes(elf, names);
 
 	while (symbols && text && *cursor < table->sh_size / sizeof *symbol) {
 		memcpy(symbol, symbols + (*cursor)++ * sizeof *symbol, sizeof *symbol);
-		if (ELF64_ST_TYPE(symbol->st_info) == STT_FUNC && symbol->st_shndx != SHN_UNDEF &&
+		if (ELF64_ST_TYPE(symbol->st_info) == type && symbol->st_shndx != SHN_UNDEF &&
 		    symbol->st_name < names->sh_size &&
 		    memchr(text + symbol->st_name, '\0', (size_t)(names->sh_size - symbol->st_name)))
 			return text + symbol->st_name;
@@ -154,7 +154,8 @@ static const char *next_function(const struct elf_file *elf, const Elf64_Shdr *t
 
 const char *elf_next_export(const struct elf_file *elf, size_t *cursor)
 {
-	return next_function(elf, elf_section(elf, ".dynsym"), elf_section(elf, ".dynstr"), cursor, &(Elf64_Sym){0});
+	return next_symbol(elf, elf_section(elf, ".dynsym"), elf_section(elf, ".dynstr"), STT_FUNC, cursor,
+			   &(Elf64_Sym){0});
 }
 
 const char *elf_function_at(const struct elf_file *elf, uint64_t address)
@@ -163,8 +164,20 @@ const char *elf_function_at(const struct elf_file *elf, uint64_t address)
 	Elf64_Sym symbol;
 	size_t cursor = 0;
 
-	for (const char *name; (name = next_function(elf, table, names, &cursor, &symbol));)
+	for (const char *name; (name = next_symbol(elf, table, names, STT_FUNC, &cursor, &symbol));)
 		if (address - symbol.st_value < symbol.st_size)
 			return name;
 	return NULL;
+}
+
+uint64_t elf_variable(const struct elf_file *elf, const char *wanted)
+{
+	const Elf64_Shdr *table = elf_section(elf, ".symtab"), *names = elf_section(elf, ".strtab");
+	Elf64_Sym symbol;
+	size_t cursor = 0;
+
+	for (const char *name; (name = next_symbol(elf, table, names, STT_OBJECT, &cursor, &symbol));)
+		if (strcmp(name, wanted) == 0)
+			return elf_word_at(elf, symbol.st_value);
+	return 0;
 }

@@ -27,6 +27,8 @@ uint64_t elf_word_at(const struct elf_file *elf, uint64_t address);
 const char *elf_find_text(const struct elf_file *elf, const char *section_name, const char *text);
 /* The name of the function at this address, unless the file is stripped. */
 const char *elf_function_at(const struct elf_file *elf, uint64_t address);
+/* The initial value of this 64-bit variable; 0 if the file lacks it, or is stripped. */
+uint64_t elf_variable(const struct elf_file *elf, const char *wanted);
 /* The next function that a shared library exports, or NULL. *cursor begins at 0. */
 const char *elf_next_export(const struct elf_file *elf, size_t *cursor);
 

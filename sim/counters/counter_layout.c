@@ -1,9 +1,11 @@
 #include "sim/counters/counter_layout.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/syscalls/counter_files.h"
 
 #define COUNTERS_MAX (1u << 26) /* of a module; a damaged file may claim more */
@@ -146,6 +148,36 @@ static void find_llvm_counters(struct counter_layout *layout)
 	layout->clang_major = comment ? (uint32_t)strtoul(comment + sizeof compiler - 1, NULL, 10) : 0;
 }
 
+bool counter_layout_choose_profile(struct counter_layout *layout, uint32_t llvm_major, char *why, size_t why_size)
+{
+	static const struct profile_format formats[] = {
+		{8, 17, 48, 40},
+		{9, 18, 64, 48},
+		{10, 22, 64, 48},
+		{11, LLVM_MAJOR_MAX, 72, 56},
+	};
+	/* The upper half has flags for other kinds of counters. A stripped module has only the version of its tools. */
+	const uint64_t version = elf_variable(&layout->elf, "__llvm_profile_raw_version");
+
+	for (layout->profile = formats; layout->profile < formats + countof(formats); layout->profile++)
+		if (version ? version == layout->profile->version : llvm_major <= layout->profile->last_major)
+			return true;
+	layout->profile = nullptr;
+	if (version > UINT32_MAX)
+		return fail_with(why, why_size,
+				 "its profile has the unsupported flags %#x: build it with no other profile options "
+				 "than -fprofile-instr-generate -fcoverage-mapping",
+				 (uint32_t)(version >> 32));
+	if (version)
+		return fail_with(why, why_size,
+				 "its raw profile has the unsupported version %u: use clang %u to %u, or gcc",
+				 (uint32_t)version, LLVM_MAJOR_MIN, LLVM_MAJOR_MAX);
+	return fail_with(
+		why, why_size,
+		"it has no symbol for the version of its raw profile: do not strip it, or use clang %u to %u",
+		LLVM_MAJOR_MIN, LLVM_MAJOR_MAX);
+}
+
 static void write_u64(FILE *to, uint64_t value)
 {
 	fwrite(&value, sizeof value, 1, to);
@@ -157,19 +189,18 @@ static void write_zeros(FILE *to, uint64_t count)
 		fputc(0, to);
 }
 
-void counter_layout_write_profraw(const struct counter_layout *layout, uint32_t llvm_major, const uint64_t *counters,
-				  FILE *to)
+void counter_layout_write_profraw(const struct counter_layout *layout, const uint64_t *counters, FILE *to)
 {
 	const struct elf_file *elf = &layout->elf;
 	const Elf64_Shdr *data = elf_section(elf, "__llvm_prf_data"), *names = elf_section(elf, "__llvm_prf_names");
 	const Elf64_Shdr *bitmap = elf_section(elf, "__llvm_prf_bits"); /* of MC/DC, which is not reported */
 	const uint64_t bitmap_size = elf_section_bytes(elf, bitmap) ? bitmap->sh_size : 0;
-	const uint32_t version = llvm_major >= 19 ? 10 : llvm_major == 18 ? 9 : 8;
+	const uint32_t version = layout->profile->version;
 
 	write_u64(to, 0xff6c70726f667281);
 	write_u64(to, version);
 	write_u64(to, 0); /* bytes of build ids */
-	write_u64(to, data->sh_size / llvm_data_record_size(llvm_major));
+	write_u64(to, data->sh_size / layout->profile->record_size);
 	write_u64(to, 0); /* padding before the counters */
 	write_u64(to, layout->llvm_counter_count);
 	write_u64(to, 0); /* and after them */
@@ -177,6 +208,8 @@ void counter_layout_write_profraw(const struct counter_layout *layout, uint32_t 
 		write_u64(to, bitmap_size);
 		write_u64(to, -bitmap_size % 8);
 	}
+	if (version >= 11)
+		write_zeros(to, 24); /* no uniform counters, which only GPUs have */
 	write_u64(to, names->sh_size);
 	write_u64(to, layout->ranges[0].address - data->sh_addr);
 	if (version >= 9)

@@ -11,6 +11,7 @@
 
 #define GCC_MAJOR_MIN 9u
 #define LLVM_MAJOR_MIN 14u
+#define LLVM_MAJOR_MAX 23u /* the last one whose profile format is known */
 
 struct counter_range { /* of 64-bit counters */
 	uint64_t address;
@@ -28,6 +29,12 @@ struct gcov_object {           /* one object file that gcc has instrumented */
 	uint64_t info, functions; /* addresses */
 };
 
+struct profile_format { /* a version of clang's raw profile */
+	uint32_t version;
+	uint32_t last_major;                /* of the clang that writes it */
+	uint32_t record_size, count_offset; /* of a function in __llvm_prf_data, and of its number of counters */
+};
+
 struct counter_layout {
 	struct elf_file elf;
 	struct counter_range *ranges;
@@ -35,6 +42,7 @@ struct counter_layout {
 	uint32_t range_count, object_count, counter_count;
 	uint32_t llvm_counter_count; /* of clang's source coverage; these come first */
 	uint32_t clang_major;        /* 0: not known */
+	const struct profile_format *profile; /* set by counter_layout_choose_profile() */
 	bool is_fixed;               /* it is not position-independent */
 };
 
@@ -51,16 +59,12 @@ const struct counter_range *counter_layout_range_of(const struct counter_layout 
 /* Was the file built with clang --coverage, whose counters cannot be located? */
 bool has_clang_gcov(const char *path);
 
-/* Of one function in __llvm_prf_data. */
-static inline uint64_t llvm_data_record_size(uint32_t llvm_major)
-{
-	return llvm_major >= 18 ? 64 : 48;
-}
+/* `llvm_major` is the version of the module's tools. False, with the reason: votesim cannot write its raw profile. */
+bool counter_layout_choose_profile(struct counter_layout *layout, uint32_t llvm_major, char *why, size_t why_size);
 
 /* `counters` are all those of the module. */
 void counter_layout_write_gcda(const struct counter_layout *layout, const struct gcov_object *object,
 			       const uint64_t *counters, FILE *to);
-void counter_layout_write_profraw(const struct counter_layout *layout, uint32_t llvm_major, const uint64_t *counters,
-				  FILE *to);
+void counter_layout_write_profraw(const struct counter_layout *layout, const uint64_t *counters, FILE *to);
 
 #endif

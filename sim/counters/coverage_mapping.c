@@ -155,12 +155,11 @@ static bool find_mapping(const struct elf_file *elf, uint64_t name, uint64_t str
 	return false;
 }
 
-bool mapped_function_read(struct mapped_function *function, const struct counter_layout *layout, uint32_t llvm_major,
-			  uint32_t counter)
+bool mapped_function_read(struct mapped_function *function, const struct counter_layout *layout, uint32_t counter)
 {
 	const struct elf_file *elf = &layout->elf;
 	const Elf64_Shdr *data = elf_section(elf, "__llvm_prf_data");
-	const uint64_t record_size = llvm_data_record_size(llvm_major), count_offset = llvm_major >= 18 ? 48 : 40;
+	const uint64_t record_size = layout->profile->record_size, count_offset = layout->profile->count_offset;
 
 	for (uint64_t at = data->sh_addr; at + record_size <= data->sh_addr + data->sh_size; at += record_size) {
 		const uint64_t first = (at + elf_word_at(elf, at + 16) - layout->ranges->address) / 8;

@@ -28,8 +28,7 @@ struct mapped_function {
 };
 
 /* Reads the function that has this counter. False: there is none, and nothing to free. */
-bool mapped_function_read(struct mapped_function *function, const struct counter_layout *layout, uint32_t llvm_major,
-			  uint32_t counter);
+bool mapped_function_read(struct mapped_function *function, const struct counter_layout *layout, uint32_t counter);
 void mapped_function_free(struct mapped_function *function);
 /* `counters` are the function's own. */
 int64_t mapped_term_value(const struct mapped_function *function, uint32_t term, const uint64_t *counters);

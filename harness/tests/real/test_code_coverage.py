@@ -204,6 +204,36 @@ def test_what_cannot_be_reported_is_refused_before_the_runs(program, tmp_path, c
     assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1) and re.search(message, done.stderr), done.stderr
 
 
+def run_with_profile(program, tree: Path, version: int, clang: int, *flags: str) -> subprocess.CompletedProcess:
+    """The program has the sections of that clang, with eight records of 72 bytes. Its stub tools keep the raw profile."""
+    (tree / "a.c").write_text(f"""#define IN(name) __attribute__((section("__llvm_" name)))
+long __llvm_profile_raw_version = {version}, counters[5] IN("prf_cnts") = {{0}}, data[8][9] IN("prf_data") = {{1}};
+char names[16] IN("prf_names") = "names", map[8] IN("covmap") = "map";
+int main(void) {{ counters[4] = 7; }}
+""")
+    (tree / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, run: {node: 1, command: ./a}]\n")
+    (tree / "tool").write_text(f'#!/bin/sh\ncase $1 in --version) echo "LLVM version {clang}.1.0";; merge) cp "$4" raw;; esac\n')
+    (tree / "tool").chmod(0o755)
+    compile_c(tree, "gcc", *flags, "a.c", "-o", "a")
+    return votesim(program, "run", "--programs", "--coverage=out", "s.yaml", cwd=tree, env=os.environ | {"LLVM_COV": "./tool", "LLVM_PROFDATA": "./tool"})
+
+
+@pytest.mark.parametrize("clang, flags", [(23, []), (23, ["-s"]), (99, [])])
+def test_the_raw_profile_has_the_layout_of_clang_23(program, tmp_path, clang, flags):
+    assert run_with_profile(program, tmp_path, 11, clang, *flags).returncode == 0
+    words = memoryview((tmp_path / "raw").read_bytes()).cast("Q").tolist()
+    # The runtime of clang 23.1 writes a header of 19 words, and then the records, the counters and the names.
+    assert words[1:13] == [11, 0, 8, 0, 5, 0, 0, 0, 0, 0, 0, 16] and words[16:20] == [0, 0, 2, 1] and words[19 + 8 * 9:-2] == [0, 0, 0, 0, 7]
+
+
+@pytest.mark.parametrize("version, clang, flags, message", [
+    (12, 23, [], "unsupported version 12: use clang 14 to 23"), (11 | 1 << 60, 23, [], "unsupported flags"), (11, 99, ["-s"], "do not strip it"),
+])
+def test_an_unknown_raw_profile_is_refused_before_the_runs(program, tmp_path, version, clang, flags, message):
+    done = run_with_profile(program, tmp_path, version, clang, *flags)
+    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1) and message in done.stderr, done.stderr
+
+
 @pytest.mark.full
 def test_missing_notes_are_an_error(program, tmp_path):
     build_service(tmp_path, GCC)

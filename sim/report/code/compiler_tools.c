@@ -58,6 +58,9 @@ static bool find_llvm_tools(struct module_reading *reading)
 		(void)snprintf(package, sizeof package, "llvm-%u", major);
 	/* Older versions of llvm-profdata have no --version. */
 	reading->llvm_major = find_tool("LLVM_COV", "llvm-cov", major, reading->llvm_cov);
+	if (!counter_layout_choose_profile(&reading->layout, major ? major : reading->llvm_major, reading->why,
+					   reading->why_size))
+		return false;
 	return (reading->llvm_major &&
 		host_tool_find("LLVM_PROFDATA", "llvm-profdata", reading->llvm_major, reading->llvm_profdata)) ||
 	       fail_with(reading->why, reading->why_size,
@@ -236,7 +239,7 @@ static bool read_llvm_profile(const struct module_reading *reading)
 	bool is_read;
 
 	if (file)
-		counter_layout_write_profraw(&reading->layout, reading->llvm_major, reading->module->values, file);
+		counter_layout_write_profraw(&reading->layout, reading->module->values, file);
 	if (close_scratch_file(reading, file, raw))
 		merged = host_tool_run(merge, reading->why, reading->why_size);
 	if (merged)

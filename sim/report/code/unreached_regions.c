@@ -56,7 +56,7 @@ static struct named_function *function_counted_at(struct stop_reading *reading, 
 		if (*counter - reading->functions[i].stopped.map.first_counter <
 		    reading->functions[i].stopped.map.counter_count)
 			return &reading->functions[i];
-	if (!mapped_function_read(&added.stopped.map, reading->layout, reading->llvm_major, *counter))
+	if (!mapped_function_read(&added.stopped.map, reading->layout, *counter))
 		return NULL;
 	added.stopped.counters = reading->module->values + added.stopped.map.first_counter;
 	reading->functions = doubled(reading->functions, reading->function_count, sizeof added);
