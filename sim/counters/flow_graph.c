@@ -113,23 +113,58 @@ static bool read_function(struct flow_graph *graph, struct notes_reader *reader,
 	return graph->block_count > EXIT_BLOCK && graph->block_count <= BLOCKS_MAX;
 }
 
-bool flow_graph_read(struct flow_graph *graph, const char *path, uint32_t gcc_major, uint32_t function)
+/* Returns the file, which the caller frees. The reader begins at the first record, and has none if that is NULL. */
+static char *open_notes(struct notes_reader *reader, struct notes_reader *directory, const char *path,
+			uint32_t gcc_major)
 {
 	size_t size;
 	char *bytes = file_read_bytes(path, NOTES_BYTES_MAX, true, &size, &(const char *){NULL});
-	struct notes_reader reader;
+
+	*reader = (struct notes_reader){0};
+	if (!bytes)
+		return NULL;
+	*reader = (struct notes_reader){bytes, bytes + size, gcc_major >= 12 ? 1 : 4, false};
+	(void)skip_bytes(reader, gcc_major >= 12 ? 16 : 12); /* magic, version, stamp and perhaps a checksum */
+	*directory = read_sized(reader);
+	(void)read_word(reader); /* whether it can mark unexecuted blocks */
+	return bytes;
+}
+
+bool flow_graph_read(struct flow_graph *graph, const char *path, uint32_t gcc_major, uint32_t function)
+{
+	struct notes_reader reader, directory;
+	char *bytes = open_notes(&reader, &directory, path, gcc_major);
 	bool is_read;
 
 	*graph = (struct flow_graph){0};
-	if (!bytes)
-		return false;
-	reader = (struct notes_reader){bytes, bytes + size, gcc_major >= 12 ? 1 : 4, false};
-	(void)skip_bytes(&reader, gcc_major >= 12 ? 16 : 12); /* magic, version, stamp and perhaps a checksum */
-	(void)read_sized(&reader);                            /* the working directory */
-	(void)read_word(&reader);                             /* whether it can mark unexecuted blocks */
 	is_read = read_function(graph, &reader, function);
 	free(bytes);
 	return is_read;
+}
+
+static const char *text_of(struct notes_reader text)
+{
+	return memchr(text.at, '\0', (size_t)(text.end - text.at)) ? text.at : "";
+}
+
+/* g++ moves the body of a coroutine to a function NAME.actor. gcov skips that if it is marked as artificial. */
+void notes_list_coroutines(const char *path, uint32_t gcc_major, coroutine_visitor *visit, const void *ctx)
+{
+	struct notes_reader reader, directory;
+	char *bytes = open_notes(&reader, &directory, path, gcc_major);
+
+	while (reader.at != reader.end) {
+		const uint32_t tag = read_word(&reader);
+		struct notes_reader record = read_sized(&reader);
+
+		(void)skip_bytes(&record, 12); /* the id and two checksums */
+		if (tag == TAG_FUNCTION && strstr(text_of(read_sized(&record)), ".actor") && read_word(&record)) {
+			const char *source = text_of(read_sized(&record));
+
+			visit(ctx, text_of(directory), source, read_word(&record));
+		}
+	}
+	free(bytes);
 }
 
 void flow_graph_free(struct flow_graph *graph)

@@ -28,6 +28,9 @@ struct flow_graph {
 /* False: the file is unreadable or damaged, or lacks the function. The graph must be freed in either case. */
 bool flow_graph_read(struct flow_graph *graph, const char *path, uint32_t gcc_major, uint32_t function);
 void flow_graph_free(struct flow_graph *graph);
+/* Visits the first line of each coroutine whose body gcov leaves out. A relative `source` begins at `directory`. */
+typedef void coroutine_visitor(const void *ctx, const char *directory, const char *source, uint32_t line);
+void notes_list_coroutines(const char *path, uint32_t gcc_major, coroutine_visitor *visit, const void *ctx);
 /* Of the last component of the path, because the notes and the debug information may spell its directory differently. */
 uint32_t flow_file_id(const char *path, size_t length);
 

@@ -65,6 +65,45 @@ int main(int count, char **words)
 """
 
 
+COROUTINES = """#include <coroutine>
+struct job { struct promise_type {
+    job get_return_object() { return {}; } void return_void() {} void unhandled_exception() {}
+    std::suspend_never initial_suspend() { return {}; } std::suspend_never final_suspend() noexcept { return {}; } }; };
+template <class T> job twice(T &value) // MARK
+{
+    if (value > 9)
+        value = 0;
+    co_return;
+}
+int main(int count, char **)
+{
+    auto later = [&]() -> job { // MARK
+        co_return;
+    };
+    twice(count), later();
+}
+"""
+
+
+@pytest.mark.needs("g++", "clang", "virtual nodes")
+@pytest.mark.parametrize("compiler, mark, status", [
+    ("g++ --coverage", "", 2), ("g++ --coverage -O2", "", 2), ("g++ --coverage", "LCOV_EXCL_LINE", 0),
+    ("clang++ -fprofile-instr-generate -fcoverage-mapping", "", 1),
+])
+def test_coroutines_that_gcov_leaves_out_are_named_and_meet_no_threshold(program, add, tmp_path, compiler, mark, status):
+    need(compiler.split()[0], "g++ clang")
+    write(tmp_path, {"a&.cc": COROUTINES.replace("MARK", mark), "s.yaml": ONCE % "./a"})
+    subprocess.run([*compiler.split(), "-std=c++20", "a&.cc", "-o", "a"], cwd=tmp_path, check=True)
+    done = votesim(program, "run", "--programs", "--coverage=out", "--coverage-min=lines=100", "--markdown=summary", "s.yaml", cwd=tmp_path)
+    assert done.returncode == status, done.stdout + done.stderr
+    words = "the coroutines at a&.cc:5, a&.cc:13 are not measured by gcov, but clang measures them"
+    texts = [done.stdout, done.stderr, add("out", "--coverage-min=lines=100", status=status).stdout, report(tmp_path / "out")["excluded_text"] or "",
+             (tmp_path / "summary").read_text().replace("\\&", "&"), (tmp_path / "out/code/index.html").read_text().replace("&amp;", "&")]
+    assert {words in text for text in texts} == {status == 2}
+    assert (tmp_path / "out/code/1-a_.cc.html").read_text().count("not measured by gcov") == 2 * (status == 2)
+    add("out", "--coverage-min=functions=1")
+
+
 def test_a_directory_has_only_the_results_of_its_last_run(program, add, tmp_path):
     write(tmp_path, {"a.c": "int a;\n", "in/unit": record("a.c", "DA:1,1"), "s.yaml": "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all]\n"})
     add("in/unit")

@@ -6,6 +6,7 @@
 #include "sim/base/json_document.h"
 #include "sim/base/text.h"
 #include "sim/counters/build_files.h"
+#include "sim/counters/flow_graph.h"
 #include "sim/counters/host_tool.h"
 #include "sim/report/code/tracefile.h"
 #include "sim/report/code/unreached_regions.h"
@@ -178,6 +179,14 @@ static bool parse_gcov_json(const struct module_reading *reading, char *text)
 	return true;
 }
 
+static void add_coroutine(const void *reading, const char *directory, const char *source, uint32_t number)
+{
+	struct covered_line *line = covered_file_line(source_file(reading, directory, source), number);
+
+	if (line)
+		line->is_unmeasured = true;
+}
+
 static bool write_gcda(const struct module_reading *reading, const struct gcov_object *object, const char *path)
 {
 	FILE *file = fopen(path, "we");
@@ -204,6 +213,8 @@ static bool read_gcov_object(const struct module_reading *reading, const struct 
 		(void)fail_with(reading->why, reading->why_size, "%s is from another build: rebuild the program",
 				notes);
 	is_read = json && parse_gcov_json(reading, json);
+	if (is_read)
+		notes_list_coroutines(notes, object->gcc_major, add_coroutine, reading);
 	(void)unlink(data);
 	(void)unlink(link);
 	free(json);

@@ -89,7 +89,7 @@ static void remove_marked(struct covered_file *file)
 		}
 		if (line->marker == MARKER_LINE) {
 			removed.lines += line->is_code;
-			line->is_code = false;
+			line->is_code = line->is_unmeasured = false;
 			line->hits = 0;
 		}
 	}

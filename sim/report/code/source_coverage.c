@@ -281,6 +281,7 @@ void covered_file_merge(struct covered_file *sum, const struct covered_file *fil
 		line->branch_hits = copy_hits(line->branch_hits, line->branch_count);
 		line->branch_count = keep_source_edges(line->branch_hits, line->branch_count, to->edges);
 		note_line_input(to, line, input);
+		to->is_unmeasured |= line->is_unmeasured;
 		to->marker = MAX(to->marker, line->marker);
 		to->checksum = MAX(to->checksum, line->checksum);
 		if (line->is_code)
@@ -320,7 +321,7 @@ static bool has_code(const struct covered_file *file)
 {
 	uint32_t end = file->line_end;
 
-	while (end && !file->lines[end - 1].is_code)
+	while (end && !file->lines[end - 1].is_code && !file->lines[end - 1].is_unmeasured)
 		end--;
 	return end > 0;
 }

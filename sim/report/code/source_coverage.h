@@ -19,6 +19,7 @@ enum edge_kind { EDGE_OF_SOURCE = 'b', EDGE_OF_EXCEPTION = 'x', EDGE_OF_COMPILER
 struct covered_line {
 	bool is_code;
 	enum line_marker marker;
+	bool is_unmeasured; /* it begins a coroutine, whose body gcov has left out */
 	uint16_t checksum; /* a hash of the checksum in a tracefile; 0: none */
 	uint32_t branch_count;
 	uint64_t hits;

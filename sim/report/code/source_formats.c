@@ -25,6 +25,7 @@ void write_markup_text(FILE *to, const char *text)
 #define MISSING_RANGES_MAX 6u
 #define MISSING_FUNCTIONS_MAX 3u
 #define UNPAIRED_FILES_MAX 5u
+#define COROUTINES_NAMED_MAX 5u
 
 /* "12, 20-24": the first lines that did not run. Only a line that ran ends a range. The caller frees it. */
 static char *missing_lines(const struct covered_file *file)
@@ -78,13 +79,37 @@ void source_coverage_write_json(struct json *json, const struct source_coverage 
 	free(excluded);
 }
 
+char *source_coverage_describe_unmeasured(const struct source_coverage *coverage)
+{
+	struct text_stream places;
+	FILE *to = text_open(&places);
+	uint32_t count = 0;
+	char *text;
+
+	for (uint32_t i = 0; i < coverage->file_count; i++)
+		for (uint32_t line = 0; line < coverage->files[i].line_end; line++)
+			if (coverage->files[i].lines[line].is_unmeasured && count++ < COROUTINES_NAMED_MAX)
+				fprintf(to, "%s%s:%u", count > 1 ? ", " : "",
+					source_coverage_name(coverage, &coverage->files[i]), line);
+	if (count > COROUTINES_NAMED_MAX)
+		fprintf(to, " and %u more", count - COROUTINES_NAMED_MAX);
+	(void)text_close(&places);
+	text = count ? text_format(
+			       "the lines of the coroutine%s at %s are not measured by gcov, but clang measures them",
+			       count == 1 ? "" : "s", places.text)
+		     : nullptr;
+	free(places.text);
+	return text;
+}
+
 char *source_coverage_describe_excluded(const struct source_coverage *coverage)
 {
 	const struct code_tally tally = source_coverage_excluded(coverage);
 	const uint64_t exceptions = source_coverage_edges(coverage, EDGE_OF_EXCEPTION);
+	char *unmeasured = source_coverage_describe_unmeasured(coverage);
 	struct text_stream text;
 
-	if (!tally.lines && !tally.branches && !exceptions)
+	if (!tally.lines && !tally.branches && !exceptions && !unmeasured)
 		return NULL;
 	(void)text_open(&text);
 	if (tally.lines || tally.branches)
@@ -97,6 +122,9 @@ char *source_coverage_describe_excluded(const struct source_coverage *coverage)
 	if (exceptions)
 		fprintf(text.file, "%s%" PRIu64 " edge%s for exceptions", tally.lines || tally.branches ? "; " : "",
 			exceptions, exceptions == 1 ? "" : "s");
+	if (unmeasured)
+		fprintf(text.file, "%s%s", tally.lines || tally.branches || exceptions ? "; " : "", unmeasured);
+	free(unmeasured);
 	return text_close(&text);
 }
 
@@ -135,8 +163,11 @@ void source_coverage_print(FILE *to, const struct source_coverage *coverage)
 	}
 	if (coverage->file_count > 1)
 		print_row(to, tally, "total", "");
-	if (excluded)
-		fprintf(to, "  excluded: %s\n", excluded);
+	if (excluded) {
+		fputs("  excluded: ", to);
+		put_printable(to, excluded);
+		fputc('\n', to);
+	}
 	if (tally.lines_hit < tally.lines)
 		fputs("  to close a gap: add a scenario that runs its lines, or mark them with LCOV_EXCL_LINE\n", to);
 	free(excluded);

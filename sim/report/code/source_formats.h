@@ -12,6 +12,8 @@ void source_coverage_print(FILE *to, const struct source_coverage *coverage);
 void source_coverage_print_functions(FILE *to, const struct source_coverage *coverage);
 /* One warning, if some branches of the inputs could not be added up. */
 void source_coverage_warn_of_mixed_builds(FILE *to, const struct source_coverage *coverage);
+/* A sentence on the coroutines that gcov has left out, to be freed; NULL: there is none. */
+char *source_coverage_describe_unmeasured(const struct source_coverage *coverage);
 /* "40 lines, 12 branches and 3 functions, including 1 whole file", to be freed; NULL: nothing is excluded. */
 char *source_coverage_describe_excluded(const struct source_coverage *coverage);
 /* The keys `files`, `excluded` and `excluded_files` of coverage.json. */

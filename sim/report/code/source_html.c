@@ -91,8 +91,11 @@ void source_coverage_write_index(FILE *to, const struct source_coverage *coverag
 		fputs("<script>location.replace(\"" OVERVIEW_LINK "\")</script>\n"
 		      "<p><a href=\"" OVERVIEW_LINK "\">The full report</a> needs JavaScript.</p>\n",
 		      to);
-	if (excluded)
-		fprintf(to, "<p>Excluded: %s.</p>\n", excluded);
+	if (excluded) {
+		fputs("<p>Excluded: ", to);
+		write_markup_text(to, excluded);
+		fputs(".</p>\n", to);
+	}
 	free(excluded);
 	fputs("<p>Summed over all nodes, boots and runs. Sources: ", to);
 	write_markup_text(to, coverage->root);
@@ -250,6 +253,8 @@ static void write_line(struct source_page *page, uint32_t number, const char *te
 	if (missed)
 		fprintf(to, "<mark>%s</mark>", missed);
 	free(missed);
+	if (line->is_unmeasured)
+		fputs("<mark>the body is not measured by gcov; clang measures it</mark>", to);
 	if (page->coverage->is_sum)
 		write_inputs_cell(page, line);
 	fputs("</tr>\n", to);

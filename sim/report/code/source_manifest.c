@@ -74,6 +74,19 @@ static void read_edges(struct json_document *json, const yaml_node_t *entry, str
 	}
 }
 
+/* The key is absent up to 2.0.0. */
+static void read_unmeasured(struct json_document *json, const yaml_node_t *entry, struct covered_file *file)
+{
+	const yaml_node_t *numbers = json_member(json, entry, "unmeasured"), *number;
+
+	for (uint32_t i = 0; numbers && (number = json_item(json, numbers, i)); i++) {
+		struct covered_line *line = covered_file_line(file, json_count(json, number));
+
+		if (line)
+			line->is_unmeasured = true;
+	}
+}
+
 static void write_manifest_entry(struct json *json, const struct covered_file *file)
 {
 	char *path = printable_copy(file->path); /* as in lcov.info */
@@ -89,6 +102,11 @@ static void write_manifest_entry(struct json *json, const struct covered_file *f
 	code_tally_write_json(json, "omitted", file->omitted);
 	write_demangled_names(json, file);
 	write_edges(json, file);
+	json_open(json, "unmeasured", '[');
+	for (uint32_t i = 0; i < file->line_end; i++)
+		if (file->lines[i].is_unmeasured)
+			json_number(json, NULL, i);
+	json_close(json, ']');
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		json_open(json, marker_keys[marker], '[');
 		for (uint32_t i = 0; i < file->line_end; i++)
@@ -121,6 +139,7 @@ static void read_manifest_entry(struct json_document *json, const yaml_node_t *e
 	file->omitted = read_tally(json, json_member(json, entry, "omitted"));
 	read_demangled_names(json, entry, file);
 	read_edges(json, entry, file);
+	read_unmeasured(json, entry, file);
 	for (int marker = MARKER_BRANCHES; marker <= MARKER_LINE; marker++) {
 		const yaml_node_t *numbers = json_member(json, entry, marker_keys[marker]), *number;
 

@@ -10,6 +10,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
+#include "sim/report/code/source_formats.h"
 #include "sim/scenario/project.h"
 
 /* "87.5" or "87" as 875 or 870; -1: it is no such number from 0 to 100. */
@@ -141,13 +142,24 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 	return (is_project_path(text) ? read_project : read_text_or_file)(minimum, text, message, size);
 }
 
+/* Why the figure would be too high, to be freed; or NULL. A coroutine's calls are counted, so functions are exact. */
+static char *why_incomplete(const struct coverage_total *total, uint32_t measure)
+{
+	const bool needs_bodies = measure == COVERAGE_LINES || measure == COVERAGE_BRANCHES;
+
+	return needs_bodies && total->code ? source_coverage_describe_unmeasured(total->code) : nullptr;
+}
+
 bool coverage_minimum_is_unmeasured(const struct coverage_minimum *minimum, const struct coverage_total *total,
 				    uint32_t measure)
 {
 	const bool has_only_code = !total->runs && coverage_is_of_program(total);
+	char *why = why_incomplete(total, measure);
+	const bool is_incomplete = why != nullptr;
 
-	return minimum->asked[measure] &&
-	       (!coverage_share(total, measure).all || (measure < COVERAGE_PROGRAM && has_only_code));
+	free(why);
+	return minimum->asked[measure] && (is_incomplete || !coverage_share(total, measure).all ||
+					   (measure < COVERAGE_PROGRAM && has_only_code));
 }
 
 static const char *why_unmeasured(const struct coverage_total *total, uint32_t measure)
@@ -179,7 +191,16 @@ char *coverage_minimum_missed(const struct coverage_minimum *minimum, const stru
 	const struct coverage_share share = coverage_share(total, measure);
 	const uint32_t permille = coverage_permille(share), wanted = minimum->permille[measure];
 	const uint32_t can = share.all - share.never;
+	char *why = why_incomplete(total, measure);
 
+	if (why) {
+		char *text = text_format("--coverage-min %s cannot be checked, because %s: build with clang, or mark "
+					 "a coroutine's first line with LCOV_EXCL_LINE",
+					 coverage_measures[measure], why);
+
+		free(why);
+		return text;
+	}
 	if (coverage_minimum_is_unmeasured(minimum, total, measure))
 		return text_format("--coverage-min %s cannot be checked, because %s", coverage_measures[measure],
 				   why_unmeasured(total, measure));

@@ -371,8 +371,11 @@ static void put_coverage(FILE *file, const struct results *results)
 				figure->permille < figure->required_permille ? "missed" : "met");
 		fputs(" |\n", file);
 	}
-	if (results->coverage_excluded)
-		fprintf(file, "\nExcluded: %s.\n", results->coverage_excluded);
+	if (results->coverage_excluded) {
+		fputs("\nExcluded: ", file);
+		put_plain(file, results->coverage_excluded);
+		fputs(".\n", file);
+	}
 }
 
 void report_markdown_coverage(FILE *file, const struct results *results)
