@@ -8,7 +8,7 @@ on:
   workflow_dispatch:
 env:
   # Defects of corosync that runs with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
-  KNOWN: --known join-storm --known false-pause --known cpg-ghost --known null-callbacks
+  KNOWN: --known join-storm --known false-pause --known cpg-ghost
   RUNS: "300" # of each search
 jobs:
   search:
