@@ -33,5 +33,5 @@ uint32_t usable_cores(void)
 
 	if (quota && quota < cores)
 		cores = quota;
-	return cores < 1 ? 1 : cores > (long)PARALLEL_JOBS_MAX ? PARALLEL_JOBS_MAX : (uint32_t)cores;
+	return cores<1 ? 1 : cores>(long) PARALLEL_JOBS_MAX ? PARALLEL_JOBS_MAX : (uint32_t)cores;
 }

@@ -40,10 +40,10 @@ struct counter_layout {
 	struct counter_range *ranges;
 	struct gcov_object *objects;
 	uint32_t range_count, object_count, counter_count;
-	uint32_t llvm_counter_count; /* of clang's source coverage; these come first */
-	uint32_t clang_major;        /* 0: not known */
+	uint32_t llvm_counter_count;          /* of clang's source coverage; these come first */
+	uint32_t clang_major;                 /* 0: not known */
 	const struct profile_format *profile; /* set by counter_layout_choose_profile() */
-	bool is_fixed;               /* it is not position-independent */
+	bool is_fixed;                        /* it is not position-independent */
 };
 
 /* False: the file is not instrumented, and there is nothing to close. */

@@ -40,7 +40,7 @@ static off_t position_of(pid_t owner)
 	struct stat namespace = {0};
 
 	(void)stat("/proc/self/ns/pid", &namespace);
-	return (off_t)((uint64_t)(uint32_t) namespace.st_ino << PID_BITS | (uint64_t)owner);
+	return (off_t)((uint64_t)(uint32_t)namespace.st_ino << PID_BITS | (uint64_t)owner);
 }
 
 static bool is_owned_by_ancestor(off_t position)

@@ -4,7 +4,7 @@
 
 #include "sim/machine/engine.h"
 
-#define SIGNAL_MASK_OF(number) (UINT64_C(1) << ((number)-1))
+#define SIGNAL_MASK_OF(number) (UINT64_C(1) << ((number) - 1))
 
 struct signal_masks {
 	uint64_t ignored, caught;

@@ -55,7 +55,7 @@ struct client_scenarios {
 		uint32_t flags;   /* enum situation_flag */
 		bool is_selected; /* by --only; a shard runs only some of these */
 		bool has_run;
-	} * list; /* owned */
+	} *list; /* owned */
 	uint32_t count;
 	uint32_t need_more_nodes, need_interception; /* situations of the cluster that are left out */
 	uint32_t need_default_cluster;               /* any situations that are left out */

@@ -174,11 +174,9 @@ static void *requests[20] = {reply, 0, reply, 0, reply, 0, reply, 0, reply}, *me
 #endif
 
 #define ALLOWS_INQUORATE (void *)(1ull << 32)
-#define SERVICE(title, ...)                                                                                 \
-	{                                                                                                   \
-		title, 0, 0, ALLOWS_INQUORATE, init, succeed, 0, accept_client, succeed, __VA_ARGS__, 0, 0, \
-			begin_sync, succeed, succeed, succeed                                               \
-	}
+#define SERVICE(title, ...)                                                                     \
+	{title,       0, 0, ALLOWS_INQUORATE, init,    succeed, 0,      accept_client, succeed, \
+	 __VA_ARGS__, 0, 0, begin_sync,       succeed, succeed, succeed}
 const void *quorum[] = SERVICE("corosync cluster quorum service v0.1", requests, (void *)5, messages, (void *)1);
 const void *votequorum[] = SERVICE("corosync vote quorum service v1.0", VOTE_TABLES);
 

@@ -140,7 +140,7 @@ bool stays_down(const struct log_event *down, int64_t until_ms);
 bool log_covers(const struct log_node *node, int64_t from_ms, int64_t to_ms);
 /* Pacemaker forces a blocked shutdown after 20 minutes. */
 #define is_pacemaker_stopping(timeline, node, ms) \
-	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)
+	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms) - 30 * MINUTE_MS, ms)
 
 /* All events, however many they are. */
 #define EACH_LOGGED(timeline, event) \

@@ -215,9 +215,9 @@ bool warning_names_unit(const char *line)
 bool warning_parse(const char *line, const struct log_entry *entry, const struct fact *fact,
 		   struct log_warning *warning)
 {
-	static const enum line_weight weights[] = {
-		[LEVEL_NOT_SHOWN] = WEIGHT_NOTICE, [LEVEL_DEBUG] = WEIGHT_ROUTINE,   [LEVEL_INFO] = WEIGHT_INFO,
-		[LEVEL_NOTICE] = WEIGHT_NOTICE,    [LEVEL_WARNING] = WEIGHT_WARNING, [LEVEL_ERROR] = WEIGHT_ERROR};
+	static const enum line_weight weights[] = {[LEVEL_NOT_SHOWN] = WEIGHT_NOTICE, [LEVEL_DEBUG] = WEIGHT_ROUTINE,
+						   [LEVEL_INFO] = WEIGHT_INFO,        [LEVEL_NOTICE] = WEIGHT_NOTICE,
+						   [LEVEL_WARNING] = WEIGHT_WARNING,  [LEVEL_ERROR] = WEIGHT_ERROR};
 	const char *agent = find_agent(line, entry);
 	const char *message = entry->tag ? entry->tag : entry->text ? entry->text : line;
 	enum level level;

@@ -160,9 +160,8 @@ static clockid_t clock_of(const pthread_cond_t *condition)
 static int wake_waiters(pthread_cond_t *condition, int max_count)
 {
 	atomic_fetch_add(sequence_of(condition), 1);
-	REAL(syscall)
-	(SYS_futex, sequence_of(condition), FUTEX_WAKE | (is_shared(condition) ? 0 : FUTEX_PRIVATE_FLAG), max_count,
-	 NULL, NULL, 0);
+	REAL(syscall)(SYS_futex, sequence_of(condition), FUTEX_WAKE | (is_shared(condition) ? 0 : FUTEX_PRIVATE_FLAG),
+		      max_count, NULL, NULL, 0);
 	return 0;
 }
 

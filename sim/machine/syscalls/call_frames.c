@@ -53,7 +53,7 @@ static uint64_t read_fixed(const uint8_t **at, uint32_t bytes)
 	uint64_t value = 0;
 
 	for (uint32_t i = 0; i < bytes; i++)
-		value |= (uint64_t) * (*at)++ << 8 * i;
+		value |= (uint64_t)*(*at)++ << 8 * i;
 	return value;
 }
 

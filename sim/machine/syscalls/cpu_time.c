@@ -115,7 +115,7 @@ clockid_t resolve_cpu_clock(clockid_t clock)
 uint64_t cpu_clock_ns(clockid_t clock)
 {
 	clockid_t resolved = resolve_cpu_clock(clock);
-	struct cpu_time time = time_of((uint32_t) ~(resolved >> 3), resolved & CPU_CLOCK_OF_THREAD);
+	struct cpu_time time = time_of((uint32_t)~(resolved >> 3), resolved & CPU_CLOCK_OF_THREAD);
 
 	return (resolved & 3) == CPU_CLOCK_USER ? time.user_ns : total_ns(time);
 }

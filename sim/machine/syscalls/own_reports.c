@@ -32,7 +32,7 @@ void report_action(enum process_action action, uint32_t value)
 
 void report_call_site(uint32_t call, const char *module, uint32_t offset)
 {
-	char(*modules)[REPORTED_PATH_BYTES] = shared->reports.modules;
+	char (*modules)[REPORTED_PATH_BYTES] = shared->reports.modules;
 	uint32_t index = 0;
 
 	while (index < REPORTED_MODULES && *modules[index] && !text_equals(modules[index], module))

@@ -9,7 +9,7 @@
 
 #include "sim/machine/syscalls/turn.h"
 
-#define SIGNAL_BIT(number) (1ull << ((number)-1))
+#define SIGNAL_BIT(number) (1ull << ((number) - 1))
 #define UNBLOCKABLE (SIGNAL_BIT(SIGSYS) | SIGNAL_BIT(SIGKILL) | SIGNAL_BIT(SIGSTOP))
 
 struct kernel_sigaction { /* the layout of rt_sigaction(2) */

@@ -20,7 +20,7 @@ struct covered_line {
 	bool is_code;
 	enum line_marker marker;
 	bool is_unmeasured; /* it begins a coroutine, whose body gcov has left out */
-	uint16_t checksum; /* a hash of the checksum in a tracefile; 0: none */
+	uint16_t checksum;  /* a hash of the checksum in a tracefile; 0: none */
 	uint32_t branch_count;
 	uint64_t hits;
 	uint64_t *branch_hits; /* owned */

@@ -19,7 +19,7 @@ struct shrunk_real {
 	struct shrink_stage {
 		struct draft draft;
 		struct scenario_set set;
-	} * stages; /* owned: the memory of each candidate that was accepted */
+	} *stages; /* owned: the memory of each candidate that was accepted */
 };
 
 /* Preserves the first failure of `rule`, or of any rule if that is UINT32_MAX. options->stop ends it early. False: the

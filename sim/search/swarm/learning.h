@@ -49,7 +49,7 @@ struct learning {
 	struct branch { /* a point that new runs can branch off from; one for each signature */
 		uint32_t signature, events;
 		struct run_name run;
-	} * branches;                    /* owned */
+	} *branches;                     /* owned */
 	uint32_t *choices, choice_count; /* owned: the indices of the branches that new runs choose from */
 };
 

@@ -59,7 +59,7 @@ static void say_more(struct verdict *warning, const char *text, const uint8_t *i
 	end = (end ? end : strrchr(warning->came, ' ')) + 1;
 	memcpy(end, ELLIPSIS, sizeof ELLIPSIS);
 	for (size_t i = (size_t)(end - warning->came); i < sizeof warning->came; i++)
-		warning->came_ids[i / 8] &= (uint8_t) ~(1u << i % 8);
+		warning->came_ids[i / 8] &= (uint8_t)~(1u << i % 8);
 }
 
 /* If both texts do not fit, the expected one yields: the warning points to it in the file. */

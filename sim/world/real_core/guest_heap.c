@@ -14,7 +14,7 @@ struct guest_block {
 
 static size_t class_bytes(uint32_t class)
 {
-	return class < SMALL_CLASSES ? 16 * ((size_t) class + 1) : (size_t)512 << (class - SMALL_CLASSES);
+	return class < SMALL_CLASSES ? 16 * ((size_t)class + 1) : (size_t)512 << (class - SMALL_CLASSES);
 }
 
 static uint32_t class_of(size_t size)
@@ -22,7 +22,7 @@ static uint32_t class_of(size_t size)
 	uint32_t class = size <= 16 * SMALL_CLASSES ? (uint32_t)(size - (size != 0)) / 16 : SMALL_CLASSES;
 
 	while (class_bytes(class) < size)
-		class ++;
+		class++;
 	return class;
 }
 

@@ -38,7 +38,7 @@ struct observed { /* all zero: empty */
 		struct subject_fact *fact;
 		uint32_t step;
 		enum expect_key key;
-	} * uses; /* by the runs of the current variant */
+	} *uses; /* by the runs of the current variant */
 	uint32_t use_count;
 	/* the current run */
 	uint32_t variant, run;

@@ -24,9 +24,9 @@ static uint32_t running;
 
 static void print_input(const struct incoming *incoming)
 {
-	static const char *const words[] = {
-		[IN_CONNECT] = "connects", [IN_REQUEST] = "asks", [IN_CLOSE] = "closes",    [IN_STARTED] = "started",
-		[IN_LINE] = "line",        [IN_EXITED] = "ended", [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
+	static const char *const words[] = {[IN_CONNECT] = "connects", [IN_REQUEST] = "asks", [IN_CLOSE] = "closes",
+					    [IN_STARTED] = "started",  [IN_LINE] = "line",    [IN_EXITED] = "ended",
+					    [IN_STOPPED] = "stopped",  [IN_LOST] = "lost"};
 
 	if (incoming->kind == IN_LOG) /* the events of processes */
 		return;
