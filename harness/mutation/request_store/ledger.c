@@ -227,6 +227,7 @@ static void on_snapshot(const struct message *m)
 {
 	char record[64];
 
+	// NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): only one variant runs this loop
 	for (const char *line = words; IS(DELETE_RETURNS) && *line; line = strchr(line, '\n') + 1)
 		if (!find(m->text, line) && waiting_count < MAX_CLIENTS)
 			add_waiting(-1, '+', line);

@@ -9,7 +9,6 @@ import pytest
 
 from harness.support import ROOT, votesim
 
-
 PAGES = sorted(str(path.relative_to(ROOT)) for top in (".github", "core", "harness", "reports", "scenarios", "sim")
                for path in pathlib.Path(ROOT, top).rglob("*.md")
                if "node_modules" not in path.parts and "test-results" not in path.parts) + ["README.md"]

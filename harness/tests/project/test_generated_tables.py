@@ -9,7 +9,6 @@ from harness.tools.generate import tables
 from harness.support import ROOT, votesim
 
 
-
 def test_the_pages_are_up_to_date(program):
     for path, text in tables.pages(program).items():
         assert path.read_text(encoding="utf-8") == text, "run python3 -m harness.tools.generate.tables"

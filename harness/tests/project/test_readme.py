@@ -18,7 +18,6 @@ from harness.tools.documented.run import check_outputs, input_names, run
 from harness.tools.generate.documents import DOCUMENTS, blocks, console_commands, console_shell, needs_corosync, needs_pacemaker, prepare_directory, read
 from harness.support import ROOT, missing, need
 
-
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
 
 

@@ -8,7 +8,6 @@ from harness.tests.project.test_jobs import ci_step
 from harness.tools.generate.documents import blocks, console_commands, prepare_directory, read, shell
 from harness.tools.systems import jobs
 
-
 PAGE = "reports/manual/daemon.md"
 
 

@@ -221,7 +221,7 @@ static long exec_program(const struct exec_request *request, char **lists)
 			 : K(execveat, request->dirfd, request->path, request->argv, lists, request->flags);
 	tsc_after_failed_exec();
 	atomic_store(&thread->is_loading, 0);
-	return result;
+	return result; // NOLINT(clang-analyzer-core.StackAddressEscape): the caller does not read `lists` again
 }
 
 /*

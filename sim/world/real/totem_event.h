@@ -2,6 +2,8 @@
 #ifndef SIM_WORLD_REAL_TOTEM_EVENT_H
 #define SIM_WORLD_REAL_TOTEM_EVENT_H
 
+#include <stdint.h>
+
 /* Each comment lists the other members of struct observation that the event uses. */
 enum srp_event : uint32_t {
 	/* a node's states */
