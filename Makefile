@@ -207,8 +207,10 @@ $(BUILD)/votesim-agent: $(call objects,$(AGENT) sim/cib/fence_devices.c)
 $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))
 $(BUILD)/libsim.a: $(call objects,$(SIM))
 $(BUILD)/libfakes.a: $(call objects,$(FAKES))
+# ar needs this gcc's plugin to index the symbols of LTO objects. In every layout, the plugin is beside lto-wrapper.
+LTO_PLUGIN = $(dir $(shell $(CC) -print-prog-name=lto-wrapper))liblto_plugin.so
 $(BUILD)/%.a: $(BUILD)/members
-	$(call say,AR)rm -f $(partial) && $(AR) $(if $(LTO),--plugin "$$($(CC) -print-file-name=liblto_plugin.so)") rcs $(partial) $(filter %.o,$^) $(finish)
+	$(call say,AR)rm -f $(partial) && $(AR) $(if $(LTO),--plugin $(LTO_PLUGIN)) rcs $(partial) $(filter %.o,$^) $(finish)
 
 $(BUILD)/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
