@@ -58,7 +58,7 @@ class Comparison(NamedTuple):
 def previous_program() -> str:
     """Builds the optimized votesim of the commit that release.mk names. Raises RevisionError."""
     commit, = re.findall(r"(?m)^PREVIOUS_RELEASE = (\w+)$", Path(ROOT, "harness/make/release.mk").read_text(encoding="utf-8"))
-    return os.path.join(build_revision(commit, ("build-bench",)), OPTIMIZED)
+    return os.path.join(build_revision(commit, ("BUILD=build/release", "CONFIG=release", OPTIMIZED, f"{OPTIMIZED}-agent")), OPTIMIZED)
 
 
 def versions(current: str, previous: str) -> str:
