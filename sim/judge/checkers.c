@@ -25,6 +25,8 @@
 #include "sim/judge/programs/output_exclusions.h"
 #include "sim/judge/programs/progress.h"
 #include "sim/judge/programs/quorate_partitions.h"
+#include "sim/judge/programs/quorum_readings.h"
+#include "sim/judge/programs/role_overlaps.h"
 #include "sim/judge/programs/run_properties.h"
 #include "sim/judge/real/real_checks.h"
 #include "sim/judge/requests/request_checker.h"
@@ -45,6 +47,7 @@ const struct checker checkers[] = {
 	{ON_VISIBLE, client_rules_observe, STATE(client_rules), .size = client_rules_size,
 	 .count_claims = client_rules_count, .was_tested = client_rules_were_tested, .claim = CLAIM_CLIENT_RULES},
 	{ON_VISIBLE, quorate_partitions_observe, STATE(partitions), .size = quorate_partitions_size},
+	{ON_VISIBLE, role_overlaps_observe, STATE(overlaps), .size = role_overlaps_size},
 	{ON_VISIBLE, holders_observe, STATE(holders), .size = holders_size, .count_claims = needs_quorum_count,
 	 .was_tested = holders_were_tested, .claim = CLAIM_HOLDERS},
 	{ON_VISIBLE, agreement_observe, STATE(agreement), .size = agreement_size, .count_claims = agreement_count,
@@ -53,6 +56,8 @@ const struct checker checkers[] = {
 	 .count_claims = request_claim_count, .was_tested = request_claim_was_tested, .claim = CLAIM_REQUESTS},
 	{ON_VISIBLE, needs_quorum_observe, STATE(needs_quorum), .size = needs_quorum_size,
 	 .count_claims = needs_quorum_count, .was_tested = needs_quorum_was_tested, .claim = CLAIM_NEEDS_QUORUM},
+	{ON(CALL) | ON(REPLY) | ON(QUEUED) | ON(READ) | ON_INSTANCE, quorum_readings_observe, STATE(readings),
+	 .size = quorum_readings_size},
 	{ON_VISIBLE, end_causes_observe, STATE(instances), .size = lifecycle_size},
 	{ON_VISIBLE, early_exit_observe, STATE(early_exit), .size = early_exit_size},
 	{ON_PROGRAMS | ON(STEP_BEGIN), properties_advance_clock, STATE(properties), WITH_PROPERTIES, properties_size,
@@ -78,7 +83,7 @@ const struct checker checkers[] = {
 	{ON_PROGRAMS | ON(REQUEST), programs_observe, STATE(programs)},
 	{ON_PROGRAMS, output_exclusions_observe, STATE(output_exclusions), .size = output_exclusions_size},
 	{ON_INSTANCE, line_order_observe, STATE(line_order), .size = line_order_size},
-	{ON(FENCED) | ON(STEP_BEGIN), fenced_observe, STATE(fenced), .size = fenced_size},
+	{ON(FENCED) | ON(STEP_BEGIN) | ON(RUN_END), fenced_observe, STATE(fenced), .size = fenced_size},
 	{ON_PROGRAMS, resources_observe, STATE(resources), .size = resources_size,
 	 .count_claims = resource_claims_count, .was_tested = resource_claims_were_tested, .claim = CLAIM_RESOURCES},
 	{ON_DAEMONS, stale_observe, STATE(stale), .size = stale_size, .init = stale_init},

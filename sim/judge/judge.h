@@ -221,7 +221,7 @@ struct check {
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
 	/* Likewise for lifecycle.c, client_rules.c, early_exit.c, needs_quorum.c and progress.c. */
 	uint32_t instances_at, client_rules_at, early_exit_at, needs_quorum_at, progress_at;
-	uint32_t partitions_at, holders_at, agreement_at, exit_rules_at;
+	uint32_t partitions_at, holders_at, overlaps_at, readings_at, agreement_at, exit_rules_at;
 	uint32_t requests_at; /* what requests/ keeps; 0: the scenario has no sender */
 	uint32_t told_at, streams_at, timed_bytes, size;
 	uint32_t first_stream; /* of the step under way */

@@ -373,7 +373,7 @@ const struct rule check_rules[] = {
 		 "systemd.service(5): Restart=on-failure"},
 	[RULE_TWO_HOLDERS] =
 		{"two-holders", RULE_EVENTUALLY,
-		 "With `holders: one`, several instances of a quorate partition do not hold the role for `within`.",
+		 "With `holders: one`, two instances do not hold the role at once for longer than `overlap`.",
 		 "votesim-scenario(5): needs_quorum"},
 	[RULE_NO_HOLDER] = {"no-holder", RULE_EVENTUALLY,
 			    "With `holders`, a quorate partition does not lack a holder of the role for `within`.",

@@ -53,6 +53,7 @@ static const struct {
 	[WARNING_CANNOT_FAIL] = {"cannot-fail", "the run tests each expectation", FAILS_WRITTEN_STEPS},
 	[WARNING_CLIENT_RULE] = {"client-rule", NULL, FAILS_WITH_STRICT},
 	[WARNING_EARLY_EXIT] = {"early-exit", "the program keeps running", FAILS_ANY_STEPS},
+	[WARNING_NODE_RESET] = {"node-reset", "no node resets itself", FAILS_WRITTEN_STEPS},
 	[WARNING_UNDECIDED] = {"undecided", "the result does not depend on a race", FAILS_WRITTEN_STEPS},
 	[WARNING_PROGRAM_NOT_STARTED] = {"program-not-started", "each declared program starts", FAILS_WRITTEN_STEPS},
 };

@@ -255,7 +255,7 @@ static uint64_t longer(uint64_t one, uint64_t other)
 /* The waits of the scenarios must outlast each deadline. */
 static uint64_t longest_deadline_ns(const struct declared_claims *claims)
 {
-	uint64_t longest = longer(claims->need ? claims->need->within_ns : 0, claims->rules_ns);
+	uint64_t longest = longer(claims->need ? quorum_need_deadline_ns(claims->need) : 0, claims->rules_ns);
 
 	longest = longer(longest, claims->agreement ? claims->agreement->within_ns : 0);
 	longest = longer(longest, claims->state ? claims->state->within_ns : 0);
@@ -265,7 +265,7 @@ static uint64_t longest_deadline_ns(const struct declared_claims *claims)
 		const struct declared_claim *claim = &claims->list[i];
 
 		if (claim->use == CLAIM_IS_ADDED && claim->kind == CLAIM_NEEDS_QUORUM)
-			longest = longer(longest, ((const struct quorum_need *)claim->property)->within_ns);
+			longest = longer(longest, quorum_need_deadline_ns(claim->property));
 		if (claim->use == CLAIM_IS_ADDED && claim->kind == CLAIM_AGREE)
 			longest = longer(longest, ((const struct agreement *)claim->property)->within_ns);
 		if (claim->use == CLAIM_IS_ADDED && claim->kind == CLAIM_PROGRESS)
@@ -350,6 +350,8 @@ static void restore_role(const struct claim_writer *writer, struct quorum_need *
 	const struct quorum_need *declared = writer->claims->need;
 
 	need->within_ns = shorter(need->within_ns, declared->within_ns);
+	need->release_within_ns = shorter(need->release_within_ns, declared->release_within_ns);
+	need->overlap_ns = declared->overlap_ns;
 	need->resumes |= declared->resumes && writer->is_on_all_nodes;
 }
 

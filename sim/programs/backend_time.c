@@ -71,9 +71,9 @@ void backend_free_inputs(struct backend *backend)
 static bool collect_self_reset(struct backend *backend)
 {
 	struct incoming reset;
-	const char *cause = self_reset_next(backend->engine->power, engine_now_ns(backend->engine), &reset);
+	char line[sizeof "votesim: " + SELF_RESET_CAUSE_BYTES] = "votesim: ";
 
-	if (!cause)
+	if (!self_reset_next(backend->engine->power, engine_now_ns(backend->engine), &reset, line + strlen(line)))
 		return false;
 	if (reset.node >= backend->scenario->node_count ||
 	    backend->scenario->nodes[reset.node].nodeid == SERVER_NODEID) {
@@ -82,7 +82,7 @@ static bool collect_self_reset(struct backend *backend)
 		return true;
 	}
 	backend_emit(backend,
-		     &(struct incoming){.kind = IN_LOG, .node = reset.node, .data = cause, .size = strlen(cause)});
+		     &(struct incoming){.kind = IN_LOG, .node = reset.node, .data = line, .size = strlen(line)});
 	backend_emit(backend, &reset);
 	return true;
 }

@@ -408,8 +408,10 @@ VOCABULARY(words_needs_quorum, "needs_quorum",
 	{"from", WORD_OTHER, REQUIRED},
 	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED},
+	{"release_within", WORD_DURATION, OPTIONAL},
 	{"resumes", WORD_BOOL, OPTIONAL},
-	{"holders", WORD_OTHER, OPTIONAL});
+	{"holders", WORD_OTHER, OPTIONAL},
+	{"overlap", WORD_DURATION, OPTIONAL});
 VOCABULARY(words_requests, "requests",
 	{"program", WORD_TEXT, REQUIRED},
 	{"command", WORD_TEXT, REQUIRED},

@@ -2600,7 +2600,7 @@ mappings:
         value: nodes | null
         read: other
         label: list of nodes
-        description: Exactly these nodes were fenced since the step started, by a fencing device or by their own watchdog. An empty list means none. It requires `pacemaker`.
+        description: Exactly these nodes were fenced since the step started, by a fencing device or by their own watchdog, `reboot(2)` or sysrq. An empty list means none. It requires programs.
         examples: [[], [3]]
         group: Real programs
       never_twice:
@@ -2713,7 +2713,7 @@ mappings:
 
   needs_quorum:
     title: needs_quorum
-    description: A role that only an instance on a quorate node may hold. No instance may take it before its node has had quorum. Pausing corosync is no loss of quorum. The time does not run while an instance is suspended, frozen or delayed.
+    description: A role that only an instance on a quorate node may hold. No instance may take it before its node has had quorum, or after it has read that quorum is lost. Pausing corosync is no loss of quorum. The time does not run while an instance is suspended, frozen or delayed.
     keys:
       program:
         value: "text | [text] 1.."
@@ -2736,8 +2736,13 @@ mappings:
       within:
         value: duration
         required: true
-        description: How long after the loss of quorum or of corosync an instance may still hold or take the role.
+        description: The deadline for taking the role, with `resumes` or `holders`. It is also the default of `release_within`.
         examples: [5s]
+      release_within:
+        value: duration
+        description: The deadline for giving the role up, after the node has lost quorum or corosync. It starts again when a fault ends that has held the program back.
+        examples: [2s]
+        default: the value of within
       resumes:
         value: boolean
         description: Some living instance must hold the role once all nodes have been members with quorum for `within`, without an injected fault.
@@ -2745,9 +2750,14 @@ mappings:
         default: "false"
       holders:
         value: "'one' | 'all'"
-        description: How many instances of a quorate partition must hold the role. A wrong number fails if it lasts for `within`, without a fault or a change of membership.
+        description: How many instances of a quorate partition must hold the role. Too few fail if that lasts for `within`, without a fault or a change of membership.
         examples: [one]
         default: any number
+      overlap:
+        value: duration
+        description: "With `holders: one`, how long two instances may hold the role at once. Only the time counts in which they could know of it."
+        examples: [500ms]
+        default: 100ms
 
   requests:
     title: requests

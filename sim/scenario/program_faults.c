@@ -92,6 +92,17 @@ bool fault_reaches_node_programs(const struct scenario *scenario, const struct s
 	return true;
 }
 
+bool program_has_role(const struct scenario *scenario, uint32_t program)
+{
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+		if (role_has_program(&scenario->quorum_needs[i].role, program))
+			return true;
+	for (uint32_t i = 0; i < scenario->role_count; i++)
+		if (role_has_program(&scenario->roles[i], program))
+			return true;
+	return false;
+}
+
 bool program_is_tapped(const struct scenario *scenario, uint32_t program)
 {
 	if (scenario->programs[program].node == SERVER_INDEX)
@@ -99,5 +110,5 @@ bool program_is_tapped(const struct scenario *scenario, uint32_t program)
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (range_has_program(scenario->steps[i].fault_programs, program))
 			return true;
-	return scenario->programs[program].grace_ns != 0;
+	return scenario->programs[program].grace_ns != 0 || program_has_role(scenario, program);
 }

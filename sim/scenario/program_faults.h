@@ -57,7 +57,9 @@ static inline bool fault_fails_multicasts(const struct step *fault)
 /* Whether a fault that names only a node applies to the programs there. */
 bool fault_reaches_node_programs(const struct scenario *scenario, const struct step *fault);
 
-/* Whether its calls to real daemons are observed. Only `client_rules` and faults need that. */
+/* Whether `needs_quorum` or `exclusive` names it. */
+bool program_has_role(const struct scenario *scenario, uint32_t program);
+/* Whether its calls to real daemons are observed. Only `client_rules`, roles and faults need that. */
 bool program_is_tapped(const struct scenario *scenario, uint32_t program);
 
 #endif

@@ -37,12 +37,20 @@ static inline const char *holders_name(enum role_holders holders)
 	return holders == HOLDERS_ONE ? "one" : holders == HOLDERS_ALL ? "all" : NULL;
 }
 
+#define OVERLAP_DEFAULT_NS 100000000u
+
 struct quorum_need { /* an entry of `needs_quorum` */
 	struct exclusive_role role;
-	uint64_t within_ns;
+	uint64_t within_ns, release_within_ns, overlap_ns;
 	bool resumes;
 	enum role_holders holders; /* in each quorate partition */
 };
+
+/* A run tests the role only if it waits for longer than this. */
+static inline uint64_t quorum_need_deadline_ns(const struct quorum_need *need)
+{
+	return need->within_ns > need->release_within_ns ? need->within_ns : need->release_within_ns;
+}
 
 struct line_pattern { /* matches a line of any of the programs */
 	struct position at;

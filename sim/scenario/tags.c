@@ -18,6 +18,8 @@ const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
 		"The `boot` programs never wait for their node to join, because other files of the set start them late."},
 	[TAG_EFFECT_ANY_PROGRAM_MAY_EXIT] = {PROBE_TAG, IF_PROGRAMS,
 		"Any program may exit when its corosync stops, even if it has never connected."},
+	[TAG_EFFECT_RESET_IS_EXIT] = {PROBE_TAG, IF_CLIENT_RULES,
+		"A reset of a node counts as an exit of its program, and gives no `node-reset`."},
 	[TAG_EFFECT_REPORTS_PROGRESS] = {PROBE_TAG, IF_PROGRAMS,
 		"A run that is slow or is interrupted prints how far it has come."},
 	[TAG_EFFECT_NO_SEED_BLAME] = {PROBE_TAG, IF_PROGRAMS,

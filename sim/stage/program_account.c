@@ -95,6 +95,7 @@ static bool is_quorate_node(const struct judge *judge, uint32_t node)
 static bool is_node_event(const struct judge *judge, const struct observation *seen)
 {
 	return seen->kind == OBSERVE_NODE_UP || seen->kind == OBSERVE_NODE_DOWN ||
+	       (seen->kind == OBSERVE_FENCED && *seen->text) ||
 	       (seen->kind == OBSERVE_PRIMARY && is_quorate_node(judge, seen->node) != (seen->number != 0));
 }
 

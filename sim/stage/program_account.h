@@ -20,7 +20,7 @@ static inline bool is_end_of_steps(const struct scenario *scenario, const struct
 
 /*
  * What is needed of an observation to word it after the run. An account also has the starts and exits of the program's
- * corosync, and its changes of quorum. The `number` of a program's start is 1 if its node had quorum. A step's signal
+ * corosync, its changes of quorum, and the resets of its node. The `number` of a program's start is 1 if its node had quorum. A step's signal
  * is an OBSERVE_STEP_BEGIN with its `number`, and so is the SIGTERM after the last step, whose `count` is 1.
  *
  * A run with requests also has events of the program NO_ACCOUNT. An OBSERVE_STEP_BEGIN is a fault or a repair. An
@@ -40,7 +40,8 @@ struct account_event {
 
 static inline bool account_event_is_of_node(const struct account_event *event)
 {
-	return event->kind == OBSERVE_NODE_UP || event->kind == OBSERVE_NODE_DOWN || event->kind == OBSERVE_PRIMARY;
+	return event->kind == OBSERVE_NODE_UP || event->kind == OBSERVE_NODE_DOWN || event->kind == OBSERVE_PRIMARY ||
+	       event->kind == OBSERVE_FENCED;
 }
 
 static inline bool account_event_is_fault(const struct account_event *event)

@@ -53,7 +53,8 @@ enum observation_kind {
 	OBSERVE_PROGRAM_ENDED,   /* node; number: exit status, 128 + signal */
 	OBSERVE_RESOURCE,   /* node; text: its name; number: enum resource_deed; context: on how many nodes at once
 				  * it may be so */
-	OBSERVE_FENCED,     /* node; number: enum power; context: 1 + the node that asked, 0: none did */
+	OBSERVE_FENCED,     /* node; number: enum power; context: 1 + the node that asked, 0: none did;
+			     * text: how it has reset itself, or "" */
 	OBSERVE_POWER_LOST, /* node: nothing on it runs any more */
 	OBSERVE_LOG,        /* node; text: a line that its programs logged; context: enum machine_log */
 	OBSERVE_GROUP, /* node; nodes/count: ids of those that have a process in its process group, as it sees that */

@@ -48,12 +48,12 @@ enum incoming_kind {
 	IN_REQUEST,     /* connection; data: one whole request; the next one follows its reply */
 	IN_CLOSE,       /* connection, whose number is now free */
 	/* programs */
-	IN_STARTED,  /* node, program */
-	IN_LINE,     /* node, program, process, stream; data: a line of output without its newline */
-	IN_EXITED,   /* node, program, exit_status */
-	IN_BUSY,     /* node, is_busy: the next step has to wait for its Pacemaker */
-	IN_STOPPED,  /* node: after OUT_STOP its programs have exited, so corosync may stop */
-	IN_POWER,    /* node, power, reboot_mode, requester_plus_one: fencing, or a node that resets itself */
+	IN_STARTED, /* node, program */
+	IN_LINE,    /* node, program, process, stream; data: a line of output without its newline */
+	IN_EXITED,  /* node, program, exit_status */
+	IN_BUSY,    /* node, is_busy: the next step has to wait for its Pacemaker */
+	IN_STOPPED, /* node: after OUT_STOP its programs have exited, so corosync may stop */
+	IN_POWER, /* node, power, reboot_mode, requester_plus_one: fencing, or a node that resets itself; data: how */
 	IN_RESOURCE, /* node, resource_event, instances_max; data: the resource's name */
 	IN_LOG,      /* node, is_notable; data: a log line */
 	IN_LOST,     /* lost_reason; data: the error message; the run ends here */

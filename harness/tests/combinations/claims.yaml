@@ -193,6 +193,7 @@ warnings:
     with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [cannot-fail, unlikely-error]}
     steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
   early-exit: {needs: programs, with: {tags: [cannot-fail], programs: {p: {node: 1, run: corosync-quorumtool -l, client_rules: 1s}}}, steps: [run: p, wait: 3s]}
+  node-reset: {needs: programs, steps: [run: {node: 1, command: test -f /dev/watchdog && echo > /dev/watchdog}, wait: 70s]}
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
   shared-data: {needs: programs, steps: [disk: {node: 1, full: true}, {run: {node: 1, command: echo x > /tmp/data}, expect: {exit: 0}}]}
   out-of-memory:

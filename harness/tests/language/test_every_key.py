@@ -76,6 +76,7 @@ BESIDE = {
     **dict.fromkeys(["ipc.send", "ipc.close"], {"node": 1, "connection": 0}),
     "crash.from_new_ring": {"node": 2, "packet": 3}, "kill.by": {"node": 3}, "call_keys.model": {"node": 1, "library": "quorum"},
     **dict.fromkeys(["agree.keeps", "agree.copies"], {"program": "agent", "command": "true", "has_requests": True, "within": "60s"}),
+    "needs_quorum.overlap": {"program": "agent", "from": "leading", "until": "standby", "within": "5s", "holders": "one"},
     "expect.within": {"quorate": {"1": True}}, "program.ready_after": {"node": 1, "run": ["./agent"], "boot": True}, "info.of": {"node_votes": 1},
 }
 # Where an example does not describe a scenario that can pass.

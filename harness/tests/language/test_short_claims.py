@@ -45,7 +45,7 @@ def test_a_range_is_the_list_of_its_ids(call):
 @pytest.mark.parametrize("step, error", [
     ("crash: 3..1", "the range 3..1 is empty: write 1..3"), ("crash: 2..4", "there is no node 4"), ("crash: [1..2, 2]", "node 2 is listed twice"),
     ("crash: 0..4294967295", "more than 4096 nodes"), ("run: {node: 1..2, command: ls}", "name a single node here"),
-    ("expect: {fenced: []}", "fenced: requires Pacemaker"),
+    ("expect: {fenced: []}", "fenced: only a program can reset or fence a node"),
 ])
 def test_input_error(call, step, error):
     done = call(f"cluster: {{nodes: 3}}\nsteps: [start: all, {step}]", "check")

@@ -105,6 +105,8 @@ def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
     def example(*omitted):
         keys = {key: entry["examples"][-1] for key, entry in language()["mappings"][name]["keys"].items() if key not in omitted}
         more = ""
+        if "holders" not in keys:  # `overlap` needs it
+            keys.pop("overlap", None)
         if "has_requests" not in keys:  # the next two need it
             keys = {key: value for key, value in keys.items() if key not in ("keeps", "copies")}
         else:

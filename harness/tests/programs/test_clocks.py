@@ -87,7 +87,7 @@ def test_only_that_node_is_affected_also_after_a_reboot(program, tmp_path):
 
 def test_the_watchdog_drifts_too(program, tmp_path):
     steps = [command("echo > /dev/watchdog"), {"run": "idle"}, {"clock": {"node": 1, "drift": "100%"}},
-             {"wait": "29s", "expect": {"exit": {"idle": "running"}}}, {"wait": "2s", "expect": {"exit": {"idle": 137}}}]
+             {"wait": "29s", "expect": {"exit": {"idle": "running"}}}, {"wait": "2s", "expect": {"exit": {"idle": 137}, "fenced": [1]}}]
     run(program, tmp_path, steps, programs={"idle": {"node": 1, "run": "sleep 1000"}})
 
 

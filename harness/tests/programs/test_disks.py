@@ -82,7 +82,7 @@ def test_the_default_loses_changes_and_a_step_overrides_the_cluster(program, tmp
 
 
 def test_a_reset_is_a_power_loss_but_a_kill_is_not(program, tmp_path):
-    reset = {"run": {"node": 1, "command": "echo newer > /var/lib/t/g; echo b > /proc/sysrq-trigger"}, "expect": {"exit": 137}}
+    reset = {"run": {"node": 1, "command": "echo newer > /var/lib/t/g; echo b > /proc/sysrq-trigger"}, "expect": {"exit": 137, "fenced": [1]}}
     steps = [SET_UP, command("echo new > /var/lib/t/f"), {"kill": 1}, {"start": 1}, SHOW, reset, SHOW]
     assert run(program, tmp_path, steps, cluster={"nodes": 1, "unsynced": "lost"}) == ["f=new g=other ", "f=old g=other "]
 

@@ -131,7 +131,7 @@ steps:
   - freeze: 3
   - wait: 5m
   - resume: 3
-    expect: {exit: {feeder: 137}}
+    expect: {exit: {feeder: 137}, fenced: [3]}
 """)
     assert done.returncode == 0, done.stdout + done.stderr
     assert [event["step"] for event in events if "fenced" in event] == [4]

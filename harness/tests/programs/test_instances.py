@@ -35,7 +35,7 @@ def test_a_background_process_is_heard(program, tmp_path, start, time):
 def test_a_role_ends_with_the_last_process(program, tmp_path, lifetime, steps, status):
     programs = {"a": daemon(f"echo leads; setsid -f sleep {lifetime}"), "b": daemon("sleep 4; echo leads; sleep 99")}
     steps = [{"wait": "1s", "expect": {"exit": {"a": 0}}}, *steps, {"wait": "9s"}]
-    assert check(program, tmp_path, steps, "--record", "r", programs=programs, exclusive=ROLE).returncode == status
+    assert check(program, tmp_path, steps, "--record", "r", programs=programs, exclusive=ROLE, tags=["early-exit"]).returncode == status
     assert votesim(program, "run", "--strict", "r", cwd=tmp_path).returncode == status
 
 

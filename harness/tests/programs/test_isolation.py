@@ -240,7 +240,7 @@ def test_no_device_or_kernel_setting_is_writable_also_after_trying_to_unlock_the
 def test_a_reset_affects_only_that_node(user, command, time_mode, cause, power, after_s):
     directory, call = user
     members = "[1, 2, 3]" if power == "reboot" else "[1, 2]"
-    path = write_scenario(directory, 3, f"run: {{node: 3, command: {json.dumps(command + '; echo survived')}}}\n    expect: {{exit: 137}}",
+    path = write_scenario(directory, 3, f"run: {{node: 3, command: {json.dumps(command + '; echo survived')}}}\n    expect: {{exit: 137, fenced: [3]}}",
                           f"wait: 5m\n    expect: {{members: {{1: {members}}}}}")
     passed(call("run", "--programs", "--time", time_mode, "--trace", "trace", "--trace-all", path))
     trace = events(f"{directory}/trace")
@@ -261,7 +261,7 @@ def test_the_watchdog_of_a_real_corosync_resets_its_node(program, tmp_path):
     need(COROSYNC or "corosync", "corosync")
     passed(votesim(program, "run", "--programs", write_scenario(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "true"))))
     (tmp_path / "c.conf").write_text(CONF % ("", "") + "resources {\n    watchdog_device: /dev/watchdog\n}\n")
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n  - wait: 20s\n  - kill: 3\n"
+    (tmp_path / "s.yaml").write_text("scenario: s\ntags: [node-reset]\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n  - wait: 20s\n  - kill: 3\n"
                                      "  - wait: 2m\n    expect: {members: {1: [1, 2, 3]}}\n")
     passed(votesim(program, "run", "--real", "--trace", "trace", "s.yaml", cwd=tmp_path))
     assert [(event["node"], event["step"]) for event in events(tmp_path / "trace") if "fenced" in event] in ([(3, 2)], [(3, 3)])

@@ -71,7 +71,8 @@ def test_arrows_point_one_way():
                      # the formats of what real daemons and their clients report
                      "sim/world/log_flags.h", "sim/world/real/daemon_log.h", "sim/world/real/daemon_settings.h", "sim/world/real/daemon_spin.h",
                      "sim/world/real/totem_event.h", "sim/world/request_event.h", "sim/world/real/workload_protocol.h",
-                     "sim/world/real/client_protocol.h", "sim/world/program_event.h", "sim/world/sender_event.h")
+                     "sim/world/real/client_protocol.h", "sim/world/program_event.h", "sim/world/sender_event.h",
+                     "sim/world/library_call.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path
 
 

@@ -55,7 +55,9 @@ static const struct id_description warnings[] = {
 	{"program-not-started", "No step starts a program that the scenario declares."},
 	{"client-rule", "A client violates a rule in a scenario with the tag unlikely-error, which probe sets for "
 			"an error that corosync 3.1 does not send there."},
-	{"early-exit", "A program with client_rules exits or resets its node, although nothing has failed."},
+	{"early-exit",
+	 "A program with client_rules, or a boot program with a role, exits although nothing has failed."},
+	{"node-reset", "A node without Pacemaker has reset itself, and the step does not expect that with fenced."},
 	{"no-node-started", "Every node refused its configuration."},
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},

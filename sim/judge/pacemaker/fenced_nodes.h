@@ -1,4 +1,4 @@
-/* `fenced`. */
+/* `fenced`, and the warning `node-reset` for a reset that no step expects. */
 #ifndef SIM_JUDGE_FENCED_NODES_H
 #define SIM_JUDGE_FENCED_NODES_H
 

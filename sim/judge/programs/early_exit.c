@@ -22,7 +22,9 @@ struct exit_watch {
 
 size_t early_exit_size(const struct scenario *scenario)
 {
-	return scenario_has_client_rules(scenario) ? scenario->program_count * sizeof(struct exit_watch) : 0;
+	if (!scenario_has_client_rules(scenario) && !scenario->quorum_need_count && !scenario->role_count)
+		return 0;
+	return scenario->program_count * sizeof(struct exit_watch);
 }
 
 static bool lacks_reason(const struct judge *judge, uint32_t program)
@@ -121,7 +123,8 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 
 	ALWAYS(!watch->is_over);
 	watch->is_over = 1;
-	count_exit(judge, record, watch);
+	if (judge->scenario->programs[program].grace_ns)
+		count_exit(judge, record, watch);
 	if (is_early || (kind == EXITS && record->first_status)) /* a wrapper has passed its client's failure on */
 		*watch->warning = '\0';
 	if (!is_early)
@@ -129,7 +132,8 @@ static void end_watch(const struct judge *judge, uint32_t program, struct exit_w
 	if (kind == LOSES_CLIENTS)
 		say(watch->warning, "each process of %s that had connected has exited", name);
 	else if (kind == RESETS_NODE)
-		say(watch->warning, "%s reset its node", name);
+		say(watch->warning, "%s reset its node%s%s%s", name, *judge->seen->text ? " (" : "",
+		    judge->seen->text, *judge->seen->text ? ")" : "");
 	else if (record->has_detached)
 		say(watch->warning, "the last process of %s exited", name);
 	else
@@ -165,7 +169,7 @@ static void follow_exit(const struct judge *judge, uint32_t program, struct exit
 	const struct instance_record *record = instance_record(judge, program);
 
 	follow_sync(judge, program, watch);
-	if (watch->is_over || !instance_lives(record))
+	if (watch->is_over || !instance_lives(record) || !declared->grace_ns)
 		return;
 	/* During an outage, a script's tool may fail before it tries to connect. */
 	if (record->is_gone && instance_has_lost_clients(judge, program) &&
@@ -183,7 +187,8 @@ static struct exit_watch *exit_watch(const struct judge *judge, uint32_t program
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
 
-	if (!declared->grace_ns || declared->node >= judge->check->node_count || programs_are_ending(judge))
+	if (!(declared->grace_ns || is_role_daemon(judge->scenario, program)) ||
+	    declared->node >= judge->check->node_count || programs_are_ending(judge))
 		return NULL;
 	return (struct exit_watch *)(void *)((char *)judge->check + judge->check->early_exit_at) + program;
 }
@@ -198,6 +203,32 @@ void early_exit_observe(const struct judge *judge)
 	}
 }
 
+/* A status other than 0 has a warning of its own, unless the scenario accepts that. True: the exit has been handled. */
+static bool follow_role_daemon(const struct judge *judge, uint32_t program, struct exit_watch *watch)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+	const struct instance_record *record = instance_record(judge, program);
+	char what[512] = "";
+
+	if (!(record->changes & LIFE_ENDS) || !is_role_daemon(judge->scenario, program) ||
+	    (declared->grace_ns && (record->causes.has_had_client || record->causes.has_connected_before)) ||
+	    (record->status && !declared->grace_ns &&
+	     !warning_is_accepted(judge->scenario, warning_of_status(record->status))) ||
+	    !role_daemon_lacks_reason(judge, program))
+		return !declared->grace_ns;
+	if (record->causes.has_had_client) {
+		end_watch(judge, program, watch, EXITS, true);
+		return true;
+	}
+	say(what, "%s exited with status %u, and had never connected to corosync", declared->name, record->status);
+	program_say_last_lines(what, judge, program);
+	warn_of_exit(judge, program, what,
+		     "a program that is not running cannot violate its role: see why it exits with -v, or expect its "
+		     "status with 'exit'");
+	end_watch(judge, program, watch, EXITS, false);
+	return true;
+}
+
 void early_exit_follow_instance(const struct judge *judge)
 {
 	const uint32_t program = (uint32_t)judge->seen->context, changes = observed_life_changes(judge);
@@ -205,7 +236,7 @@ void early_exit_follow_instance(const struct judge *judge)
 
 	if (watch && changes & LIFE_STARTS)
 		*watch = (struct exit_watch){0};
-	if (!watch || watch->is_over)
+	if (!watch || watch->is_over || follow_role_daemon(judge, program, watch))
 		return;
 	follow_errors(judge, program, watch);
 	if (changes & LIFE_LOSES_CLIENTS) {

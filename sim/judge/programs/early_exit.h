@@ -1,4 +1,4 @@
-/* The warning `early-exit` of `client_rules`: a program exits or resets its node, although nothing has failed. */
+/* The warning `early-exit`: a program with `client_rules` or a role exits or resets its node, although nothing has failed. */
 #ifndef SIM_JUDGE_PROGRAMS_EARLY_EXIT_H
 #define SIM_JUDGE_PROGRAMS_EARLY_EXIT_H
 

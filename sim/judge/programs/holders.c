@@ -1,14 +1,18 @@
 #include "sim/judge/programs/holders.h"
 
+#include <sys/param.h>
+
 #include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/call_gaps.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/needs_quorum.h"
 #include "sim/judge/programs/quorate_partitions.h"
+#include "sim/judge/programs/role_overlaps.h"
 
 struct holders_watch {       /* of one entry of `needs_quorum`; a node_clock for each node follows its candidates */
 	uint64_t overlap_ns; /* how long several have held the role by now */
+	uint64_t wrong_limit_ns;       /* after which `wrong_state` fails */
 	uint32_t sole_holder_plus_one; /* the latest */
 	uint8_t was_due, has_reported_many, has_reported_none, reserved;
 	char wrong_state[160]; /* at the end of the latest step; "": it was right */
@@ -93,13 +97,15 @@ static bool has_alternated(const struct node_clock *clock)
 	return clock->many_ns > clock->state.right_ns && clock->none_ns > clock->state.right_ns;
 }
 
+/* A single overlap is the subject of role_overlaps.c. This reports a series of short ones. */
 static void report_many(const struct judge *judge, const struct quorum_need *need,
 			const struct quorate_partition *partition, const uint32_t holders[2], uint32_t count)
 {
 	const struct node_clock *clock = node_clock(judge, need, partition->node);
 	struct verdict verdict;
 
-	if (holders_watch(judge, need)->has_reported_many)
+	if (holders_watch(judge, need)->has_reported_many || role_overlap_is_found(judge, need) ||
+	    !(has_alternated(clock) || clock->state.interlude_ns))
 		return;
 	holders_watch(judge, need)->has_reported_many = 1;
 	begin_violation(judge, &verdict, RULE_TWO_HOLDERS, need, holders[0]);
@@ -141,6 +147,13 @@ static void report_none(const struct judge *judge, const struct quorum_need *nee
 	client_violation_report(judge, program, &verdict);
 }
 
+static bool has_failed_role(const struct judge *judge, const struct quorum_need *need)
+{
+	const struct holders_watch *watch = holders_watch(judge, need);
+
+	return watch->has_reported_many || watch->has_reported_none || role_overlap_is_found(judge, need);
+}
+
 /* True: the state has been wrong for too long. */
 static bool note_result(const struct judge *judge, const struct quorum_need *need, enum clock_result result)
 {
@@ -165,8 +178,7 @@ static void check_one_holds(const struct judge *judge, const struct quorum_need 
 	if (!note_result(judge, need,
 			 state_clock_advance(judge, partition, &clock->state, is_checked, census.count == 1)))
 		return;
-	if (has_alternated(clock) &&
-	    (holders_watch(judge, need)->has_reported_many || holders_watch(judge, need)->has_reported_none))
+	if (has_alternated(clock) && has_failed_role(judge, need))
 		return;
 	if (census.count)
 		report_many(judge, need, partition, census.holders, census.count);
@@ -197,6 +209,9 @@ static void note_wrong_state(const struct judge *judge, const struct quorum_need
 	const bool has_idle = census.idle != NOBODY && partition->knows_peers;
 	const size_t size = sizeof watch->wrong_state;
 
+	watch->wrong_limit_ns = need->holders == HOLDERS_ONE && census.count > 1
+					? MAX(need->release_within_ns, need->overlap_ns)
+					: need->within_ns;
 	if (need->holders == HOLDERS_ALL) {
 		if (has_idle && !state_clock_is_in_usual_gap(judge, partition, &watch->candidates[census.idle].idle))
 			(void)snprintf(watch->wrong_state, size, "%.60s did not hold the role",
@@ -299,13 +314,13 @@ bool holders_were_tested(const struct judge *judge, uint32_t number, struct unte
 	const struct holders_watch *watch = holders_watch(judge, need);
 
 	claim->at = need->role.at;
-	if (*watch->wrong_state && !watch->has_reported_many && !watch->has_reported_none) {
-		describe_wrong_end(claim, watch->wrong_state, need->within_ns);
+	if (*watch->wrong_state && !has_failed_role(judge, need)) {
+		describe_wrong_end(claim, watch->wrong_state, watch->wrong_limit_ns);
 		return false;
 	}
 	say(claim->reason,
 	    "'holders' was never due: no quorate partition had its instances, and no fault, for more than ");
 	say_seconds(claim->reason, need->within_ns / SCENARIO_MS);
 	claim->fix = "let the instances run, and wait for longer than 'within' after the last fault";
-	return !need->holders || watch->was_due;
+	return !need->holders || watch->was_due || role_overlap_is_found(judge, need);
 }

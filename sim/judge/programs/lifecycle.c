@@ -62,6 +62,19 @@ uint64_t instance_held_ns(const struct judge *judge, uint32_t program)
 	return instance_is_held(judge, program) || until_ns > now_ns ? now_ns : until_ns;
 }
 
+uint64_t instance_slowed_ns(const struct judge *judge, uint32_t program)
+{
+	return instance_faults(judge, program) & FAULT_SLOW_DISK ? judge->seen->time_ns
+								 : instance_held_ns(judge, program);
+}
+
+uint64_t instance_error_ns(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+
+	return record->is_throttled ? judge->seen->time_ns : record->injected_ns;
+}
+
 bool instance_calls_are_observed(const struct judge *judge, uint32_t program)
 {
 	return !judge->scenario->daemons || instance_record(judge, program)->has_requested;

@@ -134,6 +134,10 @@ static inline bool instance_is_held(const struct judge *judge, uint32_t program)
 
 /* The last moment at which one did; 0 if that was at an earlier observation. */
 uint64_t instance_held_ns(const struct judge *judge, uint32_t program);
+/* The same, but a slow disk counts too. */
+uint64_t instance_slowed_ns(const struct judge *judge, uint32_t program);
+/* When it last met an injected error or delay; 0: it has met none. */
+uint64_t instance_error_ns(const struct judge *judge, uint32_t program);
 
 /* "SIGSEGV"; NULL: a process that this signal kills has not crashed. */
 const char *crash_signal_name(uint32_t signal);

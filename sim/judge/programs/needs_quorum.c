@@ -1,12 +1,15 @@
 /*
  * A role has two directions:
  *
- * 1. No instance takes it before it can have learnt of quorum, or holds it for longer than `within` after a loss. Until
- *    then it may even take the role, because the answer on which it acts may just have become stale.
+ * 1. No instance takes it before it can have learnt of quorum, or holds it for longer than `release_within` after a loss.
+ *    Until then it may even take the role, because the answer on which it acts may just have become stale. But it must not
+ *    do that once it has read of the loss.
  * 2. With `resumes`, some instance holds it when the cluster has been complete and undisturbed for `within`. From then on,
  *    it is never vacant for that long.
  */
 #include "sim/judge/programs/needs_quorum.h"
+
+#include <sys/param.h>
 
 #include "sim/base/ensure.h"
 #include "sim/judge/current_state.h"
@@ -15,18 +18,28 @@
 #include "sim/judge/programs/fault_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/quorum_readings.h"
 
 #define REAL_LAG_NS (1000 * SCENARIO_MS) /* a program may hear from a real daemon before the checker does */
+#define READING_LAG_NS \
+	(100 * SCENARIO_MS) /* another thread may have decided to take the role just before a reading */
 
-enum need_failure { KEEPS_WITHOUT_QUORUM, KEEPS_WITHOUT_COROSYNC, TAKES_WITHOUT_QUORUM, TAKES_BEFORE_QUORUM };
+enum need_failure {
+	KEEPS_WITHOUT_QUORUM,
+	KEEPS_WITHOUT_COROSYNC,
+	TAKES_WITHOUT_QUORUM,
+	TAKES_BEFORE_QUORUM,
+	TAKES_KNOWINGLY,
+};
 
 struct need_holder {
-	struct role_hold hold; /* with the line by which it has taken the role */
-	uint64_t quorate_ns;   /* the last moment at which its node had quorum, or a fault held it */
-	uint64_t lost_ns;      /* the last moment at which its node had quorum */
-	uint64_t suspect_ns;   /* when it took the role without quorum */
-	uint32_t quorate_boot; /* the last start of its corosync that had quorum */
-	uint32_t suspicion;    /* 1 + the need_failure of that claim, until quorum comes or it is reported; 0: none */
+	struct role_hold hold;          /* with the line by which it has taken the role */
+	uint64_t quorate_ns;            /* the last moment at which its node had quorum, or a fault held it */
+	uint64_t lost_ns;               /* the last moment at which its node had quorum */
+	uint64_t suspect_ns;            /* when it took the role without quorum */
+	int32_t drift_ppm, slowest_ppm; /* of its node's clock: now, and since the node last had quorum */
+	uint32_t quorate_boot;          /* the last start of its corosync that had quorum */
+	uint32_t suspicion; /* 1 + the need_failure of that claim, until quorum comes or it is reported; 0: none */
 	uint8_t has_held, is_reported;
 	uint8_t node_had_quorum;
 	uint8_t could_see_quorum; /* since it started, or connected to a new corosync */
@@ -65,13 +78,39 @@ static struct need_watch *need_watch(const struct judge *judge, const struct quo
 
 /* ---- giving the role up ---- */
 
+uint64_t quorum_role_release_ns(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	return duration_with_drift(need->release_within_ns,
+				   MIN(need_watch(judge, need)->holders[program].slowest_ppm, 0));
+}
+
+/* An injected error starts the time again. But a program whose calls keep failing must give up after `within`. */
+static uint64_t release_deadline_ns(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	const uint64_t since_ns = need_watch(judge, need)->holders[program].quorate_ns;
+	const uint64_t release_ns = quorum_role_release_ns(judge, need, program);
+
+	return MIN(MAX(since_ns, instance_error_ns(judge, program)) + release_ns,
+		   since_ns + MAX(release_ns, need->within_ns));
+}
+
+static void describe_knowing_claim(const struct judge *judge, struct verdict *verdict, const struct quorum_need *need,
+				   uint32_t program)
+{
+	say(verdict->expected, "does not print ");
+	append_texts(verdict->expected, need->role.from);
+	say(verdict->expected, " once it knows that its node has no quorum");
+	say(verdict->came, "it takes the role, although it ");
+	say_first_reading(verdict->came, quorum_reading_of(judge, program));
+}
+
 static void describe_late_role(struct verdict *verdict, const struct quorum_need *need,
 			       const struct need_holder *holder, enum need_failure failure, bool has_corosync)
 {
 	say(verdict->expected, "%s", need->role.until.count ? "prints " : "exits");
 	append_texts(verdict->expected, need->role.until);
 	say(verdict->expected, "%s within ", need->role.until.count ? ", or exits," : "");
-	say_seconds(verdict->expected, need->within_ns / SCENARIO_MS);
+	say_seconds(verdict->expected, need->release_within_ns / SCENARIO_MS);
 	say(verdict->expected, " after losing quorum or corosync");
 	say(verdict->came, "it %s the role, although its node has had no %s since ",
 	    failure == TAKES_WITHOUT_QUORUM ? "takes" : "keeps", has_corosync ? "quorum" : "corosync");
@@ -89,9 +128,10 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 	if (holder->is_reported)
 		return;
 	holder->is_reported = 1;
+	need_watch(judge, need)->loss_was_due |= failure == TAKES_KNOWINGLY;
 	judge_expectation(judge, &verdict, EXPECTED_NEEDS_QUORUM, need->role.at, node, NOBODY);
 	verdict_add_mode(&verdict, failure);
-	verdict.violated_ns = holder->suspicion ? holder->suspect_ns : holder->quorate_ns + need->within_ns;
+	verdict.violated_ns = holder->suspicion ? holder->suspect_ns : release_deadline_ns(judge, need, program);
 	verdict.has_late_role =
 		holder->could_see_quorum && holder->hold.claimed_ns > holder->lost_ns + ROLE_TIMER_MIN_NS;
 	say(verdict.expected, "needs_quorum: %s ", judge->scenario->programs[program].name);
@@ -103,16 +143,22 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 		    : holder->quorate_boot != judge_node(judge, node)->boot
 			    ? "had no quorum since corosync restarted"
 			    : "had no quorum since the program started");
+	} else if (failure == TAKES_KNOWINGLY) {
+		describe_knowing_claim(judge, &verdict, need, program);
 	} else {
 		describe_late_role(&verdict, need, holder, failure, judge_node(judge, node)->up);
 	}
 	say(verdict.came, ":\n");
 	append_quote(verdict.came, judge, program, holder->hold.claimed_ns, holder->hold.line);
-	(void)snprintf(verdict.why, sizeof verdict.why, "a correct client %s",
-		       failure == KEEPS_WITHOUT_COROSYNC
-			       ? "treats a failed query, and any error of dispatch but CS_ERR_TRY_AGAIN, as the loss "
-				 "of quorum"
-			       : "acts only while the latest quorum callback or query says that its node is quorate");
+	(void)snprintf(
+		verdict.why, sizeof verdict.why, "a correct client %s",
+		failure == KEEPS_WITHOUT_COROSYNC
+			? "treats a failed query, and any error of dispatch but CS_ERR_TRY_AGAIN, as the loss "
+			  "of quorum"
+		: failure == TAKES_KNOWINGLY
+			? "withdraws a pending claim when it loses quorum or corosync, or checks again just before "
+			  "it takes the role"
+			: "acts only while the latest quorum callback or query says that its node is quorate");
 	role_explain_longer_word(judge, &need->role, &verdict);
 	client_violation_report(judge, program, &verdict);
 }
@@ -121,7 +167,8 @@ static void give_up(const struct judge *judge, struct need_holder *holder, uint6
 {
 	uint64_t *slowest_ns = &judge->check->evidence.slowest_release_ns;
 
-	if (holder->hold.is_held && holder->node_had_quorum && time_ns > holder->quorate_ns + *slowest_ns)
+	if (holder->hold.is_held && holder->node_had_quorum && !holder->is_reported &&
+	    time_ns > holder->quorate_ns + *slowest_ns)
 		*slowest_ns = time_ns - holder->quorate_ns;
 	holder->hold.is_held = 0;
 }
@@ -129,6 +176,22 @@ static void give_up(const struct judge *judge, struct need_holder *holder, uint6
 static bool may_assume_quorum(const struct seen_node *node, const struct need_holder *holder)
 {
 	return node->up && (node->quorate || holder->has_early_quorum);
+}
+
+bool quorum_role_has_quorum(const struct judge *judge, const struct quorum_need *need, uint32_t program)
+{
+	return may_assume_quorum(judge_node(judge, judge->scenario->programs[program].node),
+				 &need_watch(judge, need)->holders[program]);
+}
+
+static void follow_drift(const struct judge *judge, uint32_t node, struct need_holder *holder, bool has_quorum)
+{
+	const struct step *step =
+		judge->seen->kind == OBSERVE_STEP_BEGIN ? judge_step(judge, judge->seen->step) : NULL;
+
+	if (step && step->clock.has_drift && index_list_has(&step->nodes, node))
+		holder->drift_ppm = step->clock.drift_ppm;
+	holder->slowest_ppm = has_quorum ? holder->drift_ppm : MIN(holder->slowest_ppm, holder->drift_ppm);
 }
 
 static void follow_quorum(const struct judge *judge, uint32_t program, struct need_holder *holder)
@@ -144,6 +207,7 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 	    seen->number == VQ_OK && seen->reply)
 		holder->has_early_quorum = (seen->reply->info.flags & VQ_INFO_QUORATE) != 0;
 	has_quorum = may_assume_quorum(node, holder);
+	follow_drift(judge, home, holder, has_quorum);
 	if (has_quorum) {
 		holder->node_had_quorum = holder->could_see_quorum = 1;
 		holder->quorate_boot = node->boot;
@@ -153,25 +217,39 @@ static void follow_quorum(const struct judge *judge, uint32_t program, struct ne
 		   (event->has_reached_quorum && node->boot != holder->quorate_boot)) {
 		holder->could_see_quorum = 0;
 	}
-	if (instance_held_ns(judge, program) > holder->quorate_ns)
-		holder->quorate_ns = instance_held_ns(judge, program);
+	holder->quorate_ns = MAX(holder->quorate_ns, instance_slowed_ns(judge, program));
 	if ((has_quorum && seen->kind == OBSERVE_STEP_BEGIN) || instance_record(judge, program)->is_terminated)
 		holder->is_exposed = holder->hold.is_held;
+}
+
+/* A line may be observed before the reading that has caused it, so a knowing claim is decided after its instant. */
+static bool is_claim_undecided(const struct judge *judge, const struct seen_node *node,
+			       const struct need_holder *holder)
+{
+	const uint64_t now_ns = judge->seen->time_ns;
+
+	if (!judge->check->sees_messages)
+		return node->in_sync || now_ns <= holder->suspect_ns + REAL_LAG_NS;
+	return holder->suspicion == 1 + TAKES_KNOWINGLY && now_ns == holder->suspect_ns &&
+	       judge->seen->kind != OBSERVE_RUN_END;
 }
 
 static void check_holder(const struct judge *judge, const struct quorum_need *need, uint32_t program,
 			 struct need_holder *holder)
 {
 	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
-	const uint64_t now_ns = judge->seen->time_ns, deadline_ns = holder->quorate_ns + need->within_ns;
 
+	if (holder->suspicion == 1 + TAKES_KNOWINGLY &&
+	    quorum_reading_of(judge, program)->hopeful_ns >= holder->suspect_ns)
+		holder->suspicion = 0;
 	if (holder->suspicion) {
-		if (!judge->check->sees_messages && (node->in_sync || now_ns <= holder->suspect_ns + REAL_LAG_NS))
+		if (is_claim_undecided(judge, node, holder))
 			return;
 		report_need(judge, need, program, holder->suspicion - 1);
 		holder->suspicion = 0;
 	}
-	if (!holder->node_had_quorum || now_ns <= deadline_ns || programs_are_ending(judge))
+	if (!holder->node_had_quorum || judge->seen->time_ns <= release_deadline_ns(judge, need, program) ||
+	    programs_are_ending(judge))
 		return;
 	judge->check->evidence.has_lacked_quorum |= node->up && node->boot == holder->quorate_boot;
 	need_watch(judge, need)->loss_was_due |= holder->is_exposed;
@@ -184,16 +262,30 @@ static void check_holder(const struct judge *judge, const struct quorum_need *ne
 		report_need(judge, need, program, node->up ? KEEPS_WITHOUT_QUORUM : KEEPS_WITHOUT_COROSYNC);
 }
 
-static void take_role(const struct judge *judge, const struct quorum_need *need, struct need_holder *holder,
-		      const char *text)
+/* An error from before the loss was an injected one, which says nothing about this loss. */
+static bool knows_of_loss(const struct judge *judge, uint32_t program, const struct need_holder *holder)
 {
-	const bool is_late = holder->node_had_quorum && judge->seen->time_ns > holder->quorate_ns + need->within_ns;
+	const struct quorum_reading *reading = quorum_reading_of(judge, program);
+	const uint64_t lag_ns = judge->check->sees_messages ? 0 : REAL_LAG_NS;
+
+	return reading->value == READING_LACKS_QUORUM &&
+	       (reading->source != READING_ERROR || reading->time_ns + lag_ns >= holder->lost_ns) &&
+	       judge->seen->time_ns > MAX(reading->since_ns, holder->lost_ns) + READING_LAG_NS;
+}
+
+static void take_role(const struct judge *judge, const struct quorum_need *need, uint32_t program, const char *text)
+{
+	struct need_holder *holder = &need_watch(judge, need)->holders[program];
+	const bool is_late =
+		holder->node_had_quorum && judge->seen->time_ns > release_deadline_ns(judge, need, program);
 
 	role_take(judge, &holder->hold, text);
 	holder->has_held = holder->is_exposed = 1;
-	if (holder->suspicion || (holder->could_see_quorum && !is_late))
+	if (holder->suspicion || (holder->could_see_quorum && !is_late && !knows_of_loss(judge, program, holder)))
 		return;
-	holder->suspicion = 1 + (is_late ? TAKES_WITHOUT_QUORUM : TAKES_BEFORE_QUORUM);
+	holder->suspicion = 1 + (is_late                    ? TAKES_WITHOUT_QUORUM
+				 : holder->could_see_quorum ? TAKES_KNOWINGLY
+							    : TAKES_BEFORE_QUORUM);
 	holder->suspect_ns = judge->seen->time_ns;
 }
 
@@ -218,7 +310,7 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 	if (change == ROLE_BEGINS && holder->hold.is_held)
 		role_confirm(judge, &holder->hold);
 	else if (change == ROLE_BEGINS)
-		take_role(judge, need, holder, text);
+		take_role(judge, need, program, text);
 	check_holder(judge, need, program, holder);
 	if (change != ROLE_ENDS)
 		return;
@@ -471,8 +563,10 @@ bool needs_quorum_was_tested(const struct judge *judge, uint32_t number, struct 
 			   "a fault, for more than "
 			 : "needs_quorum was never due: no holder of the role was without quorum or corosync for "
 			   "more than ");
-	say_seconds(claim->reason, need->within_ns / SCENARIO_MS);
+	say_seconds(claim->reason, (lacks_resume ? need->within_ns : need->release_within_ns) / SCENARIO_MS);
 	claim->fix = lacks_resume ? "bring all nodes back, and then wait for longer than 'within'"
-				  : "take quorum from the node of a holder, and then wait for longer than 'within'";
+		     : need->release_within_ns != need->within_ns
+			     ? "take quorum from the node of a holder, and then wait for longer than 'release_within'"
+			     : "take quorum from the node of a holder, and then wait for longer than 'within'";
 	return false;
 }

@@ -1,10 +1,13 @@
 #include "sim/judge/programs/process_ends.h"
 
 #include <signal.h>
+#include <sys/param.h>
 
+#include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/lifecycle.h"
+#include "sim/judge/programs/quorum_readings.h"
 #include "sim/scenario/command_line.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/scenario/stepwise.h"
@@ -12,6 +15,12 @@
 #define STATUS_TIMED_OUT 124u /* of timeout(1) */
 
 /* ---- what an instance has met ---- */
+
+bool is_role_daemon(const struct scenario *scenario, uint32_t program)
+{
+	return program_has_role(scenario, program) && scenario->programs[program].boots &&
+	       scenario->programs[program].node < scenario->node_count;
+}
 
 static bool stops_corosync(const struct step *step, uint32_t node)
 {
@@ -79,7 +88,7 @@ static void follow_causes(const struct judge *judge, uint32_t program, struct in
 	else if (instance_calls_are_observed(judge, program) ? completes_connection(seen, program)
 							     : event->has_reached_quorum || event->has_reached_cpg)
 		causes->has_lost_corosync = 0;
-	if (!judge->scenario->programs[program].grace_ns)
+	if (!judge->scenario->programs[program].grace_ns && !is_role_daemon(judge->scenario, program))
 		return;
 	if (is_error(judge, program))
 		causes->error_ns = seen->time_ns;
@@ -229,16 +238,41 @@ static bool is_of_daemon(const struct instance_record *record, const struct proc
 	return !is_terminated(end) && end->is_orphan && !record->causes.has_had_client;
 }
 
+/* Without `client_rules`, it is their default, or a longer deadline of the program's role. */
+static uint64_t exit_grace_ns(const struct scenario *scenario, uint32_t program)
+{
+	uint64_t grace_ns = CLIENT_GRACE_NS;
+
+	if (scenario->programs[program].grace_ns)
+		return scenario->programs[program].grace_ns;
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+		if (role_has_program(&scenario->quorum_needs[i].role, program))
+			grace_ns = MAX(grace_ns, quorum_need_deadline_ns(&scenario->quorum_needs[i]));
+	return grace_ns;
+}
+
 static bool is_recent(const struct judge *judge, uint32_t program, uint64_t time_ns)
 {
-	return time_ns &&
-	       judge->seen->time_ns <= time_ns + judge->scenario->programs[program].grace_ns + RETRY_SLACK_NS;
+	return time_ns && judge->seen->time_ns <= time_ns + exit_grace_ns(judge->scenario, program) + RETRY_SLACK_NS;
+}
+
+static uint64_t knows_of_quorum_ns(const struct judge *judge, uint32_t program)
+{
+	const struct quorum_reading *reading;
+
+	if (judge->scenario->programs[program].grace_ns)
+		return client_knows_of_quorum_ns(judge, program);
+	reading = quorum_reading_of(judge, program);
+	return reading->value == READING_HAS_QUORUM &&
+			       reading->since_ns >= instance_record(judge, program)->causes.inquorate_ns
+		       ? reading->since_ns
+		       : 0;
 }
 
 /* It may take its time to stop. But once it has learned that quorum is back, and has waited again, it has gone on. */
 static bool may_react_to_lack_of_quorum(const struct judge *judge, uint32_t program)
 {
-	const uint64_t known_ns = client_knows_of_quorum_ns(judge, program);
+	const uint64_t known_ns = knows_of_quorum_ns(judge, program);
 
 	return is_recent(judge, program, instance_record(judge, program)->causes.inquorate_ns) &&
 	       !(known_ns && judge->seen->time_ns > known_ns + PIPELINE_LAG_NS);
@@ -277,12 +311,12 @@ static bool may_exit_alone(const struct judge *judge, uint32_t node)
 	return scenario_has_effect(judge->scenario, TAG_EFFECT_MAY_EXIT_ALONE);
 }
 
-enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
+static enum end_reason find_end_reason(const struct judge *judge, uint32_t program, const struct process_end *end,
+				       bool has_rules)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
 	const struct instance_record *record = instance_record(judge, program);
 	const struct end_causes *causes = &record->causes;
-	const bool has_rules = declared->grace_ns && declared->node < judge->check->node_count;
 
 	if (!end->is_crash && !end->is_of_first && !end->is_of_instance &&
 	    !(declared->name && is_of_daemon(record, end)) && !is_hidden_by_shell(judge, program, end))
@@ -308,9 +342,37 @@ enum end_reason end_reason(const struct judge *judge, uint32_t program, const st
 	return END_WITHOUT_REASON;
 }
 
+enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+
+	return find_end_reason(judge, program, end, declared->grace_ns && declared->node < judge->check->node_count);
+}
+
+static struct process_end end_of_instance(const struct judge *judge, uint32_t program)
+{
+	return (struct process_end){.is_of_instance = 1,
+				    .is_of_first = !instance_record(judge, program)->has_detached};
+}
+
 enum end_reason instance_end_reason(const struct judge *judge, uint32_t program)
 {
-	return end_reason(judge, program,
-			  &(struct process_end){.is_of_instance = 1,
-						.is_of_first = !instance_record(judge, program)->has_detached});
+	const struct process_end end = end_of_instance(judge, program);
+
+	return end_reason(judge, program, &end);
+}
+
+/* A program that is no client cannot know that its node began without quorum, but may depend on one that sees a loss. */
+bool role_daemon_lacks_reason(const struct judge *judge, uint32_t program)
+{
+	const struct instance_record *record = instance_record(judge, program);
+	const struct end_causes *causes = &record->causes;
+	const struct process_end end = end_of_instance(judge, program);
+	const enum end_reason reason = find_end_reason(judge, program, &end, true);
+
+	ALWAYS(is_role_daemon(judge->scenario, program));
+	if (reason != END_OUT_OF_SERVICE || causes->has_had_client)
+		return reason == END_WITHOUT_REASON;
+	return !is_recent(judge, program, causes->held_ns) && !may_exit_at_signal(judge, record) &&
+	       !(causes->inquorate_ns > record->started_ns && is_recent(judge, program, causes->inquorate_ns));
 }

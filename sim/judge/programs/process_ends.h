@@ -58,6 +58,10 @@ void end_causes_observe(const struct judge *judge);
 enum end_reason end_reason(const struct judge *judge, uint32_t program, const struct process_end *end);
 /* The same for an exit of the whole instance at this moment. */
 enum end_reason instance_end_reason(const struct judge *judge, uint32_t program);
+/* Is it a boot program with a role? Its exit needs a reason, even without `client_rules`. */
+bool is_role_daemon(const struct scenario *scenario, uint32_t program);
+/* For the exit of such a program at this moment. That it has never connected is no reason. */
+bool role_daemon_lacks_reason(const struct judge *judge, uint32_t program);
 /* The step's `exit` expectation for the program, or NULL. */
 const struct exit_pattern *exit_expected(const struct step *step, uint32_t program);
 

@@ -23,6 +23,7 @@ struct node_power {
 	uint32_t watchdog_s;      /* 0: the driver's default */
 	uint32_t is_frozen;       /* by a `freeze` step: neither its programs nor its kernel run */
 	uint64_t watchdog_ns;     /* when it fires; 0: not armed */
+	uint64_t fed_ns;          /* when it was last fed */
 };
 
 struct power_state {

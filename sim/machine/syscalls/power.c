@@ -46,6 +46,7 @@ static int watchdog_timeout_s(void)
 
 static void feed_watchdog(void)
 {
+	node_power_state()->fed_ns = shared->now_ns;
 	node_power_state()->watchdog_ns =
 		virtual_time_ns(&shared->boots[node], after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS));
 }

@@ -36,7 +36,7 @@
 #define LINES_BEFORE_SIGNAL 2u
 #define HANDLER_NS (10000 * SCENARIO_MS) /* from the start of a handler until its crash */
 #define QUOTED_CALLS 2u                  /* that `why` names */
-#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + QUOTED_CALLS + 3))
+#define QUOTED_MAX (2 * (QUOTED_OF_ONE + QUOTED_FROM_CALLBACK + QUOTED_CALLS + 4))
 #define REPEATS_SKIPPED_MAX 1000u
 
 struct quotation {
@@ -131,6 +131,11 @@ static void quote_node(struct quotation *quotation, uint32_t program)
 			continue;
 		if (event->kind != OBSERVE_PRIMARY || !event->number)
 			quote(quotation, event);
+		/* The exit of corosync may only be the result of a reset. */
+		for (const struct account_event *reset = event;
+		     reset != quotation->result->accounts.events && (--reset)->time_ns == event->time_ns;)
+			if (reset->program == program && reset->kind == OBSERVE_FENCED)
+				quote(quotation, reset);
 		return;
 	}
 }

@@ -161,6 +161,9 @@ static void print_predicate(const struct scenario *scenario, const struct observ
 							   : "corosync exits, which closes its connections",
 			    to);
 		break;
+	case OBSERVE_FENCED:
+		(void)fprintf(to, "node loses power: %s", event->text);
+		break;
 	case OBSERVE_PRIMARY:
 		(void)fputs(event->number ? "node gains quorum" : "node loses quorum", to);
 		break;

@@ -64,14 +64,20 @@ static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenari
 
 	open_line(yaml, "needs_quorum", is_list ? '[' : '{');
 	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
+		const struct quorum_need *need = &scenario->quorum_needs[i];
+
 		if (is_list)
 			yaml_open(yaml, NULL, '{');
-		write_role(yaml, scenario, &scenario->quorum_needs[i].role);
-		yaml_duration(yaml, "within", scenario->quorum_needs[i].within_ns);
-		if (scenario->quorum_needs[i].resumes)
+		write_role(yaml, scenario, &need->role);
+		yaml_duration(yaml, "within", need->within_ns);
+		if (need->release_within_ns != need->within_ns)
+			yaml_duration(yaml, "release_within", need->release_within_ns);
+		if (need->resumes)
 			yaml_bool(yaml, "resumes", true);
-		if (scenario->quorum_needs[i].holders)
-			yaml_text(yaml, "holders", holders_name(scenario->quorum_needs[i].holders));
+		if (need->holders)
+			yaml_text(yaml, "holders", holders_name(need->holders));
+		if (need->holders == HOLDERS_ONE && need->overlap_ns != OVERLAP_DEFAULT_NS)
+			yaml_duration(yaml, "overlap", need->overlap_ns);
 		if (is_list)
 			yaml_close(yaml, '}');
 	}
@@ -246,6 +252,10 @@ static void dump_role(struct json *json, const struct exclusive_role *role, cons
 		json_bool(json, "keyed", true);
 	if (need)
 		json_number(json, "within_ns", need->within_ns);
+	if (need && need->release_within_ns != need->within_ns)
+		json_number(json, "release_within_ns", need->release_within_ns);
+	if (need && need->overlap_ns != OVERLAP_DEFAULT_NS)
+		json_number(json, "overlap_ns", need->overlap_ns);
 	if (need && need->resumes)
 		json_bool(json, "resumes", true);
 	if (need && need->holders)

@@ -247,7 +247,7 @@ uint64_t operator_patience_ns(const struct scenario *scenario)
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		longest_ns = MAX(longest_ns, scenario->programs[i].grace_ns + RETRY_SLACK_NS);
 	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
-		longest_ns = MAX(longest_ns, scenario->quorum_needs[i].within_ns);
+		longest_ns = MAX(longest_ns, quorum_need_deadline_ns(&scenario->quorum_needs[i]));
 	for (uint32_t i = 0; i < scenario->agreement_count; i++)
 		longest_ns = MAX(longest_ns, scenario->agreements[i].within_ns);
 	return longest_ns + PATIENCE_MARGIN_NS;

@@ -126,9 +126,12 @@ static void waive_service(struct inject_builder *builder)
 	struct quorum_need *needs = inject_allocate(builder, scenario->quorum_need_count + 1, sizeof *needs);
 	const char **tags = inject_allocate(builder, scenario->tag_count + 1, sizeof(void *));
 
-	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
-		needs[i] = (struct quorum_need){.role = scenario->quorum_needs[i].role,
-						.within_ns = scenario->quorum_needs[i].within_ns};
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
+		needs[i] = scenario->quorum_needs[i];
+		needs[i].resumes = false;
+		needs[i].holders = HOLDERS_ANY;
+		needs[i].overlap_ns = OVERLAP_DEFAULT_NS;
+	}
 	scenario->quorum_needs = needs;
 	scenario->agreement_count = 0;
 	scenario->progress = NULL;

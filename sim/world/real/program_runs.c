@@ -548,12 +548,15 @@ static void switch_power(struct world *world, const struct incoming *input)
 {
 	static const struct step crash = {.verb = VERB_CRASH};
 	bool reboots = node_of(world, input->node)->up || input->reboot_mode == REBOOT_ALWAYS;
+	char *cause = input_text(input);
 
 	observe(world, &(struct observation){.kind = OBSERVE_FENCED,
 					     .node = input->node,
 					     .client = NONE,
 					     .context = input->requester_plus_one,
-					     .number = input->power});
+					     .number = input->power,
+					     .text = cause});
+	free(cause);
 	if (input->power == POWER_ON) {
 		daemon_start(world, input->node);
 		return;

@@ -7,6 +7,7 @@
 #include "sim/scenario/read/hints/advice.h"
 #include "sim/scenario/read/hints/key_hints.h"
 #include "sim/scenario/read/keys/read_programs.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/scenario/read/node_groups.h"
 #include "sim/scenario/read/node_names.h"
 
@@ -188,7 +189,10 @@ void read_output_excludes(struct reader *reader, const struct tree *tree, struct
 
 void read_fenced(struct reader *reader, const struct tree *tree, struct step *step)
 {
-	require_pacemaker(reader, tree, "fenced");
+	if (!scenario_has_programs(reader->scenario) && !scenario_is_stepwise(reader->scenario))
+		mistake(&reader->reading, tree->at,
+			"fenced: only a program can reset or fence a node: add 'programs' or 'pacemaker' to the "
+			"scenario");
 	step->expect.fenced = (struct fenced_pattern){tree->at, read_nodes(reader, tree, "fenced")};
 }
 

@@ -132,10 +132,18 @@ static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 		fields_read(reader, &words_needs_quorum, item_at(tree, i), &fields);
 		read_role(reader, item_at(tree, i), &fields, &needs[i].role);
 		needs[i].within_ns = field(&fields, "within")->number;
+		needs[i].release_within_ns = field(&fields, "release_within")
+						     ? field(&fields, "release_within")->number
+						     : needs[i].within_ns;
+		needs[i].overlap_ns =
+			field(&fields, "overlap") ? field(&fields, "overlap")->number : OVERLAP_DEFAULT_NS;
 		needs[i].resumes = field(&fields, "resumes") && field(&fields, "resumes")->number;
 		if (field(&fields, "holders"))
 			needs[i].holders = HOLDERS_ONE + read_word(reader, field(&fields, "holders")->tree, "holders",
 								   (const char *const[]){"one", "all"}, 2);
+		if (field(&fields, "overlap") && needs[i].holders != HOLDERS_ONE)
+			mistake(&reader->reading, field(&fields, "overlap")->tree->at,
+				"overlap: it limits only a role with one holder: add 'holders: one', or remove it");
 		for (uint32_t k = 0; k < needs[i].role.range_count; k++)
 			reject_server(reader, &fields, needs[i].role.ranges[k]);
 	}
