@@ -10,7 +10,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/judge/programs/roles.h"
 #include "sim/probe/instance_steps.h"
 #include "sim/probe/scenario_template.h"
 
@@ -233,7 +232,7 @@ static void add_timer_changes(struct client_writer *writer, enum survey_moment n
 	const struct moment_requests *seen = &writer->survey->moments[number];
 	const struct moment *moment = &moments[number];
 
-	if (!moment->has_quorum || seen->role_ns < seen->informed_ns + ROLE_TIMER_MIN_NS)
+	if (!moment->has_quorum || !moment_delays_role(seen))
 		return;
 	for (size_t i = 0; i < countof(changes); i++)
 		for (size_t k = 0; k < countof(points); k++) {
@@ -250,6 +249,29 @@ static void add_timer_changes(struct client_writer *writer, enum survey_moment n
 					    moment->step, changes[i].step, ms),
 				0);
 		}
+}
+
+/* A lease or a poll that goes by the time of day ends much too late, or too early, if the clock jumps. */
+static void add_clock_jumps(struct client_writer *writer)
+{
+	static const struct {
+		const char *name, *jump;
+	} jumps[] = {{"back", "-1h"}, {"forward", "1h"}};
+	const struct moment_requests *loss = &writer->survey->moments[MOMENT_LOSS];
+	const unsigned long long ms = (loss->lost_ns + loss->released_ns) / 2 / SCENARIO_MS;
+
+	if (!survey_delays_release(writer->survey))
+		return;
+	writer->scenarios.need_interception += writer->client->has_interception ? 0 : (uint32_t)countof(jumps);
+	for (size_t i = 0; i < countof(jumps) && writer->client->has_interception; i++)
+		situation_add_derived(
+			writer, text_format("loss-clock-%s", jumps[i].name),
+			text_format(
+				"Quorum is lost, and the clock is set %s before the program has given up its role.",
+				jumps[i].name),
+			text_format("%s%s; clock: {node: $own, jump: %s}| after: %llums; wait: $grace",
+				    moments[MOMENT_LOSS].before, moments[MOMENT_LOSS].step, jumps[i].jump, ms),
+			0);
 }
 
 /* ---- errors ---- */
@@ -712,6 +734,7 @@ struct client_scenarios client_scenarios_write(const struct probed_client *clien
 		cluster_scenarios_add(&writer);
 	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
 		add_timer_changes(&writer, moment);
+	add_clock_jumps(&writer);
 	add_gaps(&writer, 1);
 	for (size_t i = 0; i < countof(injections); i++)
 		if (injections[i].is_about_role ? client->active != NULL

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/judge/current_state.h"
 #include "sim/judge/programs/client_rules.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/roles.h"
@@ -25,7 +26,7 @@ struct surveyor {
 	uint64_t gap_ns;    /* the latest listed request, if the program has learned nothing since; or NO_TIME */
 	uint64_t respawned; /* a bit for each process that has executed a program since corosync stopped */
 	bool has_stopped, is_caller_respawned, has_surviving_client;
-	bool is_informed, has_role, has_multicast;
+	bool is_informed, has_role, is_releasing, has_multicast;
 	bool is_over; /* the last step has ended */
 	/* Only in the first survey. */
 	struct survey_symptoms symptoms;
@@ -169,6 +170,19 @@ static void time_role(struct surveyor *surveyor, const struct world_view *view, 
 	}
 }
 
+/* A role may end with a line or with an exit, so this asks the checker. */
+static void time_release(struct surveyor *surveyor, const struct judge *judge)
+{
+	struct moment_requests *moment = &surveyor->survey->moments[MOMENT_LOSS];
+	const enum role_state state = quorum_role_state(judge, PROBED_PROGRAM);
+
+	if (state == ROLE_STATE_LOSING && !surveyor->is_releasing)
+		moment->lost_ns = judge->seen->time_ns - surveyor->moment_ns;
+	else if (state == ROLE_STATE_NONE && surveyor->is_releasing)
+		moment->released_ns = judge->seen->time_ns - surveyor->moment_ns;
+	surveyor->is_releasing = state == ROLE_STATE_LOSING;
+}
+
 static void follow_moment(struct surveyor *surveyor, const struct observation *seen)
 {
 	const struct request_event *request = seen->data;
@@ -272,6 +286,8 @@ static void note_life(void *ctx, const struct judge *judge)
 		return;
 	if (surveyor->moment == MOMENT_START_ALONE || surveyor->moment == MOMENT_LOSS)
 		surveyor->survey->exits_without_quorum |= (record->changes & LIFE_ENDS) != 0;
+	if (surveyor->moment == MOMENT_LOSS && judge->seen->step >= surveyor->moment_step)
+		time_release(surveyor, judge);
 	if (surveyor->has_stopped &&
 	    (surveyor->moment == MOMENT_RECONNECT || surveyor->moment == MOMENT_RECONNECT_ALONE))
 		note_respawns(surveyor, event);

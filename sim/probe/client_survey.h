@@ -2,6 +2,7 @@
 #ifndef SIM_PROBE_CLIENT_SURVEY_H
 #define SIM_PROBE_CLIENT_SURVEY_H
 
+#include "sim/judge/programs/roles.h"
 #include "sim/probe/call_origins.h"
 #include "sim/probe/cluster_survey.h"
 #include "sim/probe/process_survey.h"
@@ -49,6 +50,7 @@ struct moment_requests {
 	struct call_origins origins;
 	/* Since the moment's step began: when it first learned of quorum, and when it took the role; 0: it did not. */
 	uint64_t informed_ns, role_ns;
+	uint64_t lost_ns, released_ns; /* likewise: when its node lost quorum, and when it gave the role up */
 };
 
 struct client_survey {
@@ -77,6 +79,18 @@ struct client_survey {
 	bool has_brief_tracker; /* at start-up, a process that lives on has tracked changes only for a while */
 	bool has_runaway;       /* a run took seconds, because it looped without system calls */
 };
+
+/* Does a timer run between what the program learns at this moment, and its role? */
+static inline bool moment_delays_role(const struct moment_requests *moment)
+{
+	return moment->role_ns >= moment->informed_ns + ROLE_TIMER_MIN_NS;
+}
+
+/* The same between a loss of quorum, and the end of the role. */
+static inline bool survey_delays_release(const struct client_survey *survey)
+{
+	return survey->moments[MOMENT_LOSS].released_ns >= survey->moments[MOMENT_LOSS].lost_ns + ROLE_TIMER_MIN_NS;
+}
 
 static inline bool survey_has_client(const struct client_survey *survey)
 {

@@ -277,6 +277,41 @@ static const struct cluster_situation {
 	  .flags = OUTAGE}},
 };
 
+#define IN_CLAIM(step) "start: {nodes: all, together: true}; " step "; wait: $calm"
+#define IN_RELEASE(jump) UP "stop: $voters; clock: {node: $holder, jump: " jump "}| after: $release; wait: $calm"
+
+constexpr uint64_t CLUSTER_TIMER_MIN_NS = 500 * SCENARIO_MS; /* a step gives the programs 300 ms to react */
+
+enum role_timer { TIMER_OF_CLAIM, TIMER_OF_TAKEOVER, TIMER_OF_RELEASE };
+
+/* For a timer that runs only among peers. The scenarios of a lone instance aim at all others. */
+static const struct {
+	enum role_timer timer;
+	struct cluster_situation row;
+} timer_situations[] = {
+	{TIMER_OF_CLAIM,
+	 {2,
+	  {"claim-quorum-lost", "Quorum is lost while the first holder waits to take its role.",
+	   IN_CLAIM("stop: $voters"), .flags = 0}}},
+	{TIMER_OF_CLAIM,
+	 {2,
+	  {"claim-corosync-stopped", "corosync stops while the first holder waits to take its role.",
+	   IN_CLAIM("stop: $holder"), .flags = 0}}},
+	{TIMER_OF_TAKEOVER,
+	 {2,
+	  {"takeover-corosync-stopped", "The successor's corosync stops while it takes over.",
+	   IN_TAKEOVER("stop: $successor") "; wait: $calm", .flags = 0}}},
+	{TIMER_OF_RELEASE,
+	 {2,
+	  {"loss-clock-back", "Quorum is lost, and the holder's clock is set back before it has given up its role.",
+	   IN_RELEASE("-1h"), .flags = NEEDS_INTERCEPTION}}},
+	{TIMER_OF_RELEASE,
+	 {2,
+	  {"loss-clock-forward",
+	   "Quorum is lost, and the holder's clock is set forward before it has given up its role.", IN_RELEASE("1h"),
+	   .flags = NEEDS_INTERCEPTION}}},
+};
+
 /* Both of two nodes would keep quorum after a cut, and a check of one node compares no states. */
 static const char *const steps_of_two[][2] = {
 	{"power-stale-holder-first", STALE_OF_TWO("$holder", "$other")},
@@ -340,9 +375,37 @@ static bool is_left_out(const struct client_writer *writer, const struct situati
 	       (situation->flags & CUTS_ALL_POWER && !survey->keeps);
 }
 
+static bool runs_only_among_peers(const struct client_writer *writer, enum role_timer timer)
+{
+	const struct client_survey *survey = writer->survey;
+	const struct cluster_cast *cast = survey->cluster.casts;
+
+	if (!writer->client->active || survey->cluster.is_broken)
+		return false;
+	if (timer == TIMER_OF_RELEASE)
+		return cast->release_ns >= CLUSTER_TIMER_MIN_NS && !survey_delays_release(survey);
+	for (enum survey_moment moment = 0; moment < MOMENT_COUNT; moment++)
+		if (moment_delays_role(&survey->moments[moment]))
+			return false;
+	return (timer == TIMER_OF_CLAIM ? cast->claim_ns : cast->takeover_ns) >= CLUSTER_TIMER_MIN_NS;
+}
+
+static void add_row(struct client_writer *writer, const struct cluster_situation *row)
+{
+	if (!situation_applies(writer, &row->situation) || is_left_out(writer, &row->situation))
+		return;
+	if (row->situation.flags & NEEDS_INTERCEPTION && !writer->client->has_interception)
+		writer->scenarios.need_interception++;
+	else if (row->nodes <= probed_node_count(writer->client->cluster))
+		add_for_cluster(writer, row->situation, CLUSTER_AS_GIVEN);
+	else if (writer->client->has_default_cluster && !writer->survey->cluster.is_limited_to_three)
+		add_for_cluster(writer, row->situation, CLUSTER_OF_FIVE);
+	else
+		writer->scenarios.need_more_nodes++;
+}
+
 void cluster_scenarios_add(struct client_writer *writer)
 {
-	const uint32_t nodes = probed_node_count(writer->client->cluster);
 	const size_t count = writer->survey->cluster.is_broken ? 1 : countof(cluster_situations);
 	struct situation start = cluster_situations->situation;
 
@@ -350,33 +413,32 @@ void cluster_scenarios_add(struct client_writer *writer)
 	    (writer->survey->cluster.is_broken || writer->survey->cluster.casts->fails_without_fault))
 		start.steps = LONG_USE; /* the failure may take many requests */
 	add_for_cluster(writer, start, CLUSTER_AS_GIVEN);
-	for (const struct cluster_situation *each = cluster_situations + 1; each < cluster_situations + count;
-	     each++) {
-		if (!situation_applies(writer, &each->situation) || is_left_out(writer, &each->situation))
-			continue;
-		if (each->situation.flags & NEEDS_INTERCEPTION && !writer->client->has_interception)
-			writer->scenarios.need_interception++;
-		else if (each->nodes <= nodes)
-			add_for_cluster(writer, each->situation, CLUSTER_AS_GIVEN);
-		else if (writer->client->has_default_cluster && !writer->survey->cluster.is_limited_to_three)
-			add_for_cluster(writer, each->situation, CLUSTER_OF_FIVE);
-		else
-			writer->scenarios.need_more_nodes++;
-	}
+	for (size_t i = 1; i < count; i++)
+		add_row(writer, &cluster_situations[i]);
+	for (size_t i = 0; i < countof(timer_situations); i++)
+		if (runs_only_among_peers(writer, timer_situations[i].timer))
+			add_row(writer, &timer_situations[i].row);
+}
+
+static bool selects_row(const char *only, const struct cluster_situation *row, uint32_t excluded_flags)
+{
+	char *name = text_format(PROBE_PREFIX "cluster-%s", row->situation.name);
+	const bool is_selected = !(row->situation.flags & excluded_flags) && probe_selects(only, name);
+
+	free(name);
+	return is_selected;
 }
 
 /* Does it match a row that has none of these flags? */
 static bool selects_row_without(const char *only, uint32_t flags)
 {
-	bool is_selected = false;
-
-	for (size_t i = 0; i < countof(cluster_situations) && !is_selected; i++) {
-		char *name = text_format(PROBE_PREFIX "cluster-%s", cluster_situations[i].situation.name);
-
-		is_selected = !(cluster_situations[i].situation.flags & flags) && probe_selects(only, name);
-		free(name);
-	}
-	return is_selected;
+	for (size_t i = 0; i < countof(cluster_situations); i++)
+		if (selects_row(only, &cluster_situations[i], flags))
+			return true;
+	for (size_t i = 0; i < countof(timer_situations); i++)
+		if (selects_row(only, &timer_situations[i].row, flags))
+			return true;
+	return false;
 }
 
 bool probe_selects_cluster(const struct probed_client *client, const char *only)

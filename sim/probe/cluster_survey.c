@@ -4,6 +4,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/judge/current_state.h"
+#include "sim/judge/judge.h"
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/probe/client_scenarios.h"
 #include "sim/probe/request_survey.h"
@@ -11,6 +12,7 @@
 struct surveyed_instance {
 	bool holds, has_connected, has_ended;
 	uint32_t status;
+	uint64_t inquorate_ns;   /* the last observation at which its node had no quorum */
 	char *last_line, *state; /* owned */
 };
 
@@ -102,7 +104,15 @@ static void follow_cluster(void *ctx, const struct judge *judge)
 	for (uint32_t i = 0; i < surveyor->count && !surveyor->is_over; i++) {
 		struct surveyed_instance *instance = &surveyor->instances[i];
 		const bool holds = quorum_role_state(judge, i) != ROLE_STATE_NONE;
+		const struct seen_node *node = judge_node(judge, surveyor->scenario->programs[i].node);
 
+		if (!node->up || !node->quorate)
+			instance->inquorate_ns = surveyor->now_ns;
+		if (holds && !instance->holds && surveyor->phase == CLUSTER_STARTS && !surveyor->cast->startup_ns)
+			surveyor->cast->claim_ns = surveyor->now_ns - instance->inquorate_ns;
+		if (!holds && instance->holds && i == surveyor->cast->holder && surveyor->stop_ns &&
+		    !surveyor->return_ns)
+			surveyor->cast->release_ns = surveyor->now_ns - surveyor->stop_ns;
 		if (holds != instance->holds)
 			note_change(surveyor, holds);
 		instance->holds = holds;

@@ -21,6 +21,8 @@ struct cluster_cast {
 	uint64_t startup_ns;        /* from the start of the nodes until the role was taken */
 	uint64_t takeover_ns;       /* from the stop of the holder's corosync until the role was taken again */
 	uint64_t handback_ns;       /* from its return until the role next changed; 0: it did not */
+	uint64_t claim_ns;          /* from the first holder's gain of quorum until it took the role */
+	uint64_t release_ns;        /* from the stop of the holder's corosync until it gave the role up */
 	bool is_served_by_one, lacks_words; /* the values of `served_by` and `has_requests` */
 	bool has_newest_words; /* with lacks_words: the states drop old words; otherwise they are digests */
 	uint32_t bound;  /* of states that keep only their newest items, and so lack no word that is owed; or 0 */

@@ -188,6 +188,7 @@ static bool write_number(FILE *to, const struct template_values *values, const c
 		 survey->cluster.snapshot_s ? survey->cluster.snapshot_s : WRITTEN_BACK_NS / SECOND_NS + 1 - period,
 		 "s"},
 		{"takeover", during_ms(cast->takeover_ns), "ms"},
+		{"release", cast->release_ns / 2 / SCENARIO_MS, "ms"},
 		{"handback", during_ms(cast->handback_ns), "ms"},
 	};
 
@@ -443,7 +444,9 @@ static const char *write_head(FILE *to, const struct template_values *values, co
 					  .ranges = &instances,
 					  .from = list_of_texts(client->active),
 					  .until = list_of_texts(client->inactive)},
-					 client->program.grace_ns,
+					 .within_ns = client->program.grace_ns,
+					 .release_within_ns = client->program.grace_ns,
+					 .overlap_ns = OVERLAP_DEFAULT_NS,
 					 .resumes =
 						 !(situation->flags & (AS_FOLLOWER | ON_ALL_NODES | MAY_STAY_IDLE)) &&
 						 !values->survey->lacks_role,

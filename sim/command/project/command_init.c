@@ -10,6 +10,7 @@
 #include "sim/command/run/run_command.h"
 #include "sim/command/search/command_probe.h"
 #include "sim/command/write/new_file_text.h"
+#include "sim/judge/judge.h"
 #include "sim/probe/portable_command.h"
 
 static int take_no_option(void *, const struct option_given *given)
@@ -45,6 +46,22 @@ static int write_new_file(const char *path, char *text)
 	return file ? output_close(file, path) : cannot_write(path);
 }
 
+static void print_role(const struct starter_project *starter)
+{
+	char seconds[512] = "";
+
+	print_escaped_line(stdout, "the program takes its role with \"%s\", and gives it up with \"%s\"",
+			   starter->role.from, starter->role.until);
+	say_seconds(seconds, starter->times.release_ns / SCENARIO_MS);
+	(void)printf("after a loss, that took at most %s; release_within allows %u s\n", seconds,
+		     starter_release_s(starter));
+	if (!starter->times.overlap_ns)
+		return;
+	*seconds = '\0';
+	say_seconds(seconds, (starter->times.overlap_ns + SCENARIO_MS / 2) / SCENARIO_MS);
+	(void)printf("two instances held the role at once for %s, so the test will fail with two-holders\n", seconds);
+}
+
 static int write_project(const struct starter_project *starter)
 {
 	int status = refuse_existing(); /* again, because the observation takes seconds */
@@ -57,8 +74,7 @@ static int write_project(const struct starter_project *starter)
 		return status;
 	(void)puts("wrote " PROJECT_FILE " and " STARTER_SCENARIO);
 	if (starter->role.from)
-		print_escaped_line(stdout, "the program takes its role with \"%s\", and gives it up with \"%s\"",
-				   starter->role.from, starter->role.until);
+		print_role(starter);
 	else if (starter->arguments)
 		(void)puts("no pair of its lines shows a role, so none is checked: see the comment in " PROJECT_FILE);
 	(void)fputs("next: ", stdout);

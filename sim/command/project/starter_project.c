@@ -1,16 +1,19 @@
 #include "sim/command/project/starter_project.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 #include "sim/command/cluster_file.h"
+#include "sim/probe/client_survey.h"
 #include "sim/scenario/project.h"
 #include "sim/stage/batch.h"
 #include "sim/stage/collect.h"
 
 #define TRIED_SEEDS 20u
+#define RELEASE_MIN_S 5u
 #define PLAIN_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-"
 
 /* ---- the project file ---- */
@@ -46,8 +49,14 @@ static void write_candidates(FILE *to, const char *event, const struct line_cand
 	(void)fputc('\n', to);
 }
 
-static void write_role(FILE *to, const struct role_lines *role)
+uint32_t starter_release_s(const struct starter_project *starter)
 {
+	return MAX((uint32_t)howmany(2 * starter->times.release_ns, 1000 * SCENARIO_MS), RELEASE_MIN_S);
+}
+
+static void write_role(FILE *to, const struct starter_project *starter)
+{
+	const struct role_lines *role = &starter->role;
 	const char *comment = role->from ? "" : "# ";
 
 	if (role->from) {
@@ -69,16 +78,19 @@ static void write_role(FILE *to, const struct role_lines *role)
 	yaml_put_text(role->from ? role->until : role->losses.count ? role->losses.texts[0] : "suspended", to);
 	(void)fputs("}\n", to);
 	if (role->from)
-		(void)fprintf(
-			to, "\n# It must give up the role within this time after it has lost quorum or corosync.\n%s",
-			role->holders == HOLDERS_ONE   ? "# Exactly one instance of a quorate partition has it.\n"
-			: role->holders == HOLDERS_ALL ? "# All instances of a quorate partition have it.\n"
-						       : "");
-	(void)fprintf(
-		to,
-		"%sneeds_quorum: {program: app, from: \"${active}\", until: \"${inactive}\", %s%s%swithin: 60s}\n",
-		comment, role->holders ? "holders: " : "", role->holders ? holders_name(role->holders) : "",
-		role->holders ? ", " : "");
+		(void)fprintf(to,
+			      "\n# After a loss of quorum or corosync, it must give up the role in the time of "
+			      "release_within.\n%s",
+			      role->holders == HOLDERS_ONE ? "# Exactly one instance of a quorate partition has it.\n"
+			      : role->holders == HOLDERS_ALL ? "# All instances of a quorate partition have it.\n"
+							     : "");
+	(void)fprintf(to,
+		      "%sneeds_quorum: {program: app, from: \"${active}\", until: \"${inactive}\", %s%s%swithin: 60s",
+		      comment, role->holders ? "holders: " : "", role->holders ? holders_name(role->holders) : "",
+		      role->holders ? ", " : "");
+	if (role->from)
+		(void)fprintf(to, ", release_within: %us", starter_release_s(starter));
+	(void)fputs("}\n", to);
 }
 
 static void write_system(FILE *to, const struct starter_project *starter)
@@ -90,7 +102,7 @@ static void write_system(FILE *to, const struct starter_project *starter)
 		      "programs:\n  app: {node: all, boot: true, run: %s}\n",
 		      command);
 	free(command);
-	write_role(to, &starter->role);
+	write_role(to, starter);
 }
 
 /* A project's tests may have YAML files that are no scenarios. */
@@ -130,30 +142,44 @@ char *starter_project_text(const struct starter_project *starter)
 
 /* ---- the scenario ---- */
 
-static void write_expectation(FILE *to, const struct starter_project *starter, const char *quorate, const char *line)
+/* Nothing if no node has reset itself in that step. */
+static void write_resets(FILE *to, uint32_t resets, const char *before, const char *after)
+{
+	for (uint32_t node = 0; resets >> node; node++)
+		if (resets >> node & 1) {
+			(void)fprintf(to, "%s%u", before, node + 1);
+			before = ", ";
+		}
+	(void)fputs(resets ? after : "", to);
+}
+
+/* A change of quorum, and a wait that outlasts the role's deadlines, so that they are tested. */
+static void write_change(FILE *to, const struct starter_project *starter, uint32_t step, const char *action,
+			 bool has_quorum)
 {
 	const uint32_t own = starter->role.node;
 
-	(void)fprintf(to, "    expect: {within: 60s, quorate: {%u: %s}", own, quorate);
-	if (starter->expects_lines)
-		(void)fprintf(to, ", output: {app@%u: [\"${%s}\"]}", own, line);
-	(void)fputs("}\n", to);
+	(void)fprintf(to, "  - %s\n    expect: {within: 60s", action);
+	if (!(starter->resets[step] >> (own - 1) & 1)) { /* a node without power has no state, and prints nothing */
+		(void)fprintf(to, ", quorate: {%u: %s}", own, has_quorum ? "true" : "false");
+		if (starter->expects_lines)
+			(void)fprintf(to, ", output: {app@%u: [\"${%s}\"]}", own, has_quorum ? "active" : "inactive");
+	}
+	write_resets(to, starter->resets[step], ", fenced: [", "]");
+	(void)fprintf(to, "}\n  - wait: %us\n", MAX(starter_release_s(starter), 60) + 10);
+	write_resets(to, starter->resets[step + 1], "    expect: {fenced: [", "]}\n");
 }
 
-/* The waits outlast `within`, so the role's deadlines come due. */
 static void write_program_steps(FILE *to, const struct starter_project *starter)
 {
-	const char *others = starter->role.node == 1 ? "[2, 3]" : "[1, 2]";
+	const bool is_first = starter->role.node == 1;
 
 	if (starter->role.exits)
 		(void)fputs("tags: [early-exit, program-failed] # the program exits without quorum\n", to);
-	(void)fputs("cluster: {nodes: 3}\nsteps:\n  - start: all\n", to);
-	write_expectation(to, starter, "true", "active");
-	(void)fprintf(to, "  - wait: 70s\n  - crash: %s\n", others);
-	write_expectation(to, starter, "false", "inactive");
-	(void)fprintf(to, "  - wait: 70s\n  - start: %s\n", others);
-	write_expectation(to, starter, "true", "active");
-	(void)fputs("  - wait: 70s\n", to);
+	(void)fputs("cluster: {nodes: 3}\nsteps:\n", to);
+	write_change(to, starter, 0, "start: all", true);
+	write_change(to, starter, 2, is_first ? "crash: [2, 3]" : "crash: [1, 2]", false);
+	write_change(to, starter, 4, is_first ? "start: [2, 3]" : "start: [1, 2]", true);
 }
 
 char *starter_scenario_text(const struct starter_project *starter)
@@ -195,24 +221,56 @@ static void skip_trial(void *, const struct scenario *)
 {
 }
 
-/* Which instance leads may depend on a race, so the lines are expected only if no seed changes that. */
-static bool passes_with_seeds(const struct starter_project *starter, const struct run_options *options, uint32_t jobs)
+/* The scenario with the keys of the project file. False: it is not valid. */
+static bool parse_trial(const struct starter_project *starter, struct scenario_set *set)
 {
-	struct scenario seeded[TRIED_SEEDS + 1];
-	const struct scenario *runs[TRIED_SEEDS + 1];
 	struct text_stream text;
-	struct scenario_set set;
-	uint32_t passed = 0;
-	struct batch batch = {runs,       TRIED_SEEDS + 1, jobs, *options, has_failed,
-			      count_pass, skip_trial,      NULL, &passed};
 	char error[256];
+	bool is_valid;
 
 	(void)fputs("scenario: trial\n", text_open(&text));
 	write_system(text.file, starter);
 	write_program_steps(text.file, starter);
 	(void)text_close(&text);
+	is_valid = scenario_parse(text.text, text.size, PROJECT_FILE, set, error, sizeof error) == 0;
+	free(text.text);
+	return is_valid;
+}
+
+static void note_reset(void *ctx, const struct world_view *, const struct observation *seen)
+{
+	uint8_t *resets = ctx;
+
+	if (seen->kind == OBSERVE_FENCED && seen->step < STARTER_STEPS)
+		resets[seen->step] |= (uint8_t)(1u << seen->node);
+}
+
+static void observe_resets(struct starter_project *starter, const struct run_options *options)
+{
+	struct scenario_set set;
+	struct run_result result;
+
+	if (!parse_trial(starter, &set))
+		return;
+	ALWAYS(set.scenarios->step_count == STARTER_STEPS);
+	survey_run_observed(set.scenarios, options, (struct watcher){.observe = note_reset}, starter->resets,
+			    &result);
+	run_result_free(&result);
+	scenario_free(&set);
+}
+
+/* Which instance leads may depend on a race, so the lines are expected only if no seed changes that. */
+static bool passes_with_seeds(const struct starter_project *starter, const struct run_options *options, uint32_t jobs)
+{
+	struct scenario seeded[TRIED_SEEDS + 1];
+	const struct scenario *runs[TRIED_SEEDS + 1];
+	struct scenario_set set;
+	uint32_t passed = 0;
+	struct batch batch = {runs,       TRIED_SEEDS + 1, jobs, *options, has_failed,
+			      count_pass, skip_trial,      NULL, &passed};
+
 	batch.options.strict = batch.options.tries_choices = true;
-	if (scenario_parse(text.text, text.size, PROJECT_FILE, &set, error, sizeof error) == 0) {
+	if (parse_trial(starter, &set)) {
 		for (uint32_t seed = 0; seed <= TRIED_SEEDS; seed++) {
 			seeded[seed] = *set.scenarios;
 			seeded[seed].has_seed = seed > 0;
@@ -222,7 +280,6 @@ static bool passes_with_seeds(const struct starter_project *starter, const struc
 		batch_run(&batch);
 		scenario_free(&set);
 	}
-	free(text.text);
 	return passed == batch.count;
 }
 
@@ -231,8 +288,11 @@ void starter_observe(struct starter_project *starter, const struct run_options *
 	char *command = command_text(starter->arguments);
 
 	role_lines_observe(&starter->role, command, options);
+	if (starter->role.from)
+		starter->times = role_times_measure(&starter->role, command, options);
 	free(command);
 	starter->expects_lines = starter->role.holders != HOLDERS_ANY;
+	observe_resets(starter, options);
 	if (starter->role.holders == HOLDERS_ONE)
 		starter->expects_lines = passes_with_seeds(starter, options, jobs);
 }
