@@ -58,7 +58,7 @@ int main(void)
 		if (votequorum_getinfo(handle, 0, &info) == CS_OK &&
 		    votequorum_trackstart(handle, 0, CS_TRACK_CHANGES) == CS_OK) {
 			me = info.node_id;
-#ifdef OK_POLLS
+#ifdef POLLS
 			while (votequorum_dispatch(handle, CS_DISPATCH_ALL) == CS_OK)
 				sleep(10);
 #else

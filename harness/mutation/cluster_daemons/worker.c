@@ -11,6 +11,7 @@
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t wake = PTHREAD_COND_INITIALIZER;
 static bool wanted, is_dirty;
+static unsigned refusals;
 
 static void *work(void *unused)
 {
@@ -28,13 +29,17 @@ static void *work(void *unused)
 		is_dirty = false;
 		if (goal == active)
 			continue;
+		const unsigned refusals_before = refusals;
 		pthread_mutex_unlock(&lock);
-		sleep(goal ? 3 : STOP_S);
-		set_role(goal);
+		sleep(STOP_S + goal); /* A start outlasts the predecessor's stop. */
 		pthread_mutex_lock(&lock);
 #ifdef DEAF_WHILE_STARTING
 		is_dirty &= !goal;
+#else
+		if (goal && refusals != refusals_before)
+			continue;
 #endif
+		set_role(goal);
 #ifdef THREAD_ENDS
 		if (!goal)
 			return pthread_mutex_unlock(&lock), NULL;
@@ -52,6 +57,7 @@ static void evaluate(void)
 	show_leader(leader);
 	pthread_mutex_lock(&lock);
 	wanted = leader && leader == me;
+	refusals += !wanted;
 	is_dirty = true;
 	pthread_cond_signal(&wake);
 	pthread_mutex_unlock(&lock);

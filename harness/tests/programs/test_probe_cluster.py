@@ -15,6 +15,7 @@ pytestmark = pytest.mark.needs("virtual nodes", "corosync's client libraries")
 
 NEED = {"program": "app", "from": "serving", "until": "standby", "within": "10s"}
 ONE = {"needs_quorum": {**NEED, "holders": "one"}}
+MAY_OVERLAP = {"needs_quorum": {**NEED, "holders": "one", "overlap": "10s"}}
 AGREE = {"agree": {"program": "app", "output": "view:", "within": "10s"}}
 ALL = {"needs_quorum": {**NEED, "holders": "all"}}
 CYCLE = "while :; do echo serving; sleep {}; echo standby; sleep {}; done"
@@ -45,12 +46,13 @@ def probe_variant(program, directory, variant, *options):
 
 
 @pytest.mark.parametrize("keys, script, steps, rules", [
-    (ONE, "echo serving; sleep 9; [ $N = 1 ] || echo standby", [], []),
-    (ONE, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [], ["two-holders"]),
-    (ONE, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [{"wait": "5s"}, {"stop": 3}], []),
+    (ONE, "echo serving; sleep 0.2; [ $N = 1 ] || echo standby", [], ["two-holders"]),
+    (MAY_OVERLAP, "echo serving; sleep 9; [ $N = 1 ] || echo standby", [], []),
+    (MAY_OVERLAP, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [], ["two-holders"]),
+    (MAY_OVERLAP, "echo serving; sleep 11; [ $N = 1 ] || echo standby", [{"wait": "5s"}, {"stop": 3}], ["two-holders"]),
     (ONE, "sleep 11; [ $N = 1 ] && echo serving", [], ["no-holder"]),
     (ONE, "sleep 25; [ $N = 1 ] && echo serving", [{"signal": {"app@3": "STOP"}}, {"wait": "20s"}, {"signal": {"app@3": "CONT"}}], []),
-    (ONE, CYCLE.format(0.5, 4.5), [], ["no-holder"]),
+    (MAY_OVERLAP, CYCLE.format(0.5, 4.5), [], ["no-holder"]),
     (ONE, "[ $N = 1 ] && " + CYCLE.format(1, 3), [], ["no-holder"]),
     (ONE, "[ $N = 1 ] && " + CYCLE.format(2, 2), [], ["no-holder"]),
     (ONE, "sleep 7; [ $N = 1 ] && " + CYCLE.format(3, 0.5), [], []),
@@ -71,7 +73,7 @@ def test_a_wrong_state_counts_if_it_lasts(program, tmp_path, keys, script, steps
 
 
 @pytest.mark.parametrize("keys, script, words", [
-    (ONE, "[ $N = 1 ] || sleep 25; echo serving", "two holders, app@1 and app@2"),
+    (MAY_OVERLAP, "[ $N = 1 ] || sleep 25; echo serving", "two holders, app@1 and app@2"),
     (ONE, "[ $N = 1 ] && echo serving; sleep 25; echo standby", "had no holder"),
     (ALL, "echo serving; sleep 25; [ $N = 2 ] && echo standby", "app@2 did not hold"),
     (AGREE, "echo view: a; sleep 25; echo view: $N", "app@1 and app@2 disagreed"),
@@ -130,10 +132,10 @@ def test_a_finding_shows_each_instance_and_is_reproduced(program, tmp_path):
 
 
 def test_the_summary_has_the_times_of_a_handover(program, tmp_path):
-    """The daemon starts its service in 3 s, and stops it in 4 s."""
+    """The daemon starts its service in 5 s, and stops it in 4 s. test_role_timing.py has an overlap."""
     done = probe_variant(program, tmp_path, Variant("worker"), "-v", "--strict", "--only", "cluster-holder-killed")
     assert done.returncode == 0, done.stderr
-    assert "longest failover: 3.00" in done.stdout and "longest overlap: 1.00" in done.stdout
+    assert "longest failover: 5.00" in done.stdout and "longest overlap: 1" not in done.stdout, done.stdout
 
 
 def test_a_lone_instance_runs_where_it_leads(program, tmp_path):
