@@ -5,13 +5,13 @@ import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from harness.mutation import cluster_daemons, daemon_changes, habits, operator_events, request_store, severity
+from harness.mutation import cluster_daemons, daemon_changes, habits, operator_events, request_store, roles, severity
 from harness.mutation.probe_case import Case, Driver
 from harness.support import ROOT
 
 SUITES: dict[str, Callable[[], Iterator[Case]]] = {
     "cluster_daemons": cluster_daemons.cases, "request_store": request_store.cases, "severity": severity.cases,
-    "habits": habits.cases, "daemon_changes": daemon_changes.cases, "operator_events": operator_events.cases,
+    "habits": habits.cases, "daemon_changes": daemon_changes.cases, "operator_events": operator_events.cases, "roles": roles.cases,
 }
 # So many defects of a suite may pass. Any other wrong result fails it.
 MISSES_MAX = {"cluster_daemons": 2, "operator_events": 1}
