@@ -84,7 +84,9 @@ def test_the_release_build_is_hardened_except_for_what_runs_on_nodes(tmp_path):
         return {source: bool(re.search(" -fhardened | -fstack-protector-strong ", line)) for source, line in compiles(f"BUILD={tmp_path}", target).items()}
     on_nodes = ("sim/machine/preload", "sim/machine/syscalls", "sim/programs/agent")
     assert not any(hardened("all").values())
-    assert [source for source, is_hardened in hardened("release").items() if is_hardened == os.path.dirname(source).startswith(on_nodes)] == []
+    in_both = "sim/machine/syscalls/common/"  # these are compiled once for votesim, and once for the nodes
+    assert [source for source, is_hardened in hardened("release").items()
+            if is_hardened == os.path.dirname(source).startswith(on_nodes) and not source.startswith(in_both)] == []
 
 
 def test_opt_sets_the_level_of_every_file(tmp_path):

@@ -54,7 +54,7 @@ def test_make_finds_a_compiler_and_only_a_tested_one_has_fatal_warnings(make, ve
 def test_an_older_compiler_gets_one_error(make, versions, variables, advice):
     done = make(versions, "build/a.o", "build/core/quorum.o", **variables)
     error, = done.stderr.splitlines()
-    assert done.returncode == 2 and "-std=" not in done.stdout
+    assert done.returncode == 2 and " -c -o " not in done.stdout
     assert "needs gcc 16 or clang 22" in error and "apt-get install clang-22" in error and advice in error
 
 

@@ -37,7 +37,7 @@ entries:
   - commands: ['^make( clean| -j .*)?$']
     page: real-corosync.md
     not_run: builds corosync, whose source is not here
-  - commands: ['^debootstrap ', '^apt-get ', '^harness/setup\.sh ']
+  - commands: ['^debootstrap ', '^apt-get ', '^harness/setup\.sh ', '^harness/make/get_gcc\.sh ']
     not_run: downloads and installs packages
   - commands: ['^git config --global ']
     not_run: sets up the job's container
