@@ -96,6 +96,8 @@ static void tell_held(struct world *world, uint32_t node)
 	if (held == state->held)
 		return;
 	state->held = held;
+	if (held)
+		windows_note_effect(world);
 	observe_node(world, OBSERVE_HELD, node, held, NULL);
 }
 

@@ -69,8 +69,8 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_TANGLED_CUT] = {"tangled-cut",
 			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
-	[DOUBT_OUTAGE_AT_LIMIT] = {"outage-at-limit", "an outage ends just when the consensus timeout does",
-				   "the node may or may not have been dropped by then"},
+	[DOUBT_OUTAGE_AT_LIMIT] = {"outage-at-limit", "with udpu, a node starts just when the others give it up",
+				   "they may first form a ring without it, and it may form none alone"},
 	[DOUBT_RELOAD_IN_SYNC] = {"reload-in-sync", "a reload comes while a cut makes rings form again and again",
 				  "any node may refuse it"},
 	[DOUBT_VOTE_IN_SYNC] = {"vote-in-sync",
@@ -106,49 +106,6 @@ static uint32_t cuts_in_effect(const struct world *world)
 		if (node_active(world, node))
 			kinds |= BIT(node_of(world, node)->cut.kind);
 	return kinds & ~BIT(CUT_NONE);
-}
-
-static bool ends_outage(const struct step *step)
-{
-	return !step->server && step_restores(step);
-}
-
-/* The timeouts of real daemons may run out up to a hold time earlier or later than the simulated ones. */
-static bool has_just_timed_out(const struct world *world)
-{
-	const struct state *state = state_of(world);
-
-	return state->races.timeout_ns &&
-	       state->now_ns < state->races.timeout_ns + daemon_times(world, 0).hold_ms * SCENARIO_MS;
-}
-
-static bool is_about_to_time_out(const struct world *world)
-{
-	const struct state *state = state_of(world);
-	const struct totem_times times = daemon_times(world, 0);
-
-	return state->form_ns != NEVER_NS &&
-	       state->now_ns - state->races.fault_ns + times.hold_ms * SCENARIO_MS >=
-		       (times.token_ms + times.consensus_ms) * SCENARIO_MS &&
-	       state->form_ns - state->now_ns < times.hold_ms * SCENARIO_MS;
-}
-
-static bool ends_outage_at_limit(const struct world *world, const struct step *action)
-{
-	const struct state *state = state_of(world);
-	const struct step *step = &world->scenario->steps[state->script.step];
-	const bool is_undo = step->for_ns && state->now_ns > state->script.began_ns && !action->server;
-
-	return (is_undo || (ends_outage(action) && !step->settle)) && has_just_timed_out(world);
-}
-
-/* Does the next step end an outage just before or after the others give the node up? */
-static bool is_cut_short_at_limit(const struct world *world, uint32_t index)
-{
-	const struct step *next = &world->scenario->steps[index + 1];
-
-	return index + 1 < world->scenario->step_count && !next->settle && ends_outage(next) &&
-	       (has_just_timed_out(world) || is_about_to_time_out(world));
 }
 
 /* ---- the quorum server ---- */
@@ -260,7 +217,10 @@ static bool starts_in_loss(const struct world *world, const struct step *action,
 	return false;
 }
 
-/* A real daemon needs a moment before it calls the others, who may give it up meanwhile. */
+/*
+ * A real daemon needs a moment before it calls the others, who may give it up meanwhile. A cut or a pause that ends at that
+ * timeout needs no such doubt, because the ends of WINDOW_LOSS are its outcomes (reports/results/conformance.md).
+ */
 static bool starts_at_limit(const struct world *world, const struct step *action)
 {
 	const struct state *state = state_of(world);
@@ -273,7 +233,7 @@ void doubts_before_action(struct world *world, const struct step *action)
 {
 	struct races *races = &state_of(world)->races;
 
-	if (ends_outage_at_limit(world, action) || starts_at_limit(world, action))
+	if (starts_at_limit(world, action))
 		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
 	if (devices(world) && loses_lms_in_sync(world, action))
 		doubt_passes(world, DOUBT_LMS_IN_CHANGE);
@@ -422,10 +382,6 @@ void doubts_step_ends(struct world *world, uint32_t index)
 	}
 	doubts.window = state_of(world)->windows.note;
 	state_of(world)->windows.note = (struct window_note){0};
-	if (is_cut_short_at_limit(world, index)) {
-		doubts.during |= DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
-		doubts.at_end |= DOUBT_BIT(DOUBT_OUTAGE_AT_LIMIT);
-	}
 	NEVER(doubts.at_end & ~doubts.during);
 	world->race_watcher.step_ended(world->race_watcher.ctx, index, doubts);
 }

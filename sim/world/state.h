@@ -31,7 +31,7 @@ static inline uint64_t sooner(uint64_t a, uint64_t b)
 {
 	return a < b ? a : b;
 }
-#define OBSERVERS_MAX 7u
+#define OBSERVERS_MAX 8u
 #define PARTICIPANTS_MAX 14u /* kinds */
 
 enum event_kind {
@@ -306,7 +306,6 @@ struct open_drop { /* a question of CHOOSE_OUTAGE that is about to be asked */
 
 struct races {
 	uint64_t fault_ns;         /* when the script last paused a node or cut a path */
-	uint64_t timeout_ns;       /* when a ring last formed without members that had fallen silent; 0: never */
 	uint64_t late_until_ns;    /* race_may_drop_until() */
 	uint64_t ignored_until_ns; /* so long, real peers may ignore a daemon that has restarted too quickly */
 	struct open_drop open;

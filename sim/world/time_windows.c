@@ -299,6 +299,19 @@ void windows_meet_decision(struct world *world)
 	}
 }
 
+/* A device that does not poll holds the sync until its timer expires. */
+static bool is_sync_held(const struct world *world, uint32_t slot)
+{
+	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++) {
+		const uint32_t member = ring_members(world, slot)[i];
+
+		if (node_active(world, member) && node_of(world, member)->ring == slot &&
+		    node_of(world, member)->held)
+			return true;
+	}
+	return false;
+}
+
 /* Programs and clients do not count. */
 static bool is_cluster_changing(const struct world *world)
 {
@@ -306,21 +319,26 @@ static bool is_cluster_changing(const struct world *world)
 		const struct node_state *state = node_of(world, node);
 
 		if (node_active(world, node) &&
-		    (state->leaving == LEAVES || state->barriers < ring_of(world, state->ring)->member_count))
+		    (state->leaving == LEAVES || (state->barriers < ring_of(world, state->ring)->member_count &&
+						  !is_sync_held(world, state->ring))))
 			return true;
 	}
 	return state_of(world)->form_ns != NEVER_NS || (world->knet && knet_links_block_any(world)) ||
 	       (devices(world) && !quorum_devices.rests(world));
 }
 
-/* last_man_standing counts from the ring, so its timer moves with the window. */
+/* last_man_standing and a held sync count from the ring, so their timers move with the window. */
 static uint64_t next_timeout_ns(const struct world *world)
 {
 	uint64_t due_ns = NEVER_NS;
 
-	for (uint32_t node = 0; node < world->node_count; node++)
-		if (node_active(world, node))
-			due_ns = sooner(due_ns, node_of(world, node)->timers[VQ_TIMER_LAST_MAN_STANDING].due_ns);
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!node_active(world, node))
+			continue;
+		due_ns = sooner(due_ns, node_of(world, node)->timers[VQ_TIMER_LAST_MAN_STANDING].due_ns);
+		if (node_of(world, node)->held)
+			due_ns = sooner(due_ns, node_of(world, node)->timers[VQ_TIMER_DEVICE].due_ns);
+	}
 	return due_ns;
 }
 

@@ -44,7 +44,7 @@ void window_report(struct world *world, uint32_t number, enum doubt doubt);
 /* How much longer than in the simulator real daemons take to form a ring of so many members, and to finish its sync. */
 uint64_t window_sync_ns(const struct world *world, uint32_t member_count);
 
-/* A sync has ended, or votes or a timer have changed what a node reports. */
+/* A sync has ended or is held, or votes or a timer have changed what a node reports. */
 static inline void windows_note_effect(struct world *world)
 {
 	state_of(world)->windows.effect_ns = state_of(world)->now_ns;

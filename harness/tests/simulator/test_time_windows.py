@@ -254,10 +254,6 @@ def test_a_node_that_resumes_has_its_links_before_its_consensus_timeout(run, bef
     assert (done.failures, ids(done)) == ([], set())
 
 
-@pytest.mark.parametrize("after, expected", [("8040ms", {"outage-at-limit"}), ("8600ms", set())])
-def test_the_margin_of_an_outage_at_the_limit_is_not_added_to_the_window(run, after, expected):
-    steps = "{wait: 10500ms}, {isolate: 3}, {heal: all, after: %s, %s}" % (after, KEEPS % 1)
-    assert ids(run(steps, head=KNET)) == expected
 
 
 @pytest.mark.parametrize("nodes, before, winner", [(2, "", 1), (3, "", 2), (3, "{stop: 3}, ", 1)])

@@ -691,8 +691,6 @@ static void choose_movers(struct world *world, uint32_t component, const struct 
 		forming->flags = RING_TWICE;
 	if (world->pace[component] >= PACE_STALLED)
 		forming->flags |= RING_UNSYNCED;
-	if (found->has_lost)
-		state_of(world)->races.timeout_ns = state_of(world)->now_ns;
 }
 
 static void open_chosen(struct world *world)
