@@ -24,7 +24,7 @@ import time
 
 from harness.bench import spin
 from harness.bench import cluster_report, coverage_cost, first_builds, large_journal, messages, probe_cost, python_programs, python_sessions
-from harness.bench import project_cost, real_core, release_ratio, slowdown
+from harness.bench import project_cost, race_cost, real_core, release_ratio, slowdown
 from harness.support import LIBRARY_WITHOUT_PROGRAMS, ROOT, make
 
 RELEASE = "build/release"
@@ -39,7 +39,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "start_up", "library", "cores", "sessions", "learning", "engine", "programs", "probe", "probe_loop", "probe_daemons",
-         "probe_pacemaker", "coverage", "projects", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
+         "probe_pacemaker", "coverage", "projects", "races", "previous_release", "live_sessions", "multicasts", "stacks", "cluster_reports", "pages", "diagnose"]
 LONG = ["builds"]  # it takes five minutes, so it runs only when it is named
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
 
@@ -254,6 +254,11 @@ def coverage(times: int) -> list[dict]:
 def projects(times: int) -> list[dict]:
     """What `votesim test` and `extends` add."""
     return [row(*figure) for figure in project_cost.figures(os.path.join(ROOT, PROGRAM), times)]
+
+
+def races(times: int) -> list[dict]:
+    """What the other outcomes of races add to a run with programs."""
+    return [row(*figure) for figure in race_cost.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def stacks(times: int) -> list[dict]:

@@ -8,8 +8,8 @@ import argparse
 import sys
 from pathlib import Path
 
-from harness.conform import (calibration, callbacks, driver, excerpts, incidents, links, outages, overlaps, pacemaker_logs, plain, reloads,
-                             service_calls, virtual_time)
+from harness.conform import (calibration, callbacks, driver, excerpts, incidents, links, outages, overlaps, pacemaker_logs, plain, programs,
+                             reloads, service_calls, virtual_time)
 from harness.conform.generator import operation_claims
 from harness.conform.traffic import comparison as traffic
 from harness.support import make
@@ -18,6 +18,7 @@ COMPARISONS = {
     "library": virtual_time.LIBRARY,
     "library-udpu": virtual_time.LIBRARY_WITH_UDPU,
     "plain": plain.COMPARISON,
+    "programs": programs.COMPARISON,
     "links": links.COMPARISON,
     "callbacks": callbacks.COMPARISON,
     "overlaps": overlaps.COMPARISON,

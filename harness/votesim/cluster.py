@@ -59,7 +59,8 @@ class Defaults:
     real_core: program.Real = dataclasses.field(default_factory=program.core_of_environment)
     strict: bool = False
     coverage: bool = False
-    boot_choice: int | None = None  # while a test is repeated in the other order of a boot
+    outcome: Mapping[str, Any] | None = None  # its choices, while a test is repeated in it
+    will_repeat: Callable[["Cluster"], bool] | None = None
     on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
     on_warning: Callable[[str], None] | None = None
@@ -161,9 +162,9 @@ class Cluster(Verbs):
         if self._has_programs:
             tags: Any = merged.get("tags") or []
             head["tags"] = [*([tags] if isinstance(tags, str) else tags), *STEPWISE_TAGS]
-            if defaults.boot_choice is not None:
+            if defaults.outcome is not None:
                 choices: Any = merged.get("choices") or {}
-                head["choices"] = {**choices, "boot": {"all": defaults.boot_choice}}
+                head["choices"] = {kind: answers for kind, answers in {**choices, **defaults.outcome}.items() if answers}
         if head.get("programs") and merged.get("inherit_env") in (None, True, "true"):
             head["programs"] = environment.without_inherited(head["programs"])
         text = flow(head)
@@ -175,6 +176,7 @@ class Cluster(Verbs):
         outputs = ["--coverage"] * defaults.coverage + ([] if keep is None else [f"--keep={os.path.abspath(keep)}"])
         self._writes_to_host = bool(shared) or keep is not None
         self._live = LiveSession(text, self._options + outputs) if self.real or self._has_programs else None
+        self._is_in_outcome = defaults.outcome is not None
         self._session = self._live or Session(text, self.real_core)
         if defaults.on_open:
             defaults.on_open(self)
@@ -669,6 +671,7 @@ class Cluster(Verbs):
             return []
         while not self._is_checked:  # a handler may run further steps
             self._is_checked = True
+            self._announce_repetition()
             failures = session.finish()
             self._read_events()
             if calls_handlers and not failures:
@@ -689,7 +692,14 @@ class Cluster(Verbs):
             return self._check()
         notes = self._check() if self._has_handlers() else []
         self._is_checked = True
+        self._announce_repetition()
         return notes + self._conclude(self._live.stop())
+
+    def _announce_repetition(self) -> None:
+        """A later check, such as that of a fixture's teardown, is still about the same run of the test."""
+        if self._live and not self._live.test_run:
+            will_repeat = defaults.will_repeat and defaults.will_repeat(self)
+            self._live.test_run = "outcome" if self._is_in_outcome else "first" if will_repeat else ""
 
     def _conclude(self, failures: list[str]) -> list[str]:
         session = self._session

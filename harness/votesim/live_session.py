@@ -9,7 +9,7 @@ import json
 import os
 import pathlib
 import subprocess
-from typing import Any
+from typing import Any, NamedTuple
 
 from . import environment, program
 from .child_process import SESSION, ChildProcess
@@ -37,6 +37,13 @@ def _continues(new: list[Event], old: list[Event]) -> bool:
     return [event | {"t": 0} for event in new[:len(old)]] == [event | {"t": 0} for event in old]
 
 
+class Outcome(NamedTuple):
+    """One in which a test must run again."""
+    choices: dict[str, dict[int | str, int]]  # a kind without answers replaces those of the test
+    description: str
+    accepts_expectations: bool  # and assertions, because of the tag `undecided`
+
+
 class LiveSession:
     def __init__(self, scenario: str, options: list[str]) -> None:
         self._environment = environment.inherited()
@@ -53,7 +60,8 @@ class LiveSession:
         self._accounts: list[Event] = []
         self._kept_description: str | None = None  # of the programs when the test failed
         self._debug_by_failure: dict[str, str] = {}
-        self._other_boot_choice: int | None = None
+        self.test_run = ""  # "first" if the test will be repeated in other_outcomes(); "outcome" in such a run
+        self.has_violation = False  # a failure that is not of an expectation
         self._last_step_ns = 0  # when it returned; the final checks may let more time pass
         try:
             self._apply(self._child.ask("open", scenario))
@@ -75,6 +83,7 @@ class LiveSession:
         self._trace += _trace_of(reply)
         self.output.add(reply["programs"], reply["events"])
         failures = [failure for failure in reply["failures"] if failure["id"] not in self._failure_ids]
+        self.has_violation |= any(not failure.get("is_expectation") for failure in failures)
         self._failure_ids.update(failure["id"] for failure in failures)
         self._debug_by_failure |= {_verdicts(failure["text"])[0]: failure["debug"] for failure in failures if failure.get("debug")}
         return _verdicts("".join(failure["text"] for failure in failures))
@@ -121,11 +130,11 @@ class LiveSession:
         return self._child.death
 
     def finish(self) -> list[str]:
-        return [] if self.death else self._apply(self._child.ask("check"))
+        return [] if self.death else self._apply(self._child.ask("check", self.test_run))
 
     def stop(self) -> list[str]:
         """Like finish(), but it stops the programs as the end of a scenario does, and checks that too."""
-        return [] if self.death else self._apply(self._child.ask("end"))
+        return [] if self.death else self._apply(self._child.ask("end", self.test_run))
 
     def notes(self) -> list[str]:
         return _verdicts(self._state.get("notes", ""))
@@ -134,17 +143,15 @@ class LiveSession:
         """finish() has returned them."""
         return []
 
-    def other_boot_choice(self) -> int | None:
-        """The order of boot programs and their nodes' joins that the steps have left unchecked, if any: 1 is late."""
-        if self._child.close.alive:
-            with contextlib.suppress(VotesimError):
-                self._other_boot_choice = self._child.ask("boot").get("boot")
-        return self._other_boot_choice
+    def other_outcomes(self) -> list[Outcome]:
+        """As of the latest final checks."""
+        return [Outcome({kind: {int(number) if number.isdigit() else number: answer for number, answer in answers.items()}
+                         for kind, answers in outcome["choices"].items()}, outcome["description"], outcome["accepts_expectations"])
+                for outcome in self._state.get("outcomes", [])]
 
     def close(self) -> None:
         try:
             self._fetch_accounts()
-            self.other_boot_choice()
             reply = self._child.ask("close") if self._child.close.alive else {}
         finally:
             self._child.close()

@@ -20,8 +20,8 @@ from . import environment, pickled_call
 from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
-from .pytest_boot_race import BootRace
 from .pytest_coverage import SuiteCoverage
+from .pytest_outcomes import OtherOutcomes
 from .pytest_scenarios import ScenarioFile, record_warning
 from .session import SCENARIO_FILE, Session
 
@@ -32,7 +32,7 @@ WITHOUT_ASSERTION = "the saved scenario repeats the run without the failed Pytho
 REAL_CORE = "--votesim-real-core"
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
 CREATED = pytest.StashKey[list[Cluster]]()  # by the test itself
-BOOT_RACE = pytest.StashKey[BootRace]()
+OUTCOMES = pytest.StashKey[OtherOutcomes]()
 CLOCK = pytest.StashKey[VirtualTime]()
 HAS_PASSED = pytest.StashKey[bool]()
 USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used last
@@ -156,14 +156,14 @@ def votesim_time(request: pytest.FixtureRequest, votesim_cluster: Callable[..., 
 
 
 @contextlib.contextmanager
-def _collecting(clusters: list[Cluster], race: BootRace | None) -> Iterator[None]:
+def _collecting(clusters: list[Cluster], outcomes: OtherOutcomes | None) -> Iterator[None]:
     """Collects the clusters that are created, so that those which nobody closes get their final checks all the same.
 
-    race: that of the test, if the clusters end with it.
+    outcomes: those of the test, if the clusters end with it.
     """
     def add(cluster: Cluster) -> None:
-        if race:
-            race.own_clusters.add(cluster)
+        if outcomes:
+            outcomes.own_clusters.add(cluster)
         clusters[:] = [*(other for other in clusters if not other.closed), cluster]
 
     previous, defaults.on_open = defaults.on_open, add
@@ -188,7 +188,7 @@ def pytest_fixture_setup(request: pytest.FixtureRequest) -> Iterator[None]:
     # Added first, so that it runs after the fixture's own teardown.
     request.addfinalizer(lambda: _finish_unclosed([each for each in clusters if each not in _owned(item)], item) if clusters else None)
     item = getattr(request, "_pyfuncitem", None)
-    with _collecting(clusters, item.stash.get(BOOT_RACE, None) if item and request.scope == "function" else None):
+    with _collecting(clusters, item.stash.get(OUTCOMES, None) if item and request.scope == "function" else None):
         yield
 
 
@@ -199,8 +199,8 @@ def _owned(item: pytest.Item | None) -> list[Cluster]:
 def _note_use(item: pytest.Item, cluster: Cluster) -> None:
     used: list[Cluster] = item.stash.setdefault(USED, [])
     if not used or used[-1] is not cluster:
-        if BOOT_RACE in item.stash:
-            item.stash[BOOT_RACE].note_use(cluster)
+        if OUTCOMES in item.stash:
+            item.stash[OUTCOMES].note_use(cluster)
         # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
         used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]
 
@@ -209,13 +209,14 @@ def _note_use(item: pytest.Item, cluster: Cluster) -> None:
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     used: list[Cluster] = []
     item.stash[USED] = used
-    previous = defaults.on_step, defaults.on_warning
+    previous = defaults.on_step, defaults.on_warning, defaults.will_repeat
     defaults.on_step, defaults.on_warning = functools.partial(_note_use, item), functools.partial(record_warning, item)
-    item.stash[BOOT_RACE] = BootRace()
-    with _collecting(item.stash.setdefault(CREATED, []), item.stash[BOOT_RACE]):
+    item.stash[OUTCOMES] = OtherOutcomes(item)
+    defaults.will_repeat = item.stash[OUTCOMES].can_repeat
+    with _collecting(item.stash.setdefault(CREATED, []), item.stash[OUTCOMES]):
         yield
-    del item.stash[BOOT_RACE]
-    defaults.on_step, defaults.on_warning = previous
+    del item.stash[OUTCOMES]
+    defaults.on_step, defaults.on_warning, defaults.will_repeat = previous
     used.clear()
     item.stash[CREATED].clear()
 
@@ -229,8 +230,8 @@ def _finish_test(item: pytest.Item) -> None:
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after pytest's own implementation has called the test, unless that raised an exception."""
     _finish_test(item)
-    if BOOT_RACE in item.stash and item.stash[BOOT_RACE].repeat(item):
-        _finish_test(item)
+    if OUTCOMES in item.stash:
+        item.stash[OUTCOMES].repeat(_finish_test)
 
 
 def _save_directory(item: pytest.Item) -> pathlib.Path:
@@ -297,7 +298,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     report = (yield).get_result()
     if report.failed:
         texts = [_describe(item, cluster, str(call.excinfo.value) if call.excinfo else "") for cluster in item.stash.get(USED, [])]
-        for text in filter(None, [*texts, item.stash[BOOT_RACE].explanation if BOOT_RACE in item.stash else ""]):
+        for text in filter(None, [*texts, item.stash[OUTCOMES].explanation if OUTCOMES in item.stash else ""]):
             if hasattr(report.longrepr, "addsection"):  # unlike report.sections, this reaches JUnit files
                 report.longrepr.addsection("votesim", text)
             else:

@@ -136,6 +136,11 @@ struct verdict {
 	uint32_t reported_kind; /* its kind before verdict_decide(); 0: that has not seen it */
 	uint32_t acceptance;    /* enum acceptance */
 	bool depends_on_seed; /* the run without the seed's choices does not have it */
+	/* About races: see sim/stage/races/other_outcomes.h. */
+	bool is_of_other_outcome;
+	bool is_unsimulated;       /* It is a warning about outcomes that only real daemons have. */
+	uint32_t outcome_plus_one; /* an index into the outcomes of its result; 0: it has none there */
+	uint32_t origin_plus_one;  /* an index into the verdicts of that outcome's run; 0: there is no such run */
 	/* Only in the scenarios of probe: see sim/stage/findings/finding_ids.h. */
 	char id[FINDING_ID_BYTES]; /* RULE:PLACE; "": it has none */
 	uint32_t situations;       /* all that have preceded it */
@@ -153,9 +158,9 @@ struct verdict {
 	char expected[512];   /* in words; several lines allowed */
 	char came[512];
 	char power[512]; /* of lost-write and no-restart: the power loss that it follows; "": there was none */
-	char why[256]; /* a reason that is known; "": none is */
+	char why[512]; /* a reason that is known; "": none is */
 	/* Where a node's id begins in these words, a bit for each byte: people may read its name there (sim/report/words). */
-	uint8_t expected_ids[512 / 8], came_ids[512 / 8], why_ids[256 / 8];
+	uint8_t expected_ids[512 / 8], came_ids[512 / 8], why_ids[512 / 8];
 };
 
 /* A failed expectation of no rule, step, node or client. The caller writes its text. */

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "sim/base/amount.h"
+#include "sim/judge/blamed_step.h"
 #include "sim/judge/check_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/programs/run_properties.h"
+#include "sim/judge/why_late.h"
 #include "sim/scenario/expect_keys.h"
 
 #define RESERVED_REPEAT_WATCHES 4u
@@ -385,6 +387,23 @@ static void say_how_long(const struct judge *judge, struct verdict *verdict)
 	prepend(verdict->came, verdict->came_ids, prefix);
 }
 
+static void blame_next_step(const struct judge *judge, struct verdict *verdict)
+{
+	const uint32_t number = judge->check->step + 1;
+	const struct step *next = judge_step(judge, number);
+
+	if (!next || next->settle)
+		return;
+	*verdict->why = '\0';
+	memset(verdict->why_ids, 0, sizeof verdict->why_ids);
+	why_append_step(judge, verdict->why, number, NOBODY);
+	why_append(verdict->why, " has ended the wait before the deadline, because of its '%s'",
+		   next->has_after ? "after"
+		   : next->has_at  ? "at"
+		   : next->during  ? "during"
+				   : "settle: false");
+}
+
 static void report_never_true(void *ctx, const struct verdict *given)
 {
 	struct missed_within *missed = ctx;
@@ -396,6 +415,8 @@ static void report_never_true(void *ctx, const struct verdict *given)
 	verdict_add_value(&verdict, missed->limit_ns);
 	if (has_missed_deadline(judge, &verdict) && deadline_ns < verdict.time_ns)
 		verdict.violated_ns = deadline_ns;
+	if (has_missed_deadline(judge, &verdict) && deadline_ns > verdict.time_ns && why_is_tentative(verdict.why))
+		blame_next_step(judge, &verdict);
 	if (timed_of(judge)->was_true)
 		prepend(verdict.came, verdict.came_ids, "this became true, but did not stay true: ");
 	else

@@ -105,6 +105,22 @@ bool verdict_is_violation(const struct verdict *verdict)
 	       (verdict->kind != VERDICT_EXPECTATION || verdict->step != UINT32_MAX);
 }
 
+bool verdict_is_of_expectation(const struct verdict *verdict)
+{
+	switch (verdict->expectation) {
+	case EXPECTED_EXCLUSIVE:
+	case EXPECTED_NEVER:
+	case EXPECTED_SOMETIMES:
+	case EXPECTED_NEEDS_QUORUM:
+	case EXPECTED_PROGRESS:
+	case EXPECTED_PROGRAM_START:
+		return false;
+	default:
+		return verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict_is_violation(verdict) &&
+		       verdict->step != UINT32_MAX;
+	}
+}
+
 /* Which node shows a violation first is chance. Two runs differ from the model alike only if they do the same instead. */
 static uint64_t place_of(const struct verdict *verdict)
 {

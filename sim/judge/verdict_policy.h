@@ -31,6 +31,8 @@ bool verdict_fails_search(const struct known_ids *known, const struct verdict *v
 const struct verdict *worst_violation(const struct known_ids *known, const struct verdict *verdicts, uint32_t count);
 /* Is it the violation of a rule, whether or not that fails the run? */
 bool verdict_is_violation(const struct verdict *verdict);
+/* Is it a failure of a step's `expect`, or of the top-level `always`? */
+bool verdict_is_of_expectation(const struct verdict *verdict);
 
 /*
  * What tells two failures apart; a caller names the traits that matter to it. The step and the time never count, and a

@@ -86,9 +86,29 @@ bool warning_fails_search(enum warning_kind warning)
 	return warning_table[warning].weight == FAILS_ANY_STEPS;
 }
 
+bool warning_is_about_steps(enum warning_kind warning)
+{
+	switch (warning) {
+	case WARNING_SETTING:
+	case WARNING_NO_CONNECTION:
+	case WARNING_UNCHECKED_CALLBACKS:
+	case WARNING_LONG_CUT:
+	case WARNING_MACHINE_STAYS_UP:
+	case WARNING_UNUSED_FAULT:
+	case WARNING_EMPTY_EXPECTATION:
+	case WARNING_CANNOT_FAIL:
+	case WARNING_PROGRAM_NOT_STARTED:
+	case WARNING_REFUSED_CALL:
+		return true;
+	default:
+		return false;
+	}
+}
+
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)
 {
-	return scenario_has_tag(scenario, warning_id(warning));
+	return scenario_has_tag(scenario, warning_id(warning)) ||
+	       (scenario->outcome && warning_is_about_steps(warning));
 }
 
 /* Suppresses duplicates, which each round of a repeat would produce. */

@@ -47,7 +47,9 @@ const char *warning_expectation(enum warning_kind warning);
 bool warning_needs_strict(enum warning_kind warning);
 /* Does it also fail a run to which a search has added steps? */
 bool warning_fails_search(enum warning_kind warning);
-/* Is its id among the scenario's tags? */
+/* Is it about how the steps are written? Those need not suit every outcome of a race. */
+bool warning_is_about_steps(enum warning_kind warning);
+/* Is its id among the scenario's tags, or does it not apply to the outcome that runs? */
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning);
 
 #endif

@@ -19,6 +19,7 @@
 #include "sim/programs/live_run.h"
 #include "sim/scenario/line_text.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/stage/races/outcome_names.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/writing/fmt/fmt.h"
 
@@ -317,8 +318,7 @@ static void put_repeated_option(FILE *to, const char *option, const char *const 
 }
 
 /* Without the options for reports, which it would overwrite. The caller frees it. */
-static char *reproducing_command(const struct client_probe *probe, const struct run_options *options,
-				 const char *name)
+static char *reproducing_command(const struct client_probe *probe, const struct run_options *options, size_t *only_at)
 {
 	const char *const given[][2] = {{" --holders ", holders_name(probe->given.holders)},
 					{" --agree ", probe->given.agree},
@@ -326,9 +326,7 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 					{" --grace ", probe->grace},
 					{" --setup ", probe->given.setup},
 					{" --request ", probe->given.request},
-					{" --state ", probe->given.state},
-					{" --only ", name},
-					{" ", probe->conf}};
+					{" --state ", probe->given.state}};
 	struct text_stream text;
 	FILE *to = text_open(&text);
 
@@ -346,6 +344,11 @@ static char *reproducing_command(const struct client_probe *probe, const struct 
 			fputs(given[i][0], to);
 			put_shell_word(to, given[i][1]);
 		}
+	*only_at = (size_t)ftell(to);
+	if (probe->conf) {
+		fputc(' ', to);
+		put_shell_word(to, probe->conf);
+	}
 	fputs(probe->is_declared ? "" : " --", to);
 	for (char **argument = probe->arguments; *argument && !probe->is_declared; argument++) {
 		fputc(' ', to);
@@ -393,6 +396,7 @@ static bool add_run(const struct client_probe *probe, const struct run_options *
 {
 	struct scenario_set *set = &collection->sets[collection->set_count];
 	char *path = probe_file_path(probe->directory, written->name), error[ERROR_BYTES];
+	size_t only_at = 0;
 
 	format_text(probe, written);
 	if (scenario_parse(written->text, strlen(written->text), path, set, error, sizeof error)) {
@@ -404,9 +408,11 @@ static bool add_run(const struct client_probe *probe, const struct run_options *
 		free(path);
 		return true;
 	}
-	written->command = probe->directory ? NULL : reproducing_command(probe, options, written->name);
-	written->generated = (struct generated_scenario){written->text, written->command};
+	written->command = probe->directory ? NULL : reproducing_command(probe, options, &only_at);
+	written->generated = (struct generated_scenario){written->text, written->command, only_at};
 	set->scenarios->generated = &written->generated;
+	if (probe->selection.outcome)
+		outcome_select(set->scenarios, probe->selection.outcome, &collection->outcomes);
 	collection->set_count++;
 	collection->files[collection->file_count++] = path;
 	collection->runs[collection->run_count++] = set->scenarios;
@@ -440,6 +446,9 @@ bool client_probe_collect(struct client_probe *probe, const struct run_options *
 			  struct collection *collection)
 {
 	probe->options = options;
+	if (probe->selection.only)
+		probe->selection.only =
+			outcome_split(probe->selection.only, &collection->outcomes, &probe->selection.outcome);
 	probe->survey_path = probe_file_path(probe->directory, PROBE_PREFIX "survey");
 	return run_surveys(probe, options, collection) && add_runs(probe, options, collection);
 }

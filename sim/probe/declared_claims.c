@@ -469,11 +469,6 @@ void declared_claims_apply(const struct declared_claims *claims, struct program_
 		agreements[head->agreement_count++] = state;
 }
 
-bool declared_claims_forbid_lines(const struct declared_claims *claims)
-{
-	return claims && claims->scenario && claims->scenario->never_count;
-}
-
 void declared_claims_free(struct declared_claims *claims)
 {
 	free(claims->list);

@@ -41,8 +41,6 @@ void declared_claims_read(struct declared_claims *claims, struct probed_client *
 /* Completes the keys of one of probe's scenarios, whose first programs are the `instances` of the probed one. */
 void declared_claims_apply(const struct declared_claims *claims, struct program_range instances, bool is_on_all_nodes,
 			   struct scenario *head, struct arena *memory);
-/* Whether the file has `never`. `claims` may be NULL. */
-bool declared_claims_forbid_lines(const struct declared_claims *claims);
 void declared_claims_free(struct declared_claims *claims);
 
 #endif

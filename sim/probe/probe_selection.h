@@ -5,8 +5,9 @@
 #include "sim/report/formats/check_account.h"
 
 struct probe_selection {
-	const char *only; /* the pattern of --only; NULL: it was not given */
-	bool is_shard;    /* the command runs only some of the scenarios that match */
+	const char *only;    /* the pattern of --only; NULL: it was not given */
+	const char *outcome; /* that it has named; NULL: all are checked */
+	bool is_shard;       /* the command runs only some of the scenarios that match */
 };
 
 struct client_probe;

@@ -357,8 +357,6 @@ static uint32_t list_tags(const struct template_values *values, uint32_t flags, 
 	} all[] = {
 		{true, "probe"},
 		{true, warning_id(WARNING_LONG_CUT)}, /* its advice is for the author of a scenario */
-		{declared_claims_forbid_lines(values->client->declared),
-		 warning_id(WARNING_UNDECIDED)}, /* likewise */
 		{flags & MAY_REFUSE_CALL, warning_id(WARNING_REFUSED_CALL)},
 		{flags & MAY_LEAVE_FAULT, warning_id(WARNING_UNUSED_FAULT)},
 		{flags & HAS_UNLIKELY_ERROR || (flags & FAILS_MULTICASTS && values->survey->queries_group),

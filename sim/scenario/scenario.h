@@ -661,6 +661,7 @@ enum daemon_feature { /* of a build of corosync */
 struct generated_scenario { /* by a command that runs it at once */
 	const char *text;
 	const char *command; /* that writes its file; NULL: this one does */
+	size_t only_at;      /* where that lacks the option --only, with its leading space */
 };
 
 enum boot_order { /* of boot programs and their node's join */
@@ -742,6 +743,7 @@ struct scenario {
 	uint32_t date;            /* on which the virtual nodes start, as in 20270601; 0: not given */
 	enum preemption preemption;
 	enum boot_order boot_order; /* no file says so */
+	const char *outcome;        /* the only one that runs (sim/stage/races/outcome_names.h); NULL: all are checked */
 	const struct uidgid *uidgid; /* uidgid_key.h; NULL: not given */
 	bool has_clean_environment;  /* programs do not inherit votesim's */
 	struct network network;

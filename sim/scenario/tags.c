@@ -16,6 +16,8 @@ const struct effect_row effect_table[TAG_EFFECT_COUNT] = {
 		"`needs_quorum` with `resumes` needs no loss of quorum, because other files of the set have the losses."},
 	[TAG_EFFECT_NO_BOOT_RACE] = {PROBE_TAG, IF_PROGRAMS,
 		"The `boot` programs never wait for their node to join, because other files of the set start them late."},
+	[TAG_EFFECT_DECIDED_PROPERTIES] = {PROBE_TAG, IF_PROGRAMS,
+		"Outcomes of a race that were not run make no property `undecided`, because the user has not written the steps."},
 	[TAG_EFFECT_ANY_PROGRAM_MAY_EXIT] = {PROBE_TAG, IF_PROGRAMS,
 		"Any program may exit when its corosync stops, even if it has never connected."},
 	[TAG_EFFECT_RESET_IS_EXIT] = {PROBE_TAG, IF_CLIENT_RULES,

@@ -298,6 +298,7 @@ void collection_free(struct collection *collection)
 		free((char *)(uintptr_t)collection->seeded[i].variant);
 	free(collection->seeded);
 	free(collection->named_seeds);
+	arena_free(collection->outcomes.blocks);
 	free(collection->skipped);
 	free(collection->mistaken);
 	free(collection->sets);

@@ -5,6 +5,7 @@
 #ifndef SIM_STAGE_COLLECT_H
 #define SIM_STAGE_COLLECT_H
 
+#include "sim/base/arena.h"
 #include "sim/scenario/project.h"
 
 /* What could not be read, or not be found. */
@@ -47,6 +48,7 @@ struct collection {
 	bool skips_are_known;      /* the same files were collected before, and the skipped runs reported */
 	uint32_t named_seed_count;
 	struct named_seed *named_seeds; /* owned */
+	struct arena outcomes;          /* for the runs that are selected with an outcome */
 };
 
 /* Reads all files, and keeps the runs that `only` selects (see selection.h); NULL: all. */

@@ -16,6 +16,7 @@
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
 #define BOOT_LINE "boot order chosen\n"
+#define LATE_BOOT_LINE "boot order late\n"
 #define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
 #define TIME_MAX_NS (1ull << 62)
 #define DAMAGED "the recording is truncated or corrupt; record the run again"
@@ -93,6 +94,8 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 		fputs("daemons real\n", to);
 	if (result->boot_race.step_plus_one)
 		fputs(BOOT_LINE, to);
+	if (result->scenario->boot_order == BOOT_ORDER_LATE)
+		fputs(LATE_BOOT_LINE, to);
 	for (uint32_t i = 0; i < result->inputs.count; i++) {
 		const struct input_entry *entry = &result->inputs.entries[i];
 		const struct incoming *incoming = &entry->incoming;
@@ -283,8 +286,8 @@ static bool read_input(FILE *file, struct recorded_run *run, bool *is_damaged)
 		*is_damaged = false;
 		return true;
 	}
-	if (strcmp(line, BOOT_LINE) == 0) {
-		run->set.scenarios[0].boot_order = BOOT_ORDER_CHOSEN;
+	if (strcmp(line, BOOT_LINE) == 0 || strcmp(line, LATE_BOOT_LINE) == 0) {
+		run->set.scenarios[0].boot_order = strcmp(line, BOOT_LINE) == 0 ? BOOT_ORDER_CHOSEN : BOOT_ORDER_LATE;
 		*is_damaged = false;
 		return true;
 	}

@@ -18,8 +18,7 @@
 #include "sim/stage/findings/tracking_advice.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/result_counts.h"
-#include "sim/stage/races/boot_race.h"
-#include "sim/stage/races/race_warnings.h"
+#include "sim/stage/races/other_outcomes.h"
 #include "sim/stage/races/seed_blame.h"
 #include "sim/world/program_event.h"
 
@@ -55,7 +54,9 @@ struct run {
 	struct race_log races;
 	bool has_gaps;             /* its scenario has forgotten steps */
 	struct choice_recorder *recorder; /* not owned; NULL: the cluster's choices are not kept */
-	struct rerun_setup reruns; /* scenario is NULL: other choices are not tried */
+	struct run_options options;
+	bool checks_outcomes;
+	struct course_recorder course;
 };
 
 static const char without_memory[] = "memory ran out before the run ended; use fewer parallel runs (-j), omit "
@@ -106,6 +107,9 @@ static void findings_missing(struct run *run, uint64_t now_ns)
 		struct verdict verdict = verdict_of_scenario(finding->at, now_ns);
 
 		verdict.rule = check_rule_find(finding->rule);
+		for (uint32_t k = 0; k < run->result->verdict_count; k++) /* Another outcome may have added it. */
+			run->shown[verdict.rule] |= run->result->verdicts[k].kind == VERDICT_FINDING &&
+						    run->result->verdicts[k].rule == verdict.rule;
 		if (run->shown[verdict.rule])
 			continue;
 		snprintf(verdict.expected, sizeof verdict.expected, "finding %s: a violation of that rule",
@@ -199,18 +203,33 @@ static void note_end(struct run *run)
 	result->stuck = result->words;
 }
 
+static void close_programs(struct run *run)
+{
+	if (run->programs)
+		run->result->edges = run->programs->close(run->started);
+	run->programs = NULL;
+}
+
 static void try_choices(struct run *run)
 {
 	struct run_result *result = run->result;
+	const struct first_run first = {.options = &run->options,
+					.policy = run->policy,
+					.choice = run->choice,
+					.inputs = run->inputs,
+					.races = &run->races,
+					.course = course_end(&run->course),
+					.has_gaps = run->has_gaps,
+					.has_ended_early = run->is_ended_early,
+					.report = keep_verdict,
+					.ctx = run};
 
-	if (result->stuck || result->interrupted)
-		return;
-	run->reruns.can_repeat = !run->inputs && !run->has_gaps;
-	if (result->failures && !result->plain && !run->scenario->has_choices && run->reruns.can_repeat &&
+	if (result->failures && !result->plain && !run->scenario->has_choices && !run->inputs && !run->has_gaps &&
 	    !run->scenario->is_open)
-		seed_blame(&run->reruns, run->choice, result);
-	if (run->races.step_count)
-		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);
+		seed_blame(&(struct rerun_setup){run->scenario, run->options.core, run->options.stop, .policy = run->policy},
+			   run->choice, result);
+	close_programs(run);
+	other_outcomes_check(&first, result);
 }
 
 void run_complete(struct run *run)
@@ -219,8 +238,6 @@ void run_complete(struct run *run)
 
 	note_end(run);
 	result->boot_race = world_boot_race(run->stage.world);
-	if (run->reruns.scenario)
-		try_choices(run);
 	if (run->inputs)
 		node_warnings_report(run->scenario, run->inputs, keep_verdict, run);
 	if (run->has_accepted && !run->has_synced && !result->stuck) {
@@ -229,6 +246,8 @@ void run_complete(struct run *run)
 
 		keep_verdict(run, &verdict);
 	}
+	if (run->checks_outcomes && !result->stuck && !result->interrupted)
+		try_choices(run);
 	finding_ids_assign(result);
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
@@ -241,7 +260,7 @@ void run_complete(struct run *run)
 		result->trace_size = run->trace.size;
 		run->trace.text = NULL;
 	}
-	if (!result->not_executed && !result->out_of_memory && !result->interrupted)
+	if (!result->not_executed && !result->out_of_memory && !result->interrupted && !run->scenario->outcome)
 		findings_missing(run, result->virtual_ns);
 	result->callbacks = check_callbacks(run->stage.check);
 	result->expectations = check_expectations(run->stage.check);
@@ -360,6 +379,11 @@ static void note_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 		race_log_add(&run->races, step, doubts);
 }
 
+static void note_question(void *ctx, const struct race_question *question)
+{
+	course_add_question(&((struct run *)ctx)->course, question);
+}
+
 static void open_stage(struct run *run, const struct run_options *options)
 {
 	struct observer observers[1 + RUN_WATCHERS_MAX];
@@ -397,11 +421,14 @@ static void open_stage(struct run *run, const struct run_options *options)
 		stage_observe(&run->stage,
 			      (struct observer){.ctx = run, .observe = follow_instance, .is_passive = true});
 	run->stage.judge.warns = true;
-	if (!options->tries_choices || run->scenario->daemons)
+	if (options->on_open.call)
+		options->on_open.call(options->on_open.ctx, &run->stage);
+	run->checks_outcomes = options->tries_choices && !run->scenario->daemons && !run->scenario->outcome;
+	if (!run->checks_outcomes)
 		return;
-	run->reruns = (struct rerun_setup){run->scenario, options->core, options->stop,
-					   .is_session = options->is_session, .policy = run->policy};
-	world_watch_races(run->stage.world, (struct race_watcher){.ctx = run, .step_ended = note_doubts});
+	if (run->inputs)
+		course_follow(&run->course, &run->stage);
+	world_watch_races(run->stage.world, (struct race_watcher){run, run->inputs ? note_question : NULL, note_doubts});
 }
 
 /* A session decides about its warnings and hazards at its end, when it knows all its steps. */
@@ -426,6 +453,7 @@ static void set_up(struct run *run, const struct run_options *options)
 	result->program_settings = options->program_settings;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->tracking = tracking_log_new(scenario);
+	run->options = *options;
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;
 	run->policy = (struct verdict_policy){scenario, options->known, strictness_of(scenario, options)};
@@ -518,8 +546,8 @@ void run_end(struct run *run)
 	end_watchers(run);
 	if (!is_about_a_program(run->result))
 		accounts_free(&run->result->accounts);
-	if (run->programs)
-		run->result->edges = run->programs->close(run->started);
+	close_programs(run);
+	(void)course_end(&run->course);
 	trace_free(&run->trace);
 	event_hash_free(run->all_events);
 	run->all_events = NULL;
@@ -558,18 +586,6 @@ static void end_run(void *ctx)
 	run_end(whole->run);
 }
 
-static void try_other_boot_order(const struct run_options *options, struct run_result *result)
-{
-	const struct verdict_policy policy = {result->scenario, options->known,
-					      strictness_of(result->scenario, options)};
-	struct verdict warning;
-
-	if (!boot_race_fails(options, result, &warning))
-		return;
-	(void)verdict_decide(&policy, &warning);
-	run_result_add(result, &warning);
-}
-
 void run_scenario(const struct scenario *scenario, const struct run_options *options, struct run_result *result)
 {
 	struct whole_run whole = {make_run(scenario, result), options};
@@ -583,8 +599,6 @@ void run_scenario(const struct scenario *scenario, const struct run_options *opt
 		seed_blame_programs(options, &recorder, result);
 	free(recorder.made);
 	if (has_ended) {
-		if (options->tries_choices && !options->inputs && !result->failures && !result->stuck)
-			try_other_boot_order(options, result);
 		if (options->tries_choices && scenario->daemons && !result->plain && !scenario->has_choices &&
 		    !result->stuck && run_choice(scenario, options, &(struct choice_marks){0}).ctx != choice_noisy.ctx)
 			seed_blame_packets(options, result);
@@ -613,6 +627,7 @@ void run_result_free(struct run_result *result)
 	inputs_free(&result->inputs);
 	accounts_free(&result->accounts);
 	free(result->edges.list);
+	other_outcomes_free(result);
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && result->left[i].watcher; i++)
 		result->left[i].watcher->free(result->left[i].what);
 	memset(result, 0, sizeof *result);

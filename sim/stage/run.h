@@ -49,8 +49,10 @@ struct run_options {
 	bool strict;                   /* every warning is a failure */
 	bool is_search;                /* a search has made or changed the steps: see STRICTNESS_SEARCH */
 	bool keeps_warnings;           /* no warning or hazard fails, because the caller reads them itself */
-	bool tries_choices;            /* warn of races, and explain a failure under a seed: see race_trials.h */
+	bool tries_choices;            /* check other_outcomes.h, and explain a failure under a seed */
 	bool is_session;               /* a test made its steps, and may have checked the cluster by itself */
+	bool is_test_repeated;         /* that test will run again in each of the result's `outcomes` */
+	struct stage_hook on_open;
 	bool twice;                    /* for batch_run(): see twice.h */
 	const struct known_ids *known; /* their violations are findings, not failures; may be NULL */
 	bool is_repetition;            /* the second of those runs, which saves nothing */
@@ -110,6 +112,9 @@ struct run_result {
 	uint64_t sometimes;    /* bit mask: the conditions of `sometimes` that were true at some moment */
 	struct client_evidence clients;
 	struct boot_race boot_race;
+	uint32_t accepted_undecided; /* the warnings that this tag has suppressed */
+	uint32_t outcome_count;
+	struct other_outcome *outcomes; /* owned: see other_outcomes.h */
 	uint64_t events;
 	uint64_t virtual_ns;
 	char hash[33];        /* of what clients and programs saw */

@@ -10,6 +10,7 @@
 #include "sim/base/nearest_word.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/stage/races/outcome_names.h"
 
 #define CANDIDATES_SHOWN 8u
 
@@ -238,17 +239,33 @@ static void report_disjoint(struct collection *collection, const char *path, con
 
 /* ---- selecting ---- */
 
+static void select_outcome(struct collection *collection, const bool *marks, const char *outcome)
+{
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		if (marks[i]) /* The collection owns the scenario. */
+			outcome_select((struct scenario *)(uintptr_t)collection->runs[i], outcome,
+				       &collection->outcomes);
+}
+
 static void mark_names(const struct selection *selection, struct collection *collection, const char *path,
 		       bool *marks)
 {
 	const bool all_read = collection->mistakes == 0;
 	bool *unseeded = allocate(collection->run_count, sizeof *unseeded);
+	const char *outcome = NULL;
 
 	for (uint32_t i = 0; i < selection->name_count; i++) {
-		const char *name = selection->names[i];
+		const char *name = outcome_split(selection->names[i], &collection->outcomes, &outcome);
 
-		if (!mark_name(collection, name, unseeded) &&
-		    !(selection->accepts_seeds && mark_seeded_name(collection, name, marks)) && all_read)
+		if (outcome && (selection->name_count > 1 || selection->keeps_variants)) {
+			fputs("votesim: ", stderr);
+			collection_error(collection, path,
+					 "'%s' selects one outcome of a race: use it without --update and without "
+					 "another --only",
+					 selection->names[i]);
+			outcome = NULL;
+		} else if (!mark_name(collection, name, unseeded) &&
+			   !(selection->accepts_seeds && mark_seeded_name(collection, name, marks)) && all_read)
 			report_no_match(collection, path, name, false);
 	}
 	for (uint32_t i = 0; i < collection->run_count; i++) {
@@ -257,6 +274,8 @@ static void mark_names(const struct selection *selection, struct collection *col
 			if (collection->named_seeds[k].scenario == collection->runs[i])
 				collection->named_seeds[k].is_additional = true;
 	}
+	if (outcome)
+		select_outcome(collection, marks, outcome);
 	free(unseeded);
 }
 

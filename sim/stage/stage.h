@@ -32,6 +32,12 @@ struct stage {
 	struct control_runs *controls; /* NULL unless a real core is checked */
 };
 
+/* For a caller that watches a run which another module opens. */
+struct stage_hook {
+	void *ctx;
+	void (*call)(void *ctx, struct stage *stage); /* before the first step; it may be NULL */
+};
+
 /* The stage is the caller's, zeroed, and stays where it is. */
 void stage_open(struct stage *stage, const struct stage_plan *plan);
 void stage_close(struct stage *stage);

@@ -1,6 +1,7 @@
 /*
  * The lowest member of a quorate partition leads, after a hold-off of three seconds. Each argument adds a habit or a
- * defect, which variants.tsv describes. `stop=MS`, `hold=MS` and `poll=MS` set its times.
+ * defect, which variants.tsv describes. `stop=MS`, `hold=MS` and `poll=MS` set its times. With `once` it never leads
+ * again after it has stepped down, and with `nervous` it steps down at each ring.
  *
  * With `watchdog` it opens /dev/watchdog, but only that of a virtual node, which is a regular file.
  */
@@ -51,6 +52,8 @@ static long now_ms(bool is_time_of_day)
 
 static bool should_lead(void)
 {
+	if (has("once") && has_led && !leads)
+		return false;
 	return is_connected && is_quorate && (has("peers") ? peers > 1 && is_lowest_peer : is_lowest);
 }
 
@@ -97,10 +100,17 @@ static void ask(void)
 			is_connected &= votequorum_dispatch(quorum, CS_DISPATCH_ONE) == CS_OK;
 }
 
+static void run_timers(void);
+
 static void on_quorum(votequorum_handle_t handle, uint64_t context, uint32_t quorate, uint32_t count,
 		      votequorum_node_t nodes[])
 {
 	(void)handle, (void)context;
+	if (has("nervous")) {
+		is_quorate = false;
+		decide();
+		run_timers();
+	}
 	is_quorate = quorate;
 	is_lowest = true;
 	for (uint32_t i = 0; i < count; i++)

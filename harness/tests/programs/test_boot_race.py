@@ -56,27 +56,28 @@ def run(program, clients, tmp_path):
 @pytest.mark.parametrize("transport", ["knet", "udpu"])
 def test_a_client_that_tracks_only_changes_misses_a_join_before_its_start(run, transport):
     totem = f"totem: {{transport: {transport}}}"
-    assert run("CHANGES_ONLY", SERVES, head=totem) == ["undecided"]
+    assert run("CHANGES_ONLY", SERVES, head=totem) == ["failed"]
     assert "failed" in run("CHANGES_ONLY", SERVES, head=f"{totem}\n{LATE}")
     assert run("CHANGES", SERVES, "--strict", head=totem) == run("CHANGES", SERVES, "--strict", head=f"{totem}\n{LATE}") == []
 
 
-@pytest.mark.parametrize("node, expected", [(1, []), (3, ["undecided"])])
+@pytest.mark.parametrize("node, expected", [(1, []), (3, ["failed"])])
 def test_only_the_first_node_is_certain_to_start_without_quorum(run, node, expected):
     assert run("CHANGES", f"{{start: all, expect: {{output: {{app@{node}: [idle, active]}}}}}}") == expected
 
 
 def test_a_pinned_late_start_is_checked_against_the_early_one(run):
-    assert run("CHANGES", "{start: all, expect: {output_exclude: {app@3: [idle]}}}", head=LATE) == ["undecided"]
+    assert run("CHANGES", "{start: all, expect: {output_exclude: {app@3: [idle]}}}", head=LATE) == ["failed"]
 
 
-def test_the_tag_accepts_the_race(run):
-    assert run("CHANGES_ONLY", SERVES, head="tags: [undecided]") == []
+def test_the_tag_accepts_only_the_expectations_of_an_order_that_the_scenario_selects(run):
+    assert run("CHANGES_ONLY", SERVES, head="tags: [undecided]") == ["failed"]
+    assert run("CHANGES_ONLY", SERVES, head="tags: [undecided]\nchoices: {boot: {all: 0}}") == []
 
 
-def test_some_seeds_start_a_program_late(run):
-    verdicts = run("CHANGES_ONLY", SERVES, "--seeds=1..8")
-    assert "failed" in verdicts and "undecided" in verdicts
+def test_some_seeds_start_a_program_late_and_the_others_run_that_order_too(run, tmp_path):
+    run("CHANGES_ONLY", SERVES, "--seeds=1..8")
+    assert {"late-boot" in each["reproduce"] for each in json.loads((tmp_path / "r.json").read_text())["runs"]} == {False, True}
 
 
 def test_a_late_program_starts_although_its_node_never_joins(run):
@@ -89,7 +90,8 @@ def test_update_writes_only_what_both_orders_share(run, tmp_path):
     assert "active" in (tmp_path / "s.yaml").read_text()
 
 
-def test_a_recording_replays_a_late_start(program, run, tmp_path):
-    run("CHANGES", SERVES, "--record=r", "--trace=live", head=LATE)
+@pytest.mark.parametrize("head, only", [(LATE, "s"), ("", "s [outcome late-boot]"), ("seed: 2", "s [outcome early-boot]")])
+def test_a_recording_replays_the_order_of_its_boot(program, run, tmp_path, head, only):
+    run("CHANGES", SERVES, "--record=r", "--trace=live", "--only", only, head=head)
     assert votesim(program, "run", "-q", "--trace=again", "r", cwd=tmp_path).returncode == 0
     assert (tmp_path / "again").read_text() == (tmp_path / "live").read_text()

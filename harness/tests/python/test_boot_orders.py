@@ -51,8 +51,11 @@ def test_faulty_if_early(votesim_cluster):
     cluster.start()
     assert "idle" not in cluster.output("app", 3)
 
-def test_accepted(votesim_cluster):
+def test_faulty_with_the_tag(votesim_cluster):
     serves(votesim_cluster(nodes=3, programs=app("CHANGES_ONLY"), tags=["undecided"]))
+
+def test_accepted(votesim_cluster):
+    serves(votesim_cluster(nodes=3, programs=app("CHANGES_ONLY"), tags=["undecided"], choices={"boot": {"all": 0}}))
 
 def test_without_corosync(votesim_cluster):
     votesim_cluster(nodes=3, programs={"app": {"node": "all", "boot": True, "run": "sleep 1000"}}).start()
@@ -81,8 +84,8 @@ def suite(tmp_path_factory, clients):  # noqa: F811
 
 @pytest.mark.parametrize("name, outcome, runs", [
     ("sound", "PASSED", 2), ("faulty", "FAILED", 2), ("faulty_in_a_block", "FAILED", 2), ("faulty_in_a_fixture", "FAILED", 2),
-    ("faulty_if_early", "FAILED", 2), ("accepted", "PASSED", 1), ("without_corosync", "PASSED", 1), ("shared_directory", "PASSED", 1),
-    ("cluster_of_the_module", "PASSED", 1),
+    ("faulty_if_early", "FAILED", 2), ("faulty_with_the_tag", "FAILED", 2), ("accepted", "PASSED", 2), ("without_corosync", "PASSED", 1),
+    ("shared_directory", "PASSED", 1), ("cluster_of_the_module", "PASSED", 1),
 ])
 def test_a_test_runs_again_only_if_it_has_left_an_order_unchecked(suite, name, outcome, runs):
     output, names = suite
@@ -91,7 +94,7 @@ def test_a_test_runs_again_only_if_it_has_left_an_order_unchecked(suite, name, o
 
 def test_the_report_names_the_order_and_its_scenario_repeats_it(suite):
     output = suite[0]
-    assert (output.count("fails if the programs start after the join"), output.count("fails if the programs start before the join")) == (3, 1), output
-    assert "InputError" not in output and "4 failed, 5 passed" in output
+    assert (output.count("fails if it starts after the join"), output.count("fails if it starts before the join")) == (4, 1), output
+    assert "InputError" not in output and "5 failed, 5 passed" in output
     done = subprocess.run(re.search(r"^reproduce (.*)", output, re.M)[1], shell=True, capture_output=True, text=True, check=False)
     assert "app@3 begins" in done.stdout and "active" not in re.findall(r"app@3.*", done.stdout)[-1], done.stdout + done.stderr

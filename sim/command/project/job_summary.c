@@ -17,17 +17,17 @@
 
 static const struct project_job *reproduced_job;
 
-static void put_test_command(FILE *to, const struct scenario *scenario, bool is_of_probe)
+static void put_test_command(FILE *to, const struct run_result *result)
 {
+	const struct scenario *scenario = result->scenario;
 	char *name = selection_name(scenario);
 
 	put_votesim(to, "test");
-	if (!is_of_probe) {
+	if (!scenario->generated) {
 		(void)fputs(*scenario->path == '-' ? " ./" : " ", to);
 		put_shell_word(to, scenario->path);
 	}
-	(void)fputs(*name == '-' ? " --only=" : " --only ", to);
-	put_shell_word(to, name);
+	put_only_option(to, name, result);
 	(void)fputs(" -v", to);
 	free(name);
 }
@@ -41,7 +41,7 @@ static void put_job_command(FILE *to, const struct run_result *result)
 
 	repeated.scenario = original ? original : result->scenario;
 	if (!reproduced_job->has_inputs) {
-		put_test_command(to, repeated.scenario, repeated.scenario->generated != NULL);
+		put_test_command(to, &repeated);
 		return;
 	}
 	if (original) /* The reports are written when that part is over. */

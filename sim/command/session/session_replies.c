@@ -9,6 +9,9 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/scenario/concurrent_steps.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/scenario/vocabulary.h"
+#include "sim/stage/races/other_outcomes.h"
+#include "sim/stage/races/outcome_names.h"
 
 #define STUCK_ID 0u
 
@@ -146,6 +149,40 @@ static void reply_failure(struct json *json, uint64_t id, struct text_stream *te
 	json_close(json, '}');
 }
 
+/* A kind without a mark has an empty map, which replaces the test's own answers. */
+static void reply_choices(struct json *json, const struct other_outcome *outcome)
+{
+	json_open(json, "choices", '{');
+	for (uint32_t kind = 0; kind < CHOOSE_KIND_COUNT; kind++) {
+		if (outcome->is_of_boot ? kind != CHOOSE_BOOT : !choice_is_of_race(kind) && kind != CHOOSE_TURN)
+			continue;
+		json_open(json, words_choices.words[kind].name, '{');
+		for (uint32_t i = 0; i < outcome->marks.count; i++) {
+			const struct choice_made *mark = &outcome->marks.marks[i];
+			char number[16];
+
+			(void)snprintf(number, sizeof number, "%u", mark->number);
+			if (mark->kind == kind)
+				json_number(json, mark->number == CHOICE_ALL ? "all" : number, mark->picked);
+		}
+		json_close(json, '}');
+	}
+	json_close(json, '}');
+}
+
+void reply_outcomes(struct json *json, const struct run_result *result)
+{
+	json_open(json, "outcomes", '[');
+	for (uint32_t i = 0; i < result->outcome_count; i++) {
+		json_open(json, NULL, '{');
+		reply_choices(json, &result->outcomes[i]);
+		json_text(json, "description", result->outcomes[i].description);
+		json_bool(json, "accepts_expectations", result->outcomes[i].accepts_expectations);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 void reply_failures(struct json *json, const struct run_result *result, struct sent_failures *sent)
 {
 	const uint32_t count = sent->count;
@@ -164,6 +201,7 @@ void reply_failures(struct json *json, const struct run_result *result, struct s
 		verdicts_print_one(&printer, result, verdict);
 		open_failure(json, id_of(verdict), &text);
 		reply_debug(json, result, verdict);
+		json_bool(json, "is_expectation", verdict_is_of_expectation(verdict));
 		json_close(json, '}');
 	}
 	if (result->stuck && is_new(sent, count, STUCK_ID)) {

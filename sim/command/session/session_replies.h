@@ -20,6 +20,8 @@ void reply_programs(struct json *json, const struct scenario *scenario);
 void reply_failures(struct json *json, const struct run_result *result, struct sent_failures *sent);
 /* `notes`: all other verdicts. */
 void reply_notes(struct json *json, const struct run_result *result);
+/* `outcomes`: those in which the test must run again. */
+void reply_outcomes(struct json *json, const struct run_result *result);
 /* `accounts`: what a failure would quote of each named program, and of the last command; how to open gdb at debug_ns. */
 void reply_accounts(struct json *json, const struct run_result *result, uint64_t debug_ns);
 /* `coverage` and `counters`. */

@@ -154,35 +154,30 @@ static bool answer_accept(struct session_worker *worker, const char *text)
 	return true;
 }
 
-static bool answer_check(struct session_worker *worker, bool stops_programs, char *error)
+static bool answer_check(struct session_worker *worker, const char *text, bool stops_programs, char *error)
 {
-	const struct run_result *result = live_session_check(worker->session, stops_programs, error);
+	const enum test_run test_run = strcmp(text, "first") == 0     ? TEST_TO_BE_REPEATED
+				       : strcmp(text, "outcome") == 0 ? TEST_IN_OUTCOME
+								      : TEST_ONLY_ONCE;
+	const struct run_result *result = live_session_check(worker->session, stops_programs, test_run, error);
 
 	if (!result || real_core_option_finish(0) != 0)
 		return false;
 	reply_state(worker, result);
 	reply_notes(&worker->reply, result);
+	reply_outcomes(&worker->reply, result);
 	json_text(&worker->reply, "hash", result->hash);
 	return true;
 }
 
 static bool answer_coverage(struct session_worker *worker, char *error)
 {
-	const struct run_result *result = live_session_check(worker->session, false, error);
+	const struct run_result *result = live_session_check(worker->session, false, TEST_IN_OUTCOME, error);
 
 	if (!result)
 		return false;
 	worker->backend.read_counters(worker->backend.programs.outside.ctx);
 	reply_coverage(&worker->reply, result, &worker->counters);
-	return true;
-}
-
-static bool answer_boot(struct session_worker *worker)
-{
-	const enum boot_order order = live_session_other_boot_order(worker->session);
-
-	if (order != BOOT_ORDER_CHOSEN)
-		json_number(&worker->reply, "boot", order == BOOT_ORDER_LATE);
 	return true;
 }
 
@@ -201,11 +196,9 @@ static bool dispatch(struct session_worker *worker, char *text, char *error)
 	if (strcmp(word, "accept") == 0)
 		return answer_accept(worker, text);
 	if (strcmp(word, "check") == 0 || strcmp(word, "end") == 0)
-		return answer_check(worker, strcmp(word, "end") == 0, error);
+		return answer_check(worker, text, strcmp(word, "end") == 0, error);
 	if (strcmp(word, "coverage") == 0 && worker->plan->measures_coverage)
 		return answer_coverage(worker, error);
-	if (strcmp(word, "boot") == 0)
-		return answer_boot(worker);
 	if (strcmp(word, "close") == 0)
 		return worker->backend.release_files(worker->backend.programs.outside.ctx, error, OPEN_ERROR_MAX);
 	if (strcmp(word, "explain") != 0)

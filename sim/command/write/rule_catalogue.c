@@ -45,8 +45,9 @@ static const struct id_description warnings[] = {
 	{"unchecked-callbacks", "Callbacks arrived between two expectations, and no step checks them."},
 	{"machine-stays-up", "A reboot step on a node with programs restarts only corosync."},
 	{"long-cut", "A fault that is followed by a wait and a repair lasts much longer than the wait."},
-	{"undecided",
-	 "Real daemons race, and may contradict an expectation; or a program's lines have no known order."},
+	{"undecided", "An expectation holds only in some outcomes of a race, or a claim depends on outcomes that "
+		      "were not run; or a "
+		      "program's lines have no known order."},
 	{"unused-fault", "No library call used an injected fault as often as its step says."},
 	{"program-failed", "A real program exited with an error, and no step expects its status."},
 	{"program-killed", "A real program was killed by a signal, and no step expects that."},

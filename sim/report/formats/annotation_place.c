@@ -14,6 +14,7 @@
 #include "sim/report/formats/repository.h"
 #include "sim/report/words/failure_details.h"
 #include "sim/scenario/program_clients.h"
+#include "sim/stage/races/other_outcomes.h"
 #include "sim/world/log_flags.h"
 
 /* Takes "PATH:LINE", which may be NULL. False: CI could not show that file. */
@@ -85,6 +86,7 @@ static bool find_call(struct annotation_place *place, const struct run_result *r
 {
 	const struct program_call_site *latest = NULL, *own = NULL;
 
+	result = run_of_verdict(result, &verdict);
 	for (uint32_t i = 0; i < result->accounts.site_count; i++) {
 		const struct program_call_site *site = &result->accounts.sites[i];
 

@@ -28,6 +28,10 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/word_history.h"
 #include "sim/stage/findings/tracking_advice.h"
+#include "sim/scenario/stepwise.h"
+#include "sim/stage/collect.h"
+#include "sim/stage/core_choice.h"
+#include "sim/stage/races/other_outcomes.h"
 #include "sim/world/log_flags.h"
 
 #define QUOTED_OF_ONE 6u
@@ -417,9 +421,7 @@ static char *debug_command(const struct quotation *quotation, const struct verdi
 	FILE *to = text_open(&stream);
 
 	if (put_debug_variables(to, quotation, verdict)) {
-		(void)fprintf(to, " %s", reproduce ? reproduce : "");
-		if (!reproduce)
-			put_run_command(to, quotation->result);
+		(void)fprintf(to, " %s", reproduce);
 	}
 	return text_close(&stream);
 }
@@ -435,7 +437,8 @@ char *failure_debug_variables(const struct run_result *result, const struct verd
 
 char *failure_stack(const struct run_result *result, const struct verdict *verdict)
 {
-	const struct quotation quotation = quotation_of(result, verdict);
+	const struct run_result *run = run_of_verdict(result, &verdict);
+	const struct quotation quotation = quotation_of(run, verdict);
 	struct failure_details details = {0};
 
 	add_stack(&details, &quotation, verdict);
@@ -503,12 +506,39 @@ static struct failure_detail quoted_detail(const struct quotation *quotation, co
 	return (struct failure_detail){"events", events_text(quotation)};
 }
 
+static char *verdict_command_text(const struct run_result *result, const struct verdict *verdict)
+{
+	struct text_stream stream;
+
+	put_verdict_command(text_open(&stream), result, verdict);
+	return text_close(&stream);
+}
+
+/* The command that shows an outcome of real daemons. It is empty if the scenario has no file, or they cannot run it. */
+static char *real_command(const struct run_result *result)
+{
+	struct scenario scenario = *result->scenario;
+	struct run_result real = *result;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	scenario.daemons = "corosync";
+	real.scenario = &scenario;
+	real.verdict_count = 0;
+	if (!scenario.generated && !scenario.simulated_only && !scenario_is_stepwise(&scenario) && !core_default() &&
+	    is_scenario_name(basename(scenario.path)))
+		put_own_run_command(to, &real);
+	return text_close(&stream);
+}
+
 struct failure_details failure_details(const struct run_result *result, const struct verdict *verdict,
 				       const char *reproduce)
 {
+	const struct verdict *origin = verdict;
+	const struct run_result *run = run_of_verdict(result, &origin);
 	const struct quotation quotation =
-		verdict->programs[0] ? quotation_of(result, verdict) : (struct quotation){.result = result};
-	const struct failure_detail quoted = quoted_detail(&quotation, verdict);
+		verdict->programs[0] ? quotation_of(run, origin) : (struct quotation){.result = run};
+	const struct failure_detail quoted = quoted_detail(&quotation, origin);
 	struct failure_details details = {0};
 
 	add_detail(&details, "power", text_copy(verdict->power));
@@ -523,10 +553,15 @@ struct failure_details failure_details(const struct run_result *result, const st
 				       : failure_repeats_text(result, verdict));
 	add_detail(&details, quoted.label, quoted.text);
 	if (verdict->programs[0]) {
-		add_stack(&details, &quotation, verdict);
+		char *command = reproduce ? text_copy(reproduce) : verdict_command_text(result, verdict);
+
+		add_stack(&details, &quotation, origin);
 		if (result->inputs.count) /* a recording starts no program */
-			add_detail(&details, "debug", debug_command(&quotation, verdict, reproduce));
+			add_detail(&details, "debug", debug_command(&quotation, origin, command));
+		free(command);
 	}
+	if (verdict->is_unsimulated && !reproduce)
+		add_detail(&details, "real", real_command(result));
 	if (*verdict->id && !verdict->cause_plus_one && !verdict->is_duplicate && verdict->kind != VERDICT_FINDING)
 		add_detail(&details, "accept", known_ids_advice(result->known, verdict->id));
 	return details;

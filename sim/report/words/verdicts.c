@@ -26,6 +26,8 @@
 #include "sim/stage/core_choice.h"
 #include "sim/report/words/failure_details.h"
 #include "sim/stage/findings/finding_ids.h"
+#include "sim/stage/races/other_outcomes.h"
+#include "sim/stage/races/outcome_names.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"
@@ -185,19 +187,36 @@ static void title_without_seed(const struct run_result *result, char *title, siz
 		title[length] = '\0';
 }
 
+void put_only_option(FILE *file, const char *title, const struct run_result *result)
+{
+	char *pattern = outcome_pattern(title, outcome_of_first_failure(result));
+
+	fputs(*title == '-' ? " --only=" : " --only ", file);
+	put_shell_word(file, pattern);
+	free(pattern);
+}
+
+static void put_generating_command(FILE *file, const struct run_result *result)
+{
+	const struct generated_scenario *generated = result->scenario->generated;
+
+	fprintf(file, "%.*s", (int)generated->only_at, generated->command);
+	put_only_option(file, result->scenario->name, result);
+	fputs(generated->command + generated->only_at, file);
+}
+
 void put_own_run_command(FILE *file, const struct run_result *result)
 {
 	char title[512];
 
 	title_without_seed(result, title, sizeof title);
 	if (result->scenario->generated && result->scenario->generated->command) {
-		fputs(result->scenario->generated->command, file);
+		put_generating_command(file, result);
 		return;
 	}
 	put_votesim(file, "run ");
 	put_shell_word(file, result->scenario->path);
-	fputs(*title == '-' ? " --only=" : " --only ", file);
-	put_shell_word(file, title);
+	put_only_option(file, title, result);
 	if (!result->plain)
 		fprintf(file, " --seed %llu", (unsigned long long)result->seed);
 	put_program_options(file, result->scenario, result->programs, result->program_settings);
@@ -221,6 +240,17 @@ void put_run_command(FILE *file, const struct run_result *result)
 	(command_printer ? command_printer : put_own_run_command)(file, result);
 }
 
+void put_verdict_command(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	struct run_result alone = *result;
+	struct verdict failure = *verdict;
+
+	failure.kind = VERDICT_EXPECTATION;
+	alone.verdicts = &failure;
+	alone.verdict_count = 1;
+	put_run_command(file, &alone);
+}
+
 char *run_command_text(const struct run_result *result)
 {
 	struct text_stream stream;
@@ -229,11 +259,14 @@ char *run_command_text(const struct run_result *result)
 	return text_close(&stream);
 }
 
-static void put_reproduce(FILE *file, const struct verdicts *verdicts, const struct run_result *result)
+static void put_reproduce(FILE *file, const struct verdicts *verdicts, const struct run_result *result,
+			  const struct verdict *verdict)
 {
 	fprintf(file, "  %-10s", "reproduce");
 	if (verdicts->again)
 		fputs(verdicts->again, file);
+	else if (verdict)
+		put_verdict_command(file, result, verdict);
 	else
 		put_run_command(file, result);
 	fputc('\n', file);
@@ -315,7 +348,7 @@ static void put_verdict(FILE *file, const struct verdicts *verdicts, const struc
 	}
 	if (fails || *verdict->id ||
 	    (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
-		put_reproduce(file, verdicts, result);
+		put_reproduce(file, verdicts, result, verdict);
 }
 
 /* Runs in which little was checked are told in a line of their own. */
@@ -439,7 +472,7 @@ static void put_stuck(const struct verdicts *verdicts, const struct run_result *
 					    .node = UINT32_MAX,
 					    .client = UINT32_MAX,
 					    .time_ns = result->virtual_ns});
-	put_reproduce(file, verdicts, result);
+	put_reproduce(file, verdicts, result, NULL);
 }
 
 static void note_matches(struct verdicts *verdicts, const struct run_result *result)
@@ -474,6 +507,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 			(result->verdicts[i].programs[0] || result->verdicts[i].warning);
 	verdicts->inert += scenario_has_tag(result->scenario, "inert-fault") ? 0 : result->inert; /* on purpose */
 	verdicts->vacuous += result->vacuous;
+	verdicts->accepted_undecided += result->accepted_undecided;
 	verdicts->callbacks += result->callbacks;
 	verdicts->expectations += result->expectations;
 	for (uint32_t i = 0; i < check_waiver_count; i++)
@@ -647,6 +681,8 @@ void verdicts_end(struct verdicts *verdicts)
 		waived += verdicts->waived[i];
 	put_count_if_any(out, waived, "check waived", "checks waived");
 	put_known(verdicts);
+	put_count_if_any(out, verdicts->accepted_undecided, "undecided check accepted by tag",
+			 "undecided checks accepted by tag");
 	put_count_if_any(out, verdicts->with_warning, "run has a warning", "runs have a warning");
 	put_count_if_any(out, verdicts->vacuous, "run expects nothing", "runs expect nothing");
 	put_count_if_any(out, verdicts->inert, "step changed nothing", "steps changed nothing");

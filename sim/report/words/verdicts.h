@@ -24,6 +24,7 @@ struct verdicts {
 	const char *daemons; /* the version of the real daemons that ran; "": unknown; NULL: none ran */
 	const char *again;   /* the command that brings such a run; NULL: votesim run, with the scenario's name */
 	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
+	uint32_t accepted_undecided;
 	uint32_t with_known;      /* runs with a finding, a hazard or a remark */
 	bool has_program_finding; /* `--known` has accepted a defect of the user's program */
 	uint32_t progress_runs;   /* so many get one character each instead of a line; 0: none do */
@@ -77,6 +78,10 @@ run_command_printer put_own_run_command;
 void set_run_command_printer(run_command_printer *printer);
 /* What to type to see such a run. */
 void put_run_command(FILE *file, const struct run_result *result);
+/* The same for one verdict of the run, which may have another outcome than its first failure. */
+void put_verdict_command(FILE *file, const struct run_result *result, const struct verdict *verdict);
+/* " --only TITLE", with the outcome that shows the run's first failure. */
+void put_only_option(FILE *file, const char *title, const struct run_result *result);
 /* The same as text; the caller frees it. */
 char *run_command_text(const struct run_result *result);
 

@@ -355,7 +355,8 @@ bool shrink_real(const struct scenario *scenario, const struct run_options *opti
 	run_result_free(&result);
 	if (!fails)
 		return false;
-	shrinking.tries_choices = finding.verdict.warning == WARNING_UNDECIDED; /* it costs further runs */
+	/* It costs further runs. */
+	shrinking.tries_choices = finding.verdict.warning == WARNING_UNDECIDED || finding.verdict.is_of_other_outcome;
 	shrink_real_finding(scenario, &shrinking, &finding, UINT32_MAX, shrunk);
 	shrunk->runs++;
 	return true;

@@ -157,6 +157,8 @@ static bool is_cause_of(const struct run_result *result, const struct verdict *c
 	const bool is_prompt = stage_of(cause) == STAGE_DEAD && cause->rule != RULE_NO_RESTART;
 	const uint64_t delay_ns = is_prompt ? 0 : result->scenario->programs->grace_ns;
 
+	if (cause->is_of_other_outcome)
+		return false;
 	if (!*cause->id || cause == effect || (cause->kind == VERDICT_WARNING && verdict_fails(effect)))
 		return false;
 	if (cause->rule == RULE_ASAN && effect->rule != RULE_ASAN && stage_of(effect) == STAGE_DEAD)
@@ -297,6 +299,8 @@ void finding_ids_assign(struct run_result *result)
 
 		if (!verdict_fails(verdict) && verdict->kind != VERDICT_WARNING && verdict->kind != VERDICT_FINDING)
 			continue;
+		if (verdict->origin_plus_one && *verdict->id) /* The run of its outcome has assigned that. */
+			continue;
 		(void)snprintf(verdict->id, sizeof verdict->id, "%s:", rule_of(verdict));
 		finding_place_add(result, verdict);
 		if (verdict->warning)
@@ -312,6 +316,8 @@ void finding_ids_assign(struct run_result *result)
 		struct verdict *verdict = &result->verdicts[i];
 		const struct verdict *cause = *verdict->id ? find_first_cause(result, verdict) : NULL;
 
+		if (verdict->is_of_other_outcome)
+			continue;
 		verdict->cause_plus_one = cause ? (uint32_t)(cause - result->verdicts) + 1 : 0;
 		if (cause && cause->kind == VERDICT_FINDING)
 			run_result_accept(result, verdict, ACCEPTED_WITH_CAUSE);

@@ -2,20 +2,21 @@
  * A boot program may start before its node joins the others, or after that. In the second order a client gets no callback for
  * the join, and never sees its node without quorum.
  *
- * Every run with boot programs meets this race, so it cannot be a doubt that makes their expectations undecided. Instead, the
- * programs of a run that has passed run once more, in the other order.
+ * Every run with boot programs meets this race, and the cluster is the same in both orders. So it is no doubt, and needs no
+ * trials: the order that a run has not taken is one more outcome for other_outcomes.h.
  */
 #ifndef SIM_STAGE_RACES_BOOT_RACE_H
 #define SIM_STAGE_RACES_BOOT_RACE_H
 
-#include "sim/stage/run.h"
+#include "sim/stage/inputs.h"
+#include "sim/world/race_watcher.h"
 
-/* The order that the run has left unchecked. BOOT_ORDER_CHOSEN: there is none, or its programs cannot run again. */
-enum boot_order boot_race_other_order(const struct run_result *result);
-/* Runs that order. If it fails, `warning` gets the warning `undecided`, and the result is true. */
-bool boot_race_fails(const struct run_options *options, const struct run_result *result, struct verdict *warning);
-/* The order in which the test of a session must run again. BOOT_ORDER_CHOSEN: there is none. */
-enum boot_order boot_race_order_for_test(const struct scenario *scenario, struct boot_race race,
-					 const struct inputs *inputs);
+/* The order that a run with these inputs has left unchecked. BOOT_ORDER_CHOSEN: there is none. */
+enum boot_order boot_race_other_order(const struct scenario *scenario, struct boot_race race,
+				      const struct inputs *inputs);
+/* Does the scenario select an order by its `choices`? */
+bool boot_race_is_pinned(const struct scenario *scenario);
+/* The reason for a failure in this order. The caller frees it. */
+char *boot_race_describe(const struct scenario *scenario, struct boot_race race, enum boot_order order);
 
 #endif

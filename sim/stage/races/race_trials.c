@@ -1,9 +1,10 @@
 #include "sim/stage/races/race_trials.h"
 
 #include "sim/base/ensure.h"
+#include "sim/stage/races/outcome_names.h"
 #include "sim/world/rng.h"
 
-#define WORK_MAX 8000000u /* of the trials of each budget together: about a second */
+#define OPTIONAL_PROGRAM_TRIALS_MAX 16U /* among all that move a window */
 
 struct step_end { /* as some trial has reached it */
 	uint64_t digest;
@@ -14,6 +15,7 @@ struct trial_search {
 	const struct rerun_setup *setup;
 	struct race_trials *trials;
 	struct race_log *log;
+	struct program_runner runner;
 	uint32_t departures[TRIALS_MAX]; /* how many questions each outcome has settled */
 	uint32_t queued[2];              /* by moves_window */
 	uint64_t *usual;                 /* by step: world_outcome() in the first trial */
@@ -21,7 +23,8 @@ struct trial_search {
 	struct step_end *ends;
 	uint32_t end_count;
 	/* the trial under way */
-	struct rerun trial;
+	const struct world *world;
+	struct course_recorder course;
 	uint32_t index, asked;
 	bool has_converged;
 };
@@ -42,10 +45,24 @@ void race_log_add(struct race_log *log, uint32_t step, struct step_doubts doubts
 		log->steps[step].window = doubts.window;
 }
 
+void race_trials_leave_unrun(struct race_trials *trials, const struct race_outcome *outcome)
+{
+	if (!outcome->is_optional && outcome->step < trials->unrun_step)
+		trials->unrun_step = outcome->step;
+}
+
 static void leave_untried(struct race_trials *trials, const struct race_outcome *outcome)
 {
+	race_trials_leave_unrun(trials, outcome);
 	if (!outcome->is_optional && outcome->step < trials->untried_step)
 		trials->untried_step = outcome->step;
+}
+
+static uint32_t queue_limit(const struct trial_search *search, const struct race_outcome *outcome)
+{
+	if (search->runner.run)
+		return outcome->is_optional ? OPTIONAL_PROGRAM_TRIALS_MAX : PROGRAM_TRIALS_MAX;
+	return outcome->moves_window ? WINDOW_TRIALS_MAX : RACE_TRIALS_MAX - 1;
 }
 
 /* False: there is no space for it. */
@@ -54,7 +71,7 @@ static bool queue_answer(struct trial_search *search, struct race_outcome other,
 	struct race_trials *trials = search->trials;
 	const struct mark_list own = trials->outcomes[search->index].marks;
 
-	if (search->queued[other.moves_window] == (other.moves_window ? WINDOW_TRIALS_MAX : RACE_TRIALS_MAX - 1)) {
+	if (search->queued[other.moves_window] >= queue_limit(search, &other)) {
 		leave_untried(trials, &other);
 		return false;
 	}
@@ -70,15 +87,17 @@ static void queue_other_answers(void *ctx, const struct race_question *question)
 	struct trial_search *search = ctx;
 	struct race_trials *trials = search->trials;
 	struct race_outcome *own = &trials->outcomes[search->index];
-	const uint32_t step = world_step(search->trial.stage.world);
+	const uint32_t step = world_step(search->world);
 	/* choice_from_marks() counts the questions of a kind in its stream */
-	const uint32_t number = (uint32_t)(question->stream - rng_choices(search->trial.marks.seed, question->kind));
+	const uint32_t number = (uint32_t)(question->stream - rng_choices(search->setup->seed, question->kind));
 	const bool moves_window = own->moves_window || DOUBTS_OF_WINDOW >> question->doubt & 1;
 	struct race_outcome other = {.doubt = question->doubt,
 				     .step = step,
+				     .answer_count = own->answer_count + 1,
 				     .moves_window = moves_window,
 				     .is_optional = moves_window && search->index};
 
+	course_add_question(&search->course, question);
 	if (question->further_answer) {
 		if (search->asked > search->departures[search->index] && !search->has_converged)
 			(void)queue_answer(search, other,
@@ -120,7 +139,7 @@ static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts
 {
 	struct trial_search *search = ctx;
 	struct race_trials *trials = search->trials;
-	const struct world *world = search->trial.stage.world;
+	const struct world *world = search->world;
 	uint64_t digest;
 
 	ALWAYS(step < search->setup->scenario->step_count);
@@ -158,72 +177,86 @@ static void count_failure(struct race_trials *trials, uint32_t outcome, const st
 	trials->failures[trials->failure_count++] = (struct trial_failure){*verdict, outcome, 1, outcome};
 }
 
-static void keep_failures(struct trial_search *search)
+static void keep_failures(struct trial_search *search, const struct rerun *trial)
 {
 	struct race_trials *trials = search->trials;
 	bool passes = true;
 
-	if (!search->trial.is_complete) {
-		leave_untried(trials, &trials->outcomes[search->index]);
-		return;
-	}
-	trials->complete_count++;
-	for (uint32_t i = 0; i < search->trial.failure_count; i++) {
-		count_failure(trials, search->index, &search->trial.failures[i]);
-		passes = passes && verdict_is_violation(&search->trial.failures[i]);
+	for (uint32_t i = 0; i < trial->failure_count; i++) {
+		count_failure(trials, search->index, &trial->failures[i]);
+		passes = passes && verdict_is_violation(&trial->failures[i]);
 	}
 	if (passes && trials->passing == UINT32_MAX)
 		trials->passing = search->index;
+}
+
+static void watch_trial(void *ctx, struct stage *stage)
+{
+	struct trial_search *search = ctx;
+
+	search->world = stage->world;
+	course_follow(&search->course, stage);
+	world_watch_races(stage->world, (struct race_watcher){search, queue_other_answers, compare_step_end});
 }
 
 /* Returns its work. */
 static uint64_t run_trial(struct trial_search *search, uint64_t work_max)
 {
 	const struct rerun_setup *setup = search->setup;
+	struct race_outcome *outcome = &search->trials->outcomes[search->index];
+	struct rerun trial = {0};
 
 	search->asked = 0;
 	search->has_converged = false;
-	rerun_open(&search->trial, setup, search->trials->outcomes[search->index].marks, setup->scenario->seed);
-	world_watch_races(search->trial.stage.world,
-			  (struct race_watcher){search, queue_other_answers, compare_step_end});
-	rerun_run(&search->trial, setup, work_max);
-	keep_failures(search);
-	rerun_close(&search->trial);
-	return search->trial.work;
+	if (search->runner.run) {
+		trial.is_complete =
+			search->runner.run(search->runner.ctx, outcome, (struct stage_hook){search, watch_trial});
+	} else {
+		rerun_open(&trial, setup, outcome->marks, setup->seed);
+		watch_trial(search, &trial.stage);
+		rerun_run(&trial, setup, work_max);
+		if (trial.is_complete)
+			keep_failures(search, &trial);
+		rerun_close(&trial);
+	}
+	outcome->course = course_end(&search->course);
+	outcome->is_complete = trial.is_complete;
+	search->trials->complete_count += trial.is_complete;
+	if (!trial.is_complete)
+		leave_untried(search->trials, outcome);
+	return trial.work;
 }
 
-/* The scenario's own answers to races do not bind real daemons. */
-static struct mark_list marks_without_races(const struct scenario *scenario)
-{
-	uint32_t count = 0;
-
-	while (scenario->has_choices && count < scenario->choice_count &&
-	       scenario->choices[count].kind < CHOOSE_CALLER)
-		count++;
-	return mark_list_copy(scenario->choices, count, NULL);
-}
-
-struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log)
+struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log,
+				    struct program_runner runner)
 {
 	struct race_trials *trials = allocate(1, sizeof *trials);
 	struct rerun_setup strict = *setup;
-	struct trial_search search = {&strict, trials, log,
+	struct scenario without_findings = *setup->scenario;
+	struct trial_search search = {&strict,
+				      trials,
+				      log,
+				      runner,
 				      .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
 				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
 	uint64_t work[2] = {0}; /* by moves_window */
 
-	strict.policy.strictness =
-		STRICTNESS_DEFAULT; /* hazards count, even if the run decides about its own later */
-	trials->passing = trials->untried_step = trials->differing_step = UINT32_MAX;
-	trials->outcomes[trials->outcome_count++].marks = marks_without_races(setup->scenario);
+	/* Hazards and findings count, because the run decides about them later. */
+	without_findings.finding_count = 0;
+	strict.policy.scenario = &without_findings;
+	strict.policy.strictness = STRICTNESS_DEFAULT;
+	trials->passing = trials->untried_step = trials->unrun_step = trials->differing_step = UINT32_MAX;
+	trials->outcomes[trials->outcome_count++].marks = outcome_default_marks(setup->scenario);
 	for (; search.index < trials->outcome_count; search.index++) {
 		uint64_t *done = &work[trials->outcomes[search.index].moves_window];
 
-		if (*done < WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
-			*done += run_trial(&search, WORK_MAX - *done);
+		if (*done < TRIAL_WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
+			*done += run_trial(&search, TRIAL_WORK_MAX - *done);
 		else
 			leave_untried(trials, &trials->outcomes[search.index]);
 	}
+	trials->has_programs = runner.run != NULL;
+	trials->work = work[0] + work[1];
 	free(search.usual);
 	free(search.first_end);
 	free(search.ends);

@@ -1,27 +1,16 @@
 #include "sim/stage/races/race_warnings.h"
 
+#include <stdcountof.h>
+
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/judge/callback_diff.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/stage/races/decided_times.h"
 #include "sim/stage/races/window_words.h"
 
-#define ACCEPT "expect only what all outcomes share, or add the tag undecided"
-#define ACCEPT_OF_LIST "expect only what all outcomes share, as with callbacks_last, or add the tag undecided"
+#define SHARE "expect only what all outcomes share"
 #define ELLIPSIS "..."
-
-struct race_warner {
-	const struct rerun_setup *setup;
-	const struct race_log *log;
-	const struct run_result *result;
-	uint32_t verdict_count; /* of the result, before these warnings */
-	check_report *report;
-	void *ctx;
-	uint32_t untried_step;
-	bool programs_use_corosync;
-	struct position *warned;
-	uint32_t warned_count;
-};
 
 static struct verdict undecided_at(uint32_t step, struct position at, uint64_t time_ns)
 {
@@ -36,16 +25,37 @@ static struct verdict undecided_at(uint32_t step, struct position at, uint64_t t
 				.at = at};
 }
 
-/* False: that place has its warning already. */
-static bool begin_warning(struct race_warner *warner, struct verdict *warning, uint32_t step, struct position at)
+static bool has_warning(const struct race_warner *warner, struct position at)
 {
 	for (uint32_t i = 0; i < warner->warned_count; i++)
 		if (warner->warned[i].line == at.line && warner->warned[i].column == at.column)
-			return false;
+			return true;
+	return false;
+}
+
+void race_warner_excuse(struct race_warner *warner, struct position at)
+{
 	warner->warned = doubled(warner->warned, warner->warned_count, sizeof at);
 	warner->warned[warner->warned_count++] = at;
+}
+
+/* False: that place has its warning already, or the tag accepts it. */
+static bool begin_warning(struct race_warner *warner, struct verdict *warning, uint32_t step, struct position at)
+{
+	const bool is_accepted = warning_is_accepted(warner->setup->scenario, WARNING_UNDECIDED);
+
+	if (has_warning(warner, at))
+		return false;
+	race_warner_excuse(warner, at);
+	warner->accepted_count += is_accepted;
 	*warning = undecided_at(step, at, step < warner->log->step_count ? warner->log->steps[step].end_ns : 0);
-	return true;
+	return !is_accepted;
+}
+
+uint32_t race_warner_end(struct race_warner *warner)
+{
+	free(warner->warned);
+	return warner->accepted_count;
 }
 
 /* A text that is too long ends after a whole line, or else a whole word. */
@@ -97,198 +107,234 @@ static const struct window_note *window_of(const struct race_warner *warner, con
 	return DOUBTS_OF_WINDOW >> outcome->doubt & 1 ? window : NULL;
 }
 
-static void say_race(const struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome)
+void race_describe(const struct race_warner *warner, const struct race_outcome *outcome,
+		   char sentence[RACE_SENTENCE_MAX])
 {
 	const struct window_note *window = window_of(warner, outcome);
 
 	if (window)
-		window_describe(warner->setup->scenario, window, outcome->doubt, warning->came, sizeof warning->came);
+		window_describe(warner->setup->scenario, window, outcome->doubt, sentence, RACE_SENTENCE_MAX);
 	else
-		(void)snprintf(warning->came, sizeof warning->came, "real daemons race in line %u, where %s (%s). ",
+		(void)snprintf(sentence, RACE_SENTENCE_MAX, "real daemons race in line %u, where %s (%s). ",
 			       warner->setup->scenario->steps[outcome->step].at.line,
 			       doubt_texts[outcome->doubt].condition, doubt_texts[outcome->doubt].id);
 }
 
-static void report_with_choices(const struct race_warner *warner, struct verdict *warning,
-				const struct race_outcome *outcome, const char *fix)
+/* Only a run with the programs can check it. */
+static bool is_about_programs(const struct expectation *expect)
 {
-	char *choices = mark_list_text(outcome->marks);
+	return expect && (expect_total(expect, ABOUT_PROGRAM | ABOUT_RESOURCE) || expect->fenced.at.line ||
+			  is_about_programs(expect->always));
+}
+
+static bool needs_programs(const struct race_warner *warner, const struct verdict *failure)
+{
+	const struct scenario *scenario = warner->setup->scenario;
+
+	return failure->programs[0] ||
+	       (failure->step < scenario->step_count && is_about_programs(&scenario->steps[failure->step].expect));
+}
+
+/* A time that removes the warning comes first. */
+static void advise(struct race_warner *warner, struct verdict *warning, const struct window_note *window,
+		   struct undecided_claim claim, const char *otherwise)
+{
 	char advice[WINDOW_ADVICE_MAX];
+	char *times = (window && window->is_deadline) || !warner->trials || warner->trials->has_programs
+			      ? NULL
+			      : decided_times_text(warner->setup, claim, &warner->advice_work);
 
-	if (window_of(warner, outcome))
-		fix = window_advise(warner->setup->scenario, window_of(warner, outcome), advice);
-	if ((size_t)snprintf(warning->why, sizeof warning->why,
-			     "%s. To see that outcome, run without a seed and with\n%s", fix,
-			     choices) >= sizeof warning->why)
-		(void)snprintf(warning->why, sizeof warning->why,
-			       "%s. Remove the scenario's own choices to get those of that outcome", fix);
+	if (times)
+		(void)snprintf(warning->why, sizeof warning->why, "%s. Or %s", times, otherwise);
+	else if (window)
+		(void)snprintf(warning->why, sizeof warning->why, "%s, or %s",
+			       window_advise(warner->setup->scenario, window, advice), otherwise);
+	else
+		(void)snprintf(warning->why, sizeof warning->why, "%s", otherwise);
+	free(times);
+}
+
+static void advise_on_outcome(struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome,
+			      bool needs_one_course, const char *otherwise)
+{
+	const struct undecided_claim claim = {outcome->step, warning->step, needs_one_course};
+	char *choices = mark_list_text(outcome->marks);
+	size_t used;
+
+	advise(warner, warning, window_of(warner, outcome), claim, otherwise);
+	used = strlen(warning->why);
+	if ((size_t)snprintf(warning->why + used, sizeof warning->why - used,
+			     ". To see that outcome, run without a seed and with\n%s",
+			     choices) >= sizeof warning->why - used)
+		(void)snprintf(warning->why + used, sizeof warning->why - used,
+			       ". Remove the scenario's own choices to get those of that outcome");
 	free(choices);
-	warner->report(warner->ctx, warning);
 }
 
-static const struct verdict *failed_expectation(const struct race_warner *warner)
+bool race_warning_of_failure(struct race_warner *warner, const struct race_outcome *outcome,
+			     const struct verdict *failure, struct verdict *warning)
 {
-	for (uint32_t i = 0; i < warner->verdict_count; i++) {
-		const struct verdict *verdict = &warner->result->verdicts[i];
-
-		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard)
-			return verdict;
-	}
-	return NULL;
+	if (!begin_warning(warner, warning, failure->step, failure->at))
+		return false;
+	warning->node = failure->node;
+	warning->client = failure->client;
+	warning->time_ns = failure->time_ns;
+	warning->violated_ns = failure->violated_ns;
+	memcpy(warning->programs, failure->programs, sizeof warning->programs);
+	warning->is_of_other_outcome = true;
+	race_describe(warner, outcome, warning->came);
+	say_more(warning, "In another outcome this fails", NULL);
+	say_failure(warning, failure);
+	advise_on_outcome(warner, warning, outcome, needs_programs(warner, failure),
+			  verdict_is_of_exact_list(warner->setup->scenario, failure) ? SHARE
+				  ", as with callbacks_last"
+										     : SHARE);
+	return true;
 }
 
-static bool run_shows(const struct race_warner *warner, const struct verdict *other)
+void race_warn_of_pass(struct race_warner *warner, const struct race_outcome *outcome, struct verdict failure)
 {
-	for (uint32_t i = 0; i < warner->verdict_count; i++)
-		if (verdicts_match(&warner->result->verdicts[i], other, BY_PLACE))
-			return true;
-	return false;
-}
-
-static void warn_of_failure(struct race_warner *warner, const struct race_trials *trials,
-			    const struct trial_failure *failure)
-{
-	const struct verdict *other = &failure->verdict;
 	struct verdict warning;
 
-	if (failure->count == trials->complete_count || run_shows(warner, other) ||
-	    !begin_warning(warner, &warning, other->step, other->at))
+	if (warning_is_accepted(warner->setup->scenario, WARNING_UNDECIDED) ||
+	    !begin_warning(warner, &warning, failure.step, failure.at))
 		return;
-	warning.node = other->node;
-	warning.client = other->client;
-	warning.time_ns = other->time_ns;
-	say_race(warner, &warning, &trials->outcomes[failure->outcome]);
-	say_more(&warning,
-		 verdict_is_violation(other) ? "Another outcome violates " : "In another outcome this fails", NULL);
-	say_more(&warning, verdict_is_violation(other) ? check_rules[other->rule].id : "", NULL);
-	say_failure(&warning, other);
-	report_with_choices(warner, &warning, &trials->outcomes[failure->outcome],
-			    verdict_is_violation(other) ? "avoid the race, or add the tag undecided"
-			    : verdict_is_of_exact_list(warner->setup->scenario, other) ? ACCEPT_OF_LIST
-										       : ACCEPT);
-}
-
-static void warn_of_pass(struct race_warner *warner, const struct race_trials *trials)
-{
-	const struct verdict *failure = failed_expectation(warner);
-	struct verdict warning;
-
-	if (!failure || !warner->result->plain || trials->passing == UINT32_MAX ||
-	    !begin_warning(warner, &warning, failure->step, failure->at))
-		return;
-	warning.time_ns = failure->time_ns;
-	say_race(warner, &warning, &trials->outcomes[trials->passing]);
+	warning.time_ns = failure.time_ns;
+	race_describe(warner, outcome, warning.came);
 	say_more(&warning, "In another outcome all expectations are met", NULL);
-	report_with_choices(warner, &warning, &trials->outcomes[trials->passing], ACCEPT);
+	advise_on_outcome(warner, &warning, outcome, needs_programs(warner, &failure), SHARE);
+	warner->report(warner->ctx, &warning);
 }
 
-struct verdict race_warning_of_boot(const struct scenario *other_order, uint32_t step, const struct verdict *failure)
-{
-	const bool is_late = other_order->boot_order == BOOT_ORDER_LATE;
-	struct verdict warning = undecided_at(failure->step, failure->at, failure->time_ns);
+/* ---- claims under a doubt ---- */
 
-	warning.node = failure->node;
-	(void)snprintf(
-		warning.came, sizeof warning.came,
-		"on real nodes, a boot program races with its node's join in line %u (boot-order). If it starts "
-		"%s the join, this fails",
-		other_order->steps[step].at.line, is_late ? "after" : "before");
-	say_failure(&warning, failure);
-	(void)snprintf(
-		warning.why, sizeof warning.why,
-		"%sexpect only what both orders share, or add the tag undecided. To see that outcome, run with\n"
-		"choices: {boot: {all: %d}}",
-		is_late ? "a client that starts late gets no callback for the join, unless it tracks with "
-			  "CS_TRACK_CHANGES or asks for the state. If it does, "
-			: "",
-		is_late);
-	return warning;
+struct doubt_view { /* What is open depends on whether a claim needs the programs. */
+	const struct scenario *scenario;
+	const struct race_log *log;
+	uint32_t untried_step;
+	bool sees_programs; /* They use corosync, and the claim is about them. */
+};
+
+static struct doubt_view view_of(const struct race_warner *warner, bool is_of_programs)
+{
+	const struct race_trials *trials = warner->trials;
+	struct doubt_view view = {warner->setup->scenario, warner->log, trials ? trials->untried_step : 0,
+				  is_of_programs && warner->programs_use_corosync};
+
+	if (warner->is_recording)
+		view.untried_step = trials && !is_of_programs ? trials->untried_step : UINT32_MAX;
+	else if (trials && view.sees_programs)
+		view.untried_step = trials->unrun_step;
+	return view;
 }
 
-/* ---- expectations under a doubt ---- */
-
-static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t step)
+static struct step_doubts open_doubts(const struct doubt_view *view, uint32_t step)
 {
-	const uint64_t open = step >= warner->untried_step ? UINT64_MAX : ~DOUBTS_WITH_CHOICE;
+	const uint64_t open = step >= view->untried_step ? UINT64_MAX : ~DOUBTS_WITH_CHOICE;
 	const struct step_doubts doubts =
-		step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
+		step < view->log->step_count ? view->log->steps[step] : (struct step_doubts){0};
 
 	return (struct step_doubts){
 		.during = doubts.during & open, .at_end = doubts.at_end & open, .end_ns = doubts.end_ns};
 }
 
-static void warn_of_doubt(struct race_warner *warner, uint64_t doubts, uint32_t step, struct position at)
+static const char *why_not_run(const struct race_warner *warner)
+{
+	if (warner->cannot_repeat)
+		return warner->setup->is_session
+			       ? "This test cannot be repeated in the other outcomes"
+			       : "The programs cannot run again in the other outcomes, because of --share or exec";
+	return warner->trials ? "There are too many outcomes to try them all"
+			      : "The session is too long to try the other outcomes";
+}
+
+/* The last step up to this one that has begun such a doubt. */
+static uint32_t step_of_doubt(const struct race_log *log, uint64_t doubt, uint32_t step)
+{
+	step = step < log->step_count ? step : log->step_count - 1;
+	while (step > 0 && (!(log->steps[step].during & doubt) || log->steps[step - 1].at_end & doubt))
+		step--;
+	return step;
+}
+
+/* property: its key; NULL for an expectation. */
+static void warn_of_doubt(struct race_warner *warner, uint64_t doubts, uint32_t step, struct position at,
+			  const char *property)
 {
 	const uint64_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
 	const struct window_note *window = !doubts || doubts & ~DOUBTS_OF_WINDOW ? NULL : window_by(warner, step);
-	const char *reason = unsimulated                 ? "votesim simulates only one outcome"
-			     : warner->setup->can_repeat ? "There are too many outcomes to try them all"
-			     : warner->setup->is_session
-				     ? "The session is too long to try the other outcomes"
-				     : "With real programs, votesim does not try the other outcomes";
-	const struct doubt_text *text;
+	const char *reason = unsimulated ? "votesim simulates only one outcome" : why_not_run(warner);
+	struct undecided_claim claim = {.step = step};
 	struct verdict warning;
+	enum doubt doubt;
 
 	if (!doubts || !begin_warning(warner, &warning, step, at))
 		return;
-	text = &doubt_texts[__builtin_ctzll(unsimulated ? unsimulated : doubts)];
+	doubt = (enum doubt)__builtin_ctzll(unsimulated ? unsimulated : doubts);
+	claim.race_step = step_of_doubt(warner->log, DOUBT_BIT(doubt), step);
+	claim.needs_one_course = !unsimulated && warner->cannot_repeat;
+	warning.is_unsimulated = unsimulated != 0;
 	if (window) {
-		window_describe(warner->setup->scenario, window, (enum doubt)(text - doubt_texts), warning.came,
-				sizeof warning.came);
+		window_describe(warner->setup->scenario, window, doubt, warning.came, sizeof warning.came);
 		say_more(&warning, reason, NULL);
-		(void)window_advise(warner->setup->scenario, window, warning.why);
 	} else {
 		(void)snprintf(warning.came, sizeof warning.came,
-			       "real daemons may contradict this, because %s (%s): %s. %s", text->condition, text->id,
-			       text->outcome, reason);
-		(void)snprintf(warning.why, sizeof warning.why,
-			       "check it with --real, expect it after the race is over, or add the tag undecided");
+			       "real daemons may contradict %s, because %s (%s): %s. %s",
+			       property ? property : "this", doubt_texts[doubt].condition, doubt_texts[doubt].id,
+			       doubt_texts[doubt].outcome, reason);
 	}
+	advise(warner, &warning, window, claim,
+	       property ? "avoid the race. If you need it, add the tag undecided"
+			: "expect only the state after the race. If you need more, add the tag undecided");
 	warner->report(warner->ctx, &warning);
 }
 
-static bool is_about_state(const struct race_warner *warner, const struct expectation *expect)
+static bool is_about_state(const struct doubt_view *view, const struct expectation *expect)
 {
-	return expect_total(expect, RACE_AT_END | (warner->programs_use_corosync ? RACE_VIA_PROGRAM : 0)) ||
+	return expect_total(expect, RACE_AT_END | (view->sees_programs ? RACE_VIA_PROGRAM : 0)) ||
 	       expect->reply.has_quorate || expect->reply.info.given;
 }
 
-/* A step's events include those of the steps that a bare `expect` looks back at; a repeat's, those of all its rounds. */
-static uint64_t doubts_during(const struct race_warner *warner, uint32_t step)
+/* A program may print its reaction to a step in any `wait` that follows. */
+static bool looks_back(const struct doubt_view *view, const struct step *step)
 {
-	const struct step *steps = warner->setup->scenario->steps;
+	return step->verb == VERB_NONE || step->extends_period || (view->sees_programs && step->verb == VERB_WAIT);
+}
+
+/* A step's events include those of the steps that a bare `expect` looks back at; a repeat's, those of all its rounds. */
+static uint64_t doubts_during(const struct doubt_view *view, uint32_t step)
+{
+	const struct step *steps = view->scenario->steps;
 	const struct repeated *repeat = steps[step].closes;
-	uint64_t doubts = open_doubts(warner, step).during;
+	uint64_t doubts = open_doubts(view, step).during;
 
 	for (; step > 0; step--) {
 		const struct round *round = steps[step - 1].round;
 
 		while (round && round->of != repeat)
 			round = round->of->outer;
-		if (repeat ? !round : steps[step].verb != VERB_NONE && !steps[step].extends_period)
+		if (repeat ? !round : !looks_back(view, &steps[step]))
 			break;
-		doubts |= open_doubts(warner, step - 1).during;
+		doubts |= open_doubts(view, step - 1).during;
 	}
 	return doubts;
 }
 
 struct step_doubts race_open_doubts(const struct scenario *scenario, const struct race_log *log,
-				    uint32_t untried_step, uint32_t step)
+				    uint32_t untried_step, uint32_t step, bool sees_programs)
 {
-	const struct race_warner warner = {&(struct rerun_setup){.scenario = scenario}, log,
-					   .untried_step = untried_step};
+	const struct doubt_view view = {scenario, log, untried_step, sees_programs};
 
-	return (struct step_doubts){.during = doubts_during(&warner, step),
-				    .at_end = open_doubts(&warner, step).at_end};
+	return (struct step_doubts){.during = doubts_during(&view, step), .at_end = open_doubts(&view, step).at_end};
 }
 
 /* Those of the steps from `first` to `last` that can leave something behind. */
-static uint64_t doubts_since(const struct race_warner *warner, uint32_t first, uint32_t last)
+static uint64_t doubts_since(const struct doubt_view *view, uint32_t first, uint32_t last)
 {
 	uint64_t doubts = 0;
 
-	for (uint32_t step = first; step <= last && step < warner->log->step_count; step++)
-		doubts |= open_doubts(warner, step).during;
+	for (uint32_t step = first; step <= last && step < view->log->step_count; step++)
+		doubts |= open_doubts(view, step).during;
 	return doubts & ~DOUBTS_OF_MOMENT;
 }
 
@@ -305,92 +351,123 @@ static uint32_t step_that_runs(const struct scenario *scenario, uint32_t program
 }
 
 /* A program that a race has ended is still gone in later steps. A client that dispatches by hand still has its callbacks. */
-static uint64_t doubts_left_behind(const struct race_warner *warner, uint32_t step)
+static uint64_t doubts_left_behind(const struct doubt_view *view, uint32_t step)
 {
-	const struct scenario *scenario = warner->setup->scenario;
+	const struct scenario *scenario = view->scenario;
 	const struct expectation *expect = &scenario->steps[step].expect;
 	uint64_t doubts = 0;
 
-	for (uint32_t i = 0; warner->programs_use_corosync && i < expect->exit_count; i++)
-		doubts |= doubts_since(warner, step_that_runs(scenario, expect->exits[i].program, step), step);
+	for (uint32_t i = 0; view->sees_programs && i < expect->exit_count; i++)
+		doubts |= doubts_since(view, step_that_runs(scenario, expect->exits[i].program, step), step);
 	if (scenario->steps[step].verb == VERB_DISPATCH && expect->callbacks_count) {
 		uint32_t first = step;
 
 		while (first > 0 && (scenario->steps[first - 1].verb != VERB_DISPATCH ||
 				     scenario->steps[first - 1].client != scenario->steps[step].client))
 			first--;
-		doubts |= doubts_since(warner, first, step);
+		doubts |= doubts_since(view, first, step);
 	}
 	return doubts;
 }
 
-static bool is_about_events(const struct race_warner *warner, const struct expectation *expect)
+static bool is_about_events(const struct doubt_view *view, const struct expectation *expect)
 {
-	return expect_total(expect, RACE_DURING | (warner->programs_use_corosync ? RACE_VIA_PROGRAM : 0));
+	return expect_total(expect, RACE_DURING | (view->sees_programs ? RACE_VIA_PROGRAM : 0));
 }
 
 static void warn_in_step(struct race_warner *warner, uint32_t step)
 {
 	const struct step *steps = warner->setup->scenario->steps;
 	const struct expectation *expect = &steps[step].expect;
-	const uint64_t during = expect->at.line ? doubts_during(warner, step) : 0;
+	const struct doubt_view view = view_of(warner, is_about_programs(expect)),
+				run_view = view_of(warner, is_about_programs(steps[0].always_after));
+	const uint64_t during = expect->at.line ? doubts_during(&view, step) : 0;
 
 	if (step > 0 && steps[0].always_after)
-		warn_of_doubt(warner, open_doubts(warner, step).during & ~DOUBTS_OF_MOMENT, step,
-			      steps[0].always_after->at);
+		warn_of_doubt(warner, doubts_since(&run_view, step, step), step, steps[0].always_after->at, NULL);
 	if (!expect->at.line)
 		return;
-	if (open_doubts(warner, step).at_end && is_about_state(warner, expect))
-		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, expect->at);
-	else if (during && (is_about_events(warner, expect) || expect->within_at.line))
-		warn_of_doubt(warner, during, step, expect->at);
-	else if (doubts_left_behind(warner, step))
-		warn_of_doubt(warner, doubts_left_behind(warner, step), step, expect->at);
+	if (open_doubts(&view, step).at_end && is_about_state(&view, expect))
+		warn_of_doubt(warner, open_doubts(&view, step).at_end, step, expect->at, NULL);
+	else if (during && (is_about_events(&view, expect) || expect->within_at.line))
+		warn_of_doubt(warner, during, step, expect->at, NULL);
+	else if (doubts_left_behind(&view, step))
+		warn_of_doubt(warner, doubts_left_behind(&view, step), step, expect->at, NULL);
 	else if (expect->always)
-		warn_of_doubt(warner, during, step, expect->always->at);
+		warn_of_doubt(warner, during, step, expect->always->at, NULL);
 }
 
-/* The top-level `never` forbids a line in any step. */
-static void warn_of_forbidden_lines(struct race_warner *warner)
+/* The key of a property that each run must have, and its place. NULL: there is none. */
+static const char *first_property(const struct scenario *scenario, struct position *at)
 {
-	const struct scenario *scenario = warner->setup->scenario;
+	const struct {
+		const char *key;
+		const struct position *at;
+	} properties[] = {
+		{"needs_quorum", scenario->quorum_need_count ? &scenario->quorum_needs->role.at : NULL},
+		{"exclusive", scenario->role_count ? &scenario->roles->at : NULL},
+		{"agree", scenario->agreement_count ? &scenario->agreements->at : NULL},
+		{"requests", scenario->requests ? &scenario->requests->at : NULL},
+		{"progress", scenario->progress ? &scenario->progress->at : NULL},
+		{"never", scenario->never_count ? &scenario->never->at : NULL},
+	};
+
+	for (size_t i = 0; i < countof(properties); i++)
+		if (properties[i].at) {
+			*at = *properties[i].at;
+			return properties[i].key;
+		}
+	NEVER(scenario_property_count(scenario, SCOPE_EACH_RUN));
+	return NULL;
+}
+
+/* They hold in every step, so one warning stands for all. */
+static void warn_of_properties(struct race_warner *warner)
+{
+	const struct doubt_view view = view_of(warner, true);
+	struct position at;
+	const char *key = first_property(view.scenario, &at);
 	uint32_t step = 0;
 
-	if (!warner->programs_use_corosync)
+	if (!key || !view.sees_programs || scenario_has_effect(view.scenario, TAG_EFFECT_DECIDED_PROPERTIES))
 		return;
-	while (step < warner->log->step_count && !doubts_since(warner, step, step))
+	while (step < view.log->step_count && !doubts_since(&view, step, step))
 		step++;
-	for (uint32_t i = 0; step < scenario->step_count && i < scenario->never_count; i++)
-		warn_of_doubt(warner, doubts_since(warner, step, step), step, scenario->never[i].at);
+	warn_of_doubt(warner, doubts_since(&view, step, step), step, at, key);
 }
 
 /* ---- a test's own assertions ---- */
 
 /* They are not in the scenario. If no expectation follows the race, they are all that checks it. */
-static void warn_of_assertions(struct race_warner *warner, const struct race_trials *trials)
+static void warn_of_assertions(struct race_warner *warner)
 {
-	const struct scenario *scenario = warner->setup->scenario;
-	const struct race_outcome *outcome =
-		trials && trials->differing_step != UINT32_MAX ? &trials->outcomes[trials->differing] : NULL;
+	const struct doubt_view view = view_of(warner, true);
+	const struct scenario *scenario = view.scenario;
+	const struct race_trials *trials = warner->trials;
+	const bool is_repeated = warner->is_test_repeated && warner->programs_use_corosync;
+	const struct race_outcome *outcome = trials && trials->differing_step != UINT32_MAX && !is_repeated
+						     ? &trials->outcomes[trials->differing]
+						     : NULL;
 	uint32_t unchecked = scenario->step_count;
 	struct verdict warning;
 
 	if (warner->warned_count || scenario->steps[0].always_after)
 		return;
-	while (unchecked > 0 && !is_about_state(warner, &scenario->steps[unchecked - 1].expect) &&
+	while (unchecked > 0 && !is_about_state(&view, &scenario->steps[unchecked - 1].expect) &&
 	       !scenario->steps[unchecked - 1].expect.always &&
 	       !scenario->steps[unchecked - 1].expect.callbacks_count)
 		unchecked--;
 	if (outcome && outcome->step >= unchecked &&
 	    begin_warning(warner, &warning, outcome->step, scenario->steps[outcome->step].at)) {
-		say_race(warner, &warning, outcome);
+		race_describe(warner, outcome, warning.came);
 		say_more(&warning, "In another outcome, the test would see other members or votes", NULL);
-		report_with_choices(warner, &warning, outcome, ACCEPT);
+		advise_on_outcome(warner, &warning, outcome, true, SHARE);
+		warner->report(warner->ctx, &warning);
 	}
 	for (uint32_t step = unchecked; step < scenario->step_count && !warner->warned_count; step++)
 		if (step + 1 == scenario->step_count || !scenario->steps[step + 1].is_in_group) /* it polls on */
-			warn_of_doubt(warner, open_doubts(warner, step).at_end & ~DOUBTS_OF_MOMENT, step,
-				      scenario->steps[step].at);
+			warn_of_doubt(warner, open_doubts(&view, step).at_end & ~DOUBTS_OF_MOMENT, step,
+				      scenario->steps[step].at, NULL);
 }
 
 /* ---- all ---- */
@@ -403,36 +480,19 @@ bool programs_use_corosync(const struct inputs *inputs)
 	return false;
 }
 
-void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
-			  const struct inputs *inputs, check_report *report, void *ctx)
+void race_warn_of_open_doubts(struct race_warner *warner)
 {
-	struct race_warner warner = {setup,
-				     log,
-				     result,
-				     result->verdict_count,
-				     report,
-				     ctx,
-				     .programs_use_corosync = programs_use_corosync(inputs)};
-	struct race_trials *trials = NULL;
+	const struct doubt_view view = view_of(warner, false);
 
-	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED))
-		return;
-	if (setup->can_repeat) {
-		trials = race_trials_run(setup, log);
-		warner.untried_step = trials->untried_step;
-		warn_of_pass(&warner, trials);
-		for (uint32_t i = 0; i < trials->failure_count; i++)
-			warn_of_failure(&warner, trials, &trials->failures[i]);
-	}
-	for (uint32_t step = 0; step < setup->scenario->step_count; step++)
-		warn_in_step(&warner, step);
-	warn_of_forbidden_lines(&warner);
-	if (setup->is_session)
-		warn_of_assertions(&warner, trials);
-	else if (trials && trials->untried_step != UINT32_MAX && !scenario_checks_something(setup->scenario, 0))
-		warn_of_doubt(&warner, open_doubts(&warner, trials->untried_step).during, trials->untried_step,
-			      setup->scenario->steps[trials->untried_step].at); /* the rules are all that it checks */
-	if (trials)
-		race_trials_free(trials);
-	free(warner.warned);
+	for (uint32_t step = 0; step < view.scenario->step_count; step++)
+		warn_in_step(warner, step);
+	warn_of_properties(warner);
+	if (warner->setup->is_session)
+		warn_of_assertions(warner);
+	else if (warner->trials && view.untried_step != UINT32_MAX &&
+		 !scenario_checks_something(view.scenario, SCOPE_EACH_RUN) &&
+		 !scenario_has_effect(view.scenario, TAG_EFFECT_DECIDED_PROPERTIES))
+		warn_of_doubt(warner, open_doubts(&view, view.untried_step).during, view.untried_step,
+			      view.scenario->steps[view.untried_step].at,
+			      NULL); /* the rules are all that it checks */
 }

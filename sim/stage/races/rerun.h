@@ -11,7 +11,7 @@ struct rerun_setup {
 	const struct scenario *scenario;
 	struct real_core_build *core;
 	const atomic_int *stop; /* may be NULL */
-	bool can_repeat;        /* no real program takes part */
+	uint64_t seed;          /* of the run, for the jitter and loss of packets */
 	bool is_session;        /* as in run_options */
 	struct verdict_policy policy;
 };

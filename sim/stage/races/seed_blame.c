@@ -215,7 +215,8 @@ static struct verdict *first_failed_claim(struct run_result *result)
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 
-		if (verdict->kind == VERDICT_EXPECTATION && verdict_fails(verdict) && !verdict->warning)
+		if (verdict->kind == VERDICT_EXPECTATION && verdict_fails(verdict) && !verdict->warning &&
+		    !verdict->is_of_other_outcome)
 			return verdict;
 	}
 	return NULL;

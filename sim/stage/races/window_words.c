@@ -41,11 +41,10 @@ const char *window_advise(const struct scenario *scenario, const struct window_n
 
 	duration_text((window->safe_ns + TENTH_NS - 1) / TENTH_NS * TENTH_NS, safe);
 	if (window->is_deadline)
-		(void)snprintf(advice, WINDOW_ADVICE_MAX, "write 'within: %s', or add the tag undecided", safe);
+		(void)snprintf(advice, WINDOW_ADVICE_MAX, "write 'within: %s'", safe);
 	else
 		(void)snprintf(advice, WINDOW_ADVICE_MAX,
-			       "wait until %s after the step in line %u or until the cluster has settled, or add the "
-			       "tag undecided",
-			       safe, scenario->steps[step].at.line);
+			       "wait until %s after the step in line %u or until the cluster has settled", safe,
+			       scenario->steps[step].at.line);
 	return advice;
 }

@@ -18,7 +18,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/concurrent_steps.h"
-#include "sim/stage/races/boot_race.h"
 #include "sim/stage/session/session_tape.h"
 #include "sim/stage/session/session_timing.h"
 #include "sim/stage/sometimes_tally.h"
@@ -347,7 +346,7 @@ static void run_to_end(struct taped_run *run, bool stops_programs)
 		sometimes_fail_unreached(&tally, 1, &run->result);
 }
 
-const struct run_result *live_session_check(struct live_session *session, bool stops_programs,
+const struct run_result *live_session_check(struct live_session *session, bool stops_programs, enum test_run test_run,
 					    char error[OPEN_ERROR_MAX])
 {
 	const bool needs_step = !session->current->run ||
@@ -361,6 +360,8 @@ const struct run_result *live_session_check(struct live_session *session, bool s
 	forget_checks(session);
 	session->closed = *open_scenario_get(session->plan.source);
 	session->closed.is_open = false;
+	session->closed.outcome = test_run == TEST_IN_OUTCOME ? "" : NULL; /* Its `choices` select that. */
+	session->plan.final_options.is_test_repeated = test_run == TEST_TO_BE_REPEATED;
 	session->checked = replay(session, &session->closed, session->plan.final_options);
 	ALWAYS(session->checked != NULL);
 	session->has_stopped = stops_programs;
@@ -386,15 +387,6 @@ struct live_session *live_session_open(const struct live_session_plan *plan)
 const struct run_result *live_session_result(const struct live_session *session)
 {
 	return &session->current->result;
-}
-
-enum boot_order live_session_other_boot_order(const struct live_session *session)
-{
-	const struct taped_run *run = session->current;
-
-	return boot_race_order_for_test(run->result.scenario,
-					run->run ? world_boot_race(world_of(run)) : run->result.boot_race,
-					&session->tape.inputs);
 }
 
 const struct world *live_session_world(const struct live_session *session)

@@ -32,6 +32,12 @@ struct session_restart {
 	enum session_until until;
 };
 
+enum test_run {
+	TEST_ONLY_ONCE,      /* The other outcomes of its races stay unchecked. */
+	TEST_TO_BE_REPEATED, /* The result of a check lists them, and the test will run again in each. */
+	TEST_IN_OUTCOME,     /* This is such a run. */
+};
+
 struct live_session;
 
 struct live_session *live_session_open(const struct live_session_plan *plan);
@@ -45,13 +51,11 @@ bool live_session_advance(struct live_session *session, uint64_t duration_ns, bo
  * Ends the last step, and runs the final checks. If it stops the programs, no step can follow; otherwise they notice
  * nothing. The result is valid until the next step or check. NULL on error.
  */
-const struct run_result *live_session_check(struct live_session *session, bool stops_programs,
+const struct run_result *live_session_check(struct live_session *session, bool stops_programs, enum test_run test_run,
 					    char error[OPEN_ERROR_MAX]);
 
 /* The verdicts, the accounts and `stuck`, as of the last step. */
 const struct run_result *live_session_result(const struct live_session *session);
-/* The order of a boot in which the test must also pass (boot_race.h). BOOT_ORDER_CHOSEN: there is none. */
-enum boot_order live_session_other_boot_order(const struct live_session *session);
 /* As of the last step; NULL before the first. */
 const struct world *live_session_world(const struct live_session *session);
 /* Only the callbacks and replies of the steps' own clients. */

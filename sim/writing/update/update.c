@@ -4,7 +4,10 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/stepwise.h"
 #include "sim/stage/races/boot_race.h"
+#include "sim/stage/races/other_outcomes.h"
+#include "sim/stage/races/program_trials.h"
 #include "sim/stage/races/race_warnings.h"
 #include "sim/stage/selection.h"
 #include "sim/writing/fmt/fmt.h"
@@ -31,6 +34,7 @@ struct update {
 	uint64_t sometimes;               /* the conditions that a run of the current scenario has met */
 	uint32_t hazards;                 /* a bit for each number */
 	enum boot_order other_boot_order; /* that the requested runs have left unchecked */
+	bool can_run_again;               /* the programs of the current variant */
 	bool uses_corosync;               /* a program of the current variant */
 	bool is_example;
 	char *refusal; /* why the file must stay as it is; owned */
@@ -104,8 +108,10 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 	if (is_requested && !update->refusal)
 		keep_late_lines(&update->observed, &result, &options);
 	update->sometimes |= is_requested ? result.sometimes : 0;
-	if (is_requested && !update->other_boot_order)
-		update->other_boot_order = boot_race_other_order(&result);
+	update->can_run_again |= is_requested && programs_can_run_again(&result);
+	if (is_requested && !update->other_boot_order && programs_can_run_again(&result) &&
+	    !scenario_is_stepwise(scenario))
+		update->other_boot_order = boot_race_other_order(scenario, result.boot_race, &result.inputs);
 	update->uses_corosync |= programs_use_corosync(&result.inputs);
 	for (uint32_t i = 0; i < result.verdict_count; i++)
 		update->hazards |= (uint32_t)(result.verdicts[i].kind == VERDICT_HAZARD) << result.verdicts[i].hazard;
@@ -114,23 +120,43 @@ static void observe_one_run(struct update *update, const struct scenario *scenar
 
 /* ---- races and seeds ---- */
 
+struct trial_runs {
+	struct update *update;
+	struct scenario scenario;
+	struct run_options options;
+};
+
+static bool observe_outcome(void *ctx, const struct race_outcome *outcome, struct stage_hook hook)
+{
+	struct trial_runs *runs = ctx;
+
+	runs->scenario.has_choices = true;
+	runs->scenario.choice_count = outcome->marks.count;
+	runs->scenario.choices = outcome->marks.marks;
+	runs->options.has_seed = false;
+	runs->options.on_open = hook;
+	runs->update->observed.is_trial = true;
+	observe_one_run(runs->update, &runs->scenario, runs->options);
+	runs->update->observed.is_trial = false;
+	return true;
+}
+
 /* Returns the step from which on some outcomes were not tried. */
 static uint32_t observe_outcomes(struct update *update, struct scenario scenario, struct run_options options)
 {
-	const struct rerun_setup setup = {&scenario, options.core, options.stop, .can_repeat = true,
+	const struct rerun_setup setup = {&scenario, options.core, options.stop, scenario.seed,
 					  .policy = {&scenario, options.known, STRICTNESS_NONE}};
-	struct race_trials *trials = race_trials_run(&setup, &update->races);
-	const uint32_t untried_step = trials->untried_step;
+	const bool has_programs = options.programs && scenario_has_programs(&scenario);
+	struct trial_runs runs = {update, scenario, options};
+	struct race_trials *trials =
+		has_programs ? program_trials_run(&setup, &update->races,
+						  (struct program_runner){&runs, observe_outcome}, false, false)
+			     : race_trials_run(&setup, &update->races, (struct program_runner){0});
+	const uint32_t untried_step = trials->unrun_step;
 
-	update->observed.is_trial = true;
-	scenario.has_choices = true;
-	options.has_seed = false;
-	for (uint32_t i = 0; i < trials->complete_count; i++) {
-		scenario.choice_count = trials->outcomes[i].marks.count;
-		scenario.choices = trials->outcomes[i].marks.marks;
-		observe_one_run(update, &scenario, options);
-	}
-	update->observed.is_trial = false;
+	for (uint32_t i = 0; !has_programs && i < trials->outcome_count; i++)
+		if (trials->outcomes[i].is_complete)
+			(void)observe_outcome(&runs, &trials->outcomes[i], (struct stage_hook){0});
 	race_trials_free(trials);
 	return untried_step;
 }
@@ -151,7 +177,9 @@ static void mark_doubted(struct update *update, const struct scenario *scenario,
 
 	for (uint32_t i = 0; update->races.step_count && i < update->observed.use_count; i++) {
 		const struct fact_use *use = &update->observed.uses[i];
-		const struct step_doubts doubts = race_open_doubts(scenario, &update->races, untried_step, use->step);
+		const struct step_doubts doubts =
+			race_open_doubts(scenario, &update->races, untried_step, use->step,
+					 update->uses_corosync && expect_key_is(use->key, RACE_VIA_PROGRAM));
 		const struct step *step = &scenario->steps[use->step];
 		const bool is_query =
 			use->key == EXPECT_REPLY && (step->verb == VERB_GETINFO || step->verb == VERB_GETQUORATE);
@@ -202,7 +230,7 @@ static void observe_other_orders(struct update *update, struct scenario scenario
 	const bool has_own_programs = options.programs && (scenario.program_count || scenario.pacemaker);
 	uint32_t untried_step;
 
-	if (update->other_boot_order && !update->observed.is_pinned)
+	if (update->other_boot_order && !(update->observed.is_pinned && boot_race_is_pinned(&scenario)))
 		observe_other_boot_order(update, scenario, options);
 	update->other_boot_order = BOOT_ORDER_CHOSEN;
 	if (scenario.daemons) {
@@ -211,7 +239,8 @@ static void observe_other_orders(struct update *update, struct scenario scenario
 		update->observed.is_simulation = update->uses_corosync = true;
 		observe_one_run(update, &scenario, options);
 	}
-	untried_step = options.programs && scenario_has_programs(&scenario) ? 0 : UINT32_MAX;
+	untried_step =
+		options.programs && scenario_has_programs(&scenario) && !update->can_run_again ? 0 : UINT32_MAX;
 	if (update->races.step_count && untried_step)
 		untried_step = observe_outcomes(update, scenario, options);
 	mark_doubted(update, &scenario, untried_step, !update->observed.is_simulation);
@@ -221,7 +250,7 @@ static void observe_other_orders(struct update *update, struct scenario scenario
 		mark_doubted(update, &scenario, untried_step, false);
 	}
 	cover_unknown_callbacks(&update->observed, &scenario);
-	update->observed.is_simulation = update->uses_corosync = false;
+	update->observed.is_simulation = update->uses_corosync = update->can_run_again = false;
 	update->observed.use_count = 0;
 	free(update->races.steps);
 	update->races = (struct race_log){0};
