@@ -27,7 +27,7 @@ from typing import Any, NamedTuple
 
 from harness.bench.compare.revisions import RevisionError, build_revision, run
 from harness.conform.generator.large_timeouts import draw_scenario
-from harness.conform.links import VIOLATED_RULE, write_scenario
+from harness.conform.links import write_scenario
 from harness.support import ROOT, make
 
 # The previous release gets the first limit that suffices, and this build twice as much. RLIMIT_CPU counts whole seconds.
@@ -58,7 +58,8 @@ class Comparison(NamedTuple):
 def previous_program() -> str:
     """Builds the optimized votesim of the commit that release.mk names. Raises RevisionError."""
     commit, = re.findall(r"(?m)^PREVIOUS_RELEASE = (\w+)$", Path(ROOT, "harness/make/release.mk").read_text(encoding="utf-8"))
-    return os.path.join(build_revision(commit, ("BUILD=build/release", "CONFIG=release", OPTIMIZED, f"{OPTIMIZED}-agent")), OPTIMIZED)
+    return os.path.join(build_revision(commit, ("BUILD=build/release", "CONFIG=release", OPTIMIZED, f"{OPTIMIZED}-agent",
+                                                "build/release/bench_session")), OPTIMIZED)
 
 
 def versions(current: str, previous: str) -> str:
@@ -69,7 +70,7 @@ def versions(current: str, previous: str) -> str:
 
 def subject_of(verdict: dict[str, Any]) -> str:
     """The rule that a verdict is about, or else its line, which is one step."""
-    other_outcome = VIOLATED_RULE.search(verdict["came"])
+    other_outcome = re.search(r"Another outcome violates (\S+):", verdict["came"])  # 2.0.0 only warns of that
     rule = other_outcome[1] if other_outcome else verdict.get("rule")
     return f"rule {rule}" if rule else f"line {verdict['line']}"
 

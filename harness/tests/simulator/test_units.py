@@ -17,6 +17,7 @@ TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
 VALGRIND = ["valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--errors-for-leak-kinds=all", "--track-fds=no"]
 BRIEF = ["env", "TESTS_BRIEF=1"]
 SLOW = ["explore_test", "interleave_test", "ring_test", "session_replay_test", "write_scenario_test"]
+SLOW_UNDER_VALGRIND = ("session_replay_test", "sketch_test", "explore_test", "mistakes_test")  # beyond the budget of .ci/release
 SLOW_WITH_SANITIZERS = ("/mistakes_test", "/session_replay_test")
 
 
@@ -44,8 +45,8 @@ def test_c_with_sanitizers(test):
     execute([*BRIEF, f"build/fuzz/{test}"])
 
 
-@pytest.mark.release("valgrind")
-@pytest.mark.parametrize("test", TESTS)
+@pytest.mark.parametrize("test", [pytest.param(test, marks=(pytest.mark.full if test.endswith(SLOW_UNDER_VALGRIND) else pytest.mark.release)("valgrind"))
+                                  for test in TESTS])
 def test_c_under_valgrind(test):
     need("valgrind", "valgrind libc6-dbg")
     # valgrind reports the static allocations of libxml2's dependencies as leaks unless they are loaded at startup.
