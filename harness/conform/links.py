@@ -26,7 +26,6 @@ EXCLUDED_PERCENT_MAX = 4
 UNSIMULATED_PERCENT_MAX = 10
 UNFINISHED_PERCENT_MAX = 2
 LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
-VIOLATED_RULE = re.compile(r"Another outcome violates (\S+):")
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}
 
@@ -49,7 +48,7 @@ class Warnings(NamedTuple):
     """The warnings `undecided` of one run."""
     with_choices: dict[Claim, str]
     under_doubt: dict[Claim, str]  # its id
-    rules: set[str]  # that another outcome violates; such a warning covers no expectation
+    rules: set[str]  # that another outcome violates
     passing_choices: str  # with which all expectations are met, if the default run fails
 
 
@@ -189,13 +188,13 @@ def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims:
     rules: set[str] = set()
     passing = ""
     for verdict in run["verdicts"]:
+        if "rule" in verdict and "in another outcome" in verdict.get("why", ""):
+            rules.add(verdict["rule"])
         if verdict.get("warning") != "undecided":
             continue
         choices = verdict["why"].partition("\nchoices: ")[2]
         if "all expectations are met" in verdict["came"]:
             passing = choices
-        elif rule := VIOLATED_RULE.search(verdict["came"]):
-            rules.add(rule[1])
         elif choices:
             with_choices |= dict.fromkeys(covered[verdict["line"]], choices)
         else:

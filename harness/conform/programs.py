@@ -19,6 +19,7 @@ VARIANTS = ("sound", "once", "nervous")
 ROLE = {"program": "app", "from": "leading", "until": "standby", "holders": "one", "within": "20s"}
 # The steps are drawn, so they may leave the role untested, or end a program with its corosync.
 TAGS = ["inherited-needs_quorum", "program-failed", "cannot-fail", "long-cut", "machine-stays-up"]
+FIRST_FAULT = 3  # its index
 Json = dict[str, Any]
 
 
@@ -37,10 +38,8 @@ class Claim(NamedTuple):
 def with_program(scenario: Json, variant: str) -> Json:
     """The first leader has its role before the first fault, and the last one before the end."""
     first, steps = first_operation(scenario), scenario["steps"]
-    phase = steps[first - 1]
     return {**scenario, "tags": TAGS, "programs": {"app": {"node": "all", "boot": True, "run": f"./keeper {variant}"}},
-            "steps": [steps[0], {"wait": "5s"}, {**phase, "expect": {"output": {"app@1": ["leading"]}}},
-                      {"repeat": {"times": 1, "steps": [*steps[first:], {"wait": "30s"}]}}]}
+            "steps": [{**steps[0], "expect": {"within": "1m", "output": {"app@1": ["leading"]}}}, {"wait": "1s"}, steps[first - 1], *steps[first:], {"wait": "30s"}]}
 
 
 def outcome_of(command: list[str], scenario: Json, keeper: Path) -> tuple[str, dict[str, list[str]]]:
@@ -55,22 +54,16 @@ def outcome_of(command: list[str], scenario: Json, keeper: Path) -> tuple[str, d
     verdicts = json.loads(done.stdout)["runs"][0]["verdicts"]
     lines: dict[str, list[str]] = {f"app@{node}": [] for node in range(1, scenario["cluster"]["nodes"] + 1)}
     for event in trace:
-        if "error_line" in event and event["step"] > 2:
+        if "error_line" in event and event["step"] >= FIRST_FAULT:
             lines[f"app@{event['node']}"].append(event["error_line"])
     if any(is_failed_expectation(verdict) or verdict.get("rule") in ("no-holder", "two-holders") for verdict in verdicts):
         return "failed", lines
     return "undecided" if any(verdict.get("warning") == "undecided" for verdict in verdicts) else "passed", lines
 
 
-def expectations(lines: dict[str, list[str]]) -> dict[str, dict[str, list[str]]]:
-    """The lines that the run has, and those that it lacks."""
-    absent = {name: [line for line in ("leading", "standby") if line not in own] for name, own in lines.items()}
-    return {"output": {name: own for name, own in lines.items() if own}, "output_exclude": {name: own for name, own in absent.items() if own}}
-
-
-def meets(lines: list[str], key: str, expected: list[str]) -> bool:
-    rest = iter(lines)
-    return all(line in rest for line in expected) if key == "output" else not set(expected) & set(lines)
+def with_exclusions(scenario: Json, absent: dict[str, list[str]]) -> Json:
+    steps = scenario["steps"]
+    return {**scenario, "steps": [*steps[:FIRST_FAULT], *({**step, "expect": {"output_exclude": absent}} for step in steps[FIRST_FAULT:])]}
 
 
 def check(seed: int, context: Context) -> list[Claim]:
@@ -81,12 +74,11 @@ def check(seed: int, context: Context) -> list[Claim]:
     scenarios = {"property": {**phases[0], "needs_quorum": ROLE}}
     verdict, lines = outcome_of(context.simulated, scenarios["property"], keeper)
     claims = {"property": Claim(True, variant == "sound", verdict, sum(own == "failed" for own, _ in real))}
-    for key, expected in expectations(lines).items():
-        if expected:
-            *steps, faults = phases[0]["steps"]
-            scenarios[key] = {**phases[0], "steps": [*steps, {**faults, "expect": {key: expected}}]}
-            failed = sum(not all(meets(own[name], key, texts) for name, texts in expected.items()) for _, own in real)
-            claims[key] = Claim(False, variant == "sound", outcome_of(context.simulated, scenarios[key], keeper)[0], failed)
+    for line in ("leading", "standby"):
+        if absent := {name: [line] for name, own in lines.items() if line not in own}:
+            scenarios[line] = with_exclusions(phases[0], absent)
+            failed = sum(any(line in own[name] for name in absent) for _, own in real)
+            claims[line] = Claim(False, variant == "sound", outcome_of(context.simulated, scenarios[line], keeper)[0], failed)
     for key, claim in claims.items():
         is_rare = claim.verdict == "passed" and claim.failed_phases == 1
         if label := "CONTRADICTED" if claim.is_contradicted() else "one phase" if is_rare else claim.verdict * (claim.verdict != "passed"):
@@ -100,7 +92,7 @@ def summary(drawn: list[list[Claim]]) -> str:
     claims = [claim for own in drawn for claim in own]
     for title, own in (("the role of a sound daemon", [claim for claim in claims if claim.is_property and claim.is_sound]),
                        ("the role of a defective one", [claim for claim in claims if claim.is_property and not claim.is_sound]),
-                       ("the lines of either", [claim for claim in claims if not claim.is_property])):
+                       ("a line that instances do not print", [claim for claim in claims if not claim.is_property])):
         counts = (len(own), *(sum(claim.verdict == verdict for claim in own) for verdict in ("failed", "undecided", "passed")),
                   sum(claim.verdict == "passed" and claim.failed_phases == 1 for claim in own), sum(map(Claim.is_contradicted, own)))
         rows.append(f"| {title} | {' | '.join(map(str, counts))} |")

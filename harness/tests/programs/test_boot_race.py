@@ -77,7 +77,7 @@ def test_the_tag_accepts_only_the_expectations_of_an_order_that_the_scenario_sel
 
 def test_some_seeds_start_a_program_late_and_the_others_run_that_order_too(run, tmp_path):
     run("CHANGES_ONLY", SERVES, "--seeds=1..8")
-    assert {"late-boot" in each["reproduce"] for each in json.loads((tmp_path / "r.json").read_text())["runs"]} == {False, True}
+    assert {"late-boot" in each["reproduce"] for each in json.loads((tmp_path / "r.json").read_text())["runs"] if "reproduce" in each} == {False, True}
 
 
 def test_a_late_program_starts_although_its_node_never_joins(run):

@@ -2,7 +2,7 @@
 
 import json
 import re
-import subprocess
+import shlex
 from typing import NamedTuple
 
 import pytest
@@ -20,7 +20,7 @@ SETTLE, DUE = {"wait": "20s"}, {"wait": "70s"}
 NEAR_LIMIT = [SETTLE, {"isolate": {"node": 3, "for": "4500ms"}}, DUE]
 KEEPS_ROLE = {"output_exclude": {"app@1": ["standby"]}}
 LOST_PING = [{**SETTLE, "expect": {"output": {"app@1": ["leading"]}}}, {"isolate": 3}, {"heal": "all", "after": "500ms"}, {**DUE, "expect": KEEPS_ROLE}]
-NOT_SIMULATED = [SETTLE, {"pause": 3}, {"crash": 2, "after": "20s"}, {"resume": 3, "after": "1s"}, DUE]  # loss-in-resume
+NOT_SIMULATED = [SETTLE, {"pause": 3}, {"crash": 2, "after": "1s"}, {"resume": 3, "after": "1s"}, DUE]  # loss-in-resume
 
 
 class Result(NamedTuple):
@@ -48,18 +48,18 @@ def run(program, keeper, tmp_path):
     return run
 
 
-def follow(label, text, directory):
+def follow(program, label, text, directory):
     """Runs the command of this line, as printed."""
-    return subprocess.run(re.search(rf"^  {label} +(.*)", text, re.M)[1], shell=True, cwd=directory, capture_output=True, text=True, check=False)
+    return votesim(program, *shlex.split(re.search(rf"^  {label} +votesim (.*)", text, re.M)[1]), cwd=directory)
 
 
 @pytest.mark.parametrize("keys", [{}, {"tags": ["undecided"]}, {"seed": 1}])
-def test_a_violation_in_another_outcome_fails_with_its_events_and_a_command_that_selects_it(run, tmp_path, keys):
+def test_a_violation_in_another_outcome_fails_with_its_events_and_a_command_that_selects_it(program, run, tmp_path, keys):
     assert run("", NEAR_LIMIT, needs_quorum=ROLE, **keys).failed == []
     result = run("once", NEAR_LIMIT, needs_quorum=ROLE, **keys)
     assert result.failed == ["no-holder"]
     assert "(outage-near-limit)" in result.verdicts[0]["why"] and "prints: standby" in result.verdicts[0]["instances"]
-    again = follow("reproduce", result.text, tmp_path)
+    again = follow(program, "reproduce", result.text, tmp_path)
     assert again.returncode == 1 and "no-holder" in again.stderr and "another outcome" not in " ".join(again.stderr.split())
     assert run("once", NEAR_LIMIT, "--only", "s [outcome default]", needs_quorum=ROLE, **keys).failed == []
 
@@ -81,6 +81,17 @@ def test_a_later_step_that_sees_the_lines_of_a_race_is_checked_in_each_outcome(r
     assert "tag" not in result.verdicts[0]["why"]
     accepted = run("nervous", LOST_PING, tags=["undecided"])
     assert accepted.failed == [] and "1 undecided check accepted by tag" in accepted.text
+
+
+def test_a_timer_that_expires_only_in_a_slow_join_is_undecided(program, run, tmp_path):
+    def resume(arguments):
+        return run(arguments, [SETTLE, {"pause": 1}, {"resume": 1, "expect": {"output_exclude": {"app@2": ["leading"]}}}])
+
+    assert resume("hold=5000").failed == []
+    result = resume("hold=2500")
+    assert result.failed == ["undecided"] and "knet's pings" in " ".join(result.text.split())
+    again = follow(program, "reproduce", result.text, tmp_path)
+    assert again.returncode == 1 and "prints: leading" in again.stderr and "undecided" not in again.stderr
 
 
 def test_the_advised_times_decide_an_expectation_about_a_program(run):
@@ -113,8 +124,8 @@ def test_an_outcome_that_is_not_simulated_makes_a_property_undecided(run):
 
 
 @pytest.mark.needs("corosync")
-def test_the_advised_run_on_real_daemons_works_as_printed(run, tmp_path):
-    done = follow("real", run("", NOT_SIMULATED, needs_quorum=ROLE).text, tmp_path)
+def test_the_advised_run_on_real_daemons_works_as_printed(program, run, tmp_path):
+    done = follow(program, "real", run("", NOT_SIMULATED, needs_quorum=ROLE).text, tmp_path)
     assert done.returncode == 0 and "on real corosync daemons" in done.stdout, done.stderr
 
 
@@ -142,7 +153,7 @@ def test_a_job_selects_the_outcome_with_its_own_command(program, keeper, tmp_pat
     done = votesim(program, "test", "s.yaml", cwd=tmp_path, timeout=300)
     assert done.returncode == 1 and "test s.yaml --only 's [outcome outage.0=1]'" in done.stderr, done.stderr
     assert "outage.0=1" in (tmp_path / "votesim-results/junit.xml").read_text()
-    again = follow("reproduce", done.stderr, tmp_path)
+    again = follow(program, "reproduce", done.stderr, tmp_path)
     assert again.returncode == 1 and "no-holder" in again.stderr, again.stderr
 
 

@@ -26,7 +26,7 @@ def cut(cluster, duration):
     cluster.wait("20s")
     cluster.step({"isolate": {"node": 3, "for": duration}})
     cluster.wait("70s")
-    return cluster.output("app", 1)
+    return [line.text for line in cluster.output("app", 1)]
 
 def test_sound(votesim_cluster):
     assert cut(votesim_cluster(**keys(""), needs_quorum=ROLE), "4500ms")[-1] == "leading"

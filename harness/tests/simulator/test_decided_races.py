@@ -1,7 +1,7 @@
 """Which timed faults are no race, what the tag `undecided` accepts, and the advice about a true race."""
 
 import re
-import subprocess
+import shlex
 
 import pytest
 
@@ -40,14 +40,14 @@ def test_the_timeout_of_a_settled_crash_is_no_race_for_the_next_fault(run):
     assert run(f"{{crash: 5}}, {{pause: {{node: 4, for: 500ms}}, {KEEPS % 1}}}", cluster="{nodes: 5}").returncode == 0
 
 
-@pytest.mark.parametrize("after, is_undecided", [("200ms", True), ("15s", False), ("30200ms", True), ("40s", False)])
-def test_a_step_in_a_held_sync_races_only_near_its_beginning_and_its_end(run, after, is_undecided):
+@pytest.mark.parametrize("after, seen, is_undecided", [("200ms", "[nodelist, quorum]", True), ("15s", "[quorum]", False), ("30200ms", "[]", True),
+                                                       ("40s", "[]", False)])
+def test_a_step_in_a_held_sync_races_only_near_its_beginning_and_its_end(run, after, seen, is_undecided):
     steps = ("{qdevice_register: {node: 2, client: d, name: disk}}, {qdevice_poll: {client: d, name: disk, cast_vote: 1}}, "
              "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {stop: 3}, "
-             f"{{wait: 1m, after: {after}, expect: {{callbacks: {{app: }}}}}}")
+             f"{{wait: 1m, after: {after}, expect: {{callbacks: {{app: {seen}}}}}}}")
     cluster = "{nodes: 3, quorum: {device: {model: net, votes: 1}}}"
-    seen = "[nodelist, quorum]" if after == "200ms" else "[quorum]" if after == "15s" else "[]"
-    done = run(steps.replace("{app: }", f"{{app: {seen}}}"), cluster=cluster, head="tags: [unchecked-callbacks]")
+    done = run(steps, cluster=cluster, head="tags: [unchecked-callbacks]")
     assert bool(done.undecided) == is_undecided, done.stderr
 
 
@@ -57,9 +57,9 @@ def test_the_warning_names_the_nearest_decided_times_before_and_after(run):
     assert run(REBOOT % "4s").failures and not run(REBOOT % "5800ms").failures
 
 
-def test_the_command_of_the_warning_runs_the_outcome_that_fails(run, tmp_path):
-    command = re.search(r"^  reproduce (.*)", run(REBOOT % "5s").stderr, re.M)[1]
-    done = subprocess.run(command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=False)
+def test_the_command_of_the_warning_runs_the_outcome_that_fails(program, run, tmp_path):
+    command = re.search(r"^  reproduce votesim (.*)", run(REBOOT % "5s").stderr, re.M)[1]
+    done = votesim(program, *shlex.split(command), cwd=tmp_path)
     assert done.returncode == 1 and "<- missing" in done.stderr and "undecided" not in done.stderr, done.stderr
 
 

@@ -142,12 +142,14 @@ def test_a_device_times_out_while_the_commit_tokens_of_the_lowest_node_are_lost(
     ("I1", "{nodes: 3}", PAIR + "}, {setexpected: {node: 1, votes: 1}, expect: {quorate: {2: true}}}"),
     ("I2", "{nodes: 3, quorum: {wait_for_all: 1}}", PAIR + "}, {link: {between: [2, 3], up: false}}, {heal: all}"),
 ])
-def test_a_rule_that_only_another_outcome_violates_is_undecided(run, rule, cluster, steps):
+def test_a_rule_that_only_another_outcome_violates_fails_the_run(run, rule, cluster, steps):
     steps = "{trackstart: {node: 2}}, " + steps
     done = run(steps, cluster=cluster)
-    assert done.returncode == 1 and [f"Another outcome violates {rule}:" in each["came"] for each in done.undecided] == [True]
+    assert done.returncode == 1 and not done.undecided
+    assert ["This occurs in another outcome" in each["why"] for each in done.verdicts if each.get("rule") == rule] == [True]
+    assert run(steps, head="tags: [undecided]", cluster=cluster).returncode == run(steps, "--known", "undecided", cluster=cluster).returncode == 1
     other = run(steps, head=choices(done), cluster=cluster)
-    assert rule in [each.get("rule") for each in other.verdicts] and not any("violates" in each["came"] for each in other.undecided)
+    assert ["another outcome" in each.get("why", "") for each in other.verdicts if each.get("rule") == rule][0] is False
 
 
 @pytest.mark.parametrize("nodes", [3, 4])

@@ -14,7 +14,7 @@ FFSPLIT, SLOW = devices(2, "ffsplit"), KNET + "\nnetwork: {latency: 20ms}"
 
 
 def advice(done):
-    return re.search(r"(?:within: |wait until )(\w+)", done.undecided[0]["why"])[1]
+    return re.findall(r"'(?:within|after): (\w+)'", done.undecided[0]["why"])[-1]
 
 
 # ---- reloads ----
@@ -333,8 +333,7 @@ def fixture_watcher(tmp_path_factory):
     (UDPU, f"{PAUSE}, {NO_LOSS}}}", {"rejoin"}),
     (UDPU, PAUSE + ", expect: {exit: {app: running}}}", {"rejoin"}),
     (UDPU, PAUSE + "}, {wait: 1s, expect: {exit: {app: running}}}", {"rejoin"}),
-    (UDPU + "\nnever: {output: {app: [suspended]}}", PAUSE + "}", {"rejoin"}),
-    (UDPU, f"{PAUSE}}}, {{wait: 1s, {NO_LOSS}}}", set()),
+    (UDPU, f"{PAUSE}}}, {{wait: 1s, {NO_LOSS}}}", {"rejoin"}),
     (KNET, f"{PAUSE}, {NO_LOSS}}}", set()),
     (UDPU, "{pause: {node: 3, for: 20s}}, {run: app, expect: {exit: {app: running}, output: {app: [serving]}}}", set()),
     ("", "{run: app}, {wait: 10s}, {crash: 1, expect: {within: 7900ms, output: {app: [serving with 2]}}}", {"deadline-in-window"}),
@@ -344,6 +343,12 @@ def fixture_watcher(tmp_path_factory):
 def test_a_race_counts_for_what_it_leaves_behind(run, watcher, head, steps, expected):
     done = run(steps, "--programs", head=f"{head}\nprograms: {{app: {{node: 3, run: {watcher} exit}}}}")
     assert (done.failures, ids(done)) == ([], expected)
+
+
+@pytest.mark.needs("corosync")
+def test_a_forbidden_line_in_another_outcome_is_a_violation(run, watcher):
+    done = run(PAUSE + "}", "--programs", head=f"{UDPU}\nnever: {{output: {{app: [suspended]}}}}\nprograms: {{app: {{node: 3, run: {watcher} exit}}}}")
+    assert (["(rejoin)" in failure["why"] for failure in done.failures], done.undecided) == ([True], [])
 
 
 @pytest.mark.needs("corosync")

@@ -149,12 +149,20 @@ static void reply_failure(struct json *json, uint64_t id, struct text_stream *te
 	json_close(json, '}');
 }
 
+static bool has_kind(struct mark_list list, uint32_t kind)
+{
+	for (uint32_t i = 0; i < list.count; i++)
+		if (list.marks[i].kind == kind)
+			return true;
+	return false;
+}
+
 /* A kind without a mark has an empty map, which replaces the test's own answers. */
 static void reply_choices(struct json *json, const struct other_outcome *outcome)
 {
 	json_open(json, "choices", '{');
 	for (uint32_t kind = 0; kind < CHOOSE_KIND_COUNT; kind++) {
-		if (outcome->is_of_boot ? kind != CHOOSE_BOOT : !choice_is_of_race(kind) && kind != CHOOSE_TURN)
+		if (!has_kind(outcome->marks, kind) && (outcome->is_of_boot || !choice_is_of_race(kind)))
 			continue;
 		json_open(json, words_choices.words[kind].name, '{');
 		for (uint32_t i = 0; i < outcome->marks.count; i++) {

@@ -8,10 +8,12 @@
 #include "sim/stage/stage.h"
 #include "sim/world/race_watcher.h"
 
-struct course {             /* Each member is a digest. */
+struct course {             /* The first three members are digests. */
 	uint64_t events;    /* in their order at each node, with their steps */
 	uint64_t times;     /* the same, with the time since the step began */
 	uint64_t questions; /* of its races */
+	/* The last step that excludes lines of programs, and in which knet's links have brought a member. */
+	uint32_t excluding_join_plus_one;
 };
 
 /* If so, the same marks answer the same races in both runs. Programs shift times without changing anything. */
@@ -22,8 +24,10 @@ static inline bool courses_agree(struct course one, struct course other)
 
 struct course_recorder { /* It is zeroed before its first use. */
 	uint32_t node_count;
-	struct course *nodes; /* owned */
+	struct node_course *nodes; /* owned */
+	const struct world *world;
 	uint64_t questions, step_ns;
+	uint32_t excluding_join_plus_one;
 };
 
 /* Call this before the first step. The recorder must not move. */

@@ -10,6 +10,7 @@
 #include "sim/stage/races/program_trials.h"
 #include "sim/stage/races/race_warnings.h"
 #include "sim/stage/result_counts.h"
+#include "sim/world/time_windows.h"
 
 struct program_outcome {          /* in which the programs have run */
 	struct race_outcome race; /* It owns its marks. */
@@ -380,6 +381,29 @@ static void check_boot(struct outcome_check *check)
 	free(outcome.race.marks.marks);
 }
 
+/*
+ * A step that waits for a join has no race in the cluster. But its duration varies by seconds, and so decides whether a timer of
+ * a program expires in it. That matters to a step which excludes a line. A seed draws these durations itself.
+ */
+static void check_late_links(struct outcome_check *check)
+{
+	const uint32_t step_plus_one = check->first->course.excluding_join_plus_one;
+	struct race_outcome race = {.step = step_plus_one - 1, .delays_links = true};
+	struct mark_list usual;
+
+	if (!step_plus_one || !check->has_default || check->result->failures || !check->warner.programs_use_corosync)
+		return;
+	usual = outcome_default_marks(check->result->scenario);
+	race.marks = mark_list_copy(usual.marks, usual.count,
+				    &(struct choice_made){CHOOSE_PING, CHOICE_ALL, WINDOW_LATEST});
+	if (can_run_programs(check))
+		(void)run_race_outcome(check, &race, (struct stage_hook){0});
+	else if (check->first->options->is_test_repeated)
+		ask_test_to_repeat(check, &race, BOOT_ORDER_CHOSEN);
+	free(race.marks.marks);
+	free(usual.marks);
+}
+
 /* Only the test can repeat itself. A recording is one outcome, so it needs no other. */
 static void leave_outcomes_to_caller(struct outcome_check *check)
 {
@@ -442,6 +466,7 @@ void other_outcomes_check(const struct first_run *first, struct run_result *resu
 		check_races_of_programs(&check);
 	else if (first->races->step_count && !first->has_gaps)
 		check.trials = race_trials_run(&check.setup, first->races, (struct program_runner){0});
+	check_late_links(&check);
 	check.warner.trials = check.trials;
 	add_verdicts(&check);
 	if (first->races->step_count)

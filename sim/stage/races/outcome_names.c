@@ -45,9 +45,10 @@ char *outcome_name(const struct scenario *scenario, struct mark_list marks)
 	for (const struct choice_made *mark = marks.marks; mark < marks.marks + marks.count; mark++) {
 		if (!choice_is_of_race(mark->kind) && has_mark(scenario, mark))
 			continue;
-		ALWAYS(mark->number != CHOICE_ALL);
-		(void)fprintf(to, "%s%s.%u=%u", is_default ? "" : ",", words_choices.words[mark->kind].name,
-			      mark->number, mark->picked);
+		(void)fprintf(to, "%s%s", is_default ? "" : ",", words_choices.words[mark->kind].name);
+		if (mark->number != CHOICE_ALL)
+			(void)fprintf(to, ".%u", mark->number);
+		(void)fprintf(to, "=%u", mark->picked);
 		is_default = false;
 	}
 	(void)fputs(is_default ? DEFAULT_NAME : "", to);
@@ -87,17 +88,18 @@ static bool parse_number(const char **text, char before, uint32_t *number)
 
 static bool parse_mark(const char **text, struct choice_made *mark)
 {
-	const size_t length = strcspn(*text, ".");
+	const size_t length = strcspn(*text, ".=");
 
 	for (mark->kind = 0; mark->kind < CHOOSE_KIND_COUNT; mark->kind++) {
 		const char *word = words_choices.words[mark->kind].name;
 
-		if ((choice_is_of_race(mark->kind) || mark->kind == CHOOSE_TURN) && strlen(word) == length &&
+		if (mark->kind != CHOOSE_JITTER && mark->kind != CHOOSE_LOSS && strlen(word) == length &&
 		    strncmp(*text, word, length) == 0)
 			break;
 	}
 	*text += length;
-	return mark->kind < CHOOSE_KIND_COUNT && parse_number(text, '.', &mark->number) &&
+	mark->number = CHOICE_ALL;
+	return mark->kind < CHOOSE_KIND_COUNT && (**text != '.' || parse_number(text, '.', &mark->number)) &&
 	       parse_number(text, '=', &mark->picked);
 }
 

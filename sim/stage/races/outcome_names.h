@@ -1,6 +1,7 @@
 /*
  * An outcome is a set of answers to the races of a scenario, or the other order of its boot. Its name selects it on a command
- * line, as in --only 'cut [outcome outage.0=1,ping.2=1]'. The outcome in which each race has its first answer is `default`.
+ * line, as in --only 'cut [outcome outage.0=1,ping.2=1]'. An answer without a number, as in `ping=2`, is for all questions
+ * of its kind. The outcome in which each race has its first answer is `default`.
  */
 #ifndef SIM_STAGE_RACES_OUTCOME_NAMES_H
 #define SIM_STAGE_RACES_OUTCOME_NAMES_H
@@ -10,7 +11,7 @@
 
 /* The scenario's own choices, without its answers to races. Those do not bind real daemons. */
 struct mark_list outcome_default_marks(const struct scenario *scenario);
-/* Is this kind of choice asked only in races? */
+/* Is this kind of choice asked only in races? Some others, such as CHOOSE_JOIN, are a race in some places. */
 bool choice_is_of_race(uint32_t kind);
 
 /* Of an outcome of races. The name leaves out the marks of outcome_default_marks(). The caller frees it. */

@@ -36,7 +36,8 @@ struct race_outcome { /* of one trial */
 	struct course course;
 	bool is_complete;
 	bool moves_window;
-	bool is_optional; /* a combination with a window: nothing counts as untried without it */
+	bool delays_links; /* All links come up as late as they can. It is no trial, and has no doubt. */
+	bool is_optional;  /* a combination with a window: nothing counts as untried without it */
 };
 
 struct trial_failure { /* what would fail a strict run in some trial: an expectation, or a rule */

@@ -112,7 +112,11 @@ void race_describe(const struct race_warner *warner, const struct race_outcome *
 {
 	const struct window_note *window = window_of(warner, outcome);
 
-	if (window)
+	if (outcome->delays_links)
+		(void)snprintf(sentence, RACE_SENTENCE_MAX,
+			       "the join in line %u can take one period of knet's pings longer on real daemons. ",
+			       warner->setup->scenario->steps[outcome->step].at.line);
+	else if (window)
 		window_describe(warner->setup->scenario, window, outcome->doubt, sentence, RACE_SENTENCE_MAX);
 	else
 		(void)snprintf(sentence, RACE_SENTENCE_MAX, "real daemons race in line %u, where %s (%s). ",
@@ -161,7 +165,10 @@ static void advise_on_outcome(struct race_warner *warner, struct verdict *warnin
 	char *choices = mark_list_text(outcome->marks);
 	size_t used;
 
-	advise(warner, warning, window_of(warner, outcome), claim, otherwise);
+	if (outcome->delays_links) /* No duration in the scenario decides it. */
+		(void)snprintf(warning->why, sizeof warning->why, "%s", otherwise);
+	else
+		advise(warner, warning, window_of(warner, outcome), claim, otherwise);
 	used = strlen(warning->why);
 	if ((size_t)snprintf(warning->why + used, sizeof warning->why - used,
 			     ". To see that outcome, run without a seed and with\n%s",
