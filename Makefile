@@ -142,7 +142,7 @@ TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
 PRELOAD := $(call sources_in,sim/machine/preload sim/machine/preload/common)
 TURNS   := $(call sources_in,sim/machine/syscalls sim/machine/syscalls/common)
 # preload.so shares these with turns.so, whose other files need x86-64.
-JOURNAL := $(addprefix sim/machine/syscalls/common/,file_journal.c file_names.c libc_free_text.c)
+JOURNAL := $(addprefix sim/machine/syscalls/common/,directory_lift.c file_journal.c file_names.c libc_free_text.c)
 PRODUCT := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) sim/command/main.c,$(SOURCES))
 WITH_MACHINE    := $(filter-out sim/no_machine/%,$(PRODUCT))
 WITHOUT_MACHINE := $(filter-out sim/machine/% sim/programs/%,$(PRODUCT))

@@ -80,6 +80,42 @@ def test_coverage_data_arrives(program, directory, host, name):
     assert done.returncode == 0 and (directory / "cov" / name).read_text() == "x\n" * 6, done.stderr
 
 
+@pytest.mark.parametrize("host", ["plain", "plain+preload", "docker"])
+def test_a_program_removes_the_coverage_data_of_its_own_run(program, directory, host):
+    done = run_thrice(program, directory, host, [command("echo x > .coverage-journal; echo y > .coverage-journal; rm .coverage-journal")])
+    assert done.returncode == 0 and not (directory / ".coverage-journal").exists(), done.stderr
+
+
+RENAMES = ("import os; before = sorted(os.walk('data')); os.rename('data', 'other/old'); assert not os.path.exists('data'); "
+           "os.rename('other/old/', 'data'); assert [sorted(files) for _, _, files in sorted(os.walk('data'))] == [sorted(files) for _, _, files in before]; "
+           "assert open('data/deep/er/file').read() == 'mine' and os.stat('data/deep').st_mode & 0o777 == 0o750; os.rename('other', 'data/other')")
+
+
+def fill_data(directory):
+    (directory / "other").mkdir()
+    (directory / "data/deep/er").mkdir(parents=True)
+    (directory / "data/deep").chmod(0o750)
+    (directory / "data/deep/er/file").write_text("mine")
+    for number in range(100):
+        (directory / f"data/{'x' * 2 * number}{number}").touch()
+
+
+@pytest.mark.parametrize("host", ["plain", "plain+preload", "podman"])
+def test_a_program_renames_a_directory_of_the_project(program, directory, host):
+    fill_data(directory)
+    done = run_thrice(program, directory, host, [python(RENAMES)])
+    assert done.returncode == 0 and (directory / "data/deep/er/file").exists() and (directory / "other").exists(), done.stderr
+
+
+@pytest.mark.parametrize("flush, name", [("", "data"), ("; os.sync()", "moved")])
+def test_a_power_loss_keeps_a_renamed_directory_whole(program, directory, flush, name):
+    fill_data(directory)
+    steps = [python(f"import os; os.rename('data', 'moved'){flush}"), {"crash": 1}, {"start": 1},
+             command(f"grep -q mine {name}/deep/er/file && [ $(ls {name} | wc -l) = 101 ]")]
+    done = run_thrice(program, directory, "plain", steps)
+    assert done.returncode == 0, done.stderr
+
+
 @pytest.mark.parametrize("host, line, options", [
     ("plain", "./counted", []), ("docker+preload", "./counted", []),
     ("plain", "GCOV_PREFIX=/ ./counted", []), ("plain", "./counted", ["--coverage", "report"]),

@@ -22,14 +22,15 @@ for directory in "$@"; do
     [ ! -e new ] || continue
     echo more >> appended; echo other > overwritten; echo other > new; : > truncated; echo more >> app.log
     touch -r disguised new; echo MINE 1<> disguised; touch -r new disguised
+    : > old.profraw; chmod 0 old.profraw; echo more >> .coverage.yml
     mv renamed moved; mv new replaced; echo other > new; chmod 0 protected; touch -d 2001-01-01 touched
-    rm deleted link old.gcda .coveragerc module.pyc; ln -s new link; rm -r data; mkdir made; mkfifo made/fifo
+    rm deleted link old.gcda .coverage .coverage.1 .coveragerc module.pyc; ln -s new link; rm -r data; mkdir made; mkfifo made/fifo
 done
 find /dev/shm -name deleted -delete 2> /dev/null || true
 echo vandalized
 """
 FILES = ("appended overwritten truncated disguised app.log renamed replaced protected touched "
-         "deleted old.gcda .coveragerc module.pyc data/deleted").split()
+         "deleted old.gcda old.profraw .coverage .coverage.1 .coverage.yml .coveragerc module.pyc data/deleted").split()
 DIRECTORIES = ["work", "scenarios", "own"]
 TEST = """
 import json

@@ -1,4 +1,5 @@
 /* Functions that name files, for ../syscalls/common/file_journal.h. */
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdarg.h>
@@ -13,6 +14,7 @@
 #include <utime.h>
 
 #include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/syscalls/common/directory_lift.h"
 #include "sim/machine/syscalls/common/file_journal.h"
 
 void attach_file_journal(void)
@@ -176,12 +178,29 @@ FORWARD(int, unlink, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, unlinkat, (int at, const char *path, int flags), at, NOTED_AT(at, path, USE_UNLINK), flags)
 FORWARD(int, remove, (const char *path), NOTED(path, USE_UNLINK))
 FORWARD(int, rmdir, (const char *path), NOTED(path, USE_UNLINK))
-FORWARD(int, rename, (const char *from, const char *to), NOTED(from, USES_OF_OLD_NAME), NOTED(to, USES_OF_NEW_NAME))
-FORWARD(int, renameat, (int from_at, const char *from, int to_at, const char *to),
-	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME))
-FORWARD(int, renameat2, (int from_at, const char *from, int to_at, const char *to, unsigned flags),
-	from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME), to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME), flags)
 /* clang-format on */
+
+EXPORT int renameat2(int from_at, const char *from, int to_at, const char *to, unsigned flags)
+{
+	const struct path_at source = {from_at, NOTED_AT(from_at, from, USES_OF_OLD_NAME)};
+	const struct path_at target = {to_at, NOTED_AT(to_at, to, USES_OF_NEW_NAME)};
+	const int result = REAL(renameat2)(from_at, source.path, to_at, target.path, flags);
+
+	if (result == 0 || errno != EXDEV || !directory_needs_lift(source, target) ||
+	    !directory_lift(source, target, flags))
+		return result;
+	return REAL(renameat2)(from_at, source.path, to_at, target.path, flags);
+}
+
+EXPORT int renameat(int from_at, const char *from, int to_at, const char *to)
+{
+	return renameat2(from_at, from, to_at, to, 0);
+}
+
+EXPORT int rename(const char *from, const char *to)
+{
+	return renameat2(AT_FDCWD, from, AT_FDCWD, to, 0);
+}
 
 EXPORT char *mkdtemp(char *path)
 {

@@ -136,6 +136,12 @@ static long commit_after(const struct file_call *call)
 	return result;
 }
 
+void disk_commit(void)
+{
+	if (shared->disks.is_used)
+		report(DISK_COMMIT, -1, 0, 0, 0);
+}
+
 /* After the request that announces the call's change. */
 static long finish(const struct file_call *call, bool was_on_disk, bool needs_space)
 {

@@ -11,5 +11,7 @@ long disk_call(syscall_handler *handler, ucontext_t *context, long number, const
 /* Before and after a request of io_submit(). They return 0 or -errno. */
 long disk_before_aio(const struct iocb *request);
 long disk_after_aio(const struct iocb *request);
+/* Before a change that votesim cannot undo: as if the file system had committed its journal just then. */
+void disk_commit(void);
 
 #endif

@@ -6,7 +6,9 @@
 #include <sys/file.h>
 #include <sys/mman.h>
 
+#include "sim/machine/syscalls/common/directory_lift.h"
 #include "sim/machine/syscalls/common/file_journal.h"
+#include "sim/machine/syscalls/disk_calls.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/user_memory.h"
 
@@ -145,10 +147,23 @@ static bool note_descriptor_call(long number, const long args[6])
 	return true;
 }
 
+/* After a rename() has failed with EXDEV. The disk's journal refers to the old directories, so it is committed first. */
+static bool lift_renamed(long number, const long args[6])
+{
+	const bool has_dirfds = number != SYS_rename;
+	const struct path_at from = {has_dirfds ? (int)args[0] : AT_FDCWD, (const char *)args[has_dirfds]};
+	const struct path_at to = {has_dirfds ? (int)args[2] : AT_FDCWD, (const char *)args[has_dirfds ? 3 : 1]};
+
+	if (path_arguments[number]->uses != USES_OF_OLD_NAME || !directory_needs_lift(from, to))
+		return false;
+	disk_commit();
+	return directory_lift(from, to, number == SYS_renameat2 ? args[4] : 0);
+}
+
 static long call_with_paths(syscall_handler *next, ucontext_t *context, long number, const long args[6])
 {
 	char buffers[2][JOURNAL_PATH_SIZE];
-	long changed[6];
+	long changed[6], result;
 
 	memcpy(changed, args, sizeof changed);
 	for (size_t i = 0; i < 2 && path_arguments[number][i].uses; i++) {
@@ -164,7 +179,8 @@ static long call_with_paths(syscall_handler *next, ucontext_t *context, long num
 			path = journal_note(dirfd, path, uses_of(number, argument, args), buffers[i]);
 		changed[argument->index] = (long)path;
 	}
-	return next(context, number, changed);
+	result = next(context, number, changed);
+	return result == -EXDEV && lift_renamed(number, changed) ? next(context, number, changed) : result;
 }
 
 long path_call(syscall_handler *next, ucontext_t *context, long number, const long args[6])

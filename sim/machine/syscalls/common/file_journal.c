@@ -28,13 +28,18 @@ void journal_attach(struct file_journal *journal, const char *run_directory, uin
 
 /* ---- names ---- */
 
-static uint64_t name_key(const char *path, uint64_t salt)
+static uint64_t text_key(const char *text, char end, uint64_t salt)
 {
 	uint64_t hash = 0xcbf29ce484222325u ^ salt << 8; /* FNV-1a */
 
-	for (const char *at = last_component(path); *at && *at != '/'; at++)
-		hash = (hash ^ (unsigned char)*at) * 0x100000001b3u;
+	for (; *text && *text != end; text++)
+		hash = (hash ^ (unsigned char)*text) * 0x100000001b3u;
 	return hash * (USE_BITS + 1);
+}
+
+static uint64_t name_key(const char *path, uint64_t salt)
+{
+	return text_key(last_component(path), '/', salt);
 }
 
 static uint32_t add_uses_of_key(uint64_t key, uint32_t uses)
@@ -165,6 +170,25 @@ static const char *path_on_host(const char *path, uint32_t uses, char to[JOURNAL
 		*at = '/';
 	}
 	return to;
+}
+
+/* ---- coverage data ---- */
+
+/*
+ * A file that this run has not created may only be added to, as gcov and SQLite do by reading and writing it. Go names
+ * its metadata by a hash, and parallel runs may replace it with the same content.
+ */
+static bool may_write_through(const char *absolute, const char *on_host, uint32_t uses)
+{
+	const uint64_t key = text_key(absolute, '\0', 0);
+	const bool replaces = uses & USE_WRITE && !(uses & (USE_READ | USE_APPEND));
+
+	if (K(faccessat, AT_FDCWD, on_host, F_OK) == -ENOENT) {
+		add_uses_of_key(key, uses & (USE_CLAIM | USE_APPEND | USE_WRITE) ? USE_CLAIM : 0);
+		return true;
+	}
+	return add_uses_of_key(key, 0) & USE_CLAIM || (!replaces && !(uses & (USE_UNLINK | USE_ATTRIBUTES))) ||
+	       (uses == USES_OF_NEW_NAME && text_has_prefix(last_component(absolute), "covmeta."));
 }
 
 /* ---- changes to the host's files ---- */
@@ -325,7 +349,6 @@ static bool opens_link(long dirfd, const char *path, uint32_t uses)
 const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffer[JOURNAL_PATH_SIZE])
 {
 	const char *name = last_component(path);
-	const bool is_removed = uses & USE_UNLINK && !(uses & USE_WRITE);
 	const struct journal_root *root;
 	char absolute[JOURNAL_PATH_SIZE];
 
@@ -333,14 +356,18 @@ const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffe
 		return "";
 	if (uses & (USE_READ | USE_TEST) && watches_changes())
 		note_read_data(name);
-	if (!names_coverage_data(name, is_removed) &&
+	if (!names_coverage_data(name) &&
 	    !(watches_changes() && (add_uses(name, uses) & USES_THAT_CHANGE || opens_link(dirfd, path, uses))))
 		return path;
 	if (!*path || !resolve(dirfd, path, !(uses & (USE_UNLINK | USE_CLAIM)), absolute))
 		return path;
 	root = root_of(absolute);
-	if (names_coverage_data(last_component(absolute), is_removed))
-		return root->kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : path;
+	if (names_coverage_data(last_component(absolute))) {
+		const char *on_host = root->kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : absolute;
+
+		if (root->kind == ROOT_UNWATCHED || may_write_through(absolute, on_host, uses))
+			return root->kind == ROOT_LAYERED ? on_host : path;
+	}
 	add_uses(absolute, uses);
 	if (uses & (USE_APPEND | USE_WRITE))
 		note_written_data(absolute, root);

@@ -26,15 +26,23 @@ static bool has_extension(const char *name, const char *extension)
 	return size >= extension_size && text_equals(name + size - extension_size, extension);
 }
 
-bool names_coverage_data(const char *name, bool is_removed)
+/* coverage.py appends the host, the pid and a random part, whereas .coverage.yml is some other tool's configuration. */
+static bool names_part_of_coverage_py(const char *name)
 {
-	if (text_equals(name, ".coverage") || text_equals(name, ".coverage-journal") ||
-	    text_has_prefix(name, ".coverage.") || text_has_prefix(name, "tmp.covmeta.") ||
-	    text_has_prefix(name, "tmp.covcounters."))
-		return true;
-	return !is_removed &&
-	       (has_extension(name, ".gcda") || has_extension(name, ".profraw") || text_equals(name, "jacoco.exec") ||
-		text_has_prefix(name, "covmeta.") || text_has_prefix(name, "covcounters."));
+	if (!text_has_prefix(name, ".coverage."))
+		return false;
+	while (*name && (*name < '0' || *name > '9'))
+		name++;
+	return *name;
+}
+
+bool names_coverage_data(const char *name)
+{
+	return text_equals(name, ".coverage") || text_equals(name, ".coverage-journal") ||
+	       names_part_of_coverage_py(name) || text_has_prefix(name, "tmp.covmeta.") ||
+	       text_has_prefix(name, "tmp.covcounters.") || has_extension(name, ".gcda") ||
+	       has_extension(name, ".profraw") || text_equals(name, "jacoco.exec") ||
+	       text_has_prefix(name, "covmeta.") || text_has_prefix(name, "covcounters.");
 }
 
 bool may_name_data(const char *path)

@@ -6,11 +6,8 @@
 const char *last_component(const char *path);
 bool name_contains(const char *name, const char *part);
 
-/*
- * Is this the last component of a file of gcc, clang, coverage.py, Go or JaCoCo? If the call removes the file, only
- * those count that the tool itself removes, so that `rm *` spares the user's coverage data.
- */
-bool names_coverage_data(const char *name, bool is_removed);
+/* Is this the last component of a file of gcc, clang, coverage.py, Go or JaCoCo? */
+bool names_coverage_data(const char *name);
 
 /* For an absolute path on a node's disk. A write to a log or a pid file says nothing about the data under test. */
 bool may_name_data(const char *path);
