@@ -34,6 +34,7 @@ static struct whole {
 	bool in_its_disk; /* it can be linked to its path */
 	bool direct;      /* no regular file */
 	bool is_result;   /* whole_file_outdate() */
+	bool has_name;
 } * files;
 
 static char **made; /* folders, outer ones first */
@@ -601,6 +602,7 @@ static int name(struct whole *whole)
 	why = errno;
 	(void)close(whole->descriptor);
 	whole->descriptor = -1;
+	whole->has_name = status == 0;
 	errno = why;
 	return status;
 }
@@ -736,6 +738,19 @@ bool whole_file_is_mine(const char *path)
 		is = strcmp(whole->path, target) == 0;
 	free(target);
 	return is;
+}
+
+bool whole_file_has_name(const char *path)
+{
+	for (const struct whole *whole = files; whole; whole = whole->next)
+		if (whole->has_name && strcmp(whole->given, path) == 0)
+			return true;
+	return false;
+}
+
+bool whole_file_is_direct(FILE *file)
+{
+	return (*place_of(file))->direct;
 }
 
 /* What is open still is flushed after this. */

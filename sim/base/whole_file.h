@@ -44,6 +44,10 @@ void whole_files_drop(void);
 bool whole_files_wait(void);
 /* Was, or will it be, written by this program? */
 bool whole_file_is_mine(const char *path);
+/* Has whole_files_name() put the file in place that was opened by this path? */
+bool whole_file_has_name(const char *path);
+/* Is it a device or a pipe, which is written as it is? */
+bool whole_file_is_direct(FILE *file);
 
 /* Make a folder and those above it where they are missing. 0, or -1 with errno. Where only room on
  * the disk is missing it is tried again when files in it take their names. */

@@ -16,6 +16,7 @@
 #include "sim/judge/programs/lifecycle.h"
 #include "sim/judge/programs/roles.h"
 #include "sim/probe/client_survey.h"
+#include "sim/probe/inherited_values.h"
 #include "sim/scenario/project.h"
 
 #define WINDOWS_MAX 9u
@@ -77,6 +78,7 @@ static void observe_lines(void *ctx, const struct world_view *, const struct obs
 		lines->list = doubled(lines->list, lines->count, sizeof *lines->list);
 		lines->list[lines->count++] =
 			(struct observed_line){lines->window, (uint32_t)seen->context, text_copy(seen->text)};
+		inherited_values_mask(lines->list[lines->count - 1].text);
 	}
 	lines->window += seen->kind == OBSERVE_STEP_END && lines->scenario->steps[seen->step].name;
 }

@@ -1,9 +1,12 @@
 /* votesim init. Nothing is written until the program has been observed. */
 #include <stdcountof.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/whole_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
 #include "sim/command/project/starter_project.h"
@@ -11,6 +14,7 @@
 #include "sim/command/search/command_probe.h"
 #include "sim/command/write/new_file_text.h"
 #include "sim/judge/judge.h"
+#include "sim/probe/inherited_values.h"
 #include "sim/probe/portable_command.h"
 
 static int take_no_option(void *, const struct option_given *given)
@@ -37,13 +41,51 @@ static int refuse_existing(void)
 /* Frees the text. */
 static int write_new_file(const char *path, char *text)
 {
-	FILE *file = output_open(path);
+	FILE *file;
+	int status = 0;
 
 	text = new_file_text(text, path);
+	file = output_open(path);
 	if (file)
 		(void)fputs(text, file);
+	if (!file || whole_file_close_named(file) != 0)
+		status = cannot_write(path);
 	free(text);
-	return file ? output_close(file, path) : cannot_write(path);
+	return status;
+}
+
+/* Either file alone would make a second `init` refuse. */
+static int write_both_files(const struct starter_project *starter)
+{
+	char *project = starter_project_text(starter);
+	sigset_t before;
+	int status;
+
+	signals_hold(&before);
+	status = write_new_file(PROJECT_FILE, project);
+	if (status == 0 && (status = write_new_file(STARTER_SCENARIO, starter_scenario_text(starter))) != 0)
+		(void)unlink(PROJECT_FILE);
+	signals_restore(&before);
+	return status;
+}
+
+/* The shell has put the value of a variable into the command line, which is written to the project file. */
+static int refuse_secrets(char *const *arguments)
+{
+	for (uint32_t i = 0; arguments && arguments[i]; i++) {
+		char *name = inherited_secret_in(arguments[i]);
+		const int status =
+			name ? usage_error("word %u after -- has the value of $%s, which init would write "
+					   "to " PROJECT_FILE
+					   ": let the node expand it, as in -- sh -c 'exec ./daemon \"$%s\"'",
+					   i + 1, name, name)
+			     : 0;
+
+		free(name);
+		if (status)
+			return status;
+	}
+	return 0;
 }
 
 static void print_role(const struct starter_project *starter)
@@ -67,9 +109,7 @@ static int write_project(const struct starter_project *starter)
 	int status = refuse_existing(); /* again, because the observation takes seconds */
 
 	if (status == 0)
-		status = write_new_file(PROJECT_FILE, starter_project_text(starter));
-	if (status == 0)
-		status = write_new_file(STARTER_SCENARIO, starter_scenario_text(starter));
+		status = write_both_files(starter);
 	if (status)
 		return status;
 	(void)puts("wrote " PROJECT_FILE " and " STARTER_SCENARIO);
@@ -119,6 +159,8 @@ int command_init(int argc, char **argv)
 		status = take_options(COMMAND_INIT, argc, argv, take_no_option, NULL);
 	if (status == 0 && optind < argc)
 		status = usage_error("init takes the program after --: votesim init -- %s", argv[optind]);
+	if (status == 0)
+		status = refuse_secrets(probe.probe.arguments);
 	if (status == 0)
 		status = refuse_existing();
 	if (status == 0)
