@@ -156,7 +156,7 @@ static void tell_unnamed(const char *path)
 	(void)cannot_write(path);
 }
 
-static int name_files(void)
+int output_name_closed(void)
 {
 	return whole_files_name(tell_unnamed) ? 0 : EXIT_USAGE;
 }
@@ -164,7 +164,7 @@ static int name_files(void)
 int output_name(void)
 {
 	whole_files_drop();
-	return name_files();
+	return output_name_closed();
 }
 
 int output_name_last(void)
@@ -172,7 +172,7 @@ int output_name_last(void)
 	if (!whole_files_wait())
 		return 0;
 	signals_hold(NULL); /* all is done but for a last word */
-	return name_files();
+	return output_name_closed();
 }
 
 /*

@@ -9,6 +9,7 @@
 #include "sim/base/input_files.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/command/own_results.h"
 #include "sim/command/result_origin.h"
 #include "sim/stage/file_guard.h"
 
@@ -74,9 +75,26 @@ static enum file_content content_written_to(const char *path)
 	return CONTENT_OTHER;
 }
 
+static bool is_named(const char *path)
+{
+	for (size_t i = 0; i < countof(values); i++)
+		if (values[i] && strcmp(values[i], path) == 0)
+			return true;
+	return false;
+}
+
 const char *overwrite_refusal(const char *path)
 {
-	return file_guard_refusal(path, content_written_to(path));
+	static char reason[PATH_MAX + 128];
+	const char *refusal = file_guard_refusal(path, content_written_to(path));
+
+	if (refusal || is_named(path) || !is_foreign_result(path))
+		return refusal;
+	(void)snprintf(reason, sizeof reason,
+		       "would overwrite %s, which votesim has not written: name another directory, or remove that "
+		       "file first",
+		       path);
+	return reason;
 }
 
 bool overwrite_is_report(const char *path)

@@ -1,4 +1,4 @@
-/* Other tools use the names lcov.info and cobertura.xml too, so these count as votesim's only beside its manifest. */
+/* overwrite_refusal() spares the files of other tools that have the same names. */
 #include "sim/command/backend/stale_coverage.h"
 
 #include <dirent.h>

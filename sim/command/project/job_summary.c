@@ -1,5 +1,6 @@
 /* Failures are printed as they occur. All else waits for the end, where a job that has passed gets ten lines. */
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
@@ -149,6 +150,7 @@ static void print_how_to_accept(FILE *to, const struct project_job *job)
 void job_summary_print(struct project_job *job, int status)
 {
 	FILE *to = job->outputs.takes_stdout ? stderr : stdout;
+	const bool has_page = access(job->outputs.page_path, F_OK) == 0;
 	const char *verdict = atomic_load(interrupt_stops()) ? "interrupted"
 			      : status == EXIT_HELD          ? "passed"
 			      : status == EXIT_FAILED        ? "failed"
@@ -163,6 +165,6 @@ void job_summary_print(struct project_job *job, int status)
 	if (!job->is_verbose)
 		job_outputs_print_missed(&job->outputs);
 	print_how_to_accept(to, job);
-	print_escaped_line(to, "%s%s; report: %s", verdict, job->is_partial ? " (a selection)" : "",
-			   job->outputs.page_path);
+	print_escaped_line(to, "%s%s; %s%s", verdict, job->is_partial ? " (a selection)" : "",
+			   has_page ? "report: " : "no report was written", has_page ? job->outputs.page_path : "");
 }

@@ -52,7 +52,7 @@ int command_test(int argc, char **argv)
 	scenarios->command.programs.live.programs_allowed = true;
 	status = take_options(COMMAND_TEST, argc, argv, take_test_option, job);
 	take_operands(scenarios, argc, argv);
-	job->is_partial = scenarios->is_wanted;
+	job->is_partial = job->names_scenarios = scenarios->is_wanted;
 	if (status == 0 && job->updates && scenarios->command.shard.count)
 		status = usage_error(
 			"--update corrects a scenario from all its runs: it cannot be combined with --shard");

@@ -108,9 +108,9 @@ static int update_scenarios(struct project_job *job)
 	int status, selected;
 
 	part->command.options.stop = interrupt_stops();
-	status = update_files(&part->collection, &part->command.options, stdout);
+	status = update_files(&part->collection, &part->command.options, !job->names_scenarios, stdout);
 	collection_free(&part->collection);
-	collect_all(&part->collection, part->operands, part->operand_count, true);
+	collect_all(&part->collection, part->operands, part->operand_count, job->names_scenarios);
 	selected = select_scenarios(job, false);
 	return status ? status : selected;
 }

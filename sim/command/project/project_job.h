@@ -31,7 +31,8 @@ struct project_job { /* must not be moved */
 	struct probe_command probe;
 	struct scenario_set project; /* empty without the file. It has a scenario only if the project is probed. */
 	struct arena memory;
-	bool is_partial; /* a selection: thresholds and inherited properties are about the whole */
+	bool names_scenarios; /* its command line does, so --update may correct them */
+	bool is_partial;      /* a selection: thresholds and inherited properties are about the whole */
 	bool is_quiet, is_verbose, updates;
 	bool has_inputs; /* the CI action has added options, which `votesim test` would not repeat */
 	bool has_only_probe, requires_real_core;

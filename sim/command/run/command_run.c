@@ -557,7 +557,7 @@ static int update_and_run(struct run_command *command, const struct collection *
 	int update_status, status;
 
 	command->options.stop = interrupt_stops();
-	update_status = update_files(collection, &command->options, job_outputs_use_stdout(command->outputs) ? stderr : stdout);
+	update_status = update_files(collection, &command->options, false, job_outputs_use_stdout(command->outputs) ? stderr : stdout);
 	status = run_files(command, paths, count, false);
 	return status > update_status ? status : update_status;
 }

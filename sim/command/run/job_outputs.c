@@ -2,9 +2,12 @@
 
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/base/whole_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/backend/stale_coverage.h"
 #include "sim/command/coverage/code_sum.h"
@@ -211,59 +214,99 @@ static int close_coverage(struct job_outputs *outputs)
 	return status;
 }
 
-struct report_writing {
-	const struct job_outputs *outputs;
-	uint32_t format;
+struct result_file { /* a report, or the page */
+	const struct results *results;
+	void (*write)(FILE *to, const struct results *results);
+	FILE *file;
+	const char *path;
 };
 
-static void write_report(void *ctx)
+static void write_result(void *ctx)
 {
-	const struct report_writing *writing = ctx;
-	const struct job_outputs *outputs = writing->outputs;
+	const struct result_file *result = ctx;
 
-	report_formats[writing->format].write(outputs->reports[writing->format].file, &outputs->results);
+	result->write(result->file, result->results);
 }
 
-static void write_page(void *ctx)
+static void warn_of_omitted_events(const struct results *results)
 {
-	const struct job_outputs *outputs = ctx;
-
-	page_write(outputs->page, &outputs->results);
-	for (uint32_t i = 0; i < outputs->results.count; i++) {
-		const struct run_result *result = &outputs->results.runs[i];
+	for (uint32_t i = 0; i < results->count; i++) {
 		char what[HISTORY_WORDS];
 
-		if (history_is_whole(run_left(result, &history_watcher), what, sizeof what))
-			continue;
-		print_escaped_line(stderr, "votesim: the report omits some events of %s: %s", result->scenario->name,
-				   what);
+		if (!history_is_whole(run_left(&results->runs[i], &history_watcher), what, sizeof what))
+			print_escaped_line(stderr, "votesim: the report omits some events of %s: %s",
+					   results->runs[i].scenario->name, what);
 	}
+}
+
+/* Returns their number. */
+static uint32_t list_results(const struct job_outputs *outputs, struct result_file files[REPORTS_MAX + 1])
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < report_format_count; i++)
+		if (outputs->reports[i].file)
+			files[count++] = (struct result_file){&outputs->results, report_formats[i].write,
+							      outputs->reports[i].file, outputs->reports[i].path};
+	if (outputs->page)
+		files[count++] =
+			(struct result_file){&outputs->results, page_write, outputs->page, outputs->page_path};
+	return count;
+}
+
+/* It cannot be written a second time. */
+static bool is_stream(const struct result_file *result)
+{
+	return result->file == stdout || whole_file_is_direct(result->file);
+}
+
+/* Without the failure it would look whole, so it is removed if it cannot be written again. */
+static void write_again(struct result_file result)
+{
+	char *path = realpath(result.path, NULL);
+
+	if (path && whole_file_has_name(result.path)) {
+		result.file = whole_file_open(path);
+		if (result.file && !memory_lasts(write_result, &result))
+			whole_file_fail(result.file, ENOMEM);
+		if (!result.file || whole_file_close_named(result.file) != 0)
+			(void)unlink(path);
+	}
+	free(path);
 }
 
 int job_outputs_close(struct job_outputs *outputs)
 {
 	const struct coverage_places places = coverage_places_of(outputs);
-	int status = 0;
+	struct result_file files[REPORTS_MAX + 1];
+	const uint32_t count = list_results(outputs, files);
+	bool streams[REPORTS_MAX + 1], has_failed;
 
 	if (outputs->coverage.total.runs)
 		coverage_add_to_results(&outputs->results, &outputs->coverage.total, &places);
-	if (outputs->trace)
-		status = output_close(outputs->trace, outputs->trace_path);
-	for (uint32_t i = 0; i < report_format_count; i++) {
-		const struct report_file *report = &outputs->reports[i];
-
-		if (!report->file)
-			continue;
-		if (output_write(report->file, report->path, write_report, &(struct report_writing){outputs, i}) != 0)
-			status = EXIT_USAGE;
-	}
-	if (outputs->page && output_write(outputs->page, outputs->page_path, write_page, outputs) != 0)
-		status = EXIT_USAGE;
-	if (close_coverage(outputs) != 0)
-		status = EXIT_USAGE;
-	if (status)
+	has_failed = outputs->trace && output_close(outputs->trace, outputs->trace_path) != 0;
+	for (uint32_t i = 0; i < count; i++)
+		if (!(streams[i] = is_stream(&files[i])))
+			has_failed |= output_write(files[i].file, files[i].path, write_result, &files[i]) != 0;
+	if (outputs->page)
+		warn_of_omitted_events(&outputs->results);
+	has_failed |= close_coverage(outputs) != 0;
+	has_failed |= output_name_closed() != 0;
+	if (has_failed)
+		results_fail(
+			&outputs->results,
+			(struct job_failure){JOB_OUTPUT_UNWRITTEN, "all results are written",
+					     outputs->results.count ? outputs->results.runs->scenario->path : ".",
+					     text_copy("a file of the results could not be written")});
+	for (uint32_t i = 0; i < count && has_failed; i++)
+		if (!streams[i])
+			write_again(files[i]);
+	for (uint32_t i = 0; i < count; i++)
+		if (streams[i])
+			has_failed |= output_write(files[i].file, files[i].path, write_result, &files[i]) != 0;
+	if (has_failed)
 		outputs->failure = "a file could not be written";
-	return status;
+	return has_failed ? EXIT_USAGE : 0;
 }
 
 int job_outputs_write_mistakes(struct job_outputs *outputs, const struct collection *collection)

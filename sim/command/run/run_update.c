@@ -81,7 +81,7 @@ static int replace_scenario_file(const struct scenario_set *set, const char *tex
 	return status;
 }
 
-int update_files(const struct collection *collection, const struct run_options *options, FILE *out)
+int update_files(const struct collection *collection, const struct run_options *options, bool only_fills, FILE *out)
 {
 	const struct scenario_set *set = collection->sets;
 	int status = 0;
@@ -94,8 +94,9 @@ int update_files(const struct collection *collection, const struct run_options *
 			set++;
 		while (end < collection->run_count && collection->runs[end]->path == set->scenarios->path)
 			end++;
-		text = update_text(&(struct update_request){set, collection->runs + first, end - first, options},
-				   text_open(&notes));
+		text = update_text(
+			&(struct update_request){set, collection->runs + first, end - first, options, only_fills},
+			text_open(&notes));
 		if (text && !atomic_load(options->stop) && replace_scenario_file(set, text, out) != 0)
 			status = EXIT_USAGE;
 		(void)fputs(text_close(&notes), stderr);

@@ -99,6 +99,11 @@ static bool contains(const struct node *node, bool (*test)(const struct node *no
 	return test(node);
 }
 
+static bool must_stay(const struct file_rewrite *rewrite, const struct node *node)
+{
+	return rewrite->observed && rewrite->observed->only_fills && !is_blank(node) && !contains(node, is_empty);
+}
+
 /* Item or pair `index` of a list or mapping. */
 static struct value_slot inner_slot(struct file_rewrite *rewrite, struct value_slot slot, uint32_t index)
 {
@@ -276,7 +281,8 @@ static bool correct_field(struct file_rewrite *rewrite, struct value_slot slot)
 
 static bool correct_unknown(struct file_rewrite *rewrite, struct value_slot slot, const char *why)
 {
-	if (!slot.siblings || !fact_yields_to(rewrite->place, why) || contains(slot.node, is_needed_elsewhere))
+	if (rewrite->observed->only_fills || !slot.siblings || !fact_yields_to(rewrite->place, why) ||
+	    contains(slot.node, is_needed_elsewhere))
 		return leave_alone(rewrite, slot, why);
 	note(rewrite, slot.key, "dropped:", slot.label, why);
 	return false;
@@ -336,6 +342,10 @@ static bool correct_items(struct file_rewrite *rewrite, struct value_slot slot)
 			(void)correct_to(rewrite, inner_slot(rewrite, item, 0), slot.written->items[i],
 					 seen->items[pairs[i]]);
 	}
+	if (rewrite->observed->only_fills) {
+		free(pairs);
+		return true;
+	}
 	for (uint32_t i = 0, next = 0; i <= count; i++) {
 		*items[i].before = *seen; /* a part of it, of the same kind */
 		items[i].before->count = 0;
@@ -353,7 +363,7 @@ static bool correct_value(struct file_rewrite *rewrite, struct value_slot slot)
 
 	if (is_empty(slot.node))
 		return fill(rewrite, slot, seen);
-	if (value_matches(slot.written, seen) && !contains(slot.node, is_empty))
+	if (must_stay(rewrite, slot.node) || (value_matches(slot.written, seen) && !contains(slot.node, is_empty)))
 		return true;
 	if (has_reference(slot.node)) /* A variable has the same value in all runs, so a single one can replace it. */
 		return rewrite->has_matrix || seen->unknown || seen->count || slot.written->count ||
@@ -397,7 +407,7 @@ static bool correct_place(struct file_rewrite *rewrite, struct value_slot slot, 
 	const uint32_t proposed = rewrite->edits.proposed;
 
 	rewrite->place = place;
-	if (!place || (!has_empty && !is_wrong_anywhere(place)))
+	if (!place || must_stay(rewrite, slot.node) || (!has_empty && !is_wrong_anywhere(place)))
 		return true;
 	for (const struct subject_fact *fact = place; fact; fact = fact->next)
 		if (fact->lacks_line)
@@ -501,9 +511,11 @@ static bool is_needless_exception(struct file_rewrite *rewrite, struct value_slo
 /* Of a mapping by node, client, program or resource. `refused: {1: }` is complete. */
 static bool correct_entry(struct file_rewrite *rewrite, struct value_slot slot)
 {
+	if (must_stay(rewrite, slot.node))
+		return true;
 	if (is_needless_exception(rewrite, slot))
 		return false;
-	if (needs_single_subjects(rewrite, slot)) {
+	if (needs_single_subjects(rewrite, slot) && !rewrite->observed->only_fills) {
 		name_single_subjects(rewrite, slot, slot.siblings);
 		return false;
 	}
@@ -549,7 +561,8 @@ struct substitute_list { /* copies of the facts of exact lists, whose `seen` is 
 
 static void collect_substitutes(struct file_rewrite *rewrite, struct value_slot slot, struct substitute_list *list)
 {
-	const bool is_removed = is_blank(slot.node) || loses_claims(rewrite, slot);
+	const bool is_removed =
+		is_blank(slot.node) || (loses_claims(rewrite, slot) && !must_stay(rewrite, slot.node));
 
 	for (const struct subject_fact *fact = place_of(rewrite, slot); fact; fact = fact->next) {
 		const struct value_tree *value = is_removed && (is_blank(slot.node) || fact_loses_claim(fact))
@@ -618,7 +631,7 @@ static bool correct_key(struct file_rewrite *rewrite, struct value_slot slot)
 	const struct subject_fact *place;
 
 	rewrite->key = expect_key_named(canonical_key(&words_expect, slot.key->text));
-	if (!expect_key_is_updated(rewrite->key))
+	if (!expect_key_is_updated(rewrite->key) || must_stay(rewrite, slot.node))
 		return true;
 	if (rewrite->key == EXPECT_CALLBACKS)
 		add_substitutes(rewrite, slot, slot.siblings);

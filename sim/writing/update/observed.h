@@ -42,6 +42,7 @@ struct observed { /* all zero: empty */
 	uint32_t use_count;
 	/* the current run */
 	uint32_t variant, run;
+	bool only_fills; /* as in update_request */
 	bool is_pinned;
 	bool is_trial;      /* another outcome of a race */
 	bool is_sample;     /* a seed that the user has not asked for */

@@ -319,6 +319,7 @@ static void observe_all_runs(struct update *update)
 					    .program_settings = given->program_settings};
 
 	observed_free(&update->observed);
+	update->observed.only_fills = update->request->only_fills;
 	for (uint32_t i = 0; i < update->run_count && !update->refusal; i++) {
 		const struct scenario *run = update->runs[i],
 				      *next = i + 1 < update->run_count ? update->runs[i + 1] : NULL;
@@ -465,7 +466,7 @@ char *update_text(const struct update_request *request, FILE *notes)
 
 	choose_runs(&update, notes);
 	(void)text_open(&dropped);
-	if (request->set->stale)
+	if (request->set->stale && !request->only_fills)
 		prune_file(&update, dropped.file);
 	(void)text_close(&dropped);
 	if (update.run_count)

@@ -9,6 +9,7 @@ struct update_request {
 	const struct scenario *const *runs; /* of that set, or seeded copies of them, in its order */
 	uint32_t run_count;
 	const struct run_options *options;
+	bool only_fills; /* It changes no value that is written. */
 };
 
 /*
