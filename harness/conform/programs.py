@@ -39,7 +39,8 @@ def with_program(scenario: Json, variant: str) -> Json:
     """The first leader has its role before the first fault, and the last one before the end."""
     first, steps = first_operation(scenario), scenario["steps"]
     return {**scenario, "tags": TAGS, "programs": {"app": {"node": "all", "boot": True, "run": f"./keeper {variant}"}},
-            "steps": [{**steps[0], "expect": {"within": "1m", "output": {"app@1": ["leading"]}}}, {"wait": "1s"}, steps[first - 1], *steps[first:], {"wait": "30s"}]}
+            "steps": [{**steps[0], "expect": {"within": "1m", "output": {"app@1": ["leading"]}}}, {"wait": "1s"},
+                      steps[first - 1], *steps[first:], {"wait": "30s"}]}
 
 
 def outcome_of(command: list[str], scenario: Json, keeper: Path) -> tuple[str, dict[str, list[str]]]:

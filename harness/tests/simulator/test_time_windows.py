@@ -254,8 +254,6 @@ def test_a_node_that_resumes_has_its_links_before_its_consensus_timeout(run, bef
     assert (done.failures, ids(done)) == ([], set())
 
 
-
-
 @pytest.mark.parametrize("nodes, before, winner", [(2, "", 1), (3, "", 2), (3, "{stop: 3}, ", 1)])
 def test_the_winner_keeps_quorum_through_a_heal_with_lms(run, nodes, before, winner):
     groups = [[1], list(range(2, nodes + 1))]

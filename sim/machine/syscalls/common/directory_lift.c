@@ -55,7 +55,7 @@ bool directory_needs_lift(struct path_at from, struct path_at to)
 /* An open directory of an overlay keeps the list that it has read, so no entry is missed. */
 static bool move_entries(long from, long to, uint32_t depth)
 {
-	_Alignas(struct dirent64) char entries[sizeof(struct dirent64)];
+	_Alignas(struct dirent64) char entries[sizeof(struct dirent64)] = {};
 	long size;
 
 	while ((size = K(getdents64, from, entries, sizeof entries)) > 0)
