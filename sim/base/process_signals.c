@@ -67,6 +67,11 @@ void signals_accept_all(void)
 	change_mask(SIG_SETMASK, (const int[]){0});
 }
 
+void signals_accept_pipe(void)
+{
+	change_mask(SIG_UNBLOCK, (const int[]){SIGPIPE, 0});
+}
+
 void signals_hold_child(void)
 {
 	change_mask(SIG_BLOCK, (const int[]){SIGCHLD, 0});

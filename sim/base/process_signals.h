@@ -46,6 +46,7 @@ void signals_hold(sigset_t *before);
 void signals_restore(const sigset_t *before);
 /* Holds none. */
 void signals_accept_all(void);
+void signals_accept_pipe(void);
 /* Holds SIGCHLD for signals_poll_child(), which returns whether one has arrived since its last call. */
 void signals_hold_child(void);
 bool signals_poll_child(void);

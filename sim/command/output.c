@@ -156,7 +156,7 @@ static void tell_unnamed(const char *path)
 	(void)cannot_write(path);
 }
 
-int output_name_closed(void)
+static int name_files(void)
 {
 	return whole_files_name(tell_unnamed) ? 0 : EXIT_USAGE;
 }
@@ -164,7 +164,7 @@ int output_name_closed(void)
 int output_name(void)
 {
 	whole_files_drop();
-	return output_name_closed();
+	return name_files();
 }
 
 int output_name_last(void)
@@ -172,7 +172,15 @@ int output_name_last(void)
 	if (!whole_files_wait())
 		return 0;
 	signals_hold(NULL); /* all is done but for a last word */
-	return output_name_closed();
+	return name_files();
+}
+
+int output_name_results(void)
+{
+	const int status = output_name_last();
+
+	signals_accept_pipe(); /* The summary follows, and its reader may leave. */
+	return status;
 }
 
 /*

@@ -15,8 +15,8 @@ const char *output_path(const char *path);
 FILE *output_open(const char *path);
 /* Writes a whole file without asking overwrite.h: for fmt, and finding_files.h. 0, or EXIT_USAGE after a message. */
 [[nodiscard]] int output_replace(const char *path, const char *text, size_t size, const char *attribute);
-/* Gives the closed files their names now. 0, or cannot_write() for each that has failed. */
-[[nodiscard]] int output_name_closed(void);
+/* As output_name_last(), but a reader that leaves still ends the command. */
+[[nodiscard]] int output_name_results(void);
 /* Of output_open(), or stdout. 0, or cannot_write() what came of it. */
 [[nodiscard]] int output_close(FILE *file, const char *path);
 /* The same, after `write` has written it. When memory runs out in that only this file is lost. */

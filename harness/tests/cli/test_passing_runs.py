@@ -198,5 +198,6 @@ def test_one_seed_does_not_read_like_forty(program, directory, seeds, is_explain
 
 def test_the_summary_has_one_clause_for_known_behaviour(program):
     done = votesim(program, "run", "-q", "hazards", "reload/nodelists-differ.yaml", "qdevice", cwd=f"{ROOT}/scenarios")
-    passed, checked, known = done.stdout.split("; ")
-    assert passed.endswith("all passed") and checked.endswith("checked") and known.endswith(" runs show known behaviour of corosync\n")
+    passed, checked, known, accepted = done.stdout.split("; ")
+    assert passed.endswith("all passed") and checked.endswith("checked") and known.endswith(" runs show known behaviour of corosync")
+    assert accepted.endswith(" accepted by tag\n")

@@ -57,7 +57,7 @@ def test_a_failure_is_reported_once_and_its_command_reproduces_it(run, tmp_path)
     assert failures(tmp_path / "votesim-results") == ["a [seed 7]"]
     assert run("test", "tests/a.yaml", "--only", "a [seed 7]", "-v").returncode == 1
     assert "1 not run" in run("test", "-x", "-j1").stdout
-    assert run("test", "--update").returncode == run("test").returncode == 0
+    assert run("test", "--update", "tests").returncode == run("test").returncode == 0
 
 
 def test_thresholds_apply_only_to_the_whole(run, tmp_path):

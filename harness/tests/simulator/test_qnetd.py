@@ -78,7 +78,8 @@ def test_the_simulator_matches_the_recording(name, program, tmp_path):
     recording = RECORDINGS[name]
     path, trace = tmp_path / f"{name}.yaml", tmp_path / "trace"
     path.write_text(converted(recording))  # it expects the outcome that its races had
-    done = votesim(program, "run", str(path), "--known", "undecided", *["--known", "H11"] * ("both-halves" in name),
+    has_hazard = "both-halves" in name or name == "lms4-server-lost-by-half"  # the latter only in another outcome
+    done = votesim(program, "run", str(path), "--known", "undecided", *["--known", "H11"] * has_hazard,
                    "--trace-all", "--trace", str(trace))
     assert done.returncode == 0, done.stdout + done.stderr
     simulated_s = durations(path.read_text(), trace.read_text())

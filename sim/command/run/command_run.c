@@ -27,6 +27,7 @@
 #include "sim/command/findings/sometimes_report.h"
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/base/ensure.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/base/printable.h"
 #include "sim/stage/batch.h"
@@ -625,11 +626,16 @@ static int run_files(struct run_command *command, char **paths, int count, bool 
 /* Until it is interrupted. */
 static _Noreturn void run_and_watch(struct run_command *command, char **paths, int count)
 {
+	sigset_t accepted;
+
+	signals_hold(&accepted);
+	signals_restore(&accepted);
 	for (;;) {
 		if (takes_escapes(1))
 			fputs("\033[H\033[2J", stdout);
 		run_files(command, paths, count, command->update);
 		(void)output_name();
+		signals_restore(&accepted); /* They are held once the results have their names. */
 		interrupt_is_looked_at(false);
 		interrupt_end();
 		puts("(waiting for changes; press Ctrl-C to exit)");

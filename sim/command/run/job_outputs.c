@@ -291,7 +291,7 @@ int job_outputs_close(struct job_outputs *outputs)
 	if (outputs->page)
 		warn_of_omitted_events(&outputs->results);
 	has_failed |= close_coverage(outputs) != 0;
-	has_failed |= output_name_closed() != 0;
+	has_failed |= output_name_results() != 0;
 	if (has_failed)
 		results_fail(
 			&outputs->results,

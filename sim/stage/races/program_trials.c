@@ -2,19 +2,19 @@
 
 #include "sim/base/ensure.h"
 
-struct compared_run {
+struct followed_run {
 	struct course_recorder recorder;
 	struct race_log *log; /* It may be NULL. */
 };
 
 static void add_question(void *ctx, const struct race_question *question)
 {
-	course_add_question(&((struct compared_run *)ctx)->recorder, question);
+	course_add_question(&((struct followed_run *)ctx)->recorder, question);
 }
 
 static void add_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 {
-	const struct compared_run *run = ctx;
+	const struct followed_run *run = ctx;
 
 	if (run->log && doubts.during)
 		race_log_add(run->log, step, doubts);
@@ -22,7 +22,7 @@ static void add_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 
 static void follow(void *ctx, struct stage *stage)
 {
-	struct compared_run *run = ctx;
+	struct followed_run *run = ctx;
 
 	course_follow(&run->recorder, stage);
 	world_watch_races(stage->world, (struct race_watcher){run, add_question, add_doubts});
@@ -30,7 +30,7 @@ static void follow(void *ctx, struct stage *stage)
 
 bool course_needs_no_programs(const struct rerun_setup *setup, struct choice choice, struct course course)
 {
-	struct compared_run compared = {0};
+	struct followed_run compared = {0};
 	struct rerun rerun;
 
 	rerun_open_with(&rerun, setup, choice, setup->seed);
@@ -86,7 +86,7 @@ static bool run_distinct(struct race_trials *trials, struct race_log *log, struc
 
 	for (uint32_t i = 0; i < count; i++) {
 		const struct race_outcome *outcome = &trials->outcomes[picked[i]];
-		struct compared_run compared = {.log = outcome->moves_window ? NULL : log};
+		struct followed_run compared = {.log = outcome->moves_window ? NULL : log};
 		const bool is_complete = runner.run(runner.ctx, outcome, (struct stage_hook){&compared, follow});
 		const struct course course = course_end(&compared.recorder);
 
