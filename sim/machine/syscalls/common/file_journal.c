@@ -363,10 +363,14 @@ const char *journal_note(long dirfd, const char *path, uint32_t uses, char buffe
 		return path;
 	root = root_of(absolute);
 	if (names_coverage_data(last_component(absolute))) {
-		const char *on_host = root->kind == ROOT_LAYERED ? path_on_host(absolute, uses, buffer) : absolute;
+		if (root->kind == ROOT_LAYERED) {
+			const char *on_host = path_on_host(absolute, uses, buffer);
 
-		if (root->kind == ROOT_UNWATCHED || may_write_through(absolute, on_host, uses))
-			return root->kind == ROOT_LAYERED ? on_host : path;
+			if (may_write_through(absolute, on_host, uses))
+				return on_host;
+		} else if (root->kind == ROOT_UNWATCHED || may_write_through(absolute, absolute, uses)) {
+			return path;
+		}
 	}
 	add_uses(absolute, uses);
 	if (uses & (USE_APPEND | USE_WRITE))
